@@ -135,7 +135,7 @@ let package = Package(
         .target(
             name: "Deployments",
             dependencies: [
-                "ClusterModel", "Keyspace", "Platform",
+                "ClusterModel", "Facts", "Keyspace", "Platform",
                 .product(name: "Yams", package: "Yams"),
                 // Indirect
                 "RESP",

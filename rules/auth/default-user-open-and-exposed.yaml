@@ -12,6 +12,8 @@ sql: |
   FROM node AS n
   JOIN placement AS p ON p.node = n.node AND p.loopback = 0
   WHERE n.state = 'answered' AND n.auth_required = 0
+    -- The address of a server that was not queried does not show that the server can be reached there.
+    AND n.origin IS NOT 'predicted'
     -- A client certificate may have authenticated this scan.
     AND n.node NOT IN (SELECT p.node FROM acl_password AS p WHERE p.user = 'default' AND p.origin = 'live')
 message: "{node:node} accepts commands from the network without a password"
@@ -21,9 +23,9 @@ impact: >-
 explain: |
   The default user has no password, and the node listens on an address that other hosts can reach. Attackers scan entire
   networks for such servers, and use CONFIG SET dir and SAVE, or a module, to get a shell on the host. protected-mode
-  guards only a server without a bind address and without a password. It is often disabled so that a replica or a
-  container can connect. Once a password is set, protected mode has no effect and can stay enabled. Set masterauth on
-  every node first, then requirepass. Otherwise the replicas cannot authenticate to their masters.
+  guards a server without a password (up to 6.2, only without a bind address). It is often disabled so that a replica
+  or a container can connect. Once a password is set, protected mode has no effect and can stay enabled. Set
+  masterauth on every node first, then requirepass. Otherwise the replicas cannot authenticate to their masters.
 evidence:
   - { source: "{node:node}", text: "the default user needs no password" }
   - { node: node, config: requirepass }
@@ -103,20 +105,11 @@ cases:
               hosts, and set a password.
           - text: In that case, treat the host or container as compromised, and restore the data from a backup.
   in_files:
-    optional: [node]
+    optional: [runs_from]
     sql: |
-      SELECT c.node AS node, c.published_at AS place
-      FROM container AS c
-      -- The servers of the largest deployment are judged as nodes.
-      WHERE c.admits_all = 1 AND c.published_at IS NOT NULL AND c.node NOT IN (SELECT n.node FROM node AS n)
-    evidence: [{ source: "{place}", text: "the port is published, with protected-mode no" }]
-    fix:
-      - advice:
-          - text: Set requirepass for the server, or publish its port on 127.0.0.1 only.
-          - text: The Sentinels need the same password, or they will consider the servers down.
-            if: [in files, node.group]
-            on: node.sentinels
-            config: sentinel auth-pass {node.group} {NEW_PASSWORD}
+      SELECT f.node AS node FROM config_file AS f
+      WHERE f.remote_access = 'open' AND f.deployment IS NOT NULL AND f.cluster_enabled IS NOT NULL
+        AND f.node NOT IN (SELECT r.node FROM runs_from AS r)
   sentinel_file:
     title: A Sentinel accepts commands from the network without a password
     sql: |
@@ -211,14 +204,17 @@ tests:
         - { node: "h:1", kind: follows-internet, peer: "m:1", text: x }
         - { node: "h:9", kind: other, peer: "m:1", text: x }
     expect: [{ case: reported, node: "h:1" }]
-  - name: in another deployment
+  - name: the files of an open server, a protected server, a Sentinel, a running server and a stopped member
     given:
-      container:
-        - { node: a, admits_all: 1, published_at: "c:1" }
-        - { node: b, admits_all: 0, published_at: "c:1" }
-        - { node: c, admits_all: 1 }
-        - { node: d, admits_all: 1, published_at: "c:1" }
-      node: [{ node: d }]
+      config_file:
+        - { node: a, remote_access: open, deployment: d, cluster_enabled: 0 }
+        - { node: b, remote_access: protected, deployment: d, cluster_enabled: 0 }
+        - { node: c, remote_access: open, deployment: d }
+        - { node: d, remote_access: open, deployment: d, cluster_enabled: 0 }
+        - { node: e, remote_access: open, cluster_enabled: 0 }
+      runs_from: [{ node: d }]
+      node: [{ node: b, state: answered, auth_required: 0, origin: predicted }]
+      placement: [{ node: b, loopback: 0 }]
     expect: [{ case: in_files, node: a }]
   - name: the files of an open Sentinel and of a protected one
     given:

@@ -181,8 +181,8 @@ cases:
         AND (l.count >= 3 OR (l.client, l.node) NOT IN (SELECT i.client, i.node FROM logged_in AS i)
           AND l.node NOT IN (SELECT r.node FROM traffic_login AS r WHERE r.is_replica = 1 AND r.outcome = l.outcome))
     message: >-
-      {node:node} rejected the user name or password of {client} ({connections:plural(connection)}, first in frame
-      {first_frame}){difference}
+      {node:node} rejected a wrong password or user name from {client} ({connections:plural(connection)}, first in
+      frame {first_frame}){difference}
     evidence:
       - { source: "{client} to {node:node}, {first_at}",
           text: "AUTH rejected on the connection that starts in frame {first_frame}, tcp.stream eq {stream}" }

@@ -30,10 +30,10 @@ sql: |
 message: "{node:node} runs in protected mode and refuses connections from other hosts"
 impact: Clients and replicas on other hosts cannot connect.{#cluster} The cluster bus is not affected.{/cluster}
 explain: |
-  protected-mode is enabled by default. As long as the server has no bind directive and no password for the default
-  user, it accepts only connections from its own host and rejects all others with -DENIED. The cluster bus is not
-  protected, so CLUSTER MEET works and CLUSTER NODES shows "connected" on both sides, which makes the problem easy to
-  miss.
+  protected-mode is enabled by default. As long as the default user has no password, the server accepts only loopback
+  connections and rejects all others with -DENIED. Up to Redis 6.2, a bind directive also turns protected mode off.
+  The cluster bus is not protected, so CLUSTER MEET works and CLUSTER NODES shows "connected" on both sides, which makes
+  the problem easy to miss.
   Set a password (and a bind address) instead of disabling protected mode.
 breaks: [replication, commands, sessions]
 evidence:
@@ -79,6 +79,34 @@ cases:
           - text: Stop one Sentinel at a time, add this line to its config file, and start it again. If untrusted hosts
               can reach the port, give all Sentinels the same requirepass instead.
             config: protected-mode no
+  in_files:
+    title: Protected mode will refuse remote connections
+    subjects: [node]
+    client_effect: none
+    optional: [runs_from]
+    sql: |
+      SELECT f.node AS node, f.file AS file, MIN(a.node) AS refused, a.source AS source, a.address AS address,
+        IIF(a.node IS NULL OR f.remote_access = 'protected_since_7', 'warning', NULL) AS severity,
+        IIF(f.cluster_enabled IS NULL, 'sentinel', NULLIF(f.remote_access, 'protected')) AS "case"
+      FROM config_file AS f
+      LEFT JOIN configured_address AS a ON a.server = f.node AND NOT is_loopback(a.address)
+        AND NOT is_unspecified(a.address)
+      WHERE f.remote_access IN ('protected', 'protected_since_7') AND f.deployment IS NOT NULL
+        -- A server without any network address may be meant for local clients only.
+        AND (a.node IS NOT NULL OR NOT is_loopback(f.host) OR f.remote_access = 'protected_since_7')
+        AND f.node NOT IN (SELECT r.node FROM runs_from AS r)
+      GROUP BY f.node
+    message: "{node:node} has no password, so protected mode will refuse all connections except those over loopback"
+    impact: "Clients, replicas and Sentinels on other hosts or in other containers cannot connect."
+    evidence:
+      - { source: "{file}", text: "protected mode is on, and requirepass is not set" }
+      - { source: "{source}", text: "{refused} connects to {address}" }
+  protected_since_7:
+    title: A server listens on a network address without a password
+    message: "{node:node} listens on a network address, and has no password"
+    impact: >-
+      Since Redis 7.0 and in Valkey, protected mode refuses all clients and replicas except those on loopback. In older
+      versions, anyone on the network can run commands.
   capture:
     subjects: { node: node, client: about }
     sql: |
@@ -148,3 +176,22 @@ tests:
   - name: a node that was found in a cluster is not a Sentinel
     given: { node: [{ node: "h:2", state: protected, seed: 0 }, { node: "h:1", cluster_enabled: 1 }] }
     expect: [{ case: null, node: "h:2" }]
+  - name: files of servers that are addressed over the network, or only over loopback
+    given:
+      config_file:
+        - { node: a, host: 127.0.0.1, remote_access: protected, deployment: d, cluster_enabled: 0 }
+        - { node: b, host: 127.0.0.1, remote_access: protected, deployment: d, cluster_enabled: 0 }
+        - { node: c, host: store, remote_access: protected, deployment: d, cluster_enabled: 0 }
+        - { node: d, host: 127.0.0.1, remote_access: protected_since_7, deployment: d, cluster_enabled: 1 }
+        - { node: e, host: store, remote_access: open, deployment: d, cluster_enabled: 0 }
+        - { node: f, host: store, remote_access: protected, deployment: d, cluster_enabled: 0 }
+        - { node: g, host: store, remote_access: protected, cluster_enabled: 0 }
+      configured_address:
+        - { node: r, server: a, address: "10.0.0.1:6379" }
+        - { node: r, server: b, address: "127.0.0.1:6379" }
+        - { node: s, server: b, address: "0.0.0.0:6379" }
+      runs_from: [{ node: f }]
+    expect:
+      - { node: a, refused: r, severity: null }
+      - { node: c, severity: warning }
+      - { node: d, case: protected_since_7, severity: warning }

@@ -94,10 +94,6 @@ default-user-open-and-exposed:
       fix:
         - 如果该地址不属于你，说明攻击者修改了服务器的配置。对不受信任的主机关闭端口，并设置密码。
         - 在这种情况下，应把主机或容器视为已被入侵，并从备份恢复数据。
-    in_files:
-      fix:
-        - 为服务器设置 requirepass，或者只在 127.0.0.1 上发布它的端口。
-        - Sentinel 也需要同一个密码，否则它们会认为服务器已下线。
 known-cve-version:
   title: 服务器版本存在已知漏洞，用户可借此执行任意代码
   message: "{flavour} {version}：{cve}，{fixed} 已修复"
@@ -182,6 +178,14 @@ protected-mode-denied:
       fix:
         - "逐个停止 Sentinel，在其配置文件中加入这一行，再启动它。如果不受信任的主机能访问该端口，则改为给所有 \
           Sentinel 设置相同的 requirepass。"
+    in_files:
+      title: 保护模式将拒绝远程连接
+      message: "{node:node} 没有密码，保护模式将拒绝回环接口之外的所有连接"
+      impact: 其他主机或其他容器中的客户端、从节点和 Sentinel 都无法连接。
+    protected_since_7:
+      title: 服务器监听网络地址，却没有密码
+      message: "{node:node} 监听网络地址，且没有密码"
+      impact: 从 Redis 7.0 起以及在 Valkey 中，保护模式只接受回环连接；在更旧的版本中，网络上的任何人都能执行命令。
     capture:
       message: "{node:node} 处于保护模式，拒绝了 {connections:number} 个连接，首次是第 {first_frame} 帧中来自 {client} \
         的连接"

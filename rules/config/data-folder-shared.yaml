@@ -5,12 +5,13 @@ key: [file, other_file]
 subjects: [node, other]
 sql: |
   SELECT f.node AS node, g.node AS other, f.file AS file, g.file AS other_file, f.data_folder AS folder,
-    -- With a nodes.conf for each they do start.
-    IIF(f.nodes_file <> g.nodes_file, 'warning', NULL) AS severity, 'same_directory' AS assumption
+    'same_directory' AS assumption
   FROM config_file AS f
   JOIN config_file AS g ON g.data_folder = f.data_folder AND g.host = f.host AND g.file > f.file
     AND g.deployment IS f.deployment
   WHERE f.cluster_enabled = 1 AND g.cluster_enabled = 1 AND f.folder_assumed IS NOT 1
+    -- With a nodes.conf for each they do start, and a shared RDB or AOF is another finding.
+    AND f.nodes_file IS g.nodes_file
     -- Without dir the directory is that of the shell, and the files alone do not tell it.
     AND EXISTS (SELECT 1 FROM config AS c WHERE c.origin IN (f.file, g.file) AND c.name = 'dir')
 message: "{file} and {other_file} both use {folder} as their data directory"
@@ -64,4 +65,4 @@ tests:
         - { file: /3, host: h, cluster_enabled: 1, data_folder: /d, deployment: two, folder_assumed: 1 }
         - { file: /4, host: h, cluster_enabled: 1, data_folder: /d, deployment: two, folder_assumed: 1 }
       config: [{ name: dir, value: /d, origin: /1 }, { name: dir, value: ., origin: /3 }]
-    expect: [{ file: /1, other_file: /2, severity: warning }]
+    expect: []

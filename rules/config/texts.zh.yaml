@@ -404,3 +404,29 @@ variable-ignored:
       impact: Kubernetes 会把这个引用原样传给服务器，而不是传入它的值。
       fix:
         - 把 {variable} 加入容器的 env，或者更正 {place} 处的名称。
+master-not-in-deployment:
+  title: 从节点或 Sentinel 指定的主节点不在该部署中
+  message: "{node:node} {purpose} {address}，但这些文件中没有任何服务器可通过该地址访问"
+  impact: 除非该地址上确有主节点，否则从节点得不到数据，Sentinel 也无法执行故障转移。
+  words:
+    purpose:
+      replicaof: 复制自
+      monitor: 监控
+  explain: |
+    该部署有主节点，但这个地址既不指向它，也不指向其他服务。常见原因是服务改名、端口变更，或者使用了 Docker 曾经分配给
+    主节点的 IP 地址。在容器内，127.0.0.1 是容器自身。手动查看：从相应的主机或容器对该地址执行 redis-cli ROLE。
+  fix:
+    - 修正 {place} 处的地址。这些文件中的主节点位于 {host}:{port}。
+member-not-started:
+  title: 启动脚本遗漏了一个集群成员
+  message: "{start_file} 启动了 {nodes:number} 个节点，却没有启动拥有 {slots:number} 个槽的 {member:node}"
+  impact: 除非通过其他方式启动该节点，否则它的槽无法提供服务，默认情况下整个集群都不可用。
+  explain: |
+    nodes.conf 列出了同一主机上的一个成员，但所检查的文件都不启动它。该节点很可能是在脚本写好之后才加入集群的。
+    所有节点重启之后，尚未连接过主节点的从节点不会被自动提升。
+  fix:
+    - 把 {member} 加入 {start_file}，并使用它现有的 nodes.conf 和数据文件启动。
+  cases:
+    no_slots:
+      message: "{start_file} 启动了 {nodes:number} 个节点，却没有启动集群成员 {member:node}"
+      impact: 除非通过其他方式启动该节点，否则它无法参与故障转移。

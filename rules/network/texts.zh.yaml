@@ -619,6 +619,33 @@ bus-port-not-published:
     redis-cli --cluster create 会一直等待节点加入。
   fix:
     - 同时发布端口 {bus_port}，且只允许其他节点访问。如果发布后的端口号不同，把 cluster-announce-bus-port 设为该端口号。
+published-port-unused:
+  title: 容器发布的端口上没有服务器监听
+  message: "{node:node} 的容器发布了端口 {published}，但服务器监听的是端口 {port}"
+  impact: 容器网络之外的客户端无法连接。
+  explain: |
+    在“6380:6379”这样的端口映射中，第二个数字是容器内的端口。它必须与服务器的 port 设置一致，Kubernetes Service 的
+    targetPort 也是如此。Sentinel 默认监听 26379。手动查看：对发布的端口执行 redis-cli PING。
+  fix:
+    - 把 {place} 处的容器端口改为 {port}。
+announced-port-unused:
+  title: 容器通告的端口到达不了它的服务器
+  message: "{node:node} 通告了 {address}，但可访问的地址是 {target}"
+  impact: 使用通告地址的客户端和服务器会连到别的服务器，或者连不上。
+  explain: |
+    Docker 主机的地址必须与发布的端口一起通告，容器自己的名称或地址则必须与服务器监听的端口一起通告。没有设置通告端口时，
+    服务器通告它监听的端口。
+  fix:
+    - 让 {node} 通告端口 {port}。
+announced-address-shared:
+  title: 两个服务器被配置为通告同一个地址
+  message: 两个服务器通告同一个地址 {address}（见 {place} 和 {other_place}）
+  impact: 客户端和其他服务器只能连到其中一个。
+  explain: |
+    cluster-announce-ip、replica-announce-ip 及相应的端口设置必须唯一标识一个服务器。为另一台主机或另一个容器复制的配置
+    文件常常仍保留着原来的地址。
+  fix:
+    - 让每个服务器通告它自己的地址和端口。
 service-misses-pod:
   title: 节点宣告的 Service 并不指向它
   message: "{node:node} 宣告了 {address}，但该地址到达不了它"

@@ -31,6 +31,7 @@ sql: |
     CASE WHEN c.text LIKE '% port 0, %' THEN 'tls_only' WHEN c.text LIKE '% no tls-port' THEN 'no_tls_port'
       WHEN c.text LIKE '% no network in common' THEN 'no_network'
       WHEN c.text LIKE '% a published port %' THEN 'published_port'
+      WHEN c.text LIKE '% only on a loopback address' THEN 'loopback'
       WHEN c.text LIKE '% listens on port %' THEN 'wrong_port' ELSE c.text END AS obstacle,
     c.text AS logged, c.count AS attempts,
     COALESCE((SELECT 'predicted' FROM node AS n WHERE n.node = c.origin AND n.origin = 'predicted'),
@@ -53,6 +54,7 @@ words:
     no_tls_port: the replica uses TLS, but the master has no tls-port
     no_network: the two services have no network in common
     published_port: replicaof uses a published port, which works only outside the container network
+    loopback: the master listens only on a loopback address
     wrong_port: replicaof uses a port that the master does not listen on
   how:
     timed_out: the connection times out

@@ -482,6 +482,7 @@ replication-link-down:
       no_tls_port: 从节点使用 TLS，而主节点没有设置 tls-port
       no_network: 两个服务没有共同的网络
       published_port: replicaof 使用了发布的端口，该端口只在容器网络之外有效
+      loopback: 主节点只监听回环地址
       wrong_port: 主节点没有监听 replicaof 中的端口
     candidates:
       refused: 主节点没有运行，或监听在别的地址或端口

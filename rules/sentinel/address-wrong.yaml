@@ -50,8 +50,8 @@ cases:
     fix:
       - advice:
           - text: >-
-              Make the Sentinel monitor {master} by editing {place}. Connect the Sentinel and the master to the same
-              network.
+              Make the Sentinel monitor {master} by editing {place}. The master must listen on a network that the
+              Sentinel can reach.
 tests:
   - name: the replicas are in its configuration file, so there was a master once
     given:

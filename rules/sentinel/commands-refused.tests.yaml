@@ -11,7 +11,6 @@ tests:
         - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: saved, result: no_permission }
         - { origin: "s:1", target: "h:1", purpose: client, variant: running, result: no_permission }
         - { origin: "s:1", target: "h:2", purpose: sentinel_server, variant: running, result: no_permission }
-        - { origin: "s:1", target: "g:1", purpose: sentinel_server, variant: running, result: no_permission }
       missing_command: [{ node: "h:1", command: migrate }, { node: "g:1", command: config }]
     expect: []
   - name: a Sentinel's file names no new commands

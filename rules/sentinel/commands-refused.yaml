@@ -18,7 +18,7 @@ sql: |
   lacking AS (
     SELECT a.target AS node, a.user AS user, a.missing AS permissions, MAX(LENGTH(a.missing)) AS length
     FROM authentication AS a
-    JOIN node AS n ON n.node = a.target AND n.state = 'answered' AND n.origin IS NOT 'predicted'
+    JOIN node AS n ON n.node = a.target AND n.state = 'answered'
     WHERE a.purpose = 'sentinel_server' AND a.variant = 'running' AND a.result = 'no_permission'
     GROUP BY a.target
   )

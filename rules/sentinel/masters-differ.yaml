@@ -31,6 +31,7 @@ fix:
   - advice:
       - text: Identify the real master, which is the one with the replicas. If these are two separate deployments, keep
           both masters, rename one, and reset all Sentinels instead.
+        if: not in files
         on: one
         run: ROLE
       - on: other
@@ -38,10 +39,16 @@ fix:
       - text: >-
           Correct each Sentinel that reports the wrong master. Replace WRONG_SENTINEL with the Sentinel's address, and
           MASTER_HOST and MASTER_PORT with the real master's address.
+        if: not in files
         on: WRONG_SENTINEL
         run: SENTINEL REMOVE {name}
       - on: WRONG_SENTINEL
         run: SENTINEL MONITOR {name} {MASTER_HOST} {MASTER_PORT} {quorum}
+      - text: >-
+          Give all Sentinels the address of the one master (MASTER_HOST and MASTER_PORT), and make the other servers its
+          replicas. The Sentinels discover the replicas through the master.
+        if: in files
+        config: sentinel monitor {name} {MASTER_HOST} {MASTER_PORT} {quorum}
 cases:
   reported:
     # A failover may have happened between the pasted replies.

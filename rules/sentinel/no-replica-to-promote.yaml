@@ -48,6 +48,7 @@ sql: |
   LEFT JOIN kept AS k ON k.replica = r.replica
   LEFT JOIN authentication AS a ON a.origin = k.replica AND a.target = m.master AND a.variant = 'running'
   LEFT JOIN replication AS p ON p.node = m.master
+  WHERE m.may_lack_replicas IS NOT 1
   GROUP BY m.name, m.master
   HAVING SUM(COALESCE(r.priority > 0 AND r.down = 0 AND r.stale = 0, 0)) = 0
     -- A cache may be alone: it is watched so that clients find it. Where all are down, each is a finding of its own.
@@ -199,3 +200,7 @@ tests:
         - { node: "h:1", kind: no-replicas, peer: "m:1", text: x }
         - { node: "h:9", kind: other, peer: "m:1", text: x }
     expect: [{ case: reported, node: "h:1" }]
+  - name: files that may not describe the replicas
+    given:
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 0, may_lack_replicas: 1 }]
+    expect: []

@@ -66,6 +66,8 @@ fix:
         if: not reset_on
 cases:
   in_files:
+    subjects: { address: node, replica: node, master: shard }
+    explains: [network/announced-port-unused, network/announced-address-shared]
     sql: |
       SELECT c.closed_address AS address, m.master AS master, c.source AS place, c.port AS port,
         c.node AS replica

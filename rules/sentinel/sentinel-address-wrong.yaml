@@ -18,6 +18,7 @@ explain: |
   container, the local address is an internal address.
   To check manually: SENTINEL SENTINELS NAME on another Sentinel shows ip and port, with s_down.
 breaks: [sentinel_discovery]
+explains: [network/announced-port-unused]
 evidence:
   - { source: "{observer:node} SENTINEL SENTINELS {name}", text: "{address}, s_down" }
 falsepositives:

@@ -72,6 +72,25 @@ cases:
       GROUP BY m.deployment, m.name, m.my_id
       HAVING COUNT(DISTINCT m.node) > 1
     evidence: [{ source: "{place}", text: "sentinel myid {id}" }]
+  shared_file:
+    title: Several Sentinels use the same config file
+    severity: warning
+    key: [real_path]
+    subjects: [node, other]
+    breaks: []
+    sql: |
+      SELECT m.real_path AS real_path, COUNT(DISTINCT m.node) AS sentinels, MIN(m.node) AS node, MAX(m.node) AS other,
+        'same_host' AS assumption
+      FROM sentinel_monitor AS m
+      WHERE m.real_path IS NOT NULL
+      GROUP BY m.deployment, m.real_path
+      HAVING COUNT(DISTINCT m.node) > 1
+    message: "{sentinels:plural(Sentinel)} save their state in the same config file, {real_path}"
+    impact: "After a restart, the Sentinels have the same ID and count as one, so they cannot perform a failover."
+    evidence: [{ source: "{real_path}", text: "used by {node} and {other}" }]
+    fix:
+      - advice:
+          - text: Give each Sentinel its own copy of the config file, without a "sentinel myid" line.
 tests:
   - name: each has its own
     given: { sentinel: [{ node: "h:26379", id: cc }, { node: "h:26380", id: dd }] }
@@ -103,3 +122,12 @@ tests:
         - { node: "s:4" }
         - { node: "s:5" }
     expect: [{ case: in_files, node: "s:1", other: "s:2" }]
+  - name: one config file for two Sentinels, a file for one, and files that are not rewritten
+    given:
+      sentinel_monitor:
+        - { node: "s:1", real_path: /a }
+        - { node: "s:2", real_path: /a }
+        - { node: "s:3", real_path: /b }
+        - { node: "s:4" }
+        - { node: "s:5" }
+    expect: [{ case: shared_file, real_path: /a, sentinels: 2 }]

@@ -20,6 +20,7 @@ sql: |
       MIN(h.node) AS node, ROW_NUMBER() OVER (PARTITION BY h.name, h.master, h.setting ORDER BY COUNT(*) DESC,
         h.value) AS place
     FROM held AS h
+    WHERE h.value IS NOT NULL
     GROUP BY h.name, h.master, h.setting, h.value
   )
   SELECT o.name AS name, o.master AS master, o.setting AS setting, o.node AS node, o.value AS value, u.value AS usual,
@@ -46,6 +47,9 @@ fix:
     on: node
     run: [SENTINEL, SET, "{name}", "{setting}", "{usual}"]
     undo: [SENTINEL, SET, "{name}", "{setting}", "{value}"]
+  - advice:
+      - text: Set {setting} to the same value in the config files of all Sentinels.
+        if: in files
 tests:
   - name: one of three was left out
     given:
@@ -70,3 +74,9 @@ tests:
         - { node: "s:1", name: cache, master: "h:1", down_after_ms: 1000, quorum: 2, failover_timeout_ms: 180000 }
         - { node: "s:1", name: main, master: "a:1", down_after_ms: 2000, quorum: 2, failover_timeout_ms: 180000 }
     expect: [{ name: main, master: "h:1", setting: down-after-milliseconds, value: 9000, usual: 5000 }]
+  - name: a file whose value is known only at startup
+    given:
+      sentinel_master:
+        - { node: "s:1", name: main, master: "h:1", quorum: 2 }
+        - { node: "s:2", name: main, master: "h:1" }
+    expect: []

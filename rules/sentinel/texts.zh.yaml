@@ -187,6 +187,7 @@ masters-differ:
     - "确定真正的主节点，即带有从节点的那个。如果这是两套独立的部署，则应保留两个主节点，给其中一个改名，并重置所有 \
       Sentinel。"
     - "让每个记错主节点的 Sentinel（WRONG_SENTINEL）改为监控 MASTER_HOST 和 MASTER_PORT。"
+    - 让所有 Sentinel 监控同一个主节点（MASTER_HOST 和 MASTER_PORT），并把其他服务器设为它的从节点。
   cases:
     reported:
       fix:
@@ -443,6 +444,12 @@ sentinel-id-shared:
   cases:
     timeline:
       message: "{sentinels:number} 个同时运行的 Sentinel 在日志中给出相同的 ID，只被算作一个"
+    shared_file:
+      title: 多个 Sentinel 使用同一个配置文件
+      message: "{sentinels:number} 个 Sentinel 把状态保存在同一个配置文件 {real_path} 中"
+      impact: 重启之后它们的 ID 相同，只被算作一个，因此无法执行故障转移。
+      fix:
+        - 给每个 Sentinel 一份单独的配置文件，其中不要有“sentinel myid”一行。
 sentinels-unaware:
   title: 监视同一个主节点的 Sentinel 互不相识
   message: "Sentinel {node:node} 没有发现 Sentinel {other:node}，尽管两者监视同一个主节点"
@@ -490,7 +497,7 @@ settings-differ:
   impact: 故障转移比预期的晚，或者根本不会开始，取决于哪个 Sentinel 先发现。
   explain: "SENTINEL SET 只改变一个 Sentinel，不会通知其他 Sentinel。如果判定下线的时间不同，一个 Sentinel 认为主节点已下线，另一个要过很久才会同意。手动查看：\
     在每个 Sentinel 上执行 SENTINEL MASTER NAME。"
-  fix: ["把 {node} 改成与其他 Sentinel 相同的值"]
+  fix: ["把 {node} 改成与其他 Sentinel 相同的值", "在所有 Sentinel 的配置文件中把 {setting} 设为相同的值。"]
 tilt:
   title: Sentinel 进入了 TILT 模式，暂停故障转移
   message: "{node:node} 处于 TILT 模式：它被阻塞了两秒，或者时钟发生了跳变"

@@ -4,6 +4,7 @@ import Facts
 import Foundation
 import Hosts
 import Localization
+import Platform
 
 /// The targets of `fix`, split into config files, directories and running nodes.
 struct FileTargets {
@@ -15,7 +16,7 @@ struct FileTargets {
     /// Nil if no target is a file or directory.
     init?(_ targets: [String]) {
         let directories = targets.filter(Self.isDirectory)
-        let named = targets.filter { $0.hasSuffix(".conf") && !Self.isDirectory($0) }
+        let named = targets.filter { !Self.isDirectory($0) && ($0.hasSuffix(".conf") || Self.isServerFile($0)) }
         guard !directories.isEmpty || !named.isEmpty else { return nil }
         self.directories = directories.map(Self.absolute)
         files = named.map(Self.absolute)
@@ -53,6 +54,11 @@ struct FileTargets {
     private static func isDirectory(_ path: String) -> Bool {
         var isDirectory: ObjCBool = false
         return FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory) && isDirectory.boolValue
+    }
+
+    /// Whether `scan` would read the file in place, as it does a compose file or a start script.
+    private static func isServerFile(_ path: String) -> Bool {
+        FileTree().isFile(absolute(path)) && Inputs([path]).files == [absolute(path)]
     }
 
     private static func absolute(_ path: String) -> String { URL(fileURLWithPath: path).standardizedFileURL.path }

@@ -40,7 +40,7 @@ package struct ConfigLines: Sendable {
     /// Whether the file is pasted text from which lines or values may have been left out.
     private(set) var isExcerpt = false
     /// Which part of the files could not be examined, and why.
-    private(set) var skipped: String?
+    private(set) var gap: InputGap?
     /// Settings whose values are known only when the server starts.
     private(set) var unresolvedSettings: Set<String> = []
     /// When the newest of these files was written, Unix time.
@@ -111,7 +111,10 @@ package struct ConfigLines: Sendable {
         guard names.contains(where: { unexpandedVariables?[$0] != nil }),
             let directive = ConfigFile(text: line.text).directives.first, KnownDirectives.contains(directive.name)
         else {
-            skipped = "\(FilePath.name(of: line.place.file)):\(line.place.line) has a placeholder"
+            gap = InputGap(
+                "\(FilePath.name(of: line.place.file)):\(line.place.line) has a placeholder",
+                remedy: .render
+            )
             return
         }
         let at = (line.place.file, line.place.line)
@@ -176,8 +179,8 @@ package struct ConfigLines: Sendable {
             if includer == nil { isReadable = true }
             modificationTime = [modificationTime, files.modificationTime(of: file)].compactMap { $0 }.max()
             if source.map(\.text) == [.unknown] {
-                skipped =
-                    "a script writes \(FilePath.name(of: file).known ?? "a config file"), so its content is unknown"
+                let name = FilePath.name(of: file).known ?? "a config file"
+                gap = InputGap("a script writes \(name), so its content is unknown", remedy: .scanRunning)
             }
             return read(source, above: above + [real])
         }
@@ -187,7 +190,7 @@ package struct ConfigLines: Sendable {
         } catch {
             if error.mayExistElsewhere, includer != nil {
                 isPartial = true
-                skipped = "the included file \(file) is not among the examined files"
+                gap = InputGap("the included file \(file) is not among the examined files", remedy: .addFile)
                 return
             }
             if failure == nil { failure = error }

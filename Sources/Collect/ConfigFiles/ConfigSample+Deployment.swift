@@ -9,7 +9,7 @@ extension ConfigSample {
     /// Whether the server runs in a container with its own network namespace.
     var hasOwnNetwork: Bool { container?.usesHostNetwork == false }
 
-    private var hasOwnLoopback: Bool { hasOwnNetwork && container?.sharesNetworkOf == nil }
+    var hasOwnLoopback: Bool { hasOwnNetwork && container?.sharesNetworkOf == nil }
 
     /// Whether the file configures a Sentinel.
     package var isSentinel: Bool { start?.isSentinel ?? (last("sentinel") != nil && !isYes("cluster-enabled")) }
@@ -38,6 +38,9 @@ extension ConfigSample {
         else { return nil }
         return Endpoint(host: arguments[0], port: Int(port))
     }
+
+    /// Whether something that could not be read may make the server a replica.
+    var hasUnknownRole: Bool { !isComplete || lines.unresolvedSettings.contains("replicaof") }
 
     func path(of directive: String) -> String? { text(directive).map { FilePath.absolute($0, in: dataDirectory) } }
 
@@ -71,6 +74,7 @@ extension ConfigSample {
     ///
     /// `isAssumed` is set for a master whose port matches and whose files give no address at all.
     func server(at address: Endpoint, among servers: [ConfigSample]) -> (config: ConfigSample, isAssumed: Bool)? {
+        let address = Endpoint(host: container?.links[address.host] ?? address.host, port: address.port)
         let others = servers.filter { !$0.isSentinel && $0.file != file }
         // The name of a container with a single server identifies that server, even if the port is wrong.
         if let named = others.filter({ addresses($0, by: address) }).only { return (named, false) }
@@ -94,6 +98,12 @@ extension ConfigSample {
         return possible.only.map { ($0, !(address.isOnlyLocal && $0.hasOwnNetwork)) }
     }
 
+    /// The name of the server that this one reaches at an address, or else the address.
+    func name(ofServerAt address: Endpoint, among servers: [ConfigSample]) -> NodeName {
+        let name = server(at: address, among: servers)?.config.node
+        return NodeName(name?.endpoint ?? externalAddress(address))
+    }
+
     /// Arguments that refer to a variable that the pod does not define; the text is its name.
     var variableProblems: [ConfigLines.Problem] {
         (container?.undefinedVariables ?? [:]).sorted { $0.key < $1.key }.map { name, place in
@@ -111,12 +121,16 @@ extension ConfigSample {
             && ([target.name] + target.aliases).contains(address.host)
     }
 
-    /// Why this server can't connect to the container at an address; nil unless the failure is certain.
+    /// Why this server can't connect to another one at an address; nil unless the failure is certain.
     func networkObstacle(to other: ConfigSample, at address: Endpoint) -> (result: ProbeResult, why: String)? {
+        if !other.hasOwnNetwork, other.remoteAccess == .loopback, address.hostIsAddress, !address.isOnlyLocal {
+            return (.refused, "the master listens only on a loopback address")
+        }
         guard isComplete, addresses(other, by: address), let own = container?.networks,
             let target = other.container, let networks = target.networks
         else { return nil }
-        if own.isDisjoint(with: networks), !address.hostIsAddress {
+        // Another compose file may refer to the same network by another name.
+        if own.isDisjoint(with: networks), !address.hostIsAddress, start?.deployment == other.start?.deployment {
             return (.unresolvable, "the two services have no network in common")
         }
         // Another image may run a proxy next to the server.
@@ -138,6 +152,13 @@ extension ConfigSample {
             && versionNumber >= 60_200
     }
 
+    /// Identifies the config file that the server is started with, unless the server cannot rewrite that file.
+    var rewrittenFile: String? {
+        guard let start, let path = start.config, !isFileMountedAlone, start.files.mount(of: path)?.isReadOnly != true
+        else { return nil }
+        return files.identity(path).known
+    }
+
     /// Where the port of this Sentinel is published, if it gives clients an address of the containers' network.
     func publication(ofSentinelFor master: ConfigSample, at host: String) -> String? {
         guard isComplete, hasOwnNetwork, master.hasOwnNetwork, master.matches(name: host),
@@ -151,8 +172,24 @@ extension ConfigSample {
         ([host] + (container?.aliases ?? []) + (hasOwnNetwork ? [] : boundAddresses)).contains(name)
     }
 
-    /// The address that results from the announce settings of a replica or Sentinel; nil without a known host.
-    func announcedAddress(host: String?, port announcedPort: String?) -> Endpoint? {
+    /// The directive with the host that the server announces.
+    var announceDirective: String {
+        isSentinel ? "sentinel" : clusterEnabled == true ? "cluster-announce-ip" : "replica-announce-ip"
+    }
+
+    /// The address that the server announces as a cluster node, replica or Sentinel; nil if none is set or known.
+    var announced: Endpoint? {
+        if let settings = sentinel?.settings {
+            return announcedAddress(host: settings["announce-ip"]?.reveal(), port: settings["announce-port"]?.reveal())
+        }
+        let prefix = clusterEnabled == true ? "cluster-announce-" : "replica-announce-"
+        guard !lines.unresolvedSettings.contains(where: { $0.hasPrefix(prefix) }) else { return nil }
+        let announcedPort = text(prefix + "port").flatMap { $0 == "0" ? nil : $0 }
+        let ownHost = clusterEnabled == true && announcedPort != nil ? host : nil
+        return announcedAddress(host: text(prefix + "ip") ?? ownHost, port: announcedPort)
+    }
+
+    private func announcedAddress(host: String?, port announcedPort: String?) -> Endpoint? {
         let port = announcedPort == nil || announcedPort == "0" ? port : announcedPort.flatMap { Int($0) }
         guard isComplete, let host = host.flatMap(Endpoint.plainHost), let port else { return nil }
         return Endpoint(host: host, port: port)
@@ -170,9 +207,7 @@ extension ConfigSample {
 
     /// The address that this replica announces, if the replica is unreachable there.
     private func unreachableReplicaAddress(among servers: [ConfigSample]) -> String? {
-        guard master != nil, !lines.unresolvedSettings.contains("replica-announce-port"),
-            let address = announcedAddress(host: text("replica-announce-ip"), port: text("replica-announce-port"))
-        else { return nil }
+        guard master != nil, let address = announced else { return nil }
         return isUnreachable(at: address, among: servers) ? address.description : nil
     }
 
@@ -224,18 +259,29 @@ extension ConfigSample {
             conflictAt: container.conflict?.reservation.place.description,
             conflictWith: container.conflict?.service,
             closedAddress: unreachableReplicaAddress(among: servers),
-            admitsAll: admitsAll,
             unusedVolume: unusedVolume,
             unreadConfig: unreadConfig(among: servers)
         )
     }
 
-    /// Whether the server accepts commands from other hosts without a password; nil if that is unknown.
-    var admitsAll: Bool? {
+    /// How the server treats a client on another host; nil if that is unknown.
+    var remoteAccess: RemoteAccess? {
         guard isComplete, !lines.unresolvedSettings.contains("bind") else { return nil }
+        if isOnlyLocal || port == 0 { return .loopback }
+        if hasPassword || tlsPort != nil { return .authenticated }
         // A Sentinel starts with protected mode off (`initSentinelConfig` in `sentinel.c`).
-        let isProtected = last("protected-mode") == nil ? !isSentinel : isYes("protected-mode")
-        return !isProtected && !hasPassword && !isOnlyLocal && tlsPort == nil
+        guard last("protected-mode") == nil ? !isSentinel : isYes("protected-mode") else { return .open }
+        // The start scripts of other images may turn protected mode off.
+        if let container, container.image.family != .official { return nil }
+        guard last("bind") != nil else { return .protected }
+        return isVersion(atLeast: 70_000).map { $0 ? .protected : .open } ?? .protectedSince7
+    }
+
+    /// Compares the server's version with a number such as 70000; nil if the files do not decide.
+    func isVersion(atLeast number: Int) -> Bool? {
+        if let release { return release.version.number >= number }
+        guard let oldest = container?.image.oldestVersion, oldest >= number else { return nil }
+        return true
     }
 
     private func announcementKind(among servers: [ConfigSample]) -> String? {

@@ -30,10 +30,12 @@ extension ConfigSample {
             inContainer: container != nil,
             isLocal: files.isLocalHost,
             directoryAssumed: isDataDirectoryAssumed,
-            roleUnknown: !isComplete || lines.unresolvedSettings.contains("replicaof"),
+            roleUnknown: hasUnknownRole,
             executable: release?.description,
             flavour: release?.version.flavour.rawValue,
-            versionNumber: release?.version.number
+            versionNumber: release?.version.number,
+            startFile: start?.place.file,
+            remoteAccess: remoteAccess
         )
     }
 

@@ -121,7 +121,7 @@ package struct ConfigSample: Sendable {
         }
     }
 
-    private func number(_ name: String) -> Int? {
+    func number(_ name: String) -> Int? {
         text(name).flatMap { Int($0) }.flatMap { (0...65535).contains($0) ? $0 : nil }
     }
 
@@ -167,16 +167,6 @@ package struct ConfigSample: Sendable {
     /// The bind address that identifies its host.
     var boundHost: String? { boundAddresses.first { HostKind($0) == .network } }
 
-    /// The address that it would announce, if set.
-    var announced: Endpoint? {
-        let ip = text("cluster-announce-ip"), port = number("cluster-announce-port").flatMap { $0 == 0 ? nil : $0 }
-        guard ip != nil || port != nil, !lines.unresolvedSettings.contains(where: { $0.hasPrefix("cluster-announce") })
-        else {
-            return nil
-        }
-        return (port ?? self.port).map { Endpoint(host: ip ?? host, port: $0) }
-    }
-
     /// Whether the server is reachable only from its own host.
     package var isOnlyLocal: Bool { bind.isOnlyLoopback }
 
@@ -221,6 +211,12 @@ package struct ConfigSample: Sendable {
     }
 
     package var nodesFile: String { text("cluster-config-file") ?? "nodes.conf" }
+
+    /// The file and line of a setting; the line is nil for a default value.
+    func location(of name: String) -> (file: String, line: Int?) {
+        let line = last(name)
+        return (line?.file ?? file, line?.number)
+    }
 
     /// Where a setting is defined, for evidence.
     func place(_ name: String) -> String { last(name).map { "\($0.file):\($0.number)" } ?? file }

@@ -16,6 +16,7 @@ struct Deployments {
     /// Data and ACL files that belong to no server.
     private(set) var loose = FileSample()
     private var rows: [String: InputFact] = [:]
+    private var defaultRows: [String: InputFact] = [:]
     private let disk: FileTree
     private let foreign: Set<String>
     /// The files that were copied from pasted text, by path.
@@ -45,7 +46,9 @@ struct Deployments {
                 root: directory,
                 areNamed: false
             )
-            if !isComplete { skip(directory, kind: "unknown", reason: "too many files to search; scan a subdirectory") }
+            if !isComplete {
+                skip(directory, kind: "unknown", reason: "too many files to search; scan a subdirectory", remedy: nil)
+            }
         }
         if let first = files.first {
             let common = files.map { FilePath.parts(FilePath.directory(of: $0)) }
@@ -53,18 +56,27 @@ struct Deployments {
             survey(files, root: "/" + common.joined(separator: "/"), areNamed: true)
         }
         var seen: Set<String> = []
-        servers = Self.named(
-            servers.filter { seen.insert($0.start == nil ? disk.identity($0.file) : $0.file).inserted }
-        )
+        let distinct = servers.filter { seen.insert($0.start == nil ? disk.identity($0.file) : $0.file).inserted }
+        servers = Self.named(Layout.joiningMasters(distinct))
         describe()
+        // Without any other file, the caller looks for logs and pasted text instead.
+        if rows.values.contains(where: { !["unknown", "log"].contains($0.kind) }) {
+            rows.merge(defaultRows) { own, _ in own }
+        }
     }
 
     private mutating func note(_ path: String, kind: String, detail: String? = nil) {
         rows[path] = InputFact(path: path, kind: kind, detail: detail)
     }
 
-    private mutating func skip(_ path: String, kind: String, reason: String) {
-        rows[path] = InputFact(path: path, kind: kind, detail: reason, skipped: reason)
+    private mutating func skip(_ path: String, kind: String, reason: String, remedy: InputRemedy?) {
+        rows[path] = InputFact(path: path, kind: kind, detail: reason, skipped: reason, remedy: remedy)
+    }
+
+    /// Records that only a part of a listed file could be examined.
+    private mutating func note(_ gap: InputGap, in path: String) {
+        rows[path]?.skipped = gap.reason
+        rows[path]?.remedy = gap.remedy
     }
 
     private func isForeign(_ path: String) -> Bool { foreign.contains { FilePath.isWithin(path, of: $0) } }
@@ -100,9 +112,11 @@ struct Deployments {
             in: Layout.attaching(kinds[.nodesConf] ?? [], to: Layout.distinct(started).filter { !$0.joinsLayout })
         )
         let read = Set(started.flatMap(\.sources)).union(project.used)
-        for path in kinds[.template] ?? [] { skip(path, kind: "template", reason: "a template with placeholders") }
+        for path in kinds[.template] ?? [] {
+            skip(path, kind: "template", reason: "a template for a config file", remedy: .render)
+        }
         for path in kinds[.notes] ?? [] {
-            skip(path, kind: "unknown", reason: "settings mixed with other text; to check it, pass it with --conf")
+            skip(path, kind: "unknown", reason: "settings mixed with other text", remedy: .nameConfig)
         }
         let idle = configs.filter { !read.contains($0) }
         arrange(idle, with: started, nodesConfs: kinds[.nodesConf] ?? [], root: root, areNamed: areNamed)
@@ -114,19 +128,45 @@ struct Deployments {
             }
         }
         for path in configs where read.contains(path) && rows[path] == nil {
-            skip(path, kind: "config", reason: "a script changes or uses the file; to check it as it is, scan it alone")
+            skip(path, kind: "config", reason: "a script changes or uses the file", remedy: .scanRunning)
         }
         addLoose(kinds, areExamined: areNamed || servers.count == before)
-        for (path, reason) in project.uncertainties {
+        for path in project.generators.subtracting(project.used) {
+            skip(path, kind: "script", reason: "writes a config file, whose content is unknown", remedy: .scanRunning)
+        }
+        for (path, gap) in project.gaps {
             if servers.contains(where: { $0.start?.place.file == path }) {
-                rows[path]?.skipped = reason
+                note(gap, in: path)
             } else {
-                skip(path, kind: "unknown", reason: reason)
+                skip(path, kind: "unknown", reason: gap.reason, remedy: gap.remedy)
             }
         }
+        listRemaining(kinds, used: project.used, starters: Set(starts.map(\.place.file)))
         if areNamed {
-            for path in paths where rows[path] == nil && !servers.contains(where: { $0.sources.contains(path) }) {
+            for path in paths
+            where rows[path] == nil && !project.used.contains(path)
+                && !servers.contains(where: { $0.sources.contains(path) })
+            {
                 note(path, kind: "unknown", detail: "starts no Redis or Valkey server")
+            }
+        }
+    }
+
+    /// Prepares a row for each file that mentions a server, in case that the file gets no other.
+    private mutating func listRemaining(_ kinds: [FileKind: [String]], used: Set<String>, starters: Set<String>) {
+        for kind in Array(Self.holders.keys) + [.otherLauncher] {
+            for path in kinds[kind] ?? [] where isRelevant(path) {
+                let row =
+                    if used.contains(path) {
+                        InputFact(path: path, kind: Self.holders[kind] ?? "script", detail: "used by another file")
+                    } else if starters.contains(path) {
+                        InputFact(path: path, kind: "other", detail: "starts the same servers as another file")
+                    } else if kind == .otherLauncher {
+                        InputFact(path: path, kind: "other", detail: "commands in this format are not interpreted")
+                    } else {
+                        InputFact(path: path, kind: "other", detail: "no command that starts a server was recognized")
+                    }
+                defaultRows[path] = row
             }
         }
     }
@@ -156,7 +196,7 @@ struct Deployments {
             container.isDescribed = false
             found.append((path, "script", project.withStepBudget(for: path) { project.starts(in: container) }))
         }
-        found += (scripts + units).filter { !project.used.contains($0.0) }
+        found += scripts.filter { !project.used.contains($0.0) } + units
         return found.flatMap { path, kind, starts in
             if !starts.isEmpty { note(path, kind: kind) }
             return starts.map { start in
@@ -180,7 +220,12 @@ struct Deployments {
                 !text.mentions("# Source:"), !text.mentions("services:")
             {
                 if text.mentions("containers:") {
-                    skip(path, kind: "template", reason: "render the template first: helm template … | rcdoctor scan -")
+                    skip(
+                        path,
+                        kind: "template",
+                        reason: "render the template first: helm template … | rcdoctor scan -",
+                        remedy: .render
+                    )
                 }
                 continue
             }
@@ -214,7 +259,7 @@ struct Deployments {
             found.append((path, "manifest", starts))
         }
         for path in configMaps.subtracting(manifests.used) {
-            project.recordUncertainty(path, reason: "no pod in the examined files mounts this ConfigMap")
+            project.record(InputGap("no pod in the examined files mounts this ConfigMap", remedy: .addFile), in: path)
         }
         for path in manifests.used where !names.isEmpty && isRelevant(path) && rows[path] == nil {
             note(path, kind: "manifest", detail: "pod settings")
@@ -230,7 +275,10 @@ struct Deployments {
         if let path = start.config, FileTree(start.files).modificationTime(of: path) == nil {
             // The file is installed somewhere else, or the script is started in another directory.
             if start.container == nil, let copy = Layout.bestMatch(for: path, among: configs) {
-                if FilePath.isWithin(start.directory, of: project.files.root) {
+                // An absolute path says nothing about the working directory.
+                if FilePath.isWithin(start.directory, of: project.files.root),
+                    FilePath.isWithin(path, of: project.files.root)
+                {
                     let name = String(path.trimmingPrefix(start.directory))
                     start.directory =
                         copy.hasSuffix(name) ? String(copy.dropLast(name.count)) : FilePath.directory(of: copy)
@@ -240,8 +288,12 @@ struct Deployments {
             } else {
                 // Any other word may be a password.
                 let name = path.known.map(FilePath.name).flatMap { $0.hasSuffix(".conf") ? $0 : nil } ?? "a config file"
-                let reason = "starts a server with \(name), which is not among the examined files"
-                project.recordUncertainty(start.place.file, reason: reason)
+                let isMountedFromOutside =
+                    start.files.mount(of: path) != nil && start.files.onDisk(path) == nil
+                    && start.files.location(path).hasPrefix("/")
+                let place = isMountedFromOutside ? "mounted from outside" : "not among"
+                let reason = "starts a server with \(name), which is \(place) the examined files"
+                project.record(InputGap(reason, remedy: path.isKnown ? .addFile : .scanRunning), in: start.place.file)
                 guard !start.options.isEmpty else { return nil }
                 start.config = nil
                 start.isComplete = false
@@ -271,20 +323,22 @@ struct Deployments {
             skip(
                 config.file,
                 kind: "config",
-                reason: "sets no port and is not included by another file; to check it, scan it alone"
+                reason: "sets no port and is not included by another file",
+                remedy: .nameConfig
             )
         }
         let configs = nodes.filter { rows[$0.file]?.kind != "unknown" } + Layout.distinct(started).filter(\.joinsLayout)
-        let layout = Layout(configs, nodesConfs: nodesConfs, root: root, areNamed: areNamed)
+        let layout = Layout(configs, started: started, nodesConfs: nodesConfs, root: root, areNamed: areNamed)
         servers += layout.servers
         for config in layout.spares {
             let reason = "appears to be an example or a backup"
-            let isCovered = config.isStock || layout.servers.contains { $0.port == config.port }
+            let isCovered = config.isStock || (layout.servers + started).contains { $0.port == config.port }
             rows[config.file] = InputFact(
                 path: config.file,
                 kind: "spare",
                 detail: reason,
-                skipped: isCovered ? nil : reason
+                skipped: isCovered ? nil : reason,
+                remedy: isCovered ? nil : .nameConfig
             )
         }
     }
@@ -331,16 +385,9 @@ struct Deployments {
         for (kind, name) in [
             (FileKind.nodesConf, "nodes_conf"), (.acl, "acl"), (.rdb, "rdb"), (.aof, "aof"), (.log, "log"),
         ] {
-            if areExamined, kind != .log {
-                for path in kinds[kind] ?? [] { note(path, kind: name) }
-            } else {
-                for path in paths(kind) {
-                    skip(
-                        path,
-                        kind: name,
-                        reason: "no config file refers to this path; to check the file, scan it alone"
-                    )
-                }
+            for path in kinds[kind] ?? [] { note(path, kind: name) }
+            for path in paths(kind) where !areExamined || kind == .log {
+                skip(path, kind: name, reason: "no config file refers to this path", remedy: .nameFile)
             }
         }
         guard areExamined else { return }
@@ -416,8 +463,11 @@ struct Deployments {
         for config in servers {
             let path = config.start?.place.file ?? config.file
             guard rows[path]?.skipped == nil, rows[path]?.kind != "nodes_conf" else { continue }
-            rows[path]?.skipped =
-                config.lines.skipped ?? (config.lines.isPartial ? "some settings are known only at startup" : nil)
+            if let gap = config.lines.gap {
+                note(gap, in: path)
+            } else if config.lines.isPartial {
+                note(InputGap("some settings are known only at startup", remedy: .scanRunning), in: path)
+            }
         }
     }
 }

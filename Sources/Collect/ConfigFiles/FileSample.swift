@@ -14,6 +14,7 @@ package struct FileSample: Sendable {
     package var inputs: [InputFact] = []
     package var containers: [ContainerFact] = []
     package var monitors: [SentinelMonitorFact] = []
+    package var addresses: [ConfiguredAddressFact] = []
     package var relations: [ServerRelationFact] = []
     /// The outcome of reading them, and what could not be collected.
     package var collections: [CollectionFact] = []
@@ -30,6 +31,7 @@ package struct FileSample: Sendable {
         inputs += other.inputs
         containers += other.containers
         monitors += other.monitors
+        addresses += other.addresses
         relations += other.relations
         collections += other.collections
     }
@@ -62,6 +64,7 @@ package struct FileSample: Sendable {
         try writer.add(inputs)
         try writer.add(containers)
         try writer.add(monitors)
+        try writer.add(addresses)
         try writer.add(relations)
         try writer.add(collections)
     }

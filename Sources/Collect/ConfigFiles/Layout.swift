@@ -15,14 +15,19 @@ struct Layout {
     private(set) var servers: [ConfigSample] = []
     private(set) var spares: [ConfigSample] = []
 
-    /// - Parameter nodesConfs: the paths of all nodes.conf files that were found.
-    init(_ configs: [ConfigSample], nodesConfs: [String], root: String, areNamed: Bool) {
+    /// - Parameters:
+    ///   - started: the servers that have a start command.
+    ///   - nodesConfs: the paths of all nodes.conf files that were found.
+    init(_ configs: [ConfigSample], started: [ConfigSample], nodesConfs: [String], root: String, areNamed: Bool) {
         let directories = Dictionary(grouping: configs, by: \.directory)
         let hasUnmarked = !configs.allSatisfy(Self.isMarkedAsSpare)
+        let withState = Self.attaching(nodesConfs, to: configs).filter { $0.files.isFile($0.nodesPath) }
+        let inUse = Dictionary(grouping: started + withState, by: \.node)
         spares = configs.filter { config in
             !areNamed && config.start == nil && config.isReadable
                 && (hasUnmarked && Self.isMarkedAsSpare(config)
-                    || Self.isCopy(config, in: directories[config.directory] ?? []))
+                    || Self.isCopy(config, in: directories[config.directory] ?? [])
+                    || Self.isOriginal(config, of: inUse[config.node] ?? []))
         }
         let unused = Set(spares.map(\.file))
         let used = Self.attaching(nodesConfs, to: configs.filter { !unused.contains($0.file) })
@@ -102,6 +107,20 @@ struct Layout {
         let others = group.filter { $0.file != config.file && $0.isSentinel == config.isSentinel }
         let isFollowed = group.contains { $0.masterAddresses.contains { $0.port == config.port } }
         return !isFollowed && !isNumbered(config) && others.count > 1 && others.allSatisfy(isNumbered)
+    }
+
+    /// Whether a cluster node's file is only the original of another file, which has a start command or a nodes.conf.
+    ///
+    /// - Parameter inUse: such files for the same address.
+    private static func isOriginal(_ config: ConfigSample, of inUse: [ConfigSample]) -> Bool {
+        // A file that is named like the others belongs to a node whose port was not changed.
+        config.clusterEnabled == true && !inUse.isEmpty && !config.files.isFile(config.nodesPath)
+            && inUse.allSatisfy { other in
+                let path = other.ownFile ?? other.file
+                let isDeeper = FilePath.parts(path).count > FilePath.parts(config.file).count
+                let isNumbered = path.count(where: \.isNumber) >= config.file.count(where: \.isNumber) + 4
+                return other.clusterEnabled == true && (isDeeper || isNumbered)
+            }
     }
 
     /// Tells hosts apart where the files themselves do not: by the address in nodes.conf, or by their directories if
@@ -185,6 +204,36 @@ struct Layout {
             config.deployment = config.deployment.map { $0 + " (standalone)" }
             return config
         }
+    }
+
+    /// Moves a deployment that has only Sentinels and replicas into the neighboring one that has their master.
+    ///
+    /// Sentinels often have a script, a compose file or a directory of their own.
+    static func joiningMasters(_ servers: [ConfigSample]) -> [ConfigSample] {
+        var deployments = servers.grouped(by: \.deployment)
+        for (index, followers) in deployments.enumerated()
+        where followers.allSatisfy({ !$0.masterAddresses.isEmpty }) {
+            let candidates = deployments.indices.filter { $0 != index && canJoin(followers, to: deployments[$0]) }
+            guard let target = candidates.only else { continue }
+            for var follower in deployments[index] {
+                follower.deployment = deployments[target].first?.deployment
+                deployments[target].append(follower)
+            }
+            deployments[index] = []
+        }
+        return deployments.flatMap(\.self)
+    }
+
+    private static func canJoin(_ followers: [ConfigSample], to others: [ConfigSample]) -> Bool {
+        guard let follower = followers.first, let other = others.first, other.clusterEnabled != true else {
+            return false
+        }
+        let paths = [follower, other].map { FilePath.parts($0.start?.place.file ?? $0.file) }
+        let commonDepth = zip(paths[0], paths[1]).prefix { $0 == $1 }.count
+        return paths.allSatisfy { $0.count - commonDepth <= 3 } && follower.container?.isPod == other.container?.isPod
+            && Set(followers.map(\.node)).isDisjoint(with: others.map(\.node))
+            && !(followers.contains(where: \.isSentinel) && others.contains(where: \.isSentinel))
+            && follower.masterAddresses.contains { follower.server(at: $0, among: others) != nil }
     }
 
     /// Returns the config that shares the longest path suffix with `path`; nil for no match or a tie.

@@ -1,18 +1,26 @@
 import ClusterModel
 import Deployments
-package import Facts
+import Facts
 package import Nodes
 import Platform
 import ServerConnection
 
-/// The servers that config files describe: their settings, users, and the roles and members that they start with.
+/// One cluster or replication group that config files describe, with the settings, users and roles that it starts with.
 ///
 /// They fill the same tables as running servers, so that the same rules read them. What only a running server knows,
 /// such as the state of a link or the number of its replicas, stays unknown.
 package struct OfflineCluster {
-    package private(set) var nodes: [NodeSample] = []
+    private var nodes: [NodeSample] = []
     /// Predicted results of replication and address probes.
-    package private(set) var probes: [ProbeFact] = []
+    private var probes: [ProbeFact] = []
+    private var aliases: [Alias] = []
+
+    /// What a scan would collect from the servers.
+    package var sample: LiveSample {
+        var sample = LiveSample(nodes: nodes, probes: probes)
+        sample.aliases = aliases
+        return sample
+    }
 
     /// A server and the contents of its files.
     private struct Server {
@@ -28,7 +36,6 @@ package struct OfflineCluster {
         var name: NodeName { NodeName(endpoint) }
         var nodesFile: String { config.files.identity(config.nodesPath) }
         var own: ClusterNode? { view.first(where: \.isMyself) }
-        var hasUnknownRole: Bool { config.lines.unresolvedSettings.contains("replicaof") }
         /// Whether all its users and passwords are known.
         var hasKnownCredentials: Bool {
             config.isComplete
@@ -38,30 +45,22 @@ package struct OfflineCluster {
         package func user(_ name: String) -> ACLRules? { users.first { $0.user == name } }
     }
 
-    package init(_ files: FileSample) {
-        // The rules for running servers assume that all servers form one cluster.
-        let main = Deployments.main(of: files.configs)
-        let configs = files.configs.filter {
-            let deployment = $0.deployment ?? ""
-            return deployment == main
-        }
-        let isCluster = configs.contains { $0.clusterEnabled == true }
-        let users = Dictionary(files.aclFiles.map { ($0.node, $0.rules) }) { first, _ in first }
-        let data = Dictionary(files.dataFiles.map { ($0.node, $0.aofBytes) }) { first, _ in first }
-        var seen: Set<Endpoint> = []
-        var servers: [Server] = []
-        // A lone server among those of a cluster, and a second one at the same address, are findings about files.
-        for config in configs where config.isReadable && (config.clusterEnabled == true) == isCluster {
-            guard let endpoint = config.node.endpoint, !config.isSentinel, seen.insert(endpoint).inserted
-            else { continue }
-            servers.append(
-                Server(
-                    config: config,
-                    endpoint: endpoint,
-                    users: config.usersAtStartup(defined: users[config.node] ?? []),
-                    aofBytes: data[config.node] ?? 0,
-                    view: isCluster ? Self.view(config) : []
-                )
+    /// Models every server that has an address; the largest group of the main deployment comes first.
+    package static func all(in files: FileSample) -> [OfflineCluster] {
+        ServerGroup.all(files.configs).map { OfflineCluster($0, files: files) }
+    }
+
+    private init(_ group: ServerGroup, files: FileSample) {
+        let isCluster = group.members.contains { $0.clusterEnabled == true }
+        let servers = group.members.filter { !$0.isSentinel }.compactMap { config -> Server? in
+            let name = config.node
+            guard let endpoint = name.endpoint else { return nil }
+            return Server(
+                config: config,
+                endpoint: endpoint,
+                users: config.usersAtStartup(defined: files.aclFiles.first { $0.node == name }?.rules ?? []),
+                aofBytes: files.dataFiles.first { $0.node == name }?.aofBytes ?? 0,
+                view: isCluster ? Self.view(config) : []
             )
         }
         if isCluster {
@@ -73,12 +72,12 @@ package struct OfflineCluster {
             for (name, address) in agreement.formerAddresses { note(name, isExpectedAt: address, result: .refused) }
             noteAnnouncements(servers)
         } else {
-            servers = Self.largestGroup(of: servers)
-            for server in servers {
-                add(server, view: nil, master: Self.master(of: server, among: servers))
-            }
+            for server in servers { add(server, view: nil, master: group.masters[server.name]?.endpoint) }
         }
         predictReplication(servers)
+        let sentinels = OfflineSentinels(of: group)
+        nodes += sentinels.nodes
+        aliases = sentinels.aliases
     }
 
     private static func view(_ config: ConfigSample) -> [ClusterNode] {
@@ -124,31 +123,6 @@ package struct OfflineCluster {
             server.view = [line]
             return server
         }
-    }
-
-    /// Returns the largest replication group; unrelated servers, such as a cache and a queue, may differ.
-    private static func largestGroup(of servers: [Server]) -> [Server] {
-        var masters: [NodeName: NodeName] = [:]
-        for server in servers { masters[server.name] = master(of: server, among: servers).map(NodeName.init) }
-        func top(_ server: Server) -> NodeName {
-            // Replication may form a cycle.
-            let chain = Array(sequence(first: server.name) { masters[$0] }.prefix(16))
-            return chain.count < 16 ? chain[chain.count - 1] : chain.suffix(8).min() ?? server.name
-        }
-        // Replicas whose master is not known may replicate from any of the servers.
-        guard !servers.contains(where: \.hasUnknownRole) else { return servers }
-        let workloads = Dictionary(grouping: servers) { $0.config.container?.workload ?? $0.name.text }
-        let groups = Dictionary(grouping: servers) { server in
-            top(workloads[server.config.container?.workload ?? server.name.text]?.first ?? server)
-        }
-        return groups.max { ($0.value.count, $1.key) < ($1.value.count, $0.key) }?.value ?? []
-    }
-
-    /// The master of a replica outside a cluster.
-    private static func master(of server: Server, among servers: [Server]) -> Endpoint? {
-        guard let advertised = server.config.master else { return nil }
-        let master = server.config.server(at: advertised, among: servers.map(\.config))?.config
-        return master.flatMap { $0.node.endpoint } ?? advertised
     }
 }
 
@@ -230,10 +204,7 @@ extension OfflineCluster {
     ) {
         var node = NodeSample(endpoint: server.endpoint, seed: false, state: .answered)
         node.config = Self.settings(server)
-        node.settingLocation = { [config = server.config] name in
-            let line = config.last(name)
-            return (line?.file ?? config.file, line?.number)
-        }
+        node.settingLocation = server.config.location
         node.origin = .predicted
         node.nodes = view
         node.certificate = server.config.tlsFile("tls-cert-file").flatMap { ServerCertificate(pem: $0) }

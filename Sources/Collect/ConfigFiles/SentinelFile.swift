@@ -21,6 +21,8 @@ struct SentinelFile: Sendable {
         var knownSentinels: [Endpoint] = []
         var knownReplicas: [Endpoint] = []
         var configEpoch = 0
+        /// In milliseconds, by option; a value that is not known is left out.
+        var timeouts: [String: Int] = [:]
 
         var address: Endpoint? { host.isKnown ? port.map { Endpoint(host: host, port: $0) } : nil }
     }
@@ -40,13 +42,15 @@ struct SentinelFile: Sendable {
         "announce-hostnames": (1...1, false, 60_200),
     ]
 
+    private static let defaultTimeouts = ["down-after-milliseconds": 30_000, "failover-timeout": 180_000]
+
     private static let hostNameRefusal =
         "Sentinel 6.2 and later accepts a host name only with 'sentinel resolve-hostnames yes'"
 
     private(set) var monitors: [Monitor] = []
     private(set) var problems: [ConfigLines.Problem] = []
     /// The values of the options that belong to no master; one of them is a password.
-    fileprivate var settings: [String: Secret] = [:]
+    private(set) var settings: [String: Secret] = [:]
     /// Whether every line could be read, so that an absent option is known to be unset.
     private let isComplete: Bool
     private let release: ServerRelease?
@@ -73,8 +77,7 @@ struct SentinelFile: Sendable {
                 problems.count < 200
             else { continue }
             var problem = ConfigLines.Problem(file: line.file, line: line.number, kind: "bad-value", text: text)
-            // An official image without a version is the latest.
-            if text == Self.hostNameRefusal, release == nil, config.container?.image.family != .official {
+            if text == Self.hostNameRefusal, config.isVersion(atLeast: 60_200) == nil {
                 problem.assumption = .recentVersion
             }
             problems.append(problem)
@@ -135,6 +138,7 @@ struct SentinelFile: Sendable {
         case "auth-pass": monitors[index].password = Secret(arguments[2...].joined(separator: " "))
         case "auth-user": monitors[index].user = arguments[2]
         case "down-after-milliseconds", "failover-timeout":
+            monitors[index].timeouts[name] = arguments[2].known.map(Self.number)
             if arguments[2].isKnown, Self.number(arguments[2]) <= 0 {
                 return "sentinel \(name) must be at least 1 millisecond"
             }
@@ -159,7 +163,9 @@ struct SentinelFile: Sendable {
         let port = arguments[3].known.map(Self.number)
         let quorum = arguments[4].known.map(Self.number)
         let place = "\(line.file):\(line.number)"
-        monitors.append(Monitor(name: arguments[1], host: arguments[2], port: port, quorum: quorum, place: place))
+        var monitor = Monitor(name: arguments[1], host: arguments[2], port: port, quorum: quorum, place: place)
+        if isComplete { monitor.timeouts = Self.defaultTimeouts }
+        monitors.append(monitor)
         if let quorum, quorum < 1 { return "the quorum of sentinel monitor must be 1 or more" }
         if !(0...65535).contains(port ?? 0) { return "the port of sentinel monitor must not exceed 65535" }
         return refusal(ofHost: arguments[2])
@@ -206,10 +212,7 @@ extension SentinelMonitorFact {
                     let master = monitor.address.flatMap { config.server(at: $0, among: group)?.config }
                     let sentinels = watches.count { $1.name == name || !$1.name.isKnown } + unread.count
                     let settings = config.sentinel?.settings ?? [:]
-                    let announced = config.announcedAddress(
-                        host: settings["announce-ip"]?.reveal(),
-                        port: settings["announce-port"]?.reveal()
-                    )
+                    let announced = config.announced
                     let isLoopback = monitor.address?.isOnlyLocal == true && config.hasOwnNetwork
                     // A single Sentinel service may be scaled on the command line, unless the quorum is 1. If the
                     // master is external, the same file may be deployed on several hosts.
@@ -237,7 +240,8 @@ extension SentinelMonitorFact {
                         address: announced?.description,
                         isAddressClosed: announced.map { config.isUnreachable(at: $0, among: group) },
                         myID: settings["myid"].flatMap { NodeID($0.reveal()) }?.text,
-                        admitsAll: config.admitsAll
+                        admitsAll: config.remoteAccess.map { $0 == .open },
+                        realPath: config.rewrittenFile
                     )
                 }
         }

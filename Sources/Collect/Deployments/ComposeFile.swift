@@ -4,6 +4,9 @@ import Platform
 ///
 /// Source: the Compose Specification. The tests compare the result with `docker-compose config`.
 package struct ComposeFile {
+    /// Options of a service that let it resolve names from outside the file.
+    private static let nameSources = ["network_mode", "net", "extra_hosts", "external_links", "dns"]
+
     private let file: String
     private let project: Project
     private var document: YAMLValue
@@ -74,6 +77,8 @@ package struct ComposeFile {
             if sharesAddresses || container.aliases.contains(where: { owners[$0]?.count != 1 }) {
                 container.networks = nil
             }
+            container.declaredNames?.formUnion(owners.keys)
+            container.hasSidecar = all.contains { $0.sharesNetworkOf.map(container.aliases.contains) == true }
             return container
         }
     }
@@ -132,8 +137,15 @@ package struct ComposeFile {
             container.sharesNetworkOf = other
             container.arePortsKnown = false
         }
-        if ["network_mode", "net", "extra_hosts", "links", "external_links", "dns"].allSatisfy({ service[$0] == nil }) {
+        if (Self.nameSources + ["links"]).allSatisfy({ service[$0] == nil }) {
             container.networks = networkNames(of: service)
+        }
+        for (name, alias) in (service["links"]?.items ?? []).compactMap({ $0.text?.halves(at: ":") }) {
+            container.links[alias] = name
+        }
+        let hasExternalNetwork = document["networks"]?.entries.contains { $0.value["external"] != nil } == true
+        if !hasExternalNetwork, document["include"] == nil, Self.nameSources.allSatisfy({ service[$0] == nil }) {
+            container.declaredNames = Set(container.links.keys)
         }
         let networks = service["networks"]?.entries.map(\.value) ?? []
         let names = networks.flatMap { [$0["ipv4_address"]].compactMap(\.self) + ($0["aliases"]?.items ?? []) }

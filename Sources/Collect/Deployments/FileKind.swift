@@ -7,9 +7,14 @@ package enum FileKind {
     case config, template, nodesConf, acl, rdb, aof, log, yaml, script, unit, dockerfile
     /// Directives mixed with other text, which may be notes or the config file of another application.
     case notes
+    /// A file that mentions a server binary, in a format that is not interpreted, such as a Makefile.
+    case otherLauncher
 
     package static let maxYAMLBytes = 4 << 20
     private static let templateEndings = [".j2", ".jinja", ".tmpl", ".tpl", ".erb", ".template", ".in"]
+    private static let otherLauncherEndings = [
+        "makefile", "procfile", "vagrantfile", "justfile", ".bat", ".cmd", ".ps1", ".tf", ".nomad", ".ini", ".conf",
+    ]
     /// Documentation quotes examples.
     private static let documentEndings = [".md", ".markdown", ".rst", ".adoc", ".html"]
     /// A config file has a line that begins with one of these, whatever its name is.
@@ -60,6 +65,10 @@ package enum FileKind {
             self = kind
         } else if isUsual {
             self = .config
+        } else if (Self.otherLauncherEndings + Self.templateEndings).contains(where: name.lowercased().hasSuffix),
+            let text = disk.smallText(path), ShellSimulation.servers.contains(where: text.mentions)
+        {
+            self = .otherLauncher
         } else {
             return nil
         }

@@ -68,13 +68,15 @@ package struct Manifests {
         guard let spec = template["spec"] else { return [] }
         var pod = pod
         let containers = spec["containers"]?.items ?? []
-        let hasHostPort = containers.contains { $0["ports"]?.items.contains { $0["hostPort"] != nil } == true }
+        let ports = containers.flatMap { $0["ports"]?.items ?? [] }
+        let hasHostPort = ports.contains { $0["hostPort"] != nil }
         pod.isSpread =
             spec["affinity"]?["podAntiAffinity"] != nil || spec["topologySpreadConstraints"]?.items.isEmpty == false
             || hasHostPort || spec["hostNetwork"]?.text == "true" || spec["nodeName"] != nil
             || workload["kind"]?.text == "DaemonSet"
         pod.arePortsKnown = spec["hostNetwork"]?.text != "true"
-        addServices(to: &pod, labels: template["metadata"]?["labels"])
+        pod.hasSidecar = containers.count > 1
+        addServices(to: &pod, labels: template["metadata"]?["labels"], ports: ports)
         var written: [String: [SourceText]] = [:]
         var volumes: [String: Mount] = [:]
         for claim in workload["spec"]?["volumeClaimTemplates"]?.items ?? [] {
@@ -96,8 +98,11 @@ package struct Manifests {
         return containers.flatMap { project.starts(in: container($0, in: pod, volumes: volumes), written: written) }
     }
 
-    private mutating func addServices(to pod: inout Container, labels: YAMLValue?) {
-        for service in objects where service["kind"]?.text == "Service" {
+    private mutating func addServices(to pod: inout Container, labels: YAMLValue?, ports: [YAMLValue]) {
+        let services = objects.filter { $0["kind"]?.text == "Service" }
+        let names = services.flatMap { [$0["metadata"]?["name"], $0["spec"]?["clusterIP"]] }.compactMap { $0?.text }
+        if !names.isEmpty, pod.arePortsKnown { pod.declaredNames = Set(names) }
+        for service in services {
             let selector = service["spec"]?["selector"]?.entries ?? []
             let selects = selector.allSatisfy { key, value in
                 value.text == (key == "statefulset.kubernetes.io/pod-name" ? pod.name : labels?[key]?.text)
@@ -107,7 +112,8 @@ package struct Manifests {
             guard ["NodePort", "LoadBalancer"].contains(service["spec"]?["type"]?.text ?? "") else { continue }
             for port in service["spec"]?["ports"]?.items ?? [] {
                 guard let own = port["port"]?.text else { continue }
-                let inside = port["targetPort"]?.text.flatMap { Int($0) == nil ? nil : $0 } ?? own
+                let target = port["targetPort"]?.text ?? own
+                let inside = ports.first { $0["name"]?.text == target }?["containerPort"]?.text ?? target
                 pod.publish(SourceText("\(port["nodePort"]?.text ?? own):\(inside)", at: port.place))
             }
         }
@@ -157,6 +163,9 @@ package struct Manifests {
         var container = pod
         container.image = ContainerImage(spec["image"]?.text ?? "")
         container.directory = spec["workingDir"]?.text
+        container.declaredPorts = (spec["ports"]?.items ?? []).compactMap {
+            $0["containerPort"]?.text.flatMap { Int($0) }
+        }
         if let size = spec["resources"]?["limits"]?["memory"]?.source { container.limitMemory(to: size) }
         for source in spec["envFrom"]?.items ?? [] {
             let found =

@@ -1,3 +1,4 @@
+import Facts
 package import Platform
 
 /// The state shared while the compose files, manifests and scripts of a directory are interpreted.
@@ -8,9 +9,11 @@ package final class Project {
     /// Files that another one uses: entrypoints, Dockerfiles, the sources of generated config files.
     package private(set) var used: Set<String> = []
     /// The reason why a file was not fully understood, keyed by path.
-    package private(set) var uncertainties: [String: String] = [:]
+    package private(set) var gaps: [String: InputGap] = [:]
     /// Files that scripts of the directory copy, edit or generate.
     package var generated: [String: [SourceText]] = [:]
+    /// Scripts that start no server, but write a config file whose content is unknown.
+    package private(set) var generators: Set<String> = []
     private var images: [String: Dockerfile.Reference] = [:]
     private var parsed: [String: [YAMLValue]] = [:]
     /// The remaining step budgets for the current file and for all files.
@@ -25,7 +28,7 @@ package final class Project {
         let starts = follow()
         reserve -= granted - max(0, steps)
         guard steps <= 0 else { return starts }
-        recordUncertainty(file, reason: "too many steps to analyze")
+        record(InputGap("too many steps to analyze", remedy: .scanRunning), in: file)
         return []
     }
 
@@ -37,9 +40,8 @@ package final class Project {
 
     func note(read path: String) { used.insert(path) }
     func note(image tag: String, build: Dockerfile.Reference) { images[ContainerImage(tag).name] = build }
-    package func recordUncertainty(_ file: String, reason: String) {
-        uncertainties[file] = uncertainties[file] ?? reason
-    }
+    /// Keeps the first gap of each file.
+    package func record(_ gap: InputGap, in file: String) { gaps[file] = gaps[file] ?? gap }
 
     func lines(_ path: String) -> [SourceText]? { path.hasPrefix("/") ? files.lines(path) : nil }
 
@@ -66,7 +68,7 @@ package final class Project {
             parsed[path] = try YAMLValue.documents(text, file: path)
         } catch {
             parsed[path] = []
-            recordUncertainty(path, reason: error.description)
+            record(InputGap(error.description, remedy: text.mentions("{{") ? .render : nil), in: path)
         }
         return parsed[path] ?? []
     }
@@ -76,11 +78,8 @@ package final class Project {
         let shell = simulate(container, written: written)
         guard var container = shell.container else { return [] }
         let family = container.image.family
-        if shell.starts.isEmpty, family == .custom, container.command == nil, container.entrypoint == nil {
-            recordUncertainty(
-                container.place.file,
-                reason: "\(container.workload): the startup command of its image is unknown"
-            )
+        if shell.starts.isEmpty, let gap = Self.gap(in: container, missingScript: shell.missingScript) {
+            record(gap, in: container.place.file)
         }
         if family == .official, container.build == nil, container.entrypoint == nil, !shell.starts.isEmpty {
             let isDirect = container.command?.first.map { ShellSimulation.servers.contains($0.text) } ?? true
@@ -100,6 +99,23 @@ package final class Project {
                 start.isComplete = false
             }
             return start
+        }
+    }
+
+    /// Why a container without a recognized start command may start a server all the same.
+    private static func gap(in container: Container, missingScript: String?) -> InputGap? {
+        let family = container.image.family
+        guard family != .other, !container.looksLikeClient else { return nil }
+        let runsClient = container.command?.contains { $0.text.contains("-cli") } == true
+        if family == .custom, container.entrypoint == nil, !runsClient {
+            return InputGap("\(container.workload): the startup command of its image is unknown", remedy: .scanRunning)
+        }
+        let words = ((container.entrypoint ?? []) + (container.command ?? [])).map(\.text)
+        if !runsClient, words.contains(where: { ShellSimulation.servers.contains(where: $0.mentions) }) {
+            return InputGap("\(container.workload): its startup command could not be interpreted", remedy: .scanRunning)
+        }
+        return missingScript.map {
+            InputGap("\(container.workload) runs \($0), which is not among the examined files", remedy: .addFile)
         }
     }
 
@@ -152,6 +168,8 @@ package final class Project {
         shell.run(ShellParser.script(lines))
         for (path, lines) in shell.state.files.written where files.disk.modificationTime(of: path) == nil {
             generated[path] = lines
+            let isServerConfig = FilePath.name(of: path).contains(#/(redis|valkey|sentinel).*\.conf$/#)
+            if isServerConfig, shell.starts.isEmpty, !lines.allSatisfy(\.text.isKnown) { generators.insert(script) }
         }
         return shell.starts
     }

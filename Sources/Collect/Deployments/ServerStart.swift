@@ -115,6 +115,14 @@ package struct Container: Sendable {
     var mounts: [Mount] = []
     /// Additional names and addresses of the container.
     package var aliases: [String] = []
+    /// The services that the container knows under other names, by those names.
+    package var links: [String: String] = [:]
+    /// The names and static addresses that its deployment defines; nil if the container's network may have others.
+    package var declaredNames: Set<String>?
+    /// Whether another container may listen on its address.
+    package var hasSidecar = false
+    /// The ports that a manifest declares for the container.
+    var declaredPorts: [Int] = []
     package var usesHostNetwork = false
     /// The service whose network namespace the container shares.
     package var sharesNetworkOf: String?
@@ -149,6 +157,16 @@ package struct Container: Sendable {
         workload = name
         self.place = place
     }
+
+    /// Whether its ports or variables are those of an application that uses a server, whatever its image is called.
+    var looksLikeClient: Bool {
+        let listening = Set(declaredPorts + ports.map(\.inside))
+        guard listening.isDisjoint(with: [6379, 26379]) else { return false }
+        return !listening.isEmpty && listening.isSubset(of: Self.webPorts)
+            || ["REDIS_HOST", "REDIS_URL", "SPRING_REDIS_HOST"].contains { variables[$0] != nil }
+    }
+
+    private static let webPorts: Set = [80, 443, 3000, 4000, 5000, 8000, 8080, 8081, 8443, 8888, 9090]
 
     /// Adds `[[address:]outside:]inside[/protocol]`, where both may be ranges.
     mutating func publish(_ port: SourceText) {
@@ -222,6 +240,8 @@ package struct ContainerImage: Sendable {
     let name: String
     package let family: Family
     package let executable: ServerRelease?
+    /// For a tag that names no release, a version that the server has at least, as a number such as 60200.
+    package let oldestVersion: Int?
 
     init(_ text: String) {
         var parts = text.prefix { $0 != "@" }.lowercased().split(separator: "/").map(String.init)
@@ -244,6 +264,14 @@ package struct ContainerImage: Sendable {
             family = .custom
         }
         let version = tag.prefix { $0.isNumber || $0 == "." }
+        oldestVersion =
+            switch family {
+            // An image without a version is the latest.
+            case .official, .bitnami: tag.isKnown && version.isEmpty ? 70_000 : nil
+            // The first Redis Stack contained Redis 6.2.
+            case .stack: 60_200
+            case .custom, .other: nil
+            }
         executable =
             [.official, .bitnami].contains(family)
             ? flavour.flatMap { ServerRelease("\($0.rawValue)-\(version)") } : nil

@@ -133,11 +133,8 @@ package struct HostSample: Sendable {
     /// Whether no remote host was examined.
     package var isLocalOnly: Bool { remoteNodes.isEmpty }
 
-    /// The servers that the config files describe, simulated as if they had just started.
-    package var offlineSample: LiveSample {
-        let servers = OfflineCluster(files)
-        return LiveSample(nodes: servers.nodes, probes: servers.probes)
-    }
+    /// Each cluster or replication group that the config files describe, simulated as if it had just started.
+    package var offlineSamples: [LiveSample] { OfflineCluster.all(in: files).map(\.sample) }
 
     /// Whether a path is that of a config file itself, and not of a script or YAML file that holds settings.
     package func isConfigFile(_ path: String) -> Bool {

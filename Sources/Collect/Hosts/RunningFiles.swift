@@ -59,6 +59,7 @@ struct RunningFiles: Sendable {
             files.collections += FileCollector.skippedCollections(for: NodeName(path))
         }
         files.monitors = SentinelMonitorFact.all(left)
+        files.addresses = ConfiguredAddresses.facts(of: left, among: given)
         let deployments = Dictionary(grouping: given, by: \.deployment)
         files.containers = given.compactMap { $0.containerFact(among: deployments[$0.deployment] ?? []) }
         files.relations = deployments.values.flatMap { ServerRelations(of: $0).facts }.sorted { $0.file < $1.file }

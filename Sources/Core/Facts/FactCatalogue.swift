@@ -29,6 +29,7 @@ package enum FactCatalogue {
         RunsFromFact.table,
         ContainerFact.table,
         SentinelMonitorFact.table,
+        ConfiguredAddressFact.table,
         ServerRelationFact.table,
         ClientFact.table,
         SlowEntryFact.table,

@@ -6,9 +6,15 @@ extension FactStore {
         try read { db in
             // A log is noted when it is found, and again if it is read.
             let sql =
-                "SELECT path, kind, detail, skipped, max(rowid) FROM input GROUP BY path, kind ORDER BY max(rowid)"
+                "SELECT *, max(rowid) FROM input GROUP BY path, kind ORDER BY max(rowid)"
             return try Row.fetchAll(db, sql: sql).map {
-                InputFact(path: $0["path"], kind: $0["kind"], detail: $0["detail"], skipped: $0["skipped"])
+                InputFact(
+                    path: $0["path"],
+                    kind: $0["kind"],
+                    detail: $0["detail"],
+                    skipped: $0["skipped"],
+                    remedy: ($0["remedy"] as String?).flatMap(InputRemedy.init)
+                )
             }
         }
     }
@@ -32,4 +38,9 @@ extension FactStore {
             }
         }
     }
+}
+
+extension InputFact {
+    /// Whether all or a part of the input could not be examined.
+    package var isSkipped: Bool { kind == "unknown" || skipped != nil }
 }

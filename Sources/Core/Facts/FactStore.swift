@@ -159,9 +159,15 @@ extension FactStore {
 
     /// Copies the columns of a table that both databases have.
     ///
+    /// - Parameter condition: an SQL expression that selects the rows.
     /// - Throws: ``SnapshotError`` if the row limit is exceeded or a required value is missing; otherwise
     ///   `DatabaseError`.
-    package static func copy(_ table: FactTable, from source: Database, to target: Database) throws {
+    package static func copy(
+        _ table: FactTable,
+        from source: Database,
+        to target: Database,
+        where condition: String = "1"
+    ) throws {
         let present = Set(try source.columns(in: table.name).map(\.name))
         let columns = table.columns.map(\.name).filter(present.contains)
         guard !columns.isEmpty else { return }
@@ -171,7 +177,7 @@ extension FactStore {
         let list = columns.joined(separator: ", ")
         let marks = Array(repeating: "?", count: columns.count).joined(separator: ", ")
         let insertion = try RawStatement("INSERT INTO \(table.name) (\(list)) VALUES (\(marks))", database: target)
-        let rows = try RawStatement("SELECT \(list) FROM \(table.name)", database: source)
+        let rows = try RawStatement("SELECT \(list) FROM \(table.name) WHERE \(condition)", database: source)
         var count = 0
         while try rows.step() {
             count += 1

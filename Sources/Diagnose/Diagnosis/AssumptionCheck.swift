@@ -20,7 +20,7 @@ struct AssumptionCheck {
     /// Tables of roles, members, slots and links, which a script, a Sentinel or an operator may change after startup.
     private static let runningStateTables = Set(
         FactCatalogue.tables.filter { $0.filledBy.contains(where: CollectorName.ofClusters.contains) }.map(\.name)
-            + ["replication", "replica_link", "copy", "connection_attempt", "broken_connection"]
+            + ["replication", "replica_link", "copy", "connection_attempt", "broken_connection", "sentinel_master"]
     )
     /// Tables that compare a server with the others of its deployment.
     private static let comparisonTables: Set = ["config_drift", "member"]

@@ -57,14 +57,19 @@ final class EvidenceQuoter {
     func roles(of nodes: [String]) throws -> [Evidence] {
         let sql = """
             SELECT file, id || ' ' || flags || coalesce(' ' || master_id, '') || coalesce(' ' || nullif(slots, ''), '')
-            FROM nodes_conf_member WHERE is_self AND (node = ?1 OR ?1 IS NULL) ORDER BY file LIMIT 6
+            FROM nodes_conf_member WHERE is_self AND (node = ?1 OR ?1 IS NULL)
+            UNION SELECT a.source, 'sentinel monitor ' || m.name || ' ' || host_of(a.address) || ' ' || port_of(a.address)
+            FROM sentinel_monitor AS m
+            JOIN configured_address AS a ON a.node = m.node AND a.source = m.source AND a.purpose = 'monitor'
+            WHERE ?1 IN (m.node, m.master)
+            ORDER BY 1 LIMIT 6
             """
         // A finding without nodes is about all of them.
         let subjects: [String?] = nodes.isEmpty ? [nil] : nodes
         return try subjects.flatMap { node in
             try config("replicaof", of: node)
                 + Row.fetchAll(db, sql: sql, arguments: [node]).map { Evidence(source: $0[0], text: $0[1]) }
-        }.map { Evidence(source: $0.source.withReadableServerNames, text: $0.text) }
+        }.map { Evidence(source: $0.source.withReadableServerNames, text: $0.text) }.withoutDuplicates
     }
 
     private func info(_ field: String, of node: String?) throws -> [Evidence] {

@@ -7,9 +7,17 @@ package import Rules
 ///
 /// Not cryptographic and need not be: it only has to stay the same between runs and differ between subjects.
 package enum Fingerprint {
+    private static let groupColumn = "server_group"
+
+    /// Returns the row with a further column that becomes part of its key.
+    package static func distinguishing(_ row: ResultRow, byGroup group: Int) -> ResultRow {
+        ResultRow(columns: row.columns + [groupColumn], values: row.values + [.integer(Int64(group))])
+    }
+
     /// - Parameter name: an id to use instead of the rule's own.
     package static func of(_ rule: Rule, row: ResultRow, as name: String? = nil) -> String {
-        let parts = [name ?? rule.id] + rule.applying(row).key.flatMap { [$0, (row[$0] ?? .null).description] }
+        let key = rule.applying(row).key + (row[groupColumn] == nil ? [] : [groupColumn])
+        let parts = [name ?? rule.id] + key.flatMap { [$0, (row[$0] ?? .null).description] }
         let hash = FNV1a.hash(parts.joined(separator: "\u{1F}"))
         let hex = String(hash, radix: 16)
         return String(repeating: "0", count: 16 - hex.count) + hex

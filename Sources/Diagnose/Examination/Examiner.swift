@@ -120,7 +120,10 @@ package struct Examiner: Sendable {
         let select = { rules.compactMap { $0.keepingQueries(where: hasData) } }
         let engine = RuleEngine(store: store)
         let outcomes: [RuleOutcome]
-        if let prepared = sources.watchState?.stores.queries(of: store) {
+        let groups = try sources.isLive ? [] : store.serverGroups()
+        if groups.count > 1 {
+            outcomes = try GroupedEvaluation(store: store, groups: groups).evaluate(select())
+        } else if let prepared = sources.watchState?.stores.queries(of: store) {
             try Derivations.run(on: store)
             outcomes = try engine.evaluate(select(), reusing: prepared)
         } else {

@@ -114,9 +114,11 @@ package struct Sources: Sendable {
         if let earlier = watchState?.counters(before: started) { sample.setRates(since: earlier) }
         sample.growth = watchState?.growth(with: sample) ?? []
         if kind == .files {
-            let servers = hosts.offlineSample
-            try servers.writeNodes(to: store, numbers: &numbers)
-            try store.add(servers.probes)
+            for (index, servers) in hosts.offlineSamples.enumerated() {
+                try servers.writeNodes(to: store, numbers: &numbers)
+                try store.add(servers.probes)
+                try store.assignServerGroup(index + 1)
+            }
         }
         try sample.writeFollowUps(to: store)
         try hosts.write(to: store, numbers: &numbers)

@@ -31,7 +31,9 @@ private struct Headline {
     private var isLive: Bool { cluster.nodes > 0 && !diagnosis.isFromPastedText }
 
     var text: String {
-        let sentences = withClientImpact ?? (isLive ? withoutClientImpact : offline)
+        var sentences = withClientImpact ?? (isLive ? withoutClientImpact : offline)
+        let isIncomplete = diagnosis.verdict == .incomplete || !isLive && hasSkippedInput
+        if isIncomplete, !report.isUnevaluatedCapture, !sentences.contains(incomplete) { sentences.append(incomplete) }
         return language.sentences(
             sentences.compactMap(\.self).map { language.addingFullStop(to: $0.prefix(1).uppercased() + $0.dropFirst()) }
         )
@@ -185,13 +187,17 @@ private struct Headline {
             }
         if let firstProblem { return [source, firstProblem] }
         if report.isUnevaluatedCapture { return [language.localized("None of the selected rules applies to captures")] }
-        if diagnosis.inputs.contains(where: { $0.kind == "unknown" || $0.skipped != nil }) {
-            return [language.localized("the result is incomplete, because some of the input was skipped")]
-        }
+        if hasSkippedInput { return [incomplete] }
         return [source, diagnosis.isComplete ? nothingFound : incomplete]
     }
 
-    private var incomplete: String { language.localized("The result is incomplete, because some checks could not run") }
+    private var hasSkippedInput: Bool { diagnosis.inputs.contains(where: \.isSkipped) }
+
+    private var incomplete: String {
+        hasSkippedInput
+            ? language.localized("the result is incomplete, because some of the input was skipped")
+            : language.localized("The result is incomplete, because some checks could not run")
+    }
 
     private var nothingFound: String {
         guard diagnosis.problems.isEmpty else { return language.localized("No errors or warnings found") }

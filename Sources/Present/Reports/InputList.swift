@@ -16,13 +16,21 @@ struct InputList {
         self.language = language
     }
 
-    var readTitle: String { language.localized("read") }
-    var unknownTitle: String { language.localized("skipped") }
+    /// The lines about all inputs, each with a title that says whether the inputs were used.
+    ///
+    /// - Parameter namesAll: false to count the files of a kind if there are many.
+    func entries(namesAll: Bool = false) -> [(title: String, text: String)] {
+        let unused = reasons(namesAll: namesAll) { $0.kind == "other" ? $0.detail : nil }
+        let skipped = reasons(namesAll: namesAll) { ["unknown", InputFact.textKind].contains($0.kind) ? $0.detail ?? "" : $0.skipped }
+        return read(all: namesAll).map { (language.localized("read"), $0) }
+            + unused.map { (language.localized("unused"), $0) } + skipped.map { (language.localized("skipped"), $0) }
+    }
+
     var missingTitle: String { language.localized("For a more complete diagnosis, add the output of:") }
 
     /// `nodes.txt: pasted text (CLUSTER NODES of 10.0.0.1:7000)`, or `6 config files` for many.
-    func read(all: Bool = false) -> [String] {
-        let inputs = inputs.filter { $0.kind != InputFact.textKind && ($0.skipped == nil || $0.skipped != $0.detail) }
+    private func read(all: Bool) -> [String] {
+        let inputs = inputs.filter { !["other", InputFact.textKind].contains($0.kind) && ($0.skipped == nil || $0.skipped != $0.detail) }
         var kinds: [String] = []
         for input in inputs where input.kind != "unknown" && !kinds.contains(input.kind) { kinds.append(input.kind) }
         return kinds.flatMap { kind -> [String] in
@@ -38,13 +46,11 @@ struct InputList {
     }
 
     /// One line for each reason why inputs were not examined, or only partly examined.
-    var unknown: [String] {
-        let groups = Dictionary(grouping: inputs) {
-            ["unknown", InputFact.textKind].contains($0.kind) ? $0.detail ?? "" : $0.skipped
-        }
-        return groups.compactMap { reason, files in
-            let rest = files.count > 6 ? ", ... (" + language.localized("\(files.count, "file")") + ")" : ""
-            return reason.map { files.prefix(6).map(\.path).joined(separator: ", ") + rest + ": " + $0 }
+    private func reasons(namesAll: Bool, reason: (InputFact) -> String?) -> [String] {
+        Dictionary(grouping: inputs, by: reason).compactMap { reason, files in
+            let named = files.prefix(namesAll ? .max : 2 * Self.maxNamed)
+            let rest = files.count > named.count ? ", ... (" + language.localized("\(files.count, "file")") + ")" : ""
+            return reason.map { named.map(\.path).joined(separator: ", ") + rest + ": " + $0 }
         }.sorted()
     }
 

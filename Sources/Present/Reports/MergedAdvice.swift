@@ -50,21 +50,3 @@ extension String {
         }
     }
 }
-
-extension Array {
-    /// Groups in the order of their first elements.
-    func grouped<Key: Hashable>(by key: (Element) -> Key) -> [[Element]] {
-        var places: [Key: Int] = [:]
-        var groups: [[Element]] = []
-        for element in self {
-            let key = key(element)
-            if let place = places[key] {
-                groups[place].append(element)
-            } else {
-                places[key] = groups.count
-                groups.append([element])
-            }
-        }
-        return groups
-    }
-}

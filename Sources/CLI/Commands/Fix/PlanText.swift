@@ -68,7 +68,7 @@ struct PlanText {
 
     var text: String {
         let name = labels[targets].joined(separator: " ")
-        guard !isEmpty else { return emptyPlanText(for: name) + next }
+        guard !isEmpty else { return style.localized("Nothing to repair at \(name).\n") + next }
         return Self.title(name, isUnchanged: purpose != .apply, style: style) + errors + steps + next
     }
 
@@ -100,7 +100,17 @@ struct PlanText {
         return diagnosis.errorSummary(style)
     }
 
-    private var next: String { plan.next?.text(style, labels: labels) ?? "" }
+    private var next: String {
+        let arguments = targets.map(ShellWord.quoted) + options
+        guard plan.next == nil, plan.steps.isEmpty, plan.maintenance == nil, !diagnosis.isComplete else {
+            return plan.next?.text(style, labels: labels) ?? ""
+        }
+        let step = CompletionStep(for: diagnosis, arguments: arguments, language: style.language).step
+        let scan = arguments.joined(separator: " ")
+        return (isEmpty ? "" : "\n")
+            + style.localized("Not everything could be examined. For details:  rcdoctor scan \(scan)\n")
+            + (step?.text(style, labels: labels) ?? "")
+    }
 
     /// The section on problems that need manual action.
     var advice: String { Self.advice(plan, for: diagnosis, style: style) }
@@ -117,14 +127,6 @@ struct PlanText {
             }
         }
         return text
-    }
-
-    private func emptyPlanText(for name: String) -> String {
-        let nothing = style.localized("Nothing to repair at \(name).\n")
-        guard !diagnosis.isComplete else { return nothing }
-        let arguments = (targets.map(ShellWord.quoted) + options).joined(separator: " ")
-        return nothing
-            + style.localized("Not everything could be examined. For details:  rcdoctor scan \(arguments)\n")
     }
 
     private func block(_ group: StepGroup) -> String {

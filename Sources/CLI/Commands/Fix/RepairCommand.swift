@@ -58,11 +58,12 @@ extension RepairCommand {
 
     /// Throws the exit status of a run that executed no step; with `--apply` it is that of a scan, as after a repair.
     func exit(leaving plan: RepairPlan, of examination: Examination) throws {
+        let isIncomplete = examination.diagnosis.verdict == .incomplete && plan.steps.isEmpty && plan.next == nil
         if plan.isEmpty {
             if plan.maintenance == nil, !examination.diagnosis.isComplete {
                 throw ExitCode(ExitStatus.incomplete.rawValue)
             }
-        } else if plan.selection == nil, apply || plan.hasOnlyChoices {
+        } else if plan.selection == nil, apply || plan.hasOnlyChoices || isIncomplete {
             try ReportWriter(flags: flags).exit(examination.diagnosis)
             if examination.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
         } else {

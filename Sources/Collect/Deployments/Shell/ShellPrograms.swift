@@ -182,6 +182,7 @@ extension ShellSimulation {
                 if edits || name == "tee" { recordChange(of: word, isEdit: edits) } else { _ = read(word) }
             }
         } else if !name.hasSuffix("-cli"), !["grep", "head", "tail", "wc", "diff", "printf"].contains(name) {
+            if name.hasSuffix(".sh") { missingScript = name.known }
             for word in arguments where word.text.hasSuffix(".conf") { recordChange(of: word, isEdit: false) }
         }
         output.append(SourceText(.unknown, at: executable.place))
@@ -196,9 +197,23 @@ extension ShellSimulation {
             let isDirectory =
                 operands.count > 2 || target.hasSuffix("/") || tree.isDirectory(path(target))
                 || name.contains(".") && !FilePath.name(of: target).dropFirst().contains(".")
-            let content = read(source)
+            let content = read(examinedCopy(of: source) ?? source)
             state.files.written[state.files.location(path(isDirectory ? "\(target)/\(name)" : target))] = content
         }
+    }
+
+    /// The file beside the script that an absolute path refers to, if the script runs in another place, such as /vagrant.
+    private func examinedCopy(of file: SourceText) -> SourceText? {
+        let path = path(file.text)
+        guard container == nil, state.files.lines(path) == nil else { return nil }
+        let parts = FilePath.parts(path)
+        let directory = FilePath.directory(of: file.place.file)
+        // Files below these directories come from a package or a release.
+        guard !["etc", "usr"].contains(parts.first), !parts.contains(where: { ServerRelease($0) != nil }) else {
+            return nil
+        }
+        let candidates = parts.indices.map { directory + "/" + parts[$0...].joined(separator: "/") }
+        return candidates.first { state.files.lines($0) != nil }.map { SourceText($0, at: file.place) }
     }
 
     private static func sequence(_ arguments: [String]) -> String {

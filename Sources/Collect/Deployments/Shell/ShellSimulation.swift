@@ -35,6 +35,8 @@ struct ShellSimulation {
     var container: Container?
     private(set) var starts: [ServerStart] = []
     var output: [SourceText] = []
+    /// The name of a script that was called, but could not be read.
+    var missingScript: String?
     private var depth = 0
     private var openBranches = 0
     /// The states of branches that exited their loop or function early.

@@ -152,7 +152,7 @@ extension NodeSample {
     var collectionFacts: [CollectionFact] {
         if origin == .pasted { return pastedCollections }
         if settingLocation != nil {
-            return Self.answeredByFiles.map { collector in
+            return (Self.answeredByFiles + (isSentinel ? [.sentinel] : [])).map { collector in
                 let isKnown = collector != .clusterNodes || nodes != nil
                 return CollectionFact(node: name, collector: collector, status: isKnown ? .ok : .notAsked)
             }
@@ -255,7 +255,7 @@ extension NodeSample {
                 agreedDown: line.hasFlag("o_down"),
                 roleReported: line.text("role-reported"),
                 quorum: line.integer("quorum"),
-                sentinels: (line.integer("num-other-sentinels") ?? 0).plus(1),
+                sentinels: line.integer("num-other-sentinels")?.plus(1),
                 replicas: line.integer("num-slaves") ?? 0,
                 hasQuorum: master.hasQuorum,
                 quorumWord: master.quorumReply,
@@ -268,7 +268,8 @@ extension NodeSample {
                 okReplyAgeMilliseconds: line.integer("last-ok-ping-reply"),
                 downMilliseconds: line.integer("s-down-time"),
                 notificationScript: line.text("notification-script"),
-                reconfigurationScript: line.text("client-reconfig-script")
+                reconfigurationScript: line.text("client-reconfig-script"),
+                mayLackReplicas: origin == .predicted ? line.integer("num-slaves") == nil : nil
             )
         }
     }

@@ -18,6 +18,7 @@ struct CellScrubber {
         "file", "path", "real_path", "config", "folder", "data_folder", "nodes_file", "config_file", "working_folder",
         "executable", "notification_script", "reconfiguration_script", "log_file", "start_folder", "largest_file",
         "unmounted", "drop_in", "deployment", "data_path", "nodes_path", "unused_volume", "unread_config",
+        "start_file",
     ]
     /// Settings and INFO fields that hold hosts.
     private static let hostFields: Set<String> = [

@@ -34,7 +34,7 @@ struct ReplicationMembers {
     }
 
     private init(_ db: Database) throws {
-        let nodes = try db.rows("SELECT node, id, state, role, cluster_enabled FROM node")
+        let nodes = try db.rows("SELECT node, id, state, role, cluster_enabled, origin FROM node")
         ids = nodes.reduce(into: [:]) { $0[$1["node"]] = $1["id"] as String? }
         states = nodes.reduce(into: [:]) { $0[$1["node"]] = $1["state"] as String? }
         hasSentinels = nodes.contains { $0.role == .sentinel }
@@ -46,7 +46,8 @@ struct ReplicationMembers {
         reports = allReports.byNode.filter { names.contains($0.key) }
         for name in names { peerReports[name] = PeerReports() }
         for (node, report) in reports { consume(report, of: node) }
-        try addSentinels(db)
+        // A Sentinel that is predicted from its file has observed nothing.
+        if !nodes.contains(where: { $0.text("origin") == "predicted" }) { try addSentinels(db) }
     }
 
     private mutating func consume(_ report: ReplicationInfo, of node: NodeName) {

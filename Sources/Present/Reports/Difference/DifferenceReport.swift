@@ -1,3 +1,4 @@
+import ClusterModel
 package import Diagnosis
 package import Facts
 import Localization

@@ -112,7 +112,7 @@ package struct HTMLReport {
 
     private var inputs: String {
         let list = InputList(report, language: language)
-        let lines = list.read().map { "\(list.readTitle): \($0)" } + list.unknown.map { "\(list.unknownTitle): \($0)" }
+        let lines = list.entries().map { "\($0.title): \($0.text)" }
         let commands = report.diagnosis.missingOutputs.map { FindingsSection.copyable($0, in: language) }
         guard !lines.isEmpty || !commands.isEmpty else { return "" }
         return """

@@ -43,7 +43,7 @@ package enum JSONReport {
         document["nodes"] = report.nodeTable()?.json
         if !diagnosis.inputs.isEmpty { document["inputs"] = .array(diagnosis.inputs.map(input)) }
         if !diagnosis.missingOutputs.isEmpty { document["missing"] = .strings(diagnosis.missingOutputs) }
-        if let next = report.nextStep {
+        if let next = report.requiredStep(in: report.language) {
             document["next"] = [
                 "precondition": .string(next.text), "command": .string(next.command ?? report.repairCommand),
             ]

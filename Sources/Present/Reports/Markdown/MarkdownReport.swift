@@ -20,8 +20,7 @@ package struct MarkdownReport {
             "\(targets), \(report.source.started)",
         ]
         let inputs = InputList(report, language: language)
-        let lines =
-            inputs.read().map { "\(inputs.readTitle): \($0)" } + inputs.unknown.map { "\(inputs.unknownTitle): \($0)" }
+        let lines = inputs.entries().map { "\($0.title): \($0.text)" }
         if !lines.isEmpty { blocks.append(lines.map { "- \(Markdown.escaped($0))" }.joined(separator: "\n")) }
         if !diagnosis.isFromPastedText, diagnosis.cluster.nodes > 0 { blocks.append(summary) }
         blocks += diagnosis.problems.flatMap(problem)

@@ -25,7 +25,9 @@ package struct BriefReport {
 
     private var nextStep: String {
         let advice = NextStep(style.localized("Run the command again without --brief to see the advice."))
-        let step = report.nextStep ?? report.dryRunStep(style) ?? (report.diagnosis.problems.isEmpty ? nil : advice)
+        let step =
+            report.requiredStep(in: style.language) ?? report.dryRunStep(style)
+            ?? (report.diagnosis.problems.isEmpty ? nil : advice)
         return String(step?.text(style, labels: report.labels).dropFirst() ?? "")
     }
 

@@ -68,11 +68,8 @@ package struct TerminalHead {
     private func folded(_ line: String) -> String { TerminalText.folded(line, indent: 2, width: style.width) }
 
     private var inputs: String {
-        let list = InputList(report, language: style.language)
-        let lines =
-            list.read(all: verbose).map { (list.readTitle, $0) }
-            + list.unknown.map { (list.unknownTitle, $0) }
-        let column = TextWidth.of(list.unknown.isEmpty ? list.readTitle : list.unknownTitle) + 2
+        let lines = InputList(report, language: style.language).entries(namesAll: verbose)
+        let column = (lines.map { TextWidth.of($0.title) }.max() ?? 0) + 2
         let text = lines.map { TerminalText.entry($0, text: $1, indent: 2, column: column, width: style.width) }
             .joined()
         return text.isEmpty ? "" : "\n" + text

@@ -1,3 +1,4 @@
+import ClusterModel
 package import Diagnosis
 import Facts
 import Localization
@@ -201,7 +202,10 @@ package struct TerminalReport {
     }
 
     private var nextStep: String {
-        (report.nextStep ?? report.dryRunStep(style) ?? adviceStep)?.text(style, labels: report.labels) ?? ""
+        (report.requiredStep(in: style.language) ?? report.dryRunStep(style) ?? adviceStep)?.text(
+            style,
+            labels: report.labels
+        ) ?? ""
     }
 
     /// The next step if no problem has an automatic repair.

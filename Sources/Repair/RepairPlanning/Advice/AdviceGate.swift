@@ -33,6 +33,8 @@ struct AdviceGate {
     }
 
     private mutating func render(_ instruction: Instruction, followsDanger: Bool) -> Instruction {
+        var instruction = instruction
+        if facts.examination.kind == .files { instruction.actions = instruction.actions.flatMap(\.asSentinelConfig) }
         var result = instruction
         let verdicts = instruction.actions.flatMap(verdicts)
         // No backup is saved before a manual command, so even a presumably safe sync counts as a risk.
@@ -309,6 +311,25 @@ extension Instruction.Action {
     var command: [String] { kind == .set ? ["CONFIG", "SET"] + arguments : kind == .run ? arguments : [] }
     var commandName: String { ServerCommand.find(command)?.name ?? "" }
     var serverAction: Action? { command.isEmpty ? nil : Action(command.map { .text($0) }) }
+
+    /// The config lines that have the effect of a SENTINEL command; any other action is unchanged.
+    fileprivate var asSentinelConfig: [Self] {
+        guard command.count > 2, command[0] == "SENTINEL" else { return [self] }
+        let lines: [[String]]
+        switch command[1] {
+        // The monitor line that follows replaces the old one.
+        case "REMOVE": lines = []
+        case "MONITOR": lines = [["monitor"] + command[2...]]
+        case "CONFIG" where command[2] == "SET": lines = [Array(command[3...])]
+        case "SET" where command.count > 4:
+            let width = command[3] == "rename-command" ? 3 : 2
+            lines = stride(from: 3, to: command.count, by: width).map { start in
+                [command[start], command[2]] + command[(start + 1)...].prefix(width - 1)
+            }
+        default: return [self]
+        }
+        return lines.map { Self(.config, arguments: [(["sentinel"] + $0).joined(separator: " ")]) }
+    }
 
     var savesSettings: Bool { kind == .set || serverAction?.rewritesFile == true }
 

@@ -100,7 +100,11 @@ struct CommandRenderer {
         case .cli: writeClient(arguments, on: node)
         case .config:
             if !commands.contains("# " + value) { commands.append("# " + value) }
-            notes.append(configNote(for: node))
+            // A Sentinel refuses to start with two monitor lines for one name.
+            let replacement = language.localized(
+                "Replace the Sentinel's monitor line with this one, without the leading #."
+            )
+            notes.append(value.hasPrefix("sentinel monitor ") ? replacement : configNote(for: node))
         case .server: if let operation = action.operation { write(operation, on: node) }
         case .grepLog: writeLog(of: node, through: ["grep", "-E", "-e", value])
         case .firewall: writeFirewallRule(port: value, on: node)

@@ -79,4 +79,6 @@ package struct NodeFact: Fact {
     package var forwarded: Bool?
     /// observed, predicted (from its files) or pasted: where the facts about it come from.
     package var origin: Origin?
+    /// For a predicted node, the number of its cluster or replication group, from 1; groups are checked separately.
+    package var serverGroup: Int?
 }

@@ -28,6 +28,8 @@ package struct NodeViewFact: Fact {
     package var isConsensus: Bool
     /// 1 if it is the node's own view of itself.
     package var own: Bool
+    /// The server_group of the observers, as in the table node.
+    package var serverGroup: Int?
     /// For a handshake, the cluster bus port to which the observers connect.
     package var handshakePort: Int?
 }

@@ -3,13 +3,16 @@ package struct InputFact: Fact {
     /// Path as shown to the user.
     package var path: String
     /// snapshot, capture, archive, rdb, aof, config, sentinel_config, nodes_conf, acl, log, paste, compose, manifest,
-    /// script, unit, template, spare, text (lines of pasted text that were not read) or unknown.
+    /// script, unit, template, spare, text (lines of pasted text that were not read), other (a file that mentions a
+    /// server but is not needed) or unknown.
     package var kind: String
     /// A summary of its contents, or why it was not recognized.
     package var detail: String?
     /// Why the file, or settings that it refers to, could not be examined; equal to detail if the entire file was
     /// skipped.
     package var skipped: String?
+    /// What would supply the skipped part: name_file, name_config, render, add_file or scan_running.
+    package var remedy: InputRemedy?
 }
 
 extension InputFact {

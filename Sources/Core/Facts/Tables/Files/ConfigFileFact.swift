@@ -58,4 +58,8 @@ package struct ConfigFileFact: Fact {
     package var flavour: String?
     /// The newest version that this name can mean, as a sortable number: 7.2 is 70299.
     package var versionNumber: Int?
+    /// The compose file, manifest, script or unit that starts the server.
+    package var startFile: String?
+    /// How the server treats a client on another host: loopback, authenticated, open, protected or protected_since_7.
+    package var remoteAccess: RemoteAccess?
 }

@@ -63,8 +63,6 @@ package struct ContainerFact: Fact {
     package var conflictWith: String?
     /// What it announces as a replica, if that is its own name and a port on which it does not listen.
     package var closedAddress: String?
-    /// 1 if protected mode is off, and it has no password, users, TLS or bind.
-    package var admitsAll: Bool?
     /// Where a persistent volume is mounted that the server does not use, while it saves its data on no volume.
     package var unusedVolume: String?
     /// A config file that is mounted into the container, and that the server does not read.

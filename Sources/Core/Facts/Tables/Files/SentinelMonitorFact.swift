@@ -34,4 +34,6 @@ package struct SentinelMonitorFact: Fact {
     package var myID: String?
     /// 1 if it accepts commands from other hosts without a password.
     package var admitsAll: Bool?
+    /// Identifies the config file across containers, if the Sentinel rewrites that file.
+    package var realPath: String?
 }

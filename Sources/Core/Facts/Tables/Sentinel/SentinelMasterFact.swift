@@ -31,8 +31,8 @@ package struct SentinelMasterFact: Fact {
     package var roleReported: String?
     /// How many Sentinels must agree that it is down.
     package var quorum: Int?
-    /// Sentinels that this one knows for it, itself included.
-    package var sentinels: Int
+    /// Sentinels that this one knows for it, itself included; NULL if the Sentinel is predicted from its file.
+    package var sentinels: Int?
     /// Replicas that it knows.
     package var replicas: Int
     /// 1 if a failover could be agreed upon now.
@@ -59,4 +59,6 @@ package struct SentinelMasterFact: Fact {
     package var notificationScript: String?
     /// Script that is called for a new master.
     package var reconfigurationScript: String?
+    /// 1 if the Sentinel is predicted from files that may not describe all replicas.
+    package var mayLackReplicas: Bool?
 }

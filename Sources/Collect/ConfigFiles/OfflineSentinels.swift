@@ -1,0 +1,119 @@
+import ClusterModel
+import Deployments
+import Facts
+import Nodes
+
+/// Predicts the replies of Sentinels to SENTINEL MASTERS, REPLICAS and SENTINELS from their config files.
+///
+/// The number of Sentinels and the state of their links stay unknown. The table `sentinel_monitor` has what the files
+/// state about those.
+struct OfflineSentinels {
+    /// A master that one Sentinel monitors.
+    private struct Watch {
+        let sentinel: ConfigSample
+        let monitor: SentinelFile.Monitor
+        var address: Endpoint
+        var master: NodeName
+    }
+
+    private let group: ServerGroup
+    private let watches: [Watch]
+
+    init(of group: ServerGroup) {
+        self.group = group
+        let configured = group.members.flatMap { sentinel in
+            (sentinel.sentinel?.monitors ?? []).compactMap { monitor -> Watch? in
+                guard monitor.name.isKnown, let address = monitor.address else { return nil }
+                let master = sentinel.name(ofServerAt: address, among: group.deployment)
+                return Watch(sentinel: sentinel, monitor: monitor, address: address, master: master)
+            }
+        }
+        // A Sentinel that has missed a failover adopts the master with the highest config epoch.
+        watches = configured.map { watch in
+            let newer = configured.filter {
+                $0.monitor.name == watch.monitor.name && $0.monitor.configEpoch > watch.monitor.configEpoch
+            }
+            guard let newest = newer.max(by: { $0.monitor.configEpoch < $1.monitor.configEpoch }) else { return watch }
+            var watch = watch
+            watch.address = newest.address
+            watch.master = newest.master
+            return watch
+        }
+    }
+
+    var nodes: [NodeSample] {
+        group.members.filter(\.isSentinel).compactMap { config in
+            guard let endpoint = config.node.endpoint else { return nil }
+            let masters = watches.filter { $0.sentinel.file == config.file }.map(view)
+            let fields = [
+                ("redis_mode", "sentinel"), ("config_file", config.file), ("uptime_in_seconds", "0"),
+                ("sentinel_masters", "\(masters.count)"),
+            ]
+            var node = NodeSample(endpoint: endpoint, seed: false, state: .answered)
+            node.origin = .predicted
+            node.settingLocation = config.location
+            node.info = InfoText(fields.map { InfoText.Entry(section: "Server", field: $0, value: $1) })
+            node.sentinel = SentinelView(masters: masters)
+            return node
+        }
+    }
+
+    /// Maps the addresses in the replies to the names of the servers.
+    var aliases: [Alias] {
+        watches.flatMap { watch -> [Alias] in
+            guard let speaker = watch.sentinel.node.endpoint else { return [] }
+            let known = (replicas(of: watch) + peers(of: watch)).compactMap(\.node.endpoint)
+            return [Alias(address: watch.address.advertised(by: speaker), node: watch.master)]
+                + known.map { Alias(address: $0.advertised(by: speaker), node: NodeName($0)) }
+        }
+        .withoutDuplicates.filter { alias in
+            NodeName(alias.address) != alias.node && !group.members.contains { $0.node.endpoint == alias.address }
+        }
+    }
+
+    private func view(of watch: Watch) -> SentinelView.Master {
+        let replicas = replicas(of: watch)
+        var fields = watch.monitor.timeouts.mapValues { String($0) }
+        fields["name"] = watch.monitor.name
+        fields["flags"] = "master"
+        fields["quorum"] = watch.monitor.quorum.map { String($0) }
+        fields["config-epoch"] = String(watch.monitor.configEpoch)
+        if group.masters[watch.master] != nil { fields["role-reported"] = "slave" }
+        if hasAllReplicas(of: watch) { fields["num-slaves"] = String(replicas.count) }
+        var master = SentinelView.Master(Self.entry(at: watch.address, fields: fields))
+        master.replicas = replicas.map {
+            Self.entry(at: $0.node.endpoint, fields: ["slave-priority": $0.text("replica-priority") ?? "100"])
+        }
+        master.sentinels = peers(of: watch).map { Self.entry(at: $0.node.endpoint, fields: [:]) }
+        return master
+    }
+
+    private static func entry(at address: Endpoint?, fields: [String: String]) -> SentinelEntry {
+        var fields = fields
+        fields["ip"] = address?.host
+        fields["port"] = address.map { String($0.port) }
+        return SentinelEntry(fields)
+    }
+
+    private func replicas(of watch: Watch) -> [ConfigSample] {
+        group.members.filter { group.masters[$0.node] == watch.master }
+    }
+
+    /// Sentinels find each other through hello messages, which carry the master's name and reach all its replicas.
+    private func peers(of watch: Watch) -> [ConfigSample] {
+        watches.filter {
+            $0.sentinel.file != watch.sentinel.file && $0.monitor.name == watch.monitor.name
+                && group.root(of: $0.master) == group.root(of: watch.master)
+        }.map(\.sentinel)
+    }
+
+    /// Whether the files appear to describe every replica of the monitored master.
+    private func hasAllReplicas(of watch: Watch) -> Bool {
+        let servers = group.deployment.filter { !$0.isSentinel }
+        let names = Set(servers.map(\.node))
+        // The directory of a single host has only one of the servers.
+        return servers.count > 1 && names.isSuperset(of: group.masters.values + [watch.master])
+            && !servers.contains(where: \.hasUnknownRole)
+            && watch.monitor.knownReplicas.count <= replicas(of: watch).count
+    }
+}

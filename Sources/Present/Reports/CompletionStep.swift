@@ -1,0 +1,91 @@
+import ClusterModel
+package import Diagnosis
+import Facts
+package import Localization
+import Platform
+
+/// Chooses the next step for a result whose verdict is `incomplete`, for scans and repair plans alike.
+package struct CompletionStep {
+    private let diagnosis: Diagnosis
+    private let arguments: [String]
+    private let language: Language
+
+    private static let liveScan = "rcdoctor scan HOST:PORT"
+
+    /// - Parameter arguments: the targets and options of the examination, quoted for a shell.
+    package init(for diagnosis: Diagnosis, arguments: [String], language: Language) {
+        self.diagnosis = diagnosis
+        self.arguments = arguments
+        self.language = language
+    }
+
+    /// Nil for any other verdict.
+    package var step: NextStep? {
+        guard diagnosis.verdict == .incomplete else { return nil }
+        if diagnosis.isFromPastedText {
+            return NextStep(
+                language.localized("For a complete result, scan a running server. Replace HOST:PORT with its address:"),
+                command: Self.liveScan
+            )
+        }
+        let skipped = diagnosis.inputs.filter(\.isSkipped)
+        guard !skipped.isEmpty else {
+            let text = language.localized("Resolve what kept the checks from running. This command lists the reasons:")
+            return NextStep(text, command: scan(adding: ["-v"]))
+        }
+        return step(for: skipped)
+    }
+
+    /// Prefers the remedy that also makes the others unnecessary.
+    private func step(for skipped: [InputFact]) -> NextStep {
+        let remedy = InputRemedy.allCases.last(where: skipped.map(\.remedy).contains)
+        let names = skipped.filter { $0.remedy == remedy }.map { FilePath.name(of: $0.path) }.withoutDuplicates
+        let files = language.names(names.prefix(3) + (names.count > 3 ? ["..."] : []))
+        switch remedy {
+        case .scanRunning:
+            let text = language.localized(
+                """
+                Some settings are decided only at startup (\(files)). For a complete result, scan a running server. \
+                Replace HOST:PORT with its address:
+                """
+            )
+            return NextStep(text, command: Self.liveScan)
+        case .addFile:
+            let text = language.localized(
+                """
+                A file that belongs with \(files) is missing. Add that file and scan again, or scan a running server. \
+                Replace HOST:PORT with its address:
+                """
+            )
+            return NextStep(text, command: Self.liveScan)
+        case .render:
+            let text = language.localized(
+                "Render \(files), and scan the generated files. Replace DIRECTORY with their location:"
+            )
+            return NextStep(text, command: "rcdoctor scan DIRECTORY")
+        case .nameFile, .nameConfig:
+            let paths = skipped.filter { $0.remedy == .nameFile }.map(\.path)
+            let options = skipped.filter { $0.remedy == .nameConfig }.flatMap { ["--conf", $0.path] }
+            return NextStep(
+                language.localized("For a complete result, name the skipped files explicitly:"),
+                command: scan(adding: (paths + options).map(ShellWord.quoted))
+            )
+        case nil:
+            return NextStep(
+                language.localized("Correct or remove \(files), and scan again:"),
+                command: scan(adding: [])
+            )
+        }
+    }
+
+    private func scan(adding more: [String]) -> String { (["rcdoctor scan"] + arguments + more).joined(separator: " ") }
+}
+
+extension Report {
+    /// The recommendation for running nodes, or else the step that would complete an incomplete result.
+    func requiredStep(in language: Language) -> NextStep? {
+        // A capture has its own advice on what to capture instead.
+        guard nextStep == nil, !isCapture else { return nextStep }
+        return CompletionStep(for: diagnosis, arguments: repairTargets + repairOptions, language: language).step
+    }
+}

@@ -1,0 +1,64 @@
+title: A start script leaves out a cluster member
+severity: warning
+applies: ">=3.0"
+key: [start_file, member]
+subjects: [member]
+sql: |
+  WITH started AS (
+    SELECT f.node AS node, f.start_file AS start_file, s.id AS id, host_of(s.address) AS host
+    FROM config_file AS f
+    LEFT JOIN nodes_conf_member AS s ON s.node = f.node AND s.is_self = 1
+    WHERE f.start_file <> COALESCE(s.file, '')
+  )
+  SELECT m.address AS member, s.start_file AS start_file, MAX(m.slot_count) AS slots, m.file AS file, m.id AS id,
+    COUNT(DISTINCT s.node) AS nodes, IIF(MAX(m.slot_count) = 0, 'no_slots', NULL) AS "case"
+  FROM started AS s
+  JOIN nodes_conf_member AS m ON m.node = s.node AND host_of(m.address) = s.host
+  WHERE NOT EXISTS (SELECT 1 FROM started AS o WHERE o.id = m.id OR port_of(o.node) = port_of(m.address))
+  GROUP BY s.start_file, m.address
+  -- A script for a single node says nothing about the others.
+  HAVING COUNT(DISTINCT s.node) > 1
+message: "{start_file} starts {nodes:plural(node)}, but not {member:node}, which owns {slots:plural(slot)}"
+impact: "Unless something else starts that node, its slots are not served, and by default the whole cluster is down."
+explain: |
+  The nodes.conf files list a member on the same host that no examined file starts. The node was probably added to the
+  cluster after the script was written. After a restart of all nodes, a replica that has not yet connected to its master
+  is not promoted automatically.
+evidence: [{ source: "{file}", text: "{id} {member}" }]
+falsepositives: ["The node is started manually, or by a file that was not examined."]
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
+fix:
+  - advice:
+      - text: Add {member} to {start_file}, and start it with its existing nodes.conf and data files.
+cases:
+  no_slots:
+    message: "{start_file} starts {nodes:plural(node)}, but not the cluster member {member:node}"
+    impact: "Unless something else starts that node, it is not available for a failover."
+tests:
+  - name: one member is left out, while others have moved, have no nodes.conf or run on another host
+    given:
+      config_file:
+        - { node: "h:1", start_file: /up.sh }
+        - { node: "h:2", start_file: /up.sh }
+        - { node: "h:3" }
+        - { node: "h:4", start_file: /up.sh }
+      nodes_conf_member:
+        - { node: "h:1", id: a, address: "h:1", is_self: 1 }
+        - { node: "h:2", id: b, address: "h:9", is_self: 1 }
+        - { node: "h:1", id: b, address: "h:9", is_self: 0 }
+        - { node: "h:1", id: c, address: "h:3", is_self: 0, slot_count: 5 }
+        - { node: "h:2", id: c, address: "h:3", is_self: 0, slot_count: 5 }
+        - { node: "h:3", id: c, address: "h:3", is_self: 1, slot_count: 5 }
+        - { node: "h:1", id: d, address: "h:4", is_self: 0 }
+        - { node: "h:2", id: d, address: "h:4", is_self: 0 }
+        - { node: "h:1", id: e, address: "g:5", is_self: 0 }
+        - { node: "h:2", id: e, address: "g:5", is_self: 0 }
+        - { node: "h:2", id: f, address: "h:6", is_self: 0 }
+    expect: [{ member: "h:3", slots: 5, nodes: 2 }]
+  - name: a script for one node
+    given:
+      config_file: [{ node: "h:1", start_file: /up.sh }]
+      nodes_conf_member:
+        - { node: "h:1", id: a, address: "h:1", is_self: 1 }
+        - { node: "h:1", id: b, address: "h:2", is_self: 0 }
+    expect: []

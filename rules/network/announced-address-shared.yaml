@@ -1,0 +1,62 @@
+title: Two servers are configured to announce the same address
+severity: warning
+applies: ">=3.0"
+key: [node, other]
+subjects: [node, other]
+sql: |
+  WITH announcement AS (
+    SELECT a.node AS node, a.address AS address, a.source AS source, f.deployment AS deployment,
+      RTRIM(f.start_file, REPLACE(f.start_file, '/', '')) AS start_directory
+    FROM configured_address AS a
+    JOIN config_file AS f ON f.file = a.file AND f.cluster_enabled IS NOT NULL
+    WHERE a.purpose IN ('announced', 'announced_bus') AND NOT is_loopback(a.address)
+  )
+  SELECT b.node AS node, MIN(a.node) AS other, a.address AS address, b.source AS place, a.source AS other_place
+  FROM announcement AS a
+  JOIN announcement AS b ON b.address = a.address AND b.node > a.node
+  -- Start files in one directory are often meant for different hosts of one cluster.
+  WHERE b.deployment = a.deployment OR b.start_directory = a.start_directory AND b.source <> a.source
+  GROUP BY b.node
+message: "Two servers announce the same address, {address} (see {place} and {other_place})"
+impact: "Clients and other servers reach only one of the two servers."
+explain: |
+  cluster-announce-ip, replica-announce-ip and the corresponding port settings must identify one server. A config file
+  that was copied for another host or container often still has the address of the original.
+evidence:
+  - { source: "{place}", text: "announces {address}" }
+  - { source: "{other_place}", text: "announces {address}" }
+falsepositives: ["The files are alternatives, and never run at the same time."]
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
+fix:
+  - advice:
+      - text: Make each server announce its own address and ports.
+tests:
+  - name: one deployment, and a script for each host
+    given:
+      configured_address:
+        - { node: a, file: /a, purpose: announced, address: "h:1", source: x }
+        - { node: b, file: /b, purpose: announced, address: "h:1", source: x }
+        - { node: c, file: /c, purpose: announced, address: "h:2", source: c }
+        - { node: d, file: /d, purpose: announced, address: "h:2", source: d }
+      config_file:
+        - { file: /a, cluster_enabled: 0, deployment: one }
+        - { file: /b, cluster_enabled: 0, deployment: one }
+        - { file: /c, cluster_enabled: 1, deployment: one, start_file: /p/east.sh }
+        - { file: /d, cluster_enabled: 1, deployment: two, start_file: /p/west.sh }
+    expect: [{ node: b, other: a }, { node: d, other: c }]
+  - name: another project, another script for one file, a Sentinel, a replica, and loopback
+    given:
+      configured_address:
+        - { node: a, file: /a, purpose: announced, address: "h:1", source: a }
+        - { node: b, file: /b, purpose: announced, address: "h:1", source: b }
+        - { node: c, file: /c, purpose: announced, address: "h:1", source: a }
+        - { node: d, file: /d, purpose: announced, address: "h:1" }
+        - { node: e, file: /a, purpose: replicaof, address: "h:1" }
+        - { node: f, file: /a, purpose: announced, address: "127.0.0.1:1" }
+        - { node: g, file: /a, purpose: announced, address: "127.0.0.1:1" }
+      config_file:
+        - { file: /a, cluster_enabled: 1, deployment: one, start_file: /p/up.sh }
+        - { file: /b, cluster_enabled: 1, deployment: two, start_file: /q/up.sh }
+        - { file: /c, cluster_enabled: 1, deployment: three, start_file: /p/compose.yaml }
+        - { file: /d, deployment: one }
+    expect: []
