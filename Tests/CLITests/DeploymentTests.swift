@@ -36,7 +36,7 @@ import Testing
         ("sentinel-ports-published-no-announce", [], ["a Sentinel has a published port"]),
         ("sentinel-alone", [], ["The master \"shop\" is monitored by only 1 Sentinel"]),
         ("compose-with-many-aliases", [], ["cache:6379"]),
-        ("open-server-beside-larger-deployment", [], ["cache:6379 accepts commands from the network"]),
+        ("open-server-beside-larger-deployment", [], ["cache:6379 accepts network connections"]),
         ("dump-one-letter-changed/dump.rdb", ["persistence/rdb-corrupt"], ["its checksum is wrong"]),
         ("dump-with-transfer-mark/dump.rdb", [], []),
         ("role-by-branch-with-min-replicas", [], []),
@@ -76,6 +76,14 @@ import Testing
             ["Line 3 of", "node.conf is invalid: unknown directive", "but not its bus port 17102"]
         ),
         ("script-fills-in-template", [], []),
+        ("sentinels-monitor-a-replica", [], ["monitors the replica 10.60.0.5:6402"]),
+        ("sentinels-one-name-three-masters", [], ["The Sentinels disagree"]),
+        ("open-plain-server-beside-a-pair", [], ["127.0.0.1:6401 accepts network connections"]),
+        ("cluster-on-lan-address-without-password", [], ["192.168.40.9:7301 listens on a network address"]),
+        ("start-script-leaves-out-a-slot-owner", [], ["starts 3 nodes, but not 127.0.0.1:7304"]),
+        ("published-port-that-the-server-does-not-use", [], ["copy:6402 publishes its port 6379"]),
+        ("second-host-announces-the-first-hosts-address", [], ["announce the same address, 10.60.0.5:7301"]),
+        ("sentinel-host-name-with-latest-stack-image", ["config/refused-by-server"], ["resolve-hostnames"]),
         ("two-replicas-of-an-absent-master", [], []),
         ("sentinel-master-beside-a-cluster", [], []),
         ("script-starts-only-the-plain-file", [], ["Assumption: both servers run in the same working directory"]),
@@ -166,6 +174,8 @@ import Testing
     @Test(
         "what only looks like a mistake is not reported",
         arguments: [
+            ("master-copy-of-config-beside-node-folders", ["topology/node-identity-lost", "config/port-used-twice"]),
+            ("one-folder-separate-file-names", ["config/data-folder-shared"]),
             ("mounts-in-use", ["config/file-not-read", "persistence/no-volume"]),
             ("one-container-cluster-without-saving", ["network/published-without-announce"]),
             ("role-by-branch-with-min-replicas", ["replication/min-replicas-blocks-writes"]),
@@ -173,7 +183,7 @@ import Testing
     )
     func lookalikes(_ name: String, rules: [String]) async throws {
         let report = try await scan([try fixture(name)])
-        #expect(report.inputs?.contains { $0.detail?.contains("servers") == true } == true)
+        #expect(report.inputs?.contains { $0.detail?.contains("server") == true } == true)
         #expect(rules.flatMap { report.findings(of: $0) }.map(\.message) == [])
     }
 

@@ -5,42 +5,13 @@ import Testing
 
 /// Files cause an error only if their relation is explicit, and skipped files are never reported as healthy.
 @Suite struct FileAssumptionTests {
-    private typealias Files = [String: Data]
-
-    private static func fixture(_ name: String) throws -> Files {
-        let root = try ProjectDirectory.url().appending(path: "fixtures/deployments/\(name)").path
-        return try FileManager.default.subpathsOfDirectory(atPath: root).reduce(into: [:]) { files, path in
-            files[path] = FileManager.default.contents(atPath: "\(root)/\(path)")
-        }
-    }
-
-    private static func fixtureNames() throws -> [String] {
-        try FileManager.default.contentsOfDirectory(
-            atPath: ProjectDirectory.url().appending(path: "fixtures/deployments").path
-        ).sorted()
-    }
-
-    private func run(_ arguments: [String], on files: Files) async throws -> ProcessRun {
-        let directory = try TemporaryDirectory("assumptions")
-        defer { directory.remove() }
-        for (name, content) in files {
-            let url = URL(filePath: directory.file("project/\(name)"))
-            try FileManager.default.createDirectory(
-                at: url.deletingLastPathComponent(),
-                withIntermediateDirectories: true
-            )
-            try content.write(to: url)
-        }
-        return try await directory.run(arguments + [directory.file("project")])
-    }
-
     private func scan(_ files: [String: String]) async throws -> ScanReport {
-        try ScanReport(try await run(["scan", "--format", "json"], on: files.mapValues { Data($0.utf8) }))
+        try await ProjectFiles(texts: files).scan()
     }
 
     /// The number of error and critical findings of each rule.
-    private func errors(in files: Files) async throws -> [String: Int] {
-        let run = try await run(["scan", "--format", "json"], on: files)
+    private func errors(in files: ProjectFiles) async throws -> [String: Int] {
+        let run = try await files.run(["scan", "--format", "json"])
         // No file that describes a server is left.
         if run.exit == 66 { return [:] }
         let serious = try ScanReport(run).findings.filter { ["error", "critical"].contains($0.severity) }
@@ -52,15 +23,15 @@ import Testing
         arguments: ["script-starts-only-the-plain-file", "unit"]
     )
     func unrelatedAndMissingFiles(_ name: String) async throws {
-        let original = try Self.fixture(name)
+        let original = try ProjectFiles.fixture(name)
         let stock = "bind 127.0.0.1 -::1\nprotected-mode yes\nport 6379\ndir ./\ndbfilename dump.rdb\nappendonly no\n"
-        var additions: [Files] = [
+        var additions: [ProjectFiles] = [
             ["redis.conf": Data(stock.utf8)],
-            try Self.fixture("sentinel-open-beside-protected-servers"),
+            try ProjectFiles.fixture("sentinel-open-beside-protected-servers"),
             ["run-cache.sh": Data("#!/bin/sh\nredis-server /etc/redis/redis.conf &\nredis-server --port 7101\n".utf8)],
         ]
         additions.append(additions.reduce([:]) { $0.merging($1) { own, _ in own } })
-        var variants: [(change: String, files: Files)] = []
+        var variants: [(change: String, files: ProjectFiles)] = []
         for addition in additions {
             for prefix in ["", "other/"] {
                 let added = addition.map { (prefix + $0.key, $0.value) }
@@ -78,7 +49,7 @@ import Testing
     }
 
     @Suite(.integration) struct Integration {
-        @Test(arguments: try fixtureNames())
+        @Test(arguments: try ProjectFiles.fixtureNames())
         func unrelatedAndMissingFiles(_ name: String) async throws {
             try await FileAssumptionTests().unrelatedAndMissingFiles(name)
         }
@@ -101,7 +72,7 @@ import Testing
 
     @Test("a different word is not corrected to a similar directive", arguments: ["minmemory 1mb", "host a", "db 0"])
     func similarWord(_ line: String) async throws {
-        let plan = try await run(["fix"], on: ["redis.conf": Data("port 7001\n\(line)\n".utf8)])
+        let plan = try await ProjectFiles(texts: ["redis.conf": "port 7001\n\(line)\n"]).run(["fix"])
         #expect(plan.exit == 1 && !plan.output.contains("--apply"), "\(plan.text)")
     }
 
@@ -138,7 +109,7 @@ import Testing
             "replica.conf": "port 7002\ndir /srv/replica\nreplicaof 10.0.0.1 7001\n",
         ]
         #expect(try await scan(files).findings(of: "replication/masterauth-missing").map(\.severity) == severities)
-        let plan = try await run(["fix"], on: files.mapValues { Data($0.utf8) })
+        let plan = try await ProjectFiles(texts: files).run(["fix"])
         #expect(plan.output.contains("--apply") == (severities == ["critical"]), "\(plan.text)")
     }
 

@@ -62,3 +62,12 @@ tests:
         - { node: "h:1", id: a, address: "h:1", is_self: 1 }
         - { node: "h:1", id: b, address: "h:2", is_self: 0 }
     expect: []
+  - name: a replica is left out
+    given:
+      config_file: [{ node: "h:1", start_file: /up.sh }, { node: "h:2", start_file: /up.sh }]
+      nodes_conf_member:
+        - { node: "h:1", id: a, address: "h:1", is_self: 1 }
+        - { node: "h:2", id: b, address: "h:2", is_self: 1 }
+        - { node: "h:1", id: c, address: "h:3", is_self: 0, slot_count: 0 }
+        - { node: "h:2", id: c, address: "h:3", is_self: 0, slot_count: 0 }
+    expect: [{ case: no_slots, member: "h:3" }]

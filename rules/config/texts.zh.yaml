@@ -406,7 +406,7 @@ variable-ignored:
         - 把 {variable} 加入容器的 env，或者更正 {place} 处的名称。
 master-not-in-deployment:
   title: 从节点或 Sentinel 指定的主节点不在该部署中
-  message: "{node:node} {purpose} {address}，但这些文件中没有任何服务器可通过该地址访问"
+  message: "{node:node} {purpose} {address}，但这些文件没有把该地址分配给任何服务器"
   impact: 除非该地址上确有主节点，否则从节点得不到数据，Sentinel 也无法执行故障转移。
   words:
     purpose:

@@ -51,7 +51,7 @@ cases:
       - advice:
           - text: >-
               Make the Sentinel monitor {master} by editing {place}. The master must listen on a network that the
-              Sentinel can reach.
+              Sentinel can reach, with matching TLS settings.
 tests:
   - name: the replicas are in its configuration file, so there was a master once
     given:

@@ -84,7 +84,10 @@ package struct ConfigLines: Sendable {
     mutating func markAsExcerpt() {
         isExcerpt = true
         isPartial = true
-        skipped = "appears to be an excerpt, so the settings that it does not show are unknown"
+        gap = InputGap(
+            "appears to be an excerpt, so the settings that it does not show are unknown",
+            remedy: .wholeFile
+        )
     }
 
     /// Lines that a script or a manifest provides, with values that may be unknown.

@@ -142,6 +142,17 @@ extension ConfigSample {
         return (.refused, "the target container listens on port \(port)\(hint)")
     }
 
+    /// Why the TLS settings keep this replica or Sentinel from connecting to a master; nil if they fit or are unknown.
+    func tlsObstacle(to master: ConfigSample) -> (result: ProbeResult, why: String)? {
+        guard isComplete, master.isComplete else { return nil }
+        if isYes("tls-replication") {
+            let why = "\(place("tls-replication")): tls-replication yes, and \(master.node) has no tls-port"
+            return master.tlsPort == nil ? (.tls, why) : nil
+        }
+        let why = "\(master.place("port")): port 0, and \(node) does not have tls-replication yes"
+        return master.plainPort == 0 ? (.refused, why) : nil
+    }
+
     /// Whether the config file is a writable single-file mount, which the server cannot rewrite.
     ///
     /// Up to 6.0 a server rewrites its file in place; later versions rename a new file over it.
@@ -162,7 +173,7 @@ extension ConfigSample {
     /// Where the port of this Sentinel is published, if it gives clients an address of the containers' network.
     func publication(ofSentinelFor master: ConfigSample, at host: String) -> String? {
         guard isComplete, hasOwnNetwork, master.hasOwnNetwork, master.matches(name: host),
-            !lines.lines.contains(where: { $0.directive.value.secret?.reveal().hasPrefix("announce-") == true })
+            sentinel?.settings["announce-hostnames"]?.reveal().lowercased() != "yes"
         else { return nil }
         return container?.ports.first { $0.inside == port }?.place.description
     }
@@ -211,11 +222,11 @@ extension ConfigSample {
         return isUnreachable(at: address, among: servers) ? address.description : nil
     }
 
-    /// Describes the server's container; nil for a Sentinel, or if no deployment describes the container.
+    /// Describes the server's container; nil if no deployment describes the container.
     ///
     /// - Parameter servers: All servers of the same deployment.
     package func containerFact(among servers: [ConfigSample]) -> ContainerFact? {
-        guard let start, let container, container.isDescribed, let deployment, !isSentinel else { return nil }
+        guard let start, let container, container.isDescribed, let deployment else { return nil }
         let isCluster = clusterEnabled == true
         let published = hasOwnNetwork && container.arePortsKnown ? container.ports.first { $0.inside == port } : nil
         func isKept(_ path: String) -> Bool? { isComplete ? start.files.mount(of: path)?.isKept ?? false : nil }
@@ -225,7 +236,7 @@ extension ConfigSample {
                 name.hasSuffix("PASSWORD")
                 ? ["requirepass", "masterauth", "aclfile", "user"].contains { last($0) != nil }
                 : master != nil || container.variables[name].map { Role(reported: $0) != .replica } == true
-            return hasEffect || !isComplete || name.hasSuffix("HOST") ? nil : name
+            return hasEffect || isSentinel || !isComplete || name.hasSuffix("HOST") ? nil : name
         }
         return ContainerFact(
             node: node,
@@ -240,7 +251,7 @@ extension ConfigSample {
             busPort: busPort,
             busPublished: published == nil ? nil : container.ports.contains { $0.inside == busPort },
             announces: announcementKind(among: servers),
-            persists: isYes("appendonly") || saves,
+            persists: !isSentinel && (isYes("appendonly") || saves),
             dataPath: dataDirectory,
             dataKept: isKept(dataDirectory),
             nodesPath: isCluster ? nodesPath : nil,
@@ -248,8 +259,9 @@ extension ConfigSample {
             memoryLimit: container.memoryLimit?.bytes,
             memoryLimitAt: container.memoryLimit?.place.description,
             maxmemory: text("maxmemory").flatMap { Int(SettingText.normalized($0, of: "maxmemory")) },
-            spread: container.isPod ? container.isSpread : nil,
-            replicated: isCluster || last("replicaof") != nil || lines.unresolvedSettings.contains("replicaof")
+            spread: container.isPod && !isSentinel ? container.isSpread : nil,
+            replicated: isCluster || isSentinel || last("replicaof") != nil
+                || lines.unresolvedSettings.contains("replicaof")
                 || container.isPod && !isComplete
                 || servers.contains { $0.master.map { matches(name: String($0.host.prefix { $0 != "." })) } == true },
             ignoredVariable: variable,
@@ -259,8 +271,8 @@ extension ConfigSample {
             conflictAt: container.conflict?.reservation.place.description,
             conflictWith: container.conflict?.service,
             closedAddress: unreachableReplicaAddress(among: servers),
-            unusedVolume: unusedVolume,
-            unreadConfig: unreadConfig(among: servers)
+            unusedVolume: isSentinel ? nil : unusedVolume,
+            unreadConfig: isSentinel ? nil : unreadConfig(among: servers)
         )
     }
 

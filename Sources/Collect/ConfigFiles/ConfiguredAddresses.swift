@@ -39,10 +39,12 @@ package struct ConfiguredAddresses {
             config.sentinel?.monitors.map { ($0.address, $0.place) } ?? [(config.master, config.place("replicaof"))]
         return lines.compactMap { address, place in
             guard let address else { return nil }
-            let server = config.server(at: address, among: deployment)?.config
-            let meant = server == nil && !mayLeadToServer(address) ? likelyMaster(at: address) : nil
+            let match = config.server(at: address, among: deployment)
+            let isDangling =
+                match.map { $0.isAssumed && isUnassignedContainerAddress(address) } ?? !mayLeadToServer(address)
+            let meant = isDangling ? likelyMaster(at: address) : nil
             var fact = fact(config.isSentinel ? .monitor : .replicaof, address: address, at: place, meant: meant?.text)
-            fact.server = server?.node
+            fact.server = match?.config.node
             return fact
         }
     }
@@ -51,6 +53,12 @@ package struct ConfiguredAddresses {
     private func likelyMaster(at address: Endpoint) -> NodeName? {
         let masters = deployment.filter { $0.clusterEnabled == false && $0.master == nil }
         return (masters.first { $0.port == address.port } ?? masters.first)?.node
+    }
+
+    /// Docker gives containers addresses from 172.17.0.0/16 upward, in start order; the first one is the host's.
+    private func isUnassignedContainerAddress(_ address: Endpoint) -> Bool {
+        config.container?.declaredNames?.contains(address.host) == false && !address.host.hasSuffix(".1")
+            && address.host.starts(with: #/172\.(1[7-9]|2\d|3[01])\.0\./#)
     }
 
     private func mayLeadToServer(_ address: Endpoint) -> Bool {
@@ -125,6 +133,8 @@ package struct ConfiguredAddresses {
     private var publications: [ConfiguredAddressFact] {
         guard let container = config.container, config.hasOwnLoopback, container.arePortsKnown,
             [.official, .bitnami].contains(container.image.family), !container.hasSidecar,
+            // Some releases of Bitnami's images read this variable instead of REDIS_PORT_NUMBER.
+            container.image.family == .official || container.variables["REDIS_PORT"] == nil,
             let first = container.ports.first
         else { return [] }
         let servers = deployment.filter { $0.host == config.host }

@@ -175,21 +175,7 @@ extension OfflineCluster {
                 result, "\(replica.config.place("replicaof")): replicaof \(address.host) \(address.port), and \(why)"
             )
         }
-        guard replica.config.isComplete, master.config.isComplete else { return nil }
-        let isSecure = replica.config.text("tls-replication")?.lowercased() == "yes"
-        if isSecure, master.config.tlsPort == nil {
-            return (
-                .tls,
-                "\(replica.config.place("tls-replication")): tls-replication yes, and \(master.name) has no tls-port"
-            )
-        }
-        if !isSecure, master.config.plainPort == 0 {
-            return (
-                .refused,
-                "\(master.config.place("port")): port 0, and \(replica.name) does not have tls-replication yes"
-            )
-        }
-        return nil
+        return replica.config.tlsObstacle(to: master.config)
     }
 }
 

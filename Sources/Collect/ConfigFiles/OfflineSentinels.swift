@@ -112,7 +112,8 @@ struct OfflineSentinels {
         let servers = group.deployment.filter { !$0.isSentinel }
         let names = Set(servers.map(\.node))
         // The directory of a single host has only one of the servers.
-        return servers.count > 1 && names.isSuperset(of: group.masters.values + [watch.master])
+        return (servers.count > 1 || servers.allSatisfy { $0.hasOwnNetwork && $0.matches(name: watch.address.host) })
+            && names.isSuperset(of: group.masters.values + [watch.master])
             && !servers.contains(where: \.hasUnknownRole)
             && watch.monitor.knownReplicas.count <= replicas(of: watch).count
     }

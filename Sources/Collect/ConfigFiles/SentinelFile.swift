@@ -235,7 +235,9 @@ extension SentinelMonitorFact {
                         fileMountedAlone: config.isFileMountedAlone,
                         publishedAt: master.flatMap { config.publication(ofSentinelFor: $0, at: monitor.host) },
                         obstacle: monitor.address.flatMap { address in
-                            master.flatMap { config.networkObstacle(to: $0, at: address)?.why }
+                            master.flatMap {
+                                (config.networkObstacle(to: $0, at: address) ?? config.tlsObstacle(to: $0))?.why
+                            }
                         },
                         address: announced?.description,
                         isAddressClosed: announced.map { config.isUnreachable(at: $0, among: group) },

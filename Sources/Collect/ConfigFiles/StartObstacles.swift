@@ -20,6 +20,7 @@ struct StartObstacles {
         checkPaths()
         checkDefaultNames()
         checkMounts()
+        checkImagePaths()
         if config.usesTLS { checkTLS() }
     }
 
@@ -194,13 +195,35 @@ struct StartObstacles {
                 a Sentinel must write to \(path), which is on a read-only mount. Start the Sentinel with a \
                 writable copy
                 """
-            problems.append(
-                ConfigLines.Problem(file: start.place.file, line: start.place.line, kind: "conflict", text: text)
-            )
+            note(start, text: text)
+        } else if start.isSentinel, start.config == nil, start.isComplete, start.container?.image.family != .bitnami {
+            note(start, text: "a Sentinel needs a config file to save its state. Pass one as the first argument")
         } else if config.clusterEnabled == true, config.isComplete, isReadOnly(config.nodesPath) {
             note(
                 ["cluster-config-file", "dir"].first { config.last($0) != nil } ?? "cluster-enabled",
                 text: "a cluster node must write to \(config.nodesPath), which is on a read-only mount"
+            )
+        }
+    }
+
+    /// The official images lack the directories of Linux packages, such as /var/lib/redis and /var/log/redis.
+    private mutating func checkImagePaths() {
+        guard let start = config.start, let container = start.container, container.image.family == .official,
+            container.build == nil, container.startsServerDirectly, config.isComplete
+        else { return }
+        let provided = start.files.mounts.map(\.target) + [start.directory]
+        let directories = [
+            ("dir", config.dataDirectory), ("logfile", config.path(of: "logfile").map(FilePath.directory)),
+        ]
+        for case (let name, let directory?) in directories
+        where directory.starts(with: #//(var|opt|etc)/.*(redis|valkey|sentinel)/#)
+            && start.files.mount(of: directory) == nil
+            && provided.allSatisfy({ $0.isKnown && !FilePath.isWithin($0, of: directory) })
+        {
+            return note(
+                name,
+                text: "the directory \(directory) is neither in the image nor mounted",
+                kind: "missing-path"
             )
         }
     }
@@ -223,6 +246,12 @@ struct StartObstacles {
             )
             return arguments.map { (line, $0) }
         }
+    }
+
+    private mutating func note(_ start: ServerStart, text: String) {
+        problems.append(
+            ConfigLines.Problem(file: start.place.file, line: start.place.line, kind: "conflict", text: text)
+        )
     }
 
     /// Does nothing if the file has no such directive.

@@ -63,7 +63,17 @@ package struct CompletionStep {
                 "Render \(files), and scan the generated files. Replace DIRECTORY with their location:"
             )
             return NextStep(text, command: "rcdoctor scan DIRECTORY")
+        case .wholeFile:
+            let text = language.localized(
+                "For a complete result, scan the whole config files. Replace DIRECTORY with their location:"
+            )
+            return NextStep(text, command: "rcdoctor scan DIRECTORY")
         case .nameFile, .nameConfig:
+            // The files of an archive or a snapshot can't be named.
+            guard skipped.allSatisfy({ $0.remedy == nil || FileTree().isFile($0.path) }) else {
+                let text = language.localized("Scan \(files) separately. Replace FILE with the path:")
+                return NextStep(text, command: "rcdoctor scan FILE")
+            }
             let paths = skipped.filter { $0.remedy == .nameFile }.map(\.path)
             let options = skipped.filter { $0.remedy == .nameConfig }.flatMap { ["--conf", $0.path] }
             return NextStep(

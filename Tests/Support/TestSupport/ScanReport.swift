@@ -15,6 +15,12 @@ package struct ScanReport: Decodable {
     package let collection: [Collected]
     package let inputs: [Input]?
     package let missing: [String]?
+    package let headline: String
+    package let next: Next?
+
+    package struct Next: Decodable {
+        package let precondition, command: String
+    }
 
     package struct Input: Decodable {
         package let path, kind: String

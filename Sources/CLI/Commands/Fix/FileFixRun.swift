@@ -1,4 +1,5 @@
 import ArgumentParser
+import ClusterModel
 import Diagnosis
 import Examination
 import Foundation
@@ -27,10 +28,8 @@ struct FileFixRun {
             Output.result(text(plan, for: examination.targets, isOffer: !apply))
         }
         guard apply, !plan.steps.isEmpty else {
-            if !plan.isEmpty { throw ExitCode(ExitStatus.findings.rawValue) }
-            let gap = language.localized("Some files could not be examined. rcdoctor scan lists them.")
-            if !examination.diagnosis.isComplete { Output.error(gap) }
-            return
+            if flags.format != .json, plan.steps.isEmpty { Output.result(gaps(of: examination)) }
+            return try exit(leaving: plan, of: examination)
         }
         let edits = plan.steps.compactMap(\.edit)
         let files = language.localized("\(Set(edits.map(\.file)).count, "file")")
@@ -64,14 +63,25 @@ struct FileFixRun {
         _ = consume lock
         let after = try await examine()
         let left = RepairPlanner.plan(after)
-        if !left.isEmpty {
+        if left.isEmpty {
+            Output.result(
+                language.localized("\n  No edits are left. The changes take effect when the nodes next start.\n")
+            )
+        } else {
             Output.result("\n" + text(left, for: after.targets, isOffer: false))
-            if !left.steps.isEmpty { Output.result(offer(of: left, for: after.targets)) }
-            throw ExitCode(ExitStatus.findings.rawValue)
         }
-        Output.result(
-            language.localized("\n  No edits are left. The changes take effect when the nodes next start.\n")
-        )
+        Output.result(left.steps.isEmpty ? gaps(of: after) : offer(of: left, for: after.targets))
+        try exit(leaving: left, of: after)
+    }
+
+    private func exit(leaving plan: RepairPlan, of examination: Examination) throws {
+        if plan.leavesIncomplete(examination) { try ReportWriter(flags: flags).exit(examination.diagnosis) }
+        if !plan.isEmpty { throw ExitCode(ExitStatus.findings.rawValue) }
+    }
+
+    private func gaps(of examination: Examination) -> String {
+        let arguments = examination.targets.map(ShellWord.quoted)
+        return PlanText.gaps(in: examination.diagnosis, arguments: arguments, style: ReportWriter(flags: flags).style)
     }
 
     private func examine() async throws -> Examination {

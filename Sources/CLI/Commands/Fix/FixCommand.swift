@@ -47,8 +47,8 @@ struct FixCommand: RepairCommand {
             cluster's first address for a disruptive plan. If the plan has become
             riskier, WORD no longer matches and nothing is changed.
 
-            Exit status: 0 nothing to repair, 1 there is a plan or advice, 2 nothing to
-            repair but the scan was incomplete. With --apply: 0 fully recovered,
+            Exit status: 0 nothing to repair, 1 there is a plan or advice, 2 no step
+            to run and the scan was incomplete. With --apply: 0 fully recovered,
             1 problems remain, 3 a step failed or was refused. An optional repair causes
             status 1 only if scan would exit with 1. --drain and --spread repair nothing
             else, and exit with 0 once the roles are as requested.

@@ -101,15 +101,20 @@ struct PlanText {
     }
 
     private var next: String {
-        let arguments = targets.map(ShellWord.quoted) + options
-        guard plan.next == nil, plan.steps.isEmpty, plan.maintenance == nil, !diagnosis.isComplete else {
-            return plan.next?.text(style, labels: labels) ?? ""
-        }
+        if let next = plan.next { return next.text(style, labels: labels) }
+        guard plan.steps.isEmpty, plan.maintenance == nil else { return "" }
+        return Self.gaps(in: diagnosis, arguments: targets.map(ShellWord.quoted) + options, style: style)
+    }
+
+    /// The note that an examination was incomplete, with the same next step as in a scan; empty if it was complete.
+    ///
+    /// - Parameter arguments: the targets and options, quoted for a shell.
+    static func gaps(in diagnosis: Diagnosis, arguments: [String], style: TerminalStyle) -> String {
+        guard !diagnosis.isComplete else { return "" }
         let step = CompletionStep(for: diagnosis, arguments: arguments, language: style.language).step
         let scan = arguments.joined(separator: " ")
-        return (isEmpty ? "" : "\n")
-            + style.localized("Not everything could be examined. For details:  rcdoctor scan \(scan)\n")
-            + (step?.text(style, labels: labels) ?? "")
+        return style.localized("Not everything could be examined. For details:  rcdoctor scan \(scan)\n")
+            + (step?.text(style, labels: diagnosis.labels) ?? "")
     }
 
     /// The section on problems that need manual action.

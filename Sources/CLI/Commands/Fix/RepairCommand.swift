@@ -58,12 +58,11 @@ extension RepairCommand {
 
     /// Throws the exit status of a run that executed no step; with `--apply` it is that of a scan, as after a repair.
     func exit(leaving plan: RepairPlan, of examination: Examination) throws {
-        let isIncomplete = examination.diagnosis.verdict == .incomplete && plan.steps.isEmpty && plan.next == nil
         if plan.isEmpty {
             if plan.maintenance == nil, !examination.diagnosis.isComplete {
                 throw ExitCode(ExitStatus.incomplete.rawValue)
             }
-        } else if plan.selection == nil, apply || plan.hasOnlyChoices || isIncomplete {
+        } else if plan.selection == nil, apply || plan.hasOnlyChoices || plan.leavesIncomplete(examination) {
             try ReportWriter(flags: flags).exit(examination.diagnosis)
             if examination.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
         } else {
@@ -93,5 +92,12 @@ extension RepairCommand {
                 """
             )
         )
+    }
+}
+
+extension RepairPlan {
+    /// Whether the plan has nothing to run and the verdict is `incomplete`, so that `fix` exits as `scan` does.
+    func leavesIncomplete(_ examination: Examination) -> Bool {
+        steps.isEmpty && next == nil && examination.diagnosis.verdict == .incomplete
     }
 }

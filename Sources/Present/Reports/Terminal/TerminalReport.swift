@@ -211,8 +211,10 @@ package struct TerminalReport {
     /// The next step if no problem has an automatic repair.
     private var adviceStep: NextStep? {
         guard let first = report.diagnosis.problems.first, !first.isAdvisory else { return nil }
+        // Files can't show that clients are unaffected, and often prove a serious fault only under an assumption.
+        let mayBeFailing = report.diagnosis.cluster.nodes == 0 && !report.isCapture && first.rule.harm != .later
         let text =
-            first.severity >= .error
+            first.severity >= (mayBeFailing ? .warning : .error)
             ? style.localized("Follow the advice for the first problem above. For background:")
             : style.localized("Nothing is urgent. For background on the first problem above:")
         return NextStep(text, command: "rcdoctor explain \(first.rule.id)")

@@ -11,7 +11,7 @@ package struct InputFact: Fact {
     /// Why the file, or settings that it refers to, could not be examined; equal to detail if the entire file was
     /// skipped.
     package var skipped: String?
-    /// What would supply the skipped part: name_file, name_config, render, add_file or scan_running.
+    /// What would supply the skipped part: name_file, name_config, whole_file, render, add_file or scan_running.
     package var remedy: InputRemedy?
 }
 

@@ -4,6 +4,8 @@ package enum InputRemedy: String, Sendable, CaseIterable, FactConvertible {
     case nameFile = "name_file"
     /// Name the file with `--conf`.
     case nameConfig = "name_config"
+    /// Supply the file of which only an excerpt was given.
+    case wholeFile = "whole_file"
     /// Fill in the placeholders of a template.
     case render
     /// Supply a file that the examined files refer to.

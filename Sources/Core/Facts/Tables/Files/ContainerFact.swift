@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// The container of each server that a compose file, a manifest or `docker run` starts.
+/// The container of each server or Sentinel that a compose file, a manifest or `docker run` starts.
 package struct ContainerFact: Fact {
     static let filledBy: [CollectorName] = [.configFile]
 

@@ -24,7 +24,7 @@ package struct SentinelMonitorFact: Fact {
     package var fileMountedAlone: Bool?
     /// File:line that publishes its port, if the master is a container that announces no other address.
     package var publishedAt: String?
-    /// Why it can't connect to the container of the master.
+    /// Why it can't connect to the master.
     package var obstacle: String?
     /// The address that it announces, if announce-ip is set.
     package var address: String?
