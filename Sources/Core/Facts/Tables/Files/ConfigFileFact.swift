@@ -41,7 +41,7 @@ package struct ConfigFileFact: Fact {
     package var ageSeconds: Int?
     /// What starts this group of servers: a compose file, a script, or a directory.
     ///
-    /// Servers of different deployments are never compared.
+    /// Servers of different deployments are compared only for the addresses that they announce.
     package var deployment: String?
     /// 1 if the server runs in a container, whose paths are its own.
     package var inContainer: Bool?
