@@ -244,6 +244,38 @@ import Testing
         #expect(try rollback(from: (.redis, 70_015), to: "valkey-9.1") == .backupOnly)
     }
 
+    @Test func `a rollback converts the config file, the ACL file and nodes conf`() throws {
+        let settings = ["aclfile": "/etc/users.acl", "cluster-config-file": "nodes.conf"]
+        let server = Server(node: "h:1", version: (.valkey, 90_100), slots: 1, settings: settings)
+        let step = try plan("valkey-9.0", servers: [server]).steps[0].run
+        for file in ["/etc/valkey/1.conf", "/etc/users.acl", "/data/nodes.conf"] {
+            let commands = step.split(separator: "\n").filter { $0.hasSuffix(file) }.map { $0.split(separator: " ")[0] }
+            #expect(commands == ["back_up", "convert"])
+        }
+    }
+
+    @Test func `the plan announces the full sync of a replica with an AOF`() throws {
+        var servers = cluster
+        servers[2].settings = ["appendonly": "yes"]
+        #expect(try plan("valkey-9.1", servers: servers).notes.first?.contains("needs a full sync") == true)
+    }
+
+    @Test func `the plan has a rollback command only if a rollback is possible`() throws {
+        #expect(try plan("valkey-9.1", servers: cluster).rollbackCommand == "rcdoctor upgrade h:1 --to valkey-9.0.0")
+        let redis = Server(node: "h:1", version: (.redis, 70_211), slots: 1)
+        #expect(try plan("valkey-9.0", servers: [redis]).rollbackCommand == nil)
+    }
+
+    @Test(arguments: [
+        ("+get", true), ("-@all", true), ("+select|0", true), ("-hexpire", false), ("+client|capa", false),
+        ("db=1", false),
+    ])
+    func `an old version rejects the ACL rules of newer versions`(rule: String, isSupported: Bool) {
+        #expect(
+            ACLSyntax.isSupported(rule[...], in: ServerVersion(.redis, major: 7, minor: 2, patch: 11)) == isSupported
+        )
+    }
+
     @Test func `there is no order where the new version can't read the data`() throws {
         let plan = try plan("valkey-9.1", servers: [Server(node: "h:1", version: (.redis, 80_203), slots: 1)])
         #expect(!plan.isPossible)

@@ -7,9 +7,10 @@ sql: |
   SELECT IIF(n.flavour = 'valkey', 'Valkey ', 'Redis ') || n.version AS version, MIN(n.node) AS node,
     COUNT(*) AS nodes, n.rdb_version AS rdb, u.name AS target, u.rdb_version AS target_rdb
   FROM upgrade AS u JOIN node AS n ON n.role <> 'sentinel'
-  WHERE n.rdb_version > u.rdb_version
-    -- Versions 12 to 79 are those of Redis, which Valkey refuses.
-    OR u.flavour = 'valkey' AND n.rdb_version BETWEEN 12 AND 79
+  -- Versions 12 to 79 are those of Redis, which Valkey refuses.
+  WHERE (n.rdb_version > u.rdb_version OR u.flavour = 'valkey' AND n.rdb_version BETWEEN 12 AND 79)
+    -- From Valkey 9.1 on, a master sends RDB version 11 to older replicas.
+    AND (n.rdb_version >= 80 AND n.version_num >= 90100 AND u.rdb_version = 11) IS NOT 1
   GROUP BY n.flavour, n.version
 message: "{target} cannot load the data of {nodes:plural(node)}, because {version} writes RDB format version {rdb}"
 impact: "A rolling upgrade is not possible. An upgraded server starts without its data or fails to start, and an
@@ -18,6 +19,7 @@ explain: |
   Files, full syncs and MIGRATE use the RDB format. A server can read older RDB versions of the same product, but not
   newer ones. Redis and Valkey share the RDB versions up to 11 (Redis 7.2, Valkey 8.1). The formats used since Redis 7.4
   and Valkey 9.0 are mutually incompatible.
+  A Valkey 9.1.0 master can still send version 11 to a replica, unless a hash field has a TTL.
 topics: [upgrade]
 evidence:
   - { source: "{node} {version}", text: "writes RDB version {rdb}" }
@@ -31,7 +33,45 @@ fix:
       - text: Set up separate servers with {target}. Migrate the data with a tool that reads and rewrites each key, or
           let the application write to both deployments for a while.
       - text: Alternatively, load an AOF that was rewritten with aof-use-rdb-preamble no into the new servers.
+cases:
+  hash_field_ttls:
+    key: [node]
+    sql: |
+      SELECT k.node AS node, SUM(k.field_expires) AS hashes, u.name AS target
+      FROM upgrade AS u
+      JOIN node AS n ON n.role = 'master' AND n.version_num >= 90100
+      JOIN keyspace AS k ON k.node = n.node AND k.field_expires > 0
+      WHERE u.rdb_version = 11
+      GROUP BY k.node
+    message: "{target} cannot load the data of {node:node}, where {hashes:plural(hash has|hashes have)} field TTLs"
+    impact: "A rollback is not possible while any hash field has a TTL."
+    evidence: [{ source: "{node} INFO keyspace", text: "keys_with_volatile_items={hashes}" }]
+    fix:
+      - advice:
+          - text: Stop the application from setting TTLs on hash fields. Then remove the existing TTLs with HPERSIST, or
+              wait until the fields have expired.
 tests:
+  - name: a rollback to Redis 7.2 needs Valkey 9.1 and no hash field TTLs
+    given:
+      upgrade: [{ flavour: redis, name: Redis 7.2, rdb_version: 11 }]
+      node:
+        - { node: "h:1", role: master, flavour: valkey, version: 9.1.0, version_num: 90100, rdb_version: 80 }
+        - { node: "h:2", role: master, flavour: valkey, version: 9.1.0, version_num: 90100, rdb_version: 80 }
+        - { node: "h:3", role: replica, flavour: valkey, version: 9.1.0, version_num: 90100, rdb_version: 80 }
+        - { node: "h:4", role: master, flavour: valkey, version: 9.0.3, version_num: 90003, rdb_version: 80 }
+        - { node: "h:5", role: master, flavour: redis, version: 10.0.0, version_num: 100000, rdb_version: 14 }
+      keyspace:
+        - { node: "h:1", field_expires: 0 }
+        - { node: "h:2", field_expires: 1 }
+        - { node: "h:3", field_expires: 1 }
+        - { node: "h:4", field_expires: 1 }
+    expect: [{ node: "h:4" }, { node: "h:5" }, { case: hash_field_ttls, node: "h:2", hashes: 1 }]
+  - name: from Valkey 9.1 to Redis 7.0
+    given:
+      upgrade: [{ flavour: redis, name: Redis 7.0, rdb_version: 10 }]
+      node: [{ node: "h:1", role: master, flavour: valkey, version: 9.1.0, version_num: 90100, rdb_version: 80 }]
+      keyspace: [{ node: "h:1", field_expires: 1 }]
+    expect: [{ node: "h:1", rdb: 80 }]
   - name: from Redis 8.2 to Valkey 9.1
     given:
       upgrade: [{ flavour: valkey, name: Valkey 9.1, rdb_version: 80 }]

@@ -33,7 +33,7 @@ words:
     nodes_conf: a node may fail to load its nodes.conf on restart while the cluster still contains older versions
     host_name: the server does not start if cluster-announce-ip is a hostname
     acl_load: replicas crash on ACL LOAD
-    alldbs: ACL SAVE writes the alldbs rule to the aclfile, so older versions cannot load the file after a downgrade
+    alldbs: ACL SAVE writes the alldbs rule to the aclfile, so the file must be converted for a rollback
     hash_expiry: replicas never finish syncing if hash field expiration is used
 explain: |
   Some releases have bugs that appear only during an upgrade. They are listed here by version, with the settings that

@@ -7,7 +7,7 @@ subjects: [node]
 sql: |
   SELECT s.node AS node, s.name AS name, s.file AS file, s.line AS line, u.name AS target
   FROM upgrade_setting AS s CROSS JOIN upgrade AS u
-  WHERE s.file IS NOT NULL
+  WHERE s.file IS NOT NULL AND s.user IS NULL
   GROUP BY s.file, s.line
 message: "{target} does not support the setting \"{name}\" ({file}:{line})"
 impact: "The upgraded server will not start with this config file."
@@ -38,7 +38,7 @@ cases:
         COALESCE(NULLIF(MIN(n.config_file), ''), 'redis.conf') AS file
       FROM upgrade_setting AS s CROSS JOIN upgrade AS u
       LEFT JOIN node AS n ON n.node = s.node
-      WHERE s.file IS NULL
+      WHERE s.file IS NULL AND s.user IS NULL
       GROUP BY u.name
     message: "{target} does not support these settings, which {nodes:plural(node currently has|nodes currently have)}:
       {names}"
@@ -49,7 +49,30 @@ cases:
           - text: Search the config file of every node for these settings, and delete the lines that set them.
             shell: grep -nwE {pattern} {file}
             read_only: true
+  acl_rule:
+    title: An ACL user has a rule that the target version does not support
+    key: [node, user]
+    sql: |
+      SELECT s.node AS node, s.user AS user, GROUP_CONCAT(DISTINCT s.name) AS names, u.name AS target,
+        COALESCE(MAX(s.file || ':' || s.line), s.node || ' ACL LIST') AS source
+      FROM upgrade_setting AS s CROSS JOIN upgrade AS u
+      WHERE s.user IS NOT NULL
+      GROUP BY s.node, s.user
+    message: '{target} does not support these rules of the user "{user}" on {node:node}: {names}'
+    impact: "{target} will not start with a config or ACL file that contains these rules."
+    evidence: [{ source: "{source}", text: "{names}" }]
+    fix:
+      - advice:
+          - text: Redefine the user without these rules, both on the running server and in its file. Removing a database
+              rule gives the user access to all databases.
 tests:
+  - name: ACL rules in a file, and of a running user
+    given:
+      upgrade: [{ name: Redis 7.2 }]
+      upgrade_setting:
+        - { node: "h:1", user: app, name: db=1, file: /c/users.acl, line: 2 }
+        - { node: "h:2", user: app, name: +hexpire }
+    expect: [{ case: acl_rule, source: "/c/users.acl:2" }, { case: acl_rule, source: "h:2 ACL LIST" }]
   - name: a setting of Redis 8 on the way to Valkey
     given:
       upgrade: [{ name: Valkey 9.1, rdb_version: 80 }]

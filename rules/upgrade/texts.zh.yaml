@@ -7,6 +7,12 @@ data-unreadable:
   fix:
     - 另行部署运行 {target} 的服务器。用逐键读出再写入的工具迁移数据，或者让应用在一段时间内同时写两边。
     - 也可以让新服务器加载在 aof-use-rdb-preamble no 下重写过的 AOF。
+  cases:
+    hash_field_ttls:
+      message: "{target} 无法加载 {node:node} 的数据，其中 {hashes:number} 个哈希有字段 TTL"
+      impact: 只要还有哈希字段带有 TTL，就无法回滚。
+      fix:
+        - 让应用停止为哈希字段设置 TTL。然后用 HPERSIST 去掉现有的 TTL，或等待这些字段过期。
 default-changed:
   title: 新版本的默认值不同，用户会失去权限
   message: "{target} 默认不给用户任何频道：{users:number} 个用户（例如 {user}）可能无法使用 Pub/Sub"
@@ -24,7 +30,7 @@ known-bug:
       nodes_conf: 只要集群中还有旧版本的节点，节点下次重启时可能拒绝自己的 nodes.conf
       host_name: cluster-announce-ip 是主机名时拒绝启动
       acl_load: "从节点执行 ACL LOAD 时崩溃"
-      alldbs: ACL SAVE 会在 aclfile 中写入 alldbs，旧服务器拒绝这样的文件，因此无法带着该文件回退
+      alldbs: ACL SAVE 会在 aclfile 中写入 alldbs，旧服务器拒绝这样的文件，因此回滚时必须转换该文件
       hash_expiry: 一旦有会过期的哈希字段，从节点就永远无法完成同步
   explain: "有些发行版的缺陷只在升级时出现。这里按版本列出，以及出现缺陷所需的设置。"
   fix:
@@ -45,3 +51,9 @@ setting-unknown:
       impact: 如果它们写在配置文件里，新服务器会因此拒绝启动。
       fix:
         - 在每个节点的配置文件中查找这些设置，并删除相应的行。
+    acl_rule:
+      title: ACL 用户有目标版本不支持的规则
+      message: '{target} 不支持 {node:node} 上用户 "{user}" 的这些规则：{names}'
+      impact: "如果配置文件或 ACL 文件包含这些规则，{target} 将无法启动。"
+      fix:
+        - 在运行中的服务器及其文件中重新定义该用户，去掉这些规则。去掉数据库规则后，该用户可以访问所有数据库。

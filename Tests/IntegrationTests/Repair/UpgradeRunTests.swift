@@ -29,6 +29,82 @@ extension RealClusters {
             return lines.joined(separator: "\n")
         }
 
+        private static let rollbacks = ["Sentinel", "cluster", "single server", "replication"].flatMap { topology in
+            [ServerExecutable.redis72, .valkey90].map { Case(topology: topology, old: $0, new: .valkey91) }
+        }
+
+        @Test(
+            "the printed rollback starts the old version with the writes from after the upgrade",
+            .tags(.long),
+            .requires(.server(.redis72), .server(.valkey90), .server(.valkey91)),
+            arguments: Variants.of(Array(rollbacks.prefix(5)), more: Array(rollbacks.dropFirst(5)))
+        )
+        func rollback(_ upgrade: Case) async throws {
+            let isCluster = upgrade.topology == "cluster"
+            let nodes = ["cluster": 6, "single server": 1][upgrade.topology] ?? 2
+            try await TestCluster.withDaemons(
+                nodes: nodes,
+                topology: isCluster ? .cluster : .replication(sentinels: upgrade.topology == "Sentinel" ? 3 : 0),
+                executables: [upgrade.old.path],
+                settings: { _ in ["save 3600 1", "slowlog-max-len 200", "appendonly \(isCluster ? "yes" : "no")"] }
+            ) { group in
+                let plan = try await group.doctorOnAll(
+                    "upgrade",
+                    "--to",
+                    upgrade.new.name,
+                    "--program",
+                    upgrade.new.path
+                )
+                let command = try #require(plan.output.firstMatch(of: /\n +(rcdoctor upgrade .*)/), "\(plan.text)").1
+                let writer = AllTypesWriter(group)
+                let run = try await writer.writing {
+                    let upgraded = try await group.shell("set -e\n" + script(of: plan))
+                    try #require(upgraded.exit == 0, "\(upgraded.text)")
+                    for server in group.members { _ = try server.askAll([["CONFIG", "REWRITE"], ["SAVE"]]) }
+                    let count = writer.acknowledged.withLock(\.count)
+                    try await wait(for: "writes to the new version") {
+                        writer.acknowledged.withLock(\.count) > count + 9
+                    }
+                    let rollback = try await group.shell(String(command))
+                    return try await group.shell("set -e\n" + script(of: rollback))
+                }
+                try #require(run.exit == 0, "\(run.text)")
+                let left = try await group.shell(String(command))
+                #expect(left.output.contains("All nodes already run"), "\(left.text)")
+                try await wait(for: "the replicas to catch up") {
+                    try writer.copies().allSatisfy { Set($0).count == 1 }
+                }
+                #expect(try writer.copies().map(\.count) == Array(repeating: min(nodes, 2), count: 3))
+                #expect(try writer.lost() == [])
+                #expect(try group[0].info("aof_enabled") == (isCluster ? "1" : "0"))
+                let backup = try #require(group[0].directory.read("redis.conf.before-valkey-9.1.0"))
+                #expect(!backup.contains("alldbs"))
+            }
+        }
+
+        @Test(
+            "a feature that prevents the rollback is reported, and the server is not stopped",
+            .requires(.server(.redis72), .server(.valkey91)),
+            arguments: [
+                ("HSETEX hash EX 9000 FIELDS 1 field value", "upgrade/data-unreadable"),
+                ("ACL SETUSER app db=1", "upgrade/setting-unknown"),
+                ("CONFIG SET log-format logfmt", "upgrade/setting-unknown"),
+            ]
+        )
+        func impossibleRollback(change: String, rule: String) async throws {
+            try await TestCluster.withDaemons(nodes: 1, executables: [ServerExecutable.valkey91.path]) { group in
+                let old = ServerExecutable.redis72
+                let arguments = ["upgrade", group[0].name, "--to", old.name, "--program", old.path]
+                let earlierSteps = try script(of: await group.doctor(arguments))
+                _ = try group[0].askAll([change.split(separator: " ").map(String.init), ["CONFIG", "REWRITE"]])
+                let plan = try await group.doctor(arguments)
+                #expect(plan.exit == 1)
+                #expect(plan.output.contains(rule), "\(plan.text)")
+                #expect(try await group.shell(earlierSteps).exit == 1)
+                #expect(try group[0].info("valkey_version") == "9.1.0")
+            }
+        }
+
         @Test("whichever command fails, no master is stopped", arguments: ["bash", "dash", "bash -e", "dash -e"])
         func eachCommandFails(shell: String) async throws {
             try await TestCluster.withDaemons(nodes: 3, topology: .replication(sentinels: 2)) { group in

@@ -21,7 +21,7 @@ struct UpgradeCommand: ResultCommand {
 
             Prints the commands for you to run, and makes no changes. Run it again at
             any time to see the remaining steps. With --ssh, it also reads the config
-            files on remote hosts.
+            files on remote hosts. To roll back, specify the old version with --to.
 
             Exit status: 0 ready to upgrade, 1 incompatibilities or existing problems,
             66 unreadable file, 69 no target reachable, 77 wrong password.

@@ -12,6 +12,7 @@ enum UpgradeJSON {
             "from": .strings(plan.from.map(\.description)),
             "possible": .bool(plan.isPossible),
             "rollback": .string(plan.rollback.rawValue),
+            "rollback_command": plan.rollbackCommand.map(JSONValue.string) ?? .null,
             "notes": .strings(plan.notes),
             "blocked": .bool(plan.isBlocked),
             "steps": .array(plan.steps.map(step)),

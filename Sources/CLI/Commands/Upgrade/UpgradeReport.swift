@@ -21,7 +21,12 @@ struct UpgradeReport {
         }
         var text = head + "  " + style.bold("\(old) \(style.arrow) \(plan.target)") + "\n"
         text += entry(style.localized("problem"), text: openProblems)
-        if report.diagnosis.cluster.service == nil { text += entry(style.localized("rollback"), text: rollback) }
+        if report.diagnosis.cluster.service == nil, plan.isPossible {
+            text += entry(style.localized("rollback"), text: rollback)
+            // Never wrapped, so that it can be copied.
+            if let command = plan.rollbackCommand { text += "              \(TerminalText.clean(command))\n" }
+            text += entry(style.localized("backup"), text: backup)
+        }
         text += plan.notes.map { entry(style.localized("note\(hint: "label")"), text: report.labels.applied(to: $0)) }
             .joined()
         for problem in report.diagnosis.problems where Self.isAboutUpgrades(problem) {
@@ -53,26 +58,50 @@ struct UpgradeReport {
         return style.localized("\(summary)\(more). Repair this before you upgrade.")
     }
 
+    private var backup: String {
+        let copies =
+            report.labels.isEmpty
+            ? style.localized(
+                """
+                Each restart first copies the config file, the ACL file and nodes.conf to \
+                FILE\(plan.target.backupSuffix) on the node's host. Keep these copies.
+                """
+            )
+            : style.localized("Keep a copy of each config file, ACL file and nodes.conf before the first step.")
+        let rejecting = plan.from.filter { FileConversion(from: plan.target.version, to: $0).isNeeded }
+        guard let version = rejecting.first else { return copies }
+        let warning = style.localized(
+            """
+            \(version.description) may not start with files that \(plan.target) has rewritten (CONFIG REWRITE, ACL \
+            SAVE, Sentinel), so replacing the binary is not enough for a rollback.
+            """
+        )
+        return style.language.sentences([copies, warning])
+    }
+
     private var rollback: String {
-        guard plan.isPossible else { return "" }
         switch plan.rollback {
         case .sameOrder:
             return style.localized(
-                "repeat the steps with the old binary. \(old) can read data written by \(plan.target)."
+                """
+                keeps all keys, because \(old) can read data written by \(plan.target). Stop using new commands, \
+                then run this command, which prints the steps:
+                """
             )
         case .byReplication:
             return style.localized(
                 """
-                \(old) can't read files from \(plan.target). It can sync from upgraded masters if repl-diskless-sync \
-                is yes and no new feature, such as hash field TTLs, is in use. Repeat the steps with the old binary, \
-                but move each replica's dump.rdb and AOF files away before you start it.
+                keeps all keys, but only while the upgraded masters are running, because \(old) can't read the data \
+                files of \(plan.target). A rollback is not possible while a new feature, such as hash field TTLs, is \
+                in use. This command prints the steps:
                 """
             )
         case .backupOnly:
             return style.localized(
                 """
-                not possible after the first failover, because \(old) can't read data from \(plan.target). Before you \
-                upgrade, run BGSAVE on each master and back up dump.rdb.
+                not possible once a master is upgraded, because \(old) can't read data from \(plan.target). Before \
+                you upgrade, run BGSAVE on each master and back up dump.rdb. Restoring that backup loses all later \
+                writes.
                 """
             )
         }

@@ -20,6 +20,13 @@ extension ServerVersion {
         return rdb <= rdbVersion && !(flavour == .valkey && (12...79).contains(rdb))
     }
 
+    /// Whether this server, as a master, sends a replica an older RDB version that the replica can load.
+    ///
+    /// Valkey 9.1.0 sends version 11, even with `repl-diskless-sync no`, unless a hash field has a TTL.
+    package func adaptsRDB(for replica: ServerVersion) -> Bool {
+        isValkey(atLeast: 90_100) && replica.rdbVersion == 11
+    }
+
     private static let redisVersions: [(since: Int, rdb: Int)] = [
         (0, 6), (30_200, 7), (40_000, 8), (50_000, 9), (70_000, 10), (70_200, 11), (70_400, 12), (80_600, 13),
         (80_800, 14),

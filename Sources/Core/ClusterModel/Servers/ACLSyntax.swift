@@ -23,6 +23,14 @@ package struct ACLSyntax {
         return selector == nil ? nil : "a selector whose parenthesis is not closed"
     }
 
+    /// Whether a server accepts a command or database rule, such as `+hexpire` or `db=1`; true if that is unknown.
+    package static func isSupported(_ rule: Substring, in version: ServerVersion) -> Bool {
+        if isAboutDatabases(rule) { return version.hasDatabasePermissions }
+        let command = ServerCommand.find(rule.dropFirst().split(separator: "|").map(String.init))
+        guard let since = command.flatMap({ ServerVersion(version.flavour, text: $0.since) }) else { return true }
+        return since <= version
+    }
+
     static func isAboutDatabases(_ word: Substring) -> Bool {
         ["alldbs", "resetdbs"].contains(word.lowercased()) || word.lowercased().hasPrefix("db=")
     }

@@ -7,16 +7,16 @@ package enum ConfigName {
     package static func canonical(_ name: String) -> String {
         if isCanonical(name) { return name }
         let name = name.lowercased()
-        switch name {
-        case "primaryauth": return "masterauth"
-        case "primaryuser": return "masteruser"
-        // CONFIG REWRITE of Valkey 9.1 puts these in place of the old names.
-        case "commandlog-execution-slower-than": return "slowlog-log-slower-than"
-        case "commandlog-slow-execution-max-len": return "slowlog-max-len"
-        case "slaveof": return "replicaof"
-        default: return hasSlave(name) ? replacingSlave(name) : name
-        }
+        if name == "slaveof" { return "replicaof" }
+        return valkeyAliases[name] ?? (hasSlave(name) ? replacingSlave(name) : name)
     }
+
+    /// The names that Valkey's CONFIG REWRITE writes, each with the name that it replaces.
+    static let valkeyAliases = [
+        "primaryauth": "masterauth", "primaryuser": "masteruser",
+        "commandlog-execution-slower-than": "slowlog-log-slower-than",
+        "commandlog-slow-execution-max-len": "slowlog-max-len",
+    ]
 
     /// Whether the value of a setting must never be shown: passwords, passphrases, users with their passwords, and
     /// renamed commands, whose new names are confidential.

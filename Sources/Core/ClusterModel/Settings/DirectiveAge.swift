@@ -107,7 +107,10 @@ package enum DirectiveAge {
         ),
         (
             70_400, 80_000,
-            "hide-user-data-from-log max-new-connections-per-cycle max-new-tls-connections-per-cycle"
+            """
+            aof-rewrite-cpulist bgsave-cpulist bio-cpulist hide-user-data-from-log max-new-connections-per-cycle
+            max-new-tls-connections-per-cycle server-cpulist
+            """
         ),
         (80_000, nil, "cluster-compatibility-sample-ratio replica-full-sync-buffer-limit"),
         (80_200, 80_000, "cluster-slot-stats-enabled"),

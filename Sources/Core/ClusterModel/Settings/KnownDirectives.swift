@@ -23,9 +23,9 @@ package enum KnownDirectives {
 
     /// Those that `DirectiveAge` does not list: old, hidden, or only valid in files.
     private static let text = """
-        activerehashing aof-disable-auto-gc aof-load-truncated aof-rewrite-cpulist aof-rewrite-incremental-fsync
+        activerehashing aof-disable-auto-gc aof-load-truncated aof-rewrite-incremental-fsync
         aof_rewrite_cpulist appendfilename appendfsync appendonly auto-aof-rewrite-min-size
-        auto-aof-rewrite-percentage bgsave-cpulist bgsave_cpulist bind bio-cpulist bio_cpulist
+        auto-aof-rewrite-percentage bgsave_cpulist bind bio_cpulist
         client-output-buffer-limit cluster-config-file cluster-enabled cluster-migration-barrier cluster-node-timeout
         cluster-ping-interval cluster-require-full-coverage cluster-slave-validity-factor daemonize databases
         dbfilename debug-context dir diskless-load-enabled enable-debug-assert glueoutputbuf hash-max-ziplist-entries
@@ -36,7 +36,7 @@ package enum KnownDirectives {
         maxmemory-samples min-slaves-max-lag min-slaves-to-write no-appendfsync-on-rewrite notify-keyspace-events
         pidfile port rdb-key-save-delay rdbchecksum rdbcompression really-use-vm rename-command repl-backlog-size
         repl-backlog-ttl repl-disable-tcp-nodelay repl-diskless-sync repl-diskless-sync-delay repl-ping-slave-period
-        repl-timeout requirepass save sentinel server-cpulist server_cpulist set-max-intset-entries slave-priority
+        repl-timeout requirepass save sentinel server_cpulist set-max-intset-entries slave-priority
         slave-read-only slave-serve-stale-data slaveof slowlog-log-slower-than slowlog-max-len
         stop-writes-on-bgsave-error syslog-enabled syslog-facility syslog-ident tcp-backlog tcp-keepalive timeout
         tls-allowlisted unixsocket unixsocketperm use-exit-on-panic vm-enabled vm-max-memory vm-max-threads

@@ -5,13 +5,13 @@ package import ClusterModel
 /// Replicas come first, since a server reads the data of older ones and not the other way round. Then one shard after
 /// the other gets an upgraded master by a failover, and its former master is restarted at once, so that no more than
 /// one shard is without its replica. Servers that have the version already are left out: for a half-done upgrade, the
-/// plan covers the rest.
+/// plan covers the rest. A rollback is a plan whose target is the old version.
 package struct UpgradePlan: Sendable {
     /// How to roll back to the old version.
     package enum Rollback: String, Sendable {
         /// The old version reads the new data, so the same procedure works in reverse.
         case sameOrder = "same-order"
-        /// The old version can't read the new files, but can sync from a new master.
+        /// The old version can't read the new files, but can sync from a new master, or load an AOF of commands.
         case byReplication = "by-replication"
         /// After the first failover only a backup helps.
         case backupOnly = "backup-only"
@@ -23,6 +23,8 @@ package struct UpgradePlan: Sendable {
     /// False if the new version can't read the data: then there is no order of restarts.
     package let isPossible: Bool
     package let rollback: Rollback
+    /// The command that prints the steps of the rollback; nil if only a backup helps.
+    package var rollbackCommand: String?
     /// Whether the commands need a password.
     package var needsPassword = false
     /// What a person has to know before the first step, a sentence each.
@@ -33,19 +35,22 @@ package struct UpgradePlan: Sendable {
 
     /// A plan without steps yet.
     ///
-    /// - Parameter versions: those that the servers run.
-    package init(to target: UpgradeTarget, from versions: [ServerVersion]) {
+    /// - Parameters:
+    ///   - versions: those that the servers run.
+    ///   - hasHashFieldTTLs: whether the data uses a feature that RDB version 11 can't represent.
+    package init(to target: UpgradeTarget, from versions: [ServerVersion], hasHashFieldTTLs: Bool = false) {
         self.target = target
         from = Set(versions.filter { !target.isReached(by: $0) }).sorted()
-        isPossible = from.allSatisfy { old in old.rdbVersion.flatMap(target.version.reads) ?? true }
+        isPossible = from.allSatisfy { old in
+            old.rdbVersion.flatMap(target.version.reads) != false
+                || old.adaptsRDB(for: target.version) && !hasHashFieldTTLs
+        }
         rollback = Self.rollback(to: from, from: target.version)
     }
 
     private static func rollback(to old: [ServerVersion], from new: ServerVersion) -> Rollback {
         guard new.isKnown, let rdb = new.rdbVersion else { return .backupOnly }
         if old.allSatisfy({ $0.reads(rdb: rdb) ?? false }) { return .sameOrder }
-        // From Valkey 9.1 on a master sends RDB 11 to replicas that support nothing newer, unless it syncs via disk.
-        let adapts = new.flavour == .valkey && new.number >= 90_100
-        return adapts && old.allSatisfy { $0.reads(rdb: 11) ?? false } ? .byReplication : .backupOnly
+        return old.allSatisfy { $0.reads(rdb: rdb) == true || new.adaptsRDB(for: $0) } ? .byReplication : .backupOnly
     }
 }

@@ -44,6 +44,8 @@ package struct UpgradePlanner {
         var planner = try UpgradePlanner(to: target, executable: executable, examination: examination)
         guard planner.plan.isPossible, !planner.plan.from.isEmpty else { return planner.plan }
         planner.addNotes(migratingNodes: try examination.migratingNodes())
+        planner.addFileNotes()
+        planner.plan.rollbackCommand = planner.rollbackCommand
         do throws(PlanningError) {
             try planner.addSteps()
             try planner.checkDrains()
@@ -58,7 +60,11 @@ package struct UpgradePlanner {
         servers = try examination.store.read { try UpgradeServer.read($0) }
         sentinels = examination.copies.sentinels
         self.examination = examination
-        plan = UpgradePlan(to: target, from: servers.map(\.version))
+        plan = UpgradePlan(
+            to: target,
+            from: servers.map(\.version),
+            hasHashFieldTTLs: servers.contains(where: \.hasHashFieldTTLs)
+        )
         plan.needsPassword = servers.contains(where: \.needsPassword)
         gate = Gate(examination)
         files = ConfigEdits(examination.store, language: examination.language)
@@ -96,10 +102,61 @@ package struct UpgradePlanner {
         )
     }
 
+    private var remainingServers: [UpgradeServer] { servers.filter { !plan.target.isReached(by: $0.version) } }
+
+    private mutating func addFileNotes() {
+        // An AOF holds no replication ID or offset (Redis 7.2.11, 8.8.0, Valkey 9.1.0).
+        if remainingServers.contains(where: { $0.role == .replica && $0.usesAOF }) {
+            plan.notes.append(
+                language.localized("Each replica with appendonly yes needs a full sync after its restart.")
+            )
+        }
+        guard isInContainers else { return }
+        let target = plan.target
+        if plan.from.contains(where: { FileConversion(from: $0, to: target.version).isNeeded }) {
+            plan.notes.append(
+                language.localized(
+                    """
+                    \(target) may reject config and ACL files that the servers have rewritten. Start each container \
+                    with the files from before the upgrade, and with its current role.
+                    """
+                )
+            )
+        }
+        if remainingServers.contains(where: { !$0.hasDataFiles(readableBy: target.version) }) {
+            plan.notes.append(
+                language.localized(
+                    """
+                    \(target) can't read the current data files. Start each replica and former master without its RDB \
+                    and AOF files. Do not restart a master that has no replica: add a replica first.
+                    """
+                )
+            )
+        }
+    }
+
+    /// The rollback is planned when it is needed, because its steps depend on the roles and versions at that time.
+    private var rollbackCommand: String? {
+        guard plan.rollback != .backupOnly, let oldest = remainingServers.min(by: { $0.version < $1.version }) else {
+            return nil
+        }
+        let old = oldest.version
+        var arguments = isInContainers ? [] : servers.filter(\.isSeed).map { ShellWord.quoted($0.node.text) }
+        if arguments.isEmpty, !isInContainers { arguments = [ShellWord.quoted(oldest.node.text)] }
+        arguments += ["--to", "\(old.flavour.rawValue)-\(old.major).\(old.minor).\(old.patch)"]
+        let keepsPath = executable == nil && old.flavour == plan.target.version.flavour
+        // The binary of a Sentinel may be redis-sentinel, which can't start a server.
+        let server = remainingServers.first { $0.version == old && $0.role != .sentinel } ?? oldest
+        if !keepsPath, !isInContainers, let path = server.executable {
+            arguments += ["--program", Self.shellWord(forReportedExecutable: path)]
+        }
+        return shell.connection.command("upgrade", arguments: arguments + shell.connection.scopeOptions)
+    }
+
     // MARK: - Order of steps
 
     private mutating func addSteps() throws(PlanningError) {
-        let left = servers.filter { !plan.target.isReached(by: $0.version) }
+        let left = remainingServers
         // Upgrade a chain from its end, so that no old replica syncs from an upgraded server.
         for server in left.filter({ $0.role == .replica }).sorted(by: { depth($0) > depth($1) }) {
             let master = servers.first { $0.node == server.master }
@@ -156,7 +213,17 @@ package struct UpgradePlanner {
         let isAlone = reason == .alone
         let stop = Action.shutDown(.plain("SHUTDOWN") + (isAlone ? .plain("SAVE") : []))
         if reason != .sentinel { try checkAndApply(stop, on: node) }
-        var run = (previousChecks + preconditions(toStop: server, reason: reason)).map(\.line) + (try persist(server))
+        var run = (previousChecks + preconditions(toStop: server, reason: reason)).map(\.line)
+        let serverFiles = UpgradeFiles(server: server, target: plan.target, shell: shell)
+        run += serverFiles.backUp
+        run += try persist(server)
+        run += serverFiles.check(with: executable(for: server))
+        let dropsDataFiles = !server.hasDataFiles(readableBy: plan.target.version)
+        let exportsData = dropsDataFiles && isAlone
+        if exportsData {
+            if !server.configFile.isEmpty { try checkAndApply(.rewriteConfig, on: node) }
+            run += serverFiles.exportAsCommands(timeout: Self.loadTimeout)
+        }
         if isAlone, server.isVolatile {
             plan.notes.append(
                 language.localized(
@@ -167,24 +234,29 @@ package struct UpgradePlanner {
                 )
             )
         }
-        let aside = syncsInFull ? linesMovingRDB(of: server) : []
+        var whileStopped = serverFiles.convert
+        if syncsInFull || dropsDataFiles {
+            whileStopped += serverFiles.moveData(includingAOF: dropsDataFiles && !exportsData)
+        }
+        if !whileStopped.isEmpty { whileStopped.insert(shell.isStopped(node).line, at: 0) }
+        if exportsData, server.configFile.isEmpty { whileStopped.append("# add --appendonly yes to the arguments") }
         if let unit = server.unit.map(ShellWord.quoted) {
             func systemctl(_ verb: String) -> [String] {
                 [Check(command: "systemctl \(verb) \(unit)", failure: "\(node) failed to \(verb)").line]
             }
             // systemd sends SIGTERM, on which a server saves only if it has save points, and then kills it.
             if isAlone, server.isVolatile {
-                run.append(shell.replyCheck(node, query: "SAVE", answer: "^OK", otherwise: "can't save its data").line)
+                run.append(shell.save(node).line)
                 run.append(shell.checked(.set("save", .text("86400 1")), on: node).line)
             }
-            run += syncsInFull ? systemctl("stop") + aside + systemctl("start") : systemctl("restart")
+            run += whileStopped.isEmpty ? systemctl("restart") : systemctl("stop") + whileStopped + systemctl("start")
         } else {
             // Only a refusal prints anything.
             let command = "! \(shell.command(stop, on: node)) | grep ."
-            run += [Check(command: command, failure: "\(node) failed to stop").line] + aside + [start(server)]
+            run += [Check(command: command, failure: "\(node) failed to stop").line] + whileStopped + [start(server)]
         }
         let listsAsReplica = server.role == .replica || reason == .formerMaster
-        previousChecks = [isUpgraded(node)] + (listsAsReplica ? [shell.isLinked(node)] : [])
+        previousChecks = isUpgraded(server) + (listsAsReplica ? [shell.isLinked(node)] : [])
         var ready =
             previousChecks
             + (listsAsReplica ? [] : [shell.replyCheck(node, query: "PING", answer: "PONG", otherwise: "is loading")])
@@ -194,17 +266,21 @@ package struct UpgradePlanner {
             )
         }
         let wait = shell.wait(for: ready, timeout: Self.loadTimeout, failure: "\(node) is not ready")
+        if exportsData { run += [wait.line] + serverFiles.restorePersistence }
         plan.steps.append(shell.step(.restart, node: node, reason: reason, lines: run, wait: wait))
     }
 
-    private func isUpgraded(_ node: NodeName) -> Check {
-        let field = "\(plan.target.version.flavour.rawValue)_version:\(plan.target.number)"
-        return shell.replyCheck(
-            node,
-            query: "INFO server",
-            answer: "-w \(field)",
-            otherwise: "is not running \(plan.target)"
-        )
+    private func isUpgraded(_ server: UpgradeServer) -> [Check] {
+        let flavour = plan.target.version.flavour
+        let field = "\(flavour.rawValue)_version:\(plan.target.number)"
+        let failure = "is not running \(plan.target)"
+        let hasVersion = shell.replyCheck(server.node, query: "INFO server", answer: "-w \(field)", otherwise: failure)
+        guard flavour == .redis, server.version.flavour == .valkey else { return [hasVersion] }
+        // Every Valkey also reports redis_version:7.2.4.
+        return [
+            hasVersion,
+            shell.absenceCheck(server.node, query: "INFO server", answer: "valkey_version", otherwise: failure),
+        ]
     }
 
     /// What the gate has relied on, to be checked again right before the server is stopped.
@@ -246,6 +322,16 @@ package struct UpgradePlanner {
             case .sentinel: [shell.replyCheck(node, query: "ROLE", answer: "^sentinel", otherwise: "does not respond")]
             case .alone, .takesOver, .replacedInCluster, .replaced: [shell.isMaster(node)]
             }
+        if !server.hasDataFiles(readableBy: plan.target.version) {
+            checks.append(
+                shell.absenceCheck(
+                    node,
+                    query: "INFO keyspace",
+                    answer: "'volatile_items=[1-9]'",
+                    otherwise: "has hash fields with a TTL"
+                )
+            )
+        }
         if let unit = server.unit.map(ShellWord.quoted) {
             // The master's host has a unit of the same name.
             let process = #""process_id:$(systemctl show -p MainPID --value \#(unit))\b""#
@@ -259,34 +345,20 @@ package struct UpgradePlanner {
         return checks
     }
 
-    /// Shell lines that force a full sync by moving away the RDB file, which holds the replication ID.
-    private func linesMovingRDB(of server: UpgradeServer) -> [String] {
-        guard let file = server.rdbFile.map(ShellWord.quoted) else {
-            return ["# move the RDB file elsewhere to force a full sync"]
-        }
-        return [
-            Check(
-                command: "! \(shell.client(server.node)) PING >/dev/null 2>&1",
-                failure: "\(server.node) is still running"
-            )
-            .line,
-            "rdb=\(file)",
-            #"saved="$rdb.before-upgrade""#,
-            // A repeated step must not replace the only file that the old version can read.
-            #"[ ! -e "$saved" ] || saved="$saved.$(date +%s)""#,
-            Check(command: #"[ ! -e "$rdb" ] || mv "$rdb" "$saved""#, failure: "cannot move the RDB file")
-                .line,
-        ]
-    }
-
     /// The new binary, as a word for the shell.
     private func executable(for server: UpgradeServer) -> String {
         let flavour = plan.target.version.flavour
-        let same = server.version.flavour == flavour ? server.executable : nil
-        let path = ShellWord.quoted(executable ?? same ?? "\(flavour.rawValue)-server")
+        guard executable == nil, server.version.flavour == flavour, let current = server.executable else {
+            return ShellWord.quoted(executable ?? "\(flavour.rawValue)-server")
+        }
+        return Self.shellWord(forReportedExecutable: current)
+    }
+
+    private static func shellWord(forReportedExecutable path: String) -> String {
+        let quoted = ShellWord.quoted(path)
         // For a binary started through PATH, INFO wrongly reports a path in the working directory.
-        guard executable == nil, let same, !FilePath.directory(of: same).hasSuffix("bin") else { return path }
-        return "\"$(command -v \(path) || echo \(ShellWord.quoted(FilePath.name(of: same))))\""
+        guard !FilePath.directory(of: path).hasSuffix("bin") else { return quoted }
+        return "\"$(command -v \(quoted) || echo \(ShellWord.quoted(FilePath.name(of: path))))\""
     }
 
     private func start(_ server: UpgradeServer) -> String {
@@ -369,7 +441,7 @@ package struct UpgradePlanner {
         drainedMasters.append(master.node)
         // Containers are selected by options, and redis-cli may have no route to them.
         let targets = isInContainers ? [] : [target.text]
-        let checks = isInContainers ? [] : previousChecks
+        let checks = isInContainers ? [] : previousChecks + replicasAreComplete(of: master)
         let timeout = ["--wait", "\(Self.handoverTimeout.components.seconds)s"]
         let drain = shell.rcdoctor(
             "fix",
@@ -383,6 +455,19 @@ package struct UpgradePlanner {
         )
         let lines = (checks + [drain]).map(\.line)
         plan.steps.append(shell.step(.failover, node: node, reason: reason, lines: lines, wait: canStop))
+    }
+
+    /// Checks that no older replica has rejected a command of its master; its offset advances even then.
+    private func replicasAreComplete(of master: UpgradeServer) -> [Check] {
+        guard plan.target.version < master.version else { return [] }
+        return replicas(of: master).map {
+            shell.absenceCheck(
+                $0.node,
+                query: "INFO stats",
+                answer: "'unexpected_error_replies:[1-9]'",
+                otherwise: "has rejected writes from its master"
+            )
+        }
     }
 
     /// Throws if a drain or its `ok-to-stop` would be refused, which would leave the upgrade half done.

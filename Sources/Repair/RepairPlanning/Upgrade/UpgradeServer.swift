@@ -21,17 +21,40 @@ struct UpgradeServer {
     let rdbFile: String?
     /// Whether the server has neither save points nor an AOF.
     let isVolatile: Bool
+    let usesAOF: Bool
+    let usesRDBPreamble: Bool
+    /// Nil before 7.0.
+    let aofDirectory: String?
+    let aclFile: String?
+    /// The path of nodes.conf; nil outside a cluster.
+    let nodesFile: String?
+    /// Whether any hash field has a TTL.
+    let hasHashFieldTTLs: Bool
+    /// Whether the operator gave this server as a target.
+    let isSeed: Bool
+
+    /// Whether a version can load the RDB and AOF files of this server; true if that is unknown.
+    func hasDataFiles(readableBy reader: ServerVersion) -> Bool {
+        role == .sentinel || version.rdbVersion.flatMap(reader.reads) != false
+    }
 
     static func read(_ db: Database) throws -> [UpgradeServer] {
         func setting(_ name: String) -> String {
-            "(SELECT c.value FROM config AS c WHERE c.name = '\(name)' AND c.node = n.node AND c.origin = 'live')"
+            // A Sentinel has no CONFIG GET, so only its config file shows its settings.
+            """
+            (SELECT c.value FROM config AS c WHERE c.name = '\(name)' AND c.node = n.node
+                AND (c.origin = 'live' OR n.role = 'sentinel'))
+            """
         }
         let sql = """
             SELECT n.node, n.role, m.master, n.flavour, n.version_num, coalesce(m.slot_count, 0) AS slots, n.cluster_enabled, n.auth_required,
                 coalesce(n.config_file, '') AS config_file, p.executable,
                 EXISTS (SELECT 1 FROM replica_link AS l WHERE l.node = n.node AND l.status = 'up') AS linked,
                 (SELECT min(s.source) FROM supervisor AS s WHERE s.config = n.config_file) AS unit,
-                \(setting("daemonize")) = 'yes' AS background, \(setting("dir")) || '/' || \(setting("dbfilename")) AS rdb,
+                \(setting("daemonize")) = 'yes' AS background, \(setting("dir")) AS dir, \(setting("dbfilename")) AS rdb,
+                \(setting("appenddirname")) AS aof, \(setting("aclfile")) AS acl, \(setting("cluster-config-file")) AS nodes,
+                \(setting("appendonly")) AS appendonly, \(setting("aof-use-rdb-preamble")) AS preamble, n.seed,
+                n.node IN (SELECT k.node FROM keyspace AS k WHERE k.field_expires > 0) AS field_ttls,
                 \(setting("save")) = '' AND \(setting("appendonly")) = 'no' AS volatile
             FROM node AS n LEFT JOIN member AS m ON m.node = n.node LEFT JOIN process AS p ON p.node = n.node
             WHERE n.state = 'answered' AND n.version_num IS NOT NULL AND n.role IS NOT NULL
@@ -58,7 +81,18 @@ struct UpgradeServer {
         unit = file.flatMap { $0.contains("@") ? nil : $0 }
         // A Sentinel reports none of its settings, and mostly has them in its file.
         runsInBackground = row["background"] as Bool? == true || role == .sentinel
-        rdbFile = row["rdb"]
+        func path(_ column: String) -> String? {
+            guard let name = row[column] as String?, !name.isEmpty else { return nil }
+            return name.hasPrefix("/") ? name : (row["dir"] as String?).map { "\($0)/\(name)" }
+        }
+        rdbFile = path("rdb")
+        aofDirectory = path("aof")
+        aclFile = path("acl")
+        nodesFile = inCluster ? path("nodes") : nil
+        usesAOF = (row["appendonly"] as String?) == "yes"
+        usesRDBPreamble = (row["preamble"] as String?) == "yes"
+        hasHashFieldTTLs = row["field_ttls"]
+        isSeed = row["seed"] as Bool? == true
         isVolatile = row["volatile"] as Bool? == true
     }
 }

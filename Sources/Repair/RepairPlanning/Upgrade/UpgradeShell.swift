@@ -50,6 +50,20 @@ struct UpgradeShell {
         Check(command: "\(client(node)) \(query) | grep -q \(answer)", failure: "\(node) \(failure)")
     }
 
+    /// The opposite of `replyCheck`; it also succeeds if the node does not respond.
+    func absenceCheck(_ node: NodeName, query: String, answer: String, otherwise failure: String) -> Check {
+        let presence = replyCheck(node, query: query, answer: answer, otherwise: failure)
+        return Check(command: "! " + presence.command, failure: presence.failure)
+    }
+
+    func isStopped(_ node: NodeName) -> Check {
+        Check(command: "! \(client(node)) PING >/dev/null 2>&1", failure: "\(node) is still running")
+    }
+
+    func save(_ node: NodeName) -> Check {
+        replyCheck(node, query: "SAVE", answer: "^OK", otherwise: "can't save its data")
+    }
+
     func isMaster(_ node: NodeName) -> Check {
         replyCheck(node, query: "INFO replication", answer: "role:master", otherwise: "is not a master")
     }

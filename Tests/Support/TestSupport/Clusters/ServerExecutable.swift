@@ -16,6 +16,8 @@ package struct ServerExecutable: Sendable, CustomTestStringConvertible {
     package static let redis86 = ServerExecutable("redis-8.6.2")
     package static let redis88 = ServerExecutable("redis-8.8.0")
     package static let valkey91 = ServerExecutable("valkey-9.1.0")
+    /// Only for tests of upgrades, and therefore not among `others`.
+    package static let valkey90 = ServerExecutable("valkey-9.0.3")
 
     /// All besides the system's own server.
     package static let others = [redis62, redis72, redis86, redis88, valkey91]
