@@ -279,6 +279,28 @@ running-differs-from-file:
   fix:
     - 把运行中的值写入文件
     - 如果运行中的值是正确的，把它们写入配置文件。否则跳过这条命令，在服务器上恢复文件中的值。
+shutdown-failover:
+  title: 关闭时的故障转移不能按配置工作
+  message: '{node:node} 的 {name} 为 "{value}"，但是{reason}'
+  impact: 主节点被停止或杀死后，其槽可能在 cluster-node-timeout 到期之前不可用。
+  words:
+    reason:
+      safe: 设置 "safe" 后，拥有槽的主节点既不故障转移，也不退出
+      now: 设置 "now" 后，正在接收写入的主节点会直接退出，不进行故障转移
+      timeout: 在 shutdown-timeout 为 0 时，正在接收写入的主节点会直接退出，不进行故障转移
+  explain: "设置 failover 选项后，主节点收到信号时会先提升从节点再退出。Valkey 9.0.3 和 9.1.0 有三个限制。\
+    除非同时设置 force，否则 safe 会在尝试故障转移之前拒绝关闭，进程管理器随后会因超时而杀死服务器。\
+    只有确认了所有写入的从节点才会被提升，而 now 或 shutdown-timeout 0 使主节点不等待确认。\
+    主节点可能选择设置了 cluster-replica-no-failover yes 的从节点。"
+  fix:
+    - 去掉妨碍故障转移的选项。
+    - 给从节点留出追上主节点的时间。
+  cases:
+    no_failover_replica:
+      message: "{node:node} 关闭时可能提升设置了 cluster-replica-no-failover yes 的 {replica:node}"
+      impact: 本应不参与故障转移的从节点可能成为主节点。
+      fix:
+        - 每次关闭之前先转移主节点角色，或从 {name} 中去掉 "failover"。以下命令显示转移计划。
 wrong-unit:
   title: 某项设置的单位可能有误
   message: "{node:node} {more}的 {name} 为 {value} {unit}"
