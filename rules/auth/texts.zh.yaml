@@ -213,6 +213,12 @@ tls-certificate-expiring:
     用新证书。"
   fix:
     - 用续期后的证书和私钥替换原文件。然后重新设置证书路径，无需重启即可重新加载两者（6.2+）。
+  cases:
+    loaded:
+      message: "{node:node} 从 {setting} 加载的一张证书{how}"
+      impact: 该证书过期后，依赖它的新 TLS 连接会失败。
+      fix:
+        - 更新 {cert_file} 中的证书；如果不再使用，请将其删除。然后重新设置路径以重新加载文件。
 tls-mismatch:
   title: 节点之间有的使用 TLS，有的不使用
   message: "{node:node} 的 {name} 为 {value}，{nodes:number} 个节点为 {usual}"

@@ -24,16 +24,81 @@ explain: |
   little immediate effect. Failures appear node by node, with each reconnect, restart and failover.
   Since 6.2, a certificate can be replaced without a restart. Install the new files and set the directive again. New
   connections then use the new certificate.
+  Valkey 9.1.0 also reports its client certificate and the CA that expires first, in INFO tls. Its automatic reload
+  (tls-auto-reload-interval) misses a CA that is appended to tls-ca-cert-file, so set that directive again as well.
 evidence:
   - { source: "TLS handshake with {node:node}", text: "valid until {valid_until}, {days_left:plural(day)} left" }
-falsepositives: ["The certificate is renewed automatically a few days before it expires."]
+falsepositives:
+  - "The certificate is renewed automatically a few days before it expires."
+  - "The CA file contains several CAs, and no certificate in use was issued by the one that expires."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
   - advice:
       - text: Replace the certificate and key files with the renewed ones. Then set the certificate path again to
           reload the two files without a restart (6.2+).
         run: CONFIG SET tls-cert-file {CERT_FILE}
+cases:
+  loaded:
+    key: [node, setting]
+    sql: |
+      WITH kind (name, setting) AS (
+        VALUES ('server', 'tls-cert-file'), ('client', 'tls-client-cert-file'), ('ca', 'tls-ca-cert-file')
+      )
+      SELECT i.node AS node, k.setting AS setting, i.field AS field, i.value AS seconds, f.value AS cert_file,
+        IIF(CAST(i.value AS INTEGER) <= 0, 'expired', 'expiring') AS how
+      FROM kind AS k
+      -- INFO tls reports 0 seconds both for an expired certificate and for one that is not loaded.
+      JOIN config AS f ON f.name = k.setting AND f.origin = 'live' AND f.value <> ''
+      JOIN info AS i ON i.node = f.node AND i.field = 'tls_' || k.name || '_cert_expires_in_seconds'
+      JOIN info AS s ON s.node = f.node AND s.field = 'tls_' || k.name || '_cert_serial' AND s.value <> 'none'
+      WHERE CAST(i.value AS INTEGER) < 30 * 86400
+        AND NOT (k.name = 'server' AND i.node IN (SELECT c.node FROM certificate AS c))
+    message: "A certificate that {node:node} has loaded from {setting} {how}"
+    impact: "New TLS connections that depend on this certificate fail once it has expired."
+    evidence: [{ source: "{node} INFO tls", text: "{field}:{seconds}" }, { node: node, config: "{setting}" }]
+    fix:
+      - advice:
+          - text: Renew the certificate in {cert_file}, or remove it if it is no longer used. Then set the path again to
+              reload the file.
+            run: CONFIG SET {setting} {cert_file}
 tests:
+  - name: certificates in INFO tls, where the handshake has shown only the server certificate of one node
+    given:
+      certificate: [{ node: "h:1", days_left: 1 }]
+      config:
+        - { node: "h:1", name: tls-cert-file, value: /s.crt, origin: live }
+        - { node: "h:1", name: tls-ca-cert-file, value: /ca.crt, origin: live }
+        - { node: "h:1", name: tls-client-cert-file, value: /c.crt, origin: live }
+        - { node: "h:2", name: tls-cert-file, value: /s.crt, origin: live }
+      info:
+        - { node: "h:1", field: tls_server_cert_serial, value: A1 }
+        - { node: "h:1", field: tls_server_cert_expires_in_seconds, value: "90000" }
+        - { node: "h:1", field: tls_ca_cert_serial, value: A2 }
+        - { node: "h:1", field: tls_ca_cert_expires_in_seconds, value: "2591999" }
+        - { node: "h:1", field: tls_client_cert_serial, value: A3 }
+        - { node: "h:1", field: tls_client_cert_expires_in_seconds, value: "0" }
+        - { node: "h:2", field: tls_server_cert_serial, value: A1 }
+        - { node: "h:2", field: tls_server_cert_expires_in_seconds, value: "90000" }
+    expect:
+      - { node: "h:1", days_left: 1 }
+      - { case: loaded, node: "h:1", cert_file: /ca.crt, how: expiring }
+      - { case: loaded, node: "h:1", cert_file: /c.crt, how: expired }
+      - { case: loaded, node: "h:2", cert_file: /s.crt }
+  - name: certificates in INFO tls that are valid for a month, not loaded, or not from a file
+    given:
+      config:
+        - { node: "h:1", name: tls-cert-file, value: /s.crt, origin: live }
+        - { node: "h:1", name: tls-ca-cert-file, value: "", origin: live }
+        - { node: "h:1", name: tls-ca-cert-file, value: /ca.crt, origin: /valkey.conf }
+        - { node: "h:2", name: tls-cert-file, value: /s.crt, origin: live }
+      info:
+        - { node: "h:1", field: tls_server_cert_serial, value: A1 }
+        - { node: "h:1", field: tls_server_cert_expires_in_seconds, value: "2592000" }
+        - { node: "h:1", field: tls_ca_cert_serial, value: A2 }
+        - { node: "h:1", field: tls_ca_cert_expires_in_seconds, value: "0" }
+        - { node: "h:2", field: tls_server_cert_serial, value: none }
+        - { node: "h:2", field: tls_server_cert_expires_in_seconds, value: "0" }
+    expect: []
   - name: ten days left
     given: { certificate: [{ node: "h:1", valid_until: "2026-12-03T00:00:00Z", days_left: 10 }] }
     expect: [{ node: "h:1", days_left: 10, how: expiring }]

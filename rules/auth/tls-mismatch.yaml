@@ -34,10 +34,16 @@ explain: |
   There is no negotiation: a node that uses TLS and one that does not cannot communicate on that channel.
   Links established before the change stay up, so the failure appears after the next restart or network interruption.
   CLUSTER SLOTS also gives clients the port that matches this setting. A node in the wrong mode announces port 0 or the
-  plain-text port, and clients with TLS can't connect.
+  plain-text port, and clients with TLS can't connect. Nodes that differ in tls-cluster may swap each other's plain-text
+  and TLS ports (Redis 8.8.0, Valkey 9.1.0). The certificates are not the cause.
 breaks: [connections]
 # Nodes that differ in tls-cluster mistake each other's plain-text port for the TLS port.
-explains: [auth/clients-fail-tls, traffic/bus-port-refused, traffic/foreign-bus-node, network/stale-ip-after-restart]
+explains:
+  - auth/clients-fail-tls
+  - traffic/bus-port-refused
+  - traffic/foreign-bus-node
+  - network/stale-ip-after-restart
+  - network/moved-port-zero
 evidence: [{ node: node, config: "{name}" }]
 falsepositives: ["The cluster is being moved to TLS node by node, with links kept up on purpose."]
 references:

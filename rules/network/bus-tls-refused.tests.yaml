@@ -36,3 +36,19 @@ tests:
         - { node: "h:1", kind: accept-failed, age_seconds: 9000, text: wrong version number }
         - { node: "h:2", kind: accept-failed, age_seconds: 5, text: certificate verify failed }
     expect: [{ node: "h:1", text: null }]
+  - name: certificates are suspected only where the running peer also has tls-cluster
+    given:
+      broken_connection:
+        - { origin: "h:2", target: "h:1", purpose: bus }
+        - { origin: "h:4", target: "h:3", purpose: bus }
+      node: [{ node: "h:1", port: 1, state: answered }, { node: "h:3", port: 3, state: answered }]
+      member: [{ node: "h:1", observers: 1 }, { node: "h:3", observers: 1 }]
+      config:
+        - { node: "h:1", name: tls-cluster, value: "yes", origin: live }
+        - { node: "h:2", name: tls-cluster, value: "no", origin: live }
+        - { node: "h:3", name: tls-cluster, value: "yes", origin: live }
+        - { node: "h:4", name: tls-cluster, value: "yes", origin: live }
+        - { node: "h:4", name: tls-cluster, value: "no", origin: /redis.conf }
+        - { node: "h:4", name: appendonly, value: "no", origin: live }
+      probe: [{ kind: bus-port, node: "h:1", result: open }, { kind: bus-port, node: "h:3", result: open }]
+    expect: [{ node: "h:3" }]

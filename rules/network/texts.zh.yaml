@@ -328,6 +328,22 @@ moved-empty-host:
       fix:
         - 让节点在重定向中给出 IP 地址。
         - 如果集群只有这一个节点，还要把 cluster-announce-ip 设为客户端使用的地址。
+moved-port-zero:
+  title: 节点缺少客户端在其他节点上使用的 TLS 端口或明文端口
+  message: "{clients}被重定向到 {host}:0，因为主节点 {node:node} 没有通告 {setting}"
+  impact: 这些客户端无法访问该主节点的键。
+  words:
+    clients: { tls: TLS 客户端, plain: 不使用 TLS 的客户端 }
+  explain: "节点向 TLS 客户端提供其他节点的 TLS 端口，向明文客户端提供明文端口。如果某个节点没有相应的端口，\
+    MOVED 和 CLUSTER SLOTS 中的端口就是 0（Redis 7.2.11、8.8.0，Valkey 9.1.0），而集群状态仍为 ok。\
+    这通常是因为迁移到 TLS 时遗漏了节点。"
+  fix:
+    - 参照其他节点，在 {node} 上设置 tls-cert-file、tls-key-file 和 tls-ca-cert-file。
+    - 在运行时和配置文件中把 {node} 的 {setting} 设为空闲端口。在此之前，该节点只接受另一种连接。
+  cases:
+    no_tls_port:
+      message: "{node:node} 没有通告 tls-port，而其他节点有"
+      impact: TLS 客户端得到的该节点端口为 0。只要该节点是主节点，这些客户端就无法访问它的键。
 moved-question-mark:
   title: 客户端被重定向到“?”
   message: "{node:node} 只告诉客户端主机名，而 {nameless:number} 个节点没有主机名，例如 {other:node}"

@@ -8,12 +8,12 @@ package struct TestCertificates {
     package var key: String { directory.file("server.key") }
 
     /// Creates two CAs, and a certificate signed by the first.
-    package init(hosts: String, days: Int, commonName: String = "Test server") async throws {
+    package init(hosts: String, days: Int, authorityDays: Int = 400, commonName: String = "Test server") async throws {
         directory = try TemporaryDirectory("tls")
         let curve = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]
         for (name, subject) in [("ca", "/CN=Test authority"), ("other", "/CN=Other authority")] {
             try await openssl(
-                ["req", "-x509"] + curve + ["-subj", subject, "-days", "2"]
+                ["req", "-x509"] + curve + ["-subj", subject, "-days", "\(authorityDays)"]
                     + ["-keyout", directory.file("\(name).key"), "-out", directory.file("\(name).crt")]
             )
         }

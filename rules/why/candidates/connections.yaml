@@ -243,6 +243,16 @@ announced-name:
   remaining_check: *scan_from_application
   options: [address_map]
 
+port-zero:
+  title:
+    en: A node has no port for the client's kind of connection, TLS or plain text
+    zh: 某个节点没有与客户端连接方式（TLS 或明文）对应的端口
+  for: cluster
+  confirmed_by: [network/moved-port-zero]
+  check:
+    - text: Compare tls-port and port on all nodes.
+      zh: 比较所有节点的 tls-port 和 port。
+
 no-address:
   title:
     en: The address of a node is missing from the slot map

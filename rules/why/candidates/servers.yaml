@@ -489,6 +489,58 @@ sync-fails:
         or a failed save."
       zh: 中断的原因见主节点的日志：从节点输出缓冲区限额、repl-timeout，或保存失败。
 
+# Measured with Redis 7.2.11 and 8.8.0, and Valkey 9.1.0: even SHUTDOWN SAVE does not prevent this full sync.
+replica-started-from-aof:
+  title:
+    en: A replica restarted from its AOF, which always requires a full sync
+    zh: 从节点从 AOF 重启，这总是需要全量同步
+  suggested_by:
+    - sql: |
+        SELECT n.node AS node, n.uptime_seconds AS uptime
+        FROM node AS n
+        JOIN info AS i ON i.node = n.node AND i.field = 'aof_enabled' AND i.value = '1'
+        WHERE n.role = 'replica' ORDER BY n.uptime_seconds
+      source: "{node} INFO"
+      text: "aof_enabled:1, uptime_in_seconds:{uptime}"
+  unlikely_if:
+    - sql: |
+        SELECT COUNT(*) AS replicas
+        FROM node AS n
+        LEFT JOIN info AS i ON i.node = n.node AND i.field = 'aof_enabled'
+        WHERE COALESCE(n.role, 'replica') = 'replica'
+        HAVING MIN(i.value IS '0')
+      source: INFO persistence
+      text: "aof_enabled:0 on {replicas:plural(replica)}"
+  check:
+    - text: Check whether the full sync followed a restart of the replica. A server restores its replication ID and
+        offset only from an RDB file, so restart replicas with an AOF one at a time.
+      zh: 确认全量同步是否发生在从节点重启之后。服务器只能从 RDB 文件恢复复制 ID 和偏移量，因此请逐个重启使用 AOF 的从节点。
+
+backlog-exceeded:
+  title:
+    en: The replica missed more writes than the replication backlog holds
+    zh: 从节点错过的写入超过了复制积压缓冲区的容量
+  suggested_by:
+    - replication/repl-backlog-too-small
+    - &refused_resyncs
+      sql: SELECT node, partial_syncs_refused AS refused FROM activity WHERE partial_syncs_refused > 0
+      source: "{node} INFO stats"
+      text: "sync_partial_err:{refused}"
+  check:
+    - text: If the master has logged "lack of backlog", raise repl-backlog-size on the master and its replicas.
+      zh: 如果主节点的日志中有 "lack of backlog"，请调大主节点及其从节点的 repl-backlog-size。
+
+replication-id-lost:
+  title:
+    en: The replica is new, or the replica or its master restarted without a current RDB file
+    zh: 从节点是新加入的，或者主从节点之一重启时没有最新的 RDB 文件
+  suggested_by:
+    - *refused_resyncs
+  check:
+    - text: Look for "Replication ID mismatch" in the master's log, and for "no cached" in the replica's log. One full
+        sync is normal in these cases.
+      zh: 在主节点的日志中查找 "Replication ID mismatch"，在从节点的日志中查找 "no cached"。这些情况下，一次全量同步是正常的。
+
 link-down:
   title:
     en: A replica has lost the connection to its master

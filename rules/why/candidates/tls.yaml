@@ -45,6 +45,27 @@ client-certificate:
       zh: 为应用配置由 tls-ca-cert-file 中的 CA 签发的证书和私钥，或设置 tls-auth-clients no 并只依靠密码。
   options: [tls]
 
+# Valkey 9.1.0 does not notice a CA that is appended to tls-ca-cert-file, despite tls-auto-reload-interval.
+ca-not-loaded:
+  title:
+    en: The server has not loaded a CA that was added to tls-ca-cert-file
+    zh: 服务器没有加载新加入 tls-ca-cert-file 的 CA
+  suggested_by:
+    - sql: |
+        SELECT r.node AS node, r.value AS seconds, f.value AS ca_file
+        FROM config AS r
+        JOIN config AS f ON f.name = 'tls-ca-cert-file' AND f.node = r.node AND f.origin = 'live' AND f.value <> ''
+        WHERE r.name = 'tls-auto-reload-interval' AND r.origin = 'live' AND r.value <> '0'
+      source: "{node} CONFIG GET"
+      text: "tls-auto-reload-interval {seconds}"
+  ruled_out_by:
+    - *no_tls
+  check:
+    - text: Set the path of the CA file again on each node, which reloads the file. The automatic reload of Valkey 9.1.0
+        misses a CA that is appended to the file.
+      zh: 在每个节点上重新设置 CA 文件的路径，以重新加载该文件。Valkey 9.1.0 的自动重载不会发现追加到文件中的 CA。
+      run: CONFIG SET tls-ca-cert-file {CA_FILE}
+
 plain-to-tls:
   title:
     en: The application connects to a TLS port without TLS
@@ -169,6 +190,9 @@ certificate-expired:
         FROM node AS n
         LEFT JOIN certificate AS c ON c.node = n.node
         HAVING MIN(n.state = 'answered' AND COALESCE(c.days_left >= 0, 0))
+          AND NOT EXISTS (SELECT 1 FROM info AS i
+            JOIN info AS s ON s.node = i.node AND s.field = REPLACE(i.field, 'expires_in_seconds', 'serial')
+            WHERE i.field GLOB 'tls_*_expires_in_seconds' AND i.value = '0' AND s.value <> 'none')
       source: certificates
       text: "not expired on {nodes:plural(node)}"
   check:

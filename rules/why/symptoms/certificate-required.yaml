@@ -6,7 +6,6 @@ texts:
   - alert certificate required
   - certificate_required
   - "tls: certificate required"
-  - alert unknown ca
   - alert bad certificate
   - bad_certificate
   - peer did not return a certificate

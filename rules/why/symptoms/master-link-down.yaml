@@ -11,7 +11,7 @@ texts:
   - error condition on socket for SYNC
   - MASTER aborted replication
   - timeout connecting to the MASTER
-words: [masterdown, masterauth, primaryauth, not syncing, full sync, 无法同步, 同步失败, 全量同步]
+words: [masterdown, masterauth, primaryauth, not syncing, 无法同步, 同步失败]
 symptom_of: [replication]
 candidates: [replica-login, sync-fails, link-down, master-down]
 settings: [repl-timeout, replica-serve-stale-data, client-output-buffer-limit]

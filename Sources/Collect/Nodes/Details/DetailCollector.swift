@@ -103,6 +103,7 @@ struct DetailCollector {
         guard query.isSupported(by: version), sample.nodes != nil || !query.isAboutCluster else { return false }
         switch query {
         case .clientList: return !sample.hasTooManyClientsToList
+        case .tlsInfo: return sample.usesTLS || sample.config?["tls-cert-file"]?.text?.isEmpty == false
         case .busySlots: return sample.countsSlotTime
         default: return true
         }

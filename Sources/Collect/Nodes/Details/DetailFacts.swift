@@ -32,6 +32,8 @@ package struct DetailFacts: Sendable {
     var shardID: String?
     var commandCount: Int?
     var commandStats: [InfoText.Entry] = []
+    /// The fields of INFO tls.
+    var tlsInfo: [InfoText.Entry] = []
     var commandStatsReadAt: ContinuousClock.Instant?
     var clients: [ClientFact] = []
     /// ID prefixes of the connected Sentinels, with a count for each: cloned Sentinels share an ID.

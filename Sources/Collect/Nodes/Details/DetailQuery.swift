@@ -9,6 +9,8 @@ package enum DetailQuery: CaseIterable {
     case moduleList, functionList, commandCount, neededCommands, commandStats
     /// Follows `commandStats`, which is needed to read it.
     case largeReplies
+    /// The expiry of the loaded certificates; Valkey 9.1.0 omits this section from a plain INFO.
+    case tlsInfo
     case myShardID, busLinks, clusterSlots, clusterShards, slotStats, busySlots, slotMigrations
 
     /// CLIENT LIST is skipped above this many clients: the reply would take megabytes, and INFO has the totals.
@@ -37,6 +39,7 @@ package enum DetailQuery: CaseIterable {
         case .neededCommands:
             RESPCommand("COMMAND", arguments: ["INFO"] + Self.requiredCommands.map { RESPCommand.Argument.text($0) })
         case .commandStats: RESPCommand("INFO", "commandstats")
+        case .tlsInfo: RESPCommand("INFO", "tls")
         case .myShardID: RESPCommand("CLUSTER", "MYSHARDID")
         case .busLinks: RESPCommand("CLUSTER", "LINKS")
         case .clusterSlots: RESPCommand("CLUSTER", "SLOTS")
@@ -51,7 +54,7 @@ package enum DetailQuery: CaseIterable {
     /// The collector that the reply is recorded under; nil if the reply only adds to another collector's table.
     var collector: CollectorName? {
         switch self {
-        case .whoAmI, .commandCount, .neededCommands, .commandStats, .myShardID, .peerCredentials: nil
+        case .whoAmI, .commandCount, .neededCommands, .commandStats, .tlsInfo, .myShardID, .peerCredentials: nil
         case .aclList: .aclUsers
         case .aclLog: .aclLog
         case .clientList: .clientList
@@ -96,6 +99,7 @@ package enum DetailQuery: CaseIterable {
         case .myShardID: (70_200, 0)
         case .slotStats, .busySlots: (80_200, 80_000)
         case .largeRequests, .largeReplies: (nil, 80_100)
+        case .tlsInfo: (nil, 90_100)
         case .slotMigrations: (80_400, 90_000)
         }
     }

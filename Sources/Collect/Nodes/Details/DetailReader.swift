@@ -27,6 +27,7 @@ struct DetailReader {
             details.missingCommands = zip(DetailQuery.requiredCommands, items(reply)).filter { $1.isNull }.map {
                 MissingCommandFact(node: node, command: $0.0)
             }
+        case .tlsInfo: details.tlsInfo = InfoText(reply.string ?? "").entries
         case .commandStats: details.commandStats = InfoText(reply.string ?? "", sharing: lines).entries
         case .aclList: details.users = items(reply).compactMap(\.string).compactMap { ACLRules($0) }
         case .peerCredentials:

@@ -68,7 +68,8 @@ extension NodeSample {
         let name = name
         // Entries come section by section.
         var section = (title: "", key: "")
-        return ((info?.entries ?? []) + (details?.commandStats ?? [])).map { entry in
+        let extraSections = details.map { $0.commandStats + $0.tlsInfo } ?? []
+        return ((info?.entries ?? []) + extraSections).map { entry in
             if entry.section != section.title { section = (entry.section, entry.section.lowercased()) }
             return InfoFact(node: name, section: section.key, field: entry.field, value: entry.value)
         }

@@ -1,0 +1,74 @@
+title: A node lacks the TLS or plain-text port that clients use on other nodes
+severity: critical
+client_effect: wrong_address
+applies: ">=7.0"
+for: cluster
+key: [node]
+subjects: [node]
+sql: |
+  -- CLUSTER SHARDS lists both ports. A node that has neither has lost its address, which is another fault.
+  SELECT COALESCE(s.node, s.endpoint || ':' || COALESCE(s.plain_port, s.tls_port)) AS node, z.endpoint AS host,
+    MIN(z.observer) AS observer, IIF(s.tls_port IS NULL, 'tls-port', 'port') AS setting,
+    IIF(s.tls_port IS NULL, 'tls', 'plain') AS clients
+  FROM advertised_endpoint AS z
+  JOIN advertised_endpoint AS s ON s.id = z.id AND (s.plain_port IS NULL) <> (s.tls_port IS NULL)
+  WHERE z.port = 0 AND z.role = 'master'
+  GROUP BY z.id
+message: "{clients} are redirected to {host}:0, because the master {node:node} announces no {setting}"
+impact: "These clients can't reach the keys of that master."
+words:
+  clients: { tls: TLS clients, plain: Clients without TLS }
+explain: |
+  A node gives a TLS client the TLS ports of the other nodes, and a plain-text client their plain-text ports. If a node
+  has no port of that kind, MOVED and CLUSTER SLOTS contain port 0 (Redis 7.2.11 and 8.8.0, Valkey 9.1.0). The cluster
+  state stays ok. This usually happens when a node is missed during a migration to TLS.
+breaks: [routing]
+explains: [auth/tls-refused]
+evidence: [{ source: "{observer} CLUSTER SLOTS", text: "host {host}, port 0" }]
+falsepositives: ["The cluster is being migrated to or from TLS, and no application connects in this way."]
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
+fix:
+  - advice:
+      - text: Set tls-cert-file, tls-key-file and tls-ca-cert-file on {node}, as on the other nodes.
+        if: setting = tls-port
+      - text: Set {setting} on {node} to a free port, at run time and in the config file. Until then, that node accepts
+          only the other kind of connection.
+cases:
+  no_tls_port:
+    severity: warning
+    client_effect: none
+    sql: |
+      -- A scan without TLS sees no port 0, and clients are not redirected to a replica before its promotion.
+      SELECT COALESCE(s.node, s.endpoint || ':' || s.plain_port) AS node, MIN(s.observer) AS observer,
+        s.plain_port AS port, 'tls-port' AS setting
+      FROM advertised_endpoint AS s
+      WHERE s.plain_port IS NOT NULL AND s.tls_port IS NULL
+        AND s.observer IN (SELECT t.observer FROM advertised_endpoint AS t WHERE t.tls_port IS NOT NULL)
+        AND s.id NOT IN (SELECT z.id FROM advertised_endpoint AS z WHERE z.port = 0 AND z.role = 'master')
+      GROUP BY s.id
+    message: "{node:node} announces no tls-port, although other nodes do"
+    impact: "TLS clients get port 0 for this node. Whenever the node is a master, they can't reach its keys."
+    evidence: [{ source: "{observer} CLUSTER SHARDS", text: "port {port}, no tls-port" }]
+tests:
+  - name: a scan with TLS, where a master and a replica have no TLS port
+    given:
+      advertised_endpoint:
+        - { id: a, observer: "h:11", endpoint: h, role: master, port: 11, plain_port: 1, tls_port: 11 }
+        - { id: b, observer: "h:11", endpoint: h, role: master, port: 0 }
+        - { id: b, observer: "h:11", endpoint: h, role: master, port: 2, plain_port: 2 }
+        - { id: c, observer: "h:11", endpoint: h, role: replica, port: 0 }
+        - { id: c, observer: "h:11", endpoint: h, role: replica, port: 3, plain_port: 3 }
+        - { id: without-address, observer: "h:11", endpoint: "", role: master, port: 0 }
+    expect: [{ node: "h:2", setting: tls-port, clients: tls }, { node: "h:3", case: no_tls_port }]
+  - name: a scan without TLS, where one master has only a TLS port, and one has none
+    given:
+      advertised_endpoint:
+        - { id: a, observer: "h:1", endpoint: h, role: master, port: 1, plain_port: 1 }
+        - { id: b, observer: "h:1", endpoint: h, role: master, port: 0 }
+        - { id: b, observer: "h:1", endpoint: h, role: master, port: 12, tls_port: 12 }
+        - { id: c, observer: "h:1", endpoint: h, role: master, port: 3 }
+    expect: [{ node: "h:12", setting: port, clients: plain }, { node: "h:1", case: no_tls_port }]
+  - name: no node uses TLS
+    given:
+      advertised_endpoint: [{ id: a, observer: "h:1", endpoint: h, role: master, port: 1, plain_port: 1 }]
+    expect: []
