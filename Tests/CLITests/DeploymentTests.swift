@@ -167,7 +167,7 @@ import Testing
         let snapshot = directory.file("scan.rcd")
         let run = try await directory.run(["scan", try fixture("sentinels-built-here"), "--save", snapshot])
         #expect(run.output.contains("masterauth <not set>") && !run.output.contains("AUTH to"), "\(run.text)")
-        let sql = "SELECT count(*) || ':' || count(coalesce(link_status, good_replicas)) FROM replication"
+        let sql = "SELECT count(role) || ':' || count(coalesce(link_status, good_replicas)) FROM replication"
         #expect(try await directory.run(["query", snapshot, sql]).output.contains("2:0"))
     }
 

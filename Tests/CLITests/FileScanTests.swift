@@ -19,7 +19,8 @@ import Testing
             try cluster.append(9005, line: "cluster-announce-ip 10.0.0.5")
             try cluster.append(9005, line: "port 9004")
             let later = try await cluster.scan()
-            #expect(later.report.verdict == "healthy", "\(later.report.findings)")
+            // The node with a network address has no password.
+            #expect(later.report.findings.map(\.rule) == ["auth/protected-mode-denied"])
         }
     }
 

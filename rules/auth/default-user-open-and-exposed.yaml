@@ -6,14 +6,15 @@ replaces: [auth/protected-mode-off-no-auth]
 proved_by_files: true
 key: [node]
 subjects: [node]
-optional: [acl_password]
+optional: [acl_password, config_file]
 sql: |
   SELECT n.node AS node, n.host AS host
   FROM node AS n
   JOIN placement AS p ON p.node = n.node AND p.loopback = 0
   WHERE n.state = 'answered' AND n.auth_required = 0
     -- The address of a server that was not queried does not show that the server can be reached there.
-    AND n.origin IS NOT 'predicted'
+    AND NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node = n.node AND n.origin = 'predicted'
+      AND f.remote_access IN ('loopback', 'protected', 'protected_since_7'))
     -- A client certificate may have authenticated this scan.
     AND n.node NOT IN (SELECT p.node FROM acl_password AS p WHERE p.user = 'default' AND p.origin = 'live')
 message: "{node:node} accepts commands from the network without a password"
@@ -216,6 +217,14 @@ tests:
       node: [{ node: b, state: answered, auth_required: 0, origin: predicted }]
       placement: [{ node: b, loopback: 0 }]
     expect: [{ case: in_files, node: a }]
+  - name: a running server whose file differs, and the files of a server whose aclfile leaves the default user open
+    given:
+      config_file: [{ node: a, remote_access: protected }, { node: b, remote_access: authenticated }]
+      node:
+        - { node: a, state: answered, auth_required: 0, origin: observed }
+        - { node: b, state: answered, auth_required: 0, origin: predicted }
+      placement: [{ node: a, loopback: 0 }, { node: b, loopback: 0 }]
+    expect: [{ node: a }, { node: b }]
   - name: the files of an open Sentinel and of a protected one
     given:
       sentinel_monitor: [{ node: "s:1", admits_all: 1 }, { node: "s:2", admits_all: 0 }]

@@ -48,8 +48,7 @@ fix:
     run: [SENTINEL, SET, "{name}", "{setting}", "{usual}"]
     undo: [SENTINEL, SET, "{name}", "{setting}", "{value}"]
   - advice:
-      - text: Set {setting} to the same value in the config files of all Sentinels.
-        if: in files
+      - text: Set {setting} to the same value on all Sentinels.
 tests:
   - name: one of three was left out
     given:

@@ -497,7 +497,7 @@ settings-differ:
   impact: 故障转移比预期的晚，或者根本不会开始，取决于哪个 Sentinel 先发现。
   explain: "SENTINEL SET 只改变一个 Sentinel，不会通知其他 Sentinel。如果判定下线的时间不同，一个 Sentinel 认为主节点已下线，另一个要过很久才会同意。手动查看：\
     在每个 Sentinel 上执行 SENTINEL MASTER NAME。"
-  fix: ["把 {node} 改成与其他 Sentinel 相同的值", "在所有 Sentinel 的配置文件中把 {setting} 设为相同的值。"]
+  fix: ["把 {node} 改成与其他 Sentinel 相同的值", "在所有 Sentinel 上把 {setting} 设为相同的值。"]
 tilt:
   title: Sentinel 进入了 TILT 模式，暂停故障转移
   message: "{node:node} 处于 TILT 模式：它被阻塞了两秒，或者时钟发生了跳变"
