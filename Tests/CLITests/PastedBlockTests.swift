@@ -79,6 +79,13 @@ import Testing
         #expect(try await scan(first + reply(pod: 1, host: "kv-0.kv")).serious == [])
     }
 
+    @Test("monitor lines are compared beside a reply, and a shell command is not a setting")
+    func monitorLines() async throws {
+        let lines = try ProjectDirectory.text("fixtures/pastes/sentinel-monitor-lines-differ.txt")
+        let report = try await scan(Self.info + lines + "```\ntimeout 5 redis-cli ping\n```\n")
+        #expect(report.findings.map(\.rule) == ["sentinel/masters-differ"])
+    }
+
     @Test("config files under headings are separate files")
     func headings() async throws {
         let files = [26379, 26380].map {

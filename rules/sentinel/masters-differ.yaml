@@ -53,23 +53,45 @@ cases:
   reported:
     # A failover may have happened between the pasted replies.
     severity: error
+    optional: [sentinel_monitor]
     sql: |
-      SELECT r.peer AS name, MIN(r.text) AS one, MAX(r.text) AS other, MIN(r.node) AS node,
-        GROUP_CONCAT(r.node || ' → ' || r.text, ', ') AS views
-      FROM reported_fault AS r WHERE r.kind = 'masters-differ'
-      GROUP BY r.peer
-    evidence: [{ source: "SENTINEL", text: "{views}" }]
+      WITH stated AS (
+        SELECT r.node AS node, r.peer AS name, r.text AS master, NULL AS severity, 'SENTINEL' AS source
+        FROM reported_fault AS r WHERE r.kind = 'masters-differ'
+        UNION ALL
+        -- Beside pasted replies, config files do not fill sentinel_master. They may also be outdated.
+        SELECT m.node, m.name, m.master, 'warning', 'sentinel monitor'
+        FROM sentinel_monitor AS m, run WHERE run.kind = 'pasted' AND m.master <> m.name
+      )
+      SELECT s.name AS name, MIN(s.master) AS one, MAX(s.master) AS other, MIN(s.node) AS node, s.source AS source,
+        s.severity AS severity, GROUP_CONCAT(s.node || ' → ' || s.master, ', ') AS views
+      FROM stated AS s
+      GROUP BY s.name, s.source
+      HAVING COUNT(DISTINCT s.master) > 1
+    evidence: [{ source: "{source}", text: "{views}" }]
     fix:
       - advice:
           - text: Scan the running Sentinels to find out which server is the real master.
             rcdoctor: scan {node}
 tests:
+  - name: config files beside pasted replies, one with an unknown address
+    given:
+      run: [{ kind: pasted }]
+      sentinel_monitor: &monitors
+        - { node: "s:1", name: main, master: "a:1" }
+        - { node: "s:2", name: main, master: "b:1" }
+        - { node: "s:1", name: jobs, master: "c:1" }
+        - { node: "s:2", name: jobs, master: jobs }
+    expect: [{ case: reported, name: main, severity: warning }]
+  - name: config files beside running Sentinels
+    given: { run: [{ kind: live }], sentinel_monitor: *monitors }
+    expect: []
   - name: pasted replies give only the addresses
     given:
       reported_fault:
         - { node: "s:1", kind: masters-differ, peer: main, text: "a:1" }
         - { node: "s:2", kind: masters-differ, peer: main, text: "b:1" }
-        - { node: "s:2", kind: tilt }
+        - { node: "s:2", kind: tilt, peer: main, text: "c:1" }
     expect: [{ case: reported, name: main, one: "a:1", other: "b:1" }]
   - name: two names for two masters
     given:

@@ -49,7 +49,7 @@ cases:
     title: A cluster handshake uses the wrong bus port
     symptom_of: []
     subjects: { address: about }
-    explains: [slots/slot-uncovered, topology/cluster-not-formed, topology/isolated-node]
+    explains: [slots/slot-uncovered, slots/slot-already-busy, topology/cluster-not-formed, topology/isolated-node]
     message: "The handshake with {address} goes to bus port {tried}, but that node announces bus port {announced}"
     evidence:
       - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{address}@{tried} handshake" }

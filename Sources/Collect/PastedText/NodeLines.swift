@@ -72,11 +72,10 @@ struct NodeLines {
         let isSlotListCut = lines.contains { Self.isCut(slots: $0.dropFirst(8), gaps: gaps) }
         // If only the first ID is short, the start of the reply was not copied.
         let isStartCut = lines.count > 1 && lines.indices.filter { NodeID(lines[$0][0]) == nil } == [0]
-        return NodeList(
-            nodes: view.nodes,
-            isComplete: !isTruncated && !isSlotListCut && !isStartCut && view.problems.isEmpty && hasAllMasters
-                && !Self.lacksNodes(view)
-        )
+        let isIntact = !isTruncated && !isSlotListCut && !isStartCut && view.problems.isEmpty && hasAllMasters
+        var list = NodeList(nodes: view.nodes, isComplete: isIntact && !Self.lacksNodes(view))
+        list.hasOnlyOwnLine = isIntact && !list.isComplete
+        return list
     }
 
     /// Whether a list of slots has an ellipsis, or ends with the first digits of a range that would close a gap.

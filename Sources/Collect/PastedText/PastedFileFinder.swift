@@ -119,6 +119,8 @@ struct PastedFileFinder {
         case "sentinel":
             let isOption = tokens[1].contains("-") || ["monitor", "myid"].contains(tokens[1])
             return tokens.count >= 3 && isOption && !tokens[1].contains("-addr")
+        // The shell command of this name has a command after the number.
+        case "timeout": return tokens.count == 2 || tokens[2].hasPrefix("#")
         case "user": return tokens.dropFirst(2).contains { ["on", "off"].contains($0) || $0.hasPrefix("+") }
         default: return KnownDirectives.contains(String(tokens[0]))
         }
@@ -132,7 +134,7 @@ struct PastedFileFinder {
             ["yes", "no"].contains(line.tokens[1]) || line.tokens[1].first?.isNumber == true
             || name.contains("-") || name.contains("pas") || name.contains("auth")
         return hasUsualValue && name.count > 6 && name.allSatisfy { $0.isLetter || "-_.".contains($0) }
-            && !["redis", "valkey", "docker", "sentinel"].contains(where: name.hasPrefix)
+            && !["redis", "valkey", "docker", "sentinel", "timeout"].contains(where: name.hasPrefix)
     }
 
     private static func hasDirectiveShape(_ line: PastedLine) -> Bool {

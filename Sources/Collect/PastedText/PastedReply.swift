@@ -28,6 +28,8 @@ package struct NodeList: Sendable {
     package var nodes: [ClusterNode]
     /// Whether nothing suggests that members were left out; only then does absence prove anything.
     package var isComplete: Bool
+    /// Whether the list counts as incomplete only because it has no line but `myself`.
+    package var hasOnlyOwnLine = false
 
     /// The time of the latest pong, as Unix time in milliseconds; 0 if there is none.
     package var time: Int64 { nodes.map(\.pongReceived).max() ?? 0 }

@@ -93,7 +93,9 @@ package struct Diagnosis: Sendable {
         // All reports use one order: each cause with its consequences, then muted findings.
         self.findings = problems.flatMap { $0.findings + $0.consequences } + findings.filter(\.isMuted)
         // A container without an address is known by its name already.
-        let addressed = findings.flatMap(\.nodes).map(\.text).filter { !$0.hasPrefix(labels[$0] + ":") }
+        let addressed = findings.flatMap(\.nodes).map(\.text).filter {
+            $0.contains(":") && !$0.hasPrefix(labels[$0] + ":")
+        }
         notes = try mutes + store.names(of: Set(addressed))
         leftOut = try store.leftOut()
         let hasGaps = collection.contains { [.denied, .unreachable, .timedOut].contains($0.status) }

@@ -37,6 +37,7 @@ struct PasteSample: Sendable {
         var taken: Set<Endpoint> = []
         let lines = servers.flatMap { $0.lists.values.flatMap(\.nodes) }
         for place in servers.indices {
+            servers[place].confirmLoneView(lines)
             servers[place].chooseName(lines, taken: taken)
             taken.insert(servers[place].name)
         }

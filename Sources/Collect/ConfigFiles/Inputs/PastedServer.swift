@@ -113,6 +113,16 @@ struct PastedServer: Sendable {
         sentinel = sentinel.filter { known in !changes.contains { $0["name"] == known["name"] } } + changes
     }
 
+    /// Accepts a view of one line as complete if another node is still trying to meet this node.
+    ///
+    /// - Parameter lines: those of all views in the text.
+    mutating func confirmLoneView(_ lines: [ClusterNode]) {
+        guard lists["CLUSTER NODES"]?.hasOnlyOwnLine == true, let address = ownEntry?.endpoint,
+            lines.contains(where: { $0.flags.contains(.handshake) && $0.endpoint == address })
+        else { return }
+        lists["CLUSTER NODES"]?.isComplete = true
+    }
+
     /// The time of the view, as Unix time in milliseconds; nil unless all other nodes respond to this node.
     var viewTime: Int64? {
         guard let nodes = lists["CLUSTER NODES"]?.nodes, nodes.allSatisfy(\.isResponsive) else { return nil }
