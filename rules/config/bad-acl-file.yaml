@@ -4,7 +4,7 @@ blocks_restart: node
 applies: ">=3.0"
 key: [node, file]
 subjects: [node]
-optional: [node, upgrade, log_event]
+optional: [node, log_event]
 sql: |
   SELECT p.node AS node, p.file AS file, p.line AS line, p.text AS text
   FROM config_problem AS p
@@ -12,7 +12,7 @@ sql: |
     -- Valkey 9.1.0 writes such a rule for every user, and no older server reads the file.
     OR p.kind = 'young-acl-rule' AND (
       EXISTS (SELECT 1 FROM node AS n WHERE n.flavour = 'redis' OR n.version_num < 90100)
-      OR EXISTS (SELECT 1 FROM upgrade AS u WHERE u.flavour = 'redis' OR u.version_num < 90100)
+        AND p.node NOT IN (SELECT n.node FROM node AS n WHERE n.version_num >= 90100)
       OR EXISTS (SELECT 1 FROM log_event AS e WHERE e.node = p.node AND e.kind = 'acl-error' AND e.since_start = 1)
     )
   GROUP BY p.file, p.line
@@ -22,7 +22,7 @@ explain: |
   An aclfile holds one user per line, "user NAME RULES", and nothing else, not even comments. A server that finds any
   other line at startup logs "Aborting startup because of ACL errors" and exits. On a running server, ACL LOAD fails and
   changes nothing. The line is not quoted here, since it may hold a password. ACL SAVE in Valkey 9.1.0 adds alldbs to
-  every user; older servers refuse such a file, so you can't downgrade with it.
+  every user; older servers refuse such a file, so the rollback of rcdoctor upgrade removes that rule.
 breaks: [startup]
 explains: [auth/acl-users-drift]
 evidence: [{ source: "{file}:{line}", text: "{text}" }]
@@ -51,10 +51,13 @@ tests:
   - name: all servers know it
     given:
       config_problem: [{ node: "h:1", file: /c/users.acl, line: 1, kind: young-acl-rule, text: x }]
-      node: [{ node: "h:1", flavour: valkey, version_num: 90102 }]
+      node: [{ node: "h:2", flavour: valkey, version_num: 90102 }]
     expect: []
-  - name: a downgrade is planned
+  - name: during a rollback, only the file of the old server is invalid
     given:
-      config_problem: [{ node: "h:1", file: /c/users.acl, line: 1, kind: young-acl-rule, text: x }]
+      config_problem:
+        - { node: "h:1", file: /1/users.acl, line: 1, kind: young-acl-rule, text: x }
+        - { node: "h:2", file: /2/users.acl, line: 1, kind: young-acl-rule, text: x }
+      node: [{ node: "h:1", flavour: valkey, version_num: 90100 }, { node: "h:2", flavour: valkey, version_num: 90003 }]
       upgrade: [{ flavour: valkey, version_num: 90003 }]
-    expect: [{ file: /c/users.acl }]
+    expect: [{ file: /2/users.acl }]

@@ -22,9 +22,7 @@ struct UpgradeReport {
         var text = head + "  " + style.bold("\(old) \(style.arrow) \(plan.target)") + "\n"
         text += entry(style.localized("problem"), text: openProblems)
         if report.diagnosis.cluster.service == nil, plan.isPossible {
-            text += entry(style.localized("rollback"), text: rollback)
-            // Never wrapped, so that it can be copied.
-            if let command = plan.rollbackCommand { text += "              \(TerminalText.clean(command))\n" }
+            text += rollbackEntry
             text += entry(style.localized("backup"), text: backup)
         }
         text += plan.notes.map { entry(style.localized("note\(hint: "label")"), text: report.labels.applied(to: $0)) }
@@ -56,6 +54,14 @@ struct UpgradeReport {
         let more = problems.count > 1 ? style.language.andMoreLikeIt(problems.count - 1) : ""
         let summary = worst.findings.first?.message ?? worst.rule.title
         return style.localized("\(summary)\(more). Repair this before you upgrade.")
+    }
+
+    /// Empty if the plan is a rollback itself, and can simply be reversed.
+    private var rollbackEntry: String {
+        if plan.rollback == .sameOrder, plan.from.allSatisfy({ plan.target.version < $0 }) { return "" }
+        // Never wrapped, so that it can be copied.
+        let command = plan.rollbackCommand.map { "              \(TerminalText.clean($0))\n" } ?? ""
+        return entry(style.localized("rollback"), text: rollback) + command
     }
 
     private var backup: String {
