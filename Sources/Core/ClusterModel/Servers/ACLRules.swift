@@ -125,7 +125,8 @@ package struct ACLRules: Sendable, Hashable {
         case "+", "-": commands.append(word.lowercased())
         case "~", "%": keys.append(word)
         case "&": channels.append(word)
-        case "(": selectors.append(word)
+        // Valkey 9.1.0 lists this default in each selector, and other versions do not.
+        case "(": selectors.append(word.replacing(" alldbs ", with: " "))
         default: break
         }
     }

@@ -4,6 +4,12 @@ import Testing
 @Suite struct ACLRulesTests {
     private func rules(_ line: String) throws -> ACLRules { try #require(ACLRules(line)) }
 
+    @Test func `alldbs in a selector does not make a user differ between versions`() throws {
+        let old = try #require(ACLRules("user app on +get (~b* resetchannels -@all +set)"))
+        let new = try #require(ACLRules("user app on alldbs +get (~b* resetchannels alldbs -@all +set)"))
+        #expect(old.canonicalForm == new.canonicalForm)
+    }
+
     @Test(
         "the default user of every version since 6.0",
         arguments: [
