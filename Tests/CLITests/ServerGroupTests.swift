@@ -93,6 +93,48 @@ import Testing
         }
     }
 
+    @Test("deployments with the same loopback addresses are not taken for different hosts")
+    func sameLoopback() async throws {
+        let files = try ProjectFiles.fixture("sentinels-monitor-a-replica")
+        var texts: [String: String] = [:]
+        for (path, content) in files {
+            let text = String(decoding: content, as: UTF8.self).replacing("10.60.0.5", with: "127.0.0.1")
+            for directory in ["a", "b"] { texts["\(directory)/\(path)"] = text.replacing("6402 2", with: "6401 2") }
+        }
+        #expect(try await ProjectFiles(texts: texts).scan().findings.map(\.message) == [])
+    }
+
+    @Test(
+        "fix sets no password on a replica whose master may be another group's",
+        arguments: ["127.0.0.1", "10.9.9.9"]
+    )
+    func foreignMaster(host: String) async throws {
+        let passwords = "requirepass fixture-secret\nmasterauth fixture-secret\n"
+        let texts = [
+            "a/master/redis.conf": "port 7001\n" + passwords,
+            "a/replica/redis.conf": "port 7002\nreplicaof 127.0.0.1 7001\n" + passwords,
+            "\(host == "127.0.0.1" ? "b" : "a")/other/redis.conf":
+                "port 7003\nreplicaof \(host) 7001\nrequirepass other\n",
+        ]
+        let plan = try await ProjectFiles(texts: texts).run(["fix"])
+        #expect(plan.output.contains("manual steps"), "\(plan.text)")
+        #expect(!plan.output.contains("--apply"), "\(plan.text)")
+    }
+
+    @Test("fix gives a replica its master's password, although the replica's own password differs")
+    func mastersPassword() async throws {
+        let texts = [
+            "master/redis.conf": "port 7001\nrequirepass fixture-secret\nmasterauth fixture-secret\n",
+            "replica/redis.conf": "port 7002\nreplicaof 127.0.0.1 7001\nrequirepass other\n",
+        ]
+        try await ProjectFiles(texts: texts).withDirectory { directory in
+            let run = try await directory.run(["fix", directory.file("project"), "--apply", "--yes"])
+            #expect(run.output.contains("1 edit in 1 file"), "\(run.text)")
+            let after = try ScanReport(try await directory.run(["scan", directory.file("project"), "--json"]))
+            #expect(after.serious == [])
+        }
+    }
+
     @Test("Sentinels with their own start script are compared with the servers, and get a config line as advice")
     func separateScripts() async throws {
         var files = try ProjectFiles.fixture("sentinels-monitor-a-replica")

@@ -15,7 +15,8 @@ sql: |
     IIF(e.node = c.node, e.last, e.node) AS other, NULL AS machine, NULL AS host_ip,
     -- Only containers and nodes.conf state on which hosts the servers of config files run.
     (SELECT 'separate_hosts' FROM config_file AS s JOIN node AS m ON m.node = e.node AND m.origin = 'predicted'
-      WHERE s.node = c.node AND s.in_container = 0 AND s.cluster_enabled IS NOT 1) AS assumption
+      WHERE s.node = c.node AND s.in_container = 0 AND s.cluster_enabled IS NOT 1) AS assumption,
+    IIF(e.node = c.node AND e.last = c.node, 'alone', NULL) AS "case"
   FROM config AS c
   JOIN elsewhere AS e ON e.node IS NOT NULL
   WHERE c.name = 'bind' AND binds_only_loopback(c.value)
@@ -25,7 +26,7 @@ sql: |
   UNION ALL
   -- Nothing listens at the address that the others have for it, but something does on its host's loopback address.
   SELECT n.node, l.address, 'sockets', (SELECT MIN(x.node) FROM node AS x WHERE x.node <> n.node), l.machine,
-    n.host, NULL
+    n.host, NULL, NULL
   FROM node AS n
   JOIN node AS o ON o.host = n.host
   JOIN host_process AS p ON p.node = o.node
@@ -63,6 +64,10 @@ fix:
           In that case, a restart is enough.
         if: source = sockets
 cases:
+  alone:
+    severity: warning
+    message: "{node:node} listens only on {value}, so it is unreachable from other hosts and containers"
+    impact: "Clients can't connect, even through a published port."
   container:
     severity: warning
     sql: |
@@ -165,3 +170,8 @@ tests:
       config_file: [{ node: "h:1", in_container: 0 }]
       config: [{ node: "h:1", name: bind, value: 127.0.0.1 }]
     expect: [{ node: "h:1", assumption: null }]
+  - name: a single container
+    given:
+      placement: [{ node: "cache:6379", loopback: 0 }]
+      config: [{ node: "cache:6379", name: bind, value: 127.0.0.1 }]
+    expect: [{ case: alone, node: "cache:6379" }]

@@ -140,6 +140,9 @@ bind-loopback-only:
     - 把其他主机使用的地址放在 bind 的最前面，然后重启服务器。在此之前，确认服务器已有密码或防火墙保护。
     - 如果 bind 中已有该地址且带有前缀“-”，说明启动时主机还没有这个地址，只需重启即可。
   cases:
+    alone:
+      message: "{node:node} 只监听 {value}，其他主机和容器连不到它"
+      impact: 客户端无法连接，通过发布的端口也不行。
     container:
       message: "{node:node} 只监听 {value}，除非它的容器或 Pod 中有代理转发这两个端口，否则 {other:node} 连不上它"
       impact: 各节点无法组成集群，客户端也无法连接。

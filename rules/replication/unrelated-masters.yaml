@@ -38,7 +38,9 @@ cases:
     sql: |
       SELECT c.workload AS workload, MIN(c.node) AS node, COUNT(*) AS masters, c.source AS source
       FROM container AS c
-      WHERE c.platform = 'kubernetes' AND c.cluster_enabled = 0 AND c.replicated = 0
+      JOIN config_file AS f ON f.node = c.node AND f.role_unknown = 0
+      WHERE c.platform = 'kubernetes' AND c.cluster_enabled = 0
+        AND c.node NOT IN (SELECT a.node FROM configured_address AS a WHERE a.purpose = 'replicaof')
       GROUP BY c.source, c.workload, c.port
       HAVING COUNT(*) > 1
     message: 'The workload "{workload}" starts {masters:number} masters that do not replicate from each other'
@@ -79,10 +81,20 @@ tests:
   - name: of the pods in manifests, only the standalone servers count
     given:
       container:
-        - { node: "a:1", workload: kv, platform: kubernetes, cluster_enabled: 0, replicated: 0 }
-        - { node: "b:1", workload: kv, platform: kubernetes, cluster_enabled: 0, replicated: 0 }
-        - { node: "c:1", workload: kv, platform: kubernetes, cluster_enabled: 0, replicated: 1 }
-        - { node: "d:1", workload: kv, platform: kubernetes, replicated: 0 }
-        - { node: "e:1", workload: kv, platform: docker, cluster_enabled: 0, replicated: 0 }
-        - { node: "f:1", workload: queue, platform: kubernetes, cluster_enabled: 0, replicated: 0 }
+        - { node: "a:1", workload: kv, platform: kubernetes, cluster_enabled: 0 }
+        - { node: "b:1", workload: kv, platform: kubernetes, cluster_enabled: 0 }
+        - { node: "c:1", workload: kv, platform: kubernetes, cluster_enabled: 0 }
+        - { node: "d:1", workload: kv, platform: kubernetes }
+        - { node: "e:1", workload: kv, platform: docker, cluster_enabled: 0 }
+        - { node: "f:1", workload: queue, platform: kubernetes, cluster_enabled: 0 }
+        - { node: "g:1", workload: kv, platform: kubernetes, cluster_enabled: 0 }
+      config_file:
+        - { node: "a:1", role_unknown: 0 }
+        - { node: "b:1", role_unknown: 0 }
+        - { node: "c:1", role_unknown: 0 }
+        - { node: "d:1", role_unknown: 0 }
+        - { node: "e:1", role_unknown: 0 }
+        - { node: "f:1", role_unknown: 0 }
+        - { node: "g:1", role_unknown: 1 }
+      configured_address: [{ node: "c:1", purpose: replicaof }, { node: "a:1", purpose: announced }]
     expect: [{ case: manifest, workload: kv, masters: 2 }]

@@ -45,7 +45,11 @@ package enum ConfigFinder {
         let included = Set(configs.flatMap(\.lines.included))
         let names = ["port", "tls-port", "cluster-enabled", "sentinel", "replicaof", "slaveof"]
         return configs.filter { config in
-            let isNode = hasStandardName(config) || config.lines.lines.contains { names.contains($0.directive.name) }
+            // A master on the default port needs none of these directives.
+            let isMaster = FilePath.name(of: config.file).contains(#/^(redis.|valkey.)?(master|primary)\.conf$/#)
+            let isNode =
+                hasStandardName(config) || isMaster && config.lines.lines.count > config.lines.problems.count
+                || config.lines.lines.contains { names.contains($0.directive.name) }
             let isIncluded = included.contains(config.files.identity(config.file))
             return isNode && !(isIncluded && configs.contains { isPart(config, of: $0) })
         }

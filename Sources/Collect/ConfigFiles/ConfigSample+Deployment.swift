@@ -72,12 +72,12 @@ extension ConfigSample {
 
     /// Returns the server that this one reaches at an address; nil if none matches, or more than one.
     ///
-    /// `isAssumed` is set for a master whose port matches and whose files give no address at all.
+    /// `isAssumed` is set for a master whose port matches and whose files do not give that address.
     func server(at address: Endpoint, among servers: [ConfigSample]) -> (config: ConfigSample, isAssumed: Bool)? {
         let address = Endpoint(host: container?.links[address.host] ?? address.host, port: address.port)
         let others = servers.filter { !$0.isSentinel && $0.file != file }
         // The name of a container with a single server identifies that server, even if the port is wrong.
-        if let named = others.filter({ addresses($0, by: address) }).only { return (named, false) }
+        if let named = others.filter({ addresses($0, by: address) }).only { return (named, isDeploymentAssumed) }
         let listening = others.filter { $0.listens(on: address.port) }
         // A pod is reached as pod.service.namespace, a Service as service.namespace.
         let names = [address.host, address.hostIsAddress ? "" : String(address.host.prefix { $0 != "." })]
@@ -88,14 +88,18 @@ extension ConfigSample {
         guard matching.isEmpty, !(address.isOnlyLocal && hasOwnNetwork) else {
             // A Service may lead to several pods.
             let pod = matching.first { $0.container != nil && $0.master == nil }
-            return (matching.only ?? pod).map { ($0, false) }
+            return (matching.only ?? pod).map { ($0, isDeploymentAssumed) }
         }
         let possible = others.filter { other in
-            guard other.master == nil, other.clusterEnabled == false, other.boundHost == nil else { return false }
+            guard other.master == nil, other.clusterEnabled == false else { return false }
+            // A master with a network address may also listen on loopback, but may be on another host.
+            if other.boundHost != nil {
+                return boundHost == nil && !other.hasOwnNetwork && address.isOnlyLocal && other.listens(at: address)
+            }
             guard other.hasOwnNetwork else { return other.port == address.port }
             return other.container?.ports.contains { $0.outside == address.port && $0.inside == other.port } == true
         }
-        return possible.only.map { ($0, !(address.isOnlyLocal && $0.hasOwnNetwork)) }
+        return possible.only.map { ($0, isDeploymentAssumed || !(address.isOnlyLocal && $0.hasOwnNetwork)) }
     }
 
     /// The name of the server that this one reaches at an address, or else the address.
@@ -130,7 +134,7 @@ extension ConfigSample {
             let target = other.container, let networks = target.networks
         else { return nil }
         // Another compose file may refer to the same network by another name.
-        if own.isDisjoint(with: networks), !address.hostIsAddress, start?.deployment == other.start?.deployment {
+        if own.isDisjoint(with: networks), !address.hostIsAddress, !isDeploymentAssumed {
             return (.unresolvable, "the two services have no network in common")
         }
         // Another image may run a proxy next to the server.
@@ -281,6 +285,7 @@ extension ConfigSample {
         guard isComplete, !lines.unresolvedSettings.contains("bind") else { return nil }
         if isOnlyLocal || port == 0 { return .loopback }
         if hasPassword || tlsPort != nil { return .authenticated }
+        if isVersion(atLeast: 30_200) == false { return .open }
         // A Sentinel starts with protected mode off (`initSentinelConfig` in `sentinel.c`).
         guard last("protected-mode") == nil ? !isSentinel : isYes("protected-mode") else { return .open }
         // The start scripts of other images may turn protected mode off.

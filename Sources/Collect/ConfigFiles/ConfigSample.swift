@@ -20,6 +20,8 @@ package struct ConfigSample: Sendable {
     package var deployment: String?
     /// Whether the server is grouped by directory layout rather than by its start script.
     var joinsLayout = false
+    /// Whether the server was moved to a neighboring deployment because its master seems to be there.
+    var isDeploymentAssumed = false
     /// A suffix, from 2, that distinguishes servers with the same address in different deployments.
     var duplicateNumber: Int?
     var release: ServerRelease?

@@ -6,6 +6,8 @@ package import Facts
 package struct ConfiguredAddresses {
     private let config: ConfigSample
     private let deployment: [ConfigSample]
+    /// The servers of all deployments.
+    private let allServers: [ConfigSample]
 
     /// - Parameters:
     ///   - configs: the servers whose addresses are listed.
@@ -13,7 +15,7 @@ package struct ConfiguredAddresses {
     package static func facts(of configs: [ConfigSample], among servers: [ConfigSample]) -> [ConfiguredAddressFact] {
         let deployments = Dictionary(grouping: servers, by: \.deployment)
         return configs.flatMap { config in
-            let addresses = Self(config: config, deployment: deployments[config.deployment] ?? [])
+            let addresses = Self(config: config, deployment: deployments[config.deployment] ?? [], allServers: servers)
             return addresses.masters + addresses.announcements + addresses.publications
         }
     }
@@ -62,7 +64,8 @@ package struct ConfiguredAddresses {
     }
 
     private func mayLeadToServer(_ address: Endpoint) -> Bool {
-        let servers = deployment.filter { !$0.isSentinel }
+        // On a host, another script may start the master.
+        let servers = (config.hasOwnNetwork ? deployment : allServers).filter { !$0.isSentinel }
         if servers.contains(where: { $0.port == nil }) { return true }
         if config.hasOwnNetwork {
             guard let names = config.container?.declaredNames, !names.contains(address.host) else { return true }

@@ -137,7 +137,7 @@ struct Deployments {
         for (path, gap) in project.gaps {
             if servers.contains(where: { $0.start?.place.file == path }) {
                 note(gap, in: path)
-            } else {
+            } else if areNamed || isRelevant(path) || gap.remedy != nil {
                 skip(path, kind: "unknown", reason: gap.reason, remedy: gap.remedy)
             }
         }

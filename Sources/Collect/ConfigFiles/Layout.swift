@@ -206,34 +206,35 @@ struct Layout {
         }
     }
 
-    /// Moves a deployment that has only Sentinels and replicas into the neighboring one that has their master.
+    /// Moves a deployment that has only Sentinels into the neighboring one that has their master.
     ///
     /// Sentinels often have a script, a compose file or a directory of their own.
     static func joiningMasters(_ servers: [ConfigSample]) -> [ConfigSample] {
         var deployments = servers.grouped(by: \.deployment)
-        for (index, followers) in deployments.enumerated()
-        where followers.allSatisfy({ !$0.masterAddresses.isEmpty }) {
-            let candidates = deployments.indices.filter { $0 != index && canJoin(followers, to: deployments[$0]) }
+        for (index, sentinels) in deployments.enumerated()
+        where sentinels.allSatisfy(\.isSentinel) {
+            let candidates = deployments.indices.filter { $0 != index && canJoin(sentinels, to: deployments[$0]) }
             guard let target = candidates.only else { continue }
-            for var follower in deployments[index] {
-                follower.deployment = deployments[target].first?.deployment
-                deployments[target].append(follower)
+            for var sentinel in deployments[index] {
+                sentinel.deployment = deployments[target].first?.deployment
+                sentinel.isDeploymentAssumed = true
+                deployments[target].append(sentinel)
             }
             deployments[index] = []
         }
         return deployments.flatMap(\.self)
     }
 
-    private static func canJoin(_ followers: [ConfigSample], to others: [ConfigSample]) -> Bool {
-        guard let follower = followers.first, let other = others.first, other.clusterEnabled != true else {
+    private static func canJoin(_ sentinels: [ConfigSample], to others: [ConfigSample]) -> Bool {
+        guard let sentinel = sentinels.first, let other = others.first, other.clusterEnabled != true else {
             return false
         }
-        let paths = [follower, other].map { FilePath.parts($0.start?.place.file ?? $0.file) }
+        let paths = [sentinel, other].map { FilePath.parts($0.start?.place.file ?? $0.file) }
         let commonDepth = zip(paths[0], paths[1]).prefix { $0 == $1 }.count
-        return paths.allSatisfy { $0.count - commonDepth <= 3 } && follower.container?.isPod == other.container?.isPod
-            && Set(followers.map(\.node)).isDisjoint(with: others.map(\.node))
-            && !(followers.contains(where: \.isSentinel) && others.contains(where: \.isSentinel))
-            && follower.masterAddresses.contains { follower.server(at: $0, among: others) != nil }
+        return paths.allSatisfy { $0.count - commonDepth <= 3 } && sentinel.container?.isPod == other.container?.isPod
+            && Set(sentinels.map(\.node)).isDisjoint(with: others.map(\.node))
+            && !others.contains(where: \.isSentinel)
+            && sentinel.masterAddresses.contains { sentinel.server(at: $0, among: others) != nil }
     }
 
     /// Returns the config that shares the longest path suffix with `path`; nil for no match or a tie.

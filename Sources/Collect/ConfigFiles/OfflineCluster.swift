@@ -13,14 +13,9 @@ package struct OfflineCluster {
     private var nodes: [NodeSample] = []
     /// Predicted results of replication and address probes.
     private var probes: [ProbeFact] = []
-    private var aliases: [Alias] = []
 
     /// What a scan would collect from the servers.
-    package var sample: LiveSample {
-        var sample = LiveSample(nodes: nodes, probes: probes)
-        sample.aliases = aliases
-        return sample
-    }
+    package var sample: LiveSample { LiveSample(nodes: nodes, probes: probes) }
 
     /// A server and the contents of its files.
     private struct Server {
@@ -75,9 +70,7 @@ package struct OfflineCluster {
             for server in servers { add(server, view: nil, master: group.masters[server.name]?.endpoint) }
         }
         predictReplication(servers)
-        let sentinels = OfflineSentinels(of: group)
-        nodes += sentinels.nodes
-        aliases = sentinels.aliases
+        nodes += OfflineSentinels(of: group).nodes
     }
 
     private static func view(_ config: ConfigSample) -> [ClusterNode] {

@@ -58,19 +58,6 @@ struct OfflineSentinels {
         }
     }
 
-    /// Maps the addresses in the replies to the names of the servers.
-    var aliases: [Alias] {
-        watches.flatMap { watch -> [Alias] in
-            guard let speaker = watch.sentinel.node.endpoint else { return [] }
-            let known = (replicas(of: watch) + peers(of: watch)).compactMap(\.node.endpoint)
-            return [Alias(address: watch.address.advertised(by: speaker), node: watch.master)]
-                + known.map { Alias(address: $0.advertised(by: speaker), node: NodeName($0)) }
-        }
-        .withoutDuplicates.filter { alias in
-            NodeName(alias.address) != alias.node && !group.members.contains { $0.node.endpoint == alias.address }
-        }
-    }
-
     private func view(of watch: Watch) -> SentinelView.Master {
         let replicas = replicas(of: watch)
         var fields = watch.monitor.timeouts.mapValues { String($0) }
@@ -80,19 +67,25 @@ struct OfflineSentinels {
         fields["config-epoch"] = String(watch.monitor.configEpoch)
         if group.masters[watch.master] != nil { fields["role-reported"] = "slave" }
         if hasAllReplicas(of: watch) { fields["num-slaves"] = String(replicas.count) }
-        var master = SentinelView.Master(Self.entry(at: watch.address, fields: fields))
+        var master = SentinelView.Master(Self.entry(for: watch.master, at: watch.address, fields: fields))
         master.replicas = replicas.map {
-            Self.entry(at: $0.node.endpoint, fields: ["slave-priority": $0.text("replica-priority") ?? "100"])
+            Self.entry(
+                for: $0.node,
+                at: $0.node.endpoint,
+                fields: ["slave-priority": $0.text("replica-priority") ?? "100"]
+            )
         }
-        master.sentinels = peers(of: watch).map { Self.entry(at: $0.node.endpoint, fields: [:]) }
+        master.sentinels = peers(of: watch).map { Self.entry(for: $0.node, at: $0.node.endpoint, fields: [:]) }
         return master
     }
 
-    private static func entry(at address: Endpoint?, fields: [String: String]) -> SentinelEntry {
+    private static func entry(for node: NodeName, at address: Endpoint?, fields: [String: String]) -> SentinelEntry {
         var fields = fields
         fields["ip"] = address?.host
         fields["port"] = address.map { String($0.port) }
-        return SentinelEntry(fields)
+        var entry = SentinelEntry(fields)
+        entry.node = node
+        return entry
     }
 
     private func replicas(of watch: Watch) -> [ConfigSample] {

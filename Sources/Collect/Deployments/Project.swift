@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 package import Platform
 
@@ -90,8 +91,8 @@ package final class Project {
             var start = start
             start.container = container
             start.place = container.place
-            if family == .official || family == .stack {
-                // These images are built with protected mode off.
+            if family == .official || family == .stack, container.image.executable?.version.number ?? .max >= 30_200 {
+                // These images are built with protected mode off. Older versions do not have that setting.
                 start.defaults.insert(SourceText("protected-mode no", at: container.place), at: 0)
             }
             // An entrypoint that is not known may add settings.

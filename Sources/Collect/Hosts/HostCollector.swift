@@ -143,6 +143,21 @@ package struct HostSample: Sendable {
                 && !files.configs.contains { $0.container != nil && $0.nodesPath == path }
     }
 
+    /// Whether the files only suggest which server a replica will sync from, so that their datasets can't be compared.
+    package func hasAssumedMaster(_ replica: NodeName) -> Bool {
+        guard let master = files.addresses.first(where: { $0.node == replica && $0.purpose == .replicaof }) else {
+            return false
+        }
+        // A server of another deployment may have the same address.
+        guard master.server != nil else { return files.configs.contains { $0.node.text == master.address } }
+        return files.relations.contains { $0.relation == Assumption.address.rawValue && $0.source == master.address }
+    }
+
+    /// Whether the config file of a node was read, and sets no password.
+    package func lacksPasswordInFile(_ node: NodeName) -> Bool {
+        files.configs.contains { $0.node == node && !$0.hasPassword }
+    }
+
     /// Whether containers, or a stopped server's config or log, are available to explain why a server is down.
     package var hasStoppedServerEvidence: Bool {
         !containers.isEmpty || system.stopped.contains { $0.configFile != nil || $0.logFile != nil }

@@ -107,6 +107,8 @@ package struct SentinelView: Sendable {
 /// The fields of one entry of SENTINEL MASTERS, SLAVES or SENTINELS.
 package struct SentinelEntry: Sendable {
     private let fields: [String: String]
+    /// For an entry that is predicted from files, the server that its address leads to.
+    package var node: NodeName?
 
     /// Nil unless the reply is such an entry.
     package init?(_ reply: RESPValue) {

@@ -28,7 +28,7 @@ struct FileFixRun {
             Output.result(text(plan, for: examination.targets, isOffer: !apply))
         }
         guard apply, !plan.steps.isEmpty else {
-            if flags.format != .json, plan.steps.isEmpty { Output.result(gaps(of: examination)) }
+            if flags.format != .json { Output.result(gaps(of: examination)) }
             return try exit(leaving: plan, of: examination)
         }
         let edits = plan.steps.compactMap(\.edit)

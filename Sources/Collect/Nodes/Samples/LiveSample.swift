@@ -134,11 +134,6 @@ package struct LiveSample: Sendable {
 package struct Alias: Sendable, Hashable {
     package let address: Endpoint
     package let node: NodeName
-
-    package init(address: Endpoint, node: NodeName) {
-        self.address = address
-        self.node = node
-    }
 }
 
 /// Passwords of nodes by directive.

@@ -248,7 +248,7 @@ extension NodeSample {
             return SentinelMasterFact(
                 node: name,
                 name: title,
-                master: names.name(of: advertised, by: self),
+                master: line.node ?? names.name(of: advertised, by: self),
                 host: advertised.host,
                 port: advertised.port,
                 flags: line.text("flags") ?? "",
@@ -285,7 +285,7 @@ extension NodeSample {
                 return SentinelReplicaFact(
                     node: name,
                     name: master.line.text("name") ?? "",
-                    replica: names.name(of: advertised, by: self),
+                    replica: line.node ?? names.name(of: advertised, by: self),
                     master: followed.flatMap { $0.port == 0 || $0.host == "?" ? nil : names.name(of: $0, by: self) },
                     down: line.hasFlag("s_down"),
                     linkStatus: line.text("master-link-status"),
@@ -307,7 +307,7 @@ extension NodeSample {
                 return SentinelPeerFact(
                     node: name,
                     name: master.line.text("name") ?? "",
-                    peer: names.name(of: advertised, by: self),
+                    peer: line.node ?? names.name(of: advertised, by: self),
                     peerID: line.text("runid"),
                     down: line.hasFlag("s_down"),
                     helloAgeMilliseconds: line.integer("last-hello-message"),

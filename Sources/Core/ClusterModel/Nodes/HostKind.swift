@@ -28,8 +28,9 @@ package enum HostKind: Sendable {
     }
 
     private static func isLoopbackAddress(_ host: String) -> Bool {
-        // A capture appends the number of an overlay network, as in `127.0.0.1%200`.
-        let address = String(host.prefix { $0 != "%" })
+        // A capture appends the number of an overlay network, as in `127.0.0.1%200`, and a scan of files that of
+        // a deployment, as in `127.0.0.1#2`.
+        let address = String(host.prefix { $0 != "%" && $0 != "#" })
         guard host.dropFirst(address.count + 1).allSatisfy(\.isNumber) else { return false }
         guard address.contains(":") else {
             // Like the resolver, inet_aton accepts short forms such as 127.1. It ignores any text after a space.

@@ -97,6 +97,7 @@ package struct RepairPlanner: Sendable {
         dropRoleChangesWithRefusedLogin(&plan, in: examination)
         resolveReplicaConflicts(&plan, in: examination)
         replaceManagedStepsWithAdvice(&plan, in: examination)
+        dropRepeatedPasswordEdits(&plan)
         plan.steps = merged(plan.steps)
         plan.steps.removeAll { examination.lost?.contains($0.node) == true }
         dropRewrites(&plan, in: examination)
@@ -257,6 +258,15 @@ package struct RepairPlanner: Sendable {
         plan.steps.removeAll { managed.contains($0.node) }
     }
 
+    /// Keeps the first edit of each password in a file; a later one would replace the master's password with another.
+    private static func dropRepeatedPasswordEdits(_ plan: inout RepairPlan) {
+        var edited: Set<[String]> = []
+        plan.steps = plan.steps.filter { step in
+            guard let edit = step.edit, case .copySecret(let name, _, _) = edit.edit else { return true }
+            return edited.insert([edit.file, name]).inserted
+        }
+    }
+
     /// A replica has only one master, so the first finding that needs the replica wins, and the other findings are
     /// re-examined afterwards.
     private static func resolveReplicaConflicts(_ plan: inout RepairPlan, in examination: Examination) {
@@ -324,7 +334,7 @@ package struct RepairPlanner: Sendable {
                 false
             }
         }
-        let needsConsent = result.steps.contains { $0.enablesUser || examination.addsPasswordToMasterFile($0) }
+        let needsConsent = result.steps.contains { $0.enablesUser || examination.introducesPassword($0) }
         for step in result.steps {
             guard case .failover = step.action, let setting = examination.copies[step.node].noFailoverSetting else {
                 continue
@@ -561,10 +571,11 @@ extension RepairStep {
 }
 
 extension Examination {
-    /// Whether a step makes a master reject its current clients after the next start.
-    fileprivate func addsPasswordToMasterFile(_ step: RepairStep) -> Bool {
+    /// Whether a step makes a master, or the replica of a master without a password, reject its current clients after
+    /// the next start.
+    fileprivate func introducesPassword(_ step: RepairStep) -> Bool {
         guard case .copySecret("requirepass", _, _)? = step.edit?.edit else { return false }
-        return copies[step.node].master == nil
+        return copies[step.node].master.map(hosts.lacksPasswordInFile) ?? true
     }
 
     /// The replication link that a step creates; after a failover, the old master replicates from the new master.

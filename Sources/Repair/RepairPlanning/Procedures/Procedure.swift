@@ -29,7 +29,11 @@ extension Procedure {
         let edits = edits(finding)
         // Settings in YAML, scripts and templates are left to a person.
         let areEditable = edits.allSatisfy { step in
-            if case .copySecret(_, _, let source) = step.edit, !hosts.isConfigFile(source) { return false }
+            if case .copySecret(_, _, let source) = step.edit,
+                !hosts.isConfigFile(source) || hosts.hasAssumedMaster(node)
+            {
+                return false
+            }
             return hosts.isConfigFile(step.file)
         }
         guard areEditable else { return ProcedureResult() }
