@@ -136,7 +136,9 @@ import Testing
             ]
         )
         #expect(
-            plan.steps[0].run.contains(#/-p 3 SHUTDOWN.*\s+/opt/new/valkey-server /etc/valkey/3.conf --daemonize yes/#)
+            plan.steps[0].run.contains(
+                #/-p 3 SHUTDOWN.*\s+# If .*\s+/opt/new/valkey-server /etc/valkey/3.conf --daemonize yes/#
+            )
         )
         #expect(plan.steps[2].run.contains("rcdoctor fix h:1 --drain h:1 --for-upgrade --apply --yes --wait 60s ||"))
         #expect(plan.steps[2].wait.hasPrefix("rcdoctor ok-to-stop h:1 h:1 --wait 60s ||"))
@@ -205,7 +207,7 @@ import Testing
             ])
         }
         #expect(
-            plan.steps[0].run.contains(/(?s)CONFIG SET save '86400 1'.*systemctl restart valkey.service/)
+            plan.steps[0].run.contains(/(?s)CONFIG SET save '86400 1'.*systemctl stop valkey.service/)
         )
         #expect(plan.notes.first?.hasPrefix("h:1 has no persistence") == true)
     }

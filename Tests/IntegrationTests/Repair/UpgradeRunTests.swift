@@ -105,6 +105,136 @@ extension RealClusters {
             }
         }
 
+        /// Plans the move of all servers to another version.
+        private func plan(of group: TestCluster, to target: ServerExecutable) async throws -> ProcessRun {
+            try await group.doctorOnAll("upgrade", "--to", target.name, "--program", target.path)
+        }
+
+        private func move(_ group: TestCluster, to target: ServerExecutable) async throws {
+            let run = try await group.shell("set -e\n" + script(of: plan(of: group, to: target)))
+            try #require(run.exit == 0, "\(run.text)")
+        }
+
+        @Test(
+            "an included file does not hide the data from a restart",
+            .requires(.server(.redis72), .server(.valkey91))
+        )
+        func includedFile() async throws {
+            try await TestCluster.withDaemons(nodes: 1, executables: [ServerExecutable.redis72.path]) { group in
+                let directory = group[0].directory
+                _ = try group[0].askAll([["CONFIG", "SET", "save", "3600 1 300 100"], ["CONFIG", "REWRITE"]])
+                let config = try #require(directory.read("redis.conf"))
+                let include = "include \(directory.file("local.conf"))\n"
+                try directory.write("appendonly no\n", to: "local.conf")
+                try directory.write(include + "appendonly no\n" + config + include, to: "redis.conf")
+                try await move(group, to: .valkey91)
+                try group[0].ask("SET", "key", "value")
+                try await move(group, to: .redis72)
+                #expect(try group[0].ask("GET", "key").string == "value")
+                #expect(try group[0].ask("CONFIG", "GET", "save")["save"]?.string == "3600 1 300 100")
+            }
+        }
+
+        @Test("a cluster node does not load an outdated AOF", .requires(.server(.valkey90), .server(.valkey91)))
+        func unsavedPersistence() async throws {
+            try await TestCluster.withDaemons(
+                nodes: 1,
+                executables: [ServerExecutable.valkey91.path],
+                settings: { _ in ["cluster-enabled yes", "appendonly yes"] }
+            ) { group in
+                try group[0].ask("CLUSTER", "ADDSLOTSRANGE", "0", "16383")
+                try await wait(for: "the cluster to be up") {
+                    try group[0].ask("CLUSTER", "INFO").string?.contains("cluster_state:ok") == true
+                }
+                _ = try group[0].askAll([["CONFIG", "SET", "appendonly", "no"], ["SET", "key", "value"]])
+                let configFile = group[0].directory.file("redis.conf")
+                try FileManager.default.setAttributes([.modificationDate: Date.now - 3600], ofItemAtPath: configFile)
+                try await move(group, to: .valkey90)
+                #expect(try group[0].ask("GET", "key").string == "value")
+            }
+        }
+
+        @Test(
+            "the old version gets no AOF with a newer command",
+            .requires(.server(.valkey90), .server(.valkey91)),
+            arguments: [1, 2]
+        )
+        func newerCommand(nodes: Int) async throws {
+            try await TestCluster.withDaemons(
+                nodes: nodes,
+                executables: [ServerExecutable.valkey91.path],
+                settings: { _ in ["appendonly yes"] }
+            ) { group in
+                try group[0].ask("MSETEX", "1", "key", "value", "EX", "9000")
+                try await move(group, to: .valkey90)
+                for server in group.members { #expect(try server.ask("GET", "key").string == "value") }
+            }
+        }
+
+        @Test(
+            "no write follows the export, and a failed step restores the server",
+            .requires(.server(.redis72), .server(.valkey91))
+        )
+        func failedExport() async throws {
+            try await TestCluster.withDaemons(nodes: 1, executables: [ServerExecutable.valkey91.path]) { group in
+                let steps = try await script(of: plan(of: group, to: .redis72))
+                // The step takes any output for a refusal of the shutdown.
+                let run = try await group.shell(steps.replacing("SHUTDOWN SAVE", with: "INFO clients"))
+                #expect(run.exit == 1)
+                #expect(run.output.contains("paused_actions:write"), "\(run.text)")
+                #expect(try group[0].info("paused_actions") == "none")
+                #expect(try group[0].info("aof_enabled") == "0")
+                #expect(group[0].directory.read("redis.conf")?.contains("aof-use-rdb-preamble no") == false)
+            }
+        }
+
+        @Test("a step can be continued after its shutdown", .requires(.server(.redis72), .server(.valkey91)))
+        func interruption() async throws {
+            try await TestCluster.withDaemons(nodes: 1, executables: [ServerExecutable.valkey91.path]) { group in
+                try group[0].ask("SET", "key", "value")
+                let steps = try await script(of: plan(of: group, to: .redis72))
+                let parts = try #require(steps.firstMatch(of: /(?s)(.*)# If this step ends[^\n]*(.*)\[ \$\? = 0/))
+                try #require(try await group.shell(parts.1 + ")").exit == 0)
+                let run = try await group.shell(String(parts.2))
+                #expect(run.exit == 0, "\(run.text)")
+                #expect(try group[0].ask("GET", "key").string == "value")
+            }
+        }
+
+        @Test(
+            "a step fails if the server starts without its data",
+            .requires(.server(.redis72), .server(.valkey90), .server(.valkey91)),
+            arguments: [ServerExecutable.redis72, .valkey90]
+        )
+        func emptyStart(old: ServerExecutable) async throws {
+            try await TestCluster.withDaemons(nodes: 1, executables: [ServerExecutable.valkey91.path]) { group in
+                try group[0].ask("SET", "key", "value")
+                let steps = try await script(of: plan(of: group, to: old))
+                let overrides = "--appendonly no --dbfilename other.rdb --daemonize"
+                let run = try await group.shell(steps.replacing("--daemonize", with: overrides))
+                #expect(run.exit == 1)
+                #expect(run.errors.contains("has not loaded all its data"), "\(run.text)")
+            }
+        }
+
+        @Test(
+            "the plan has no steps while the old version would reject a function or a user",
+            .requires(.server(.redis72), .server(.valkey91)),
+            arguments: [
+                (["FUNCTION", "LOAD", "#!lua name=a\nserver.register_function('f', function() end)"], "no Lua object"),
+                (["ACL", "SETUSER", "app", "+msetex"], "would not start"),
+            ]
+        )
+        func withheldSteps(change: [String], reason: String) async throws {
+            try await TestCluster.withDaemons(nodes: 1, executables: [ServerExecutable.valkey91.path]) { group in
+                _ = try group[0].askAll([change])
+                let plan = try await plan(of: group, to: .redis72)
+                #expect(plan.exit == 1)
+                #expect(plan.output.contains(reason), "\(plan.text)")
+                #expect(!plan.output.contains("SHUTDOWN"))
+            }
+        }
+
         @Test("whichever command fails, no master is stopped", arguments: ["bash", "dash", "bash -e", "dash -e"])
         func eachCommandFails(shell: String) async throws {
             try await TestCluster.withDaemons(nodes: 3, topology: .replication(sentinels: 2)) { group in

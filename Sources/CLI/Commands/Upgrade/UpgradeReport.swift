@@ -98,8 +98,8 @@ struct UpgradeReport {
             return style.localized(
                 """
                 keeps all keys, but only while the upgraded masters are running, because \(old) can't read the data \
-                files of \(plan.target). A rollback is not possible while a new feature, such as hash field TTLs, is \
-                in use. This command prints the steps:
+                files of \(plan.target). A rollback is not possible while a new feature, such as hash field TTLs or \
+                the Lua object server, is in use. This command prints the steps:
                 """
             )
         case .backupOnly:
@@ -134,6 +134,17 @@ struct UpgradeReport {
                 """
             )
         var text = line(lead, indent: 2)
+        if !inContainers {
+            text += line(
+                style.localized(
+                    """
+                    Save this plan, because rcdoctor can't plan for a server that is down. A comment in each restart \
+                    shows where to continue in that case.
+                    """
+                ),
+                indent: 2
+            )
+        }
         if plan.needsPassword {
             text += line(
                 style.localized("Put the password in REDISCLI_AUTH first."),

@@ -94,4 +94,9 @@ package struct DetailFacts: Sendable {
     }
 
     package init(users: [ACLRules] = []) { self.users = users }
+
+    /// The names of the function libraries whose code contains a match.
+    package func libraryNames(matching pattern: some RegexComponent) -> [String] {
+        libraries.filter { $0.code.reveal().contains(pattern) }.map(\.name)
+    }
 }

@@ -5,6 +5,8 @@ import Localization
 enum RequestObstacle: Refusal {
     case unknownName(String, examples: [String])
     case unsafeUpgradeStep(Action, node: NodeName, reason: any Refusal)
+    case unsupportedACLRules(NodeName, target: UpgradeTarget)
+    case valkeyFunctions(NodeName, libraries: [String], target: UpgradeTarget)
     case mayLoseData(Gate.Verdict)
     /// The planner has replaced a necessary step with this advice.
     case withheldStep(RepairPlan.Advice)
@@ -21,6 +23,21 @@ enum RequestObstacle: Refusal {
                 """
                 The plan ends before \(action.argv.shown) on \(node). \(reason.text(in: language)) Then run rcdoctor \
                 upgrade again.
+                """
+            )
+        case .unsupportedACLRules(let node, let target):
+            language.localized(
+                """
+                \(target) would not start with the ACL rules of \(node). Remove the unsupported rules, and run \
+                rcdoctor upgrade again.
+                """
+            )
+        case .valkeyFunctions(let node, let libraries, let target):
+            language.localized(
+                """
+                \(target) has no Lua object named server, which these function libraries on \(node) use: \
+                \(language.names(libraries)). Change server to redis in their code, load them with FUNCTION LOAD \
+                REPLACE, and run rcdoctor upgrade again.
                 """
             )
         case .mayLoseData(let verdict):

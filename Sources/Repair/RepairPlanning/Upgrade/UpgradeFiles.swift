@@ -7,6 +7,9 @@ import ClusterModel
 struct UpgradeFiles {
     private typealias Check = UpgradeShell.Check
 
+    /// The settings that decide which data files a server writes and loads.
+    static let dataSettings = ["dir", "dbfilename", "appendonly", "appenddirname", "appendfilename", "save"]
+
     let server: UpgradeServer
     let target: UpgradeTarget
     let shell: UpgradeShell
@@ -24,6 +27,35 @@ struct UpgradeFiles {
         return [#"back_up() { [ -e \#(backup) ] || cp -p "$1" \#(backup) || stop "cannot copy $1"; }"#]
             + files.map { "back_up \(ShellWord.quoted($0))" }
     }
+
+    /// Defines `save_config`, which makes the next start use the running settings.
+    ///
+    /// CONFIG REWRITE updates a line in place even if a later `include` overrides it, and of the `save` lines after an
+    /// `include` only the last takes effect (Redis 7.2.11, Valkey 9.1.0). Such a file therefore gets the data settings
+    /// once more at its end. The next rewrite removes these duplicates.
+    var defineSaveConfig: [String] {
+        guard let configFile else { return [] }
+        let file = ShellWord.quoted(configFile)
+        // Before 7.0, a line holds only one save point.
+        let names = Self.dataSettings.filter {
+            $0 != "save" || min(server.version.number, target.version.number) >= 70_000
+        }
+        let append = #"""
+            for name in \#(names.joined(separator: " ")); do
+              \#(shell.client(server.node)) CONFIG GET $name | awk -v name=$name 'NR == 1 && $0 != name {exit}
+                NR == 2 {if (name == "save") print "save \"\""; print name " \"" $0 "\""}'
+            done >>\#(file)
+            """#
+        let lines = [
+            shell.checked(.rewriteConfig, on: server.node).line,
+            "grep -qi '^[[:space:]]*include' \(file) || return 0",
+            Check(command: append, failure: "cannot edit \(configFile)").line,
+        ]
+        return [UpgradeShell.function("save_config", lines: lines)]
+    }
+
+    /// Calls the function of `defineSaveConfig`.
+    var saveConfig: [String] { configFile == nil ? [] : ["save_config"] }
 
     /// The sed commands for the config file and the ACL file.
     private var edits: [String] {
@@ -62,11 +94,14 @@ struct UpgradeFiles {
             loads() { { cat; echo; echo end-of-file; } | \(executable) - 2>&1 |
               awk '/at line/ {n = $NF} /end-of-file/ {ok = 1} END {if (n && !ok) print "error in line " n; exit !ok}'; }
             """
-        let definition = edits.isEmpty ? [] : ["edits=" + ShellWord.quoted(edits.joined(separator: "\n  "))]
-        return definition + [function] + checks
+        return defineEdits + [function] + checks
     }
 
-    /// Converts the files of the stopped server; `check(with:)` must precede these lines.
+    private var defineEdits: [String] {
+        edits.isEmpty ? [] : ["edits=" + ShellWord.quoted(edits.joined(separator: "\n  "))]
+    }
+
+    /// Converts the files of the stopped server.
     var convert: [String] {
         let files = edits.isEmpty ? [] : [configFile, server.aclFile].compactMap(\.self)
         var lines = files.map { #"convert "$edits" \#(ShellWord.quoted($0))"# }
@@ -76,7 +111,7 @@ struct UpgradeFiles {
         }
         guard !lines.isEmpty else { return [] }
         // sed -i would replace a symbolic link with a file.
-        return [#"convert() { sed -E -i "$1" "$(readlink -f "$2")" || stop "cannot edit $2"; }"#] + lines
+        return defineEdits + [#"convert() { sed -E -i "$1" "$(readlink -f "$2")" || stop "cannot edit $2"; }"#] + lines
     }
 
     // MARK: - Data files
@@ -99,37 +134,5 @@ struct UpgradeFiles {
             #"[ ! -e "$saved" ] || saved="$saved.$(date +%s)""#,
             Check(command: #"[ ! -e "$\#(variable)" ] || mv "$\#(variable)" "$saved""#, failure: failure).line,
         ]
-    }
-
-    /// Makes the server write its dataset as an AOF of plain commands, which does not depend on the RDB version.
-    ///
-    /// Writes that arrive until the shutdown are appended. Measured from Valkey 9.1.0 to Redis 7.2.11.
-    func exportAsCommands(timeout: Duration) -> [String] {
-        let node = server.node
-        let rewrite =
-            server.usesAOF
-            ? shell.replyCheck(node, query: "BGREWRITEAOF", answer: "^Background", otherwise: "rejected BGREWRITEAOF")
-            : set("appendonly", to: "yes")
-        let isComplete = ["aof_rewrite_scheduled:0", "aof_rewrite_in_progress:0", "aof_last_bgrewrite_status:ok"].map {
-            shell.replyCheck(node, query: "INFO persistence", answer: $0, otherwise: "has not written its AOF")
-        }
-        let wait = shell.wait(for: isComplete, timeout: timeout, failure: "\(node) has not written its AOF")
-        return ([set("aof-use-rdb-preamble", to: "no"), rewrite, wait] + saveSettings).map(\.line)
-    }
-
-    /// Restores the settings that `exportAsCommands(timeout:)` has changed, once the server has loaded its data.
-    var restorePersistence: [String] {
-        var checks = server.usesRDBPreamble ? [set("aof-use-rdb-preamble", to: "yes")] : []
-        if !server.usesAOF {
-            if !server.isVolatile { checks.append(shell.save(server.node)) }
-            checks.append(set("appendonly", to: "no"))
-        }
-        return (checks + saveSettings).map(\.line)
-    }
-
-    private var saveSettings: [Check] { configFile == nil ? [] : [shell.checked(.rewriteConfig, on: server.node)] }
-
-    private func set(_ name: String, to value: String) -> Check {
-        shell.checked(.set(name, .text(value)), on: server.node)
     }
 }

@@ -7,6 +7,7 @@ import GRDB
 import Localization
 import Nodes
 import Platform
+import RuleFormat
 import Rules
 
 /// Plans an upgrade as actions that pass the gate, and writes them down for a person or a script.
@@ -18,6 +19,8 @@ package struct UpgradePlanner {
     /// Seconds for a server to load its data or to sync.
     private static let loadTimeout: Duration = .seconds(900)
     private static let handoverTimeout: Duration = .seconds(60)
+    /// A pattern, also for `grep -E`, for Lua code that uses Valkey's `server` object.
+    private static let valkeyLuaPattern = #"(^|[^.A-Za-z0-9_])server(\.[A-Za-z]|\[)|= *server *(;|$)"#
 
     private var plan: UpgradePlan
     private var gate: Gate
@@ -47,6 +50,7 @@ package struct UpgradePlanner {
         planner.addFileNotes()
         planner.plan.rollbackCommand = planner.rollbackCommand
         do throws(PlanningError) {
+            try planner.checkFeatures()
             try planner.addSteps()
             try planner.checkDrains()
         } catch {
@@ -153,6 +157,23 @@ package struct UpgradePlanner {
         return shell.connection.command("upgrade", arguments: arguments + shell.connection.scopeOptions)
     }
 
+    /// Throws if a server has ACL rules or functions that the target version would reject at its start.
+    private func checkFeatures() throws(PlanningError) {
+        let target = plan.target
+        let reportsRules = examination.diagnosis.unmutedFindings.contains { $0.rule.id == "upgrade/setting-unknown" }
+        for server in remainingServers {
+            if server.hasUnsupportedACLRules, reportsRules {
+                throw PlanningError(RequestObstacle.unsupportedACLRules(server.node, target: target))
+            }
+            guard server.leavesValkey(for: target.version), let pattern = try? Regex("(?m)" + Self.valkeyLuaPattern)
+            else { continue }
+            let names = examination.member(server.node)?.details?.libraryNames(matching: pattern) ?? []
+            guard names.isEmpty else {
+                throw PlanningError(RequestObstacle.valkeyFunctions(server.node, libraries: names, target: target))
+            }
+        }
+    }
+
     // MARK: - Order of steps
 
     private mutating func addSteps() throws(PlanningError) {
@@ -195,11 +216,13 @@ package struct UpgradePlanner {
         gate.apply(action, on: node)
     }
 
-    /// Shell lines that persist runtime changes of roles and settings; none in a cluster, which has nodes.conf.
-    private mutating func persist(_ server: UpgradeServer) throws(PlanningError) -> [String] {
-        guard !server.inCluster, server.role != .sentinel, !server.configFile.isEmpty else { return [] }
-        try checkAndApply(.rewriteConfig, on: server.node)
-        return [shell.checked(.rewriteConfig, on: server.node).line]
+    /// Whether the config file must be rewritten, so that the restart keeps the role and finds the data.
+    private func needsRewrite(_ server: UpgradeServer, loadsOwnData: Bool) -> Bool {
+        guard server.role != .sentinel, !server.configFile.isEmpty else { return false }
+        // A cluster node has its role in nodes.conf.
+        guard server.inCluster, !loadsOwnData else { return true }
+        let differences = files.differingEntries(of: server.node, for: .rewriteConfig)
+        return !differences.isDisjoint(with: UpgradeFiles.dataSettings.map(ConfigEntry.setting))
     }
 
     // MARK: - Restarts
@@ -210,21 +233,56 @@ package struct UpgradePlanner {
         throws(PlanningError)
     {
         let node = server.node
-        let isAlone = reason == .alone
-        let stop = Action.shutDown(.plain("SHUTDOWN") + (isAlone ? .plain("SAVE") : []))
+        let isDowngrade = server.isDowngraded(by: plan.target.version)
+        // A master without slots still has functions.
+        let loadsOwnData = reason == .alone || reason == .withoutSlots && isDowngrade
+        let stop = Action.shutDown(.plain("SHUTDOWN") + (loadsOwnData ? .plain("SAVE") : []))
         if reason != .sentinel { try checkAndApply(stop, on: node) }
-        var run = (previousChecks + preconditions(toStop: server, reason: reason)).map(\.line)
         let serverFiles = UpgradeFiles(server: server, target: plan.target, shell: shell)
+        let dataset =
+            loadsOwnData && server.canPauseWrites ? UpgradeDataset(files: serverFiles, timeout: Self.loadTimeout) : nil
+        let exportsData = dataset?.isExported == true
+
+        var run = (previousChecks + preconditions(toStop: server, reason: reason)).map(\.line)
         run += serverFiles.backUp
-        run += try persist(server)
-        run += serverFiles.check(with: executable(for: server))
-        let dropsDataFiles = !server.hasDataFiles(readableBy: plan.target.version)
-        let exportsData = dropsDataFiles && isAlone
-        if exportsData {
-            if !server.configFile.isEmpty { try checkAndApply(.rewriteConfig, on: node) }
-            run += serverFiles.exportAsCommands(timeout: Self.loadTimeout)
+        if needsRewrite(server, loadsOwnData: loadsOwnData) {
+            try checkAndApply(.rewriteConfig, on: node)
+            run += serverFiles.defineSaveConfig + serverFiles.saveConfig
         }
-        if isAlone, server.isVolatile {
+        run += serverFiles.check(with: executable(for: server))
+        run += dataset?.pauseWrites ?? []
+        run += usesNoNewFeatures(server).map(\.line)
+        run += dataset?.snapshot ?? []
+        run += stopLines(for: server, by: stop, savesData: loadsOwnData)
+        run += dataset?.removeTrap ?? []
+        if reason == .alone { addNotes(onLoneMaster: server, exportsData: exportsData) }
+
+        // An AOF may hold commands that the older version does not know, and does not spare a replica its full sync.
+        let hasUnreadableFiles = !server.hasDataFiles(readableBy: plan.target.version)
+        let dropsAOF = !loadsOwnData && (hasUnreadableFiles || isDowngrade && server.usesAOF)
+        var whileStopped = serverFiles.convert
+        if syncsInFull || hasUnreadableFiles || dropsAOF {
+            whileStopped += serverFiles.moveData(includingAOF: dropsAOF)
+        }
+        if exportsData, server.configFile.isEmpty { whileStopped.append("# add --appendonly yes to the arguments") }
+
+        let wait = waitUntilReady(server, reason: reason)
+        var startup = [start(server)]
+        // Otherwise `run` must end, so that its caller can start the server.
+        if let dataset, exportsData || server.isStartedByPlan {
+            startup += [wait.line] + dataset.verify + dataset.restoreSettings
+        }
+        if whileStopped.isEmpty {
+            run += ["# If this step ends while \(node) is down, continue with the next command:"] + startup
+        } else {
+            run += UpgradeShell.resumable([shell.isStopped(node).line] + whileStopped + startup, whileDown: node)
+        }
+        plan.steps.append(shell.step(.restart, node: node, reason: reason, lines: run, wait: wait))
+    }
+
+    private mutating func addNotes(onLoneMaster server: UpgradeServer, exportsData: Bool) {
+        let node = server.node
+        if server.isVolatile {
             plan.notes.append(
                 language.localized(
                     """
@@ -234,27 +292,33 @@ package struct UpgradePlanner {
                 )
             )
         }
-        var whileStopped = serverFiles.convert
-        if syncsInFull || dropsDataFiles {
-            whileStopped += serverFiles.moveData(includingAOF: dropsDataFiles && !exportsData)
-        }
-        if !whileStopped.isEmpty { whileStopped.insert(shell.isStopped(node).line, at: 0) }
-        if exportsData, server.configFile.isEmpty { whileStopped.append("# add --appendonly yes to the arguments") }
-        if let unit = server.unit.map(ShellWord.quoted) {
-            func systemctl(_ verb: String) -> [String] {
-                [Check(command: "systemctl \(verb) \(unit)", failure: "\(node) failed to \(verb)").line]
-            }
-            // systemd sends SIGTERM, on which a server saves only if it has save points, and then kills it.
-            if isAlone, server.isVolatile {
-                run.append(shell.save(node).line)
-                run.append(shell.checked(.set("save", .text("86400 1")), on: node).line)
-            }
-            run += whileStopped.isEmpty ? systemctl("restart") : systemctl("stop") + whileStopped + systemctl("start")
-        } else {
+        guard exportsData else { return }
+        plan.notes.append(
+            language.localized(
+                """
+                \(node) pauses writes and exports its data as an AOF, which omits the pending entries of deleted \
+                stream messages. To avoid both, add a replica first.
+                """
+            )
+        )
+    }
+
+    private func stopLines(for server: UpgradeServer, by shutdown: Action, savesData: Bool) -> [String] {
+        let node = server.node
+        let failure = "\(node) failed to stop"
+        guard let unit = server.unit else {
             // Only a refusal prints anything.
-            let command = "! \(shell.command(stop, on: node)) | grep ."
-            run += [Check(command: command, failure: "\(node) failed to stop").line] + whileStopped + [start(server)]
+            return [Check(command: "! \(shell.command(shutdown, on: node)) | grep .", failure: failure).line]
         }
+        let stop = Check(command: "systemctl stop \(ShellWord.quoted(unit))", failure: failure)
+        guard savesData, server.isVolatile else { return [stop.line] }
+        // systemd sends SIGTERM, on which a server saves only if it has save points, and then kills it.
+        return [shell.save(node), shell.checked(.set("save", .text("86400 1")), on: node), stop].map(\.line)
+    }
+
+    /// Returns the wait at the end of a restart, and sets the checks with which the next step begins.
+    private mutating func waitUntilReady(_ server: UpgradeServer, reason: UpgradeStep.Reason) -> Check {
+        let node = server.node
         let listsAsReplica = server.role == .replica || reason == .formerMaster
         previousChecks = isUpgraded(server) + (listsAsReplica ? [shell.isLinked(node)] : [])
         var ready =
@@ -265,9 +329,33 @@ package struct UpgradePlanner {
                 shell.replyCheck(node, query: "CLUSTER INFO", answer: "cluster_state:ok", otherwise: "is down")
             )
         }
-        let wait = shell.wait(for: ready, timeout: Self.loadTimeout, failure: "\(node) is not ready")
-        if exportsData { run += [wait.line] + serverFiles.restorePersistence }
-        plan.steps.append(shell.step(.restart, node: node, reason: reason, lines: run, wait: wait))
+        return shell.wait(for: ready, timeout: Self.loadTimeout, failure: "\(node) is not ready")
+    }
+
+    /// Checks that the data has gained nothing since the scan that the target version can't load.
+    private func usesNoNewFeatures(_ server: UpgradeServer) -> [Check] {
+        var checks: [Check] = []
+        if !server.hasDataFiles(readableBy: plan.target.version) {
+            checks.append(
+                shell.absenceCheck(
+                    server.node,
+                    query: "INFO keyspace",
+                    answer: "'volatile_items=[1-9]'",
+                    otherwise: "has hash fields with a TTL"
+                )
+            )
+        }
+        if server.leavesValkey(for: plan.target.version) {
+            checks.append(
+                shell.absenceCheck(
+                    server.node,
+                    query: "FUNCTION LIST WITHCODE",
+                    answer: "-E \(ShellWord.quoted(Self.valkeyLuaPattern))",
+                    otherwise: "has functions that use the Lua object server"
+                )
+            )
+        }
+        return checks
     }
 
     private func isUpgraded(_ server: UpgradeServer) -> [Check] {
@@ -322,16 +410,8 @@ package struct UpgradePlanner {
             case .sentinel: [shell.replyCheck(node, query: "ROLE", answer: "^sentinel", otherwise: "does not respond")]
             case .alone, .takesOver, .replacedInCluster, .replaced: [shell.isMaster(node)]
             }
-        if !server.hasDataFiles(readableBy: plan.target.version) {
-            checks.append(
-                shell.absenceCheck(
-                    node,
-                    query: "INFO keyspace",
-                    answer: "'volatile_items=[1-9]'",
-                    otherwise: "has hash fields with a TTL"
-                )
-            )
-        }
+        // A write may have been rejected during the drain, and then only this server has it.
+        if reason == .formerMaster { checks += replicasAreComplete(of: server) }
         if let unit = server.unit.map(ShellWord.quoted) {
             // The master's host has a unit of the same name.
             let process = #""process_id:$(systemctl show -p MainPID --value \#(unit))\b""#
@@ -362,12 +442,16 @@ package struct UpgradePlanner {
     }
 
     private func start(_ server: UpgradeServer) -> String {
+        let failure = "\(server.node) failed to start"
+        if let unit = server.unit {
+            return Check(command: "systemctl start \(ShellWord.quoted(unit))", failure: failure).line
+        }
         let path = executable(for: server)
         guard !server.configFile.isEmpty else { return "# start \(path) with the same arguments as before" }
         let start = "\(path) \(ShellWord.quoted(server.configFile))"
         guard server.runsInBackground else { return "# use the process supervisor to run \(start)" }
         let command = start + (server.role == .sentinel ? " --sentinel" : "") + " --daemonize yes"
-        return Check(command: command, failure: "\(server.node) failed to start").line
+        return Check(command: command, failure: failure).line
     }
 
     // MARK: - Handovers
@@ -396,8 +480,6 @@ package struct UpgradePlanner {
             )
             return false
         }
-        // FAILOVER and CLIENT PAUSE WRITE came with 6.2.
-        let canPause = master.version.number >= 60_200
         if master.inCluster {
             try checkAndApply(.failover(.coordinated), on: best.node)
             if candidates.count(where: { $0.noFailoverSetting == nil }) == 1 {
@@ -407,12 +489,12 @@ package struct UpgradePlanner {
             }
         } else if let sentinel = sentinels.first(where: { $0.master == master.node }) {
             try checkAndApply(.sentinelFailover(sentinel.group), on: sentinel.node)
-            if canPause {
+            if master.canPauseWrites {
                 addDrain(of: master, target: sentinel.node, listedAs: master.node, reason: .replaced)
             } else {
                 addUnpausedFailover(of: master, by: sentinel)
             }
-        } else if canPause {
+        } else if master.canPauseWrites {
             try checkAndApply(.switchOver(address), on: master.node)
             // The drain must be able to save the new roles.
             for server in replicas + [master] where !server.configFile.isEmpty {
@@ -459,14 +541,9 @@ package struct UpgradePlanner {
 
     /// Checks that no older replica has rejected a command of its master; its offset advances even then.
     private func replicasAreComplete(of master: UpgradeServer) -> [Check] {
-        guard plan.target.version < master.version else { return [] }
+        guard master.isDowngraded(by: plan.target.version) else { return [] }
         return replicas(of: master).map {
-            shell.absenceCheck(
-                $0.node,
-                query: "INFO stats",
-                answer: "'unexpected_error_replies:[1-9]'",
-                otherwise: "has rejected writes from its master"
-            )
+            shell.hasRejectedNothing($0.node, otherwise: "has rejected writes from its master")
         }
     }
 

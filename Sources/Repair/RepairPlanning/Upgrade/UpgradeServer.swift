@@ -32,6 +32,24 @@ struct UpgradeServer {
     let hasHashFieldTTLs: Bool
     /// Whether the operator gave this server as a target.
     let isSeed: Bool
+    /// Whether a user has a rule that the target version does not support.
+    let hasUnsupportedACLRules: Bool
+
+    /// False if the operator must start the server, because the plan does not know how.
+    var isStartedByPlan: Bool { unit != nil || runsInBackground && !configFile.isEmpty }
+
+    /// FAILOVER and CLIENT PAUSE WRITE came with 6.2.
+    var canPauseWrites: Bool { version.number >= 60_200 }
+
+    /// Whether this is a Valkey data node, and the other version lacks what Valkey has added.
+    func leavesValkey(for other: ServerVersion) -> Bool {
+        role != .sentinel && version.flavour == .valkey && other.flavour == .redis
+    }
+
+    /// Whether this server may have run commands that the other version does not know.
+    func isDowngraded(by other: ServerVersion) -> Bool {
+        version.flavour == other.flavour ? other < version : leavesValkey(for: other)
+    }
 
     /// Whether a version can load the RDB and AOF files of this server; true if that is unknown.
     func hasDataFiles(readableBy reader: ServerVersion) -> Bool {
@@ -55,6 +73,7 @@ struct UpgradeServer {
                 \(setting("appenddirname")) AS aof, \(setting("aclfile")) AS acl, \(setting("cluster-config-file")) AS nodes,
                 \(setting("appendonly")) AS appendonly, \(setting("aof-use-rdb-preamble")) AS preamble, n.seed,
                 n.node IN (SELECT k.node FROM keyspace AS k WHERE k.field_expires > 0) AS field_ttls,
+                n.node IN (SELECT u.node FROM upgrade_setting AS u WHERE u.user IS NOT NULL) AS unsupported_acl,
                 \(setting("save")) = '' AND \(setting("appendonly")) = 'no' AS volatile
             FROM node AS n LEFT JOIN member AS m ON m.node = n.node LEFT JOIN process AS p ON p.node = n.node
             WHERE n.state = 'answered' AND n.version_num IS NOT NULL AND n.role IS NOT NULL
@@ -92,6 +111,7 @@ struct UpgradeServer {
         usesAOF = (row["appendonly"] as String?) == "yes"
         usesRDBPreamble = (row["preamble"] as String?) == "yes"
         hasHashFieldTTLs = row["field_ttls"]
+        hasUnsupportedACLRules = row["unsupported_acl"] as Bool? == true
         isSeed = row["seed"] as Bool? == true
         isVolatile = row["volatile"] as Bool? == true
     }

@@ -56,6 +56,11 @@ struct UpgradeShell {
         return Check(command: "! " + presence.command, failure: presence.failure)
     }
 
+    /// Checks that no command from the node's master or AOF has failed.
+    func hasRejectedNothing(_ node: NodeName, otherwise failure: String) -> Check {
+        absenceCheck(node, query: "INFO stats", answer: "'unexpected_error_replies:[1-9]'", otherwise: failure)
+    }
+
     func isStopped(_ node: NodeName) -> Check {
         Check(command: "! \(client(node)) PING >/dev/null 2>&1", failure: "\(node) is still running")
     }
@@ -92,20 +97,36 @@ struct UpgradeShell {
         )
     }
 
+    static func function(_ name: String, lines: [String]) -> String { "\(name)() {\n\(indented(lines))\n}" }
+
+    /// Wraps the lines that follow a shutdown in a block that also runs by itself; they must define all that they use.
+    static func resumable(_ lines: [String], whileDown node: NodeName) -> [String] {
+        [
+            "# If this step ends while \(node) is down, continue with this block in parentheses:",
+            subshell(lines),
+            "[ $? = 0 ] || exit 1",
+        ]
+    }
+
+    private static func subshell(_ lines: [String]) -> String {
+        let stop = #"stop() { echo "$1: stop here, and run rcdoctor upgrade again" >&2; exit 1; }"#
+        return "(\n\(indented([stop] + lines))\n)"
+    }
+
+    private static func indented(_ lines: [String]) -> String {
+        "  " + lines.joined(separator: "\n").replacing("\n", with: "\n  ")
+    }
+
     func step(_ kind: UpgradeStep.Kind, node: NodeName, reason: UpgradeStep.Reason, lines: [String], wait: Check)
         -> UpgradeStep
     {
-        func subshell(_ lines: [String]) -> String {
-            let all = [#"stop() { echo "$1: stop here, and run rcdoctor upgrade again" >&2; exit 1; }"#] + lines
-            return "(\n  " + all.joined(separator: "\n").replacing("\n", with: "\n  ") + "\n)"
-        }
-        return UpgradeStep(
+        UpgradeStep(
             kind: kind,
             node: node,
             reason: reason,
-            run: subshell(lines),
+            run: Self.subshell(lines),
             wait: "\(wait.command) || { echo \(ShellWord.quoted(wait.failure + ": stop here")) >&2; false; }",
-            script: subshell(lines + [wait.line])
+            script: Self.subshell(lines + [wait.line])
         )
     }
 
