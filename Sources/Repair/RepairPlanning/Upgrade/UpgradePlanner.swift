@@ -208,7 +208,10 @@ package struct UpgradePlanner {
         var reason: (any Refusal)? = verdict.mayLoseData ? RequestObstacle.mayLoseData(verdict) : nil
         if action.rewritesFile {
             let rewrite = files.rewrite(by: action, on: node, changing: [.role])
-            reason = files.objection(to: action, on: node, permitting: rewrite)
+            reason = files.objection(to: action, on: node, permitting: rewrite).map {
+                // The step can save the role once these entries match.
+                UnloadedEdits(node: node, path: $0.path, edits: $0.edits, unsaved: $0.edits.map(\.entry))
+            }
         }
         if let reason {
             throw PlanningError(RequestObstacle.unsafeUpgradeStep(action, node: node, reason: reason))
