@@ -10,6 +10,8 @@ sql: |
   FROM sentinel_master AS m
   -- An address that nobody answers at may be as wrong.
   JOIN node AS o ON o.state IN ('answered', 'no_password', 'wrong_password', 'protected') AND NOT is_loopback(o.host)
+    -- The servers of one container reach each other on loopback, as do clients if the published ports are the same.
+    AND (o.origin IS NOT 'predicted' OR o.host <> host_of(m.node))
   WHERE is_loopback(m.host)
   GROUP BY m.node, m.name
 message: >-
@@ -80,3 +82,13 @@ tests:
   - name: in a container, and outside
     given: { sentinel_monitor: [{ node: "s:1", looks_at_itself: 1 }, { node: "s:2", looks_at_itself: 0 }] }
     expect: [{ case: in_container, node: "s:1" }]
+  - name: files with a Sentinel in the master's container, and one in another container
+    given:
+      node: [{ node: "all:1", host: all, state: answered, origin: predicted }]
+      sentinel_master: [{ node: "all:2", name: main, host: 127.0.0.1 }, { node: "own:2", name: main, host: 127.0.0.1 }]
+    expect: [{ node: "own:2" }]
+  - name: running servers on one host that has a network address
+    given:
+      node: [{ node: "h:1", host: h, state: answered, origin: observed }]
+      sentinel_master: [{ node: "h:2", name: main, host: 127.0.0.1 }]
+    expect: [{ node: "h:2" }]
