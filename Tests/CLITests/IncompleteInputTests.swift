@@ -56,4 +56,21 @@ import Testing
         let compose = "services:\n  a: {image: redis}\n  b: {image: redis, command: \(command)}\n"
         #expect(try await ProjectFiles(texts: ["compose.yaml": compose]).scan().verdict == "incomplete")
     }
+
+    @Test(
+        "a script is skipped only if it writes a config file",
+        arguments: [("pkill -f sentinel.conf", "healthy"), ("echo port 7002 > /etc/redis/redis.conf", "incomplete")]
+    )
+    func generator(line: String, verdict: String) async throws {
+        #expect(try await ProjectFiles(texts: ["redis.conf": "port 7001\n", "a.sh": line]).scan().verdict == verdict)
+    }
+
+    @Test("a script is found in a directory that the Dockerfile has created")
+    func createdDirectory() async throws {
+        let texts = [
+            "Dockerfile": "FROM redis\nRUN mkdir /app\nCOPY up.sh /app\nENTRYPOINT [\"/app/up.sh\"]\n",
+            "up.sh": "redis-server --appendonly maybe\n",
+        ]
+        #expect(try await ProjectFiles(texts: texts).scan().serious == ["config/refused-by-server"])
+    }
 }

@@ -95,6 +95,12 @@ package struct Dockerfile {
                 let path = isInside ? FilePath.absolute(FilePath.name(of: source), in: target) : target
                 files.layers.append(Mount(target: path, source: source))
                 files.written[files.location(path)] = nil
+                // The target may also be a directory that a RUN instruction has created.
+                if !isInside, files.disk.isFile(source), !FilePath.name(of: target).contains(".") {
+                    files.layers.append(
+                        Mount(target: FilePath.absolute(FilePath.name(of: source), in: target), source: source)
+                    )
+                }
             }
         }
     }

@@ -169,9 +169,11 @@ package final class Project {
         shell.run(ShellParser.script(lines))
         for (path, lines) in shell.state.files.written where files.disk.modificationTime(of: path) == nil {
             generated[path] = lines
-            let isServerConfig = FilePath.name(of: path).contains(#/(redis|valkey|sentinel).*\.conf$/#)
-            if isServerConfig, shell.starts.isEmpty, !lines.allSatisfy(\.text.isKnown) { generators.insert(script) }
         }
+        let writesConfig = shell.redirectionTargets.contains { path in
+            FilePath.name(of: path).contains(#/(redis|valkey|sentinel).*\.conf$/#) && !files.disk.isFile(path)
+        }
+        if writesConfig, shell.starts.isEmpty { generators.insert(script) }
         return shell.starts
     }
 

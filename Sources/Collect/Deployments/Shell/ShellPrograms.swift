@@ -15,6 +15,8 @@ extension ShellSimulation {
     private static let harmless: Set = [
         "mkdir", "chmod", "chown", "sleep", "rm", "true", ":", "trap", "wait", "ulimit", "umask", "ls", "ln", "touch",
     ]
+    /// Tools that change no config file, but whose output or exit status may matter.
+    private static let readOnly: Set = ["grep", "head", "tail", "wc", "diff", "printf", "pgrep", "pkill"]
 
     /// Wraps a command line in `sh -c`.
     static func shellCommand(_ line: SourceText) -> [SourceText] {
@@ -181,7 +183,7 @@ extension ShellSimulation {
             for word in arguments {
                 if edits || name == "tee" { recordChange(of: word, isEdit: edits) } else { _ = read(word) }
             }
-        } else if !name.hasSuffix("-cli"), !["grep", "head", "tail", "wc", "diff", "printf"].contains(name) {
+        } else if !name.hasSuffix("-cli"), !Self.readOnly.contains(name) {
             if name.hasSuffix(".sh") { missingScript = name.known }
             for word in arguments where word.text.hasSuffix(".conf") { recordChange(of: word, isEdit: false) }
         }

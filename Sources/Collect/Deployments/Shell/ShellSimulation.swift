@@ -37,6 +37,8 @@ struct ShellSimulation {
     var output: [SourceText] = []
     /// The name of a script that was called, but could not be read.
     var missingScript: String?
+    /// The paths of the files to which output was redirected.
+    private(set) var redirectionTargets: Set<String> = []
     private var depth = 0
     private var openBranches = 0
     /// The states of branches that exited their loop or function early.
@@ -201,7 +203,9 @@ struct ShellSimulation {
         for redirection in redirections {
             switch redirection {
             case .write(let word, let appends):
-                recordChange(of: SourceText(text(word), at: word.place), isEdit: appends)
+                let target = text(word)
+                redirectionTargets.insert(path(target))
+                recordChange(of: SourceText(target, at: word.place), isEdit: appends)
                 output = outer
             case .read(let word):
                 let content = read(SourceText(text(word), at: word.place))
