@@ -36,7 +36,7 @@ import Testing
         ("sentinel-ports-published-no-announce", [], ["a Sentinel has a published port"]),
         ("sentinel-alone", [], ["The master \"shop\" is monitored by only 1 Sentinel"]),
         ("compose-with-many-aliases", [], ["cache:6379"]),
-        ("open-server-beside-larger-deployment", [], ["cache:6379 accepts network connections"]),
+        ("open-server-beside-larger-deployment", [], ["cache:6379 accepts commands from the network"]),
         ("dump-one-letter-changed/dump.rdb", ["persistence/rdb-corrupt"], ["its checksum is wrong"]),
         ("dump-with-transfer-mark/dump.rdb", [], []),
         ("role-by-branch-with-min-replicas", [], []),

@@ -40,7 +40,9 @@ evidence:
   - { source: "{refuses_us:node}", text: "DENIED: running in protected mode" }
   - { source: "{source}", text: "{refused} gets DENIED: running in protected mode" }
   - { source: "{node:node} INFO stats, well below maxclients", text: "rejected_connections:{rejected}" }
-falsepositives: ["The node is for clients on its own host only."]
+falsepositives:
+  - "The node is for clients on its own host only."
+  - "A config file without protected-mode is used with an official container image, in which the default is no."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
   - advice:

@@ -101,20 +101,29 @@ struct PlanText {
     }
 
     private var next: String {
-        if let next = plan.next { return next.text(style, labels: labels) }
-        guard plan.steps.isEmpty, plan.maintenance == nil else { return "" }
-        return Self.gaps(in: diagnosis, arguments: targets.map(ShellWord.quoted) + options, style: style)
+        guard isEmpty || plan.steps.isEmpty && plan.next == nil && plan.maintenance == nil else {
+            return plan.next?.text(style, labels: labels) ?? ""
+        }
+        return Self.gaps(
+            in: diagnosis,
+            arguments: targets.map(ShellWord.quoted) + options,
+            next: plan.next,
+            style: style
+        )
     }
 
-    /// The note that an examination was incomplete, with the same next step as in a scan; empty if it was complete.
+    /// A note if the examination was incomplete, and the same next step as in a scan.
     ///
-    /// - Parameter arguments: the targets and options, quoted for a shell.
-    static func gaps(in diagnosis: Diagnosis, arguments: [String], style: TerminalStyle) -> String {
-        guard !diagnosis.isComplete else { return "" }
-        let step = CompletionStep(for: diagnosis, arguments: arguments, language: style.language).step
+    /// - Parameters:
+    ///   - arguments: the targets and options, quoted for a shell.
+    ///   - next: replaces the step that would complete the result.
+    static func gaps(in diagnosis: Diagnosis, arguments: [String], next: NextStep? = nil, style: TerminalStyle)
+        -> String
+    {
+        let step = next ?? CompletionStep(for: diagnosis, arguments: arguments, language: style.language).step
         let scan = arguments.joined(separator: " ")
-        return style.localized("Not everything could be examined. For details:  rcdoctor scan \(scan)\n")
-            + (step?.text(style, labels: diagnosis.labels) ?? "")
+        let note = style.localized("Not everything could be examined. For details:  rcdoctor scan \(scan)\n")
+        return (diagnosis.isComplete ? "" : note) + (step?.text(style, labels: diagnosis.labels) ?? "")
     }
 
     /// The section on problems that need manual action.
