@@ -21,7 +21,9 @@ struct InputList {
     /// - Parameter namesAll: false to count the files of a kind if there are many.
     func entries(namesAll: Bool = false) -> [(title: String, text: String)] {
         let unused = reasons(namesAll: namesAll) { $0.kind == "other" ? $0.detail : nil }
-        let skipped = reasons(namesAll: namesAll) { ["unknown", InputFact.textKind].contains($0.kind) ? $0.detail ?? "" : $0.skipped }
+        let skipped = reasons(namesAll: namesAll) {
+            ["unknown", InputFact.textKind].contains($0.kind) ? $0.detail ?? "" : $0.skipped
+        }
         return read(all: namesAll).map { (language.localized("read"), $0) }
             + unused.map { (language.localized("unused"), $0) } + skipped.map { (language.localized("skipped"), $0) }
     }
@@ -30,7 +32,9 @@ struct InputList {
 
     /// `nodes.txt: pasted text (CLUSTER NODES of 10.0.0.1:7000)`, or `6 config files` for many.
     private func read(all: Bool) -> [String] {
-        let inputs = inputs.filter { !["other", InputFact.textKind].contains($0.kind) && ($0.skipped == nil || $0.skipped != $0.detail) }
+        let inputs = inputs.filter {
+            !["other", InputFact.textKind].contains($0.kind) && ($0.skipped == nil || $0.skipped != $0.detail)
+        }
         var kinds: [String] = []
         for input in inputs where input.kind != "unknown" && !kinds.contains(input.kind) { kinds.append(input.kind) }
         return kinds.flatMap { kind -> [String] in
