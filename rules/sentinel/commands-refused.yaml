@@ -4,6 +4,7 @@ applies: ">=3.0"
 for: replication
 key: [server]
 subjects: { server: node, master: shard }
+optional: [client]
 sql: |
   WITH gone AS (
     SELECT c.node AS node, GROUP_CONCAT(UPPER(c.command), ', ') AS commands, MAX(UPPER(c.command)) AS command

@@ -171,7 +171,7 @@ package final class Project {
             generated[path] = lines
         }
         let writesConfig = shell.redirectionTargets.contains { path in
-            FilePath.name(of: path).contains(#/(redis|valkey|sentinel).*\.conf$/#) && !files.disk.isFile(path)
+            FilePath.name(of: path).contains(#/(redis|valkey|sentinel).*\.conf$/#) && self.lines(path) == nil
         }
         if writesConfig, shell.starts.isEmpty { generators.insert(script) }
         return shell.starts
