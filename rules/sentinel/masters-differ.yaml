@@ -61,7 +61,7 @@ cases:
         UNION ALL
         -- Beside pasted replies, config files do not fill sentinel_master. They may also be outdated.
         SELECT m.node, m.name, m.master, 'warning', 'sentinel monitor'
-        FROM sentinel_monitor AS m, run WHERE run.kind = 'pasted' AND m.master <> m.name
+        FROM sentinel_monitor AS m, run WHERE run.kind = 'pasted' AND m.master LIKE '%:%'
       )
       SELECT s.name AS name, MIN(s.master) AS one, MAX(s.master) AS other, MIN(s.node) AS node, s.source AS source,
         s.severity AS severity, GROUP_CONCAT(s.node || ' → ' || s.master, ', ') AS views

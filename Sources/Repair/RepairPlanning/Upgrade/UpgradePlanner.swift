@@ -160,7 +160,10 @@ package struct UpgradePlanner {
     /// Throws if a server has ACL rules or functions that the target version would reject at its start.
     private func checkFeatures() throws(PlanningError) {
         let target = plan.target
-        let reportsRules = examination.diagnosis.unmutedFindings.contains { $0.rule.id == "upgrade/setting-unknown" }
+        // The operator overrides this check by muting the findings about unsupported settings.
+        let reportsRules = examination.diagnosis.unmutedFindings.contains {
+            $0.rule.tableUsage?.needed.contains(UpgradeSettingFact.table.name) == true
+        }
         for server in remainingServers {
             if server.hasUnsupportedACLRules, reportsRules {
                 throw PlanningError(RequestObstacle.unsupportedACLRules(server.node, target: target))
