@@ -24,9 +24,14 @@ struct RCDoctor: AsyncParsableCommand {
                 ]
             ),
             CommandGroup(name: "Watch", subcommands: [WatchCommand.self, HistoryCommand.self]),
+            CommandGroup(name: "Repair", subcommands: [FixCommand.self]),
             CommandGroup(
-                name: "Repair",
-                subcommands: [FixCommand.self, PasswordCommand.self, OkToStopCommand.self, UpgradeCommand.self]
+                name: "Maintain",
+                subcommands: [
+                    SpreadCommand.self,
+                    OkToStopCommand.self, UpgradeCommand.self,
+                    PasswordCommand.self,
+                ]
             ),
             CommandGroup(name: "Learn", subcommands: [ExplainCommand.self, LabCommand.self]),
             CommandGroup(

@@ -315,8 +315,13 @@ struct FixCommand: RepairCommand {
         if resume { return try await run.resume(try JournalFinder.journalToResume(targets.first)) }
         let saved = try plan.map(Self.loadPlan)
         let seeds = try saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(examining.access)
-        var (examination, maintenance) = try await examine(seeds, with: examining)
-        if mode == .apply, only == nil, gone == nil, !movesRoles, RepairLoop.shouldAwaitElection(in: examination) {
+        if movesRoles {
+            var poll = Poll(limit: wait)
+            let (plan, examination) = try await poll.plan(seeds, with: examining, for: requestedHandovers)
+            return try await offer(plan, of: examination, to: run, savingTo: planOut)
+        }
+        var examination = try await examining.examine(seeds)
+        if mode == .apply, only == nil, gone == nil, RepairLoop.shouldAwaitElection(in: examination) {
             Output.error(Language.current.localized("Waiting for the automatic failover."))
             examination = try await RepairLoop.awaitElections(after: examination, clock: examining.access.clock) {
                 if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
@@ -324,16 +329,11 @@ struct FixCommand: RepairCommand {
             }
         }
         let selection = saved?.plan.selection ?? only
-        maintenance = saved?.plan.maintenance ?? maintenance
+        let maintenance = saved?.plan.maintenance
         let fresh = try plan(for: examination, only: selection, saved: saved?.plan.lost, maintenance: maintenance)
         if let saved, let plan { try saved.requireMatch(with: fresh, in: examination, path: plan) }
         run.scope = RepairScope(of: fresh, isReviewed: saved != nil)
-        try SnapshotWriter.remember(examination, planned: fresh)
-        try present(fresh, of: examination, with: examining)
-        if let planOut { try write(fresh, of: examination, to: planOut) }
-        guard apply, !fresh.steps.isEmpty else { return try exit(leaving: fresh, of: examination) }
-        // The seeds may differ from the given targets, if those are down.
-        try await run.apply(fresh, in: examination, seeds: try examination.targets.map { try Target($0).endpoint })
+        try await offer(fresh, of: examination, to: run, savingTo: planOut)
     }
 
     /// Restores each backup in turn; keys that one backup has to skip don't stop the others.
@@ -366,23 +366,6 @@ struct FixCommand: RepairCommand {
         if !isComplete { throw incomplete }
     }
 
-    /// Examines the cluster; with `--wait`, repeatedly until the requested handovers are possible.
-    private func examine(_ seeds: [Endpoint], with scanner: ExaminationRun) async throws -> (Examination, Maintenance?)
-    {
-        guard movesRoles else { return (try await scanner.examine(seeds), nil) }
-        var poll = Poll(limit: wait)
-        while true {
-            let examination = try await poll.examine(seeds, with: scanner)
-            let maintenance = try await requestedHandovers(in: examination)
-            do {
-                _ = try maintenance.plan(in: examination)
-            } catch {
-                if await poll.waits(because: examination.diagnosis.labels.applied(to: error.description)) { continue }
-            }
-            return (examination, maintenance)
-        }
-    }
-
     private func requestedHandovers(in examination: Examination) async throws -> Maintenance {
         if spread { return .spread }
         let selection = try await NodeSelection(arguments: drain.flatMap(NodeSelection.names(in:)), in: examination)
@@ -413,18 +396,6 @@ struct FixCommand: RepairCommand {
         }
     }
 
-    private func write(_ plan: RepairPlan, of examination: Examination, to path: String) throws {
-        try ReportFile.requireReplaceable(path)
-        do {
-            try SavedPlan(plan, of: examination).write(to: path)
-        } catch {
-            throw CommandError(.unreadableInput, "\(error)")
-        }
-        let lead = Language.current.localized("written to \(path). To apply:")
-        let arguments = ["--plan", ShellWord.quoted(path), "--apply"]
-        Output.result("  \(lead)  \(examination.sample.commandLine.command("fix", arguments: arguments))\n")
-    }
-
     private static var rescanPrefix: String { Language.current.localized("scanning again: ") }
 
     /// Config files, if the targets or the last scan refer to them.
@@ -440,9 +411,7 @@ struct FixCommand: RepairCommand {
     }
 
     private func seeds(_ access: ClusterAccess) throws -> [Endpoint] {
-        let given = try connection.endpoints(targets)
-        if !given.isEmpty { return given }
-        if let containers = access.containers { return containers.seeds }
+        if let named = try namedSeeds(targets, access: access) { return named }
         let scan = try ScanStore.newest()
         if let scan, !scan.isLive {
             throw CommandError(

@@ -3,6 +3,7 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Foundation
+import HostAccess
 import Localization
 import Nodes
 import RepairExecution
@@ -27,8 +28,32 @@ protocol RepairCommand: ReportCommand {
 extension RepairCommand {
     var isPlainDryRun: Bool { !apply }
 
-    /// Shows the plan for a running cluster.
-    func present(_ plan: RepairPlan, of examination: Examination, with scanner: ExaminationRun) throws {
+    /// Shows the plan for a running cluster, saves it if there is a path, and runs it with `--apply`.
+    func offer(_ plan: RepairPlan, of examination: Examination, to run: ApplyRun, savingTo path: String? = nil)
+        async throws
+    {
+        try SnapshotWriter.remember(examination, planned: plan)
+        try present(plan, of: examination, with: run.scanner)
+        if let path { try write(plan, of: examination, to: path) }
+        guard apply, !plan.steps.isEmpty else { return try exit(leaving: plan, of: examination) }
+        var run = run
+        // The seeds may differ from the given targets, if those are down.
+        try await run.apply(plan, in: examination, seeds: try examination.targets.map { try Target($0).endpoint })
+    }
+
+    private func write(_ plan: RepairPlan, of examination: Examination, to path: String) throws {
+        try ReportFile.requireReplaceable(path)
+        do {
+            try SavedPlan(plan, of: examination).write(to: path)
+        } catch {
+            throw CommandError(.unreadableInput, "\(error)")
+        }
+        let lead = Language.current.localized("written to \(path). To apply:")
+        let arguments = ["--plan", ShellWord.quoted(path), "--apply"]
+        Output.result("  \(lead)  \(examination.sample.commandLine.command("fix", arguments: arguments))\n")
+    }
+
+    private func present(_ plan: RepairPlan, of examination: Examination, with scanner: ExaminationRun) throws {
         Self.warnAboutUnfinishedRepair(in: examination)
         let options = scanner.access.commandLine.allOptions + scanner.access.commandLine.scopeOptions
         try show(plan, of: examination, for: apply ? .apply : .offer, rules: scanner.book.rules, options: options)
@@ -76,6 +101,12 @@ extension RepairCommand {
         try hostFlags.configure(&access)
         access.commandLine.scopeOptions = ruleFlags.arguments + (host ? [] : ["--no-host"])
         return access
+    }
+
+    /// The nodes that the arguments or the options select; nil if the command line names none.
+    func namedSeeds(_ targets: [String], access: ClusterAccess) throws -> [Endpoint]? {
+        let named = try connection.endpoints(targets)
+        return named.isEmpty ? access.containers?.seeds : named
     }
 
     private static func warnAboutUnfinishedRepair(in examination: Examination) {

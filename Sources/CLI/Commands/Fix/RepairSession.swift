@@ -73,8 +73,12 @@ struct RepairSession {
         do {
             return try work()
         } catch {
-            throw CommandError(.fixFailed, localized: "\(error) Nothing was changed.")
+            throw refusal(error)
         }
+    }
+
+    static func refusal(_ error: any Error) -> CommandError {
+        CommandError(.fixFailed, localized: "\(error) Nothing was changed.")
     }
 
     /// Runs `work`, and rethrows any error with the exit status of a failed repair.

@@ -100,8 +100,7 @@ struct PasswordCommand: RepairCommand {
         if undo || resume { return try await continueJournal() }
         var request = request(for: changedUser ?? "default", retires: retire)
         var scanner = try await scanner(targets, for: request)
-        let named = try connection.endpoints(targets)
-        guard let seeds = named.isEmpty ? scanner.access.containers?.seeds : named else {
+        guard let seeds = try namedSeeds(targets, access: scanner.access) else {
             throw CommandError(.usage, "specify a node: rcdoctor password HOST:PORT --new-password-file FILE")
         }
         // Outside a cluster, no server lists a stopped replica or Sentinel.
@@ -109,11 +108,8 @@ struct PasswordCommand: RepairCommand {
         let examination = try await scanner.examine(seeds)
         request.unsavedRuns = RepairHistory().unsavedRuns(for: request.user)
         let plan = try RepairSession.refusing { try Maintenance.password(request).plan(in: examination) }
-        var run = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)
-        try SnapshotWriter.remember(examination, planned: plan)
-        try present(plan, of: examination, with: scanner)
-        guard apply, !plan.steps.isEmpty else { return try exit(leaving: plan, of: examination) }
-        try await run.apply(plan, in: examination, seeds: seeds)
+        let run = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)
+        try await offer(plan, of: examination, to: run)
     }
 
     private func continueJournal() async throws {

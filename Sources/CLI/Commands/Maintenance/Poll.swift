@@ -1,8 +1,11 @@
 import ArgumentParser
 import ClusterModel
+import Diagnosis
 import Examination
 import Localization
 import Platform
+import RepairPlanning
+import Rules
 
 /// The repeated attempts of `--wait`.
 struct Poll {
@@ -25,6 +28,24 @@ struct Poll {
         }
         await clock.wait(for: min(.seconds(1), deadline - clock.now))
         return true
+    }
+
+    /// Examines the cluster until the requested change can be planned; throws the last refusal when the time is up.
+    mutating func plan(
+        _ seeds: [Endpoint],
+        with scanner: ExaminationRun,
+        for request: (Examination) async throws -> Maintenance
+    ) async throws -> (RepairPlan, Examination) {
+        while true {
+            let examination = try await examine(seeds, with: scanner)
+            let maintenance = try await request(examination)
+            do {
+                return (try maintenance.plan(in: examination), examination)
+            } catch {
+                if await waits(because: examination.diagnosis.labels.applied(to: error.description)) { continue }
+                throw RepairSession.refusal(error)
+            }
+        }
     }
 
     /// Examines the cluster, and waits while no target can be reached, since the target itself may be restarting.

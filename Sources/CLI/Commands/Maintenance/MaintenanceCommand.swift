@@ -1,0 +1,111 @@
+import ArgumentParser
+import ClusterModel
+import Diagnosis
+import Examination
+import Localization
+import Nodes
+import RepairPlanning
+import RuleFormat
+import RuleLoading
+import Rules
+
+/// A command for routine work, which plans one requested change and runs it with `--apply`.
+protocol MaintenanceCommand: RepairCommand {
+    var options: MaintenanceFlags { get }
+    /// The positional arguments: the target, unless an option selects the cluster, and then the operands.
+    var arguments: [String] { get }
+    /// The operands as a usage error shows them, such as `["NAME", "VALUE"]`; a last name that ends in `...` repeats.
+    static var operandNames: [String] { get }
+
+    /// The requested change; there is at least one operand for each of `operandNames`.
+    func maintenance(for operands: [String], in examination: Examination) async throws -> Maintenance
+}
+
+extension MaintenanceCommand {
+    var connection: ConnectionFlags { options.connection }
+    var containerFlags: ContainerFlags { options.containerFlags }
+    var hostFlags: HostFlags { options.hostFlags }
+    var flags: ReportFlags { options.flags }
+    var ruleFlags: RuleFlags { options.ruleFlags }
+    var host: Bool { options.host }
+    var apply: Bool { options.apply }
+    var isPlainDryRun: Bool { !apply && options.planOut == nil }
+
+    func run() async throws {
+        let (targets, operands) = try splitArguments()
+        let book = try RuleBook(ruleFlags, language: options.planOut == nil ? flags.languageFlags.language : .english)
+        let scanner = ExaminationRun(access: try await access(targets), book: book, examinesHost: host)
+        let seeds = try namedSeeds(targets, access: scanner.access) ?? []
+        var poll = Poll(limit: options.wait)
+        let (plan, examination) = try await poll.plan(seeds, with: scanner) {
+            try await maintenance(for: operands, in: $0)
+        }
+        let run = ApplyRun(examining: scanner, flags: flags, confirmation: options.confirmation)
+        try await offer(plan, of: examination, to: run, savingTo: options.planOut)
+    }
+
+    /// Separates the targets from the operands, and throws a usage error if either is missing.
+    private func splitArguments() throws -> (targets: [String], operands: [String]) {
+        let required = try containerFlags.isGiven || !connection.endpoints([]).isEmpty ? 0 : 1
+        let available = arguments.count - Self.operandNames.count
+        guard available >= required else {
+            let usage = ["rcdoctor", Self.configuration.commandName ?? "", "HOST:PORT"] + Self.operandNames
+            throw CommandError(.usage, localized: "an argument is missing. Use: \(usage.joined(separator: " "))")
+        }
+        let count = Self.operandNames.last?.hasSuffix("...") == true ? required : available
+        return (Array(arguments.prefix(count)), Array(arguments.dropFirst(count)))
+    }
+}
+
+/// The options of every ``MaintenanceCommand``.
+struct MaintenanceFlags: ParsableArguments {
+    @OptionGroup(title: "Connection") var connection: ConnectionFlags
+    @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
+    @OptionGroup(title: "Machines") var hostFlags: HostFlags
+    @OptionGroup(title: "Report") var flags: ReportFlags
+    @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
+
+    @Flag(help: "Apply the plan, after confirmation.")
+    var apply = false
+
+    @Flag(help: "Only show the plan. This is the default.")
+    var dryRun = false
+
+    @Flag(help: "Skip the confirmation, unless data is at risk.")
+    var yes = false
+
+    @Option(help: ArgumentHelp("Answer the confirmation prompt with this text.", valueName: "word"))
+    var confirm: String?
+
+    @Option(
+        help: ArgumentHelp("Permit steps that may lose data.", valueName: "destructive"),
+        completion: .list(["destructive"])
+    )
+    var allow: Risk?
+
+    @Option(help: ArgumentHelp("How long to wait until the change is safe, such as 90s or 10m.", valueName: "duration"))
+    var wait: TimeSpan?
+
+    @Option(help: ArgumentHelp("Save the plan, for rcdoctor fix --plan.", valueName: "file"), completion: .file())
+    var planOut: String?
+
+    @Flag(inversion: .prefixedNo, help: "Examine the local host if nodes run on it (default). Disable with --no-host.")
+    var host = true
+
+    var confirmation: ConfirmationPolicy {
+        ConfirmationPolicy(assumesYes: yes, allowsDestructive: allow == .destructive, givenWord: confirm)
+    }
+
+    func validate() throws {
+        guard allow == nil || allow == .destructive else { throw ValidationError("--allow takes only 'destructive'") }
+        let showing = [("--dry-run", dryRun), ("-o", flags.output.file != nil), ("--plan-out", planOut != nil)]
+        if apply, let (option, _) = showing.first(where: \.1) {
+            throw ValidationError("\(option) and --apply can't be combined")
+        }
+        let applying = [
+            ("--yes", yes), ("--confirm", confirm != nil), ("--allow", allow != nil), ("--save", flags.save != nil),
+            ("--report", try !flags.files().isEmpty),
+        ]
+        if !apply, let (option, _) = applying.first(where: \.1) { throw ValidationError("\(option) needs --apply") }
+    }
+}
