@@ -1,5 +1,6 @@
 title: A consumer group is not processing its stream correctly
 severity: warning
+data_loss: true
 applies: ">=3.0"
 replaces: [clients/stream-never-acknowledged]
 key: [node, slot, kind]

@@ -1,5 +1,6 @@
 title: A long-running script is blocking a node
 severity: critical
+data_loss: true
 fix_kind: repair
 client_effect: requests_fail
 applies: ">=3.0"

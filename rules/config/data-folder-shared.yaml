@@ -1,5 +1,6 @@
 title: Two nodes share a data directory
 severity: error
+data_loss: true
 applies: ">=3.0"
 key: [file, other_file]
 subjects: [node, other]

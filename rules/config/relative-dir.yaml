@@ -1,5 +1,6 @@
 title: A node's data directory depends on where it is started
 severity: notice
+data_loss: true
 applies: ">=3.0"
 key: [node, file]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A node appears to be misconfigured
 severity: warning
+data_loss: true
 applies: ">=3.0"
 proved_by_files: true
 key: [node, name]

@@ -1,5 +1,6 @@
 title: A setting appears to use the wrong unit
 severity: error
+data_loss: true
 applies: ">=3.0"
 key: [name, value]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A server's data disk is missing or not writable
 severity: critical
+data_loss: true
 applies: ">=3.0"
 key: [node]
 subjects: [node]

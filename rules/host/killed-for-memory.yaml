@@ -1,5 +1,6 @@
 title: The OOM killer terminated a server
 severity: critical
+data_loss: true
 fix_kind: repair
 applies: ">=3.0"
 replaces: [host/oom-killed-or-silent-restart]

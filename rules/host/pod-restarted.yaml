@@ -1,5 +1,6 @@
 title: A server's container was restarted
 severity: warning
+data_loss: true
 applies: ">=3.0"
 key: [node]
 subjects: [node]

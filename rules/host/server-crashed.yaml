@@ -1,5 +1,6 @@
 title: A server crashed
 severity: error
+data_loss: true
 applies: ">=3.0"
 key: [node]
 subjects: [node]

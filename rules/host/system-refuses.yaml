@@ -1,5 +1,6 @@
 title: The operating system prevents a server from writing its files
 severity: error
+data_loss: true
 applies: ">=3.0"
 suspect: true
 key: [node]

@@ -1,5 +1,6 @@
 title: A node is evicting keys to free memory
 severity: warning
+data_loss: true
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A job queue loses jobs because its server may evict any key
 severity: error
+data_loss: true
 client_effect: keys_missing
 applies: ">=3.0"
 key: [node]

@@ -1,5 +1,6 @@
 title: The cluster has split into partitions that can't reach each other
 severity: critical
+data_loss: true
 applies: ">=3.0"
 key: []
 subjects: []

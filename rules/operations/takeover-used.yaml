@@ -1,5 +1,6 @@
 title: A replica was promoted without an election
 severity: notice
+data_loss: true
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: An append-only file is corrupt
 severity: critical
+data_loss: true
 blocks_restart: node
 applies: ">=3.0"
 key: [node, path]

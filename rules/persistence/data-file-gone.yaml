@@ -1,5 +1,6 @@
 title: The append-only file of a running node was deleted
 severity: critical
+data_loss: true
 applies: ">=3.0"
 key: [node]
 subjects: [node]

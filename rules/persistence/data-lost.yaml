@@ -1,5 +1,6 @@
 title: A master has lost its data
 severity: error
+data_loss: true
 client_effect: keys_missing
 applies: ">=3.0"
 replaces: [persistence/restarted-empty, traffic/empty-copy]

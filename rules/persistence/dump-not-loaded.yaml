@@ -1,5 +1,6 @@
 title: A server started without loading its data file
 severity: error
+data_loss: true
 client_effect: keys_missing
 applies: ">=3.0"
 key: [node]

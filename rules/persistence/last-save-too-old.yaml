@@ -1,5 +1,6 @@
 title: An RDB save is overdue
 severity: warning
+data_loss: true
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A shard has persistence disabled on all its nodes
 severity: warning
+data_loss: true
 fix_kind: choice
 harm: later
 applies: ">=3.0"

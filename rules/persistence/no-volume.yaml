@@ -1,5 +1,6 @@
 title: A container does not store its data on a persistent volume
 severity: warning
+data_loss: true
 harm: later
 applies: ">=3.0"
 key: [deployment, what]

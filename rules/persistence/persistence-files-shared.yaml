@@ -1,5 +1,6 @@
 title: Two nodes write to the same data file
 severity: critical
+data_loss: true
 applies: ">=3.0"
 key: [real_path]
 subjects: [node, other]

@@ -1,5 +1,6 @@
 title: An RDB file can't be loaded
 severity: critical
+data_loss: true
 blocks_restart: node
 applies: ">=3.0"
 key: [node, path]

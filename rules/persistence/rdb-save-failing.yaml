@@ -1,5 +1,6 @@
 title: A node cannot save its RDB file
 severity: critical
+data_loss: true
 applies: ">=3.0"
 replaces: [traffic/misconf]
 key: [node]

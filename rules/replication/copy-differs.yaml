@@ -1,5 +1,6 @@
 title: A replica's data differs from its master's although the link is up
 severity: error
+data_loss: true
 fix_kind: repair
 applies: ">=3.0"
 key: [replica]

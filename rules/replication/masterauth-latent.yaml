@@ -7,7 +7,8 @@ proved_by_files: true
 key: [node]
 subjects: [node, target]
 sql: |
-  SELECT a.origin AS node, COUNT(*) AS targets, MIN(a.target) AS target, a.user AS user, a.result AS result
+  SELECT a.origin AS node, COUNT(*) AS targets, MIN(a.target) AS target, a.user AS user, a.result AS result,
+    a.result AS mismatch
   FROM authentication AS a
   LEFT JOIN replica_link AS l ON l.node = a.origin AND l.master = a.target AND l.status = 'down'
   WHERE a.purpose = 'replication' AND a.variant = 'running' AND l.node IS NULL
@@ -15,10 +16,13 @@ sql: |
     -- Each shard may have its own password for a replication user.
     AND (a.relation <> 'other_shard' OR a.user = 'default')
   GROUP BY a.origin
-message: >-
-  {node:node} would fail to replicate from {target:node}, because its masterauth does not match that node's password
-impact: "Nothing is failing yet. After a failover or reconnect, the node may be unable to replicate."
+message: "After a failover or reconnect, {node:node} could not sync from {target:node}: {mismatch}"
+impact: "Nothing is failing yet. A replica that cannot sync receives no writes, and cannot replace its master."
 words:
+  mismatch:
+    no_password: masterauth is not set
+    no_password_wanted: masterauth is set, but that node has no password
+    wrong_password: masterauth does not match that node's password
   result:
     no_password: requires a password
     no_password_wanted: has no password, so AUTH fails

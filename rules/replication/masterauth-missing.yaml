@@ -1,4 +1,4 @@
-title: A replica has no password for its master
+title: A replica cannot sync because masterauth is not set
 severity: critical
 fix_kind: repair
 applies: ">=3.0"
@@ -34,9 +34,9 @@ breaks: [saved_passwords, replication_login, sessions]
 explains: [auth/password-not-on-every-node, replication/cross-shard-stale-history, auth/logins-refused]
 evidence:
   - { source: "{source}", text: "{text}" }
+  - { node: replica, config: masterauth }
   - { node: replica, info: master_link_status }
   - { node: replica, info: master_link_down_since_seconds }
-  - { node: replica, config: masterauth }
   - { node: master, config: requirepass }
   - { node: master, info: errorstat_NOAUTH }
 falsepositives:

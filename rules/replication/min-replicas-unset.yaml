@@ -1,5 +1,6 @@
 title: A master lacks the min-replicas-to-write setting that most masters have
 severity: notice
+data_loss: true
 applies: ">=3.0"
 for: cluster
 key: [node]

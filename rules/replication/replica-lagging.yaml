@@ -1,5 +1,6 @@
 title: A replica is lagging behind its master
 severity: warning
+data_loss: true
 applies: ">=3.0"
 replaces: [traffic/replica-silent, traffic/replica-lag]
 key: [replica]

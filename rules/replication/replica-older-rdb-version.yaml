@@ -1,5 +1,6 @@
 title: A replica's version is too old to read its master's data
 severity: critical
+data_loss: true
 applies: ">=3.0"
 key: [replica]
 subjects: [replica, master]

@@ -1,5 +1,6 @@
 title: A replica accepts writes
 severity: notice
+data_loss: true
 fix_kind: choice
 applies: ">=5.0"
 key: [node]

@@ -167,9 +167,13 @@ master-restart-wipes-replicas:
     - 如果主节点不能开启持久化，请改为把其 systemd 单元的 RestartSec 设得明显大于 cluster-node-timeout。
 masterauth-latent:
   title: 节点将无法认证到新的主节点
-  message: "{node:node} 的 masterauth 与 {target:node} 的密码不匹配，将无法从该节点复制"
-  impact: 现在还没有失败；故障转移或重连之后，该节点可能无法复制。
+  message: "故障转移或重连之后，{node:node} 将无法从 {target:node} 同步：{mismatch}"
+  impact: 现在还没有失败；无法同步的从节点收不到写入，也不能接替主节点。
   words:
+    mismatch:
+      no_password: 未设置 masterauth
+      no_password_wanted: 设置了 masterauth，但该节点没有密码
+      wrong_password: masterauth 与该节点的密码不匹配
     result:
       no_password: 需要密码
       no_password_wanted: 没有密码，因此 AUTH 会失败
@@ -184,7 +188,7 @@ masterauth-latent:
     - 把 masterauth 设为其他节点要求的密码 MASTER_PASSWORD。
     - 确保所有节点的 requirepass 相同。如果所有节点都不要求密码，则应删除 masterauth。
 masterauth-missing:
-  title: 从节点没有主节点的密码
+  title: 从节点未设置 masterauth，无法同步
   message: "{replica:node} 无法同步"
   cause: "{master:node} 要求密码，而从节点没有设置 masterauth"
   impact: 它的副本已不再跟随 {master:node}；如果该主节点失效，这个从节点可能无法接管。

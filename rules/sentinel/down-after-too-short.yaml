@@ -1,5 +1,6 @@
 title: A slow command can make the Sentinels consider the master down
 severity: error
+data_loss: true
 applies: ">=3.0"
 key: [name]
 subjects: { server: node, master: shard }

@@ -1,5 +1,6 @@
 title: Sentinels fail over repeatedly
 severity: error
+data_loss: true
 applies: ">=3.0"
 key: [master]
 subjects: { master: shard }

@@ -1,5 +1,6 @@
 title: Sentinels disagree about which server is the master
 severity: critical
+data_loss: true
 applies: ">=3.0"
 key: [name]
 subjects: { one: node, other: node }

@@ -1,5 +1,6 @@
 title: Sentinels list the master of one group as a replica of another
 severity: critical
+data_loss: true
 applies: ">=3.0"
 replaces: [sentinel/replica-in-two-groups]
 key: [server]

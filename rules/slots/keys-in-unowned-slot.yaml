@@ -1,5 +1,6 @@
 title: A master holds keys in slots that it does not own
 severity: error
+data_loss: true
 fix_kind: repair
 applies: ">=3.0"
 key: [node, slots]

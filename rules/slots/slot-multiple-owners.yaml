@@ -1,5 +1,6 @@
 title: Two masters claim the same slots
 severity: critical
+data_loss: true
 fix_kind: repair
 applies: ">=3.0"
 key: [node, other, slots]

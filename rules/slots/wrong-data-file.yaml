@@ -1,5 +1,6 @@
 title: A master was started with the data file of another master
 severity: critical
+data_loss: true
 applies: ">=3.0"
 for: cluster
 key: [node, other]

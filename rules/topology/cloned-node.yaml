@@ -1,5 +1,6 @@
 title: Two running servers have the same node ID
 severity: critical
+data_loss: true
 fix_kind: repair
 applies: ">=3.0"
 proved_by_files: true

@@ -1,5 +1,6 @@
 title: Two clusters have merged
 severity: critical
+data_loss: true
 applies: ">=3.0"
 for: cluster
 key: []

@@ -1,5 +1,6 @@
 title: A shard has two masters
 severity: critical
+data_loss: true
 applies: ">=7.0"
 key: [node, other]
 subjects: [node, other]

@@ -1,5 +1,6 @@
 title: A shard has repeated failover elections
 severity: error
+data_loss: true
 applies: ">=3.0"
 for: cluster
 key: [master]

@@ -1,5 +1,6 @@
 title: A master and all its replicas are on the same host
 severity: warning
+data_loss: true
 fix_kind: choice
 harm: later
 applies: ">=3.0"

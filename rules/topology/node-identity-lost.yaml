@@ -1,5 +1,6 @@
 title: A node has a new node ID and is no longer part of the cluster
 severity: error
+data_loss: true
 fix_kind: repair
 applies: ">=3.0"
 key: [node]

@@ -1,5 +1,6 @@
 title: A client's requests point to a bug in the application
 severity: error
+data_loss: true
 applies: ">=3.0"
 key: [client, access_pattern]
 subjects: { node: node, client: about }

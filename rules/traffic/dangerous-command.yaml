@@ -1,5 +1,6 @@
 title: A client uses a command that can block a node or lose data
 severity: warning
+data_loss: true
 applies: ">=3.0"
 key: [client, node, command]
 subjects: { node: node, client: about }

@@ -1,5 +1,6 @@
 title: Many of a client's transactions are aborted
 severity: warning
+data_loss: true
 applies: ">=3.0"
 key: [client, node]
 subjects: { node: about, client: about }

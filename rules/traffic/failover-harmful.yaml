@@ -1,5 +1,6 @@
 title: A manual failover did not complete cleanly
 severity: error
+data_loss: true
 applies: ">=3.0"
 key: [node]
 subjects: { node: about, client: about }

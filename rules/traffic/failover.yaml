@@ -1,5 +1,6 @@
 title: A replica was promoted to master
 severity: notice
+data_loss: true
 applies: ">=3.0"
 key: [node]
 subjects: { node: node, master: node }

@@ -1,5 +1,6 @@
 title: A node is missing keys that existed on another node
 severity: warning
+data_loss: true
 applies: ">=3.0"
 key: [node]
 subjects: { node: shard, client: about }

@@ -12,6 +12,8 @@ package struct ClusterSummary: Sendable, Hashable {
     package var reachable = 0
     package var masters = 0
     package var replicas = 0
+    /// Replicas whose link to their master is down, for example during their first sync.
+    package var unsyncedReplicas = 0
     package var impact = ClientImpact()
     package var version: String?
     /// The cloud service that manages it, if any.
@@ -49,6 +51,7 @@ package struct ClusterSummary: Sendable, Hashable {
                         (SELECT count(*) FROM node WHERE state = 'answered') AS reachable,
                         (SELECT count(*) FROM member WHERE role = 'master' AND slot_count > 0) AS masters,
                         (SELECT count(*) FROM member WHERE role = 'replica') AS replicas,
+                        (SELECT count(*) FROM replica_link WHERE status = 'down') AS unsynced,
                         (SELECT count(*) FROM cluster_info) AS opinions,
                         (SELECT count(*) FROM cluster_info WHERE state = 'ok') AS fine,
                         -- No client is sent to a node that is alone and has no slots.
@@ -80,6 +83,7 @@ package struct ClusterSummary: Sendable, Hashable {
         reachable = row["reachable"]
         masters = row["masters"]
         replicas = row["replicas"]
+        unsyncedReplicas = row["unsynced"]
         topology = row["clustered"] as Int? == 0 ? .replication : .cluster
         self.impact = impact
         self.version = version

@@ -155,7 +155,7 @@ extension Finding {
         let isModelled = isAssumed && row["assumption"]?.text == nil
         if isModelled { evidence.removeAll { !$0.source.contains("/") } }
         if isModelled || quoter.isPredicted && evidence.isEmpty {
-            evidence += try quoter.roles(of: nodes).filter { !evidence.contains($0) }
+            evidence += try quoter.roles(of: nodes)
         }
         self.init(
             id: Fingerprint.of(rule, row: row),
@@ -168,7 +168,7 @@ extension Finding {
             impact: impact,
             nodes: nodes.map(NodeName.init),
             row: row,
-            evidence: evidence,
+            evidence: evidence.withoutDuplicates,
             subjects: Subjects(rule, row: row)
         )
     }

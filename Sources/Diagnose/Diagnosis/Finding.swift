@@ -42,6 +42,9 @@ package struct Finding: Sendable {
     /// The observation and its cause, as one sentence.
     package var message: String { cause.map { observation + rule.language.localized(": ") + $0 } ?? observation }
 
+    /// Whether the finding says that data has been lost or may be lost.
+    package var warnsOfDataLoss: Bool { rule.warnsOfDataLoss || rule.harm == .loss }
+
     package var isMuted: Bool { muteReason != nil }
 
     /// Whether the finding is shown as one line and left out of plans; see `Harm.advisory`.

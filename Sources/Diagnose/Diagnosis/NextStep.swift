@@ -1,3 +1,5 @@
+package import Localization
+
 /// The one recommendation that a report or a plan ends with.
 package struct NextStep: Sendable, Hashable, Codable {
     /// What to do, or to make sure of before the command; indented lines are shell commands.
@@ -19,5 +21,13 @@ package struct NextStep: Sendable, Hashable, Codable {
     private enum CodingKeys: String, CodingKey {
         case text = "precondition"
         case command, waitSeconds
+    }
+}
+
+extension Finding {
+    /// The beginning of a next step that asks the operator to fix this finding; it includes the message.
+    package func manualFixRequest(in language: Language) -> String {
+        let sentence = message.hasSuffix(".") ? String(message.dropLast()) : message
+        return language.localized("Manually fix the following problem. \(sentence).")
     }
 }

@@ -53,6 +53,8 @@ package struct Rule: Sendable, Hashable {
     package var isFallback = false
     /// Whether its findings block all repairs, because any repair could lose data.
     package var stopsRepairs = false
+    /// Whether its findings say that data has been lost or may be lost; a short report never omits that warning.
+    package var warnsOfDataLoss = false
     /// The nodes that `ok-to-stop` refuses while the rule has a finding; nil for none.
     package var blocksRestart: RestartScope?
     /// Whether files alone prove its findings; nil if the tables that its query reads decide that.

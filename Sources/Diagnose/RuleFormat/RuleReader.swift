@@ -14,6 +14,7 @@ package enum RuleReader {
     private static let keys =
         caseKeys + [
             "applies", "tables", "words", "cases", "explain", "replaces", "fallback", "stops_repairs", "blocks_restart",
+            "data_loss",
             "proved_by_files", "falsepositives",
             "references", "tests",
         ]
@@ -36,6 +37,7 @@ package enum RuleReader {
         rule.falsePositives = top.strings("falsepositives")
         rule.references = top.strings("references")
         rule.isFallback = top.flag("fallback") ?? false
+        rule.warnsOfDataLoss = top.flag("data_loss") ?? false
         rule.stopsRepairs = top.flag("stops_repairs") ?? false
         rule.isProvedByFiles = top.flag("proved_by_files")
         if top.node("blocks_restart") != nil {

@@ -90,12 +90,3 @@ package struct CompletionStep {
 
     private func scan(adding more: [String]) -> String { (["rcdoctor scan"] + arguments + more).joined(separator: " ") }
 }
-
-extension Report {
-    /// The recommendation for running nodes, or else the step that would complete an incomplete result.
-    func requiredStep(in language: Language) -> NextStep? {
-        // A capture has its own advice on what to capture instead.
-        guard nextStep == nil, !isCapture else { return nextStep }
-        return CompletionStep(for: diagnosis, arguments: repairTargets + repairOptions, language: language).step
-    }
-}

@@ -7,22 +7,21 @@ import RuleFormat
 import Rules
 
 extension Report {
-    /// A few sentences of plain text that say how clients are affected, and why.
+    /// A few sentences of plain text that say what is wrong, and whether clients are affected.
     ///
     /// For example `The cluster is down. Root cause: Some slots have no owner.` Names are not escaped. The titles of
     /// rules are in the language that the rules were loaded in.
-    package func headline(_ language: Language) -> String { Headline(report: self, language: language).text }
+    package func headline(_ language: Language) -> String { language.sentences(headlineSentences(language)) }
+
+    func headlineSentences(_ language: Language) -> [String] { Headline(report: self, language: language).sentences }
 }
 
-/// The verdict that a report begins and ends with; see docs/causes.md.
+/// The verdict that a report ends with; see docs/causes.md.
 ///
 /// The title of a rule is always a sentence of its own, because a title may already contain a conjunction.
 private struct Headline {
     let report: Report
     let language: Language
-
-    /// More nodes than this are counted, not named.
-    private static let maxNamed = 3
 
     private var diagnosis: Diagnosis { report.diagnosis }
     private var cluster: ClusterSummary { diagnosis.cluster }
@@ -30,13 +29,13 @@ private struct Headline {
     /// Whether running nodes were queried, for this report or for its snapshot.
     private var isLive: Bool { cluster.nodes > 0 && !diagnosis.isFromPastedText }
 
-    var text: String {
+    var sentences: [String] {
         var sentences = withClientImpact ?? (isLive ? withoutClientImpact : offline)
         let isIncomplete = diagnosis.verdict == .incomplete || !isLive && hasSkippedInput
         if isIncomplete, !report.isUnevaluatedCapture, !sentences.contains(incomplete) { sentences.append(incomplete) }
-        return language.sentences(
-            sentences.compactMap(\.self).map { language.addingFullStop(to: $0.prefix(1).uppercased() + $0.dropFirst()) }
-        )
+        return sentences.compactMap(\.self).map {
+            language.addingFullStop(to: $0.prefix(1).uppercased() + $0.dropFirst())
+        }
     }
 
     // MARK: - Clients are affected
@@ -149,12 +148,20 @@ private struct Headline {
     private var withoutClientImpact: [String?] {
         let state =
             sourcePrefix(for: nil) + (served ?? language.localized("it is unknown whether clients are affected"))
-        guard served != nil else { return [state, firstProblem ?? incomplete] }
+        guard served != nil else { return firstProblem.map { [$0, state] } ?? [state, incomplete] }
         if let problem = diagnosis.problems.first, problem.severity >= .warning {
-            return [state, firstProblem, problem.severity >= .error ? missingFailover : nil]
+            return [firstProblem, state, problem.severity >= .error ? missingFailover : nil]
         }
-        guard diagnosis.isComplete else { return [state, incomplete] }
-        return [state, nothingFound]
+        guard diagnosis.isComplete else { return [unsyncedReplicas, state, incomplete] }
+        guard let unsyncedReplicas else { return [state, nothingFound] }
+        let hasFindings = !diagnosis.findings.isEmpty
+        return [unsyncedReplicas, state, hasFindings ? nothingFound : language.localized("No other problems found")]
+    }
+
+    /// No rule reports a replica during its first sync, but the replica can't replace its master yet.
+    private var unsyncedReplicas: String? {
+        let count = cluster.unsyncedReplicas
+        return count > 0 ? language.localized("\(count, "replica has|replicas have") not finished syncing") : nil
     }
 
     /// Masters that have no replica by design are not mentioned.
@@ -185,7 +192,7 @@ private struct Headline {
             } else {
                 language.localized("Only files were examined")
             }
-        if let firstProblem { return [source, firstProblem] }
+        if let firstProblem { return [firstProblem, source] }
         if report.isUnevaluatedCapture { return [language.localized("None of the selected rules applies to captures")] }
         if hasSkippedInput { return [incomplete] }
         return [source, diagnosis.isComplete ? nothingFound : incomplete]
@@ -215,7 +222,7 @@ private struct Headline {
         let title = title(of: problem)
         if problem.findings.first?.isAssumed == true { return language.localized("Possible problem: \(title)") }
         return switch problem.severity {
-        case .critical, .error: language.localized("Problem: \(title)")
+        case .critical, .error: title
         case .warning: language.localized("Warning: \(title)")
         case .notice: language.localized("Notice: \(title)")
         }
@@ -238,13 +245,7 @@ private struct Headline {
         return title + language.localized(" (\(names(nodes)))")
     }
 
-    private func names(_ nodes: [String]) -> String {
-        guard let first = nodes.first, let last = nodes.last, nodes.count > 1 else { return nodes.joined() }
-        if nodes.count > Self.maxNamed {
-            return language.localized("\(first) and \(nodes.count - 1) others")
-        }
-        return language.localized("\(language.names(Array(nodes.dropLast()))) and \(last)\(hint: "names")")
-    }
+    private func names(_ nodes: [String]) -> String { language.shortList(of: nodes) }
 
     private func distinct(_ names: [String]) -> [String] { Set(report.labels[names]).sorted() }
 }

@@ -7,6 +7,8 @@ import RuleFormat
 struct InputList {
     let inputs: [InputFact]
     let language: Language
+    /// The prefix that is omitted from paths: the only target, which the report has named, and a slash.
+    private let directory: String
 
     /// More files of one kind than this are counted, not named.
     private static let maxNamed = 3
@@ -14,6 +16,8 @@ struct InputList {
     init(_ report: Report, language: Language) {
         inputs = report.diagnosis.inputs
         self.language = language
+        let targets = report.source.targets
+        directory = targets.count == 1 ? targets[0] + (targets[0].hasSuffix("/") ? "" : "/") : ""
     }
 
     /// The lines about all inputs, each with a title that says whether the inputs were used.
@@ -45,7 +49,7 @@ struct InputList {
                 let plural = language == .english ? plurals[kind] ?? name + "s" : name
                 return [language.localized("\(files.count) \(plural)\(hint: "files of a kind")")]
             }
-            return files.map { "\($0.path): \(name)" + ($0.detail.map { " (\($0))" } ?? "") }
+            return files.map { "\(path(of: $0)): \(name)" + ($0.detail.map { " (\($0))" } ?? "") }
         }
     }
 
@@ -54,9 +58,11 @@ struct InputList {
         Dictionary(grouping: inputs, by: reason).compactMap { reason, files in
             let named = files.prefix(namesAll ? .max : 2 * Self.maxNamed)
             let rest = files.count > named.count ? ", ... (" + language.localized("\(files.count, "file")") + ")" : ""
-            return reason.map { named.map(\.path).joined(separator: ", ") + rest + ": " + $0 }
+            return reason.map { named.map(path).joined(separator: ", ") + rest + ": " + $0 }
         }.sorted()
     }
+
+    private func path(of input: InputFact) -> String { String(input.path.trimmingPrefix(directory)) }
 
     private func name(of kind: String) -> String {
         switch kind {

@@ -35,6 +35,8 @@ package struct Report: Sendable {
     package var recentProblems: [PastProblem] = []
     /// Whether to suggest `rcdoctor why`, because a clean scan does not prove that applications work.
     package var mentionsWhy = false
+    /// Whether the report ends the output of a repair, and so needs no overview of the deployment.
+    package var followsRepair = false
     /// The language of the human-readable formats.
     package var language = Language.english
 
@@ -52,6 +54,9 @@ package struct Report: Sendable {
 
     /// A command line of rcdoctor with the options that connect in the same way.
     func command(_ arguments: String) -> String { (["rcdoctor", arguments] + repairOptions).joined(separator: " ") }
+
+    /// Whether there are no problems other than advisories about the server version.
+    var isQuiet: Bool { diagnosis.problems.allSatisfy(\.isAdvisory) }
 
     /// Whether only captures were examined.
     var isCapture: Bool {

@@ -43,18 +43,36 @@ import Testing
             #expect(!text.contains(mistake), "\(text)")
         }
 
+        expectEssentials(of: english.diagnosis, in: text)
+
         let (headline, cluster) = (english.headline(.english), examination.diagnosis.cluster)
         let screen = text.split(separator: "\n", omittingEmptySubsequences: false).suffix(24).joined()
         #expect(screen.filter { $0 != " " }.contains(headline.filter { $0 != " " }), "\(text)")
         #expect(screen.contains("Next step:") == !examination.diagnosis.problems.allSatisfy(\.isAdvisory), "\(text)")
-        let isHarmless = headline.contains("ll slots are served") || headline.contains(" is up. ")
+        let isHarmless = headline.contains("ll slots are served") || headline.contains(" is up.")
         if cluster.slotsDown > 0 { #expect(!isHarmless && !text.contains("state: ok"), "\(text)") }
         if examination.diagnosis.unmutedFindings.contains(where: { $0.clientEffect != .unproved }) {
             #expect(!isHarmless, "\(headline)")
         }
         if name.hasPrefix("healthy-") { #expect(!headline.contains("Root cause"), "\(headline)") }
-        if examination.kind == .files { #expect(headline.hasPrefix("Only files were examined"), "\(headline)") }
+        if examination.kind == .files { #expect(headline.contains("Only files were examined"), "\(headline)") }
         if examination.kind == .capture { #expect(headline.contains("his capture"), "\(headline)") }
+    }
+
+    /// The short report names every rule with a finding, and keeps every warning about data loss.
+    private func expectEssentials(of diagnosis: Diagnosis, in text: String) {
+        let unwrapped = text.filter { !$0.isWhitespace && $0 != "│" }
+        for problem in diagnosis.problems {
+            #expect(text.contains("\n\(problem.severity.rawValue.uppercased()) \(problem.rule.id)"), "\(text)")
+            for consequence in problem.consequences {
+                #expect(text.contains(" \(consequence.rule.id)   consequence"), "\(text)")
+            }
+            let impacts = problem.findings.prefix(1).filter(\.warnsOfDataLoss).map(\.impact)
+            let messages = problem.consequences.filter(\.warnsOfDataLoss).prefix(1).map(\.message)
+            for warning in impacts + messages {
+                #expect(unwrapped.contains(warning.filter { !$0.isWhitespace }), "\(text)")
+            }
+        }
     }
 
     private func report(_ diagnosis: Diagnosis, examination: Examination) throws -> Report {

@@ -46,6 +46,18 @@ import Testing
         #expect(rule.applies.wholeMatch(of: #/>=[0-9]+(\.[0-9]+){0,2}/#) != nil)
     }
 
+    @Test("a rule whose impact speaks of lost data declares it, so that short reports keep the warning", arguments: ids)
+    func dataLoss(id: String) throws {
+        let rule = try file(id).rule
+        let impacts = [rule.impact] + rule.cases.compactMap(\.impact)
+        let mentionsLoss = impacts.flatMap { $0.lowercased().split(separator: ".") }.contains { sentence in
+            let words = Set(sentence.split { !$0.isLetter })
+            return !words.isDisjoint(with: ["lose", "loses", "lost"])
+                && !words.isDisjoint(with: ["data", "keys", "writes"])
+        }
+        #expect(!mentionsLoss || rule.warnsOfDataLoss || rule.harm == .loss)
+    }
+
     @Test("translations cover every rule of their area, with the same placeholders", arguments: texts)
     func translated(path: String) throws {
         let area = String(path.prefix { $0 != "/" })

@@ -39,7 +39,7 @@ import Testing
         #expect(full.headline(.english) == "Writes to 127.0.0.1:9001 fail. Root cause: A node is full.")
         #expect(full.headline(.chinese).hasPrefix("写入 127.0.0.1:9001 失败。根本原因："))
         let mild = try report([rule(.warning, effect: .writesFail)])
-        #expect(mild.headline(.english) == "All slots are served. Warning: A node is full (127.0.0.1:9001).")
+        #expect(mild.headline(.english) == "Warning: A node is full (127.0.0.1:9001). All slots are served.")
     }
 
     @Test("a known vulnerability is one line, and is neither in the headline nor the next step")
@@ -51,9 +51,16 @@ import Testing
         let style = TerminalStyle(color: false, unicode: true, width: 80)
         let text = TerminalReport(try report([rule]), style: style).text
         #expect(text.contains("\n\nNOTICE a/full  \(rule.message)\n\n"), "\(text)")
-        #expect(text.hasPrefix("All slots are served. No errors or warnings found."))
+        #expect(text.hasSuffix("All slots are served. No errors or warnings found.\n"))
         #expect(!text.contains("Next step"))
         #expect(TerminalReport(try report([rule]), style: style, verbose: true).text.contains(rule.impact))
+    }
+
+    @Test("replicas in their first sync are mentioned, although no rule reports them")
+    func firstSync() throws {
+        let syncing = try report([], changing: "UPDATE replica_link SET status = 'down'")
+        let expected = "3 replicas have not finished syncing. All slots are served. No other problems found."
+        #expect(syncing.headline(.english) == expected)
     }
 
     @Test("slots that are down count, though the nodes report ok and no rule is left to report them")

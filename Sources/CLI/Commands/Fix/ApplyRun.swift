@@ -335,6 +335,7 @@ struct ApplyRun {
         }
         for reminder in followUp.reminders { remind(of: reminder, labels: labels) }
         reports.nextStep = followUp.next
+        reports.followsRepair = true
         try await reports.write(after, with: scanner.book)
         // Running the command again would be refused; exit with the same status now.
         if followUp.withheld?.risk == .destructive { throw ExitCode(ExitStatus.fixFailed.rawValue) }

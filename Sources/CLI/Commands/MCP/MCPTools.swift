@@ -74,7 +74,9 @@ struct MCPTools: Sendable {
             var report = try Report(await targets.examine(targets[arguments], book: rules))
             report.language = style.language
             if arguments["brief"] == true { return BriefReport(report, style: style).text }
-            return TerminalReport(report, style: style, verbose: false).text
+            var terminalReport = TerminalReport(report, style: style)
+            terminalReport.showsAllAdvice = true
+            return terminalReport.text
         }
     }
 

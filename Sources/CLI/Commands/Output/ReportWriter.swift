@@ -17,6 +17,8 @@ struct ReportWriter {
     var mentionsWhy = true
     /// Replaces the next step that follows from the state of the nodes.
     var nextStep: NextStep?
+    /// Whether the report follows the output of a repair, which has named the deployment.
+    var followsRepair = false
 
     /// Saves what was examined, and reports it.
     ///
@@ -57,6 +59,7 @@ struct ReportWriter {
         for (format, path) in try flags.files() {
             try ReportFile.write(data(shared, format: format, style: plainStyle), to: path)
         }
+        report.followsRepair = followsRepair
         Output.result(try customOutput?(report) ?? data(report, format: flags.format, style: style))
     }
 
@@ -72,7 +75,7 @@ struct ReportWriter {
         case .json: try JSONReport.data(report)
         case .jsonl: try JSONLinesReport.data(report)
         case .html: Data(try HTMLReport(report).text.utf8)
-        case .markdown: Data(MarkdownReport(report).text.utf8)
+        case .markdown: Data(MarkdownReport(report, verbose: flags.verbose).text.utf8)
         case .sarif: try SARIFReport.data(report)
         case .junit: Data(JUnitReport(report).text.utf8)
         case .prometheus: Data(PrometheusReport(report).text.utf8)

@@ -8,7 +8,7 @@ extension Rule: Archivable {
         archive.transfer(&self, fields: \.message, \.impact, \.breaks, \.symptomOf, \.isSuspect, \.explains, \.topics)
         archive.transfer(&self, fields: \.cause, \.isProvedByFiles)
         archive.transfer(&self, fields: \.evidence, \.fixes, \.applies, \.tables, \.cases, \.explain, \.isFallback)
-        archive.transfer(&self, fields: \.stopsRepairs, \.blocksRestart)
+        archive.transfer(&self, fields: \.stopsRepairs, \.blocksRestart, \.warnsOfDataLoss)
         archive.transfer(&self, fields: \.replaces, \.falsePositives, \.references, \.words, \.fixKind)
     }
 }

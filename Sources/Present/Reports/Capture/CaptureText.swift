@@ -34,6 +34,9 @@ struct CaptureText {
             .joined()
     }
 
+    /// The table of key names, which exists only if the operator has asked for it.
+    var requestedTables: String { keys.isEmpty ? "" : "\n" + keys }
+
     private func seconds(_ quality: CaptureOverview.Line) -> String {
         let seconds = quality.real("seconds") ?? 0
         return seconds < 10 ? String(format: "%.1f s", seconds) : "\(Int64(seconds.rounded()).grouped) s"
@@ -49,7 +52,7 @@ struct CaptureText {
     /// The size and quality of the capture.
     var counts: String {
         let quality = overview.quality
-        var text = "\n"
+        var text = ""
         let clients = quality.number("resp_connections")
         var kinds = [
             "\(clients.plural("connection")), \((quality.number("commands")).plural("command"))"

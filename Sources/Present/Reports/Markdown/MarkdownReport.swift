@@ -7,9 +7,12 @@ import Rules
 /// The report as Markdown for a ticket or a chat, readable even when it is not rendered.
 package struct MarkdownReport {
     private let report: Report
+    private let verbose: Bool
 
-    package init(_ report: Report) {
+    /// - Parameter verbose: adds all evidence, the repair steps and the rules that were not evaluated.
+    package init(_ report: Report, verbose: Bool = false) {
         self.report = report
+        self.verbose = verbose
     }
 
     package var text: String {
@@ -17,18 +20,20 @@ package struct MarkdownReport {
         let targets = report.labels[report.source.targets].map(Markdown.escaped).joined(separator: " ")
         var blocks = [
             "# rcdoctor: \(language.name(of: diagnosis.verdict))", Markdown.escaped(report.headline(language)),
-            "\(targets), \(report.source.started)",
+            "\(targets), \(report.source.started), rcdoctor \(report.toolVersion)",
         ]
         let inputs = InputList(report, language: language)
-        let lines = inputs.entries().map { "\($0.title): \($0.text)" }
-        if !lines.isEmpty { blocks.append(lines.map { "- \(Markdown.escaped($0))" }.joined(separator: "\n")) }
+        let lines = inputs.entries(namesAll: verbose).map { "\($0.title): \($0.text)" }
+        if !lines.isEmpty { blocks.append(list(lines)) }
         if !diagnosis.isFromPastedText, diagnosis.cluster.nodes > 0 { blocks.append(summary) }
-        blocks += diagnosis.problems.flatMap(problem)
+        let outlines = report.outlines(in: language, atLeast: verbose ? .full : .name)
+        blocks += outlines.filter { $0.detail > .name }.flatMap(problem)
+        blocks += notices(outlines.filter { $0.detail == .name })
         blocks += notEvaluated
         if !diagnosis.missingOutputs.isEmpty {
             blocks += [inputs.missingTitle, Markdown.code(diagnosis.missingOutputs.joined(separator: "\n"))]
         }
-        blocks.append("rcdoctor \(report.toolVersion), \(language.rules(diagnosis.outcomes.count))")
+        blocks += nextStep(after: outlines)
         return blocks.joined(separator: "\n\n") + "\n"
     }
 
@@ -45,44 +50,67 @@ package struct MarkdownReport {
             """
     }
 
-    private func problem(_ problem: Problem) -> [String] {
-        let name = "\(language.name(of: problem.severity).uppercased()) \(problem.rule.id)"
-        var blocks = [
-            "## \(Markdown.escaped(name))", Markdown.escaped(language.addingFullStop(to: problem.rule.title)),
-        ]
-        blocks.append(problem.findings.map { "- \(Markdown.escaped($0.message))" }.joined(separator: "\n"))
-        if let first = problem.findings.first {
-            let proof = first.evidence.map { "\($0.source): \($0.text)" }.joined(separator: "\n")
-            if !proof.isEmpty { blocks.append(Markdown.code(proof)) }
-            blocks.append("**\(language.localized("Impact:"))** \(Markdown.escaped(first.impact))")
+    private func list(_ items: [String]) -> String { items.map { "- \(Markdown.escaped($0))" }.joined(separator: "\n") }
+
+    private func name(of rule: String, severity: Severity) -> String {
+        "\(language.name(of: severity).uppercased()) \(rule)"
+    }
+
+    private func problem(_ outline: ProblemOutline) -> [String] {
+        let statements = outline.statements
+        let heading = name(of: outline.problem.rule.id, severity: outline.problem.severity)
+        var blocks = ["## \(Markdown.escaped(heading))", list(statements.map(\.text))]
+        let evidence = statements.flatMap(\.evidence).withoutDuplicates.map { "\($0.source): \($0.text)" }
+        if !evidence.isEmpty { blocks.append(Markdown.code(evidence.joined(separator: "\n"))) }
+        if let impact = outline.impact {
+            blocks.append("**\(language.localized("Impact:"))** \(Markdown.escaped(impact))")
         }
-        let fixes = problem.findings.compactMap { report.fixes[$0.id] }
-        let steps = fixes.flatMap(\.steps).map { "\(report.labels[$0.on])  \($0.run)" }.withoutDuplicates
-        if !steps.isEmpty {
-            let command = report.command("fix")
-            blocks.append(language.localized("**Fix:** `\(command)` would run"))
-            blocks.append(Markdown.code(steps.joined(separator: "\n")))
+        if let size = outline.repairSize {
+            blocks.append(language.localized("**Fix:** `\(report.command("fix"))`") + size)
+            let steps = outline.repairSteps.map { "\(report.labels[$0.on])  \($0.run)" }
+            if verbose { blocks.append(Markdown.code(steps.joined(separator: "\n"))) }
         }
-        for advice in problem.mergedAdvice(from: report, in: language, keepsAll: true) {
-            blocks.append(language.localized("**Manual steps:**"))
-            blocks.append(Markdown.code(advice.text))
+        if case let advice = outline.advice, !advice.isEmpty {
+            blocks += [language.localized("**Manual steps:**"), Markdown.code(advice.joined(separator: "\n\n"))]
         }
-        if !problem.consequences.isEmpty {
-            let list = problem.consequences.map { "- \(Markdown.escaped("\($0.rule.id): \($0.message)"))" }
-            blocks.append(language.localized("**Consequences:**") + "\n\n" + list.joined(separator: "\n"))
+        if !outline.consequences.isEmpty {
+            blocks += [language.localized("**Consequences:**"), list(outline.consequences.flatMap(items))]
         }
         return blocks
     }
 
+    private func items(for consequence: ProblemOutline.Consequence) -> [String] {
+        let name = name(of: consequence.rule, severity: consequence.severity)
+        let texts = consequence.messages.isEmpty ? Array(consequence.extents.prefix(1)) : consequence.messages
+        return texts.isEmpty ? [name] : texts.map { "\(name): \($0)" }
+    }
+
+    private func notices(_ outlines: [ProblemOutline]) -> [String] {
+        let lines = outlines.flatMap { outline in
+            let rule = outline.problem.rule
+            return ["\(name(of: rule.id, severity: outline.problem.severity)): \(rule.title)"]
+                + outline.consequences.flatMap(items)
+        }
+        return lines.isEmpty ? [] : ["## \(language.localized("Notices"))", list(lines)]
+    }
+
+    /// Most rules that were not evaluated don't apply to the deployment, so a short report lists only broken rules.
     private var notEvaluated: [String] {
         let skipped = report.diagnosis.outcomes.compactMap { outcome -> String? in
             switch outcome.status {
-            case .notEvaluated(let reason), .broken(let reason):
-                "- \(Markdown.escaped("\(outcome.rule.id): \(reason)"))"
-            case .fired, .clean: nil
+            case .notEvaluated(let reason) where verbose, .broken(let reason): "\(outcome.rule.id): \(reason)"
+            case .fired, .clean, .notEvaluated: nil
             }
         }
-        return skipped.isEmpty
-            ? [] : ["## \(language.localized("Not evaluated"))", skipped.joined(separator: "\n")]
+        return skipped.isEmpty ? [] : ["## \(language.localized("Not evaluated"))", list(skipped)]
+    }
+
+    private func nextStep(after outlines: [ProblemOutline]) -> [String] {
+        guard let step = report.closingStep(after: outlines, in: language) else { return [] }
+        // The lines after the first may contain commands.
+        let lines = report.labels.applied(to: step.text).split(separator: "\n").map(String.init)
+        let rest = lines.dropFirst() + [step.command].compactMap(\.self)
+        return ["## \(language.localized("Next step"))"] + lines.prefix(1).map(Markdown.escaped)
+            + (rest.isEmpty ? [] : [Markdown.code(rest.joined(separator: "\n"))])
     }
 }

@@ -273,7 +273,7 @@ package struct AnswerReport {
             text += (text.isEmpty ? "" : "\n") + bold(verdict)
         }
         if related.flatMap(\.findings).contains(where: { report.fixes[$0.id]?.available == true }) {
-            text += report.dryRunStep(style)?.text(style, labels: labels) ?? ""
+            text += report.dryRunStep(in: style.language)?.text(style, labels: labels) ?? ""
         }
         return text
     }

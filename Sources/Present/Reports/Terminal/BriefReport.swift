@@ -26,7 +26,7 @@ package struct BriefReport {
     private var nextStep: String {
         let advice = NextStep(style.localized("Run the command again without --brief to see the advice."))
         let step =
-            report.requiredStep(in: style.language) ?? report.dryRunStep(style)
+            report.requiredStep(in: style.language) ?? report.dryRunStep(in: style.language)
             ?? (report.diagnosis.problems.isEmpty ? nil : advice)
         return String(step?.text(style, labels: report.labels).dropFirst() ?? "")
     }

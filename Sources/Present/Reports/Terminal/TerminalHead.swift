@@ -5,7 +5,7 @@ import Platform
 import RuleFormat
 import Rules
 
-/// The top of the terminal report: the headline, what was examined, and the state of the cluster.
+/// The top of the terminal report: what was examined, and the state of the cluster.
 package struct TerminalHead {
     let report: Report
     let style: TerminalStyle
@@ -17,11 +17,24 @@ package struct TerminalHead {
         self.verbose = verbose
     }
 
-    var text: String { headline + "\n" + title + inputs + summary + nodes }
+    var text: String {
+        let nodes = nodes
+        // The table has everything that the summary counts.
+        return title + inputs + (capture?.counts ?? "") + (nodes.isEmpty || verbose ? summary : "") + nodes
+    }
 
+    /// The verdict, in lines.
+    ///
+    /// A sentence is wrapped only if it is wider than the terminal, so that scripts can search for it.
     var headline: String {
-        TerminalText.wrapped(TerminalText.clean(report.headline(style.language)), width: style.width)
-            .map { style.bold($0) + "\n" }.joined()
+        var lines: [String] = []
+        for sentence in report.headlineSentences(style.language).map(TerminalText.clean) {
+            let joined = style.language.sentences(lines.suffix(1) + [sentence])
+            let continuesLine = TextWidth.of(joined) <= style.width || TextWidth.of(sentence) > style.width
+            if continuesLine { lines = lines.dropLast() }
+            lines += TerminalText.wrapped(continuesLine ? joined : sentence, width: style.width)
+        }
+        return lines.map { style.bold($0) + "\n" }.joined()
     }
 
     /// `line`, wrapped to the terminal width.
@@ -31,7 +44,8 @@ package struct TerminalHead {
     package var line: String {
         if let capture, report.isCapture { return line([report.toolVersion, targets] + capture.header) }
         return line(
-            [report.toolVersion, targets, cluster.version, cluster.service, completeness, seconds].compactMap { $0 }
+            [report.toolVersion, targets, cluster.version, cluster.service, completeness, verbose ? seconds : nil]
+                .compactMap { $0 }
         )
     }
 
@@ -70,9 +84,8 @@ package struct TerminalHead {
     private var inputs: String {
         let lines = InputList(report, language: style.language).entries(namesAll: verbose)
         let column = (lines.map { TextWidth.of($0.title) }.max() ?? 0) + 2
-        let text = lines.map { TerminalText.entry($0, text: $1, indent: 2, column: column, width: style.width) }
+        return lines.map { TerminalText.entry($0, text: $1, indent: 2, column: column, width: style.width) }
             .joined()
-        return text.isEmpty ? "" : "\n" + text
     }
 
     private var cluster: ClusterSummary { report.diagnosis.cluster }
@@ -101,13 +114,12 @@ package struct TerminalHead {
     private var isAboutFiles: Bool { (files > 0 || !report.diagnosis.inputs.isEmpty) && cluster.nodes == 0 }
 
     private var summary: String {
-        if let capture, report.isCapture { return capture.counts }
-        if isAboutFiles || report.diagnosis.isFromPastedText { return "" }
+        if report.isCapture || isAboutFiles || report.diagnosis.isFromPastedText { return "" }
         // Nothing shows whether it is a cluster.
         if report.hasHosts, cluster.reachable + cluster.masters + cluster.replicas == 0 { return "" }
         let state = style.language.tally(style.localized("state"), parts: [cluster.state])
         if cluster.topology == .replication {
-            return (capture?.counts ?? "") + "\n" + folded("  \(servers)   \(state)")
+            return folded("  \(servers)   \(state)")
         }
         // A node that reports cluster_state:fail serves none of its slots.
         let isServed = cluster.nodesDown == 0
@@ -119,7 +131,7 @@ package struct TerminalHead {
             "\(style.localized("slots")) \(cluster.slotsServed)/16384 \(served)",
             state + (cluster.isOutageUnnoticed ? note : ""),
         ]
-        return (capture?.counts ?? "") + "\n" + folded("  " + counts.joined(separator: "   ")) + slots
+        return folded("  " + counts.joined(separator: "   ")) + slots
     }
 
     private var servers: String {
@@ -135,15 +147,15 @@ package struct TerminalHead {
         return bar.isFullyServed ? "" : "  \(bar.text)\n" + folded("  \(bar.legend)")
     }
 
-    /// The node table of a small cluster, unless errors need the space.
+    /// The node table of a small cluster, unless problems need the space.
     private var nodes: String {
         let diagnosis = report.diagnosis
         guard cluster.reachable > 0, cluster.nodes <= NodeTable.screenful, !diagnosis.isFromPastedText,
-            diagnosis.problems.allSatisfy({ $0.severity < .error }), let table = report.nodeTable()
+            verbose || report.isQuiet, let table = report.nodeTable()
         else { return "" }
         var style = style
         style.width -= 2
-        return "\n" + table.lines(style: style).map { "  \($0)\n" }.joined()
+        return (verbose ? "\n" : "") + table.lines(style: style).map { "  \($0)\n" }.joined()
     }
 
     private var seconds: String {

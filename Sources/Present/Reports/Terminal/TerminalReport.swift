@@ -6,11 +6,14 @@ import Platform
 import RuleFormat
 package import Rules
 
-/// The report for a terminal: the root causes with their consequences, between two copies of the headline.
+/// The report for a terminal: the root causes with their consequences, then the verdict and the next step.
 package struct TerminalReport {
     private let report: Report
     private let style: TerminalStyle
     private let verbose: Bool
+
+    /// Whether every problem has its advice, for a reader who can't ask for a verbose report.
+    package var showsAllAdvice = false
 
     package init(_ report: Report, style: TerminalStyle, verbose: Bool = false) {
         self.report = report
@@ -19,31 +22,69 @@ package struct TerminalReport {
     }
 
     package var text: String {
-        if report.nextStep?.waitSeconds != nil, !verbose { return duringElection + verdict + nextStep }
-        var text = head.text
-        for problem in report.diagnosis.problems {
-            text += "\n" + ProblemBlock(problem, in: report, style: style, verbose: verbose).text
-        }
-        // If nodes were scanned too, capture tables appear only in verbose mode.
-        if let capture, report.isCapture || verbose { text += capture.tables }
-        text += logEvents + silentNodes
-        text += "\n" + paragraph(TerminalTotals(report: report, style: style).rules) + mutedAndNotes + recentProblems
-        if verbose { text += VerboseDetails(report: report, style: style).text } else { text += unevaluatedRules }
-        return text + permissions + unexaminedHosts + saved + leftOut + missing + verdict + why + nextStep
+        let isDuringElection = report.nextStep?.waitSeconds != nil && !verbose
+        let text = (isDuringElection ? duringElection : overview + problems + background) + verdict + nextStep
+        return String(text.drop(while: \.isNewline))
     }
 
     private var head: TerminalHead { TerminalHead(report: report, style: style, verbose: verbose) }
 
-    /// The headline again, because the top of a long report scrolls off the screen.
+    private var overview: String { report.followsRepair && !verbose ? "" : head.text }
+
+    private var outlines: [ProblemOutline] {
+        report.outlines(in: style.language, atLeast: verbose ? .full : showsAllAdvice ? .essential : .name)
+    }
+
+    private var problems: String {
+        var text = ""
+        var followsShortProblem = false
+        for outline in outlines {
+            let isShort = outline.detail < .essential
+            text += (isShort && followsShortProblem ? "" : "\n") + ProblemBlock(outline, style: style).text
+            followsShortProblem = isShort
+        }
+        return text
+    }
+
+    /// The traffic, the log events, and everything that limits the result.
+    private var background: String {
+        let details = VerboseDetails(report: report, style: style)
+        let rules = verbose ? details.text + saved + leftOut : details.brokenRules + unevaluatedRules
+        let notes = silentNodes + mutedAndNotes + recentProblems + rules + permissions + unexaminedHosts
+        // Without a blank line, the notes would look like a part of the last problem.
+        let needsGap = !notes.isEmpty && (verbose || report.isCapture || !report.isQuiet)
+        return traffic + logEvents + (needsGap ? "\n" : "") + notes + missing
+    }
+
+    private var traffic: String {
+        guard let capture else { return "" }
+        if verbose { return capture.tables }
+        guard report.isCapture else { return "" }
+        return hasWarnings ? capture.requestedTables : capture.tables
+    }
+
+    private var hasWarnings: Bool { report.diagnosis.problems.contains { $0.severity >= .warning } }
+
     private var verdict: String {
-        let counts = report.counts(style)
+        let counts = verbose ? report.counts(style) : ""
         return "\n" + head.headline
-            + (counts.isEmpty ? "" : TerminalText.folded("  " + counts, indent: 2, width: style.width))
+            + (counts.isEmpty ? "" : TerminalText.folded("  " + counts, indent: 2, width: style.width)) + hint
+    }
+
+    /// Where to find more, if the report has omitted advice or has found nothing.
+    private var hint: String {
+        if !verbose, report.isCapture, hasWarnings {
+            return paragraph(style.localized("-v shows all evidence and a summary of the traffic."))
+        }
+        if outlines.contains(where: { $0.detail < .essential && $0.problem.severity == .warning }) {
+            return paragraph(style.localized("-v shows all evidence and the advice for warnings."))
+        }
+        return report.followsRepair ? "" : why
     }
 
     /// Only the errors, without advice: most of the report will be out of date in a few seconds.
     private var duringElection: String {
-        head.headline + "\n" + head.title + report.diagnosis.errorSummary(style) + "\n"
+        head.title + report.diagnosis.errorSummary(style) + "\n"
             + paragraph(style.localized("Use -v to see all findings."))
     }
 
@@ -90,7 +131,7 @@ package struct TerminalReport {
             let command = first.collector.rawValue
             return style.localized("\(command) on \(place): ") + (first.detail ?? "")
         }
-        let text =
+        return
             entries(
                 notExamined,
                 items: (unreported + firstUnanswered).map {
@@ -98,7 +139,6 @@ package struct TerminalReport {
                 }
             )
             + entries(style.localized("not allowed"), items: refusals)
-        return text.isEmpty ? "" : "\n" + text
     }
 
     /// Lists entries; long lists are truncated unless verbose.
@@ -140,9 +180,9 @@ package struct TerminalReport {
         return entry(label, text: "\(summary) \(style.localized("(-v lists them)"))")
     }
 
-    /// Why rules were not evaluated on a capture, one line per reason.
+    /// Why rules were not evaluated on a capture that looks healthy, one line per reason.
     private var unevaluatedRules: String {
-        guard capture != nil else { return "" }
+        guard capture != nil, !hasWarnings else { return "" }
         let reasons = report.diagnosis.outcomes.compactMap { outcome -> String? in
             if case .notEvaluated(let reason) = outcome.status { reason } else { nil }
         }
@@ -202,22 +242,7 @@ package struct TerminalReport {
     }
 
     private var nextStep: String {
-        (report.requiredStep(in: style.language) ?? report.dryRunStep(style) ?? adviceStep)?.text(
-            style,
-            labels: report.labels
-        ) ?? ""
-    }
-
-    /// The next step if no problem has an automatic repair.
-    private var adviceStep: NextStep? {
-        guard let first = report.diagnosis.problems.first, !first.isAdvisory else { return nil }
-        // Files can't show that clients are unaffected, and often prove a serious fault only under an assumption.
-        let mayBeFailing = report.diagnosis.cluster.nodes == 0 && !report.isCapture && first.rule.harm != .later
-        let text =
-            first.severity >= (mayBeFailing ? .warning : .error)
-            ? style.localized("Follow the advice for the first problem above. For background:")
-            : style.localized("Nothing is urgent. For background on the first problem above:")
-        return NextStep(text, command: "rcdoctor explain \(first.rule.id)")
+        report.closingStep(after: outlines, in: style.language)?.text(style, labels: report.labels) ?? ""
     }
 
     private var why: String {
@@ -234,14 +259,6 @@ package struct TerminalReport {
         let list = facts.map { $0.count.plural($0.what) }.joined(separator: ", ")
         let note = style.localized("(--include-user-data keeps them)")
         return paragraph("\(style.localized("not saved:")) \(list) \(note)")
-    }
-}
-
-extension Report {
-    /// The next step for files and snapshots, and for optional repairs; nil if nothing can be repaired.
-    func dryRunStep(_ style: TerminalStyle) -> NextStep? {
-        guard !diagnosis.problems.isEmpty, fixes.values.contains(where: \.available) else { return nil }
-        return NextStep(style.localized("Show the repair plan (a dry run):"), command: repairCommand)
     }
 }
 

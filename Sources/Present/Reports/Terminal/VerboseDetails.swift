@@ -15,7 +15,20 @@ struct VerboseDetails {
 
     private static let nodesShown = 5
 
-    var text: String { logEvents + unevaluated + clean + slowest }
+    var text: String { totals + logEvents + brokenRules + unevaluated + clean + slowest }
+
+    /// The rules that failed, which every report lists.
+    var brokenRules: String {
+        report.diagnosis.outcomes.compactMap { outcome in
+            guard case .broken(let reason) = outcome.status else { return nil }
+            // The reason names the rule itself.
+            return entry(style.localized("broken"), text: reason)
+        }.joined()
+    }
+
+    private var totals: String {
+        TerminalText.paragraph(TerminalTotals(report: report, style: style).rules, indent: 2, width: style.width)
+    }
 
     private var logEvents: String {
         withWarningOnFailure("the log events can't be shown") {
@@ -25,14 +38,9 @@ struct VerboseDetails {
     }
 
     private var unevaluated: String {
-        report.diagnosis.outcomes.map { outcome in
-            switch outcome.status {
-            case .fired, .clean: ""
-            case .notEvaluated(let reason):
-                entry(style.localized("not evaluated"), text: "\(outcome.rule.id): \(reason)")
-            // The reason names the rule itself.
-            case .broken(let reason): entry(style.localized("broken"), text: reason)
-            }
+        report.diagnosis.outcomes.compactMap { outcome in
+            guard case .notEvaluated(let reason) = outcome.status else { return nil }
+            return entry(style.localized("not evaluated"), text: "\(outcome.rule.id): \(reason)")
         }.joined()
     }
 

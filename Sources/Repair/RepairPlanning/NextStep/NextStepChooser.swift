@@ -229,11 +229,8 @@ extension Examination {
     ///
     /// - Parameter advice: replaces the rule's advice, and must have passed the gate.
     func manualStep(for finding: Finding, advice: [RepairPlan.Advice]? = nil) -> NextStep {
-        let message = finding.message.hasSuffix(".") ? String(finding.message.dropLast()) : finding.message
         let texts = (advice ?? RepairPlanner.advice([finding.id], in: self).advice).map(\.text)
-        var step = NextStep(
-            ([language.localized("Manually fix the following problem. \(message).")] + texts).joined(separator: "\n")
-        )
+        var step = NextStep(([finding.manualFixRequest(in: language)] + texts).joined(separator: "\n"))
         step.findings = [finding.id]
         return step
     }

@@ -1,0 +1,53 @@
+import Diagnosis
+import Localization
+import RuleFormat
+import Rules
+
+extension Report {
+    /// The recommendation for running nodes, or else the step that would complete an incomplete result.
+    func requiredStep(in language: Language) -> NextStep? {
+        // A capture has its own advice on what to capture instead.
+        guard nextStep == nil, !isCapture else { return nextStep }
+        return CompletionStep(for: diagnosis, arguments: repairTargets + repairOptions, language: language).step
+    }
+
+    /// The next step of the reports that people read; nil if there is nothing to do.
+    func recommendedStep(in language: Language) -> NextStep? {
+        requiredStep(in: language) ?? dryRunStep(in: language) ?? adviceStep(in: language)
+    }
+
+    /// `recommendedStep` for the end of a report: it repeats no message, and points to no advice that was omitted.
+    func closingStep(after outlines: [ProblemOutline], in language: Language) -> NextStep? {
+        guard var step = recommendedStep(in: language) else { return nil }
+        guard let first = outlines.first else { return step }
+        if first.detail < .essential, step == adviceStep(in: language) {
+            return NextStep(language.localized("Nothing is urgent. Add -v to read the notices."))
+        }
+        for outline in outlines where outline.detail > .name {
+            guard let finding = outline.problem.findings.first else { continue }
+            let nodes = outline.problem.findings.count > 1 ? labels[finding.nodes].prefix(1) : []
+            let name = finding.rule.id + nodes.map { language.localized(" (\($0))") }.joined()
+            step.text.replace(finding.manualFixRequest(in: language), with: language.localized("Manually fix \(name)."))
+        }
+        return step
+    }
+
+    /// The next step for files and snapshots, and for optional repairs; nil if nothing can be repaired.
+    func dryRunStep(in language: Language) -> NextStep? {
+        guard !diagnosis.problems.isEmpty, fixes.values.contains(where: \.available) else { return nil }
+        return NextStep(language.localized("Show the repair plan (a dry run):"), command: repairCommand)
+    }
+
+    /// The next step if no problem has an automatic repair.
+    private func adviceStep(in language: Language) -> NextStep? {
+        guard let first = diagnosis.problems.first, !first.isAdvisory else { return nil }
+        // Files can't show that clients are unaffected, and often prove a serious fault only under an assumption.
+        let mayBeFailing = diagnosis.cluster.nodes == 0 && !isCapture && first.rule.harm != .later
+        let mayLoseData = first.findings.contains(where: \.warnsOfDataLoss)
+        let text =
+            first.severity >= (mayBeFailing || mayLoseData ? .warning : .error)
+            ? language.localized("Follow the advice for the first problem. For background:")
+            : language.localized("Nothing is urgent. For background on the first problem:")
+        return NextStep(text, command: "rcdoctor explain \(first.rule.id)")
+    }
+}
