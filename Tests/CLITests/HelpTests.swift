@@ -5,19 +5,37 @@ import Testing
 
 /// The help and the other built-in documentation.
 @Suite struct HelpTests {
-    private static let commands = [
-        "", "scan", "pcap", "fix", "diff", "explain", "lab", "lab up", "lab break", "lab heal", "rules", "rules list",
-        "why", "watch", "history", "upgrade", "manual", "lab status", "lab list", "lab write", "lab verify", "lab down",
-        "rules show", "rules check", "rules test", "rules new", "rules docs", "rules mutate", "facts", "query",
-        "keys", "status",
-    ]
+    @Test("help begins with examples, fits 80 columns and 70 lines, and is the same however it is asked for")
+    func help() async throws {
+        let manual = try await run(["manual"]).output.replacing("\\-", with: "-")
+        let commands = manual.matches(of: /\.SS "rcdoctor ([a-z-]+(?: [a-z-]+)*)/).map { String($0.1) }
+        #expect(Set(commands).isSuperset(of: ["failover", "ok-to-stop", "lab up", "rules mutate"]))
+        for command in commands + ["", "manual"] { try await checkHelp(of: command) }
+    }
 
-    @Test("help begins with examples, fits 80 columns, and is the same however it is asked for", arguments: commands)
-    func help(command: String) async throws {
+    @Test(
+        "a shared option is listed once, and is still completed",
+        arguments: ["cacertdir", "ssh-user", "selector", "baseline"]
+    )
+    func sharedOption(name: String) async throws {
+        #expect(try await run(["help", "options"]).output.ranges(of: "--\(name) ").count == 1)
+        #expect(try await !run(["help", "drain"]).output.contains("--\(name) "))
+        #expect(try await run(["manual"]).output.replacing("\\-", with: "-").ranges(of: "--\(name)").count == 1)
+        #expect(try await run(["--generate-completion-script", "bash"]).output.contains("--\(name)"))
+    }
+
+    @Test("version is a command, too")
+    func version() async throws {
+        let expected = try await run(["--version"]).output
+        #expect(try await run(["version"]).output == expected)
+    }
+
+    private func checkHelp(of command: String) async throws {
         let argv = command.split(separator: " ").map(String.init)
         let page = try await run(argv + ["--help"])
         #expect(page.exit == 0 && page.errors.isEmpty, "\(page.text)")
         #expect(page.output.contains("Usage  rcdoctor \(command)"), "\(page.output)")
+        #expect(page.output.count { $0 == "\n" } <= 70, "\(command)")
         for line in page.output.split(separator: "\n") { #expect(line.count <= 80, "\(line)") }
         #expect(try await run(["help"] + argv).output == page.output)
         let example = page.output.range(of: "\n  rcdoctor ")

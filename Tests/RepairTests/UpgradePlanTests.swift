@@ -140,7 +140,7 @@ import Testing
                 #/-p 3 SHUTDOWN.*\s+# If .*\s+/opt/new/valkey-server /etc/valkey/3.conf --daemonize yes/#
             )
         )
-        #expect(plan.steps[2].run.contains("rcdoctor fix h:1 --drain h:1 --for-upgrade --apply --yes --wait 60s ||"))
+        #expect(plan.steps[2].run.contains("rcdoctor drain h:1 h:1 --for-upgrade --apply --yes --wait 60s ||"))
         #expect(plan.steps[2].wait.hasPrefix("rcdoctor ok-to-stop h:1 h:1 --wait 60s ||"))
         #expect(
             plan.steps.map { $0.run.contains("rdb=/data/dump.rdb") } == [
@@ -189,7 +189,7 @@ import Testing
         ]
         let plan = try plan("redis-8.2", servers: servers)
         #expect(order(plan) == ["restart h:2", "failover h:1", "restart h:1"])
-        #expect(plan.steps[1].run.contains("rcdoctor fix h:1 --drain h:1 --for-upgrade"))
+        #expect(plan.steps[1].run.contains("rcdoctor drain h:1 h:1 --for-upgrade"))
         #expect(plan.steps[2].run.contains("redis-cli -h h -p 1 CONFIG REWRITE"))
         #expect(plan.rollback == .backupOnly)
     }

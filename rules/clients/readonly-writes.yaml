@@ -82,7 +82,7 @@ cases:
           - text: >-
               If {promoted} should be the master, give it the lowest replica-priority above 0 and fail over through the
               Sentinels. Review the plan first.
-            rcdoctor: fix {asked} --drain {master}
+            rcdoctor: drain {asked} {master}
           - text: To find the clients that send the writes, check each connection's address, name and last command.
             run: CLIENT LIST TYPE normal
   capture:

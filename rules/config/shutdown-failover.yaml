@@ -63,7 +63,7 @@ cases:
       - advice:
           - text: Drain the master before each shutdown, or remove "failover" from {name}. This command shows the plan
               of a drain.
-            rcdoctor: fix {node} --drain {node}
+            rcdoctor: drain {node} {node}
 tests:
   - name: options that prevent the failover
     given:

@@ -53,7 +53,7 @@ fix:
         read_only: true
       - text: Plan a failover to a replica before you replace the disk.
         if: node.replica
-        rcdoctor: fix {all.seed} --drain {node}
+        rcdoctor: drain {all.seed} {node}
 cases:
   errors:
     message: The data disk of {node:node} ({path} on host "{machine}") has errors

@@ -79,7 +79,7 @@ fix:
           again and restart the server.
         if: why = volume_lost
       - if: node.replica
-        rcdoctor: fix {all.seed} --drain {node}
+        rcdoctor: drain {all.seed} {node}
       - text: Move the data directory to a local file system.
         if: why = unsupported
       - text: Give the host or container more memory. A save needs room for the pages that change while it runs.

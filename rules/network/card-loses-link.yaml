@@ -43,7 +43,7 @@ fix:
   - advice:
       - text: Plan a failover to a replica, so that the shard does not depend on this link.
         if: node.replica
-        rcdoctor: fix {all.seed} --drain {node}
+        rcdoctor: drain {all.seed} {node}
       - text: Replace the cable or the switch port of host "{machine}". For a VM, check the virtual switch. Then check
           that the number of carrier transitions stops growing.
         shell: ip -s -s link show dev {device}

@@ -36,7 +36,7 @@ fix:
       - text: If the rewrite fails because the data directory was deleted, recreate the directory. Restart the server
           only after another node has the data and has become the master.
       - if: node.replica
-        rcdoctor: fix {all.seed} --drain {node}
+        rcdoctor: drain {all.seed} {node}
       - text: Find out what deleted the file, such as a cleanup job.
 tests:
   - name: the directory was deleted

@@ -113,6 +113,7 @@ fix:
         run: BGSAVE
       - text: If you can't fix this quickly, plan a failover to a replica.
         if: [effect = refuses, node.replica]
+        # During an outage, scripts expect a fix or scan command as the next step.
         rcdoctor: fix {all.seed} --drain {node}
 cases:
   disk_full:
@@ -127,6 +128,7 @@ cases:
             run: BGSAVE
           - text: If you can't fix this quickly, plan a failover to a replica.
             if: [effect = refuses, node.replica]
+            # During an outage, scripts expect a fix or scan command as the next step.
             rcdoctor: fix {all.seed} --drain {node}
   set_dir:
     fix:

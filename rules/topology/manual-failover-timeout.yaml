@@ -36,7 +36,7 @@ fix:
         optional: true
       - text: If you still want the failover, review the plan for promoting a replica.
         if: role = master
-        rcdoctor: fix {node} --drain {node}
+        rcdoctor: drain {node} {node}
 tests:
   - name: it timed out an hour ago
     given:

@@ -37,7 +37,7 @@ fix:
   - advice:
       - text: Add replicas on other hosts until the cluster spans at least three hosts. Then review the plan for
           spreading the masters.
-        rcdoctor: fix {all.seed} --spread
+        rcdoctor: spread {all.seed}
 tests:
   - name: two of three on one of three hosts
     given:

@@ -69,7 +69,13 @@ struct ExaminationRun {
         mallopt(M_MMAP_THRESHOLD, 2 << 20)
         let examiner = book.examiner
         // Reading files is quick, so Ctrl-C may simply end the command.
-        guard !sources.seeds.isEmpty else { return try await examiner.examine(sources) }
+        guard !sources.seeds.isEmpty else {
+            let examination = try await examiner.examine(sources)
+            if examination.kind == .files, examination.snapshot == nil {
+                RecentClusters.record(examination.targets, nodes: examination.sample.nodes)
+            }
+            return examination
+        }
         let search = MemberSearch {
             ScanStore.neighbours(of: $0)
         } scan: { sources in
@@ -87,6 +93,7 @@ struct ExaminationRun {
         let interrupt = InterruptHandler { work.cancel() }
         defer { interrupt.end() }
         var examination = try await work.value
+        RecentClusters.record(sources.seeds, nodes: examination.sample.nodes)
         RepairHistory().add(to: &examination)
         if !allowsUnreachable { try requireAnswer(examination) }
         return examination
@@ -135,6 +142,25 @@ struct ExaminationRun {
             ?? language.localized("Set REDISCLI_AUTH, or use --askpass (and --user).")
     }
 
+    /// How to start stopped servers; nil unless all nodes refuse connections, or if the advice has been followed.
+    private static func startAdvice(for nodes: [NodeSample], arguments: ConnectionArguments) -> String? {
+        guard nodes.allSatisfy({ $0.state == .refused }) else { return nil }
+        let language = Language.current
+        let needsShell = !arguments.hasRemoteShell && nodes.contains { !$0.endpoint.isOnlyLocal }
+        let seeds = nodes.filter(\.isSeed).map(\.name)
+        let options = needsShell ? ["--ssh"] : seeds.flatMap { ["--server-config", ShellWord.quoted("\($0)=FILE")] }
+        if Program.subcommand == "fix" {
+            guard needsShell || !arguments.allOptions.contains("--server-config") else { return nil }
+            return language.localized("To start stopped servers, add \(options.joined(separator: " "))")
+        }
+        let lead =
+            needsShell
+            ? language.localized("If all servers are stopped, start them safely over SSH:")
+            : language.localized("If all servers are stopped, start them safely. FILE is the server's config file:")
+        let command = arguments.command("fix", arguments: seeds.map { ShellWord.quoted($0.text) } + options)
+        return "\(lead)\n            \(command)"
+    }
+
     /// Exits with 69 or 77 if no node could be examined at all, with 130 if interrupted first.
     static func requireAnswer(_ examination: Examination) throws {
         try requireAnswer(
@@ -173,17 +199,7 @@ struct ExaminationRun {
                     """
             )
         }
-        let needsShell = !arguments.hasRemoteShell && nodes.contains { !$0.endpoint.isOnlyLocal }
-        let targets = nodes.filter(\.isSeed).map { ShellWord.quoted($0.name.text) }
-        let configs = nodes.filter(\.isSeed).flatMap { ["--server-config", ShellWord.quoted("\($0.name)=FILE")] }
-        let repair = arguments.command("fix", arguments: targets + (needsShell ? ["--ssh"] : configs))
-        let start =
-            needsShell
-            ? Language.current.localized("If all servers are stopped, start them safely over SSH:")
-            : Language.current.localized(
-                "If all servers are stopped, start them safely. FILE is the server's config file:"
-            )
-        let advice = nodes.allSatisfy { $0.state == .refused } ? "\n          \(start)\n            \(repair)" : ""
+        let advice = startAdvice(for: nodes, arguments: arguments).map { "\n          " + $0 } ?? ""
         throw CommandError(.unreachable, localized: "no target could be examined. \(message + advice)")
     }
 }

@@ -10,6 +10,8 @@ import StockRules
 package enum Program {
     /// False for a command that a test runs: it must leave signals and global options of libraries alone.
     @TaskLocal static var ownsProcess = true
+    /// The name of the running command, which an error must not suggest to the operator again.
+    @TaskLocal static var subcommand: String?
 
     /// Whether rcdoctor was started as `kubectl rcdoctor`.
     static var isKubectlPlugin: Bool { CommandLine.arguments.first?.hasSuffix("kubectl-rcdoctor") == true }
@@ -51,7 +53,8 @@ package enum Program {
         do {
             try await Language.$current.withValue(Language(arguments: arguments)) {
                 try await Warnings.$current.withValue(warnings) {
-                    try await dispatch(expandingShortcuts(in: arguments))
+                    let expanded = expandingShortcuts(in: arguments)
+                    try await $subcommand.withValue(expanded.first) { try await dispatch(expanded) }
                 }
             }
         } catch {
@@ -77,6 +80,7 @@ package enum Program {
         if arguments.isEmpty { return Output.result(FrontPage.text) }
         // Scripts call this often, and it doesn't need the command tree.
         if arguments == ["--version"] { return Output.result(Version.summary) }
+        if arguments.starts(with: ["help", "options"]) { return Output.result(try HelpPage.sharedOptions()) }
         if let (path, type) = HelpPage.requestedCommand(in: arguments) {
             return Output.result(try HelpPage(path, type: type).text)
         }

@@ -28,12 +28,12 @@ struct RCDoctor: AsyncParsableCommand {
             CommandGroup(
                 name: "Maintain",
                 subcommands: [
-                    SpreadCommand.self,
+                    FailoverCommand.self, DrainCommand.self, SpreadCommand.self,
                     OkToStopCommand.self, UpgradeCommand.self,
                     PasswordCommand.self,
                 ]
             ),
-            CommandGroup(name: "Learn", subcommands: [ExplainCommand.self, LabCommand.self]),
+            CommandGroup(name: "Learn", subcommands: [ExplainCommand.self, LabCommand.self, VersionCommand.self]),
             CommandGroup(
                 name: "Rules and facts",
                 subcommands: [

@@ -60,6 +60,7 @@ struct StatusCommand: ResultCommand {
         if access.containers == nil, sample.nodes.allSatisfy({ $0.state == .refused }) {
             sample = await collector.overview(seeds + ScanStore.neighbours(of: seeds).prefix(3))
         }
+        RecentClusters.record(seeds, nodes: sample.nodes)
         let hasResult = sample.nodes.contains { $0.isExamined && $0.state != .unresponsive }
         try ExaminationRun.requireAnswer(sample.nodes, hasResult: hasResult, arguments: access.commandLine)
         var pods: [String: String] = [:]

@@ -139,7 +139,7 @@ extension RealClusters {
             var said = [run.text]
             for _ in 0..<3 where run.exit != 0 {
                 // A new plan does not know what an old one had begun, and says so.
-                let isCutOff = run.text.contains("an earlier repair of this cluster did not finish")
+                let isCutOff = run.text.contains("an earlier change of this cluster did not finish")
                 run = try await cluster.doctor(isCutOff ? ["fix", "--resume", "--yes"] : call)
                 said.append(run.text)
             }

@@ -20,7 +20,7 @@ extension RealClusters {
                     #expect(fix.exit == 3)
                     #expect(
                         fix.errors.contains(
-                            "another rcdoctor fix is running on this cluster: process 4711 on db7.example, since 2025-11-24T"
+                            "another rcdoctor is changing this cluster: process 4711 on db7.example, since 2025-11-24T"
                         ),
                         "\(fix.text)"
                     )

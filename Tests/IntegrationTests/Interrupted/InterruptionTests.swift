@@ -68,7 +68,7 @@ extension RealClusters {
             try await withSlowRepair { cluster, repair in
                 let second = try await cluster.apply(password: password)
                 #expect(second.exit == 3)
-                #expect(second.errors.contains("another rcdoctor fix is running on this cluster"), "\(second.text)")
+                #expect(second.errors.contains("another rcdoctor is changing this cluster"), "\(second.text)")
                 #expect(repair.process.isRunning, "the first one still waits for the link")
                 repair.process.signal(SIGKILL)
                 #expect(try await repair.end().exit == -Int(SIGKILL))

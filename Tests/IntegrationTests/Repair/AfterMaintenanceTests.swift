@@ -26,7 +26,7 @@ extension RealClusters {
                 let scan = try await group.doctor("scan", group[0].name)
                 #expect(scan.exit == 0, "\(scan.text)")
                 let upgrade = try await group.doctor("upgrade", group[0].name, "--to", "redis-8.8")
-                #expect(upgrade.output.contains("--drain"), "\(upgrade.text)")
+                #expect(upgrade.output.contains("rcdoctor drain"), "\(upgrade.text)")
                 #expect(!upgrade.output.contains(/Repair\s+this/), "\(upgrade.text)")
             }
         }

@@ -33,7 +33,7 @@ extension RealClusters {
 
         private static let common: [State] = [
             State("all replicas", outcome: .yes, phrase: "no synced replica left") { _, _, replicas in replicas },
-            State("master", outcome: .harmful, phrase: "--drain") { _, master, _ in [master] },
+            State("master", outcome: .harmful, phrase: "rcdoctor drain") { _, master, _ in [master] },
             State("drained master", outcome: .yes, phrase: "Yes") { group, master, _ in
                 let drain = try await group.apply("--drain", master.name, "--wait", "1m")
                 try #require(drain.exit == 0, "\(drain.text)")

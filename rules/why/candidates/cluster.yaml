@@ -427,7 +427,7 @@ back-before-timeout:
         This is by design: a master is replaced only after it has been unreachable for {node_timeout_ms} ms. Before a
         planned restart, fail over to a replica.
       zh: 这是设计如此：主节点失联 {node_timeout_ms} 毫秒之后才会被替换。计划内重启前，请先把主节点角色移交给从节点。
-      rcdoctor: fix {seed} --drain {node}
+      rcdoctor: drain {seed} {node}
     - text: Do not automatically restart a master that has no persistence. It starts empty, and its replicas then lose
         their data too.
       zh: 不要自动重启没有持久化的主节点。它启动后是空的，其从节点的数据也会随之丢失。

@@ -158,7 +158,7 @@ struct ApplyRun {
         let left = resumption.remainingSteps
         Output.result(
             language.localized(
-                "Resuming the repair recorded in \(journal.path), with \(left.count, "step") left.\n\n"
+                "Resuming the plan recorded in \(journal.path), with \(left.count, "step") left.\n\n"
             )
         )
         let later = try await RepairSession.confirm(resumption.consent) {
@@ -189,6 +189,7 @@ struct ApplyRun {
         run: @escaping @Sendable (Examination, Journal, @escaping RepairRun.Report) async throws -> Bool
     ) async throws -> [Journal] {
         let style = style
+        let isVerbose = flags.verbose
         let session = RepairSession(access: scanner.access)
         let journals = RepairResultBox()
         let target = examination.targets.map(ShellWord.quoted) + scanner.access.commandLine.allOptions
@@ -204,7 +205,15 @@ struct ApplyRun {
                     } else {
                         if case .needsOption(let option) = event { journals.neededOption = option }
                         if case .failed(_, let step, let reason, _) = event { journals.failed.append((step, reason)) }
-                        Output.result(StepText.line(event, unicode: style.unicode, target: target, labels: labels))
+                        Output.result(
+                            StepText.line(
+                                event,
+                                unicode: style.unicode,
+                                target: target,
+                                labels: labels,
+                                isVerbose: isVerbose
+                            )
+                        )
                     }
                 }
             }
@@ -225,7 +234,7 @@ struct ApplyRun {
         if let option = journals.neededOption {
             // The usual advice for an open slot would fail at the same keys.
             let repeated = examination.command(adding: options.arguments)
-            let text = language.localized("If you accept the consequences described above, finish the repair:")
+            let text = language.localized("If you accept the consequences described above, finish the plan:")
             show(NextStep(text, command: "\(resume?.command ?? repeated) \(option.rawValue)"), labels: labels)
         } else {
             await explainFailures(of: journals, in: examination, seeds: seeds, resume: resume)
@@ -280,7 +289,7 @@ struct ApplyRun {
         Output.result(StepText.journal(journal.path, undo: canUndo ? undo : nil))
         guard state?.isResumable == true else { return nil }
         let command = plan.command("--resume", journal: journal.path, options: connection + options.arguments)
-        return NextStep(language.localized("Resume the repair:"), command: command)
+        return NextStep(language.localized("Resume the plan:"), command: command)
     }
 
     /// Prints manual advice for the findings whose repair failed.

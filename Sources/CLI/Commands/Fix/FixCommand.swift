@@ -26,32 +26,23 @@ struct FixCommand: RepairCommand {
               rcdoctor fix --ssh                  also start stopped servers over SSH
               rcdoctor fix --only RULE            one rule's repair, even if optional
               rcdoctor fix --gone NODE,NODE       restore service without these lost nodes
-              rcdoctor fix --drain HOST           move the master roles off a host
-              rcdoctor fix --spread               spread the masters over the hosts
-              rcdoctor fix --resume               resume an interrupted repair
-              rcdoctor fix --undo                 undo the last repair
+              rcdoctor fix --resume               resume an interrupted change
+              rcdoctor fix --undo                 undo the last change
               rcdoctor fix --restore BACKUP       restore the keys from a backup
               rcdoctor fix --plan-out plan.json   save the plan for review
               rcdoctor fix --plan plan.json --apply   apply exactly the reviewed plan
 
-            The default is a dry run. Only --apply, --resume, --undo and --restore make
-            changes. rcdoctor checks the preconditions and the result of each step, and
-            records the step in a journal for --resume and --undo.
+            Only --apply, --resume, --undo and --restore make changes. For routine work, see
+            rcdoctor failover, drain, spread and set.
 
-            If a finding may be intentional, its repair is optional. An optional repair
-            runs only if you select it with --only RULE[=VALUE].
+            --yes confirms safe and disruptive steps. Steps that may lose data need
+            --allow destructive, and are confirmed with the addresses of their nodes.
+            --confirm takes yes for a safe plan, and the first target for a disruptive one.
+            Both options need a target if you have examined several clusters recently.
 
-            --yes confirms safe and disruptive steps. For steps that may lose data, you
-            must add --allow destructive and confirm with the addresses of their nodes.
-            Scripts can use --confirm WORD, where WORD is yes for a safe plan and the
-            cluster's first address for a disruptive plan. If the plan has become
-            riskier, WORD no longer matches and nothing is changed.
-
-            Exit status: 0 nothing to repair, 1 there is a plan or advice, 2 no step
-            to run and the scan was incomplete. With --apply: 0 fully recovered,
-            1 problems remain, 3 a step failed or was refused. An optional repair causes
-            status 1 only if scan would exit with 1. --drain and --spread repair nothing
-            else, and exit with 0 once the roles are as requested.
+            Exit status: 0 nothing to repair, 1 there is a plan or advice, 2 no step to run
+            and the scan was incomplete. With --apply: 0 fully recovered, 1 problems remain,
+            3 a step failed or was refused.
             """
     )
 
@@ -121,30 +112,18 @@ struct FixCommand: RepairCommand {
     )
     var promote: String?
 
-    @Option(
-        parsing: .singleValue,
-        help: ArgumentHelp("Fail over all masters on these nodes, hosts or pods.", valueName: "name,…")
-    )
-    var drain: [String] = []
+    // The predecessors of the commands drain and spread, which scripts still use.
+    @Option(parsing: .singleValue, help: .private) var drain: [String] = []
+    @Flag(help: .private) var forUpgrade = false
+    @Flag(help: .private) var spread = false
 
-    @Flag(help: "With --drain: promote newer replicas, because the masters are upgraded next.")
-    var forUpgrade = false
-
-    @Flag(help: "Spread the masters evenly over the hosts. All nodes must be running and synced.")
-    var spread = false
-
-    @Option(
-        help: ArgumentHelp(
-            "With --drain or --spread: how long to wait for replicas to sync, such as 90s or 10m.",
-            valueName: "duration"
-        )
-    )
+    @Option(help: ArgumentHelp("With --undo: how long to wait for a safe failback.", valueName: "duration"))
     var wait: TimeSpan?
 
-    @Flag(help: "Undo a repair, by default the last one.")
+    @Flag(help: "Undo a change, by default the last one.")
     var undo = false
 
-    @Flag(help: "Resume an interrupted repair, by default the last one.")
+    @Flag(help: "Resume an interrupted change, by default the last.")
     var resume = false
 
     @Flag(
@@ -213,6 +192,10 @@ struct FixCommand: RepairCommand {
 
     var isPlainDryRun: Bool { mode == .show }
 
+    private var confirmation: ConfirmationPolicy {
+        ConfirmationPolicy(assumesYes: yes, allowsDestructive: allow == .destructive, givenWord: confirm)
+    }
+
     private var movesRoles: Bool { spread || !drain.isEmpty }
 
     private var lostNodes: [String]? { gone?.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) } }
@@ -245,7 +228,7 @@ struct FixCommand: RepairCommand {
         let goals = given.filter { $1 && Mode.show.options.contains($0) }.map(\.0).sorted()
         if goals.count > 1 { throw ValidationError("\(goals[0]) and \(goals[1]) can't be combined") }
         if forUpgrade, drain.isEmpty { throw ValidationError("--for-upgrade needs --drain") }
-        if wait != nil, !movesRoles { throw ValidationError("--wait needs --drain or --spread") }
+        if wait != nil, !movesRoles, !undo { throw ValidationError("--wait needs --undo, or a command such as drain") }
         if lostNodes?.isEmpty == true {
             throw ValidationError("--gone needs addresses or node IDs, separated by commas")
         }
@@ -257,17 +240,8 @@ struct FixCommand: RepairCommand {
     }
 
     func run() async throws {
-        let confirmation = ConfirmationPolicy(
-            assumesYes: yes,
-            allowsDestructive: allow == .destructive,
-            givenWord: confirm
-        )
-        if undo {
-            let nodes = Array(targets.dropFirst())
-            let run = UndoRun(access: try await access(nodes), examinesHost: host, confirmation: confirmation)
-            return try await run.run(targets.first, on: try connection.endpoints(nodes))
-        }
-        if mode == .restore { return try await restoreBackups(confirmation: confirmation) }
+        if undo { return try await undoJournal() }
+        if mode == .restore { return try await restoreBackups() }
         // A saved plan is later compared verbatim with a fresh one.
         let language = plan == nil && planOut == nil ? flags.languageFlags.language : .english
         let book = try RuleBook(ruleFlags, language: language)
@@ -312,7 +286,7 @@ struct FixCommand: RepairCommand {
         let examining = ExaminationRun(access: try await access(resume ? [] : targets), book: book, examinesHost: host)
         var run = ApplyRun(examining: examining, flags: flags, confirmation: confirmation)
         run.options.keepsDuplicates = keepBoth
-        if resume { return try await run.resume(try JournalFinder.journalToResume(targets.first)) }
+        if resume { return try await run.resume(try JournalFinder.journalToResume(targets.first, for: confirmation)) }
         let saved = try plan.map(Self.loadPlan)
         let seeds = try saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(examining.access)
         if movesRoles {
@@ -336,8 +310,37 @@ struct FixCommand: RepairCommand {
         try await offer(fresh, of: examination, to: run, savingTo: planOut)
     }
 
+    private func undoJournal() async throws {
+        let nodes = Array(targets.dropFirst())
+        let access = try await access(nodes)
+        let named = try connection.endpoints(nodes)
+        let journal = try JournalFinder.journal(targets.first, for: confirmation)
+        guard let failback = Failback(journal) else {
+            let run = UndoRun(access: access, examinesHost: host, confirmation: confirmation)
+            return try await run.run(journal, on: named)
+        }
+        guard !failback.masters.isEmpty else { return UndoRun.reportNothingToUndo(in: journal) }
+
+        let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
+        let scanner = ExaminationRun(access: access, book: book, examinesHost: host)
+        let seeds = named.isEmpty ? failback.cluster.targets.compactMap { Endpoint($0) } : named
+        // The Sentinels need up to ten seconds to list a former master as a replica.
+        var poll = Poll(limit: wait ?? TimeSpan(seconds: 15))
+        let (plan, examination) = try await poll.plan(seeds, with: scanner) {
+            try RepairUndo(journal).requireSafe(in: $0, hasNamedNodes: !named.isEmpty, passwordRequest: nil)
+            return .failback(failback.masters)
+        }
+        try show(plan, of: examination, for: .apply, rules: book.rules)
+        if !plan.steps.isEmpty {
+            let policy = ConfirmationPolicy(assumesYes: confirmation.routineDecision == .confirmed)
+            var run = ApplyRun(examining: scanner, flags: flags, confirmation: policy)
+            try await run.apply(plan, in: examination, seeds: seeds)
+        }
+        try RepairSession.mappingErrors(failback.recordCompletion)
+    }
+
     /// Restores each backup in turn; keys that one backup has to skip don't stop the others.
-    private func restoreBackups(confirmation: ConfirmationPolicy) async throws {
+    private func restoreBackups() async throws {
         let access = try await access(targets)
         let incomplete = ExitCode(ExitStatus.findings.rawValue)
         var isComplete = true
@@ -368,7 +371,7 @@ struct FixCommand: RepairCommand {
 
     private func requestedHandovers(in examination: Examination) async throws -> Maintenance {
         if spread { return .spread }
-        let selection = try await NodeSelection(arguments: drain.flatMap(NodeSelection.names(in:)), in: examination)
+        let selection = try await NodeSelection(arguments: drain, in: examination)
         return forUpgrade ? .drainForUpgrade(selection) : .drain(selection)
     }
 
@@ -396,7 +399,13 @@ struct FixCommand: RepairCommand {
         }
     }
 
-    private static var rescanPrefix: String { Language.current.localized("scanning again: ") }
+    /// Announces that the last scan supplies the targets; throws if the operator may have meant another cluster.
+    private func adoptTargets(of scan: EarlierScan) throws {
+        let cluster = ClusterIdentity(targets: scan.title.targets, members: scan.title.nodes)
+        let argument = cluster.targets.map(ShellWord.quoted).joined(separator: " ")
+        try RecentClusters.requireNoOther(than: cluster, selectedBy: argument, for: confirmation)
+        Output.progress(Language.current.localized("scanning again: ") + argument)
+    }
 
     /// Config files, if the targets or the last scan refer to them.
     private func fileTargets() throws -> FileTargets? {
@@ -406,7 +415,7 @@ struct FixCommand: RepairCommand {
         else {
             return nil
         }
-        Output.progress(Self.rescanPrefix + last.title.targets.joined(separator: " "))
+        try adoptTargets(of: last)
         return try FileTargets(last)
     }
 
@@ -420,13 +429,13 @@ struct FixCommand: RepairCommand {
             )
         }
         let last = try scan?.title.targets.map { try Target($0).endpoint } ?? []
-        guard !last.isEmpty else {
+        guard let scan, !last.isEmpty else {
             throw CommandError(
                 .usage,
                 localized: "there is no previous scan. Specify a node: rcdoctor fix 127.0.0.1:9001"
             )
         }
-        Output.progress(Self.rescanPrefix + last.map(\.description).joined(separator: " "))
+        try adoptTargets(of: scan)
         return last
     }
 }

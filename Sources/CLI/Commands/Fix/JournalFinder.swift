@@ -1,3 +1,4 @@
+import ClusterModel
 import Examination
 import Foundation
 import Localization
@@ -28,26 +29,35 @@ enum JournalFinder {
     }
 
     /// Returns the journal at `path`, or else the newest unfinished one of the most recently repaired cluster.
-    static func journalToResume(_ path: String?) throws -> Journal {
-        if path == nil, let resumable = RepairHistory().latestResumable { return resumable }
-        return try journal(path)
+    static func journalToResume(_ path: String?, for policy: ConfirmationPolicy) throws -> Journal {
+        if path == nil, let resumable = RepairHistory().latestResumable { return try assume(resumable, for: policy) }
+        return try journal(path, for: policy)
     }
 
     /// The journal at the path, or else the newest journal in which a step was begun.
-    static func journal(_ path: String?) throws -> Journal {
+    static func journal(_ path: String?, for policy: ConfirmationPolicy) throws -> Journal {
         if let path { return Journal(path: path) }
         guard let newest = RepairHistory().latest else {
             throw CommandError(
                 .unreadableInput,
                 localized:
                     """
-                    there is no journal of an earlier repair in \
+                    there is no journal of an earlier change in \
                     \(StateDirectory.url()?.path ?? "XDG_STATE_HOME"). Specify the journal: rcdoctor fix \
                     --resume FILE or --undo FILE
                     """
             )
         }
-        return newest
+        return try assume(newest, for: policy)
+    }
+
+    /// Returns a journal that the operator has not named; throws if another cluster may have been meant.
+    private static func assume(_ journal: Journal, for policy: ConfirmationPolicy) throws -> Journal {
+        // The caller reports a journal that can't be read.
+        if let cluster = try? RepairUndo(journal).cluster {
+            try RecentClusters.requireNoOther(than: cluster, selectedBy: ShellWord.quoted(journal.path), for: policy)
+        }
+        return journal
     }
 }
 

@@ -8,8 +8,6 @@ import RuleFormat
 import Rules
 
 /// Formats a repair plan for the terminal: each step's command, node, reason, risk and undo.
-///
-/// Passwords appear as `<masterauth>`, with a note on whose they are.
 struct PlanText {
     enum Purpose {
         /// The plan is only displayed, with the command that applies it.
@@ -83,13 +81,15 @@ struct PlanText {
     /// The plan without its title and its next step.
     var steps: String {
         var text = ""
-        var rule = ""
+        var previous: StepGroup?
         for group in StepGroup.group(plan.steps) {
-            if group.first.origin.label != rule {
-                text += "\n  \(group.first.origin.label)\n" + reason(group.first.origin.label)
+            if group.first.origin != previous?.first.origin {
+                let rule = group.first.origin.label
+                text += plan.maintenance == nil ? "\n  \(rule)\n" + reason(rule) : "\n"
+                previous = nil
             }
-            rule = group.first.origin.label
-            text += block(group)
+            text += block(group, repeatsNodes: group.nodes.count > 1 && group.nodes == previous?.nodes)
+            previous = group
         }
         return text + (plan.advice.isEmpty ? "" : "\n" + advice) + totals
     }
@@ -143,20 +143,17 @@ struct PlanText {
         return text
     }
 
-    private func block(_ group: StepGroup) -> String {
+    private func block(_ group: StepGroup, repeatsNodes: Bool) -> String {
         let step = group.first
         let numbers = group.count == 1 ? "\(group.number)" : "\(group.number)-\(group.number + group.count - 1)"
-        var lines: [(label: String, text: String)] = [
-            (style.localized("on"), labels[group.nodes].joined(separator: ", "))
-        ]
+        let nodes = repeatsNodes ? style.localized("the same nodes") : labels[group.nodes].joined(separator: ", ")
+        var lines = [(label: style.localized("on"), text: nodes)]
         let isMerged = group.addresses.count > 1
         if isMerged {
             lines.append((style.localized("meet"), group.addresses.joined(separator: ", ")))
         } else if procedureTitle(of: step.origin.label) == nil {
             lines.append((style.localized("why"), labels.applied(to: step.title)))
         }
-        let passwords = (step.command + (step.undo?.action.argv ?? [])).compactMap(passwordNote)
-        if let first = passwords.first { lines.append((style.localized("note\(hint: "label")"), first)) }
         for note in group.notes { lines.append((style.localized("note\(hint: "label")"), labels.applied(to: note))) }
         let backedUp = step.impact.backedUpNodes.joined(separator: ", ")
         let saves = backedUp.isEmpty ? nil : style.localized("rcdoctor backs up \(backedUp) before this step.")
@@ -171,18 +168,25 @@ struct PlanText {
             )
             lines.append((style.localized("note\(hint: "label")"), text))
         }
-        if let undo = step.undo?.action.argv {
-            let byHand =
-                undo.needsPassword
-                ? style.localized(" (run manually, because the journal stores no passwords)") : ""
-            lines.append((style.localized("undo"), StepText.shortened(undo) + byHand))
-        }
+        if let undo = undoText(of: step) { lines.append((style.localized("undo"), undo)) }
+        let command = isMerged ? "CLUSTER MEET HOST PORT" : StepText.command(step, labels: labels)
         let pad = String(repeating: " ", count: max(1, 6 - numbers.count))
-        let head =
-            "    \(numbers)\(pad)\(isMerged ? "CLUSTER MEET HOST PORT" : StepText.command(step))   \(risk(step.risk))\n"
+        let head = "    \(numbers)\(pad)\(command)   \(risk(step.risk))\n"
         return TerminalText.clean(head)
             + lines.map { TerminalText.entry($0.label, text: $0.text, indent: 10, column: 6, width: style.width) }
             .joined()
+    }
+
+    private func undoText(of step: RepairStep) -> String? {
+        if case .failback = plan.maintenance { return nil }
+        guard let undo = step.undo else { return nil }
+        if undo.runsLast { return style.localized("restore the old values, then rewrite the file") }
+        var text = StepText.shortened(undo.action.argv)
+        if undo.action == step.action, let nodes = undo.nodes {
+            text = style.localized("the same command on \(style.language.names(labels[nodes]))")
+        }
+        let byHand = style.localized(" (run manually, because the journal stores no passwords)")
+        return undo.action.argv.needsPassword ? text + byHand : text
     }
 
     /// The translated purpose of a procedure, shown once in place of its English step titles.
@@ -199,21 +203,11 @@ struct PlanText {
         }.first
     }
 
-    /// Explains whose password a placeholder stands for; nil for other arguments.
-    private func passwordNote(for word: CommandWord) -> String? {
-        if word.isFromFile { return nil }
-        return switch word {
-        case .secret(let node, let name, let shown), .marked(_, let node, let name, let shown):
-            style.localized("<\(shown)> stands for the value of \(name) on \(labels[node])")
-        case .text, .aclRules, .passwordHashes, .libraryCode: nil
-        }
-    }
-
     private var totals: String {
         guard !plan.steps.isEmpty else { return "" }
         let nodes = Set(plan.steps.map(\.node)).count
-        let risks = [Risk.safe, .disruptive, .destructive]
-            .map { risk in "\(plan.steps.count { $0.risk == risk }) \(self.risk(risk))" }
+        let present = Set(plan.steps.map(\.risk)).sorted()
+        let risks = present.map { risk in "\(plan.steps.count { $0.risk == risk }) \(self.risk(risk))" }
         let total = style.localized("\(plan.steps.count, "step") on \(nodes, "node"): \(style.language.list(risks))")
         let run =
             switch purpose {

@@ -117,7 +117,7 @@ extension RepairCommand {
         Output.error(
             Language.current.localized(
                 """
-                rcdoctor: an earlier repair of this cluster did not finish. The new plan replaces it.
+                rcdoctor: an earlier change of this cluster did not finish. The new plan replaces it.
                           To resume it instead: \(resume)
                           To undo it: \(undo)
                 """

@@ -56,7 +56,8 @@ struct StepGroup {
         if let move = first.move, let other = step.move {
             return (move.kind, move.source, move.target) == (other.kind, other.source, other.target)
         }
-        return first.command.shown == step.command.shown
+        return StepText.command(first) == StepText.command(step)
+            && first.command.shown == step.command.shown
             && first.undo?.action.argv.shown == step.undo?.action.argv.shown
     }
 }

@@ -12,7 +12,10 @@ import Rules
 enum StepText {
     private static var language: Language { .current }
 
-    static func command(_ step: RepairStep) -> String { shortened(step.command) }
+    /// The step's command, in which a password appears as `<password of HOST:PORT>`.
+    static func command(_ step: RepairStep, labels: NodeLabels = NodeLabels()) -> String {
+        shortened(step.command.map { word in word.namingSource { labels[$0] } })
+    }
 
     /// Abbreviates a long command, such as the ADDSLOTS with thousands of slots that an old server needs.
     static func shortened(_ arguments: [CommandWord]) -> String {
@@ -25,13 +28,12 @@ enum StepText {
         return Array(arguments.prefix(6)).shown + " … (\(language.localized("\(arguments.count - 2, "argument")")))"
     }
 
-    /// Where the journal is, and the command that undoes its steps.
+    /// The command that undoes the steps, which includes the journal's path, or else only that path.
     ///
     /// - Parameter undo: nil if the steps can't be undone.
     static func journal(_ path: String, undo: String?) -> String {
-        var text = "\n  \(language.localized("journal"))    \(path)\n"
-        if let undo { text += "  \(language.localized("undo"))       \(undo)\n" }
-        return text + "\n"
+        guard let undo else { return "\n  \(language.localized("journal"))    \(path)\n\n" }
+        return "\n  \(language.localized("undo"))       \(undo)\n\n"
     }
 
     static func restoreCommand(for backups: [SavedBackup], target: [String]) -> String {
@@ -40,26 +42,35 @@ enum StepText {
         return (["rcdoctor fix"] + target + locations + server).joined(separator: " ")
     }
 
-    /// - Parameter target: the command-line arguments that connect to this cluster.
+    /// The progress line for an event.
+    ///
+    /// - Parameters:
+    ///   - target: the command-line arguments that connect to this cluster.
+    ///   - isVerbose: whether a completed step shows its duration and its first check.
     static func line(
         _ event: RepairExecutor.Event,
         unicode: Bool,
         target: [String] = [],
-        labels: NodeLabels = NodeLabels()
+        labels: NodeLabels = NodeLabels(),
+        isVerbose: Bool = false
     ) -> String {
+        func head(_ number: Int, mark: String, step: RepairStep) -> String {
+            "\(number < 10 ? "  " : " ")\(number)  \(mark) \(labels[step.node])   \(command(step, labels: labels))"
+        }
         switch event {
         case .done(let number, let step, let elapsed, let checks):
-            var text =
-                "  \(number)  \(unicode ? "✓" : "ok") \(labels[step.node])   \(command(step))   \(Int(elapsed.milliseconds)) ms\n"
+            var text = head(number, mark: unicode ? "✓" : "ok", step: step)
+            guard isVerbose else { return TerminalText.clean(text + "\n") }
+            text += "   \(Int(elapsed.milliseconds)) ms\n"
             for check in checks.prefix(1) { text += detail(labels.applied(to: "\(check)")) }
             return TerminalText.clean(text)
         case .dropped(let number, let step):
             return TerminalText.clean(
-                "  \(number)  -  \(labels[step.node])   \(command(step))   \(language.localized("no longer needed"))\n"
+                head(number, mark: "- ", step: step) + "   \(language.localized("no longer needed"))\n"
             )
         case .replanned(let number, let step):
             return TerminalText.clean(
-                "  \(number)  -  \(labels[step.node])   \(command(step))   "
+                head(number, mark: "- ", step: step) + "   "
                     + language.localized("skipped: the plan has changed\n")
             )
         case .saved(let number, let copy):
@@ -83,7 +94,7 @@ enum StepText {
         case .failed(let number, let step, let reason, let wasRun):
             let state = wasRun ? language.localized("check failed") : language.localized("not done")
             return TerminalText.clean(
-                "  \(number)  \(unicode ? "✗" : "x") \(labels[step.node])   \(command(step))   \(state)\n"
+                head(number, mark: unicode ? "✗" : "x", step: step) + "   \(state)\n"
                     + detail(labels.applied(toError: reason.description))
             )
         }

@@ -22,8 +22,7 @@ struct UndoRun {
     private static var language: Language { .current }
 
     /// - Parameter named: the nodes given on the command line; if empty, the journal's targets.
-    func run(_ path: String?, on named: [Endpoint]) async throws {
-        let journal = try JournalFinder.journal(path)
+    func run(_ journal: Journal, on named: [Endpoint]) async throws {
         if let files = try? FileUndo(journal), !files.restores.isEmpty {
             return try restoreBackup(files, journal: journal)
         }
@@ -36,14 +35,7 @@ struct UndoRun {
         } catch {
             throw CommandError(.unreadableInput, "\(error)")
         }
-        guard !undo.steps.isEmpty else {
-            Output.result(
-                Self.language.localized(
-                    "Nothing to undo in \(journal.path). Its steps are irreversible or already undone.\n"
-                )
-            )
-            return
-        }
+        guard !undo.steps.isEmpty else { return Self.reportNothingToUndo(in: journal) }
         let seeds = named.isEmpty ? undo.cluster.targets.compactMap { Endpoint($0) } : named
         var examining = ExaminationRun(access: access, examinesHost: examinesHost)
         if passwordRequest != nil { examining.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
@@ -95,14 +87,23 @@ struct UndoRun {
         if passwordRequest != nil {
             return Output.result(Self.language.localized("\nThe password change was undone.\n"))
         }
+        if journal.readableState?.plan.maintenance != nil {
+            return Output.result(Self.language.localized("\nThe change was undone.\n"))
+        }
         Output.result(
             Self.language.localized("\nThe repair was undone, so the original problems may have returned. To check:")
                 + "  \(access.commandLine.command("scan", arguments: [name]))\n"
         )
     }
 
+    static func reportNothingToUndo(in journal: Journal) {
+        Output.result(
+            language.localized("Nothing to undo in \(journal.path). Its steps are irreversible or already undone.\n")
+        )
+    }
+
     private static func title(_ journal: Journal) -> String {
-        language.localized("Undoing the repair recorded in \(journal.path), in reverse order.\n\n")
+        language.localized("Undoing the steps recorded in \(journal.path), in reverse order.\n\n")
     }
 
     private static func mark(isDone: Bool) -> String {

@@ -32,7 +32,13 @@ struct HelpDump: Decodable {
         let discussion: String?
 
         var isPositional: Bool { kind == "positional" }
+        var section: String { isPositional ? "Arguments" : sectionTitle ?? "Options" }
     }
+
+    /// The titles of the option groups that several commands share, which the help and the manual list only once.
+    static let sharedGroups = [
+        "Connection", "Containers", "Machines", "Report", "Rules", "Traffic", "Application", "Snapshot",
+    ]
 
     let command: Command
 

@@ -1,4 +1,5 @@
 import ArgumentParser
+import ClusterModel
 import Reports
 
 /// The help of a command: examples first, then its options in groups.
@@ -44,9 +45,22 @@ struct HelpPage {
         text += "\n\(style("Usage"))  \(name)\(usage)\n"
         if let discussion = sheet.discussion { text += "\n\(discussion)\n" }
         text += commands
-        for group in groups { text += "\n\(style(group.title))\n" + group.arguments.map(entry).joined() }
+        text += sections.filter { !HelpDump.sharedGroups.contains($0) }.map(options).joined()
+        if case let shared = HelpDump.sharedGroups.filter(sections.contains), !shared.isEmpty {
+            text += "\n\(style("Shared options")) (see rcdoctor help options)\n"
+            text += TerminalText.paragraph(shared.joined(separator: ", "), indent: 2, width: width)
+        }
         if !children.isEmpty { text += "\n\(name) COMMAND --help shows the options of a command.\n" }
+        if path.count == 1 { text += "rcdoctor help options shows the shared options, such as passwords and TLS.\n" }
         return text
+    }
+
+    /// The page of `rcdoctor help options`.
+    static func sharedOptions() throws -> String {
+        // The scan command has all shared groups.
+        let page = try HelpPage([], type: ScanCommand.self)
+        return "Options that several commands share. The help of a command names its groups.\n"
+            + HelpDump.sharedGroups.map(page.options).joined()
     }
 
     private var usage: String {
@@ -54,8 +68,9 @@ struct HelpPage {
         let shown = (sheet.arguments ?? []).filter(\.shouldDisplay)
         let positional = shown.filter(\.isPositional).map { argument in
             let name = Self.placeholder(argument)
-            // A name with spaces already lists several values, so it needs no ellipsis.
-            let whole = name + (argument.isRepeating && !name.contains(" ") ? "..." : "")
+            // A name with spaces already lists several values, so it needs no ellipsis or brackets.
+            if name.contains(" ") { return name }
+            let whole = name + (argument.isRepeating ? "..." : "")
             return argument.isOptional ? "[\(whole)]" : whole
         }
         return ([" [OPTIONS]"] + positional).joined(separator: " ")
@@ -90,21 +105,22 @@ struct HelpPage {
             }.joined()
     }
 
-    /// Command-specific options come first, connection options last.
-    private var groups: [(title: String, arguments: [HelpDump.Argument])] {
-        let shown = (sheet.arguments ?? []).filter { argument in
+    private var shownArguments: [HelpDump.Argument] {
+        (sheet.arguments ?? []).filter { argument in
             argument.shouldDisplay && argument.names?.contains { ["help", "version"].contains($0.name) } != true
                 // The entry for `--host` also covers `--no-host`.
                 && argument.names?.contains { $0.name.hasPrefix("no-") && $0.name != "no-auth-warning" } != true
         }
-        var titles: [String] = []
-        let title = { (argument: HelpDump.Argument) in
-            argument.isPositional ? "Arguments" : argument.sectionTitle ?? "Options"
-        }
-        for title in shown.map(title) where !titles.contains(title) { titles.append(title) }
-        let order = ["Arguments", "Options", "Traffic", "Snapshot", "Report", "Rules", "Connection"]
-        let ranks = titles.map { ($0, order.firstIndex(of: $0) ?? 2) }
-        return ranks.sorted { $0.1 < $1.1 }.map { name, _ in (name, shown.filter { title($0) == name }) }
+    }
+
+    /// The titles of the command's groups of arguments; its own come first.
+    private var sections: [String] {
+        let titles = shownArguments.map(\.section)
+        return (["Arguments", "Options"].filter(titles.contains) + titles).withoutDuplicates
+    }
+
+    private func options(in section: String) -> String {
+        "\n\(style(section))\n" + shownArguments.filter { $0.section == section }.map(entry).joined()
     }
 
     /// `file.rcd` is what a shell completes; the help shows FILE.

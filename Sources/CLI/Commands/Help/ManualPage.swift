@@ -1,8 +1,5 @@
 /// The manual page, made from the same source as the help texts.
 struct ManualPage {
-    /// Options that several commands share appear once, in sections of their own.
-    private static let shared = ["Connection", "Report", "Rules"]
-
     private let root: HelpDump.Command
     private let version: String
     private let date: String
@@ -23,7 +20,7 @@ struct ManualPage {
         text += ".SH DESCRIPTION\n" + droppingLeadingParagraphMacro(Roff.prose(root.discussion ?? ""))
         text += ".SH COMMANDS\n"
         for command in commands { text += section(command, path: "rcdoctor \(command.commandName)") }
-        for title in Self.shared { text += options(title, commands: commands) }
+        for title in HelpDump.sharedGroups { text += options(title, commands: commands) }
         return text + Self.closing
     }
 
@@ -36,9 +33,9 @@ struct ManualPage {
         let positional = arguments.filter(\.isPositional)
         var text = ".SS \"\(([Roff.escape(path)] + positional.map(placeholder)).joined(separator: " "))\"\n"
         text += Roff.filled(command.abstract ?? "") + "\n" + Roff.prose(command.discussion ?? "")
-        let own = arguments.filter { !Self.shared.contains($0.sectionTitle ?? "") }
+        let own = arguments.filter { !HelpDump.sharedGroups.contains($0.sectionTitle ?? "") }
         text += own.map(item).joined()
-        let groups = Self.shared.filter { title in arguments.contains { $0.sectionTitle == title } }
+        let groups = HelpDump.sharedGroups.filter { title in arguments.contains { $0.sectionTitle == title } }
         if !groups.isEmpty {
             let names = groups.map { "\($0.uppercased()) OPTIONS" }.joined(separator: ", ")
             text += ".PP\n" + Roff.filled("This command also accepts the options under \(names).") + "\n"
@@ -102,7 +99,7 @@ struct ManualPage {
         No problems were found, but the scan was incomplete.
         .TP
         \\fB3\\fR
-        A repair step failed or was refused.
+        A step failed or was refused.
         .TP
         \\fB64\\fR, \\fB66\\fR, \\fB69\\fR, \\fB70\\fR, \\fB77\\fR, \\fB130\\fR
         Invalid command line; unreadable input; no target reachable;

@@ -25,6 +25,7 @@ enum KeysRun {
             var collector = LiveCollector(access: access)
             if access.containers == nil { collector.lostNodes.lastScan = ScanStore.addresses }
             let sample = await collector.survey(seeds)
+            RecentClusters.record(seeds, nodes: sample.nodes)
             try ExaminationRun.requireAnswer(
                 sample.nodes,
                 hasResult: sample.nodes.contains(where: \.isExamined),

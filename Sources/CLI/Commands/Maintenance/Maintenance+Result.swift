@@ -11,6 +11,10 @@ extension Maintenance {
     /// What is printed once everything is as requested.
     func result(in examination: Examination, style: TerminalStyle) -> String {
         if case .password(let request) = self { return request.result(in: examination, style: style) }
+        if case .failover(let selection) = self { return Self.result(ofPromoting: selection.names, style: style) }
+        if case .failback(let nodes) = self {
+            return Self.result(ofPromoting: examination.diagnosis.labels[nodes], style: style)
+        }
         guard let selection = drainedNodes else {
             return style.localized(
                 "All servers are running and synced. The masters are spread over the hosts as evenly as possible.\n"
@@ -29,6 +33,10 @@ extension Maintenance {
             style.localized("The drain of \(style.language.names(selection.names)) is complete.\n")
         )
             + next.text(style, labels: examination.diagnosis.labels)
+    }
+
+    private static func result(ofPromoting names: [String], style: TerminalStyle) -> String {
+        TerminalText.clean(names.map { style.localized("\($0) is now a master.\n") }.joined())
     }
 }
 

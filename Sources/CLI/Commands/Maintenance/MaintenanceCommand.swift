@@ -14,14 +14,21 @@ protocol MaintenanceCommand: RepairCommand {
     var options: MaintenanceFlags { get }
     /// The positional arguments: the target, unless an option selects the cluster, and then the operands.
     var arguments: [String] { get }
-    /// The operands as a usage error shows them, such as `["NAME", "VALUE"]`; a last name that ends in `...` repeats.
+    /// The operands as a usage error shows them, such as `["NAME", "VALUE"]`; `NAME,...` is a list of nodes.
     static var operandNames: [String] { get }
 
-    /// The requested change; there is at least one operand for each of `operandNames`.
+    /// The requested change; there is one operand for each of `operandNames`.
     func maintenance(for operands: [String], in examination: Examination) async throws -> Maintenance
 }
 
 extension MaintenanceCommand {
+    static var exitStatusHelp: String {
+        """
+        Exit status: 0 done or nothing to do, 1 there is a plan, 3 the change was
+        refused or a step failed.
+        """
+    }
+
     var connection: ConnectionFlags { options.connection }
     var containerFlags: ContainerFlags { options.containerFlags }
     var hostFlags: HostFlags { options.hostFlags }
@@ -46,14 +53,18 @@ extension MaintenanceCommand {
 
     /// Separates the targets from the operands, and throws a usage error if either is missing.
     private func splitArguments() throws -> (targets: [String], operands: [String]) {
-        let required = try containerFlags.isGiven || !connection.endpoints([]).isEmpty ? 0 : 1
-        let available = arguments.count - Self.operandNames.count
-        guard available >= required else {
-            let usage = ["rcdoctor", Self.configuration.commandName ?? "", "HOST:PORT"] + Self.operandNames
-            throw CommandError(.usage, localized: "an argument is missing. Use: \(usage.joined(separator: " "))")
+        let hasHostOption = try !connection.endpoints([]).isEmpty
+        let targets = Array(arguments.dropLast(Self.operandNames.count))
+        let name = Self.configuration.commandName ?? ""
+        let usage = (["rcdoctor", name, "HOST:PORT"] + Self.operandNames).joined(separator: " ")
+        guard arguments.count >= Self.operandNames.count, !targets.isEmpty || hasHostOption || containerFlags.isGiven
+        else { throw CommandError(.usage, localized: "an argument is missing. Use: \(usage)") }
+        // In a list with spaces, all names but the last would be taken for targets.
+        let isPod = containerFlags.isGiven && targets.contains { Endpoint($0) == nil }
+        if Self.operandNames.last?.hasSuffix(",...") == true, isPod || targets.count > (hasHostOption ? 0 : 1) {
+            throw CommandError(.usage, localized: "there are too many arguments. Separate names with commas: \(usage)")
         }
-        let count = Self.operandNames.last?.hasSuffix("...") == true ? required : available
-        return (Array(arguments.prefix(count)), Array(arguments.dropFirst(count)))
+        return (targets, Array(arguments.dropFirst(targets.count)))
     }
 }
 

@@ -25,7 +25,7 @@ struct OkToStopCommand: ResultCommand {
             Sentinel quorum and min-replicas-to-write still hold, no data exists only
             on these nodes, and nothing is known to prevent their restart. If
             rcdoctor can't tell, the answer is no. The check is read-only. To move the
-            master roles away first, use rcdoctor fix --drain.
+            master roles away first, use rcdoctor drain.
 
             Exit status: 0 yes, 1 no, 64 a name matches no node,
             69 no target reachable, 77 wrong password.
@@ -71,7 +71,7 @@ struct OkToStopCommand: ResultCommand {
     func run() async throws {
         let count = try containerFlags.isGiven || !connection.endpoints([]).isEmpty ? 0 : 1
         let target = Array(targets.prefix(count))
-        let names = targets.dropFirst(count).flatMap(NodeSelection.names(in:))
+        let names = targets.dropFirst(count)
         guard !names.isEmpty else {
             throw CommandError(
                 .usage,
@@ -88,7 +88,7 @@ struct OkToStopCommand: ResultCommand {
         var poll = Poll(limit: wait)
         while true {
             let examination = try await poll.examine(seeds, with: scanner)
-            let selection = try await NodeSelection(arguments: names, in: examination)
+            let selection = try await NodeSelection(arguments: Array(names), in: examination)
             let check = try StopCheck(selection, willRestart: restartCheck, in: examination)
             if let reason = check.reasons.first,
                 await poll.waits(
@@ -143,14 +143,14 @@ struct OkToStopCommand: ResultCommand {
 
 extension NodeSelection {
     /// Splits a list at commas; empty names are kept, so that an unset shell variable is an error.
-    static func names(in argument: String) -> [String] {
+    private static func names(in argument: String) -> [String] {
         argument.components(separatedBy: ",").map { $0.trimmingCharacters(in: .whitespaces) }
     }
 
     /// Throws a usage error if a name matches no node.
     init(arguments: [String], in examination: Examination) async throws {
         do {
-            self = try await NodeSelection(arguments, in: examination)
+            self = try await NodeSelection(arguments.flatMap(Self.names(in:)), in: examination)
         } catch let error as PlanningError {
             throw CommandError(.usage, error.description)
         }

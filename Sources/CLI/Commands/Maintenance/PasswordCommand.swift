@@ -113,7 +113,10 @@ struct PasswordCommand: RepairCommand {
     }
 
     private func continueJournal() async throws {
-        let journal = try undo ? JournalFinder.journal(targets.first) : JournalFinder.journalToResume(targets.first)
+        let journal =
+            try undo
+            ? JournalFinder.journal(targets.first, for: confirmation)
+            : JournalFinder.journalToResume(targets.first, for: confirmation)
         guard case .password(let recorded)? = try JournalFinder.state(of: journal).plan.maintenance else {
             throw CommandError(.usage, "\(journal.path) does not record a password change. Use rcdoctor fix instead.")
         }
@@ -130,7 +133,7 @@ struct PasswordCommand: RepairCommand {
                 confirmation: confirmation,
                 passwordRequest: request
             )
-            return try await run.run(journal.path, on: [])
+            return try await run.run(journal, on: [])
         }
         var run = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)
         try await run.resume(journal, passwordRequest: request)

@@ -14,8 +14,7 @@ struct SpreadCommand: MaintenanceCommand {
             Replicas are promoted by coordinated failovers, and no slot is migrated. All
             nodes must be running and synced. To go back, use rcdoctor fix --undo.
 
-            Exit status: 0 done or nothing to do, 1 there is a plan, 3 the change was
-            refused or a step failed.
+            \(exitStatusHelp)
             """
     )
     static let operandNames: [String] = []

@@ -16,7 +16,10 @@ enum Suggestion {
         }
     }
 
-    private static let synonyms = ["check": "scan", "nodes": "status", "repair": "fix", "undo": "fix --undo"]
+    private static let synonyms = [
+        "check": "scan", "nodes": "status", "repair": "fix", "undo": "fix --undo", "switchover": "failover",
+        "promote": "failover", "options": "help options",
+    ]
 
     /// `rcdoctor HOST:PORT` and `rcdoctor -p 7000` mean `scan`, which changes nothing.
     static func beginsWithTarget(_ arguments: [String]) -> Bool {

@@ -93,6 +93,7 @@ struct WatchCommand: AsyncParsableCommand {
 
     private func watch() async throws {
         let clusters = try await watchedClusters()
+        for cluster in clusters { RecentClusters.record(cluster.seeds) }
         let book = try RuleBook(ruleFlags, language: languageFlags.language)
         let symptoms = try SymptomBook(ruleFlags)
         let histories = try noHistory ? nil : HistoryCommand.directory(create: true)

@@ -14,16 +14,16 @@ extension ClusterLockError: CustomStringConvertible {
     package var description: String {
         switch self {
         case .notRenewed(let error):
-            "the lock of this repair may have expired, and can't be renewed: \(error)"
+            "the lock of this run may have expired, and can't be renewed: \(error)"
         case .lost(let rival):
-            "the lock of this repair has expired, and process \(rival.processID) on \(rival.host) is repairing "
+            "the lock of this run has expired, and process \(rival.processID) on \(rival.host) is changing "
                 + "the cluster now. Try again when that process has finished"
         case .held(let holder, let expiry):
-            "another rcdoctor fix is running on this cluster: process \(holder.processID) on \(holder.host), "
+            "another rcdoctor is changing this cluster: process \(holder.processID) on \(holder.host), "
                 + "since \(holder.start.formatted(.iso8601)). Try again when it has finished. If that process is no "
                 + "longer running, its lock expires within \(expiry.components.seconds) s. Nothing was changed."
         case .denied(let node, let command, let reply):
-            "\(node) rejected \(command), which rcdoctor needs to prevent concurrent repairs: \(reply). Grant the "
+            "\(node) rejected \(command), which rcdoctor needs to prevent concurrent changes: \(reply). Grant the "
                 + "user +client|setname +client|list on that node. Nothing was changed."
         }
     }

@@ -8,6 +8,7 @@ package enum HandoverError: Error {
     case noLongerMaster(NodeName)
     case replicaLags(replica: NodeName, master: NodeName, timeout: Duration)
     case noPromotion(sentinel: NodeName)
+    case rival(NodeName, of: NodeName)
     case pauseLimitReached(Gate.Pause)
     case pauseNotRenewed(NodeName)
     case pauseEndedEarly(NodeName)
@@ -25,12 +26,14 @@ extension HandoverError: CustomStringConvertible {
             "\(replica) did not catch up with \(master) within \(Int(timeout.milliseconds)) ms"
         case .noPromotion(let sentinel):
             "Sentinel \(sentinel) did not promote any of the synced replicas"
+        case .rival(let rival, let replica):
+            "Sentinel could now promote \(rival) instead of \(replica). Compare their replica-priority"
         case .pauseLimitReached(let pause):
             "the write pause on \(pause.node) reached its limit of \(pause.limitText). " + Self.remedy(for: pause.node)
         case .pauseNotRenewed(let node):
             "the write pause on \(node) expired before it could be renewed. " + Self.remedy(for: node)
         case .pauseEndedEarly(let node):
-            "the write pause on \(node) may have ended early. Resume the repair to try again"
+            "the write pause on \(node) may have ended early. Resume the plan to try again"
         case .pauseExpiredDuringCommand(let node):
             "the command ran, but the write pause on \(node) expired before it finished. The latest writes to "
                 + "that node may be lost"
@@ -38,6 +41,6 @@ extension HandoverError: CustomStringConvertible {
     }
 
     private static func remedy(for node: NodeName) -> String {
-        "Stop the clients that write to \(node), then resume the repair"
+        "Stop the clients that write to \(node), then resume the plan"
     }
 }

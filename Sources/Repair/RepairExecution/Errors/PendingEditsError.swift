@@ -17,7 +17,7 @@ extension PendingEditsError: CustomStringConvertible {
         switch self {
         case .fileNotRead(let node, let action):
             "\(action.argv.shown) was not sent, because the file of \(node) can't be checked for pending edits. Run the "
-                + "command as the same user and with the same options as the repair, such as --ssh"
+                + "command as the same user and with the same options as the first run, such as --ssh"
         case .wouldBeErased(let objection):
             objection.description
         case .comparisonFailed(let node, let error):

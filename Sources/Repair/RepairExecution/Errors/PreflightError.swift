@@ -35,14 +35,14 @@ extension PreflightError: CustomStringConvertible {
         case .harmfulStep(let number, let journal, let command):
             return language.localized(
                 """
-                step \(number) of \(journal.path) made the cluster worse, so the repair can't be resumed. Create \
+                step \(number) of \(journal.path) made the cluster worse, so the plan can't be resumed. Create \
                 a new plan: \(command)
                 """
             )
         case .alreadyUndone(let journal, let command):
-            return language.localized("the repair in \(journal.path) was undone. Create a new plan: \(command)")
+            return language.localized("the plan in \(journal.path) was undone. Create a new plan: \(command)")
         case .alreadyFinished(let journal):
-            return language.localized("the repair in \(journal.path) was completed. There is nothing to resume.")
+            return language.localized("the plan in \(journal.path) was completed. There is nothing to resume.")
         case .slotOwnersChanged:
             return language.localized(
                 "the keys have moved to other masters. Run the command again. Nothing was changed."

@@ -25,7 +25,7 @@ extension UndoError: CustomStringConvertible {
         case .wouldLoseKeys(let node):
             "undoing this step would lose the keys on \(node)"
         case .settingChanged(let name, let command):
-            "\(name) has been changed since the repair. To restore the original value anyway, run "
+            "\(name) has been changed since the step ran. To restore the original value anyway, run "
                 + "\(command.shown)"
         case .mayLoseData(let verdict):
             "undoing this step is not safe. \(verdict.warning(in: .current))"

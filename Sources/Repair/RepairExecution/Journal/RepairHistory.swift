@@ -66,7 +66,7 @@ extension Journal {
     /// Nil for a journal without a plan and, with a warning, for one that can't be read.
     package var readableState: JournalState? {
         if let state = try? JournalState(self) { return state }
-        _ = withWarningOnFailure("an earlier repair can't be resumed or undone", do: entries)
+        _ = withWarningOnFailure("an earlier change can't be resumed or undone", do: entries)
         return nil
     }
 }

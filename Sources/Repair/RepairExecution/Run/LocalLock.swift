@@ -19,7 +19,7 @@ package struct LocalLock: ~Copyable {
             throw JournalError("cannot write the lock \(path): \(error). Nothing was changed.")
         }
         throw JournalError(
-            "another rcdoctor fix is running on this cluster (lock \(path)). Try again when it has finished. "
+            "another rcdoctor is changing this cluster (lock \(path)). Try again when it has finished. "
                 + "Nothing was changed."
         )
     }

@@ -1,4 +1,5 @@
 import ClusterModel
+import Nodes
 import Platform
 import RESP
 import RepairPlanning
@@ -26,6 +27,7 @@ struct SentinelHandover {
     private func handOver() async throws(RepairError) -> RESPValue {
         let query = RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
         let oldAddress = try await connections.send(query, to: sentinel)
+        if let choice = plan.choice { try await requireNoRival(to: choice) }
         let start = connections.clock.now
         do throws(RepairError) {
             try await pauseUntilCaughtUp()
@@ -58,6 +60,18 @@ struct SentinelHandover {
         return result
     }
 
+    private func requireNoRival(to choice: SentinelChoice) async throws(RepairError) {
+        var priorities: [NodeName: Int] = [:]
+        for node in choice.candidates {
+            let info = try await send(RESPCommand("INFO", "replication"), to: node)
+            priorities[node] = InfoText(info.string ?? "")["slave_priority"].flatMap { Int($0) }
+        }
+        let entries = try await send(RESPCommand("SENTINEL", "SLAVES", .text(group)), to: sentinel).array ?? []
+        if let rival = choice.rivals(among: entries.compactMap { SentinelEntry($0) }, priorities: priorities).first {
+            throw .handover(.rival(rival, of: choice.replica))
+        }
+    }
+
     private func pauseUntilCaughtUp() async throws(RepairError) {
         guard try await connections.holds(Condition(plan.master, kind: .isMaster)) else {
             throw .handover(.noLongerMaster(plan.master))
@@ -86,11 +100,12 @@ struct SentinelHandover {
         throw .handover(.noPromotion(sentinel: sentinel))
     }
 
-    /// Sends a command to the old master, and throws on an error reply.
+    /// Sends a command, by default to the old master, and throws on an error reply.
     @discardableResult
-    private func send(_ command: RESPCommand) async throws(RepairError) -> RESPValue {
-        let reply = try await connections.send(command, to: plan.master)
-        if let error = reply.error { throw .node(.rejected(plan.master, command: command.description, reply: error)) }
+    private func send(_ command: RESPCommand, to node: NodeName? = nil) async throws(RepairError) -> RESPValue {
+        let node = node ?? plan.master
+        let reply = try await connections.send(command, to: node)
+        if let error = reply.error { throw .node(.rejected(node, command: command.description, reply: error)) }
         return reply
     }
 

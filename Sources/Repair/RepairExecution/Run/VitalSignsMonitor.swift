@@ -108,7 +108,7 @@ actor VitalSignsMonitor {
                 if !expected.contains(.keys), now.hasUnverifiedKeys(since: before, merged: merged) {
                     Warnings.report(
                         "rcdoctor can't verify that no key was lost, because clients deleted an unknown number of "
-                            + "keys during the repair"
+                            + "keys while the plan ran"
                     )
                 }
                 await setBaseline(now)

@@ -59,6 +59,9 @@ package struct ConfirmationPolicy: Sendable {
         self.givenWord = givenWord
     }
 
+    /// Whether an option answers the prompt, so that nobody may read the plan before it runs.
+    package var skipsPrompt: Bool { assumesYes || givenWord != nil }
+
     /// The decision on an undo, or on an edit of files that endangers no data.
     package var routineDecision: Decision { assumesYes || givenWord == Self.plainWord ? .confirmed : .needsYes }
 

@@ -13,6 +13,8 @@ import RuleFormat
 struct HandoverPlanner {
     /// The functions of rules/dependencies.yaml whose failure on a replica would affect clients after its promotion.
     private static let neededByMasters: Set = ["commands", "disk", "address", "bus", "saved_passwords"]
+    /// The default of replica-priority.
+    private static let defaultPriority = 100
 
     let state: ServiceState
     /// Whether each old master is restarted with a newer version right after its handover.
@@ -56,13 +58,26 @@ struct HandoverPlanner {
                 throw PlanningError(refusal)
             }
             load[examination.host(of: successor), default: 0] += 1
-            if state.isCluster {
-                steps += clusterHandover(from: master, to: successor)
-            } else if let sentinel = state.copies.sentinels.first(where: { $0.master == master.name }) {
-                steps += try sentinelHandover(from: master, by: sentinel, avoiding: nodes)
-            } else {
-                steps += replicationHandover(from: master, to: successor)
+            steps += try handover(from: master, to: successor, avoiding: nodes)
+        }
+        return steps
+    }
+
+    /// The steps that promote these replicas; a node that is a master already needs none.
+    func promote(_ nodes: [NodeName]) throws(PlanningError) -> [RepairStep] {
+        var steps: [RepairStep] = []
+        for node in nodes where !state.masters.contains(node) {
+            if let failure = state.failure(of: node) { throw PlanningError(failure) }
+            let master = state.masters.compactMap(examination.member).first { replicas(of: $0).contains(node) }
+            guard let master, let replica = examination.member(node) else {
+                throw PlanningError(HandoverObstacle.notReplica(node))
             }
+            if let other = ([master.name] + replicas(of: master)).first(where: { $0 != node && nodes.contains($0) }) {
+                throw PlanningError(HandoverObstacle.sameShard(node, other))
+            }
+            if let obstacle = obstacle(toPromoting: node, over: master) { throw PlanningError(obstacle) }
+            let choice = try sentinelChoice(of: node, over: master)
+            steps += try handover(from: master, to: replica, requiring: choice)
         }
         return steps
     }
@@ -104,6 +119,40 @@ struct HandoverPlanner {
             voter = state.copies.sentinels.first { $0.master == master && entry(for: replica, at: $0) == nil }?.node
         }
         return voter.map { .unlistedReplica(replica, voter: $0) }
+    }
+
+    private func sentinel(of master: NodeSample) -> Copies.Sentinel? {
+        state.copies.sentinels.first { $0.master == master.name }
+    }
+
+    /// Returns nil if no Sentinel monitors the master, and throws if the Sentinel could promote another replica.
+    private func sentinelChoice(of replica: NodeName, over master: NodeSample) throws(PlanningError) -> SentinelChoice?
+    {
+        guard let sentinel = sentinel(of: master) else { return nil }
+        var priorities: [NodeName: Int] = [:]
+        var listedNames: [String: NodeName] = [:]
+        for node in sentinel.members + replicas(of: master) where node != master.name {
+            priorities[node] = examination.member(node)?.info?["slave_priority"].flatMap { Int($0) }
+            if let name = entry(for: node, at: sentinel)?.text("name") { listedNames[name] = node }
+        }
+        let choice = SentinelChoice(replica: replica, candidates: priorities.keys.sorted(), listedNames: listedNames)
+        let group = examination.member(sentinel.node)?.sentinel?.masters.first {
+            $0.line.text("name") == sentinel.group
+        }
+        let rivals = choice.rivals(among: group?.replicas ?? [], priorities: priorities)
+        if rivals.isEmpty { return choice }
+        let own = priorities[replica] ?? Self.defaultPriority
+        let preferred = rivals.filter { priorities[$0].map { $0 > 0 && $0 <= own } == true }
+        if preferred.isEmpty { throw PlanningError(HandoverObstacle.outdatedSentinel(sentinel.node, rivals: rivals)) }
+        // Unlike 0, a higher value keeps the rivals eligible. Exceeding the master's value permits the failback, too.
+        let ofMaster = master.config?["replica-priority"]?.text.flatMap { Int($0) } ?? Self.defaultPriority
+        let arguments = ["CONFIG", "SET", "replica-priority", "\(max(own, ofMaster).plus(Self.defaultPriority))"]
+        let text = language.localized("Raise the replica-priority of \(language.names(preferred)):")
+        var adviceGate = AdviceGate(AdviceFacts(examination))
+        let remedy = Instruction(text, actions: [.init(.run, arguments: arguments, on: preferred)])
+        throw PlanningError(
+            HandoverObstacle.rivals(preferred, of: replica, remedy: adviceGate.render([remedy], for: nil))
+        )
     }
 
     /// Nil unless the Sentinel considers the replica to be up.
@@ -205,6 +254,24 @@ struct HandoverPlanner {
 
     private func persistRole(of node: NodeName) -> RepairStep {
         step(on: node, title: language.localized("save the new role in the config file"), action: .rewriteConfig)
+    }
+
+    /// The steps for the topology of the master; without a `choice`, a Sentinel may promote another successor.
+    private func handover(
+        from master: NodeSample,
+        to successor: NodeSample,
+        avoiding drained: [NodeName] = [],
+        requiring choice: SentinelChoice? = nil
+    ) throws(PlanningError) -> [RepairStep] {
+        if state.isCluster { return clusterHandover(from: master, to: successor) }
+        guard let sentinel = sentinel(of: master) else { return replicationHandover(from: master, to: successor) }
+        var steps = try sentinelHandover(from: master, by: sentinel, avoiding: drained)
+        if let choice {
+            steps[0].title = language.localized("promote \(successor.name) in place of \(master.name)")
+            steps[0].parameters.handover?.choice = choice
+            steps[0].verification.checks.insert(Condition(successor.name, kind: .isMaster), at: 0)
+        }
+        return steps
     }
 
     private func clusterHandover(from master: NodeSample, to replica: NodeSample) -> [RepairStep] {

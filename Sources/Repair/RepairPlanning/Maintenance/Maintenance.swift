@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import Derivations
 import Diagnosis
 package import Examination
@@ -13,6 +13,10 @@ package enum Maintenance: Sendable, Hashable, Codable {
     case drainForUpgrade(NodeSelection)
     /// Distributes the masters of a cluster evenly over its hosts.
     case spread
+    /// Promotes these replicas in place of their masters.
+    case failover(NodeSelection)
+    /// Undoes a drain, a spread or a failover by promoting the former masters.
+    case failback([NodeName])
     /// Sets, rotates or retires a password.
     case password(PasswordRequest)
 
@@ -20,19 +24,35 @@ package enum Maintenance: Sendable, Hashable, Codable {
     package var drainedNodes: NodeSelection? {
         switch self {
         case .drain(let selection), .drainForUpgrade(let selection): selection
-        case .spread, .password: nil
+        default: nil
         }
     }
 
     /// The subcommand of rcdoctor that requests the change.
-    var subcommand: String { if case .password = self { "password" } else { "fix" } }
+    var subcommand: String {
+        switch self {
+        case .drain, .drainForUpgrade: "drain"
+        case .spread: "spread"
+        case .failover, .failback: "failover"
+        case .password: "password"
+        }
+    }
 
-    /// The options of that subcommand, not quoted.
+    /// Whether the subcommand takes a list of nodes, and therefore only one target.
+    var namesNodes: Bool {
+        switch self {
+        case .drain, .drainForUpgrade, .failover, .failback: true
+        default: false
+        }
+    }
+
+    /// The arguments that follow the targets, not quoted.
     var arguments: [String] {
         switch self {
-        case .drain(let selection): ["--drain", selection.names.joined(separator: ",")]
+        case .drain(let selection), .failover(let selection): [selection.names.joined(separator: ",")]
         case .drainForUpgrade(let selection): Self.drain(selection).arguments + ["--for-upgrade"]
-        case .spread: ["--spread"]
+        case .spread: []
+        case .failback(let nodes): [nodes.joined(separator: ",")]
         case .password(let request): request.arguments
         }
     }
@@ -43,7 +63,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
     package func plan(in examination: Examination) throws(PlanningError) -> RepairPlan {
         let plan =
             switch self {
-            case .drain, .drainForUpgrade, .spread: try handovers(in: examination)
+            case .drain, .drainForUpgrade, .spread, .failover, .failback: try handovers(in: examination)
             case .password(let request): try PasswordPlanner(request, in: examination).plan()
             }
         let gated = RepairPlanner.gated(plan, in: examination)
@@ -57,7 +77,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
     }
 
     private func handovers(in examination: Examination) throws(PlanningError) -> RepairPlan {
-        let origin = StepOrigin.request(self == .spread ? .spread : .drain)
+        let origin = StepOrigin.request(self == .spread ? .spread : drainedNodes == nil ? .failover : .drain)
         var planner = try HandoverPlanner(examination, origin: origin, finding: origin.label)
         if case .drainForUpgrade = self { planner.isForUpgrade = true }
         let state = planner.state
@@ -65,6 +85,10 @@ package enum Maintenance: Sendable, Hashable, Codable {
         var plan = RepairPlan(maintenance: self)
         if let selection = drainedNodes {
             plan.steps = try planner.drain(selection.nodes)
+        } else if case .failover(let selection) = self {
+            plan.steps = try planner.promote(selection.servers(in: examination))
+        } else if case .failback(let nodes) = self {
+            plan.steps = try planner.promote(nodes)
         } else {
             // A node that is still starting would get no master role.
             let muted = Set(examination.diagnosis.findings.filter(\.isMuted).flatMap(\.nodes))

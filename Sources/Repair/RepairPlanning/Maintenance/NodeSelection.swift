@@ -47,6 +47,15 @@ package struct NodeSelection: Sendable, Hashable, Codable {
         nodes = selected.sorted()
     }
 
+    /// The selected nodes without Sentinels; throws unless there is one for each name.
+    func servers(in examination: Examination) throws(PlanningError) -> [NodeName] {
+        let servers = nodes.filter { examination.member($0)?.isSentinel != true }
+        guard servers.count == Set(names).count else {
+            throw PlanningError(HandoverObstacle.unclearReplica(names: names, serverCount: servers.count))
+        }
+        return servers
+    }
+
     private struct Identity {
         var id = ""
         /// IP addresses, and the names of the pod and the host, in lower case.

@@ -66,7 +66,7 @@ extension Examination {
         let command = failure.command.split(separator: " ").prefix(6).joined(separator: " ")
         let summary = language.localized("The step \(command) failed on \(failure.node).")
         guard let cause = cause(of: failure) else {
-            let request = language.localized("Resolve the following error before you repeat the repair:")
+            let request = language.localized("Resolve the following error before you try again:")
             return NextStep(language.sentences([summary, request]) + "\n" + failure.reason)
         }
         let origin = language.localized("The probable cause is \(cause.rule.id) (\(cause.severity.rawValue)).")

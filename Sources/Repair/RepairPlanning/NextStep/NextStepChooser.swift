@@ -209,6 +209,12 @@ struct NextStepChooser {
 extension NextStep {
     /// The recommendation to run a plan.
     package init(applying plan: RepairPlan, command: String, in language: Language) {
+        if plan.maintenance != nil {
+            let warning = plan.risk == .destructive ? [language.localized("This change may lose data.")] : []
+            let request = language.localized("Apply the plan (you will be asked to confirm):")
+            self.init(language.sentences(warning + [request]), command: command)
+            return
+        }
         let text =
             plan.risk == .destructive
             ? language.localized(

@@ -34,6 +34,22 @@ package enum CommandWord: Sendable, Hashable, Codable {
         return .secret(node: node, name: name, shown: label)
     }
 
+    /// Returns the same word, labelled with its source if it is a password that is copied from a node's setting.
+    package func namingSource(as label: (NodeName) -> String) -> CommandWord {
+        func source(_ node: NodeName, setting: String) -> String {
+            if setting == SecretVault.givenPassword { return setting }
+            return "\(setting == "requirepass" ? "password" : setting) of \(label(node))"
+        }
+        if isFromFile { return self }
+        return switch self {
+        case .secret(let node, let name, let shown) where !shown.hasPrefix("old "):
+            .secret(node: node, name: name, shown: source(node, setting: name))
+        case .marked(let sign, let node, let name, let shown) where !shown.hasPrefix("old "):
+            .marked(sign, node: node, name: name, shown: source(node, setting: name))
+        default: self
+        }
+    }
+
     /// The argument to send; nil if the password is unknown, or if the value must first be read from a node.
     package func argument(_ vault: SecretVault) -> RESPCommand.Argument? {
         switch self {

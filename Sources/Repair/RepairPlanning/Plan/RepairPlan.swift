@@ -50,7 +50,7 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     }
 
     package var lost: DeclaredLoss?
-    /// Set for `--drain`, `--spread` and `rcdoctor password`; such a plan repairs nothing else.
+    /// Set for routine work, such as a drain; such a plan repairs nothing.
     package var maintenance: Maintenance?
     /// The one thing to do next; nil if nothing needs to be done, and with `--only` or `--gone`.
     package var next: NextStep?
@@ -75,7 +75,8 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     ///
     /// It names the targets, because the last scan may change in the meantime.
     package func command(for targets: [String], options: [String]) -> String {
-        var arguments = ["rcdoctor", maintenance?.subcommand ?? "fix"] + targets
+        var arguments = ["rcdoctor", maintenance?.subcommand ?? "fix"]
+        arguments += maintenance?.namesNodes == true ? Array(targets.prefix(1)) : targets
         arguments += selection.map { ["--only", $0.description] } ?? []
         arguments += maintenance?.arguments ?? []
         arguments += lost.map { ["--gone", $0.names.joined(separator: ",")] } ?? []
@@ -87,8 +88,10 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     ///
     /// - Parameter mode: `--resume` or `--undo`.
     package func command(_ mode: String, journal path: String, options: [String]) -> String {
-        var arguments = ["rcdoctor", maintenance?.subcommand ?? "fix", mode, path]
-        if case .password(let request) = maintenance { arguments += request.fileArguments }
+        var arguments = ["rcdoctor", "fix", mode, path]
+        if case .password(let request) = maintenance {
+            arguments = ["rcdoctor", "password", mode, path] + request.fileArguments
+        }
         return (arguments.map(ShellWord.quoted) + options).joined(separator: " ")
     }
 
@@ -159,7 +162,18 @@ extension RepairPlan {
     }
 
     /// Whether an undo is offered; after a recovery with `--gone`, the previous masters no longer exist.
-    package var canBeUndone: Bool { lost == nil && steps.contains { $0.undo != nil } }
+    package var canBeUndone: Bool {
+        if case .failback = maintenance { return false }
+        return isUndoneByFailback || lost == nil && steps.contains { $0.undo != nil }
+    }
+
+    /// Whether the undo is a new handover, with all checks of a plan, instead of the undo of each step.
+    package var isUndoneByFailback: Bool {
+        switch maintenance {
+        case .drain, .spread, .failover: true
+        default: false
+        }
+    }
 
     /// Removes the steps whose findings a later examination no longer has.
     package mutating func removeResolvedSteps(in examination: Examination) {

@@ -57,9 +57,11 @@ extension RepairStep {
         @EncodedAsMilliseconds package var catchUpTimeout: Duration
         /// The paths of the config files whose pending edits are put back after the failover, by server.
         package var editedFiles: [NodeName: String]?
+        /// Nil if any of the successors may be promoted.
+        package var choice: SentinelChoice?
 
         private enum CodingKeys: String, CodingKey {
-            case master, successors, editedFiles
+            case master, successors, editedFiles, choice
             case catchUpTimeout = "catchUpMilliseconds"
         }
     }

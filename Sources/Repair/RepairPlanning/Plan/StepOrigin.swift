@@ -1,10 +1,11 @@
 /// Why a step is in a plan.
 package enum StepOrigin: Sendable, Hashable {
-    /// A change that the operator has asked for; the raw value is the option.
+    /// A change that the operator has asked for; plans and journals store the raw value.
     package enum Request: String, Sendable {
         case replaceLostNodes = "--gone"
         case drain = "--drain"
         case spread = "--spread"
+        case failover
         case setPassword = "--new-password-file"
         case retirePassword = "--retire"
     }

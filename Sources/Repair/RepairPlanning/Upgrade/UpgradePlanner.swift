@@ -515,7 +515,7 @@ package struct UpgradePlanner {
         return true
     }
 
-    /// Adds a step that runs `fix --drain`, and waits for `ok-to-stop`.
+    /// Adds a step that runs `rcdoctor drain`, and waits for `ok-to-stop`.
     ///
     /// - Parameters:
     ///   - target: the node at which both commands begin their scan.
@@ -532,8 +532,8 @@ package struct UpgradePlanner {
         let checks = isInContainers ? [] : previousChecks + replicasAreComplete(of: master)
         let timeout = ["--wait", "\(Self.handoverTimeout.components.seconds)s"]
         let drain = shell.rcdoctor(
-            "fix",
-            arguments: targets + ["--drain", master.node.text, "--for-upgrade", "--apply", "--yes"] + timeout,
+            "drain",
+            arguments: targets + [master.node.text, "--for-upgrade", "--apply", "--yes"] + timeout,
             otherwise: "the failover from \(master.node) is not complete"
         )
         let canStop = shell.rcdoctor(
@@ -562,7 +562,7 @@ package struct UpgradePlanner {
         }
     }
 
-    /// Adds a plain SENTINEL FAILOVER for a version before 6.2, which `fix --drain` refuses because writes are lost.
+    /// Adds a plain SENTINEL FAILOVER for a version before 6.2, which `rcdoctor drain` refuses because writes are lost.
     private mutating func addUnpausedFailover(of master: UpgradeServer, by sentinel: Copies.Sentinel) {
         plan.notes.append(
             language.localized(

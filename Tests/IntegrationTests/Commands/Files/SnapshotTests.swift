@@ -21,7 +21,7 @@ extension RealClusters {
                 let plan = try await cluster.doctor("fix", cluster.names[0], password: password)
                 cluster.members.forEach { $0.kill() }
 
-                #expect(plan.output.contains("CONFIG SET masterauth <masterauth>"))
+                #expect(plan.output.contains("CONFIG SET masterauth <password of "))
                 // Only the end differs: it says how to carry the plan out.
                 let saved = try await cluster.doctor("fix", file).output.split(separator: "\n")
                 #expect(saved.dropLast() == plan.output.split(separator: "\n").dropLast(2))

@@ -12,6 +12,7 @@ extension RealClusters {
             "rcdoctor fix --restore BACKUP": "BACKUP can't be read", "rcdoctor history --diff 03:00..03:20": "history",
             "rcdoctor scan --kubernetes -n cache": "kubectl", "rcdoctor scan --docker shop": "ocker",
             "rcdoctor status --kubernetes -n cache": "kubectl",
+            "rcdoctor drain --kubernetes -n cache redis-2": "kubectl",
             // It needs root, and traffic on that port.
             "sudo rcdoctor pcap --interface eth0 --duration 30s --filter 'port 7000'": "lo",
             "rcdoctor pcap --filter 'host 10.0.0.15' incident.pcap": "filter",
@@ -54,6 +55,7 @@ extension RealClusters {
                     ("-h 10.0.0.11 -p 7000", "-h 127.0.0.1 -p \(ports[0])"),
                     // An earlier example has made a directory the last thing that was shown.
                     ("fix --plan-out", "fix \(node) --plan-out"), ("fix --gone", "fix \(node) --gone"),
+                    ("fix --apply", "fix \(node) --apply"), (" db2", " \(node)"),
                     ("status orders", "status lab --clusters clusters.yaml"),
                     (":9093", ":1"), ("kubectl logs redis-0", "cat redis.log"),
                     ("kubectl logs shop-7d9", "echo NOAUTH"),

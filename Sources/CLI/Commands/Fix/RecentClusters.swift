@@ -1,0 +1,79 @@
+import ClusterModel
+import Examination
+import Foundation
+import Localization
+import Nodes
+import Platform
+import RepairPlanning
+
+/// The clusters that the operator has examined recently, any of which a command without a target could mean.
+///
+/// Snapshots are not enough: `status` and a scan that can't connect save none.
+enum RecentClusters {
+    private struct Visit: Codable {
+        /// The first target of the command.
+        let name: String
+        /// The targets, addresses and node IDs; visits that share one of them were to the same cluster.
+        let identifiers: Set<String>
+        let time: Date
+    }
+
+    private static let windowHours = 24
+    private static var directory: URL? { StateDirectory.url()?.appending(path: "recent") }
+
+    /// Records that a command has examined, or has tried to examine, these addresses or paths.
+    static func record(_ targets: [some CustomStringConvertible], nodes: [NodeSample] = []) {
+        guard let directory, let name = targets.first?.description else { return }
+        let identifiers = targets.map(\.description) + nodes.map(\.name.text) + nodes.compactMap(\.id?.text)
+        let visit = Visit(name: name, identifiers: Set(identifiers), time: .now)
+        // Each target has a file of its own, so that concurrent commands lose no record.
+        let file = (name.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "").suffix(200)
+        // Without a writable state directory, no journal can be written either, so no change will run.
+        guard (try? StateDirectory.create(directory)) != nil else { return }
+        try? SafeFile.write(JSONEncoder().encode(visit), to: directory.path + "/\(file).json", mode: 0o600)
+    }
+
+    /// Throws a usage error if a change would run without a prompt, and another cluster was examined recently.
+    ///
+    /// - Parameters:
+    ///   - assumed: the cluster that the command has assumed; its members may be addresses or node IDs.
+    ///   - argument: what the operator has to add to the command to select that cluster.
+    static func requireNoOther(
+        than assumed: ClusterIdentity,
+        selectedBy argument: String,
+        for policy: ConfirmationPolicy
+    )
+        throws
+    {
+        guard policy.skipsPrompt else { return }
+        var own = Set(assumed.targets + assumed.members)
+        var others = visits()
+        while let index = others.firstIndex(where: { !$0.identifiers.isDisjoint(with: own) }) {
+            own.formUnion(others.remove(at: index).identifiers)
+        }
+        guard let other = others.max(by: { $0.time < $1.time }) else { return }
+        let name = assumed.targets.joined(separator: " ")
+        throw CommandError(
+            .usage,
+            localized:
+                """
+                more than one cluster was examined in the last \(windowHours) hours: \(name) and \(other.name). \
+                Specify which one to change. For the first, add \(argument) to the command. Nothing was changed.
+                """
+        )
+    }
+
+    /// Reads the recent visits, and deletes the older ones.
+    private static func visits() -> [Visit] {
+        guard let directory else { return [] }
+        return StateDirectory.stems(in: directory, suffix: ".json").compactMap { stem in
+            let path = directory.path + "/\(stem).json"
+            let visit = withWarningOnFailure("\(path) is ignored") {
+                try JSONDecoder().decode(Visit.self, from: Data(contentsOf: URL(fileURLWithPath: path)))
+            }
+            if let visit, Date.now.timeIntervalSince(visit.time) < Double(windowHours * 3600) { return visit }
+            _ = unlink(path)
+            return nil
+        }
+    }
+}

@@ -1,0 +1,40 @@
+import ArgumentParser
+import Examination
+import RepairPlanning
+
+struct DrainCommand: MaintenanceCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "drain",
+        abstract: "Move the master roles off nodes, hosts or pods.",
+        discussion: """
+              rcdoctor drain 10.0.0.11:7000 db2              dry run for a host
+              rcdoctor drain 10.0.0.11:7000 db2 --apply
+              rcdoctor drain --kubernetes -n cache redis-2   a pod
+
+            Each master fails over to a fully synced replica, so no acknowledged write is
+            lost. If one of the masters can't fail over, nothing is changed. Run
+            rcdoctor ok-to-stop before you stop a node. To go back, use rcdoctor fix --undo.
+
+            \(exitStatusHelp)
+            """
+    )
+    static let operandNames = ["NAME,..."]
+
+    @OptionGroup var options: MaintenanceFlags
+
+    @Flag(help: "Permit replicas of a newer version, because the masters are upgraded next.")
+    var forUpgrade = false
+
+    @Argument(
+        help: ArgumentHelp(
+            "Any node (omit if an option selects the cluster), followed by what to drain, separated by commas.",
+            valueName: "target name,..."
+        )
+    )
+    var arguments: [String] = []
+
+    func maintenance(for operands: [String], in examination: Examination) async throws -> Maintenance {
+        let selection = try await NodeSelection(arguments: operands, in: examination)
+        return forUpgrade ? .drainForUpgrade(selection) : .drain(selection)
+    }
+}

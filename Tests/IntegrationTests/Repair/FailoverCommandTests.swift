@@ -1,0 +1,107 @@
+import Foundation
+import RESP
+import Synchronization
+import TestSupport
+import Testing
+
+extension RealClusters {
+    @Suite struct FailoverCommandTests {
+        private static let applying = ["--wait", "1m", "--apply", "--yes"]
+
+        @Test("a failover and its undo lose no acknowledged write", arguments: [nil, 0, 3])
+        func underLoad(sentinels: Int?) async throws {
+            try await TestCluster.withDaemons(
+                nodes: sentinels == nil ? 6 : 3,
+                topology: sentinels.map { .replication(sentinels: $0) } ?? .cluster,
+                settings: { $0 == 1 ? ["replica-priority 200"] : [] }
+            ) { group in
+                let replica = try #require(try group.members.last { try $0.info("master_port") == "\(group[0].port)" })
+                let writer = AllTypesWriter(group)
+                let undo = try await writer.writing {
+                    let plan = try await group.doctor("failover", group[0].name, replica.name, "--wait", "1m")
+                    try #require(plan.exit == 1, "\(plan.text)")
+                    #expect(try replica.info("role") == "slave")
+                    let command = try #require(plan.output.split(separator: "\n").last)
+                    let run = try await group.shell("\(command) --yes --wait 1m")
+                    try #require(run.exit == 0, "\(run.text)")
+                    #expect(try replica.info("role") == "master")
+                    #expect(run.output.contains("rcdoctor fix --undo"))
+                    #expect(!(plan.text + run.text).contains("repair"))
+                    return try await group.doctor("fix", "--undo", "--yes", "--wait", "1m")
+                }
+                try #require(undo.exit == 0, "\(undo.text)")
+                #expect(!undo.text.contains("repair"))
+                #expect(try group[0].info("role") == "master")
+                #expect(try replica.info("role") == "slave")
+                #expect(writer.acknowledged.withLock(\.count) > 0)
+                try await wait(for: "all writes on all nodes") { try writer.lost().isEmpty }
+                let again = try await group.doctor("fix", "--undo", "--yes")
+                #expect(again.output.hasPrefix("Nothing to undo"), "\(again.text)")
+            }
+        }
+
+        @Test("a failover is refused while Sentinel could choose another replica, and the printed command permits it")
+        func rival() async throws {
+            try await TestCluster.withDaemons(nodes: 3, topology: .replication(sentinels: 3)) { group in
+                let failover = ["failover", group.sentinels[0].name, group[2].name]
+                let writer = AllTypesWriter(group)
+                let run = try await writer.writing {
+                    let refused = try await group.doctor(failover + ["--apply", "--yes"])
+                    #expect(refused.exit == 3)
+                    #expect(refused.errors.contains("Sentinel could promote \(group[1].name)"))
+                    #expect(try group[0].info("role") == "master")
+                    let remedy = try #require(refused.errors.split(separator: "\n").first { $0.contains("CONFIG SET") })
+                    #expect(try await group.shell(String(remedy)).exit == 0)
+                    return try await group.doctor(failover + Self.applying)
+                }
+                try #require(run.exit == 0, "\(run.text)")
+                #expect(try group[2].info("role") == "master")
+                try await wait(for: "all writes on all nodes") { try writer.lost().isEmpty }
+            }
+        }
+
+        @Test("the priorities are checked again right before SENTINEL FAILOVER")
+        func lateRival() async throws {
+            try await TestCluster.withDaemons(
+                nodes: 3,
+                topology: .replication(sentinels: 3),
+                settings: { $0 == 1 ? ["replica-priority 0"] : [] }
+            ) { group in
+                // The third line of the journal precedes the command, and a resumed plan is not planned again.
+                _ = try await group.doctor(
+                    ["failover", group[0].name, group[2].name] + Self.applying,
+                    environment: ["RCDOCTOR_TEST_DIE_AFTER": "3"]
+                )
+                try group[1].execute("CONFIG", "SET", "replica-priority", "1")
+                let run = try await group.doctor("fix", "--resume", "--yes")
+                #expect(run.exit == 3)
+                #expect(run.output.contains("could now promote \(group[1].name)"), "\(run.text)")
+                try group[0].execute("SET", "key", "value")
+            }
+        }
+
+        @Test("a master needs no failover, and a host with several servers is ambiguous", .tags(.quick))
+        func names() async throws {
+            try await TestCluster.withDaemons(nodes: 3) { group in
+                let master = try await group.doctor("failover", group[0].name, group[0].name)
+                #expect(master.exit == 0, "\(master.text)")
+                let host = try await group.doctor("failover", group[0].name, "127.0.0.1")
+                #expect(host.errors.contains("matches 3 servers"))
+                let both = try await group.doctor("failover", group[0].name, "\(group[1].name),\(group[2].name)")
+                #expect(both.errors.contains("same shard"))
+            }
+        }
+
+        @Test("drain and spread are commands, and a drain can be undone outside of a cluster")
+        func drain() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                let drain = try await group.doctor(["drain", group[0].name, group[0].name] + Self.applying)
+                #expect(try group[0].info("role") == "slave", "\(drain.text)")
+                let spread = try await group.doctor(["spread", group[0].name] + Self.applying)
+                #expect(spread.exit == 0, "\(spread.text)")
+                let undo = try await group.doctor("fix", "--undo", "--confirm", "yes")
+                #expect(try group[0].info("role") == "master", "\(undo.text)")
+            }
+        }
+    }
+}

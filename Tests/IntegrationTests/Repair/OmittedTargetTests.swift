@@ -1,0 +1,48 @@
+import Foundation
+import RESP
+import TestSupport
+import Testing
+
+extension RealClusters {
+    /// `fix` without a target or a journal.
+    @Suite struct OmittedTargetTests {
+        @Test("a change without a prompt needs a target once a second cluster has been examined", .tags(.quick))
+        func secondCluster() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                try await group[1].lockOut()
+                _ = try await group.doctor("scan", group[1].name)
+                _ = try await group.doctor("status", "localhost:\(group[0].port)")
+                let fix = try await group.doctor("fix", "--apply", "--yes")
+                try #require(fix.exit == 0, "\(fix.text)")
+                #expect(fix.output.contains("CONFIG SET masterauth <password of "))
+                #expect(!fix.output.contains("has masterauth set to"))
+
+                try await TestCluster.withDaemons(nodes: 1) { other in
+                    let status = try await group.doctor("status", other[0].name)
+                    try #require(status.exit == 0, "\(status.text)")
+                }
+                for command in [
+                    "fix --apply --yes", "fix --apply --confirm yes", "fix --undo --yes", "fix --resume --yes",
+                    "password --undo --yes --new-password-file new",
+                ] {
+                    let run = try await group.doctor(command.components(separatedBy: " "))
+                    #expect(run.exit == 64, "\(command)")
+                    #expect(run.errors.contains("more than one cluster"), "\(command)")
+                }
+                #expect(try await group.doctor("fix").exit == 0)
+                #expect(try await group.apply().exit == 0)
+            }
+        }
+
+        @Test("after a refused connection, fix names the missing option instead of itself", .tags(.quick))
+        func refusedConnection() async throws {
+            try await TestCluster.withDaemons(nodes: 1) { group in
+                let address = "127.0.0.1:\(try Ports.claim())"
+                #expect(try await group.doctor("scan", address).errors.contains("rcdoctor fix"))
+                let fix = try await group.doctor("fix", address)
+                #expect(fix.errors.contains("--server-config"))
+                #expect(!fix.errors.contains("rcdoctor fix"))
+            }
+        }
+    }
+}
