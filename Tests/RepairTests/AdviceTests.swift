@@ -71,6 +71,13 @@ extension AdviceGate {
         #expect(advice.text.contains("SENTINEL SET main auth-pass") == requiresPassword)
     }
 
+    @Test("advice does not persist appendonly while the first AOF is being written")
+    func firstAOF() throws {
+        let advice = try render("[{ text: t, set: appendonly yes }]")
+        #expect(advice.flatMap(\.commands) == ["\(client) CONFIG SET appendonly yes"])
+        #expect(advice.text.contains("Run CONFIG REWRITE only after"))
+    }
+
     @Test("a step is left out if its condition fails, or if any command of its sequence lacks a value")
     func selection() throws {
         let yaml = """

@@ -49,7 +49,7 @@ package struct ConnectionArguments: Sendable {
     package func options(for subcommand: String) -> [String] {
         switch subcommand {
         case "scan", "fix", "why", "watch", "upgrade", "ok-to-stop", "password", "mcp": allOptions
-        case "drain", "spread", "failover": allOptions
+        case "drain", "spread", "failover", "set": allOptions
         case "keys", "status": nodeOptions
         default: []
         }

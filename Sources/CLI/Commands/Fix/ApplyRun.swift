@@ -152,6 +152,9 @@ struct ApplyRun {
         let seeds = state.targets.compactMap { Endpoint($0) }
         scanner.lost = state.plan.lost.map { Set($0.addresses) }
         if passwordRequest != nil { scanner.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
+        if case .set = state.plan.maintenance {
+            scanner.knownMembers = Set(state.plan.steps.compactMap(\.node.endpoint))
+        }
         let examination = try await scanner.examine(seeds)
         let resumption = try Resumption(of: journal, state: state, passwordRequest: passwordRequest, in: examination)
         scanner.access.learnPasswords(from: examination, for: state.plan)

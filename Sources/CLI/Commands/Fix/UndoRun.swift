@@ -41,12 +41,14 @@ struct UndoRun {
         if passwordRequest != nil { examining.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
         var examination = try await examining.rescan(seeds)
         try undo.requireSafe(in: examination, hasNamedNodes: !named.isEmpty, passwordRequest: passwordRequest)
+        let warnings = try RepairSession.refusing { try undo.checkSettings(in: examination) }
         if let passwordRequest, let old = passwordRequest.oldPassword(in: examination) {
             examining.access.addOldPassword(old, of: passwordRequest.user)
             examination = try await examining.rescan(seeds)
         }
 
         Output.result(Self.title(journal))
+        for warning in warnings { Output.result(Self.language.localized("Warning: \(warning).\n\n")) }
         let labels = examination.diagnosis.labels
         if !confirmation.assumesYes {
             for step in undo.steps {

@@ -11,6 +11,7 @@ extension Maintenance {
     /// What is printed once everything is as requested.
     func result(in examination: Examination, style: TerminalStyle) -> String {
         if case .password(let request) = self { return request.result(in: examination, style: style) }
+        if case .set(let request) = self { return request.result(in: examination, style: style) }
         if case .failover(let selection) = self { return Self.result(ofPromoting: selection.names, style: style) }
         if case .failback(let nodes) = self {
             return Self.result(ofPromoting: examination.diagnosis.labels[nodes], style: style)
@@ -37,6 +38,22 @@ extension Maintenance {
 
     private static func result(ofPromoting names: [String], style: TerminalStyle) -> String {
         TerminalText.clean(names.map { style.localized("\($0) is now a master.\n") }.joined())
+    }
+}
+
+extension SettingRequest {
+    fileprivate func result(in examination: Examination, style: TerminalStyle) -> String {
+        let setting = arguments.map(ShellWord.quoted).joined(separator: " ")
+        let text =
+            isInEffect(in: examination)
+            ? style.localized("All servers run with \(setting).")
+            : style.localized(
+                """
+                The steps are done, but rcdoctor can't confirm that all servers still run with \(setting). Run the \
+                command again.
+                """
+            )
+        return TerminalText.paragraph(text, indent: 0, width: style.width)
     }
 }
 

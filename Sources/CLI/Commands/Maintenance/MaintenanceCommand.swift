@@ -16,6 +16,11 @@ protocol MaintenanceCommand: RepairCommand {
     var arguments: [String] { get }
     /// The operands as a usage error shows them, such as `["NAME", "VALUE"]`; `NAME,...` is a list of nodes.
     static var operandNames: [String] { get }
+    /// Whether the members of earlier scans are examined too; outside a cluster, no server lists a stopped replica.
+    static var needsEveryMember: Bool { get }
+
+    /// Throws a usage error for operands that are wrong for any cluster.
+    func validate(operands: [String]) throws
 
     /// The requested change; there is one operand for each of `operandNames`.
     func maintenance(for operands: [String], in examination: Examination) async throws -> Maintenance
@@ -38,11 +43,17 @@ extension MaintenanceCommand {
     var apply: Bool { options.apply }
     var isPlainDryRun: Bool { !apply && options.planOut == nil }
 
+    static var needsEveryMember: Bool { false }
+
+    func validate(operands: [String]) {}
+
     func run() async throws {
         let (targets, operands) = try splitArguments()
+        try validate(operands: operands)
         let book = try RuleBook(ruleFlags, language: options.planOut == nil ? flags.languageFlags.language : .english)
-        let scanner = ExaminationRun(access: try await access(targets), book: book, examinesHost: host)
+        var scanner = ExaminationRun(access: try await access(targets), book: book, examinesHost: host)
         let seeds = try namedSeeds(targets, access: scanner.access) ?? []
+        if Self.needsEveryMember { scanner.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
         var poll = Poll(limit: options.wait)
         let (plan, examination) = try await poll.plan(seeds, with: scanner) {
             try await maintenance(for: operands, in: $0)

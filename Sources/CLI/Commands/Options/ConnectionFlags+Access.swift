@@ -104,10 +104,11 @@ extension ConnectionFlags {
             )
         }
         for entry in nodePassword {
-            let (node, password) = try Self.password(entry, option: "--node-password", key: "HOST:PORT") {
-                Endpoint($0)
+            let (nodes, password) = try Self.password(entry, option: "--node-password", key: "HOST:PORT") { list in
+                let nodes = list.split(separator: ",", omittingEmptySubsequences: false).map { Endpoint($0) }
+                return nodes.contains(nil) ? nil : nodes.compactMap(\.self)
             }
-            access.nodePasswords[node] = password
+            for node in nodes { access.nodePasswords[node] = password }
         }
         for entry in replicationPassword {
             let (user, password) = try Self.password(entry, option: "--replication-password", key: "USER") {
@@ -154,10 +155,23 @@ extension ConnectionFlags {
             arguments.options.append("--askpass")
         }
         arguments.ownOptions =
-            map.flatMap { option("--map", value: $0) } + nodePassword.flatMap { option("--node-password", value: $0) }
+            map.flatMap { option("--map", value: $0) }
+            + nodePasswordsByFile.flatMap { option("--node-password", value: $0) }
         arguments.ownOptions += replicationPassword.flatMap { option("--replication-password", value: $0) }
         arguments.routes = access.routes
         return arguments
+    }
+
+    /// The values of `--node-password` as `NODE,NODE=FILE`, one for each file; the last file of a node counts.
+    private var nodePasswordsByFile: [String] {
+        let pairs = nodePassword.flatMap { entry in
+            let nodes = entry.prefix { $0 != "=" }
+            return nodes.split(separator: ",").map { (node: $0, file: entry.dropFirst(nodes.count + 1)) }
+        }
+        let files = Dictionary(pairs) { _, last in last }
+        return pairs.filter { files[$0.node] == $0.file }.grouped { $0.file }.map { group in
+            "\(group.map(\.node).withoutDuplicates.joined(separator: ","))=\(group[0].file)"
+        }
     }
 
     private func warnAboutVisiblePassword() {

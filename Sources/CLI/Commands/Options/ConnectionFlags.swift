@@ -56,7 +56,7 @@ struct ConnectionFlags: ParsableArguments {
 
     @Option(
         parsing: .singleValue,
-        help: ArgumentHelp("Password of one node, read from a file. Repeatable.", valueName: "host:port=file")
+        help: ArgumentHelp("Password of these nodes, read from a file. Repeatable.", valueName: "node,…=file")
     )
     var nodePassword: [String] = []
 

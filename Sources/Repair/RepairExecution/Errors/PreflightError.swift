@@ -12,7 +12,7 @@ package enum PreflightError: Error {
     case alreadyUndone(Journal, planCommand: String)
     case alreadyFinished(Journal)
     case slotOwnersChanged
-    case passwordChange(PlanningError)
+    case refusedChange(PlanningError)
 }
 
 extension PreflightError: CustomStringConvertible {
@@ -47,7 +47,7 @@ extension PreflightError: CustomStringConvertible {
             return language.localized(
                 "the keys have moved to other masters. Run the command again. Nothing was changed."
             )
-        case .passwordChange(let error):
+        case .refusedChange(let error):
             return language.localized("\(error) Nothing was changed.")
         }
     }

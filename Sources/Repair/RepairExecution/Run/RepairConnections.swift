@@ -273,14 +273,23 @@ actor RepairConnections {
 
     /// Waits until the condition holds, up to a timeout.
     ///
-    /// Failed queries count as "not yet".
+    /// Failed queries count as "not yet". The time of an AOF rewrite, which depends on the dataset, does not count.
     func wait(for condition: Condition, within: Duration) async -> Bool {
-        let deadline = clock.now + within
+        var deadline = clock.now + within
         while true {
             if (try? await holds(condition)) == true { return true }
+            if await isProgressing(towards: condition) { deadline = clock.now + within }
             guard clock.now < deadline, !Task.isCancelled else { return false }
             await clock.wait(for: .milliseconds(100))
         }
+    }
+
+    private func isProgressing(towards condition: Condition) async -> Bool {
+        guard condition.kind == .aofWritten, let text = try? await send(condition.query, to: condition.node).string
+        else { return false }
+        let info = InfoText(text)
+        // A server retries a failed first rewrite forever.
+        return info.isRewritingAOF && info["aof_last_bgrewrite_status"] == "ok"
     }
 
     /// The databases in which a node holds keys.

@@ -10,6 +10,8 @@ package struct RepairUndo: Sendable {
     package let cluster: ClusterIdentity
     package let steps: [UndoStep]
     private let journal: Journal
+    /// Whether the journal is that of `rcdoctor set`.
+    private let isSettingChange: Bool
     /// The entries that earlier runs have reverted on each node, and that a rewrite of its file may change.
     private let reverted: [NodeName: [ConfigEntry]]
 
@@ -46,7 +48,10 @@ package struct RepairUndo: Sendable {
                 let step = number > 0 && number <= planned.count ? planned[number - 1] : nil
                 return UndoStep(entry, isCertain: done.contains(number), of: step)
             }
-        steps = ordered.sorted {
+        isSettingChange = planned.first?.origin == .request(.set)
+        // Each server is saved before the next one changes, so that a failure leaves no other server unsaved.
+        let arranged = isSettingChange ? ordered.grouped { $0.nodes }.flatMap(\.self) : ordered
+        steps = arranged.sorted {
             let leftStage = $0.planned?.ordering.passwordStage ?? 0
             let rightStage = $1.planned?.ordering.passwordStage ?? 0
             return leftStage > rightStage
@@ -72,8 +77,15 @@ package struct RepairUndo: Sendable {
             try passwordRequest.requireSamePassword(asIn: executedSteps, in: examination)
             try passwordRequest.requireSafeUndo(of: steps.compactMap(\.planned), in: examination)
         } catch {
-            throw .passwordChange(error)
+            throw .refusedChange(error)
         }
+    }
+
+    /// Checks the values that the undo of `rcdoctor set` restores, and returns the warnings about them.
+    ///
+    /// The undo of a repair is not checked in this way, because it is expected to bring a fault back.
+    package func checkSettings(in examination: Examination) throws(PlanningError) -> [String] {
+        isSettingChange ? try SettingRequest.checkUndo(of: steps.compactMap(\.planned), in: examination) : []
     }
 
     /// What the operator confirms by undoing the repair.
@@ -119,7 +131,7 @@ package struct RepairUndo: Sendable {
                 // Steps that need a person are reported and skipped; any other failure stops the undo, as in a repair.
                 if !step.needsOldPassword, !step.action.rewritesFile { break }
                 // A stage must be saved before the next one is undone.
-                if step.planned?.ordering.passwordStage != nil { break }
+                if step.planned?.ordering.passwordStage != nil || isSettingChange { break }
                 continue
             }
             var entry = journal.entry(.undone)
@@ -221,8 +233,9 @@ package struct UndoStep: Sendable {
             throw .undo(.wouldLoseKeys(node))
         }
         for node in nodes {
-            // Servers reformat values of several words, so only single words are compared.
-            if case .set(let name, .text(let value))? = original, let old = argv.last, !value.contains(" "),
+            // Servers reformat values of several words, and only `set` plans them in that form.
+            if case .set(let name, .text(let value))? = original, let old = argv.last,
+                !value.contains(" ") || planned?.origin == .request(.set),
                 try await !connections.holds(Condition(node, kind: .config(name: name, oneOf: [.text(value), old])))
             {
                 throw .undo(.settingChanged(name: name, command: argv))
@@ -253,6 +266,11 @@ package struct UndoStep: Sendable {
             // A restart may have removed an unsaved password already.
             if case .marked("<", _, _, _)? = argv.last, error.kind == .noSuchPassword { continue }
             throw .node(.errorReply(node, reply: error))
+        }
+        let timeout = Duration.seconds(10)
+        for condition in nodes.compactMap(action.completion)
+        where await !connections.wait(for: condition, within: timeout) {
+            throw .check(Task.isCancelled ? .interrupted(condition) : .timedOut(condition, timeout: timeout))
         }
     }
 }

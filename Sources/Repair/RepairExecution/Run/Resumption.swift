@@ -21,7 +21,7 @@ package struct Resumption: Sendable {
         self.examination = examination
         guard let passwordRequest else {
             try state.cluster.requireMatch(in: examination, for: journal.path)
-            replacement = nil
+            replacement = try Self.replannedSettingChange(state.plan, in: examination)
             return
         }
         let executedSteps = try RepairUndo(journal).executedSteps
@@ -30,7 +30,19 @@ package struct Resumption: Sendable {
             try passwordRequest.requireSamePassword(asIn: executedSteps, in: examination)
             replacement = try Maintenance.password(passwordRequest).plan(in: examination)
         } catch {
-            throw PreflightError.passwordChange(error)
+            throw PreflightError.refusedChange(error)
+        }
+    }
+
+    /// A new plan for `rcdoctor set`, whose unsaved steps a restart may have undone; nil for other plans.
+    private static func replannedSettingChange(_ plan: RepairPlan, in examination: Examination) throws(PreflightError)
+        -> RepairPlan?
+    {
+        guard case .set = plan.maintenance else { return nil }
+        do {
+            return try plan.maintenance?.plan(in: examination)
+        } catch {
+            throw .refusedChange(error)
         }
     }
 

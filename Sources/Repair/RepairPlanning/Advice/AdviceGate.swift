@@ -16,6 +16,7 @@ struct AdviceGate {
     /// Assumes that the promotions in earlier advice have been executed.
     var gate: Gate
     let facts: AdviceFacts
+    private lazy var setCommand = SetCommandAdvice(facts: facts)
     private lazy var files = ConfigEdits(facts.examination.store, language: facts.language)
 
     init(_ facts: AdviceFacts, gate: Gate? = nil) {
@@ -28,11 +29,12 @@ struct AdviceGate {
     mutating func render(_ advice: [Instruction], for finding: Finding?) -> [Instruction] {
         guard !advice.isEmpty else { return [] }
         return advice.reduce(into: warnings(finding).map { Instruction($0) }) { steps, instruction in
-            steps.append(render(instruction, followsDanger: steps.contains { $0.risk == .destructive }))
+            steps.append(render(instruction, for: finding, followsDanger: steps.contains { $0.risk == .destructive }))
         }
     }
 
-    private mutating func render(_ instruction: Instruction, followsDanger: Bool) -> Instruction {
+    private mutating func render(_ instruction: Instruction, for finding: Finding?, followsDanger: Bool) -> Instruction
+    {
         var instruction = instruction
         if facts.examination.kind == .files { instruction.actions = instruction.actions.flatMap(\.asSentinelConfig) }
         var result = instruction
@@ -60,7 +62,11 @@ struct AdviceGate {
         }
         var renderer = CommandRenderer(facts: facts)
         let actions = restoringSentinelOptions(instruction.actions, notes: &result.notes)
-        renderer.write(persisting(actions, notes: &result.notes))
+        if let settings = setCommand.operands(replacing: actions, of: finding) {
+            renderer.writeSetCommands(for: settings)
+        } else {
+            renderer.write(persisting(actions, notes: &result.notes))
+        }
         let isWithheld = result.risk == .destructive || renderer.isIncomplete || instruction.isOptional
         if instruction.isOptional, result.risk != .destructive, !renderer.commands.isEmpty {
             result.notes.append(facts.language.localized("Uncomment the command only if this applies to you."))
@@ -108,6 +114,7 @@ struct AdviceGate {
             let nodes = actions.filter { $0.kind == .set }.flatMap(\.nodes).withoutDuplicates
             actions.insert(Instruction.Action(.run, arguments: ["CONFIG", "REWRITE"], on: nodes), at: last + 1)
         }
+        let enablesAOF = actions.contains { $0.serverAction?.enablesAOF == true }
         let entries = actions.compactMap(\.serverAction).flatMap(\.changedEntries)
         return actions.compactMap { action in
             var action = action
@@ -127,7 +134,17 @@ struct AdviceGate {
                 notes.append(objection.text(in: facts.language))
                 return false
             }
-            return action.nodes.isEmpty ? nil : action
+            guard !action.nodes.isEmpty else { return nil }
+            guard enablesAOF else { return action }
+            notes.append(
+                facts.language.localized(
+                    """
+                    Run CONFIG REWRITE only after INFO persistence shows that the AOF rewrite has succeeded. Otherwise \
+                    a crash starts the server empty.
+                    """
+                )
+            )
+            return nil
         }
     }
 

@@ -40,13 +40,27 @@ struct CommandRenderer {
         }
         let names = variables.withoutDuplicates
         guard !names.isEmpty, !commands.isEmpty else { return }
-        notes.append(language.localized("The command reads \(language.names(names)) from your shell."))
+        noteVariables(names)
         // Half of a sequence can do harm, such as SENTINEL REMOVE without the SENTINEL MONITOR that follows.
         guard actions.count(where: { !$0.changesNothing && $0.serverAction?.rewritesFile != true }) > 1 else { return }
         commands = commands.map { command in
             let missing = names.map(ShellLine.variable).filter { !command.contains($0) }
             return missing.isEmpty || command.hasPrefix("#") ? command : ": \(ShellLine.joining(missing)) && \(command)"
         }
+    }
+
+    /// Writes `rcdoctor set` for each pair of a name and a value.
+    mutating func writeSetCommands(for settings: [[String]]) {
+        for operands in settings {
+            let arguments = ShellLine.joining(facts.examination.targets + operands + ["--apply"])
+            commands.append(connection.command("set", arguments: [arguments] + connection.scopeOptions))
+        }
+        let names = settings.joined().flatMap(ShellLine.variables).withoutDuplicates
+        if !names.isEmpty { noteVariables(names) }
+    }
+
+    private mutating func noteVariables(_ names: [String]) {
+        notes.append(language.localized("The command reads \(language.names(names)) from your shell."))
     }
 
     /// Where a placeholder that is pasted by mistake does no harm, its bare name reads better than a variable.

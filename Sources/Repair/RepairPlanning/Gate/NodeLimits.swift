@@ -26,7 +26,8 @@ package struct NodeLimits: Sendable {
     private var dataset = 0
     private var limit = 0
     private(set) var showsLimit = false
-    private var evicts = false
+    private var policy = "noeviction"
+    private var evicts: Bool { policy != "noeviction" }
     private var backlog = 0
 
     package init(_ info: InfoText, view: ClusterNodes?, cluster: ClusterInfo? = nil) {
@@ -46,7 +47,7 @@ package struct NodeLimits: Sendable {
         dataset = info.integer("used_memory_dataset") ?? used
         limit = info.integer("maxmemory") ?? 0
         showsLimit = info["maxmemory"] != nil
-        evicts = info["maxmemory_policy"].map { $0 != "noeviction" } ?? false
+        policy = info["maxmemory_policy"] ?? "noeviction"
         backlog = info.integer("repl_backlog_size") ?? 0
         guard let view, let own = view.myself else { return }
         id = own.id
@@ -64,7 +65,7 @@ package struct NodeLimits: Sendable {
 
     mutating func set(_ name: String, to value: String) {
         if name == "maxmemory" { limit = SettingText.bytes(value) ?? limit }
-        if name == "maxmemory-policy" { evicts = value != "noeviction" }
+        if name == "maxmemory-policy" { policy = value }
     }
 
     mutating func giveUp(_ moved: SlotSet) {
@@ -122,13 +123,21 @@ package struct NodeLimits: Sendable {
         }
         var changed = self
         changed.set(setting, to: value)
-        let isTighter = changed.evicts != evicts || limit == 0 || changed.limit < limit
-        if isTighter, setting == "maxmemory", !evicts, changed.limit > 0, used > changed.limit {
+        let exposesMoreKeys = policy.hasPrefix("volatile") && changed.policy.hasPrefix("allkeys")
+        let isTighter = changed.evicts != evicts || exposesMoreKeys || limit == 0 || changed.limit < limit
+        if isTighter, setting == "maxmemory", !evicts || keys == 0, changed.limit > 0, used > changed.limit {
             return .wouldRejectWrites(name, used: used, limit: changed.limit)
         }
         return isTighter && ["maxmemory", "maxmemory-policy"].contains(setting)
-            ? changed.eviction(name, above: changed.limit / 10 * 9) : nil
+            ? changed.eviction(name, above: changed.nearlyFull) : nil
     }
+
+    /// Why the node would soon reject writes if it stopped evicting keys.
+    func shortageWithoutEviction(name: NodeName) -> MemoryShortage? {
+        limit > 0 && used > nearlyFull ? .wouldRejectWrites(name, used: used, limit: limit) : nil
+    }
+
+    private var nearlyFull: Int { limit / 10 * 9 }
 
     /// Why the node would evict keys once promoted; a replica ignores maxmemory until then.
     ///

@@ -19,6 +19,8 @@ package enum Maintenance: Sendable, Hashable, Codable {
     case failback([NodeName])
     /// Sets, rotates or retires a password.
     case password(PasswordRequest)
+    /// Changes and persists a setting on all servers.
+    case set(SettingRequest)
 
     /// The nodes that give up their master roles; nil unless the change is a drain.
     package var drainedNodes: NodeSelection? {
@@ -35,6 +37,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
         case .spread: "spread"
         case .failover, .failback: "failover"
         case .password: "password"
+        case .set: "set"
         }
     }
 
@@ -54,6 +57,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
         case .spread: []
         case .failback(let nodes): [nodes.joined(separator: ",")]
         case .password(let request): request.arguments
+        case .set(let request): request.arguments
         }
     }
 
@@ -65,6 +69,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
             switch self {
             case .drain, .drainForUpgrade, .spread, .failover, .failback: try handovers(in: examination)
             case .password(let request): try PasswordPlanner(request, in: examination).plan()
+            case .set(let request): try SettingPlanner(request, in: examination).plan()
             }
         let gated = RepairPlanner.gated(plan, in: examination)
         if gated.steps.count < plan.steps.count {

@@ -161,7 +161,7 @@ struct NextStepChooser {
             command: examination.command(
                 adding: asksForSentinels
                     ? ["--sentinel-password-file=FILE"]
-                    : nodes.flatMap { ["--node-password", ShellWord.quoted("\($0)=FILE")] }
+                    : ["--node-password", ShellWord.quoted(nodes.joined(separator: ",") + "=FILE")]
             )
         )
     }

@@ -65,7 +65,8 @@ extension PasswordPlanner {
     }
 
     private func isInMainFile(_ server: NodeSample) -> Bool {
-        canSave(by: .rewriteConfig, on: server.name) && saved(server.name)?.includedFile(setting: "masterauth") == nil
+        examination.canSave(by: .rewriteConfig, on: server.name)
+            && saved(server.name)?.includedFile(setting: "masterauth") == nil
     }
 
     /// Why a restart would bring the old password back.
@@ -95,7 +96,7 @@ extension PasswordPlanner {
 
     /// The members that must restart with another configuration before the old password is retired.
     var unsavedMembers: [NodeSample] {
-        let monitors = sentinels.filter { !canSave(by: .rewriteConfig, on: $0.node) }
+        let monitors = sentinels.filter { !examination.canSave(by: .rewriteConfig, on: $0.node) }
         return monitors.compactMap { examination.member($0.node) }
             + servers.filter { request.unsavedRuns.contains($0.info?["run_id"] ?? "") || startsWithOldPassword($0) }
     }
@@ -126,7 +127,7 @@ extension PasswordPlanner {
     /// Whether the server takes the password from its command line, or from a file that it can't save.
     private func startsWithOldPassword(_ server: NodeSample) -> Bool {
         let node = server.name
-        guard canSave(by: server.saveUsersAction, on: node) else { return true }
+        guard examination.canSave(by: server.saveUsersAction, on: node) else { return true }
         let changes = withWarningOnFailure("the command counters of \(node) can't be read") {
             try examination.store.read { try RuntimeChanges(of: node, in: $0) }
         }
@@ -134,7 +135,7 @@ extension PasswordPlanner {
         return passwordSettings(of: server).contains { name in
             let running = examination.vault[node, name]
             if isAsStarted, running == change.password { return false }
-            if !canSave(by: .rewriteConfig, on: node) { return true }
+            if !examination.canSave(by: .rewriteConfig, on: node) { return true }
             if examination.hosts.containers[node]?.start.settingNames?.contains(name) == true { return true }
             guard let written = saved(node)?.password(name), written != running else { return false }
             // The counters don't show which setting CONFIG SET has changed.

@@ -13,7 +13,7 @@ import RuleFormat
 struct PasswordPlanner {
     let request: PasswordRequest
     let examination: Examination
-    let scope: PasswordScope
+    let scope: ChangeScope
     /// The Sentinels that authenticate as the user.
     let sentinels: [Copies.Sentinel]
     private(set) var change: PasswordChange
@@ -22,7 +22,7 @@ struct PasswordPlanner {
     init(_ request: PasswordRequest, in examination: Examination) throws(PlanningError) {
         self.request = request
         self.examination = examination
-        scope = try PasswordScope(examination)
+        scope = try ChangeScope(examination)
         sentinels = scope.sentinels.filter { examination.user(of: $0) == request.user }
         let origin = StepOrigin.request(request.retires ? .retirePassword : .setPassword)
         change = PasswordChange(
@@ -69,7 +69,7 @@ struct PasswordPlanner {
                 plan.steps.append(step)
             }
         }
-        let saves = plan.steps.filter { $0.action.rewritesFile && canSave(by: $0.action, on: $0.node) }
+        let saves = plan.steps.filter { $0.action.rewritesFile && examination.canSave(by: $0.action, on: $0.node) }
         RepairPlanner.dropRewrites(&plan, in: examination)
         if plan.steps.count(where: \.action.rewritesFile) < saves.count {
             try PlanningError.requireNone(of: plan.advice.map(RequestObstacle.withheldStep))
@@ -153,12 +153,6 @@ struct PasswordPlanner {
         guard let saved = saved(server.name) else { return false }
         return saved.passwordHashes(of: user) == server.passwordHashes(of: user)
             && (user != "default" || saved.password("requirepass") == examination.vault[server.name, "requirepass"])
-    }
-
-    /// Whether the action writes a file that the node will read at its next start.
-    func canSave(by action: Action, on node: NodeName) -> Bool {
-        SettingOrigin(of: node, examination: examination)?.isEphemeral(action) != true
-            && (action == .saveUsers || examination.member(node)?.info?["config_file"]?.isEmpty != true)
     }
 
     // MARK: - Steps

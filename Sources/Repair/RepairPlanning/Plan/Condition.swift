@@ -60,12 +60,14 @@ package struct Condition: Sendable, Hashable, Codable {
         case acceptsLogin(user: String, password: CommandWord)
         /// The node reports cluster_state:ok and has all slots assigned.
         case stateOK
+        /// The AOF is enabled, its last rewrite has succeeded, and no other one is running or scheduled.
+        case aofWritten
 
         /// Saved plans and journals keep the names of version 1.1.
         private enum CodingKeys: String, CodingKey {
             case config, linkUp, caughtUp, syncEnded, isReplica, announces, failoverEnded, keysInSlot, noKeys
             case slotClosed, slotOpen, slotsBelong, knows, ownEpoch, forgotten, answers, stateOK
-            case postponesFailover, reachesMaster, isDemoted
+            case postponesFailover, reachesMaster, isDemoted, aofWritten
             case isMaster = "leads"
             case listsAsReplica = "follows"
             case listsAsMaster = "isMaster"
@@ -115,6 +117,7 @@ extension Condition: CustomStringConvertible {
         case .isClusterMaster: "\(node) lists itself as a master"
         case .answers: "\(node) responds to PING"
         case .acceptsLogin(let user, let password): "\(node) accepts \(password.shown) for the user \"\(user)\""
+        case .aofWritten: "\(node) has finished writing its AOF"
         case .stateOK: "\(node) reports cluster_state:ok"
         }
     }
@@ -132,6 +135,7 @@ extension Condition {
             RESPCommand("SENTINEL", "MASTER", .text(group))
         case .keysInSlot(let slot, _): RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number(slot.min() ?? 0))
         case .noKeys: RESPCommand("INFO", "keyspace")
+        case .aofWritten: RESPCommand("INFO", "persistence")
         case .stateOK: RESPCommand("CLUSTER", "INFO")
         case .answers, .acceptsLogin: RESPCommand("PING")
         case .slotClosed, .slotOpen, .slotsBelong, .knows, .listsAsReplica, .ownEpoch, .forgotten, .listsAsMaster,
@@ -181,6 +185,9 @@ extension Condition {
         case .noKeys:
             guard let text = reply.string, text.contains("# Keyspace") else { return false }
             return InfoText(text).databases.isEmpty
+        case .aofWritten:
+            let info = InfoText(reply.string ?? "")
+            return info["aof_enabled"] == "1" && info["aof_last_bgrewrite_status"] == "ok" && !info.isRewritingAOF
         case .stateOK:
             let info = reply.string.map { ClusterInfo.parse($0) }
             return info?.state == "ok" && info?.slotsAssigned == HashSlot.count
@@ -212,6 +219,21 @@ extension Condition {
         default: false
         }
     }
+}
+
+extension Action {
+    /// What must hold before the action's effect is persisted; nil if the action is complete once the server replies.
+    ///
+    /// A server that starts with `appendonly yes` before its first AOF is complete ignores its RDB file, and is empty
+    /// (Redis 6.2.6 to 8.8.0, Valkey 9.1.0).
+    package func completion(on node: NodeName) -> Condition? { enablesAOF ? Condition(node, kind: .aofWritten) : nil }
+
+    var enablesAOF: Bool { self == .set("appendonly", .text("yes")) }
+}
+
+extension InfoText {
+    /// Whether an AOF rewrite is running, or waits for another child process or for a retry.
+    package var isRewritingAOF: Bool { self["aof_rewrite_in_progress"] == "1" || self["aof_rewrite_scheduled"] == "1" }
 }
 
 extension SlotSet {

@@ -446,7 +446,7 @@ package struct RepairPlanner: Sendable {
             // The settings that the plan or its findings are about are meant to be replaced.
             let entries = stepsByNode[step.node, default: []].flatMap { step in
                 let names =
-                    step.origin.isRequest && step.ordering.passwordStage == nil
+                    step.origin.isRequest && step.origin != .request(.set) && step.ordering.passwordStage == nil
                     ? ["replicaof"] : step.findings.compactMap { findings[$0]?.row["name"]?.text }
                 return (step.actions + names.map { .set($0, .text("")) }).flatMap(\.changedEntries)
                     + (step.parameters.fileRewrite?.changes ?? [])

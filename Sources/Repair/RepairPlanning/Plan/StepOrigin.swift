@@ -6,6 +6,7 @@ package enum StepOrigin: Sendable, Hashable {
         case drain = "--drain"
         case spread = "--spread"
         case failover
+        case set
         case setPassword = "--new-password-file"
         case retirePassword = "--retire"
     }

@@ -3,10 +3,6 @@ import Localization
 
 /// Why a password can't be added or retired, or why that change can't be undone.
 enum PasswordObstacle: Refusal {
-    case severalGroups(masters: [NodeName])
-    case unexaminedMembers([NodeName])
-    case unreadableCounters(any Error)
-    case unknownReplica(master: NodeName)
     case unknownSentinelUser(NodeName)
     case unsavableBySentinel
     case managedServer(NodeName)
@@ -28,30 +24,6 @@ enum PasswordObstacle: Refusal {
 
     func text(in language: Language) -> String {
         switch self {
-        case .severalGroups(let masters):
-            language.localized(
-                """
-                The Sentinels monitor several masters (\(language.names(masters))). Add the one that you mean to the \
-                targets.
-                """
-            )
-        case .unexaminedMembers(let nodes):
-            language.localized(
-                """
-                A password change needs every member, but rcdoctor could not examine \(language.names(nodes)). Start \
-                each stopped member, or supply its password with --sentinel-password-file or --node-password. If you \
-                have removed a member permanently, run rcdoctor scan first.
-                """
-            )
-        case .unreadableCounters(let error):
-            "The command counters can't be read: \(error)"
-        case .unknownReplica(let master):
-            language.localized(
-                """
-                An unknown replica fails to authenticate to \(master), and a sync could overwrite its data. Add that \
-                replica to the targets. ACL LOG shows its host.
-                """
-            )
         case .unknownSentinelUser(let sentinel):
             language.localized(
                 "rcdoctor can't determine the auth-user of Sentinel \(sentinel). Add --ssh to read its file."

@@ -20,21 +20,14 @@ struct EnablePersistence: Procedure {
         let others = [replica].compactMap { $0 } + examination.masters.filter { $0.name != master.name }
         let example = others.first { Self.saves($0) }
         let nodes = [master] + (replica == nil ? examination.liveReplicas(of: id) : [])
-        var result = ProcedureResult()
-        for node in nodes where !Self.saves(node) {
-            let before = result.steps.count
-            for name in ["save", "appendonly"] {
+        let changes = nodes.filter { !Self.saves($0) }.flatMap { node in
+            ["save", "appendonly"].compactMap { name in
                 let wanted = example.map { $0.config?[name]?.text ?? "" } ?? (name == "appendonly" ? "yes" : nil)
-                guard let wanted, let value = node.config?[name]?.text, value != wanted else { continue }
-                let title = example.map { "use the same persistence settings as \($0.name)" } ?? "enable AOF"
-                var step = RepairStep(finding, on: node, title: title, set: name, to: wanted)
-                step.verification.checks = [Condition(node.name, kind: .config(name: name, oneOf: [.text(wanted)]))]
-                result.steps.append(step)
+                return wanted.flatMap { SettingChange(of: name, on: node, to: $0) }
             }
-            guard result.steps.count > before else { continue }
-            let keep = RepairStep.persist(for: finding, on: node)
-            result.steps.append(keep)
         }
+        let title = example.map { "use the same persistence settings as \($0.name)" } ?? "enable AOF"
+        var result = SettingSteps(for: finding, title: title, in: examination).result(for: changes.filter(\.isNeeded))
         if !result.steps.isEmpty { result.steps[result.steps.count - 1].verification.resolutionTimeout = .seconds(20) }
         return result
     }

@@ -2,7 +2,6 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Facts
-import Localization
 import Nodes
 import RuleFormat
 import Rules
@@ -22,18 +21,10 @@ struct LowerMinReplicas: Procedure {
         else { return ProcedureResult() }
         // Without any replica the limit is working as intended.
         guard replicas > 0, replicas < wanted else { return ProcedureResult() }
-        let name = node.config?["min-replicas-to-write"] == nil ? "min-slaves-to-write" : "min-replicas-to-write"
-        var step = RepairStep(
-            finding,
-            on: node.name,
-            title: "require only as many replicas as the shard has (\(replicas))",
-            action: .set(name, .text(String(replicas)))
-        )
-        step.undo = Undo(.set(name, .text(String(wanted))))
-        step.risk = .disruptive
-        step.impact.warning = finding.rule.language.localized("writes will be accepted with fewer replicas than before")
-        step.verification.resolutionTimeout = .seconds(10)
-        let keep = RepairStep.persist(for: finding, on: node)
-        return ProcedureResult(steps: [step, keep])
+        let change = SettingChange(of: "min-replicas-to-write", on: node, from: String(wanted), to: String(replicas))
+        let title = "require only as many replicas as the shard has (\(replicas))"
+        var result = SettingSteps(for: finding, title: title, in: examination).result(for: [change].compactMap(\.self))
+        if !result.steps.isEmpty { result.steps[0].verification.resolutionTimeout = .seconds(10) }
+        return result
     }
 }

@@ -18,16 +18,11 @@ struct RaiseNodeTimeout: Procedure {
         guard pause < 15_000 else { return ProcedureResult() }
         let wanted = (Int(pause) * 2 / 1_000 + 1) * 1_000
         guard wanted <= 30_000 else { return ProcedureResult() }
-        var result = ProcedureResult()
-        let setting = "cluster-node-timeout"
-        for node in examination.clusterMembers {
-            guard let value = node.config?[setting]?.text, let current = Int(value), current < wanted else { continue }
-            let title = "raise the node timeout to tolerate these stalls, at the cost of slower failovers"
-            result.steps += [
-                RepairStep(finding, on: node, title: title, set: setting, to: String(wanted)),
-                .persist(for: finding, on: node),
-            ]
-        }
+        let changes = examination.clusterMembers
+            .compactMap { SettingChange(of: "cluster-node-timeout", on: $0, to: String(wanted)) }
+            .filter { change in Int(change.old).map { $0 < wanted } ?? false }
+        let title = "raise the node timeout to tolerate these stalls, at the cost of slower failovers"
+        var result = SettingSteps(for: finding, title: title, in: examination).result(for: changes)
         if !result.steps.isEmpty { result.steps[result.steps.count - 1].verification.resolutionTimeout = .seconds(10) }
         return result
     }

@@ -7,20 +7,19 @@ import GRDB
 import Hosts
 import Nodes
 
-/// The members whose passwords change together: a cluster, or one replication group with its Sentinels.
-struct PasswordScope {
+/// The members whose passwords and settings change together: a cluster, or one replication group with its Sentinels.
+struct ChangeScope {
     let servers: [NodeSample]
     let sentinels: [Copies.Sentinel]
 
     /// - Throws: if a member can't be examined, or if the targets are Sentinels of several groups.
     init(_ examination: Examination) throws(PlanningError) {
-
         let all = examination.copies.sentinels
         let seeds = Set(examination.servers.filter(\.isSeed).map(\.name))
         let groups = all.filter { seeds.isEmpty || !seeds.isDisjoint(with: $0.members) }
         if seeds.isEmpty, Set(groups.map(\.group)).count > 1 {
             let masters = Set(groups.map(\.master)).sorted()
-            throw PlanningError(PasswordObstacle.severalGroups(masters: masters))
+            throw PlanningError(ScopeObstacle.severalGroups(masters: masters))
         }
         let own = Set((seeds + groups.map(\.master)).flatMap { examination.copies.shard(of: $0).map(\.node) })
         let foreign = Set(all.flatMap { examination.copies.shard(of: $0.master).map(\.node) }).subtracting(own)
@@ -32,7 +31,7 @@ struct PasswordScope {
         let unlisted = examination.absentMembers.map(\.node).filter { examination.member($0) == nil }
         let absent = Set(silent.map(\.name) + unlisted).subtracting(foreign).sorted()
         guard absent.isEmpty else {
-            throw PlanningError(PasswordObstacle.unexaminedMembers(absent))
+            throw PlanningError(ScopeObstacle.unexaminedMembers(absent))
         }
         if sentinels.isEmpty {
             try PlanningError.requireNone(of: examination.obstacles(fromUnqueriedSentinelsOf: servers))
@@ -43,7 +42,7 @@ struct PasswordScope {
         if !isCluster { try requireNoUnlistedReplica(in: examination) }
     }
 
-    /// The new password may let a rejected replica sync, and the gate can't protect a dataset that it has not seen.
+    /// The change may let a rejected replica sync, and the gate can't protect a dataset that it has not seen.
     private func requireNoUnlistedReplica(in examination: Examination) throws(PlanningError) {
         let sql = """
             SELECT node FROM rate WHERE name = 'cmdrejected_replconf' AND difference > 0
@@ -53,14 +52,20 @@ struct PasswordScope {
         do {
             masters = try examination.store.read { try NodeName.fetchSet($0, sql: sql) }
         } catch {
-            throw PlanningError(PasswordObstacle.unreadableCounters(error))
+            throw PlanningError(ScopeObstacle.unreadableCounters(error))
         }
         guard let master = servers.first(where: { masters.contains($0.name) }) else { return }
-        throw PlanningError(PasswordObstacle.unknownReplica(master: master.name))
+        throw PlanningError(ScopeObstacle.unknownReplica(master: master.name))
     }
 }
 
 extension Examination {
+    /// Whether CONFIG REWRITE or ACL SAVE writes a file that the server reads at its next start.
+    func canSave(by action: Action, on node: NodeName) -> Bool {
+        SettingOrigin(of: node, examination: self)?.isEphemeral(action) != true
+            && (action == .saveUsers || member(node)?.info?["config_file"]?.isEmpty != true)
+    }
+
     /// The user as which a Sentinel authenticates to its servers; nil if neither its file nor a connection shows it.
     func user(of sentinel: Copies.Sentinel) -> String? {
         if let saved = hosts.savedCredentials(of: sentinel.node)?.sentinelCredentials(for: sentinel.group) {

@@ -1,0 +1,116 @@
+import ClusterModel
+import Localization
+import Rules
+
+/// Why a setting must not get a new value.
+///
+/// No text repeats a rejected name or value, because either may be a misplaced password.
+enum SettingObstacle: Refusal, Equatable {
+    case otherSetting
+    case secretSetting
+    case invalidValue(ChangeableSetting, expectation: String)
+    case noCluster
+    case noConfigCommand([NodeName])
+    case exceedsRAM(NodeName, bytes: Int)
+    case unsupportedPolicy(NodeName, policy: String)
+    case failedSave(NodeName)
+    case unusableDirectory(NodeName, path: String, bytes: Int)
+    case belowPingPeriod(NodeName, seconds: Int)
+    case tooFewReplicas(NodeName, count: Int)
+    case shortNodeTimeout(leastMilliseconds: Int)
+    case tooManyConnections(NodeName, leastLimit: Int)
+    case unfinishedAOF(NodeName)
+    case includedFile(NodeName, setting: ChangeableSetting, path: String)
+    case wouldLoadOldAOF(NodeName)
+
+    private static func size(_ bytes: Int) -> String { Formatter.bytes(Int64(bytes)) }
+
+    func text(in language: Language) -> String {
+        switch self {
+        case .otherSetting:
+            language.localized(
+                """
+                set accepts only these settings: \(ChangeableSetting.names). Change other settings with CONFIG SET and \
+                CONFIG REWRITE.
+                """
+            )
+        case .secretSetting:
+            language.localized(
+                "set does not change passwords. Use: rcdoctor password HOST:PORT --new-password-file FILE"
+            )
+        case .invalidValue(let setting, let expectation):
+            language.localized("The value of \(setting.rawValue) must be \(expectation).")
+        case .noCluster:
+            language.localized("cluster-node-timeout has no effect outside a cluster.")
+        case .noConfigCommand(let nodes):
+            language.localized(
+                """
+                rcdoctor can't use CONFIG on \(language.names(nodes)). Connect as a user who may run CONFIG, or \
+                change a managed server through its provider.
+                """
+            )
+        case .exceedsRAM(let node, let bytes):
+            language.localized("The host of \(node) has only \(Self.size(bytes)) of memory. Use a lower maxmemory.")
+        case .unsupportedPolicy(let node, let policy):
+            language.localized("\(node) does not support \(policy), which requires Redis 8.6. Use another policy.")
+        case .failedSave(let node):
+            language.localized(
+                """
+                \(node) may reject writes with save points, because its last RDB save failed. Make BGSAVE succeed \
+                first.
+                """
+            )
+        case .unusableDirectory(let node, let path, let bytes):
+            language.localized(
+                """
+                \(node) can't write its dataset (\(Self.size(bytes))) to \(path). Check the permissions and the free \
+                space of that directory.
+                """
+            )
+        case .belowPingPeriod(let node, let seconds):
+            language.localized(
+                """
+                Idle replication links would time out, because repl-ping-replica-period on \(node) is \(seconds) s. \
+                Use a higher repl-timeout.
+                """
+            )
+        case .tooFewReplicas(let node, let count):
+            language.localized(
+                """
+                \(node) would reject writes, because it has \(count, "replica") online. Add replicas, or use a lower \
+                min-replicas-to-write.
+                """
+            )
+        case .shortNodeTimeout(let least):
+            language.localized(
+                """
+                Ordinary stalls would cause failovers. Use a cluster-node-timeout of at least \(least) \
+                (milliseconds).
+                """
+            )
+        case .tooManyConnections(let node, let least):
+            language.localized("\(node) would have no room for new connections. Use a maxclients of at least \(least).")
+        case .unfinishedAOF(let node):
+            language.localized(
+                """
+                \(node) is writing its first AOF, and could restart empty if its config file were rewritten now. Wait \
+                for the AOF rewrite to finish.
+                """
+            )
+        case .includedFile(let node, let setting, let path):
+            language.localized(
+                """
+                \(node) reads \(setting.rawValue) from \(path), which CONFIG REWRITE does not change. Remove the \
+                setting from that file, and run the command again.
+                """
+            )
+        case .wouldLoadOldAOF(let node):
+            language.localized(
+                """
+                \(node) could load an outdated AOF after a restart, because rcdoctor can't persist appendonly there. \
+                Change the server's startup configuration instead.
+                """
+            )
+        }
+    }
+}

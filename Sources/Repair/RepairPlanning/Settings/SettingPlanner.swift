@@ -1,0 +1,170 @@
+import ClusterModel
+import Derivations
+import Examination
+import Facts
+import GRDB
+import HostAccess
+import Hosts
+import Localization
+import Nodes
+import RuleFormat
+
+/// Plans `rcdoctor set` from the running and the saved values, so that a repeated run does only what is left.
+struct SettingPlanner {
+    /// One for each server, including those that have the value already.
+    let changes: [SettingChange]
+    private let request: SettingRequest
+    private let examination: Examination
+    private let files: ConfigEdits
+
+    private var name: String { request.setting.rawValue }
+
+    /// - Throws: if a member can't be examined, or does not have the setting.
+    init(_ request: SettingRequest, in examination: Examination) throws(PlanningError) {
+        self.request = request
+        self.examination = examination
+        files = ConfigEdits(examination.store, language: examination.language)
+        changes = try Self.servers(having: request.setting, in: examination).compactMap {
+            SettingChange(of: request.setting.rawValue, on: $0, to: request.value)
+        }
+    }
+
+    /// The servers on which `set` changes a setting; throws if it refuses every value.
+    static func servers(having setting: ChangeableSetting, in examination: Examination) throws(PlanningError)
+        -> [NodeSample]
+    {
+        let servers = try ChangeScope(examination).servers
+        if setting == .nodeTimeout, examination.isOutsideCluster { throw PlanningError(SettingObstacle.noCluster) }
+        let closed = servers.filter { $0.service != nil || $0.config?[setting.rawValue]?.text == nil }
+        guard closed.isEmpty else { throw PlanningError(SettingObstacle.noConfigCommand(closed.map(\.name))) }
+        return servers
+    }
+
+    /// Throws the first reason against any of the changes, which is usually the same for all servers.
+    static func requireSafe(_ changes: [SettingChange], in examination: Examination) throws(PlanningError) {
+        let gate = Gate(examination)
+        for change in changes {
+            let node = change.server.name
+            if let refusal = gate.evaluate(.set(change.name, .text(change.new)), on: node).refusal, change.isNeeded {
+                throw PlanningError(refusal)
+            }
+            if let obstacle = change.obstacle(in: examination) { throw PlanningError(obstacle) }
+            // CONFIG REWRITE would also persist the appendonly of someone else's change.
+            if change.setting != .appendonly, let info = change.server.info, info["aof_base_size"] == "0",
+                info.isRewritingAOF
+            {
+                throw PlanningError(SettingObstacle.unfinishedAOF(node))
+            }
+        }
+    }
+
+    /// - Throws: if the change is not safe now.
+    func plan() throws(PlanningError) -> RepairPlan {
+        var open: [SettingChange] = []
+        for change in changes {
+            let saved = try savedState(of: change.server.name)
+            if let obstacle = restartObstacle(to: change, saved: saved) { throw PlanningError(obstacle) }
+            if change.isNeeded || mayBeUnsaved(change, saved: saved) { open.append(change) }
+        }
+        try Self.requireSafe(open, in: examination)
+
+        var plan = RepairPlan(maintenance: .set(request))
+        plan.steps = steps(for: open)
+        let rewriteCount = plan.steps.count { $0.action == .rewriteConfig && canSave(on: $0.node) }
+        RepairPlanner.dropRewrites(&plan, in: examination)
+        if plan.steps.count(where: \.action.rewritesFile) < rewriteCount {
+            try PlanningError.requireNone(of: plan.advice.map(RequestObstacle.withheldStep))
+        }
+        // A server replaces its arguments in the process list, so only this difference points to them.
+        let overridden = open.filter(\.isNeeded).map(\.server.name).filter(differsFromFile)
+        if let step = plan.steps.first, !overridden.isEmpty {
+            let language = examination.language
+            let text = language.localized(
+                """
+                The running value of \(name) differs from the config file on \(language.names(overridden)). If the \
+                server's command line has --\(name), change that option too, or a restart will undo this change.
+                """
+            )
+            plan.advice.append(RepairPlan.Advice(about: step, text: text))
+        }
+        return plan
+    }
+
+    private func steps(for changes: [SettingChange]) -> [RepairStep] {
+        let origin = StepOrigin.request(.set)
+        let enablesAOF = changes.contains { $0.setting == .appendonly && $0.new == "yes" }
+        let title =
+            enablesAOF
+            ? "enable the AOF, and wait for its first rewrite" : "set \(name) to \(ShellWord.quoted(request.value))"
+        let builder = SettingSteps(origin: origin, finding: origin.label, title: title, examination: examination)
+        // Only the server can tell whether it may replace its file, and a failure must not leave the servers unequal.
+        let probes = changes.filter(\.isNeeded).map(\.server.name).sorted().filter { node in
+            examination.member(node)?.info?.isRewritingAOF != true
+        }.map { builder.step(.rewriteConfig, on: $0, title: "check that the config file is writable") }
+        let unprotected = Set(changes.filter(\.endsPersistence).map(\.server.name))
+        return probes
+            + builder.steps(for: changes).map { step in
+                var step = step
+                if step.setting != nil, unprotected.contains(step.node) { step.risk = .destructive }
+                return step
+            }
+    }
+
+    // MARK: - The next start
+
+    /// What a server's files and command counters show about the setting.
+    private struct SavedState {
+        /// The value in the server's files; nil if they lack the setting, or were not read.
+        let value: String?
+        /// The included file that has this value, and that CONFIG REWRITE does not change.
+        let includedFile: String?
+        /// Whether CONFIG SET has not run since the server's start.
+        let isAsStarted: Bool
+    }
+
+    private func savedState(of node: NodeName) throws(PlanningError) -> SavedState {
+        let sql = """
+            SELECT c.value, nullif(c.file, c.origin) AS included FROM config AS c
+            JOIN runs_from AS r ON r.node = c.node AND r.origin = c.origin WHERE c.node = ? AND c.name = ?
+            """
+        do {
+            return try examination.store.read { db in
+                let row = try Row.fetchOne(db, sql: sql, arguments: [node, name])
+                return SavedState(
+                    value: row?["value"],
+                    includedFile: row?["included"],
+                    isAsStarted: try !RuntimeChanges(of: node, in: db).mayIncludeSettings
+                )
+            }
+        } catch {
+            throw PlanningError(RequestObstacle.unreadableScan(error))
+        }
+    }
+
+    private func canSave(on node: NodeName) -> Bool { examination.canSave(by: .rewriteConfig, on: node) }
+
+    private func differsFromFile(_ node: NodeName) -> Bool {
+        files.differingEntries(of: node, for: .rewriteConfig).contains(.setting(name))
+    }
+
+    private func mayBeUnsaved(_ change: SettingChange, saved: SavedState) -> Bool {
+        let node = change.server.name
+        guard canSave(on: node) else { return false }
+        let isCompared =
+            files.hasReadFile(of: node, for: .rewriteConfig) && (saved.value != nil || SettingText.isComparable(name))
+        return isCompared ? differsFromFile(node) : !saved.isAsStarted
+    }
+
+    private func restartObstacle(to change: SettingChange, saved: SavedState) -> SettingObstacle? {
+        let node = change.server.name
+        if let file = saved.includedFile, let value = saved.value,
+            request.setting.reportedForm(of: value, replacing: change.new) != change.new
+        {
+            return .includedFile(node, setting: request.setting, path: file)
+        }
+        let isOnCommandLine =
+            examination.hosts.containers[node]?.start.settingNames?.contains(name) == true
+            || saved.isAsStarted && differsFromFile(node) && !files.mayHaveEditedConfig(node)
+        return change.disablesAOF && (isOnCommandLine || !canSave(on: node)) ? .wouldLoadOldAOF(node) : nil
+    }
+}

@@ -1,0 +1,71 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Localization
+import Nodes
+import RuleFormat
+
+/// Turns changes of settings into ordered steps that apply, verify and persist them.
+struct SettingSteps {
+    let origin: StepOrigin
+    let finding: String
+    /// The title of each CONFIG SET.
+    let title: String
+    let examination: Examination
+
+    /// The steps for the changes, or the reasons against them as advice.
+    func result(for changes: [SettingChange]) -> ProcedureResult {
+        let obstacles = changes.compactMap { $0.obstacle(in: examination)?.text(in: examination.language) }
+        return obstacles.isEmpty ? ProcedureResult(steps: steps(for: changes)) : ProcedureResult(advice: obstacles)
+    }
+
+    /// The steps for changes whose obstacles have been checked; a value that is in effect already is only persisted.
+    func steps(for changes: [SettingChange]) -> [RepairStep] {
+        let byServer = changes.sorted { ($0.phase, $0.server.name) < ($1.phase, $1.server.name) }.grouped {
+            $0.server.name
+        }
+        // Until appendonly is persisted, a restart loads the wrong file, so each server is completed before the next.
+        if changes.contains(where: { $0.setting == .appendonly }) {
+            return byServer.flatMap { $0.map(apply) + [persist($0)] }
+        }
+        return byServer.joined().filter(\.isNeeded).map(apply) + byServer.map(persist)
+    }
+
+    func step(_ action: Action, on node: NodeName, title: String) -> RepairStep {
+        RepairStep(origin: origin, findings: [finding], title: title, node: node, action: action, risk: .safe)
+    }
+
+    private func apply(_ change: SettingChange) -> RepairStep {
+        var step = step(.set(change.name, .text(change.new)), on: change.server.name, title: title)
+        step.guards = change.hasValue(in: [change.old, change.new])
+        step.verification.checks =
+            step.action.completion(on: step.node).map { [$0] } ?? change.hasValue(in: [change.new])
+        step.undo = change.isNeeded ? Undo(.set(change.name, .text(change.old))) : nil
+        step.impact.warning = change.warning(in: examination.language)
+        if step.impact.warning != nil { step.risk = .disruptive }
+        return step
+    }
+
+    /// Persists the changes of one server; the guards fail if a restart has reverted them.
+    private func persist(_ changes: [SettingChange]) -> RepairStep {
+        var step = step(.rewriteConfig, on: changes[0].server.name, title: "persist the change")
+        step.guards = changes.flatMap { $0.hasValue(in: [$0.new]) }
+        step.parameters.fileRewrite = FileRewrite(changes: changes.map { .setting(ConfigName.canonical($0.name)) })
+        step.undo = Undo(.rewriteConfig, runsLast: true)
+        return step
+    }
+}
+
+extension SettingSteps {
+    init(for finding: Finding, title: String, in examination: Examination) {
+        self.init(origin: .rule(id: finding.rule.id), finding: finding.id, title: title, examination: examination)
+    }
+}
+
+extension SettingChange {
+    /// The condition on the running value; none for other settings, whose values a server may rephrase.
+    fileprivate func hasValue(in values: [String]) -> [Condition] {
+        let words = values.withoutDuplicates.map(CommandWord.text)
+        return setting == nil ? [] : [Condition(server.name, kind: .config(name: name, oneOf: words))]
+    }
+}

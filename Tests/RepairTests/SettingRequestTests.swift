@@ -1,0 +1,46 @@
+import ClusterModel
+import Examination
+import Facts
+import SampleCluster
+import Testing
+
+@testable import Nodes
+@testable import RepairPlanning
+
+@Suite struct SettingRequestTests {
+    @Test(
+        "other settings and invalid values are rejected",
+        arguments: [
+            ("dir", "/tmp", "maxmemory-policy"), ("requirepass", "x", "rcdoctor password"),
+            ("primaryauth", "x", "rcdoctor password"), ("maxmemory", "", "a size"), ("maxmemory", "1.5gb", "a size"),
+            ("maxmemory", "1GiB", "a size"), ("maxmemory", "-1", "a size"), ("maxmemory", "1\"\n", "a size"),
+            ("appendonly", "true", "yes or no"), ("save", "60", "pairs"), ("timeout", "5m", "whole number"),
+            ("repl-backlog-size", "256", "16kb"), ("client-output-buffer-limit", "replica 256 64 60", "1mb"),
+        ]
+    )
+    func rejection(name: String, value: String, reason: String) {
+        let error = #expect(throws: PlanningError.self) { try SettingRequest(name: name, value: value) }
+        #expect(error?.description.contains(reason) == true)
+    }
+
+    @Test("a buffer limit keeps the classes that the value does not name")
+    func bufferLimit() {
+        let value = ChangeableSetting.outputBufferLimit.reportedForm(
+            of: "replica 1mb 0 0",
+            replacing: "normal 1 2 3 slave 4 5 6 pubsub 7 8 9"
+        )
+        #expect(value == "normal 1 2 3 slave 1048576 0 0 pubsub 7 8 9")
+    }
+
+    @Test("a repair waits for the first AOF of each server before it rewrites that server's config file")
+    func repairWaitsForAOF() throws {
+        let made = try Examining(SampleCluster(), row: [("master", .text("127.0.0.1:9001"))])
+        var sample = made.examination.sample
+        for index in sample.nodes.indices {
+            sample.nodes[index].config = ConfigReply(pairs: [("save", ""), ("appendonly", "no")])
+        }
+        let steps = EnablePersistence().plan(made.finding, in: made.with(sample)).steps
+        #expect(steps.map { $0.verification.checks.map(\.kind) } == [[.aofWritten], [], [.aofWritten], []])
+        #expect(steps.lines.suffix(2) == ["9001: CONFIG SET appendonly yes", "9001: CONFIG REWRITE"])
+    }
+}
