@@ -2,6 +2,7 @@ import ClusterModel
 package import Derivations
 package import Facts
 import GRDB
+import Nodes
 package import RuleFormat
 
 /// The state and size of the cluster, as shown in a report's summary line.
@@ -44,13 +45,9 @@ package struct ClusterSummary: Sendable, Hashable {
                 db,
                 sql: """
                     SELECT
-                        (SELECT count(*) FROM member) AS members,
-                        (SELECT count(*) FROM node) AS nodes,
                         EXISTS (SELECT 1 FROM node WHERE origin = 'predicted')
                             OR NOT EXISTS (SELECT 1 FROM node) AND EXISTS (SELECT 1 FROM input) AS at_rest,
                         (SELECT count(*) FROM node WHERE state = 'answered') AS reachable,
-                        (SELECT count(*) FROM member WHERE role = 'master' AND slot_count > 0) AS masters,
-                        (SELECT count(*) FROM member WHERE role = 'replica') AS replicas,
                         (SELECT count(*) FROM replica_link WHERE status = 'down') AS unsynced,
                         (SELECT count(*) FROM cluster_info) AS opinions,
                         (SELECT count(*) FROM cluster_info WHERE state = 'ok') AS fine,
@@ -58,7 +55,6 @@ package struct ClusterSummary: Sendable, Hashable {
                         (SELECT count(*) FROM cluster_info
                             WHERE state = 'fail' AND (known_nodes > 1 OR slots_assigned > 0)) AS failing,
                         (SELECT max(known_nodes) FROM cluster_info) AS known,
-                        (SELECT count(*) FROM node WHERE role = 'sentinel') AS sentinels,
                         (SELECT min(service) FROM node) AS service,
                         (SELECT max(cluster_enabled) FROM node) AS clustered,
                         NOT EXISTS (SELECT 1 FROM member WHERE (answered OR elsewhere) IS NOT 1)
@@ -70,25 +66,30 @@ package struct ClusterSummary: Sendable, Hashable {
             guard let row else { throw DatabaseError(message: "no summary") }
             // Files alone don't reveal the cluster state.
             if row["at_rest"] { return ClusterSummary() }
-            var summary = ClusterSummary(row, impact: try ClientImpact(db), version: try Self.versions(db))
+            var summary = ClusterSummary(
+                row,
+                counts: NodeCounts(try NodeStatus.all(in: db)),
+                impact: try ClientImpact(db),
+                version: try Self.versions(db)
+            )
             summary.refusals = try Self.refusals(db)
             return summary
         }
     }
 
-    private init(_ row: Row, impact: ClientImpact, version: String?) {
+    private init(_ row: Row, counts: NodeCounts, impact: ClientImpact, version: String?) {
         let opinions: Int = row["opinions"]
         let known: Int? = row["known"]
-        nodes = max(row["nodes"], row["members"])
+        nodes = counts.total
         reachable = row["reachable"]
-        masters = row["masters"]
-        replicas = row["replicas"]
         unsyncedReplicas = row["unsynced"]
+        masters = counts.masters
+        replicas = counts.replicas
         topology = row["clustered"] as Int? == 0 ? .replication : .cluster
         self.impact = impact
         self.version = version
         service = row["service"]
-        sentinels = row["sentinels"]
+        sentinels = counts.sentinels
         nodesUp = row["fine"]
         nodesDown = row["failing"]
         state =
@@ -106,11 +107,9 @@ package struct ClusterSummary: Sendable, Hashable {
     }
 
     private static func refusals(_ db: Database) throws -> [String: Int] {
-        let sql = """
-            SELECT state FROM node WHERE state IN ('no_password', 'wrong_password', 'no_permission', 'protected',
-                'max_clients', 'busy', 'loading', 'not_cluster')
-            """
-        return try String.fetchAll(db, sql: sql).reduce(into: [:]) { $0[$1, default: 0] += 1 }
+        try String.fetchAll(db, sql: "SELECT state FROM node")
+            .filter { NodeState(rawValue: $0)?.isErrorReply == true }
+            .reduce(into: [:]) { $0[$1, default: 0] += 1 }
     }
 
     private static func versions(_ db: Database) throws -> String? {

@@ -78,6 +78,24 @@ import Testing
         #expect(table.nodes[3].state == .linkDown && table.nodes[3].lag == nil && table.nodes[3].commandsPerSecond == 7)
     }
 
+    @Test("the link to its master is not a client of a replica", arguments: [("up", 1198), ("down", 1199)])
+    func masterLink(status: String, clients: Int) throws {
+        var cluster = try busyCluster()
+        cluster.members[3].linkStatus = status
+        #expect(table(cluster).nodes[3].clients == clients)
+    }
+
+    @Test("as in a scan, a node that requires a password has responded, and a master without slots is not counted")
+    func counts() {
+        let nodes = [
+            NodeStatus(address: "a:1", role: .master, slots: .all, connection: .answered),
+            NodeStatus(address: "b:1", role: .master, slots: SlotSet(), connection: .answered),
+            NodeStatus(address: "c:1", role: .replica, master: "a:1", slots: SlotSet(), connection: .noPassword),
+        ]
+        let text = text(NodeTable(nodes: nodes, labels: NodeLabels()))
+        #expect(text.hasPrefix("3 of 3 nodes responded   master with 1 replica"), "\(text)")
+    }
+
     @Test("replicas that replicate from each other are listed once, and control characters are escaped")
     func hostile() {
         let names = ["a\u{1B}[2J:1", "b\nforged:1"]

@@ -35,6 +35,12 @@ package enum NodeState: String, Sendable {
     /// Whether no connection could be opened.
     package var isSilent: Bool { [.refused, .timedOut, .unreachable, .unresolvable].contains(self) }
 
+    /// Whether the server replied with an error that prevents its examination.
+    package var isErrorReply: Bool {
+        [.noPassword, .wrongPassword, .noPermission, .protected, .maxClients, .busy, .loading, .notCluster]
+            .contains(self)
+    }
+
     /// Maps an error reply to a state; nil for errors that don't concern the node as a whole.
     init?(refusal error: RESPServerError) {
         switch error.code {

@@ -50,7 +50,8 @@ extension NodeStatus {
             FROM (
                 SELECT node AS address, id, role, 1 AS member FROM member
                 UNION ALL
-                SELECT node, id, role, 0 FROM node WHERE node NOT IN (SELECT node FROM member WHERE node IS NOT NULL)
+                SELECT node, id, coalesce(role, iif(node IN (SELECT peer FROM sentinel_peer), 'sentinel', NULL)), 0
+                FROM node WHERE node NOT IN (SELECT node FROM member WHERE node IS NOT NULL)
             ) AS a
             LEFT JOIN member AS m ON m.id = a.id AND a.member = 1
             LEFT JOIN node AS n ON n.node = a.address

@@ -93,13 +93,21 @@ package struct NodeStatus: Sendable {
     package var maxMemory: Int? { figure("maxmemory").flatMap { $0 > 0 ? $0 : nil } }
     /// The server's own figure includes the commands of rcdoctor, so it applies only to pasted replies.
     package var commandsPerSecond: Int? { ownConnections > 0 ? measuredRate : figure("instantaneous_ops_per_sec") }
-    package var clients: Int? { info?.clientCount(ownConnections: ownConnections) }
     package var maxClients: Int? { figure("maxclients") }
     package var uptimeSeconds: Int? { figure("uptime_in_seconds") }
     package var version: ServerVersion? { info.flatMap { ServerVersion(info: $0) } }
     /// Whether the node has continued the replication stream of another master.
     package var wasPromoted: Bool { info?["master_replid2"]?.contains { $0 != "0" } == true }
     package var hasFailed: Bool { connection == .refused || votes.failed > votes.observers / 2 }
+
+    /// The names under which Sentinels monitor this node as a master, sorted.
+    package var sentinelGroups: [String] { Set(sentinelReports.map(\.group)).sorted() }
+
+    /// The number of clients, without rcdoctor and a replica's link to its master, which `connected_clients` includes.
+    package var clients: Int? {
+        let masterLinks = info?["master_link_status"] == "up" ? 1 : 0
+        return info?.clientCount(ownConnections: ownConnections).map { max(0, $0 - masterLinks) }
+    }
 
     /// The opinion of the majority of the node's Sentinels, or else that of the other members.
     var peerContact: PeerContact {

@@ -8,9 +8,9 @@ import Rules
 /// The node table in words, for the terminal and HTML; the texts are not yet escaped.
 struct NodeCells {
     enum Column: CaseIterable {
-        case node, role, state, slots, keys, memory, commands, clients, lag, version, uptime, address, host
+        case node, role, state, group, slots, keys, memory, commands, clients, lag, version, uptime, address, host
 
-        var isNumeric: Bool { ![.node, .address, .host, .role, .state, .version].contains(self) }
+        var isNumeric: Bool { ![.node, .address, .host, .role, .state, .group, .version].contains(self) }
     }
 
     struct Cell {
@@ -62,6 +62,7 @@ struct NodeCells {
         case .host: language.localized("host")
         case .role: language.localized("role")
         case .state: language.localized("state")
+        case .group: language.localized("group")
         case .slots: language.localized("slots")
         case .keys: language.localized("keys")
         case .memory: language.localized("memory")
@@ -81,6 +82,7 @@ struct NodeCells {
         cells[.host] = Cell(node.host)
         cells[.role] = Cell(role(of: entry))
         cells[.state] = Cell(state(of: node), isAbnormal: ![.up, .notChecked].contains(node.state))
+        cells[.group] = Cell(node.sentinelGroups.isEmpty ? nil : node.sentinelGroups.joined(separator: ","))
         cells[.slots] = Cell(node.role == .master ? node.slots.map { "\($0.count)" } : nil)
         cells[.keys] = Cell(node.keys.map(Self.count))
         if let memory = node.memory {

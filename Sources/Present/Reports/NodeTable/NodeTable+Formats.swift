@@ -16,13 +16,11 @@ extension NodeTable {
     }
 
     private func summary(style: TerminalStyle) -> String {
-        func count(_ role: Role) -> Int { nodes.count { $0.role == role } }
-        let answered = nodes.count { $0.connection == .answered || $0.state == .loading }
-        let masters = nodes.count { $0.role == .master && !$0.wasReplaced }
-        var parts = [style.localized("\(answered) of \(nodes.count, "node") responded")]
-        if nodes.contains(where: { $0.role != nil }) {
+        let counts = NodeCounts(nodes)
+        var parts = [style.localized("\(counts.responding) of \(counts.total, "node") responded")]
+        if counts.masters + counts.replicas + counts.sentinels > 0 {
             parts.append(
-                style.language.servers(masters: masters, replicas: count(.replica), sentinels: count(.sentinel))
+                style.language.servers(masters: counts.masters, replicas: counts.replicas, sentinels: counts.sentinels)
             )
         }
         let problems = problems(in: style.language).map { style.painted("!" + TerminalText.clean($0), as: .error) }
@@ -64,7 +62,7 @@ extension NodeTable {
             return (name: column, texts: TextTable.padded([title] + texts, alignsRight: column.isNumeric))
         }
         let optional: [NodeCells.Column] = [
-            .address, .host, .version, .uptime, .clients, .commands, .keys, .lag, .memory, .slots,
+            .address, .host, .version, .uptime, .clients, .commands, .keys, .lag, .memory, .slots, .group,
         ]
         let normal = optional.filter { column in !cells.rows.contains { $0.cells[column]?.isAbnormal == true } }
         for column in normal + optional where columns.reduce(-2, { $0 + 2 + TextWidth.of($1.texts[0]) }) > style.width {
@@ -93,7 +91,10 @@ extension NodeTable {
             let values = columns.dropFirst().map { column in
                 let cell = row.cells[column]
                 let classes = (column.isNumeric ? "number" : "text") + (cell?.isAbnormal == true ? " failed" : "")
-                return "<td class=\"\(classes)\">\(cell.map { HTML.name($0.text, limit: 40) } ?? "")</td>"
+                // A narrow page has no headings, so it labels the values that are not self-explanatory.
+                let label =
+                    [.role, .state, .group].contains(column) ? "" : " data-label=\"\(cells.title(of: column))\""
+                return "<td\(label) class=\"\(classes)\">\(cell.map { HTML.name($0.text, limit: 40) } ?? "")</td>"
             }
             let node = row.entry.node
             return """
