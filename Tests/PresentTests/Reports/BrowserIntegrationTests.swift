@@ -92,6 +92,9 @@ struct BrowserIntegrationTests {
         for (const link of all('a[href^="#"]')) check(ids.includes(link.hash.slice(1)), 'no target ' + link.hash);
         check(all('.slots rect').length > 3, 'no slot strip');
         check(all('.nodes .failed').length === 2, 'the broken link and the dead replica are not marked');
+        check(all('.nodes .failed').every(cell => cell.getBoundingClientRect().right <= innerWidth), 'a mark is off the screen');
+        const [critical, error] = ['.critical h3 .label', '.label.error'].map(name => getComputedStyle(all(name)[0]));
+        check(critical.backgroundColor !== error.backgroundColor, 'critical looks like error');
         check(red.includes(document.querySelector('.slots .unserved')), 'the slot without an owner is not red');
         for (const svg of all('svg:not([aria-hidden])')) check(svg.getAttribute('aria-label'), 'picture without words');
         for (const input of all('input')) check(input.labels.length === 1, 'input without label');

@@ -37,6 +37,16 @@ import Testing
         #expect(try self.page(try SampleReport.brokenStore()).firstMatch(of: /nonce-([0-9a-z]+)/)?.1 != nonce)
     }
 
+    @Test("the header has the next step, with commands that can be copied")
+    func nextStep() throws {
+        var report = try SampleReport.report(try SampleReport.brokenStore())
+        report.nextStep = NextStep("Stop <a>:\n  kill 1\n  kill 2\nThen run:", command: "rcdoctor fix a:1 --apply")
+        let header = try #require(try HTMLReport(report).text.firstMatch(of: /<header>[\s\S]*<\/header>/)).0
+        #expect(header.contains("<p>Next step: Stop &lt;a&gt;:</p>"))
+        let commands = header.matches(of: /<pre[^>]*>([^<]*)/).map { String($0.1) }
+        #expect(commands == ["kill 1\nkill 2", "rcdoctor fix a:1 --apply"])
+    }
+
     @Test("a problem is shown with its evidence, impact, fix and consequences")
     func problem() throws {
         let page = try page(try SampleReport.brokenStore())

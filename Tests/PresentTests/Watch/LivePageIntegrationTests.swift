@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Facts
 import Foundation
@@ -18,10 +19,25 @@ import Testing
 struct LivePageIntegrationTests {
     private let evil = "<img src=x onerror=document.title='pwned'>\u{202E}:1"
 
-    /// A scan of two nodes, of which one is down.
+    /// A scan of three nodes, of which one is down.
     private func round(_ findingMessage: String, at time: Date, in language: Language) throws -> Watch.Round {
         let store = try FactStore()
         try store.add([NodeFact.sample("10.0.0.11:7000"), NodeFact.sample(evil, state: "refused")])
+        try store.add([
+            MemberFact(
+                id: "a",
+                node: "10.0.0.12:7000",
+                role: .master,
+                slotCount: 16384,
+                slots: "0-16383",
+                configEpoch: 1,
+                observers: 1,
+                failVotes: 0,
+                pfailVotes: 0,
+                disconnectedVotes: 0,
+                answered: true
+            )
+        ])
         let rule = SampleRule.rule(
             "topology/node-down",
             severity: .critical,
@@ -41,7 +57,7 @@ struct LivePageIntegrationTests {
             finding: findingMessage,
             rule: rule.id,
             severity: .critical,
-            title: "",
+            title: "A node is down" + String(repeating: " for a long time", count: 10),
             message: "\(findingMessage): \(evil)",
             impact: "",
             nodes: [evil],
@@ -54,7 +70,9 @@ struct LivePageIntegrationTests {
             events: [Event(time, kind: .opened, episode: problem)],
             open: [problem],
             ended: [],
-            metrics: ["10.0.0.11:7000", evil].map { NodeMetrics(node: $0, memory: 2_500_000, operations: 1500) },
+            metrics: ["10.0.0.11:7000", "10.0.0.12:7000", evil].map {
+                NodeMetrics(node: $0, memory: 2_500_000, operations: 1500)
+            },
             notes: [],
             pause: .seconds(10),
             seconds: 0.1
@@ -72,14 +90,21 @@ struct LivePageIntegrationTests {
           check(document.querySelector(list).textContent.toLowerCase().includes(unwatched), list + ' does not name the gap');
         }
         const scales = all('#curves figure').map(chart => [...chart.querySelectorAll('.value')].map(e => e.textContent).join());
-        check(scales.join(' ') === '0 B,1.5 MB,3 MB 0/s,1k/s,2k/s 0 B,500 B,1 kB 0 ms,5 ms,10 ms', 'scales: ' + scales);
+        check(scales.join(' ') === '0 B,1.5 MB,3 MB 0/s,1k/s,2k/s 0 B,512 B,1 KB 0 ms,5 ms,10 ms', 'scales: ' + scales);
         check(all('#curves figure').every(chart => chart.querySelectorAll('.tick').length > 1), 'a chart has no time axis');
-        check(all('.curve').length === 4, 'curves are missing');
+        check(all('.curve').length === 6, 'curves are missing');
         for (const curve of all('.curve')) {
           const key = all('#curve-keys li').find(key => key.textContent === curve.textContent);
           check(getComputedStyle(key.firstChild).backgroundColor === getComputedStyle(curve).stroke, 'the legend is wrong');
           check(!curve.getAttribute('d').includes('L'), 'a curve leads through the gap');
         }
+        const colours = all('.keys li').filter(key => key.textContent.startsWith('10.0.0.12:7000')).map(key => key.firstChild.className);
+        check(colours.length === 2 && colours[0] === colours[1], 'colours of the master: ' + colours);
+        const title = document.querySelector('#chart .name');
+        check(title.textContent.startsWith('A node is down'), 'the timeline lacks the title');
+        check(title.getBBox().x > -2, 'the title is cut off');
+        check(/(peak|峰值) 2.38 MB/.test(all('#curves figcaption')[0].textContent), 'the peak is not named');
+        check(all('#curves svg').every(chart => chart.clientWidth > 340), 'a chart is too narrow');
         check(!document.getElementById('caution').hidden, 'a page without its watch looks current');
         if (unwatched !== 'not watched') check(!/Timeline|Events|Memory|Findings/.test(document.body.innerText), 'English');
         """#

@@ -82,8 +82,25 @@ package struct HTMLReport {
             <strong>\(HTML.name(targets, limit: 60))</strong> <time>\(HTML.text(started))</time></p>
             <h1 id="headline">\(HTML.text(headline))</h1>
             \(facts)
+            \(nextStep)
             </header>
             """
+    }
+
+    private var nextStep: String {
+        guard let step = report.requiredStep(in: language) else { return "" }
+        var text = language.localized("Next step: ") + report.labels.applied(to: step.text)
+        if let command = step.command { text += "\n  " + command }
+        // Indented lines are commands; consecutive ones share a block, because a command may span several lines.
+        var lines = text.split(separator: "\n")[...]
+        var html = ""
+        while let isCommand = lines.first?.hasPrefix(" ") {
+            let run = lines.prefix { $0.hasPrefix(" ") == isCommand }
+            lines.removeFirst(run.count)
+            let block = run.map { $0.drop(while: \.isWhitespace) }.joined(separator: "\n")
+            html += isCommand ? FindingsSection.copyable(block, in: language) : "<p>\(HTML.text(block))</p>"
+        }
+        return "<div id=\"next-step\">\(html)</div>"
     }
 
     /// The cluster's key figures; empty if no node was queried.

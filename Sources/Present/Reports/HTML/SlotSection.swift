@@ -31,9 +31,14 @@ struct SlotSection {
             """
     }
 
-    /// The class that colours a shard.
-    private static func style(_ master: NodeStatus, number: Int) -> String {
-        master.hasFailed ? "unserved" : "series-\(number % colours)"
+    /// The class that colours a shard; the charts of the live page read it from the legend.
+    private func style(ofShard number: Int) -> String {
+        let master = picture.owners[number]
+        guard !master.hasFailed else { return "unserved" }
+        let nodes = picture.table.nodes
+        guard nodes.count <= Self.colours else { return "series-\(number % Self.colours)" }
+        // With a colour for each node, the order of the names keeps the colours the same after a failover.
+        return "series-\(nodes.count { labels[$0.address] < labels[master.address] })"
     }
 
     private var summary: String {
@@ -57,7 +62,7 @@ struct SlotSection {
 
     private func style(_ segment: SlotSegment) -> String {
         switch segment.kind {
-        case .owned(let shard): Self.style(picture.owners[shard], number: shard)
+        case .owned(let shard): style(ofShard: shard)
         case .conflict: "conflict"
         case .gap: "unserved"
         }
@@ -88,9 +93,11 @@ struct SlotSection {
     }
 
     private var legend: String {
-        let items = picture.owners.enumerated().prefix(60).map { number, master in
+        // Failed masters are listed with the problems.
+        let items = picture.owners.enumerated().filter { !$0.element.hasFailed }.prefix(60).map { number, master in
             """
-            <li>\(HTML.swatch(Self.style(master, number: number)))\(HTML.name(labels[master.address], limit: 40)) \
+            <li data-node="\(HTML.text(String(labels[master.address].prefix(200))))">\
+            \(HTML.swatch(style(ofShard: number)))\(HTML.name(labels[master.address], limit: 40)) \
             <span class="detail">\(language.localized("\(master.slotCount, "slot")"))</span></li>
             """
         }

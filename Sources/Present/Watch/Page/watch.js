@@ -70,6 +70,8 @@
       if (parts[place.id] === html) continue;
       parts[place.id] = html;
       replace(place, html);
+      // The charts take their colours from the slots.
+      if (place.id === 'part-slots' && past) drawCurves();
     }
   };
 
@@ -160,6 +162,15 @@
     notice: either('notice', '提示'),
   };
 
+  // Moves a title to the left, and then shortens it, until it fits. Text can be measured only in a displayed picture.
+  const drawTitle = (picture, title, x, y, width) => {
+    const text = picture.appendChild(drawn('text', { class: 'name', y }, title));
+    for (let count = Math.min(title.length, 200); count > 0 && text.getComputedTextLength() > width; count -= 2) {
+      text.textContent = `${title.slice(0, count).trimEnd()}…`;
+    }
+    text.setAttribute('x', Math.min(x, width - text.getComputedTextLength()));
+  };
+
   const drawChart = () => {
     const width = at('chart').clientWidth || 800;
     const lanes = [];
@@ -168,12 +179,12 @@
       if (to < until() - length) continue;
       // The same problem keeps its lane.
       let lane = lanes.find(lane => lane.rule === episode.rule);
-      if (!lane) lanes.push(lane = { rule: episode.rule, severity: episode.severity, bars: [] });
+      if (!lane) lanes.push(lane = { rule: episode.rule, title: episode.title || episode.rule, severity: episode.severity, bars: [] });
       lane.bars.push([from, to, episode]);
     }
     const order = Object.keys(severities);
     const rows = lanes.sort((a, b) => order.indexOf(a.severity) - order.indexOf(b.severity)).slice(0, 8);
-    const bottom = 24 + rows.length * 24;
+    const bottom = 24 + rows.length * 28;
     const picture = drawn('svg', { viewBox: `0 0 ${width} ${bottom + 18}`, height: bottom + 18, 'aria-hidden': 'true' });
     const stripes = drawn('pattern', { id: 'stripes', width: 7, height: 7, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' });
     stripes.append(drawn('line', { class: 'stripe', x1: 0, x2: 0, y1: 0, y2: 7 }));
@@ -185,9 +196,10 @@
       mark.append(drawn('title', {}, `${moment(seconds(event.time))} ${event.text}`));
       picture.append(mark);
     }
+    at('chart').replaceChildren(picture);
     const holes = gaps();
     rows.forEach((lane, index) => {
-      const y = 22 + index * 24;
+      const y = 22 + index * 28;
       for (const [from, to, episode] of lane.bars) {
         // Whether a problem lasted through a gap is not known.
         const ends = [from, ...holes.filter(gap => gap[1] > from && gap[0] < to).flat(), to];
@@ -200,11 +212,8 @@
           picture.append(bar);
         }
       }
-      const x = place(lane.bars[0][0]);
-      const fits = x + 6.5 * lane.rule.length < width;
-      picture.append(drawn('text', { class: 'name', x: fits ? x : width, y: y + 10, 'text-anchor': fits ? 'start' : 'end' }, lane.rule));
+      drawTitle(picture, lane.title, place(lane.bars[0][0]), y + 10, width);
     });
-    at('chart').replaceChildren(picture);
     const rest = lanes.length - rows.length;
     at('chart-keys').replaceChildren(
       ...order.filter(name => rows.some(lane => lane.bars.some(bar => bar[2].severity === name)))
@@ -214,23 +223,36 @@
       ...rest ? [element('li', {}, either(`${rest} more in the list of events`, `另有 ${rest} 个，见事件列表`))] : []);
   };
 
-  const scaled = (units, space = ' ') => value => {
+  const scaled = (units, space = ' ', base = 1000) => value => {
     let unit = 0;
-    while (value >= 999.5 && unit < units.length - 1) { value /= 1000; unit += 1; }
+    while (value >= 999.5 && unit < units.length - 1) { value /= base; unit += 1; }
     return `${Number(value.toPrecision(3))}${space}${units[unit]}`;
   };
-  const bytes = scaled(['B', 'kB', 'MB', 'GB', 'TB']);
+  const bytes = scaled(['B', 'KB', 'MB', 'GB', 'TB'], ' ', 1024);
   // `least` is the smallest top of the scale: noise must not look like a peak.
   const curves = [
-    { title: either('Memory', '内存'), column: 1, format: bytes, least: 1e6 },
+    { title: either('Memory', '内存'), column: 1, format: bytes, base: 1024, least: 1024 ** 2 },
     { title: either('Commands', '命令'), column: 2, format: scaled(['/s', 'k/s', 'M/s'], ''), least: 10, isSum: true },
-    { title: either('Replication lag', '复制延迟'), column: 4, format: bytes, least: 1000 },
+    { title: either('Replication lag', '复制延迟'), column: 4, format: bytes, base: 1024, least: 1024 },
     { title: either('Response time', '响应时间'), column: 5, format: scaled(['ms', 's']), least: 10 },
   ];
 
-  const roundUp = value => {
+  // Returns the next value that is round in its unit; each unit is `base` times the previous one.
+  const roundUp = (value, base = 1000) => {
+    if (value > 800) return base * roundUp(Math.max(1, value / base), base);
     const power = 10 ** Math.floor(Math.log10(value));
     return power * [1, 2, 3, 4, 6, 8, 10].find(factor => factor * power >= value);
+  };
+
+  // Maps up to eight nodes to colour classes. A master has the colour of its slots.
+  const coloursOf = nodes => {
+    const masters = new Map([...document.querySelectorAll('#slots [data-node]')]
+      .map(item => [item.dataset.node, item.querySelector('.swatch').classList[1]]));
+    const inSlotBar = new Set(masters.values());
+    const free = [...Array(8).keys()].map(index => `series-${index}`)
+      .filter(colour => !nodes.some(node => masters.get(node) === colour))
+      .sort((a, b) => inSlotBar.has(a) - inSlotBar.has(b));
+    return new Map(nodes.map(node => [node, masters.get(node) ?? free.shift()]));
   };
 
   const drawCurves = () => {
@@ -245,19 +267,21 @@
     const ranked = [...Array(8).keys()].flatMap(rank => charts.map(chart => chart.lines[rank]?.node));
     const named = [...new Set(ranked.filter(Boolean))].slice(0, 8).sort();
     const rest = Object.keys(past.numbers).length - named.length;
-    at('curve-keys').replaceChildren(...named.map((node, index) => key(`series-${index}`, node)),
+    const colours = coloursOf(named);
+    at('curve-keys').replaceChildren(...named.map(node => key(colours.get(node), node)),
       ...named.length === 8 && rest ? [key('series-rest', either(`${rest} more`, `另外 ${rest} 个`))] : []);
     const figures = charts.map(() => element('figure'));
     at('curves').replaceChildren(...figures);
     const width = figures[0].clientWidth || 300;
-    charts.forEach((chart, index) => figures[index].append(...figure(chart, named, width)));
+    charts.forEach((chart, index) => figures[index].append(...figure(chart, colours, width)));
   };
 
-  const figure = ({ title, format, least, isSum, lines }, named, width) => {
-    const [left, top, bottom] = [48, 8, 84];
+  const figure = ({ title, format, base, least, isSum, lines }, colours, width) => {
+    const [left, top, bottom] = [52, 8, 112];
     const picture = drawn('svg', { viewBox: `0 0 ${width} ${bottom + 18}`, height: bottom + 18, role: 'img', 'aria-label': title });
     const place = timeAxis(picture, left, width, top, bottom);
-    const highest = roundUp(Math.max(least, lines[0]?.peak ?? 0));
+    const peak = lines[0]?.peak ?? 0;
+    const highest = roundUp(Math.max(least, peak), base);
     const height = value => bottom - value / highest * (bottom - top);
     for (const value of [0, highest / 2, highest]) {
       picture.append(drawn('line', { class: 'axis', x1: left, x2: width, y1: height(value), y2: height(value) }),
@@ -266,23 +290,25 @@
     // The history averages a period into 240 points.
     const reach = Math.max(length / 100, patience() - 25);
     const holes = gaps();
-    const others = lines.filter(line => !named.includes(line.node)).slice(0, 24);
-    for (const line of [...others, ...lines.filter(line => named.includes(line.node))]) {
+    const others = lines.filter(line => !colours.has(line.node)).slice(0, 24);
+    for (const line of [...others, ...lines.filter(line => colours.has(line.node))]) {
       const path = line.points.map(([time, value], index) => {
         const before = line.points[index - 1]?.[0] ?? -Infinity;
         const isJoined = time - before < reach && !holes.some(gap => gap[0] >= before && gap[0] < time);
         return `${isJoined ? 'L' : 'M'}${place(time).toFixed(1)} ${height(value).toFixed(1)}${isJoined ? '' : 'h0'}`;
       });
-      const curve = drawn('path', { class: `curve series-${others.includes(line) ? 'rest' : named.indexOf(line.node)}`, d: path.join('') });
+      const curve = drawn('path', { class: `curve ${colours.get(line.node) ?? 'series-rest'}`, d: path.join('') });
       curve.append(drawn('title', {}, line.node));
       picture.append(curve);
     }
     const wanted = shown ?? last;
     const values = lines.map(line => line.points.findLast(point => point[0] <= wanted))
       .filter(point => point && wanted - point[0] < reach).map(point => point[1]);
-    const value = isSum ? `${either('total', '合计')} ${format(values.reduce((sum, value) => sum + value, 0))}`
-      : `${either('max', '最高')} ${format(Math.max(0, ...values))}`;
-    const caption = element('span', {}, values.length ? value : either('no data', '无数据'));
+    const when = shown === null ? either('now', '现在') : moment(shown);
+    const value = isSum ? `${either('total', '合计')} ${when} ${format(values.reduce((sum, value) => sum + value, 0))}`
+      : `${when} ${format(Math.max(0, ...values))}`;
+    const summary = `${isSum ? either('node peak', '单节点峰值') : either('peak', '峰值')} ${format(peak)}${values.length ? ` · ${value}` : ''}`;
+    const caption = element('span', {}, lines.length ? summary : either('no data', '无数据'));
     return [element('figcaption', {}, element('strong', {}, title), caption), picture];
   };
 
