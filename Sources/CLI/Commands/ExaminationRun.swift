@@ -117,15 +117,21 @@ struct ExaminationRun {
         nodes.map(reason).joined(separator: "\n          ")
     }
 
-    /// Describes why a node failed; common reasons are localized, and other errors are quoted verbatim.
+    /// Describes why a node failed and what to do; common reasons are localized, and other errors are quoted verbatim.
     private static func reason(_ node: NodeSample) -> String {
         let language = Language.current
-        guard language != .english else { return node.failure }
         return switch node.state {
-        case .refused: language.localized("\(node.name) refuses connections.")
-        case .timedOut: language.localized("Connecting to \(node.name) timed out.")
-        case .unreachable: language.localized("There is no route to \(node.name).")
-        case .unresolvable: language.localized("The hostname of \(node.name) does not resolve.")
+        case .refused where node.endpoint.port != 0:
+            language.localized("\(node.name) refuses connections. Check the port, and that the server is running.")
+        case .wrongPassword: language.localized("\(node.name) rejected the password: \(node.detail ?? "WRONGPASS")")
+        // The original English errors have more detail, such as the duration of a timeout.
+        case _ where language == .english: node.failure
+        case .timedOut: language.localized("Connecting to \(node.name) timed out. Check the host and the firewall.")
+        case .unreachable: language.localized("There is no route to \(node.name). Check the address and the network.")
+        case .unresolvable:
+            language.localized(
+                "The hostname of \(node.name) does not resolve. Correct the name, or use the IP address."
+            )
         default: node.failure
         }
     }
@@ -138,8 +144,12 @@ struct ExaminationRun {
             }
             return language.localized("Pass the Sentinels' password with --sentinel-password-file FILE.")
         }
-        return arguments.passwordFile.map { language.localized("Correct the password in \($0), or use --askpass.") }
-            ?? language.localized("Set REDISCLI_AUTH, or use --askpass (and --user).")
+        if let file = arguments.passwordFile {
+            return language.localized("Correct the password in \(file), or use --askpass.")
+        }
+        return nodes.contains { $0.state == .wrongPassword }
+            ? language.localized("Check the password (REDISCLI_AUTH or --askpass) and the user (--user).")
+            : language.localized("Set REDISCLI_AUTH, or use --askpass (and --user).")
     }
 
     /// How to start stopped servers; nil unless all nodes refuse connections, or if the advice has been followed.
@@ -180,7 +190,7 @@ struct ExaminationRun {
         }
         let hint = "\n          " + passwordHint(for: nodes, arguments: arguments)
         if nodes.contains(where: { $0.state == .wrongPassword }) {
-            throw CommandError(.authentication, localized: "the password was rejected. \(message)\(hint)")
+            throw CommandError(.authentication, message + hint)
         }
         let needingPassword = nodes.filter { $0.state == .noPassword }.map(\.name)
         if !needingPassword.isEmpty {
@@ -200,6 +210,9 @@ struct ExaminationRun {
             )
         }
         let advice = startAdvice(for: nodes, arguments: arguments).map { "\n          " + $0 } ?? ""
-        throw CommandError(.unreachable, localized: "no target could be examined. \(message + advice)")
+        throw CommandError(
+            .unreachable,
+            nodes.isEmpty ? "no server was found. Specify one as HOST:PORT" : message + advice
+        )
     }
 }

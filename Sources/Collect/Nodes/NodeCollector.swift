@@ -55,7 +55,7 @@ struct NodeCollector {
             if case .handshakeTimedOut = error.kind, await speaksPlainText() {
                 sample.state = .tls
                 sample.tlsFailure = .tlsOff
-                sample.detail = "\(endpoint) does not use TLS on this port."
+                sample.detail = "\(endpoint) does not use TLS on this port. Omit --tls, or connect to the tls-port."
             }
             return (sample, nil)
         }

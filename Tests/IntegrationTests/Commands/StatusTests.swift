@@ -57,6 +57,35 @@ extension RealClusters {
             }
         }
 
+        @Test("each master is listed with the name of its Sentinel group")
+        func groupNames() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
+                try await TestCluster.withDaemons(nodes: 1, topology: .replication(sentinels: 0)) { other in
+                    let sentinel = group.sentinels[0]
+                    try sentinel.execute("SENTINEL", "MONITOR", "orders", "127.0.0.1", "\(other[0].port)", "1")
+                    let run = try await group.doctor("status", sentinel.name)
+                    let table = run.output.replacing(/[ ]+/, with: " ")
+                    #expect(table.contains("\(other[0].name) master up orders"), "\(run.text)")
+                }
+            }
+        }
+
+        @Test("a connection error begins with the server, and says what to check")
+        func connectionErrors() async throws {
+            try await TestCluster.withDaemons(nodes: 1) { group in
+                let name = group[0].name
+                let tls = try await group.doctor("status", name, "--tls", "--timeout", "2")
+                #expect(tls.errors.contains("Omit --tls"), "\(tls.text)")
+                try group[0].execute("CONFIG", "SET", "requirepass", "other")
+                let rejected = try await group.doctor("status", name, password: "mistaken")
+                #expect(rejected.errors.hasPrefix("rcdoctor: \(name) rejected the password"), "\(rejected.text)")
+                #expect(rejected.errors.contains("Check the password"), "\(rejected.text)")
+                group[0].kill()
+                let refused = try await group.doctor("status", name)
+                #expect(refused.errors.hasPrefix("rcdoctor: \(name) refuses connections. Check the port"))
+            }
+        }
+
         @Test("a Sentinel and its master lead to the same table, with a dead replica and a dead Sentinel")
         func sentinels() async throws {
             try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
@@ -68,6 +97,9 @@ extension RealClusters {
                     let (roles, states) = (try column("role", of: run), try column("state", of: run))
                     #expect(names.map { roles[$0] } == ["master", "replica", "sentinel", "sentinel", "sentinel"])
                     #expect(names.map { states[$0] } == ["up", "down", "up", "up", "down"], "\(run.text)")
+                    let scan = try await group.doctor("scan", target.name, "--json")
+                    #expect(try column("role", of: scan) == roles)
+                    #expect(try JSON(parsing: Data(scan.output.utf8))["cluster"]?["sentinels"]?.number == 3)
                 }
             }
         }

@@ -41,8 +41,9 @@ extension TLSError: CustomStringConvertible {
             "the server rejected the client certificate (\(alert)). Use one signed by a CA in its tls-ca-cert-file"
         case .noCommonVersion: "no TLS version in common. Check tls-protocols on the server"
         case .closedDuringHandshake:
-            "the server closed the connection. The port may not use TLS, or too many clients are connected"
-        case .other(let text): "the handshake failed: \(text)"
+            "the server closed the connection. The port may not use TLS, or too many clients are connected. "
+                + "Check the server log"
+        case .other(let text): "\(text). Check the TLS options and the server log"
         }
     }
 }
