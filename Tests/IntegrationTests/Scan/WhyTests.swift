@@ -48,12 +48,29 @@ extension RealClusters {
             }
         }
 
+        @Test("a confirmed cause fits on a screen, and -v has the details")
+        func oneScreen() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 0)) { group in
+                try group[1].execute("CONFIG", "SET", "masterauth", "outdated")
+                try group[1].execute("CLIENT", "KILL", "TYPE", "master")
+                let brief = try await group.doctor("why", "replica behind", group[1].name)
+                let full = try await group.doctor("why", "replica behind", group[1].name, "-v")
+                #expect(brief.exit == 1, "\(brief.text)")
+                #expect(brief.output.count(where: \.isNewline) <= 24, "\(brief.text)")
+                #expect(brief.output.contains(/-v shows +\d+ more possible causes/), "\(brief.text)")
+                for detail in ["repl-backlog-size", "Other possible causes"] {
+                    #expect(!brief.output.contains(detail), "\(brief.text)")
+                    #expect(full.output.contains(detail), "\(full.text)")
+                }
+            }
+        }
+
         @Test("a healthy cluster rules out a cause that only the message reports")
         func messageBesideHealthyCluster() async throws {
             try await TestCluster.withShared { cluster in
-                let run = try await cluster.doctor("why", "Waiting for the cluster to join", cluster.names[0])
+                let run = try await cluster.doctor("why", "Waiting for the cluster to join", cluster.names[0], "-v")
                 #expect(run.exit == 2, "\(run.text)")
-                #expect(run.output.contains(/ruled out +bus-broken/), "\(run.text)")
+                #expect(run.output.contains(/Ruled out by this scan[\s\S]*cluster bus/), "\(run.text)")
                 #expect(!run.output.contains("network/bus-port-blocked"))
             }
         }

@@ -58,10 +58,21 @@ struct WhyRun {
         }
         let book = try SymptomBook(ruleFlags)
         let library = try client.namedLibrary(in: book)
+        if Self.isAddress(text), !hasSource(targets.filter { Complaint($0, book: book) == nil }) {
+            Output.error("rcdoctor: give the error message first: rcdoctor why \"MESSAGE\" \(ShellWord.quoted(text))")
+            return try await scanInstead(nil)
+        }
         var inputs = source.inputs(targets)
         try inputs.add(pastedWithMessage: text + "\n")
         let sources = hasSource(targets) || inputs.hasPastes ? try await source.sources(targets, inputs: inputs) : nil
-        guard var complaint = Complaint(text, book: book) else { return try await scanInstead(sources) }
+        guard var complaint = Complaint(text, book: book) else {
+            let next =
+                sources != nil
+                ? "Running a scan instead."
+                : "Pass the complete message with its stack trace, or a symptom such as \"slow\"."
+            Output.error("rcdoctor: the text contains no known error message. \(next)")
+            return try await scanInstead(sources)
+        }
         complaint.library = library ?? complaint.library
         complaint.user = client.asUser ?? complaint.user
         var inquiry = Inquiry(complaint, book: book, language: flags.languageFlags.language)
@@ -84,9 +95,12 @@ struct WhyRun {
         throw ExitCode((InterruptHandler.wasInterrupted ? .interrupted : status).rawValue)
     }
 
+    /// Whether the text is only HOST:PORT; a URI is excluded, because its password must not be printed.
+    private static func isAddress(_ text: String) -> Bool {
+        text.wholeMatch(of: /(?:[\w.-]{1,253}|\[[0-9a-fA-F:.]+\]):\d{1,5}/) != nil
+    }
+
     private func scanInstead(_ sources: Sources?) async throws {
-        let next = sources != nil ? "Running a scan instead." : "Pass the complete message with its stack trace."
-        Output.error("rcdoctor: the text contains no error that rcdoctor recognizes. \(next)")
         if let sources {
             let rules = try RuleBook(ruleFlags, language: flags.languageFlags.language)
             let sources = try client.adding(to: sources, flags: ruleFlags)

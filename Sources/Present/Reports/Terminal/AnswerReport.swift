@@ -6,15 +6,19 @@ import RuleFormat
 import Rules
 package import Symptoms
 
-/// The answer of `why` at a terminal: what is confirmed, what happened, what is open, and what is ruled out.
+/// The answer of `why` at a terminal: the confirmed or possible causes, then the verdict and the next step.
+///
+/// Once a cause is confirmed, the settings, events and checks that help to find one appear only in verbose mode.
 package struct AnswerReport {
     private let answer: Answer
     /// Nil if nothing was examined.
     private var report: Report?
     private let style: TerminalStyle
     private let verbose: Bool
-    /// Possible causes beyond this number are listed only by name.
+    /// Possible causes beyond this number are only counted.
     private static let maxOpen = 3
+    /// Unrelated problems beyond this number are only counted.
+    private static let maxOtherProblems = 3
 
     package init(_ answer: Answer, report: Report?, style: TerminalStyle, verbose: Bool = false) {
         self.answer = answer
@@ -26,39 +30,47 @@ package struct AnswerReport {
     }
 
     package var text: String {
-        let head = report.map { TerminalHead(report: $0, style: style, verbose: verbose).title + "\n" } ?? ""
-        return summary + head + symptomDetails + connectionFailure + confirmed + urgent + load
-            + (leadsWithObservations ? "" : observations) + gaps + events + open
-            + ruledOut + "\n" + footer
+        let head = report.map { TerminalHead(report: $0, style: style, verbose: verbose).title } ?? ""
+        let sections = [
+            head, symptomDetails, connectionFailure, confirmed, urgent, dataLoss, load, observations, gaps, events,
+            open, ruledOut, remarks, footer,
+        ]
+        return sections.joined()
     }
 
-    /// The measured cause or a statement that the servers are not at fault, followed by notable observations.
-    private var summary: String {
-        var sentence = answer.causes(.confirmed).first?.summary
-        if answer.causes(.confirmed).isEmpty, answer.complaint.symptom.measures == .load,
-            let busiest = answer.load.first,
-            answer.coversAllNodes, answer.load.allSatisfy(\.isIdleAndQuick),
-            busiest.seconds >= 2
-        {
-            let worst = (answer.load.map(\.worstMilliseconds).max() ?? 0) + 1
-            sentence = style.localized(
-                """
-                The servers were not slow during the \(busiest.seconds) s measurement. They were at most \
-                \(busiest.busyPercent)% busy and replied to every PING within \(worst) ms.
-                """
-            )
+    private var isConfirmed: Bool { !answer.causes(.confirmed).isEmpty }
+
+    private var showsDetails: Bool { verbose || !isConfirmed }
+
+    /// Whether a measurement has identified the cause.
+    private var isMeasured: Bool { answer.causes.contains { $0.summary != nil } }
+
+    /// The conclusion; nil if it would only repeat a heading.
+    private var verdict: String? {
+        if let cause = answer.causes(.confirmed).first {
+            return cause.summary
+                ?? problems(of: cause).first.map {
+                    style.language.addingFullStop(to: style.localized("Root cause: \($0.rule.title)"))
+                }
         }
-        let text = (sentence.map(bold) ?? "") + (leadsWithObservations ? observations : "")
-        return text.isEmpty ? "" : text + "\n"
+        guard answer.complaint.symptom.measures == .load, let busiest = answer.load.first, answer.coversAllNodes,
+            answer.load.allSatisfy(\.isIdleAndQuick), busiest.seconds >= 2
+        else { return answer.urgentProblem == nil ? style.localized("No cause is confirmed.") : nil }
+        let worst = (answer.load.map(\.worstMilliseconds).max() ?? 0) + 1
+        return style.localized(
+            """
+            The servers were not slow during the \(busiest.seconds) s measurement. They were at most \
+            \(busiest.busyPercent)% busy and replied to every PING within \(worst) ms.
+            """
+        )
     }
-
-    /// Observations come first only if there is nothing more important to say.
-    private var leadsWithObservations: Bool { answer.causes(.confirmed).isEmpty && urgent.isEmpty }
 
     private var observations: String {
         // The observations would repeat a measured cause.
-        guard verbose || answer.causes.allSatisfy({ $0.summary == nil }) else { return "" }
-        return answer.observations.map { entry(style.localized("observed"), text: $0) }.joined()
+        guard verbose || !isMeasured else { return "" }
+        let quoted = showsDetails ? listedCauses.flatMap(\.evidence).map(\.text) : []
+        return answer.observations.filter { !quoted.contains($0) }
+            .map { entry(style.localized("observed"), text: $0) }.joined()
     }
 
     private var gaps: String {
@@ -80,7 +92,9 @@ package struct AnswerReport {
     }
 
     private var load: String {
-        guard let first = answer.load.first, verbose || answer.complaint.symptom.measures == .load else { return "" }
+        guard let first = answer.load.first, verbose || answer.complaint.symptom.measures == .load && !isMeasured else {
+            return ""
+        }
         let lines = answer.load.prefix(verbose ? .max : 3).map { node in
             let parts = node.parts.prefix(verbose ? .max : 4).map {
                 "\(name(ofPart: $0.name)) \($0.percent)%"
@@ -117,13 +131,14 @@ package struct AnswerReport {
             complaint.timeoutMilliseconds.map { style.localized("timeout \($0) ms") },
         ]
         text += list(style.localized("details"), items: details.compactMap { $0 })
-        text += list(style.localized("settings"), items: answer.settings)
-        return text + list(style.localized("also seen"), items: complaint.others.map(\.name))
+        if showsDetails { text += list(style.localized("settings"), items: answer.settings) }
+        return text
+            + entries(style.localized("also seen"), texts: complaint.others.map { $0.title.text(in: style.language) })
     }
 
     /// The connection error, if no node could be examined and no cause is confirmed.
     private var connectionFailure: String {
-        guard let diagnosis = report?.diagnosis, diagnosis.cluster.reachable == 0, answer.causes(.confirmed).isEmpty,
+        guard let diagnosis = report?.diagnosis, diagnosis.cluster.reachable == 0, !isConfirmed,
             let first = diagnosis.collection.first(where: { $0.collector == .connect && $0.status != .ok }),
             let detail = first.detail
         else { return "" }
@@ -140,9 +155,10 @@ package struct AnswerReport {
         }
     }
 
-    private var confirmed: String {
+    /// The confirmed causes to print, each with the problems that no earlier cause has.
+    private var confirmedCauses: [(cause: Answer.Cause, problems: [Problem])] {
         var shown: Set<String> = []
-        var text = ""
+        var causes: [(cause: Answer.Cause, problems: [Problem])] = []
         for cause in answer.causes(.confirmed) {
             let new = problems(of: cause).filter { shown.insert($0.rule.id).inserted }
             // Skip a cause that is already shown as a consequence of an earlier cause.
@@ -156,6 +172,14 @@ package struct AnswerReport {
             if cause.summary != nil, let line = cause.evidence.first, !shown.insert(line.source + line.text).inserted {
                 continue
             }
+            causes.append((cause, new))
+        }
+        return causes
+    }
+
+    private var confirmed: String {
+        var text = ""
+        for (cause, problems) in confirmedCauses {
             let label = style.localized("CONFIRMED")
             let column = TextWidth.of(label) + 1
             let title = TerminalText.wrapped(clean(cause.title), width: style.width - column).map(style.bold)
@@ -166,9 +190,7 @@ package struct AnswerReport {
                 text += cause.fix.map { entry(style.localized("fix"), text: advice($0)) } ?? ""
             }
             text += options(cause, indent: 2)
-            for problem in new {
-                text += "\n" + block(problem)
-            }
+            text += problems.map(block).joined(separator: "\n")
         }
         return text
     }
@@ -181,7 +203,21 @@ package struct AnswerReport {
         )
     }
 
+    /// The problems that can lose data and are not printed as a cause; these are never only counted.
+    private var dataLossProblems: [Problem] {
+        let printed = confirmedCauses.flatMap(\.problems).map(\.rule.id)
+        return (report?.diagnosis.problems ?? []).filter { problem in
+            !printed.contains(problem.rule.id) && problem.rule.id != answer.urgentProblem?.rule.id
+                && (problem.findings + problem.consequences).contains { $0.rule.harm == .loss }
+        }
+    }
+
+    private var dataLoss: String {
+        section(style.localized("The scan also found a risk of data loss"), blocks: dataLossProblems.map(block))
+    }
+
     private var events: String {
+        guard showsDetails else { return "" }
         let lines =
             answer.events.map { event in
                 let time = event.secondsAgo.map { Formatter.duration(Int64($0), in: style.language) }
@@ -194,22 +230,35 @@ package struct AnswerReport {
     }
 
     private var ruledOut: String {
-        let causes = answer.causes(.ruledOut)
-        guard verbose else { return list(style.localized("ruled out"), items: causes.map(\.name)) }
-        let blocks = causes.map { cause in
+        guard verbose else { return "" }
+        let blocks = answer.causes(.ruledOut).map { cause in
             TerminalText.entry(style.cross, text: cause.title, indent: 2, column: 2, width: style.width)
                 + evidence(cause.evidence)
         }
         return section(style.localized("Ruled out by this scan"), blocks: blocks)
     }
 
+    /// The open causes, without those that only the findings of a confirmed cause suggest.
+    private var possibleCauses: [Answer.Cause] {
+        let explained = Set(confirmedCauses.flatMap(\.problems).flatMap { $0.findings + $0.consequences }.map(\.id))
+        return answer.causes(.open).filter { cause in
+            cause.suggestingFindings.isEmpty || !cause.suggestingFindings.allSatisfy { explained.contains($0.id) }
+        }
+    }
+
+    /// The possible causes to print; beside a confirmed cause, only those with evidence of their own.
+    private var listedCauses: [Answer.Cause] {
+        guard !verbose else { return possibleCauses }
+        let likely = possibleCauses.filter { cause in
+            !isConfirmed || cause.suggestingFindings.contains { $0.severity >= .error }
+                || !isMeasured && !cause.isImplied && !cause.evidence.isEmpty
+        }
+        return Array(likely.prefix(Self.maxOpen))
+    }
+
     private var open: String {
-        let causes = answer.causes(.open)
-        // Once a cause is confirmed, the others matter only if there is evidence for them.
-        let likely = causes.filter { answer.causes(.confirmed).isEmpty || !$0.evidence.isEmpty }
-        let shown = verbose ? causes : Array(likely.prefix(Self.maxOpen))
-        let brief = causes.dropFirst(shown.count).map(\.name)
-        var blocks = shown.enumerated().map { index, cause in
+        guard showsDetails else { return "" }
+        let blocks = listedCauses.enumerated().map { index, cause in
             TerminalText.entry(
                 "\(index + 1).",
                 text: cause.title,
@@ -221,14 +270,9 @@ package struct AnswerReport {
                 + steps(for: cause)
                 + options(cause, indent: 5)
         }
-        if !brief.isEmpty {
-            let note = style.localized(" (-v shows how to check them)")
-            blocks.append(entry(style.localized("others"), text: brief.joined(separator: ", ") + note))
-        }
-        if shown.isEmpty { return section(style.localized("Possible causes, without evidence"), blocks: blocks) }
         let title =
-            answer.causes(.confirmed).isEmpty
-            ? style.localized("Possible causes, most likely first") : style.localized("Other possible causes")
+            isConfirmed
+            ? style.localized("Other possible causes") : style.localized("Possible causes, most likely first")
         return section(title, blocks: blocks)
     }
 
@@ -244,34 +288,41 @@ package struct AnswerReport {
         .joined()
     }
 
+    /// The titles of further causes and of unrelated problems, and the counts of what only verbose mode shows.
+    private var remarks: String {
+        let printed = dataLossProblems.map(\.rule.id)
+        let others = answer.otherProblems.filter { !printed.contains($0.rule.id) }
+        guard !verbose else {
+            let summaries = others.compactMap { $0.findings.first?.summary(style) }
+            return section(style.localized("Other problems"), blocks: summaries)
+        }
+        let serious = others.filter { $0.severity >= .error }.prefix(Self.maxOtherProblems)
+        let titles = serious.map { $0.rule.title + style.localized(" (\(style.language.name(of: $0.severity)))") }
+        let causeCount = possibleCauses.count - listedCauses.count
+        let ruledOutCount = answer.causes(.ruledOut).count
+        let problemCount = others.count - serious.count
+        let omitted = [
+            causeCount > 0 ? style.localized("\(causeCount, "more possible cause")") : nil,
+            ruledOutCount > 0 ? style.localized("\(ruledOutCount) ruled out") : nil,
+            problemCount > 0 ? style.localized("\(problemCount, "other problem")") : nil,
+        ]
+        let text =
+            entries(style.localized("possible"), texts: showsDetails ? [] : listedCauses.map(\.title))
+            + entries(style.localized("also found"), texts: titles)
+            + list(style.localized("-v shows"), items: omitted.compactMap(\.self))
+        return text.isEmpty ? "" : "\n" + text
+    }
+
     private var footer: String {
         guard let report else {
             let message = style.localized(
                 "No server was examined. To test these causes, add the address that the application uses:"
             )
-            return TextWrap.lines(message, width: style.width - 2).map { "  \($0)\n" }.joined()
+            return "\n" + TextWrap.lines(message, width: style.width - 2).map { "  \($0)\n" }.joined()
                 + "    rcdoctor why \"MESSAGE\" HOST:PORT\n"
         }
-        let confirmed = answer.causes(.confirmed)
-        let related = confirmed.flatMap { problems(of: $0) }
-        let others = answer.otherProblems
-        var text =
-            confirmed.isEmpty && urgent.isEmpty ? "  \(style.localized("No cause is confirmed."))\n" : ""
-        if !others.isEmpty {
-            let named = others.prefix(3).map { "\($0.rule.id) (\(style.language.name(of: $0.severity)))" }
-            let more = others.count > 3 ? ", \(style.ellipsis)" : ""
-            let scan = report.command("scan")
-            let note = style.localized("; \(scan) shows them")
-            text += entry(style.localized("also found"), text: named.joined(separator: ", ") + more + note)
-        }
-        // The cause is repeated, because the top of a long answer scrolls off the screen.
-        if let title = confirmed.first.flatMap({ problems(of: $0).first?.findings.first?.rule.title })
-            ?? confirmed.first?.title
-        {
-            let verdict =
-                confirmed.first?.summary ?? style.language.addingFullStop(to: style.localized("Root cause: \(title)"))
-            text += (text.isEmpty ? "" : "\n") + bold(verdict)
-        }
+        let related = answer.causes(.confirmed).flatMap { problems(of: $0) }
+        var text = verdict.map { "\n" + bold($0) } ?? ""
         if related.flatMap(\.findings).contains(where: { report.fixes[$0.id]?.available == true }) {
             text += report.dryRunStep(in: style.language)?.text(style, labels: labels) ?? ""
         }
@@ -312,6 +363,8 @@ package struct AnswerReport {
     private func list(_ label: String, items: [String]) -> String {
         items.isEmpty ? "" : entry(label, text: items.joined(separator: ", "))
     }
+
+    private func entries(_ label: String, texts: [String]) -> String { texts.map { entry(label, text: $0) }.joined() }
 
     private func entry(_ label: String, text: String) -> String {
         TerminalText.entry(label, text: text, indent: 2, column: 11, width: style.width)
