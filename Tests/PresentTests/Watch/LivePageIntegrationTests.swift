@@ -90,7 +90,7 @@ struct LivePageIntegrationTests {
           check(document.querySelector(list).textContent.toLowerCase().includes(unwatched), list + ' does not name the gap');
         }
         const scales = all('#curves figure').map(chart => [...chart.querySelectorAll('.value')].map(e => e.textContent).join());
-        check(scales.join(' ') === '0 B,1.5 MB,3 MB 0/s,1k/s,2k/s 0 B,512 B,1 KB 0 ms,5 ms,10 ms', 'scales: ' + scales);
+        check(scales.join(' ') === '0 B,1.5 MB,3 MB 0/s,1k/s,2k/s 0 B,512 B,1 kB 0 ms,5 ms,10 ms', 'scales: ' + scales);
         check(all('#curves figure').every(chart => chart.querySelectorAll('.tick').length > 1), 'a chart has no time axis');
         check(all('.curve').length === 6, 'curves are missing');
         for (const curve of all('.curve')) {

@@ -88,7 +88,7 @@ package struct HTMLReport {
     }
 
     private var nextStep: String {
-        guard let step = report.requiredStep(in: language) else { return "" }
+        guard let step = report.recommendedStep(in: language) else { return "" }
         var text = language.localized("Next step: ") + report.labels.applied(to: step.text)
         if let command = step.command { text += "\n  " + command }
         // Indented lines are commands; consecutive ones share a block, because a command may span several lines.

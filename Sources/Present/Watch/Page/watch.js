@@ -228,7 +228,7 @@
     while (value >= 999.5 && unit < units.length - 1) { value /= base; unit += 1; }
     return `${Number(value.toPrecision(3))}${space}${units[unit]}`;
   };
-  const bytes = scaled(['B', 'KB', 'MB', 'GB', 'TB'], ' ', 1024);
+  const bytes = scaled(['B', 'kB', 'MB', 'GB', 'TB'], ' ', 1024);
   // `least` is the smallest top of the scale: noise must not look like a peak.
   const curves = [
     { title: either('Memory', '内存'), column: 1, format: bytes, base: 1024, least: 1024 ** 2 },
