@@ -107,7 +107,9 @@ struct MCPTools: Sendable {
                 Inquiry(complaint, book: symptoms, language: style.language),
                 from: examination
             )
-            return AnswerReport(answer, report: try Report(examination), style: style, verbose: false).text
+            var answerReport = AnswerReport(answer, report: try Report(examination), style: style)
+            answerReport.keepsDetails = true
+            return answerReport.text
         }
     }
 

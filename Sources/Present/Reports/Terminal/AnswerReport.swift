@@ -15,6 +15,8 @@ package struct AnswerReport {
     private var report: Report?
     private let style: TerminalStyle
     private let verbose: Bool
+    /// Whether settings, events and checks appear beside a confirmed cause, for a reader who can't add `-v`.
+    package var keepsDetails = false
     /// Possible causes beyond this number are only counted.
     private static let maxOpen = 3
     /// Unrelated problems beyond this number are only counted.
@@ -40,7 +42,7 @@ package struct AnswerReport {
 
     private var isConfirmed: Bool { !answer.causes(.confirmed).isEmpty }
 
-    private var showsDetails: Bool { verbose || !isConfirmed }
+    private var showsDetails: Bool { verbose || keepsDetails || !isConfirmed }
 
     /// Whether a measurement has identified the cause.
     private var isMeasured: Bool { answer.causes.contains { $0.summary != nil } }
@@ -208,12 +210,17 @@ package struct AnswerReport {
         let printed = confirmedCauses.flatMap(\.problems).map(\.rule.id)
         return (report?.diagnosis.problems ?? []).filter { problem in
             !printed.contains(problem.rule.id) && problem.rule.id != answer.urgentProblem?.rule.id
-                && (problem.findings + problem.consequences).contains { $0.rule.harm == .loss }
+                && (problem.findings + problem.consequences).contains(where: \.warnsOfDataLoss)
         }
     }
 
     private var dataLoss: String {
-        section(style.localized("The scan also found a risk of data loss"), blocks: dataLossProblems.map(block))
+        let blocks = dataLossProblems.compactMap { problem in
+            verbose || problem.severity >= .error
+                ? block(problem)
+                : (problem.findings + problem.consequences).first(where: \.warnsOfDataLoss)?.summary(style)
+        }
+        return section(style.localized("The scan also found a risk of data loss"), blocks: blocks)
     }
 
     private var events: String {
