@@ -109,13 +109,16 @@ extension RealClusters {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 try group[0].writeKeys(count: 100, prefix: "key:", replicas: 1)
                 // The rewrite takes longer than the timeout of a check.
-                try group[1].execute("CONFIG", "SET", "rdb-key-save-delay", "200000")
+                try group[1].execute("CONFIG", "SET", "rdb-key-save-delay", "400000")
                 let doctor = try group.startDoctor(["set", group[0].name, "appendonly", "yes", "--apply", "--yes"])
                 try await wait(for: "the rewrite") { try group[1].info("aof_rewrite_in_progress") == "1" }
                 doctor.process.signal(SIGKILL)
                 _ = try await doctor.end()
                 #expect(try group.settings("appendonly") == ["no", "yes"])
                 #expect(!group.written("appendonly").contains("yes"))
+                try await group.expectRefusal(of: "timeout", to: "600", saying: "first AOF")
+                let repair = try await group.doctor("fix", group[0].name, "--only", "config/running-differs-from-file")
+                #expect(repair.text.contains("first AOF"), "\(repair.text)")
 
                 try await group.run("fix", "--resume", "--yes")
                 #expect(try group[1].info("aof_rewrite_in_progress") == "0")

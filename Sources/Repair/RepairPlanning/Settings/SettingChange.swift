@@ -171,3 +171,14 @@ struct SettingChange {
         }
     }
 }
+
+extension Examination {
+    /// Whether a server has enabled its AOF at runtime and not completed it, so that CONFIG REWRITE must wait.
+    func isWritingFirstAOF(_ server: NodeSample) -> Bool {
+        guard let info = server.info, info["aof_enabled"] == "1", info.isRewritingAOF else { return false }
+        // The size is that of an earlier AOF if the server has had one.
+        return info["aof_base_size"] == "0"
+            || ConfigEdits(store, language: language).differingEntries(of: server.name, for: .rewriteConfig)
+                .contains(.setting("appendonly"))
+    }
+}

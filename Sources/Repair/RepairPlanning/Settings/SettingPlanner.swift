@@ -50,9 +50,7 @@ struct SettingPlanner {
             }
             if let obstacle = change.obstacle(in: examination) { throw PlanningError(obstacle) }
             // CONFIG REWRITE would also persist the appendonly of someone else's change.
-            if change.setting != .appendonly, let info = change.server.info, info["aof_base_size"] == "0",
-                info.isRewritingAOF
-            {
+            if change.setting != .appendonly, examination.isWritingFirstAOF(change.server) {
                 throw PlanningError(SettingObstacle.unfinishedAOF(node))
             }
         }
@@ -98,9 +96,8 @@ struct SettingPlanner {
             ? "enable the AOF, and wait for its first rewrite" : "set \(name) to \(ShellWord.quoted(request.value))"
         let builder = SettingSteps(origin: origin, finding: origin.label, title: title, examination: examination)
         // Only the server can tell whether it may replace its file, and a failure must not leave the servers unequal.
-        let probes = changes.filter(\.isNeeded).map(\.server.name).sorted().filter { node in
-            examination.member(node)?.info?.isRewritingAOF != true
-        }.map { builder.step(.rewriteConfig, on: $0, title: "check that the config file is writable") }
+        let probes = changes.filter { $0.isNeeded && !examination.isWritingFirstAOF($0.server) }
+            .map { builder.step(.rewriteConfig, on: $0.server.name, title: "check that the config file is writable") }
         let unprotected = Set(changes.filter(\.endsPersistence).map(\.server.name))
         return probes
             + builder.steps(for: changes).map { step in
