@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What `rcdoctor pcap` prints besides its findings.
+/// What `rcdoctor pcap -v` prints besides its findings.
 @Suite struct CaptureReportTests {
     private func report(_ capture: String, transformation: String? = nil, options: [String] = []) async throws
         -> ProcessRun
@@ -13,7 +13,7 @@ import Testing
         let path = try ProjectDirectory.url().appending(path: "fixtures/captures/traffic/\(capture).pcap.gz").path
         var files = [path]
         if let transformation { files = try await CaptureTransformation.apply(transformation, to: path, in: directory) }
-        return try await directory.run(["pcap"] + files + options)
+        return try await directory.run(["pcap", "-v"] + files + options)
     }
 
     @Test("a reshard is one row, from commands, bus messages or both", arguments: ["port 7001", "port 17001", "tcp"])

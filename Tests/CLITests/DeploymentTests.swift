@@ -235,7 +235,7 @@ import Testing
         let directory = try TemporaryDirectory("deployment")
         defer { directory.remove() }
         let run = try await directory.run([
-            "scan", try fixture("compose-features"), try fixture("replicas-within-reach"),
+            "scan", "-v", try fixture("compose-features"), try fixture("replicas-within-reach"),
         ])
         #expect(!run.output.contains("/[") && !run.output.contains("CONFIG SET m"), "\(run.output)")
         #expect(run.output.contains("give each its own volume"), "\(run.output)")

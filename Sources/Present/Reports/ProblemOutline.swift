@@ -28,7 +28,7 @@ struct ProblemOutline {
     struct Consequence {
         let severity: Severity
         let rule: String
-        /// Alternative descriptions of what is affected, the longest first: the places, or the number of findings.
+        /// Alternative descriptions of what is affected, the longest first: the places, or the number of nodes.
         let extents: [String]
         /// Empty unless the report is verbose, or the findings warn of data loss.
         let messages: [String]
@@ -94,7 +94,8 @@ struct ProblemOutline {
         let byRule = problem.consequences.grouped(by: \.rule.id).map { findings in
             let isQuoted = detail == .full || findings.contains(where: \.warnsOfDataLoss)
             let places = language.shortList(of: findings.compactMap(place).withoutDuplicates)
-            let count = findings.count > 1 ? language.localized("\(findings.count, "finding")") : ""
+            let nodes = Set(findings.compactMap(\.nodes.first)).count
+            let count = nodes > 1 ? language.localized("\(nodes, "node")") : ""
             return Consequence(
                 severity: findings.map(\.severity).max() ?? problem.severity,
                 rule: findings[0].rule.id,

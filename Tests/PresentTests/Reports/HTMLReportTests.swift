@@ -122,7 +122,7 @@ import Testing
             #expect(!page.contains(word), "\(word)")
         }
         #expect(page.contains("<html lang=\"zh-CN\">") && page.contains("谁看见谁") && page.contains("复制连接断开"))
-        let markdown = MarkdownReport(report).text
+        let markdown = MarkdownReport(report, verbose: true).text
         #expect(!markdown.contains("Impact") && markdown.contains("未评估"))
     }
 

@@ -58,7 +58,10 @@ import Testing
 
     @Test("replicas in their first sync are mentioned, although no rule reports them")
     func firstSync() throws {
-        let syncing = try report([], changing: "UPDATE replica_link SET status = 'down'")
+        let links = """
+            INSERT INTO replica_link (node, status, syncing) SELECT node, 'down', 1 FROM member WHERE role = 'replica'
+            """
+        let syncing = try report([], changing: links)
         let expected = "3 replicas have not finished syncing. All slots are served. No other problems found."
         #expect(syncing.headline(.english) == expected)
     }

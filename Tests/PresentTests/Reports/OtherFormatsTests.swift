@@ -10,14 +10,19 @@ import Testing
 @Suite struct OtherFormatsTests {
     @Test("Markdown: the problem, its evidence, its fix and its consequences")
     func markdown() throws {
-        let text = MarkdownReport(try SampleReport.report(SampleReport.brokenStore())).text
+        let report = try SampleReport.report(SampleReport.brokenStore())
+        let text = MarkdownReport(report, verbose: true).text
         #expect(text.hasPrefix("# rcdoctor: critical\n"))
         #expect(text.contains("## CRITICAL auth/password-missing\n"))
         #expect(text.contains("127.0.0.1:9004 INFO replication: master\\_link\\_status:down") == false)
         #expect(text.contains("127.0.0.1:9004 INFO replication: master_link_status:down"))
         #expect(text.contains("CONFIG SET masterauth <masterauth>"))
-        #expect(text.contains("**Consequences:**\n\n- replication/link-down: "))
+        #expect(text.contains("**Consequences:**\n\n- ERROR replication/link-down: "))
         #expect(text.contains("## Not evaluated\n\n- z/unseen"))
+
+        let short = MarkdownReport(report).text
+        #expect(!short.contains("z/unseen"))
+        #expect(short.contains("## Next step\n\nShow the repair plan (a dry run):\n\n```\nrcdoctor fix"), "\(short)")
     }
 
     @Test("SARIF: what the specification requires, rule by rule and result by result")

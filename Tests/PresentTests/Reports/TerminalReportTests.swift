@@ -61,7 +61,7 @@ import Testing
         let report = try SampleReport.report(store, rules: [SampleRule.rule("a/b")])
         let text = TerminalReport(report, style: plain).text
         #expect(text.ranges(of: "is unwell").count == 1 && text.ranges(of: "Look at the replica's log.").count == 1)
-        #expect(text.contains("  and 9 more like it: 127.0.0.1:9002, 127.0.0.1:9003,"), "\(text)")
+        #expect(text.contains("(and 9 more like it: 127.0.0.1:9002, 127.0.0.1:9003,"), "\(text)")
         #expect(TerminalReport(report, style: plain, verbose: true).text.ranges(of: "is unwell").count == 10)
     }
 }

@@ -30,7 +30,7 @@ package struct TerminalHead {
         var lines: [String] = []
         for sentence in report.headlineSentences(style.language).map(TerminalText.clean) {
             let joined = style.language.sentences(lines.suffix(1) + [sentence])
-            let continuesLine = TextWidth.of(joined) <= style.width || TextWidth.of(sentence) > style.width
+            let continuesLine = TextWidth.of(joined) <= style.width
             if continuesLine { lines = lines.dropLast() }
             lines += TerminalText.wrapped(continuesLine ? joined : sentence, width: style.width)
         }

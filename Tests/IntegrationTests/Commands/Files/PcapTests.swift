@@ -194,7 +194,7 @@ import Testing
         let directory = try TemporaryDirectory("pcap")
         defer { directory.remove() }
         let file = try ProjectDirectory.url().appending(path: "fixtures/captures/failover.pcap.gz").path
-        let terminal = try await pcap([file], in: directory).output
+        let terminal = try await pcap([file, "-v"], in: directory).output
         for line in [
             "manual failover", "won, 3 votes captured", "won, 2 votes captured", "from 127.0.0.1:9703",
             "slots 10923-16383",
