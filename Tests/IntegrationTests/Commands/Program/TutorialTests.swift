@@ -76,6 +76,9 @@ extension RealClusters {
                     .end()
                     let piece = Self.missing(step.output, in: run.output)
                     if piece == nil, run.exit == 0 || run.exit == 1 && step.command.hasPrefix("rcdoctor") {
+                        if step.command.hasPrefix("rcdoctor scan"), step.output.contains("masterauth-missing") {
+                            #expect(run.output.count(where: \.isNewline) <= 24, "must fit one screen: \(run.output)")
+                        }
                         return true
                     }
                     let failure = "\(step.command)\nexits \(run.exit), lacks '\(piece ?? "")':\n\(run.text)"
