@@ -155,7 +155,7 @@ extension RealClusters {
                         try await scan(master, byMaster).report.problems.first?.rule == "sentinel/login-refused"
                     }
                     let run = try await sentinel.directory.doctor(["fix"] + targets + ["--apply", "--yes"])
-                    #expect(run.exit == 0 && run.text.contains("auth-pass <password>"), "\(run.text)")
+                    #expect(run.exit == 0 && run.text.contains("auth-pass <password of "), "\(run.text)")
                     #expect(!run.text.contains("secret"))
                 }
             }
