@@ -92,6 +92,44 @@ extension RealClusters {
             }
         }
 
+        @Test("repeating an interrupted failover does not report success while the roles are unsaved")
+        func repeated() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                let failover = ["failover", group[0].name, group[1].name] + Self.applying
+                // The fourth line of the journal records that the failover was sent.
+                _ = try await group.doctor(failover, environment: ["RCDOCTOR_TEST_DIE_AFTER": "4"])
+                try await wait(for: "the promotion") { try group[1].info("role") == "master" }
+                let refused = try await group.doctor(failover)
+                #expect(refused.exit == 3)
+                #expect(refused.errors.contains("rcdoctor fix --resume"))
+                let resumed = try await group.doctor("fix", "--resume", "--yes")
+                #expect(group[0].directory.read("redis.conf")?.contains("replicaof") == true, "\(resumed.text)")
+                #expect(try await group.doctor(failover).exit == 0)
+            }
+        }
+
+        @Test("the plan considers the replica's config file, memory limit and unfinished AOF")
+        func unfitReplica() async throws {
+            try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["appendonly no"] }) { group in
+                func plan() async throws -> ProcessRun {
+                    try await group.doctor("failover", group[0].name, group[1].name)
+                }
+                try group[0].writeKeys(count: 500, prefix: "key", replicas: 1)
+                let config = try #require(group[1].directory.read("redis.conf"))
+                try group[1].directory.write(config.replacing("replicaof", with: "# replicaof"), to: "redis.conf")
+                #expect(try await plan().output.contains("--replicaof"))
+
+                try group[1].execute("CONFIG", "SET", "maxmemory", "100kb")
+                #expect(try await plan().errors.contains("would reject writes"))
+                try group[1].execute("CONFIG", "SET", "maxmemory", "0")
+
+                try group[1].execute("CONFIG", "SET", "rdb-key-save-delay", "500000")
+                try group[1].execute("CONFIG", "SET", "appendonly", "yes")
+                #expect(try await plan().errors.contains("AOF"))
+                try group[1].execute("CONFIG", "SET", "appendonly", "no")
+            }
+        }
+
         @Test("drain and spread are commands, and a drain can be undone outside of a cluster")
         func drain() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in

@@ -10,6 +10,7 @@ extension RealClusters {
         func secondCluster() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 try await group[1].lockOut()
+                _ = try await group.doctor("status", "127.0.0.1:\(try Ports.claim())")
                 _ = try await group.doctor("scan", group[1].name)
                 _ = try await group.doctor("status", "localhost:\(group[0].port)")
                 let fix = try await group.doctor("fix", "--apply", "--yes")

@@ -330,6 +330,7 @@ struct FixCommand: RepairCommand {
             try RepairUndo(journal).requireSafe(in: $0, hasNamedNodes: !named.isEmpty, passwordRequest: nil)
             return .failback(failback.masters)
         }
+        try requireFinishedHandover(before: plan, in: examination)
         try show(plan, of: examination, for: .apply, rules: book.rules)
         if !plan.steps.isEmpty {
             let policy = ConfirmationPolicy(assumesYes: confirmation.routineDecision == .confirmed)

@@ -16,6 +16,8 @@ enum RecentClusters {
         /// The targets, addresses and node IDs; visits that share one of them were to the same cluster.
         let identifiers: Set<String>
         let time: Date
+        /// Whether no server was found, so that the target may have been mistyped.
+        let hasFailed: Bool
     }
 
     private static let windowHours = 24
@@ -25,7 +27,8 @@ enum RecentClusters {
     static func record(_ targets: [some CustomStringConvertible], nodes: [NodeSample] = []) {
         guard let directory, let name = targets.first?.description else { return }
         let identifiers = targets.map(\.description) + nodes.map(\.name.text) + nodes.compactMap(\.id?.text)
-        let visit = Visit(name: name, identifiers: Set(identifiers), time: .now)
+        let hasFailed = !nodes.isEmpty && nodes.allSatisfy { [.refused, .unresolvable].contains($0.state) }
+        let visit = Visit(name: name, identifiers: Set(identifiers), time: .now, hasFailed: hasFailed)
         // Each target has a file of its own, so that concurrent commands lose no record.
         let file = (name.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "").suffix(200)
         // Without a writable state directory, no journal can be written either, so no change will run.
@@ -47,7 +50,9 @@ enum RecentClusters {
     {
         guard policy.skipsPrompt else { return }
         var own = Set(assumed.targets + assumed.members)
-        var others = visits()
+        let all = visits()
+        // A later command is taken to correct a failed one.
+        var others = all.filter { visit in !visit.hasFailed || !all.contains { $0.time > visit.time } }
         while let index = others.firstIndex(where: { !$0.identifiers.isDisjoint(with: own) }) {
             own.formUnion(others.remove(at: index).identifiers)
         }

@@ -54,6 +54,7 @@ extension RepairCommand {
     }
 
     private func present(_ plan: RepairPlan, of examination: Examination, with scanner: ExaminationRun) throws {
+        try requireFinishedHandover(before: plan, in: examination)
         Self.warnAboutUnfinishedRepair(in: examination)
         let options = scanner.access.commandLine.allOptions + scanner.access.commandLine.scopeOptions
         try show(plan, of: examination, for: apply ? .apply : .offer, rules: scanner.book.rules, options: options)
@@ -107,6 +108,23 @@ extension RepairCommand {
     func namedSeeds(_ targets: [String], access: ClusterAccess) throws -> [Endpoint]? {
         let named = try connection.endpoints(targets)
         return named.isEmpty ? access.containers?.seeds : named
+    }
+
+    /// Throws if the plan is empty only because an interrupted run of the same request has switched the roles.
+    ///
+    /// Outside of a cluster, later steps save the roles. Without those steps, a restart would revert the failover.
+    func requireFinishedHandover(before plan: RepairPlan, in examination: Examination) throws {
+        guard plan.isEmpty, let nodes = plan.maintenance?.namedNodes,
+            examination.sample.nodes.allSatisfy({ $0.nodes == nil }),
+            let (journal, state) = RepairHistory().unfinished(in: examination),
+            state.plan.maintenance?.namedNodes == nodes
+        else { return }
+        let options = examination.sample.commandLine.allOptions
+        let resume = state.plan.command("--resume", journal: journal.path, options: options)
+        throw CommandError(
+            .fixFailed,
+            localized: "an earlier failover was interrupted, so the new roles may not be saved. Finish it: \(resume)"
+        )
     }
 
     private static func warnAboutUnfinishedRepair(in examination: Examination) {

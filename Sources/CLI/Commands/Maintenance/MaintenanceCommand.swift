@@ -100,7 +100,7 @@ struct MaintenanceFlags: ParsableArguments {
     var confirm: String?
 
     @Option(
-        help: ArgumentHelp("Permit steps that may lose data.", valueName: "destructive"),
+        help: ArgumentHelp("Use --allow destructive to permit steps that may lose data.", valueName: "risk"),
         completion: .list(["destructive"])
     )
     var allow: Risk?

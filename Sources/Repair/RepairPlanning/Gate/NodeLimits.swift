@@ -148,6 +148,14 @@ package struct NodeLimits: Sendable {
         return eviction(name, above: masterHasMoreRoom ? limit : limit.plus(limit / 10))
     }
 
+    /// Why the node would reject writes once promoted; nil if its master has no more room.
+    func rejectionAsMaster(_ name: NodeName, replacing master: NodeLimits) -> MemoryShortage? {
+        guard !evicts, limit > 0, used > limit, master.evicts || master.limit == 0 || master.limit > limit else {
+            return nil
+        }
+        return .wouldRejectWrites(name, used: used, limit: limit)
+    }
+
     private func eviction(_ name: NodeName, above mark: Int) -> MemoryShortage? {
         guard evicts, limit > 0, keys > 0, used > mark else { return nil }
         return .wouldEvict(name, used: used, limit: limit)

@@ -20,6 +20,7 @@ struct HandoverPlanner {
     /// Whether each old master is restarted with a newer version right after its handover.
     var isForUpgrade = false
     private let gate: Gate
+    private let files: ConfigEdits
     private let origin: StepOrigin
     private let finding: String
 
@@ -34,6 +35,7 @@ struct HandoverPlanner {
             throw PlanningError(RequestObstacle.unreadableScan(error))
         }
         gate = Gate(examination)
+        files = ConfigEdits(examination.store, language: state.language)
         self.origin = origin
         self.finding = finding
     }
@@ -196,6 +198,14 @@ struct HandoverPlanner {
         if let reader = readers.first(where: { gate.formatIncompatibility(from: replica, at: $0) != nil }) {
             return .incompatibleFormat(writer: replica, reader: reader)
         }
+        if let limits = gate.nodes[master.name],
+            let shortage = gate.nodes[replica]?.rejectionAsMaster(replica, replacing: limits)
+        {
+            return .memory(shortage)
+        }
+        // Saving a new role also saves appendonly, so a crash would start that server without data.
+        let rewritten = state.isCluster ? [] : [master] + connected.compactMap(examination.member)
+        if let server = rewritten.first(where: examination.isWritingFirstAOF) { return .unfinishedAOF(server.name) }
         // All three kinds of handover have the same effect on the data.
         let verdict = gate.evaluate(.failover(.coordinated), on: replica)
         if verdict.mayLoseData { return .mayLoseData(verdict) }
@@ -227,6 +237,18 @@ struct HandoverPlanner {
         }
         if examination.member(replica)?.info?["slave_read_only"] == "0" {
             caveats.append(language.localized("\(replica) is writable, so its values may differ from the master's."))
+        }
+        if !state.isCluster, examination.startsFromFile(replica),
+            files.rewrite(by: .rewriteConfig, on: replica, changing: []).adds.contains(.role)
+        {
+            caveats.append(
+                language.localized(
+                    """
+                    The config file of \(replica) names no master. If the server's command line has --replicaof, \
+                    remove that option, or a restart will leave no master.
+                    """
+                )
+            )
         }
         return caveats
     }
@@ -333,7 +355,6 @@ struct HandoverPlanner {
     private func sentinelHandover(from master: NodeSample, by sentinel: Copies.Sentinel, avoiding drained: [NodeName])
         throws(PlanningError) -> [RepairStep]
     {
-        let files = ConfigEdits(examination.store, language: language)
         var successors: [NodeName: PeerAddress] = [:]
         var obstacles: [any Refusal] = []
         var rewritten: [NodeName] = []
@@ -360,7 +381,7 @@ struct HandoverPlanner {
             monitor.master == master.name
                 && answers.contains { $0.origin == monitor.node && $0.target == master.name && $0.result == .unknown }
         }
-        obstacles += rewritten.compactMap { obstacle(toRewritingFileOf: $0, files: files) }
+        obstacles += rewritten.compactMap { obstacle(toRewritingFileOf: $0) }
         try PlanningError.requireNone(of: obstacles)
         var editedFiles: [NodeName: String] = [:]
         for node in [master.name] + rewritten where canEditFile(of: node) {
@@ -374,7 +395,7 @@ struct HandoverPlanner {
                 )
             )
         }
-        if rewritten.contains(where: { hasUnreadFile($0, files: files) }) {
+        if rewritten.contains(where: { hasUnreadFile($0) }) {
             notes.append(
                 language.localized(
                     "Sentinel will overwrite any pending edits in the config files of the replicas. Add --ssh to keep such edits."
@@ -413,13 +434,13 @@ struct HandoverPlanner {
         examination.startsFromFile(node) && examination.hosts.canAccessHost(of: node)
     }
 
-    private func hasUnreadFile(_ node: NodeName, files: ConfigEdits) -> Bool {
+    private func hasUnreadFile(_ node: NodeName) -> Bool {
         examination.startsFromFile(node) && !files.hasReadFile(of: node, for: .rewriteConfig)
     }
 
     /// Why Sentinel's CONFIG REWRITE on a replica could erase edits that rcdoctor can't put back.
-    private func obstacle(toRewritingFileOf replica: NodeName, files: ConfigEdits) -> ServiceObstacle? {
-        if hasUnreadFile(replica, files: files), examination.sample.commandLine.hasRemoteShell {
+    private func obstacle(toRewritingFileOf replica: NodeName) -> ServiceObstacle? {
+        if hasUnreadFile(replica), examination.sample.commandLine.hasRemoteShell {
             return .unreadConfigFile(replica)
         }
         let rewrite = files.rewrite(by: .rewriteConfig, on: replica, changing: [.role])

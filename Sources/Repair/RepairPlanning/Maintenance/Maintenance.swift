@@ -41,11 +41,12 @@ package enum Maintenance: Sendable, Hashable, Codable {
         }
     }
 
-    /// Whether the subcommand takes a list of nodes, and therefore only one target.
-    var namesNodes: Bool {
+    /// The nodes to drain or to promote; a subcommand with such a list takes only one target.
+    package var namedNodes: [NodeName]? {
         switch self {
-        case .drain, .drainForUpgrade, .failover, .failback: true
-        default: false
+        case .drain(let selection), .drainForUpgrade(let selection), .failover(let selection): selection.nodes
+        case .failback(let nodes): nodes
+        default: nil
         }
     }
 

@@ -76,7 +76,7 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     /// It names the targets, because the last scan may change in the meantime.
     package func command(for targets: [String], options: [String]) -> String {
         var arguments = ["rcdoctor", maintenance?.subcommand ?? "fix"]
-        arguments += maintenance?.namesNodes == true ? Array(targets.prefix(1)) : targets
+        arguments += maintenance?.namedNodes != nil ? Array(targets.prefix(1)) : targets
         arguments += selection.map { ["--only", $0.description] } ?? []
         arguments += maintenance?.arguments ?? []
         arguments += lost.map { ["--gone", $0.names.joined(separator: ",")] } ?? []

@@ -68,6 +68,8 @@ enum PromotionObstacle: Refusal {
     case ownKeys(NodeName)
     case differentUser(String, master: NodeName, replica: NodeName)
     case drained(NodeName)
+    case memory(MemoryShortage)
+    case unfinishedAOF(NodeName)
     case mayLoseData(Gate.Verdict)
     case authentication(AuthenticationRefusal)
     case service(ServiceObstacle)
@@ -93,6 +95,10 @@ enum PromotionObstacle: Refusal {
             )
         case .drained(let replica):
             language.localized("The replica \(replica) is being drained, too.")
+        case .memory(let shortage):
+            shortage.text(in: language)
+        case .unfinishedAOF(let node):
+            SettingObstacle.unfinishedAOF(node).text(in: language)
         case .mayLoseData(let verdict):
             verdict.warning(in: language)
         case .authentication(let refusal):
