@@ -85,6 +85,16 @@ extension RealClusters {
             servers.map { " --map \($0.name)=224.0.0.1:\($0.port)" }.joined() + " --no-host"
         }
 
+        @Test("the next step says that its repair does not end the failure of writes")
+        func partialRepair() async throws {
+            try await withCluster { cluster in
+                try cluster[0].execute("CONFIG", "SET", "maxmemory", "1mb")
+                cluster[4].kill()
+                let run = try await scan(cluster.names[0], in: cluster, until: "Run the repair")
+                #expect(run.nextStep.contains("which makes writes fail. Follow its advice too."), "\(run.text)")
+            }
+        }
+
         @Test("the report for one dead master fits on 24 lines and says to wait; fix starts it after the election")
         func deadMaster() async throws {
             try await withCluster(nodeTimeout: 20_000) { cluster in

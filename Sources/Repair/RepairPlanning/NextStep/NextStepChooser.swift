@@ -78,8 +78,24 @@ struct NextStepChooser {
             return remedy(avoiding: failure, in: plan) ?? examination.manualStep(after: failure)
         }
         var step = NextStep(applying: plan, command: examination.command(applying: plan), in: language)
-        step.text = language.sentences([ReplicationRecovery(recovery).unlistedReplicas ?? "", step.text])
+        let caveats = [ReplicationRecovery(recovery).unlistedReplicas, writeFailure(leftBy: plan)]
+        step.text = language.sentences(caveats.compactMap(\.self) + [step.text])
         return step
+    }
+
+    /// A sentence on failing writes that the plan does not address, although the verdict above the step names them.
+    private func writeFailure(leftBy plan: RepairPlan) -> String? {
+        let addressed = Set(plan.steps.flatMap(\.findings))
+        let problem = examination.diagnosis.problems.first { problem in
+            let findings = problem.findings + problem.consequences
+            return findings.contains { $0.clientEffect == .writesFail }
+                && addressed.isDisjoint(with: findings.map(\.id))
+        }
+        return problem.map {
+            language.localized(
+                "The repair has no step for \($0.rule.id), which makes writes fail. Follow its advice too."
+            )
+        }
     }
 
     private var urgentBackup: NextStep? {
