@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What `rcdoctor pcap -v` prints besides its findings.
+/// What `rcdoctor pcap` prints besides its findings.
 @Suite struct CaptureReportTests {
     private func report(_ capture: String, transformation: String? = nil, options: [String] = []) async throws
         -> ProcessRun
@@ -13,7 +13,7 @@ import Testing
         let path = try ProjectDirectory.url().appending(path: "fixtures/captures/traffic/\(capture).pcap.gz").path
         var files = [path]
         if let transformation { files = try await CaptureTransformation.apply(transformation, to: path, in: directory) }
-        return try await directory.run(["pcap", "-v"] + files + options)
+        return try await directory.run(["pcap"] + files + options)
     }
 
     @Test("a reshard is one row, from commands, bus messages or both", arguments: ["port 7001", "port 17001", "tcp"])
@@ -25,7 +25,7 @@ import Testing
 
     @Test("ASK shows a migration, and a failover is not one", arguments: [("ask-stuck", true), ("failover", false)])
     func migration(_ capture: String, isListed: Bool) async throws {
-        #expect(try await report(capture).output.contains("slot migrations seen") == isListed)
+        #expect(try await report(capture, options: ["-v"]).output.contains("slot migrations seen") == isListed)
     }
 
     @Test("bus messages alone prove no effect on clients", arguments: ["node-failed", "no-candidate"])
@@ -37,7 +37,9 @@ import Testing
 
     @Test("the slowest requests have a time of day")
     func slowest() async throws {
-        #expect(try await report("slow-command").output.contains(/slowest\n +\d\d:\d\d:\d\d\.\d{3}  [A-Z]/))
+        #expect(
+            try await report("slow-command", options: ["-v"]).output.contains(/slowest\n +\d\d:\d\d:\d\d\.\d{3}  [A-Z]/)
+        )
     }
 
     @Test("rotated files do not count as interfaces")

@@ -28,7 +28,7 @@ struct ProblemOutline {
     struct Consequence {
         let severity: Severity
         let rule: String
-        /// Alternative descriptions of what is affected, the longest first: the places, or the number of nodes.
+        /// See `extents(of:)`.
         let extents: [String]
         /// Empty unless the report is verbose, or the findings warn of data loss.
         let messages: [String]
@@ -93,17 +93,22 @@ struct ProblemOutline {
     var consequences: [Consequence] {
         let byRule = problem.consequences.grouped(by: \.rule.id).map { findings in
             let isQuoted = detail == .full || findings.contains(where: \.warnsOfDataLoss)
-            let places = language.shortList(of: findings.compactMap(place).withoutDuplicates)
-            let nodes = Set(findings.compactMap(\.nodes.first)).count
-            let count = nodes > 1 ? language.localized("\(nodes, "node")") : ""
             return Consequence(
                 severity: findings.map(\.severity).max() ?? problem.severity,
                 rule: findings[0].rule.id,
-                extents: [places, count].filter { !$0.isEmpty },
+                extents: extents(of: findings),
                 messages: isQuoted ? statements(for: findings).map(\.text) : []
             )
         }
         return byRule.sorted { ($1.severity, $0.rule) < ($0.severity, $1.rule) }
+    }
+
+    /// Alternative descriptions of what is affected, the longest first: the places, or the number of nodes.
+    func extents(of findings: [Finding]) -> [String] {
+        let places = language.shortList(of: findings.compactMap(place).withoutDuplicates)
+        let nodes = findings.compactMap(\.nodes.first).withoutDuplicates
+        let count = nodes.count > 1 ? language.localized("\(nodes.count, "node")") : ""
+        return [places, count].filter { !$0.isEmpty }
     }
 
     private var fixes: [FixSummary] { detail < .essential ? [] : problem.findings.compactMap { report.fixes[$0.id] } }

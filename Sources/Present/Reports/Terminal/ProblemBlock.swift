@@ -38,7 +38,8 @@ package struct ProblemBlock {
 
     private var name: String {
         let messages = problem.findings.count == 1 ? problem.findings.map(\.message) : []
-        return singleLine(problem.title(style), endings: (messages + [problem.rule.title]).map { "  " + $0 })
+        let texts = messages + [problem.rule.title] + outline.extents(of: problem.findings)
+        return singleLine(problem.title(style), endings: texts.map { "  " + $0 })
     }
 
     /// One line, with the first of the endings that fits.

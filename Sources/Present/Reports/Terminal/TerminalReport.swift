@@ -29,7 +29,13 @@ package struct TerminalReport {
 
     private var head: TerminalHead { TerminalHead(report: report, style: style, verbose: verbose) }
 
-    private var overview: String { report.followsRepair && !verbose ? "" : head.text }
+    /// The long lists of -v precede the problems, which would otherwise scroll off the screen.
+    private var overview: String {
+        if verbose { return head.text + "\n" + details.text }
+        return report.followsRepair ? "" : head.text
+    }
+
+    private var details: VerboseDetails { VerboseDetails(report: report, style: style) }
 
     private var outlines: [ProblemOutline] {
         report.outlines(in: style.language, atLeast: verbose ? .full : showsAllAdvice ? .essential : .name)
@@ -48,9 +54,8 @@ package struct TerminalReport {
 
     /// The traffic, the log events, and everything that limits the result.
     private var background: String {
-        let details = VerboseDetails(report: report, style: style)
-        let rules = verbose ? details.text + saved + leftOut : details.brokenRules + unevaluatedRules
-        let notes = silentNodes + mutedAndNotes + recentProblems + rules + permissions + unexaminedHosts
+        let remarks = verbose ? saved + leftOut : details.brokenRules + unevaluatedRules
+        let notes = silentNodes + mutedAndNotes + recentProblems + remarks + permissions + unexaminedHosts
         // Without a blank line, the notes would look like a part of the last problem.
         let needsGap = !notes.isEmpty && (verbose || report.isCapture || !report.isQuiet)
         return traffic + logEvents + (needsGap ? "\n" : "") + notes + missing
