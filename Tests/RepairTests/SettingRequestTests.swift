@@ -11,6 +11,7 @@ import Testing
     @Test(
         "other settings and invalid values are rejected",
         arguments: [
+            ("maxmemroy", "1gb", "Did you mean 'maxmemory'"),
             ("dir", "/tmp", "maxmemory-policy"), ("requirepass", "x", "rcdoctor password"),
             ("primaryauth", "x", "rcdoctor password"), ("maxmemory", "", "a size"), ("maxmemory", "1.5gb", "a size"),
             ("maxmemory", "1GiB", "a size"), ("maxmemory", "-1", "a size"), ("maxmemory", "1\"\n", "a size"),

@@ -13,6 +13,9 @@ sql: |
     AND COALESCE(n.uptime_seconds, 1) > 0
   JOIN config AS c ON c.name = 'appendonly' AND c.node = f.node AND c.origin = 'live' AND c.value = 'yes'
   WHERE f.state = 'missing' AND f.kind = CASE WHEN n.version_num >= 70000 THEN 'aof-manifest' ELSE 'aof' END
+    -- After CONFIG SET appendonly yes, the file appears only when the first rewrite ends.
+    AND NOT EXISTS (SELECT 1 FROM info AS i WHERE i.node = f.node AND i.value = '1'
+      AND i.field IN ('aof_rewrite_in_progress', 'aof_rewrite_scheduled'))
 message: "{node:node} writes to an append-only file that no longer exists: {path} was deleted while open"
 impact: >-
   At the next restart, the node will lose its {keys:plural(key)}, and its replicas will be emptied too.
@@ -59,3 +62,23 @@ tests:
       node: [{ node: "h:1", state: answered, version_num: 60214 }]
       config: [{ node: "h:1", name: appendonly, value: "yes", origin: live }]
     expect: []
+  - name: a rewrite is about to create the file
+    given:
+      data_file:
+        - { node: "h:1", kind: aof-manifest, path: /d/a.manifest, state: missing }
+        - { node: "h:2", kind: aof-manifest, path: /d/a.manifest, state: missing }
+        - { node: "h:3", kind: aof-manifest, path: /d/a.manifest, state: missing }
+      node:
+        - { node: "h:1", state: answered, version_num: 70015 }
+        - { node: "h:2", state: answered, version_num: 70015 }
+        - { node: "h:3", state: answered, version_num: 70015 }
+      config:
+        - { node: "h:1", name: appendonly, value: "yes", origin: live }
+        - { node: "h:2", name: appendonly, value: "yes", origin: live }
+        - { node: "h:3", name: appendonly, value: "yes", origin: live }
+      info:
+        - { node: "h:1", field: aof_rewrite_in_progress, value: "1" }
+        - { node: "h:2", field: aof_rewrite_scheduled, value: "1" }
+        - { node: "h:3", field: aof_rewrite_in_progress, value: "0" }
+        - { node: "h:3", field: aof_enabled, value: "1" }
+    expect: [{ node: "h:3" }]

@@ -50,7 +50,7 @@ extension RealClusters {
                     let before = try group.settings(name)
                     try await group.run("set", group.sentinels[0].name, name, value, "--apply", "--yes")
                     #expect(try Set(group.settings(name)).isDisjoint(with: before), "\(name)")
-                    try await group.run("fix", "--undo", "--yes")
+                    try await group.run("fix", "--undo", "--yes", "--allow", "destructive")
                     #expect(try group.settings(name) == before)
                 }
                 try writer.expectNoLoss(on: group[0])
@@ -78,7 +78,18 @@ extension RealClusters {
                 ["save 3600 1", "appendonly \(isUndo ? "yes" : "no")"]
             } body: { group in
                 let server = group[0]
-                if isUndo { try await group.applySetting("appendonly", to: "no") }
+                if isUndo {
+                    try await group.expectRefusal(of: "appendonly", to: "no", saying: "command line")
+                    try await group.run(
+                        "set",
+                        server.name,
+                        "appendonly",
+                        "no",
+                        "--apply",
+                        "--allow=destructive",
+                        "--confirm=\(server.name)"
+                    )
+                }
                 try server.writeKeys(count: 1_000, prefix: "key:")
                 try server.execute("SAVE")
                 try server.execute("CONFIG", "SET", "rdb-key-save-delay", "900000")
@@ -117,15 +128,34 @@ extension RealClusters {
                 #expect(try group.settings("appendonly") == ["no", "yes"])
                 #expect(!group.written("appendonly").contains("yes"))
                 try await group.expectRefusal(of: "timeout", to: "600", saying: "first AOF")
-                let repair = try await group.doctor("fix", group[0].name, "--only", "config/running-differs-from-file")
-                #expect(repair.text.contains("first AOF"), "\(repair.text)")
 
                 try await group.run("fix", "--resume", "--yes")
                 #expect(try group[1].info("aof_rewrite_in_progress") == "0")
                 #expect(group.written("appendonly") == ["yes", "yes"])
-                try await group.run("fix", "--undo", "--yes")
+                try await group.run("fix", "--undo", "--yes", expecting: 3)
+                try await group.run("fix", "--undo", "--yes", "--allow", "destructive")
                 #expect(try group.settings("appendonly") == ["no", "no"])
                 #expect(!group.written("appendonly").contains("yes"))
+            }
+        }
+
+        @Test("any repair waits for a first AOF before it rewrites the config file")
+        func repairDuringRewrite() async throws {
+            try await TestCluster.withDaemons(nodes: 1) { group in
+                let server = group[0]
+                try server.writeKeys(count: 50, prefix: "key:")
+                try group.set("rdb-key-save-delay", to: "400000")
+                try group.set("slowlog-log-slower-than", to: "-1")
+                try group.set("appendonly", to: "yes")
+                let doctor = try group.startDoctor([
+                    "fix", server.name, "--only=clients/slowlog-off", "--apply", "--yes",
+                ])
+                try await wait(for: "the AOF or the config file") {
+                    try server.info("aof_rewrite_in_progress") == "0" || group.written("appendonly") == ["yes"]
+                }
+                #expect(try server.info("aof_rewrite_in_progress") == "0")
+                let repair = try await doctor.end()
+                #expect(group.written("appendonly") == ["yes"], "\(repair.text)")
             }
         }
 
@@ -143,6 +173,8 @@ extension RealClusters {
                 try await group.expectRefusal(of: "cluster-node-timeout", to: "9000", saying: "outside a cluster")
                 try await group.expectRefusal(of: "save", to: "", saying: "--allow destructive")
 
+                try group.set("repl-backlog-size", to: "200mb")
+                try await group.expectRefusal(of: "maxmemory", to: "100mb", saying: "replication backlog")
                 try group.set("maxmemory-policy", to: "volatile-lru")
                 try group.set("maxmemory", to: "5mb")
                 try await group.expectRefusal(of: "maxmemory-policy", to: "allkeys-lru", saying: "would evict")

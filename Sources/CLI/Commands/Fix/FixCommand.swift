@@ -176,7 +176,7 @@ struct FixCommand: RepairCommand {
             case .show, .write: goals
             case .apply: confirming + goals + ["--keep-both"]
             case .saved, .resume: confirming + ["--keep-both"]
-            case .undo: ["--yes", "--confirm"]
+            case .undo: ["--yes", "--allow", "--confirm"]
             case .restore: confirming + ["--server", "--replace", "--prefix"]
             }
         }

@@ -41,7 +41,9 @@ struct UndoRun {
         if passwordRequest != nil { examining.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
         var examination = try await examining.rescan(seeds)
         try undo.requireSafe(in: examination, hasNamedNodes: !named.isEmpty, passwordRequest: passwordRequest)
-        let warnings = try RepairSession.refusing { try undo.checkSettings(in: examination) }
+        let warnings = try RepairSession.refusing {
+            try undo.checkSettings(in: examination, allowsDestructive: confirmation.allowsDestructive)
+        }
         if let passwordRequest, let old = passwordRequest.oldPassword(in: examination) {
             examining.access.addOldPassword(old, of: passwordRequest.user)
             examination = try await examining.rescan(seeds)

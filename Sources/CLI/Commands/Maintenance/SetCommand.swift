@@ -9,9 +9,9 @@ struct SetCommand: MaintenanceCommand {
         commandName: "set",
         abstract: "Change and persist a setting on all nodes.",
         discussion: """
-              rcdoctor set 10.0.0.11:7000 maxmemory 4gb           dry run
-              rcdoctor set 10.0.0.11:7000 maxmemory 4gb --apply
-              rcdoctor set 10.0.0.11:26379 save "3600 1 300 100"  through a Sentinel
+              rcdoctor set 10.0.0.11:7000 maxmemory 1gb           dry run
+              rcdoctor set 10.0.0.11:7000 maxmemory 1gb --apply
+              rcdoctor set 10.0.0.11:7000 save "3600 1 300 100"
 
             rcdoctor checks the value against each server, changes the servers in a safe
             order, and rewrites their config files. All nodes must be running. To go back,

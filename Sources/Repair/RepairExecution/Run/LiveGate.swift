@@ -71,6 +71,7 @@ actor LiveGate {
     /// - Returns: false to skip the command, if the file has pending edits and already contains the repair's changes.
     /// - Throws: if the command is needed and would erase pending edits, or the file can no longer be read.
     func permitsRewrite(by action: Action, on node: NodeName, planned: FileRewrite) async throws(RepairError) -> Bool {
+        if action == .rewriteConfig { try await awaitFirstAOF(of: node) }
         guard let edits = try await configEdits(of: node), edits.hasReadFile(of: node, for: action) else {
             guard planned.wasRead else { return true }
             throw .edits(.fileNotRead(node, action: action))
@@ -81,6 +82,17 @@ actor LiveGate {
         }
         Warnings.report((edits.objection(to: action, on: node, permitting: .nothing) ?? objection).description)
         return false
+    }
+
+    /// Waits until the `appendonly` of a server may be persisted; throws if its first AOF rewrite fails.
+    private func awaitFirstAOF(of node: NodeName) async throws(RepairError) {
+        let written = Condition(node, kind: .aofWritten)
+        // The step itself reports a server that does not respond.
+        guard let text = try? await connections.send(written.query, to: node).string,
+            case let info = InfoText(text), info.isRewritingAOF,
+            ConfigEdits.isWritingFirstAOF(node, info: info, files: try await configEdits(of: node))
+        else { return }
+        guard await connections.wait(for: written, within: .seconds(10)) else { throw .step(.guardFailed(written)) }
     }
 
     private func configEdits(of node: NodeName) async throws(RepairError) -> ConfigEdits? {

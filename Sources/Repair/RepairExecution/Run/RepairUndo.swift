@@ -84,8 +84,10 @@ package struct RepairUndo: Sendable {
     /// Checks the values that the undo of `rcdoctor set` restores, and returns the warnings about them.
     ///
     /// The undo of a repair is not checked in this way, because it is expected to bring a fault back.
-    package func checkSettings(in examination: Examination) throws(PlanningError) -> [String] {
-        isSettingChange ? try SettingRequest.checkUndo(of: steps.compactMap(\.planned), in: examination) : []
+    package func checkSettings(in examination: Examination, allowsDestructive: Bool) throws(PlanningError) -> [String] {
+        guard isSettingChange else { return [] }
+        let planned = steps.compactMap(\.planned)
+        return try SettingRequest.checkUndo(of: planned, allowsDestructive: allowsDestructive, in: examination)
     }
 
     /// What the operator confirms by undoing the repair.

@@ -135,7 +135,9 @@ struct AdviceGate {
                 return false
             }
             guard !action.nodes.isEmpty else { return nil }
-            guard enablesAOF else { return action }
+            let servers = action.nodes.compactMap(facts.examination.member)
+            guard rewrite == .rewriteConfig, enablesAOF || servers.contains(where: facts.examination.isWritingFirstAOF)
+            else { return action }
             notes.append(
                 facts.language.localized(
                     """

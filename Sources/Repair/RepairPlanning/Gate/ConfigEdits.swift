@@ -89,6 +89,16 @@ package struct ConfigEdits: Sendable {
         Set(differences[File(node: node, action: action), default: []].map(\.entry))
     }
 
+    /// Whether a server has enabled its AOF at runtime and not completed it, so that CONFIG REWRITE must wait.
+    ///
+    /// - Parameter files: nil if the server's host can't be accessed.
+    package static func isWritingFirstAOF(_ node: NodeName, info: InfoText, files: ConfigEdits?) -> Bool {
+        guard info["aof_enabled"] == "1", info.isRewritingAOF else { return false }
+        // The size is weaker evidence, because it may be that of an earlier AOF.
+        guard let files, files.hasReadFile(of: node, for: .rewriteConfig) else { return info["aof_base_size"] == "0" }
+        return files.differingEntries(of: node, for: .rewriteConfig).contains(.setting("appendonly"))
+    }
+
     /// Permits the action to change `entries`, and to add the entries that the file lacks now.
     func rewrite(by action: Action, on node: NodeName, changing entries: [ConfigEntry]) -> FileRewrite {
         let missing = differences[File(node: node, action: action), default: []].filter { $0.line == nil }.map(\.entry)

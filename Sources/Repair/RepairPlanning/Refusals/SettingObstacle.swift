@@ -7,6 +7,9 @@ import Rules
 /// No text repeats a rejected name or value, because either may be a misplaced password.
 enum SettingObstacle: Refusal, Equatable {
     case otherSetting
+    case misspelledSetting(meant: String)
+    case undoEndsPersistence(warning: String)
+    case noRoomForBacklog(NodeName, bytes: Int)
     case secretSetting
     case invalidValue(ChangeableSetting, expectation: String)
     case noCluster
@@ -32,6 +35,17 @@ enum SettingObstacle: Refusal, Equatable {
                 """
                 set accepts only these settings: \(ChangeableSetting.names). Change other settings with CONFIG SET and \
                 CONFIG REWRITE.
+                """
+            )
+        case .misspelledSetting(let meant):
+            language.localized("set does not accept that setting. Did you mean '\(meant)'?")
+        case .undoEndsPersistence(let warning):
+            language.localized("This undo may lose data (\(warning)). To continue, add --allow destructive.")
+        case .noRoomForBacklog(let node, let bytes):
+            language.localized(
+                """
+                The data of \(node) and a full replication backlog (\(Self.size(bytes))) would not fit below \
+                maxmemory. Use a higher maxmemory or a lower repl-backlog-size.
                 """
             )
         case .secretSetting:

@@ -71,12 +71,14 @@ struct SettingChange {
         switch setting {
         case .maxmemory:
             let total = figure("total_system_memory")
-            return total > 0 && number > max(total, oldNumber) ? SettingObstacle.exceedsRAM(node, bytes: total) : nil
+            if total > 0, number > max(total, oldNumber) { return SettingObstacle.exceedsRAM(node, bytes: total) }
+            return Self.tightens(oldNumber, to: number) ? backlogObstacle(within: limits) : nil
         case .evictionPolicy:
             let hasLRM = limits.version.map { $0.flavour == .redis && $0.number >= 80_600 } ?? false
             if new.hasSuffix("-lrm"), !hasLRM { return SettingObstacle.unsupportedPolicy(node, policy: new) }
             let evictsLess = new == "noeviction" || old.hasPrefix("allkeys") && new.hasPrefix("volatile")
-            return evictsLess ? limits.shortageWithoutEviction(name: node) : nil
+            if evictsLess { return limits.shortageWithoutEviction(name: node) }
+            return old.hasPrefix("allkeys") ? nil : backlogObstacle(within: limits)
         case .appendonly where new == "yes":
             return figure("master_sync_in_progress") == 1
                 ? ServiceObstacle.notSynced(node) : diskObstacle(in: examination)
@@ -84,8 +86,8 @@ struct SettingChange {
             // With save points, a server whose last save has failed rejects writes.
             return info["rdb_last_bgsave_status"] == "err"
                 ? SettingObstacle.failedSave(node) : diskObstacle(in: examination)
-        case .backlogSize:
-            return limits.memoryShortage(for: number.minus(oldNumber), name: node)
+        case .backlogSize where number > oldNumber:
+            return backlogObstacle(within: limits)
         case .replicationTimeout:
             let period = server.config?["repl-ping-replica-period"]?.text.flatMap { Int($0) } ?? 10
             return number < oldNumber && number <= period ? SettingObstacle.belowPingPeriod(node, seconds: period) : nil
@@ -105,6 +107,16 @@ struct SettingChange {
         }
     }
 
+    /// Why the replication backlog would displace keys; since 7.0, it takes its memory only as it fills.
+    private func backlogObstacle(within limits: NodeLimits) -> SettingObstacle? {
+        guard setting == .backlogSize || figure("repl_backlog_active") == 1 else { return nil }
+        var limits = limits
+        limits.set(name, to: new)
+        let size = setting == .backlogSize ? number : figure("repl_backlog_size")
+        let shortage = limits.memoryShortage(for: size.minus(figure("mem_replication_backlog")), name: node)
+        return shortage == nil ? nil : .noRoomForBacklog(node, bytes: size)
+    }
+
     /// Why the server could not write its dataset; nil if it can, or if its host was not examined.
     private func diskObstacle(in examination: Examination) -> SettingObstacle? {
         let sql = "SELECT path FROM disk WHERE node = ? AND (read_only OR NOT writable OR free_bytes < ?)"
@@ -117,15 +129,15 @@ struct SettingChange {
 
     // MARK: - Consequences
 
-    /// Whether a crash after the change would start the server empty, or with data of any age.
-    var endsPersistence: Bool { disablesAllPersistence || disablesAOF && lacksRDBFile }
+    /// Whether a restart after the change may start the server empty, or with data of any age.
+    ///
+    /// A server hides its command line, so `--appendonly yes` there can't be ruled out.
+    var endsPersistence: Bool { disablesAllPersistence || disablesAOF }
 
     private var disablesAllPersistence: Bool {
         disablesAOF && server.config?["save"]?.text == ""
             || isNeeded && setting == .save && new.isEmpty && figure("aof_enabled") == 0
     }
-
-    private var lacksRDBFile: Bool { figure("rdb_last_bgsave_time_sec") < 0 && server.info?.databases.isEmpty == false }
 
     /// What clients or the data may suffer from the change; nil if the change is harmless.
     func warning(in language: Language) -> String? {
@@ -137,9 +149,12 @@ struct SettingChange {
         }
         switch setting {
         case .appendonly where disablesAOF:
-            return lacksRDBFile
-                ? language.localized("a crash before the first RDB save may lose all data. Run BGSAVE first")
-                : language.localized("a crash will lose the writes since the last RDB save")
+            return language.localized(
+                """
+                a restart will load the last RDB file, so run BGSAVE. Make sure that no server's command line has \
+                --appendonly yes, or a restart will load the outdated AOF
+                """
+            )
         case .appendfsync where new == "always":
             return language.localized("each write will wait for the disk")
         case .appendfsync where old != "no":
@@ -172,13 +187,15 @@ struct SettingChange {
     }
 }
 
+extension [SettingChange] {
+    /// The changes in the order in which they run.
+    var ordered: Self { sorted { ($0.phase, $0.server.name) < ($1.phase, $1.server.name) } }
+}
+
 extension Examination {
-    /// Whether a server has enabled its AOF at runtime and not completed it, so that CONFIG REWRITE must wait.
+    /// See `ConfigEdits.isWritingFirstAOF`.
     func isWritingFirstAOF(_ server: NodeSample) -> Bool {
-        guard let info = server.info, info["aof_enabled"] == "1", info.isRewritingAOF else { return false }
-        // The size is that of an earlier AOF if the server has had one.
-        return info["aof_base_size"] == "0"
-            || ConfigEdits(store, language: language).differingEntries(of: server.name, for: .rewriteConfig)
-                .contains(.setting("appendonly"))
+        guard let info = server.info, info.isRewritingAOF else { return false }
+        return ConfigEdits.isWritingFirstAOF(server.name, info: info, files: ConfigEdits(store, language: language))
     }
 }

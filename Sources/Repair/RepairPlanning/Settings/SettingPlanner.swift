@@ -96,7 +96,7 @@ struct SettingPlanner {
             ? "enable the AOF, and wait for its first rewrite" : "set \(name) to \(ShellWord.quoted(request.value))"
         let builder = SettingSteps(origin: origin, finding: origin.label, title: title, examination: examination)
         // Only the server can tell whether it may replace its file, and a failure must not leave the servers unequal.
-        let probes = changes.filter { $0.isNeeded && !examination.isWritingFirstAOF($0.server) }
+        let probes = changes.ordered.filter { $0.isNeeded && !examination.isWritingFirstAOF($0.server) }
             .map { builder.step(.rewriteConfig, on: $0.server.name, title: "check that the config file is writable") }
         let unprotected = Set(changes.filter(\.endsPersistence).map(\.server.name))
         return probes

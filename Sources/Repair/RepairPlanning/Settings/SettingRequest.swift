@@ -1,6 +1,7 @@
 import ClusterModel
 package import Examination
 import Nodes
+import RuleFormat
 
 /// What `rcdoctor set` was asked to do.
 package struct SettingRequest: Sendable, Hashable, Codable {
@@ -11,7 +12,10 @@ package struct SettingRequest: Sendable, Hashable, Codable {
     /// - Throws: if `set` does not accept the setting, or no server accepts the value.
     package init(name: String, value: String) throws(PlanningError) {
         if ConfigName.isSecret(name) { throw PlanningError(SettingObstacle.secretSetting) }
-        guard let setting = ChangeableSetting(named: name) else { throw PlanningError(SettingObstacle.otherSetting) }
+        guard let setting = ChangeableSetting(named: name) else {
+            let meant = didYouMean(name, among: ChangeableSetting.allCases.map(\.rawValue))
+            throw PlanningError(meant.map(SettingObstacle.misspelledSetting) ?? .otherSetting)
+        }
         if let expectation = setting.expectation(for: value) {
             throw PlanningError(SettingObstacle.invalidValue(setting, expectation: expectation))
         }
@@ -31,7 +35,8 @@ package struct SettingRequest: Sendable, Hashable, Codable {
     ///
     /// - Returns: the warnings about restoring them.
     /// - Throws: if a server is down, or its old value is no longer safe.
-    package static func checkUndo(of steps: [RepairStep], in examination: Examination) throws(PlanningError) -> [String]
+    package static func checkUndo(of steps: [RepairStep], allowsDestructive: Bool, in examination: Examination)
+        throws(PlanningError) -> [String]
     {
         let absent = Set(steps.map(\.node)).filter { examination.member($0)?.config == nil }
         guard absent.isEmpty else { throw PlanningError(ScopeObstacle.unexaminedMembers(absent.sorted())) }
@@ -40,6 +45,10 @@ package struct SettingRequest: Sendable, Hashable, Codable {
             return examination.member(step.node).flatMap { SettingChange(of: name, on: $0, to: old) }
         }
         try SettingPlanner.requireSafe(changes, in: examination)
+        if !allowsDestructive, let warning = changes.first(where: \.endsPersistence)?.warning(in: examination.language)
+        {
+            throw PlanningError(SettingObstacle.undoEndsPersistence(warning: warning))
+        }
         return changes.compactMap { $0.warning(in: examination.language) }.withoutDuplicates
     }
 }

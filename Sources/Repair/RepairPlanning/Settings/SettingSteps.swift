@@ -21,9 +21,7 @@ struct SettingSteps {
 
     /// The steps for changes whose obstacles have been checked; a value that is in effect already is only persisted.
     func steps(for changes: [SettingChange]) -> [RepairStep] {
-        let byServer = changes.sorted { ($0.phase, $0.server.name) < ($1.phase, $1.server.name) }.grouped {
-            $0.server.name
-        }
+        let byServer = changes.ordered.grouped { $0.server.name }
         // Until appendonly is persisted, a restart loads the wrong file, so each server is completed before the next.
         if changes.contains(where: { $0.setting == .appendonly }) {
             return byServer.flatMap { $0.map(apply) + [persist($0)] }

@@ -24,9 +24,6 @@ struct PersistRuntimeConfig: Procedure {
             !mayBeHarmful(finding, in: examination),
             finding.row["is_new"]?.integer == 1 || isOnlyFileWithOtherPassword(finding, in: examination)
         else { return ProcedureResult() }
-        if examination.isWritingFirstAOF(node) {
-            return ProcedureResult(advice: [SettingObstacle.unfinishedAOF(node.name).text(in: examination.language)])
-        }
         var step = RepairStep(finding, on: node.name, title: "persist the running settings", action: .rewriteConfig)
         step.verification.resolutionTimeout = .seconds(10)
         let language = finding.rule.language
