@@ -53,7 +53,8 @@ extension RealClusters {
                 try #require(!commands.isEmpty, "\(before.overview)")
                 #expect(fixes.allSatisfy { !$0.available })
                 #expect(!commands.contains { $0.hasPrefix("rcdoctor fix") })
-                let run = try await lab.shell((["NEW_HOSTNAME=localhost"] + commands).joined(separator: "\n"))
+                let confirmed = commands.map { $0.hasPrefix("rcdoctor set ") ? $0 + " --yes" : $0 }
+                let run = try await lab.shell((["NEW_HOSTNAME=localhost"] + confirmed).joined(separator: "\n"))
                 try await wait(for: "the finding to go after \(commands)\n\(run.text)") {
                     try await lab.scan(from: lab.names).report.findings(of: rule).isEmpty
                 }
