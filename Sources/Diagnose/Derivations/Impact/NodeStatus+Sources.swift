@@ -25,8 +25,12 @@ extension NodeStatus {
         let elections = try rowsByNode("SELECT replica AS node, eligible FROM takeover")
         let paused = try Set(db.nodeNames("SELECT node FROM probe WHERE kind = 'pause'"))
         let infoRows = try InfoRows(db, where: infoCondition)
+        let ownConnections = try ClientFact.ownConnectionCounts(in: db)
+        let rates = try commandRates(in: db)
         return try all(in: db).map { node in
             var node = node
+            node.ownConnections = ownConnections[NodeName(node.address)] ?? 0
+            node.measuredRate = rates[node.address]
             node.sentinelReports = reports[node.address, default: []].map {
                 SentinelReport(group: $0["name"], flags: $0["flags"], hasQuorum: $0["has_quorum"])
             }
@@ -39,7 +43,7 @@ extension NodeStatus {
         }
     }
 
-    /// The nodes in the facts of an examination, without their INFO and settings.
+    /// The nodes in the facts of an examination, without their INFO, load and settings.
     package static func all(in db: Database) throws -> [NodeStatus] {
         let sql = """
             SELECT a.*, m.slots, m.fail_votes, m.pfail_votes, m.observers, p.machine,
@@ -62,20 +66,17 @@ extension NodeStatus {
             """
         let isCluster = try Int.fetchOne(db, sql: "SELECT max(cluster_enabled) FROM node") != 0
         // A slot that its only owner has dropped is unassigned, whatever the other nodes still report.
-        let gaps = try String.fetchAll(db, sql: "SELECT slots FROM slot_gap")
+        let gaps = try String.fetchAll(db, sql: "SELECT slots FROM slot_gap WHERE slots IS NOT NULL")
             .reduce(SlotSet()) { $0.union(SlotSet(text: $1) ?? SlotSet()) }
-        let ownConnections = try ClientFact.ownConnectionCounts(in: db)
-        let rates = try commandRates(in: db)
         return try Row.fetchAll(db, sql: sql).map { row in
-            var node = NodeStatus(address: row["address"])
-            node.ownConnections = ownConnections[NodeName(node.address)] ?? 0
-            node.measuredRate = rates[node.address]
+            // The examples of `explain` come from the tests of rules, whose rows may omit any column.
+            var node = NodeStatus(address: row["address"] ?? "")
             node.role = row.role
             node.master = row["master"]
             node.connection = NodeState(rawValue: row["state"] ?? "")
             node.isClusterDown = row["cluster_down"] && node.connection != nil
             node.assignedSlotCount = row["slots_assigned"]
-            node.hasOpenSlot = row["open_slot"]
+            node.hasOpenSlot = row["open_slot"] ?? false
             node.memberContact = contact(of: row)
             // A host that is known only by the node's address adds nothing.
             if let host: String = row["machine"], host != "loopback", host != Endpoint(node.address)?.host {
@@ -84,7 +85,11 @@ extension NodeStatus {
             guard isCluster, row["member"] else { return node }
             node.id = row["id"]
             node.slots = (SlotSet(text: row["slots"] ?? "") ?? SlotSet()).subtracting(gaps)
-            node.votes = Votes(observers: row["observers"], failed: row["fail_votes"], suspected: row["pfail_votes"])
+            node.votes = Votes(
+                observers: row["observers"] ?? 0,
+                failed: row["fail_votes"] ?? 0,
+                suspected: row["pfail_votes"] ?? 0
+            )
             return node
         }
     }
