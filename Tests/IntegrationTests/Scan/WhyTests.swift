@@ -51,8 +51,10 @@ extension RealClusters {
         @Test("a confirmed cause fits on a screen, and -v has the details")
         func oneScreen() async throws {
             try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 0)) { group in
+                try group[0].execute("ACL", "SETUSER", "sync", "on", ">current", "+@all")
+                try group[1].execute("CONFIG", "SET", "masteruser", "sync")
                 try group[1].execute("CONFIG", "SET", "masterauth", "outdated")
-                try group[1].execute("CLIENT", "KILL", "TYPE", "master")
+                try group[1].askAll([["CLIENT", "KILL", "TYPE", "master"]])
                 let brief = try await group.doctor("why", "replica behind", group[1].name)
                 let full = try await group.doctor("why", "replica behind", group[1].name, "-v")
                 #expect(brief.exit == 1, "\(brief.text)")
@@ -62,6 +64,16 @@ extension RealClusters {
                     #expect(!brief.output.contains(detail), "\(brief.text)")
                     #expect(full.output.contains(detail), "\(full.text)")
                 }
+            }
+        }
+
+        @Test("a finding that is shown with the confirmed cause is not listed again as possible")
+        func noRepetition() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 0)) { group in
+                try group[0].execute("CONFIG", "SET", "maxmemory", "1")
+                let run = try await group.doctor("why", "memory full", group[0].name, "--for", "1s")
+                #expect(run.output.contains("ERROR config/wrong-unit"), "\(run.text)")
+                #expect(!run.output.contains(/(possible|\d\.) +A setting appears to use/), "\(run.text)")
             }
         }
 

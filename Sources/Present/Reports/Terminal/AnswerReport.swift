@@ -216,7 +216,7 @@ package struct AnswerReport {
 
     private var dataLoss: String {
         let blocks = dataLossProblems.compactMap { problem in
-            verbose || problem.severity >= .error
+            verbose || problem.rule.harm == .loss
                 ? block(problem)
                 : (problem.findings + problem.consequences).first(where: \.warnsOfDataLoss)?.summary(style)
         }
@@ -245,9 +245,10 @@ package struct AnswerReport {
         return section(style.localized("Ruled out by this scan"), blocks: blocks)
     }
 
-    /// The open causes, without those that only the findings of a confirmed cause suggest.
+    /// The open causes, without those that would only repeat the findings of a confirmed answer.
     private var possibleCauses: [Answer.Cause] {
-        let explained = Set(confirmedCauses.flatMap(\.problems).flatMap { $0.findings + $0.consequences }.map(\.id))
+        let printed = confirmedCauses.flatMap(\.problems) + (isConfirmed ? dataLossProblems : [])
+        let explained = Set(printed.flatMap { $0.findings + $0.consequences }.map(\.id))
         return answer.causes(.open).filter { cause in
             cause.suggestingFindings.isEmpty || !cause.suggestingFindings.allSatisfy { explained.contains($0.id) }
         }
