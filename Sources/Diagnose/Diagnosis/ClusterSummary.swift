@@ -107,7 +107,7 @@ package struct ClusterSummary: Sendable, Hashable {
     }
 
     private static func refusals(_ db: Database) throws -> [String: Int] {
-        try String.fetchAll(db, sql: "SELECT state FROM node")
+        try String.fetchAll(db, sql: "SELECT state FROM node WHERE state IS NOT NULL")
             .filter { NodeState(rawValue: $0)?.isErrorReply == true }
             .reduce(into: [:]) { $0[$1, default: 0] += 1 }
     }
