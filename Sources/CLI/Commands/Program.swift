@@ -10,7 +10,7 @@ import StockRules
 package enum Program {
     /// False for a command that a test runs: it must leave signals and global options of libraries alone.
     @TaskLocal static var ownsProcess = true
-    /// The name of the running command, which an error must not suggest to the operator again.
+    /// The name of the running command.
     @TaskLocal static var subcommand: String?
 
     /// Whether rcdoctor was started as `kubectl rcdoctor`.

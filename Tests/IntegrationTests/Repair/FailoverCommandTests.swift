@@ -80,11 +80,34 @@ extension RealClusters {
             }
         }
 
+        @Test("a Sentinel failover that is resumed after the promotion demotes the paused master")
+        func resumedAfterPromotion() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
+                // Only rcdoctor can change roles, so that the test decides when the promotion happens.
+                for sentinel in group.sentinels {
+                    try sentinel.execute("SENTINEL", "SET", "main", "down-after-milliseconds", "60000")
+                    for command in ["SLAVEOF", "REPLICAOF"] {
+                        try sentinel.execute("SENTINEL", "SET", "main", "rename-command", command, "EXISTS")
+                    }
+                }
+                let failover = try group.startDoctor(["failover", group[0].name, group[1].name] + Self.applying)
+                try await wait(for: "the Sentinel's promotion") { try group[1].calls(of: "exists") > 0 }
+                failover.process.signal(SIGKILL)
+                _ = try await failover.end()
+                try group[0].execute("CLIENT", "PAUSE", "180000", "WRITE")
+                try group[1].execute("REPLICAOF", "NO", "ONE")
+                let run = try await group.doctor("fix", "--resume", "--yes")
+                #expect(run.exit == 0, "\(run.text)")
+                #expect(try group[0].info("role") == "slave")
+            }
+        }
+
         @Test("a master needs no failover, and a host with several servers is ambiguous", .tags(.quick))
         func names() async throws {
             try await TestCluster.withDaemons(nodes: 3) { group in
                 let master = try await group.doctor("failover", group[0].name, group[0].name)
                 #expect(master.exit == 0, "\(master.text)")
+                #expect(master.output.contains("already a master"))
                 let host = try await group.doctor("failover", group[0].name, "127.0.0.1")
                 #expect(host.errors.contains("matches 3 servers"))
                 let both = try await group.doctor("failover", group[0].name, "\(group[1].name),\(group[2].name)")
@@ -114,12 +137,13 @@ extension RealClusters {
                 func plan() async throws -> ProcessRun {
                     try await group.doctor("failover", group[0].name, group[1].name)
                 }
+                try group[0].execute("SETRANGE", "large", "16000000", "x")
                 try group[0].writeKeys(count: 500, prefix: "key", replicas: 1)
                 let config = try #require(group[1].directory.read("redis.conf"))
                 try group[1].directory.write(config.replacing("replicaof", with: "# replicaof"), to: "redis.conf")
                 #expect(try await plan().output.contains("--replicaof"))
 
-                try group[1].execute("CONFIG", "SET", "maxmemory", "100kb")
+                try group[1].execute("CONFIG", "SET", "maxmemory", "12mb")
                 #expect(try await plan().errors.contains("would reject writes"))
                 try group[1].execute("CONFIG", "SET", "maxmemory", "0")
 

@@ -23,13 +23,15 @@ extension RealClusters {
                     try #require(status.exit == 0, "\(status.text)")
                 }
                 for command in [
-                    "fix --apply --yes", "fix --apply --confirm yes", "fix --undo --yes", "fix --resume --yes",
+                    "fix --apply", "fix --apply --yes", "fix --apply --confirm yes", "fix --undo --yes",
+                    "fix --resume --yes",
                     "password --undo --yes --new-password-file new",
                 ] {
                     let run = try await group.doctor(command.components(separatedBy: " "))
                     #expect(run.exit == 64, "\(command)")
                     #expect(run.errors.contains("more than one cluster"), "\(command)")
                 }
+                #expect(try await group.doctor("fix", "--undo", group[1].name).errors.contains(".journal"))
                 #expect(try await group.doctor("fix").exit == 0)
                 #expect(try await group.apply().exit == 0)
             }

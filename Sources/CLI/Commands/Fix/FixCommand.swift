@@ -404,7 +404,7 @@ struct FixCommand: RepairCommand {
     private func adoptTargets(of scan: EarlierScan) throws {
         let cluster = ClusterIdentity(targets: scan.title.targets, members: scan.title.nodes)
         let argument = cluster.targets.map(ShellWord.quoted).joined(separator: " ")
-        try RecentClusters.requireNoOther(than: cluster, selectedBy: argument, for: confirmation)
+        if apply { try RecentClusters.requireNoOther(than: cluster, selectedBy: argument, for: confirmation) }
         Output.progress(Language.current.localized("scanning again: ") + argument)
     }
 

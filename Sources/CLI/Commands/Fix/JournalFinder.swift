@@ -36,6 +36,19 @@ enum JournalFinder {
 
     /// The journal at the path, or else the newest journal in which a step was begun.
     static func journal(_ path: String?, for policy: ConfirmationPolicy) throws -> Journal {
+        if let path, !path.contains("/"), path.contains(":"), !FileManager.default.fileExists(atPath: path) {
+            guard let journal = RepairHistory().latest(of: try Target(path).endpoint.description) else {
+                throw CommandError(
+                    .unreadableInput,
+                    localized: "no recent change had the target \(path). Specify the journal that the change printed."
+                )
+            }
+            // A later change of the same cluster may have had another target, so the operator has to choose.
+            throw CommandError(
+                .usage,
+                localized: "specify a journal instead of \(path). The last one with this target is \(journal.path)"
+            )
+        }
         if let path { return Journal(path: path) }
         guard let newest = RepairHistory().latest else {
             throw CommandError(

@@ -25,7 +25,8 @@ enum RecentClusters {
 
     /// Records that a command has examined, or has tried to examine, these addresses or paths.
     static func record(_ targets: [some CustomStringConvertible], nodes: [NodeSample] = []) {
-        guard let directory, let name = targets.first?.description else { return }
+        // The tools of an assistant leave no state.
+        guard Program.subcommand != "mcp", let directory, let name = targets.first?.description else { return }
         let identifiers = targets.map(\.description) + nodes.map(\.name.text) + nodes.compactMap(\.id?.text)
         let hasFailed = !nodes.isEmpty && nodes.allSatisfy { [.refused, .unresolvable].contains($0.state) }
         let visit = Visit(name: name, identifiers: Set(identifiers), time: .now, hasFailed: hasFailed)
@@ -48,7 +49,8 @@ enum RecentClusters {
     )
         throws
     {
-        guard policy.skipsPrompt else { return }
+        // Without a terminal, the advice to add --yes would only lead here.
+        guard policy.skipsPrompt || isatty(STDIN_FILENO) != 1 else { return }
         var own = Set(assumed.targets + assumed.members)
         let all = visits()
         // A later command is taken to correct a failed one.

@@ -69,7 +69,9 @@ extension RepairCommand {
     ) throws {
         if flags.format == .json, isPlainDryRun { return Output.result(try SavedPlan(plan, of: examination).json()) }
         if let maintenance = plan.maintenance, plan.isEmpty {
-            return Output.result(maintenance.result(in: examination, style: ReportWriter(flags: flags).style))
+            return Output.result(
+                maintenance.result(in: examination, style: ReportWriter(flags: flags).style, hasChanged: false)
+            )
         }
         let planText = PlanText(
             plan,

@@ -93,7 +93,6 @@ final class MCPTargets: Sendable {
         }
         sources.client = client
         let examination = try await book.examiner.examine(sources)
-        RecentClusters.record(sources.seeds, nodes: examination.sample.nodes)
         try Task.checkCancellation()
         if client == nil, !sources.seeds.isEmpty { try ExaminationRun.requireAnswer(examination) }
         latest.withLock { $0[target.name] = examination }

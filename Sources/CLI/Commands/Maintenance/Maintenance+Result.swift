@@ -9,12 +9,16 @@ import Rules
 
 extension Maintenance {
     /// What is printed once everything is as requested.
-    func result(in examination: Examination, style: TerminalStyle) -> String {
+    func result(in examination: Examination, style: TerminalStyle, hasChanged: Bool = true) -> String {
         if case .password(let request) = self { return request.result(in: examination, style: style) }
         if case .set(let request) = self { return request.result(in: examination, style: style) }
-        if case .failover(let selection) = self { return Self.result(ofPromoting: selection.names, style: style) }
-        if case .failback(let nodes) = self {
-            return Self.result(ofPromoting: examination.diagnosis.labels[nodes], style: style)
+        if drainedNodes == nil, let nodes = namedNodes {
+            let servers = examination.sample.nodes.filter { nodes.contains($0.name) && !$0.isSentinel }
+            let lines = examination.diagnosis.labels[servers.map(\.name)].map {
+                hasChanged
+                    ? style.localized("\($0) is now a master.\n") : style.localized("\($0) is already a master.\n")
+            }
+            return TerminalText.clean(lines.joined())
         }
         guard let selection = drainedNodes else {
             return style.localized(
@@ -34,10 +38,6 @@ extension Maintenance {
             style.localized("The drain of \(style.language.names(selection.names)) is complete.\n")
         )
             + next.text(style, labels: examination.diagnosis.labels)
-    }
-
-    private static func result(ofPromoting names: [String], style: TerminalStyle) -> String {
-        TerminalText.clean(names.map { style.localized("\($0) is now a master.\n") }.joined())
     }
 }
 

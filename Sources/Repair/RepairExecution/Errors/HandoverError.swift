@@ -8,6 +8,7 @@ package enum HandoverError: Error {
     case noLongerMaster(NodeName)
     case replicaLags(replica: NodeName, master: NodeName, timeout: Duration)
     case noPromotion(sentinel: NodeName)
+    case diverged(master: NodeName, successor: NodeName)
     case rival(NodeName, of: NodeName)
     case pauseLimitReached(Gate.Pause)
     case pauseNotRenewed(NodeName)
@@ -26,6 +27,8 @@ extension HandoverError: CustomStringConvertible {
             "\(replica) did not catch up with \(master) within \(Int(timeout.milliseconds)) ms"
         case .noPromotion(let sentinel):
             "Sentinel \(sentinel) did not promote any of the synced replicas"
+        case .diverged(let master, let successor):
+            "\(master) may have writes that the new master \(successor) lacks"
         case .rival(let rival, let replica):
             "Sentinel could now promote \(rival) instead of \(replica). Compare their replica-priority"
         case .pauseLimitReached(let pause):

@@ -27,6 +27,9 @@ package struct RepairHistory {
     /// A repair that was refused before its first step also leaves a journal, which must not hide an earlier repair.
     package var latest: Journal? { newestFirst.first(where: \.hasSteps) ?? newestFirst.first }
 
+    /// The newest journal with this target in which a step was begun.
+    package func latest(of target: String) -> Journal? { repairs(of: [target]).first { $0.journal.hasSteps }?.journal }
+
     /// The newest unfinished journal of the most recently repaired cluster.
     package var latestResumable: Journal? {
         guard let latest, let state = try? JournalState(latest) else { return nil }

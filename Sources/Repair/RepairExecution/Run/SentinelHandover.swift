@@ -26,32 +26,26 @@ struct SentinelHandover {
 
     private func handOver() async throws(RepairError) -> RESPValue {
         let query = RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
-        let oldAddress = try await connections.send(query, to: sentinel)
-        if let choice = plan.choice { try await requireNoRival(to: choice) }
+        let announced = try await connections.send(query, to: sentinel)
         let start = connections.clock.now
-        do throws(RepairError) {
-            try await pauseUntilCaughtUp()
-        } catch {
-            await sendOrWarn(RESPCommand("CLIENT", "UNPAUSE"))
-            throw error
-        }
-        // Without a reply the Sentinel may have begun anyway, so only a refusal ends the pause.
-        let reply = try? await connections.send(RESPCommand("SENTINEL", "FAILOVER", .text(group)), to: sentinel)
-        if let reply, let error = reply.error, error.kind != .failoverInProgress {
-            await sendOrWarn(RESPCommand("CLIENT", "UNPAUSE"))
-            return reply
-        }
+        let wasUnderWay = try await isUnderWay()
+        if !wasUnderWay, let refusal = try await begin() { return refusal }
         let result: RESPValue
+        let successor: (node: NodeName, address: PeerAddress)
         do throws(RepairError) {
-            let successor = try await awaitPromotion(until: start + Self.promotionTimeout)
-            result = try await send(RESPCommand("REPLICAOF", .text(successor.host), .number(successor.port)))
+            if wasUnderWay { try await pauseWrites() }
+            successor = try await awaitPromotion(until: start + Self.promotionTimeout)
+            if wasUnderWay { try await requireAllWrites(on: successor.node) }
+            let address = successor.address
+            result = try await send(RESPCommand("REPLICAOF", .text(address.host), .number(address.port)))
         } catch {
             throw .handover(.leftPaused(master: plan.master, cause: error))
         }
+        let wasAnnounced = announced.array?.map(\.string) == [successor.address.host, "\(successor.address.port)"]
         await sendOrWarn(RESPCommand("CLIENT", "UNPAUSE"))
         // Clients ask for the master's address only when they reconnect. Sentinel disconnects them when it demotes a
         // server, which it has no reason to do now.
-        while (try? await connections.send(query, to: sentinel)) == oldAddress,
+        while !wasAnnounced, (try? await connections.send(query, to: sentinel)) == announced,
             connections.clock.now < start + Self.pause
         {
             await connections.clock.wait(for: .milliseconds(50))
@@ -60,11 +54,55 @@ struct SentinelHandover {
         return result
     }
 
+    /// Whether the failover has begun already, as after a killed run; the old master must then stay paused.
+    private func isUnderWay() async throws(RepairError) -> Bool {
+        let master = try await connections.send(RESPCommand("SENTINEL", "MASTER", .text(group)), to: sentinel)
+        if SentinelEntry(master)?.hasFlag("failover_in_progress") == true { return true }
+        for replica in plan.successors.keys where try await connections.holds(Condition(replica, kind: .isMaster)) {
+            return true
+        }
+        return false
+    }
+
+    /// Pauses writes and requests the failover; returns the Sentinel's reply if that is a refusal.
+    private func begin() async throws(RepairError) -> RESPValue? {
+        if let choice = plan.choice { try await requireNoRival(to: choice) }
+        do throws(RepairError) {
+            try await pauseUntilCaughtUp()
+        } catch {
+            await sendOrWarn(RESPCommand("CLIENT", "UNPAUSE"))
+            throw error
+        }
+        // Without a reply the Sentinel may have begun anyway, so only a refusal ends the pause.
+        let reply = try? await connections.send(RESPCommand("SENTINEL", "FAILOVER", .text(group)), to: sentinel)
+        guard let error = reply?.error, error.kind != .failoverInProgress else { return nil }
+        await sendOrWarn(RESPCommand("CLIENT", "UNPAUSE"))
+        return reply
+    }
+
+    /// Throws if the old master has advanced since the promotion, because an earlier pause has expired.
+    private func requireAllWrites(on successor: NodeName) async throws(RepairError) {
+        let old = try await replicationInfo(of: plan.master)
+        guard old.role == .master else { return }
+        let new = try await replicationInfo(of: successor)
+        // second_repl_offset is the first offset that the successor did not receive.
+        guard new["master_replid2"] == old["master_replid"], let written = old.integer("master_repl_offset"),
+            let missing = new.integer("second_repl_offset"), written < missing
+        else { throw .handover(.diverged(master: plan.master, successor: successor)) }
+    }
+
+    private func replicationInfo(of node: NodeName) async throws(RepairError) -> InfoText {
+        InfoText(try await send(RESPCommand("INFO", "replication"), to: node).string ?? "")
+    }
+
+    private func pauseWrites() async throws(RepairError) {
+        try await send(RESPCommand("CLIENT", "PAUSE", .number(Int(Self.pause.milliseconds)), "WRITE"))
+    }
+
     private func requireNoRival(to choice: SentinelChoice) async throws(RepairError) {
         var priorities: [NodeName: Int] = [:]
         for node in choice.candidates {
-            let info = try await send(RESPCommand("INFO", "replication"), to: node)
-            priorities[node] = InfoText(info.string ?? "")["slave_priority"].flatMap { Int($0) }
+            priorities[node] = try await replicationInfo(of: node).integer("slave_priority")
         }
         let entries = try await send(RESPCommand("SENTINEL", "SLAVES", .text(group)), to: sentinel).array ?? []
         if let rival = choice.rivals(among: entries.compactMap { SentinelEntry($0) }, priorities: priorities).first {
@@ -78,7 +116,7 @@ struct SentinelHandover {
         }
         // On a master this changes nothing, and shows that REPLICAOF is neither renamed nor denied.
         try await send(RESPCommand("REPLICAOF", "NO", "ONE"))
-        try await send(RESPCommand("CLIENT", "PAUSE", .number(Int(Self.pause.milliseconds)), "WRITE"))
+        try await pauseWrites()
         let deadline = connections.clock.now + plan.catchUpTimeout
         for replica in plan.successors.keys.sorted()
         where try await !connections.catchesUp(replica, with: plan.master, until: deadline) {
@@ -88,12 +126,14 @@ struct SentinelHandover {
         }
     }
 
-    /// Returns the address of the replica that has become a master.
-    private func awaitPromotion(until deadline: ContinuousClock.Instant) async throws(RepairError) -> PeerAddress {
+    /// Returns the replica that has become a master.
+    private func awaitPromotion(until deadline: ContinuousClock.Instant) async throws(RepairError) -> (
+        NodeName, PeerAddress
+    ) {
         while connections.clock.now < deadline {
             for (replica, address) in plan.successors
             where (try? await connections.holds(Condition(replica, kind: .isMaster))) == true {
-                return address
+                return (replica, address)
             }
             await connections.clock.wait(for: .milliseconds(10))
         }

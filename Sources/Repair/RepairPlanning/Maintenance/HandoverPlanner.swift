@@ -3,6 +3,7 @@ import Derivations
 import Diagnosis
 import Examination
 import Facts
+import GRDB
 import HostAccess
 import Hosts
 import Localization
@@ -21,6 +22,7 @@ struct HandoverPlanner {
     var isForUpgrade = false
     private let gate: Gate
     private let files: ConfigEdits
+    private let withoutSavedRole: [NodeName]
     private let origin: StepOrigin
     private let finding: String
 
@@ -31,6 +33,7 @@ struct HandoverPlanner {
     init(_ examination: Examination, origin: StepOrigin, finding: String) throws(PlanningError) {
         do {
             state = try ServiceState(examination)
+            withoutSavedRole = try examination.store.read { try NodeName.fetchAll($0, sql: RestartCheck.withoutRole) }
         } catch {
             throw PlanningError(RequestObstacle.unreadableScan(error))
         }
@@ -238,9 +241,7 @@ struct HandoverPlanner {
         if examination.member(replica)?.info?["slave_read_only"] == "0" {
             caveats.append(language.localized("\(replica) is writable, so its values may differ from the master's."))
         }
-        if !state.isCluster, examination.startsFromFile(replica),
-            files.rewrite(by: .rewriteConfig, on: replica, changing: []).adds.contains(.role)
-        {
+        if withoutSavedRole.contains(replica), examination.startsFromFile(replica), !hasUnreadFile(replica) {
             caveats.append(
                 language.localized(
                     """

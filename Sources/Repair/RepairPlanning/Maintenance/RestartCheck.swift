@@ -221,7 +221,7 @@ struct RestartCheck {
     }
 
     /// Replicas whose file names no master; unless their role has changed, their command line does.
-    private static let withoutRole = """
+    static let withoutRole = """
         SELECT node FROM node WHERE role = 'replica' AND cluster_enabled = 0
         EXCEPT SELECT node FROM config WHERE name = 'replicaof' AND origin <> 'live'
         """
