@@ -10,7 +10,7 @@ import StockRules
 package enum Program {
     /// False for a command that a test runs: it must leave signals and global options of libraries alone.
     @TaskLocal static var ownsProcess = true
-    /// The name of the running command.
+    /// The name of the operator's command; nil in an MCP tool, which starts on a thread of its own.
     @TaskLocal static var subcommand: String?
 
     /// Whether rcdoctor was started as `kubectl rcdoctor`.

@@ -137,7 +137,7 @@ extension RealClusters {
                 func plan() async throws -> ProcessRun {
                     try await group.doctor("failover", group[0].name, group[1].name)
                 }
-                try group[0].execute("SETRANGE", "large", "16000000", "x")
+                try group[0].ask("SETRANGE", "large", "16000000", "x")
                 try group[0].writeKeys(count: 500, prefix: "key", replicas: 1)
                 let config = try #require(group[1].directory.read("redis.conf"))
                 try group[1].directory.write(config.replacing("replicaof", with: "# replicaof"), to: "redis.conf")

@@ -25,8 +25,8 @@ enum RecentClusters {
 
     /// Records that a command has examined, or has tried to examine, these addresses or paths.
     static func record(_ targets: [some CustomStringConvertible], nodes: [NodeSample] = []) {
-        // The tools of an assistant leave no state.
-        guard Program.subcommand != "mcp", let directory, let name = targets.first?.description else { return }
+        // MCP tools must leave no state.
+        guard Program.subcommand != nil, let directory, let name = targets.first?.description else { return }
         let identifiers = targets.map(\.description) + nodes.map(\.name.text) + nodes.compactMap(\.id?.text)
         let hasFailed = !nodes.isEmpty && nodes.allSatisfy { [.refused, .unresolvable].contains($0.state) }
         let visit = Visit(name: name, identifiers: Set(identifiers), time: .now, hasFailed: hasFailed)
