@@ -69,7 +69,13 @@ import Testing
         let ids = list.output.split(separator: "\n").compactMap { $0.split(separator: " ").first.map(String.init) }
         #expect(ids.count > 250)
         // Only a few rules of each area, because each one starts a process.
-        for id in ids.enumerated().filter({ $0.offset % 25 == 0 }).map(\.element) {
+        let sample = ids.enumerated().filter { $0.offset % 25 == 0 }.map(\.element)
+        // The examples of these rules have rows that a report reads completely.
+        let withCompleteRows = [
+            "clients/shard-unavailable", "sentinel/masters-differ", "slots/keys-deleted-with-slot",
+            "host/main-thread-waits",
+        ]
+        for id in sample + withCompleteRows {
             let page = try await run(["explain", id])
             #expect(page.output.contains("\nExample\n"), "\(id): \(page.text)")
         }

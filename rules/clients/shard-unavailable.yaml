@@ -43,7 +43,7 @@ fix:
 tests:
   - name: one master loads its dataset, one reports CLUSTERDOWN, and one works
     given:
-      run: [{ kind: live }]
+      run: [{ kind: live, started: "2026-01-01T00:00:00Z", targets: "", tool_version: "", timeout_ms: 0 }]
       client_impact:
         - { master: "h:1", reason: loading }
         - { master: "h:2", reason: cluster_down }
@@ -51,6 +51,6 @@ tests:
     expect: [{ master: "h:1", reason: loading }]
   - name: pasted text may be incomplete
     given:
-      run: [{ kind: pasted }]
+      run: [{ kind: pasted, started: "2026-01-01T00:00:00Z", targets: "", tool_version: "", timeout_ms: 0 }]
       client_impact: [{ slots: "0-99", reason: unassigned }]
     expect: []

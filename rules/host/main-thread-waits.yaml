@@ -61,7 +61,7 @@ tests:
   - name: it waits for fsync
     given:
       node: &node [{ node: "h:1", uptime_seconds: 900 }]
-      info: &info [{ node: "h:1", field: eventloop_duration_sum, value: "9000000" }]
+      info: &info [{ node: "h:1", section: stats, field: eventloop_duration_sum, value: "9000000" }]
       activity: &activity [{ node: "h:1", main_cpu_user_seconds: 1, main_cpu_system_seconds: 1 }]
       persistence: [{ node: "h:1", aof_enabled: 1 }]
       config: [{ node: "h:1", name: appendfsync, value: always, origin: live }]
