@@ -2,6 +2,7 @@ import CSQLite
 import ClusterModel
 import Diagnosis
 import Examination
+import Facts
 import Foundation
 import Hosts
 import Localization
@@ -72,7 +73,9 @@ struct ExaminationRun {
         guard !sources.seeds.isEmpty else {
             let examination = try await examiner.examine(sources)
             if examination.kind == .files, examination.snapshot == nil {
-                RecentClusters.record(examination.targets, nodes: examination.sample.nodes)
+                // The configured addresses connect the files with a later scan of their running servers.
+                let servers = examination.diagnosis.collection.filter { $0.collector == .configFile }.map(\.node.text)
+                RecentClusters.record(examination.targets + servers)
             }
             return examination
         }
