@@ -5,7 +5,7 @@ import Testing
 
 /// `make applications` has real libraries, and all kinds of load.
 @Suite(.scheduled) struct LoadMeasurementTests {
-    /// Runs `why` while a redis-cli repeats a command, and returns the first paragraph of its answer.
+    /// Runs `why` while a redis-cli repeats a command, and returns the verdict of its answer.
     private func why(_ argv: [String], beside command: [String], in group: TestCluster) async throws -> String {
         let options = ["redis-cli", "-p", "\(group.ports[0])", "-r", "-1", "-i", "0.02"]
         let environment = group.directory.environment.merging(["REDISCLI_AUTH": TestCluster.daemonPassword]) { $1 }
@@ -16,7 +16,8 @@ import Testing
             ["why"] + argv + group.names + ["--for", "2s", "--no-host"],
             environment: environment
         )
-        return (run.output.components(separatedBy: "\n\n").first ?? "").replacing("\n", with: " ")
+        let paragraphs = run.output.components(separatedBy: "\n\n")
+        return (paragraphs.last { !$0.hasPrefix("Next step") } ?? "").replacing("\n", with: " ")
     }
 
     @Test("a slow script is named with its client, and a list that nobody reads with its name, if that is asked for")

@@ -20,7 +20,7 @@ extension RealClusters {
                 for host in 1...6 { try await hosts.restart(host, bind: "10.78.0.\(host) 127.0.0.1") }
                 let names = (1...6).map { "10.78.0.\($0):7000" }
                 let formed = try await hosts.run([doctor, "fix"] + names + ["--apply", "--yes"])
-                #expect(formed.output.contains("16384/16384"), "\(formed.text)")
+                #expect(formed.output.contains("All slots are served"), "\(formed.text)")
                 let key = try await hosts.run([
                     "redis-cli", "-c", "-h", "10.78.0.1", "-p", "7000", "SET", "key", "value",
                 ])

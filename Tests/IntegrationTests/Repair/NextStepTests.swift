@@ -274,7 +274,7 @@ extension RealClusters {
                 let scan = try await scan(
                     cluster.names[0],
                     in: cluster,
-                    until: "--node-password \(cluster.names[4])=FILE"
+                    until: "--node-password \(cluster.names[2...4].sorted().joined(separator: ","))=FILE"
                 )
                 let fix = try await follow(scan, in: cluster, password: "old")
                 for server in cluster.members {
@@ -315,7 +315,7 @@ extension RealClusters {
                 )
                 for index in [0, 1] { try await cluster[index].start() }
                 let scan = try await scan(cluster.names[2], in: cluster, until: "Run the repair")
-                #expect(scan.output.hasPrefix("Clients are given a wrong address"), "\(scan.text)")
+                #expect(scan.output.contains("\nClients are given a wrong address"), "\(scan.text)")
                 #expect(!scan.output.contains("MTU"))
                 let fix = try await follow(scan, in: cluster)
                 #expect(

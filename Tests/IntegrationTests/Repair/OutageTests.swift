@@ -44,7 +44,7 @@ extension RealClusters {
                 let unasked = try await group.shell(command.replacing(" --allow destructive", with: "") + " --yes")
                 let word = try #require(unasked.errors.firstMatch(of: /--confirm (\S+)/), "\(unasked.text)").1
                 let fix = try await group.shell(command + " --yes --confirm \(word)")
-                #expect(fix.exit != 3 && fix.output.contains("state: ok"), "\(fix.text)")
+                #expect(fix.exit != 3 && fix.output.contains("All slots are served"), "\(fix.text)")
                 let living = group.ports.indices.filter { ![0, 1, replica].contains($0) }
                 #expect(try living.contains { try group[$0].ask("GET", "{b}49").string != nil }, "\(fix.text)")
                 #expect(try group[2].ask("CLUSTER", "NODES").string?.split(separator: "\n").count == 3, "\(fix.text)")

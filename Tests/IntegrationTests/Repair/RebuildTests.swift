@@ -28,6 +28,10 @@ extension RealClusters {
             for index in group.ports.indices { try await group[index].start() }
         }
 
+        private func hasThreeFullShards(_ group: TestCluster) async throws -> Bool {
+            try await group.doctorOnAll("scan", "-v", "--no-host").output.contains("masters 3   replicas 3")
+        }
+
         @Test("empty nodes that have met get slots and replicas, if all of them respond")
         func met() async throws {
             try await TestCluster.withDaemons(nodes: 6, topology: .cluster) { group in
@@ -37,7 +41,8 @@ extension RealClusters {
                 #expect(!early.output.contains("ADDSLOTS"), "\(early.text)")
                 try await group[5].start()
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes", "--no-host")
-                #expect(fix.exit == 0 && fix.output.contains("masters 3   replicas 3"), "\(fix.text)")
+                #expect(fix.exit == 0, "\(fix.text)")
+                #expect(try await hasThreeFullShards(group), "\(fix.text)")
             }
         }
 
@@ -83,8 +88,9 @@ extension RealClusters {
                     "--confirm",
                     String(word)
                 )
+                #expect(try await hasThreeFullShards(group), "\(rest.text)")
                 #expect(
-                    try rest.output.contains("masters 3   replicas 3") && served(group, of: keys) == keys,
+                    try served(group, of: keys) == keys,
                     "\(rest.text)"
                 )
             }
@@ -156,7 +162,7 @@ extension RealClusters {
                     try (3...5).count { try group[$0].info("role") == "master" } == 2
                 }
                 let fix = try await group.shell("rcdoctor fix --resume --yes --no-host")
-                #expect(fix.exit != 3 && fix.output.contains("state: ok"), "\(fix.text)")
+                #expect(fix.exit != 3 && fix.output.contains("All slots are served"), "\(fix.text)")
             }
         }
 

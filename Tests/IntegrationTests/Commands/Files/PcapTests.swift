@@ -217,7 +217,7 @@ import Testing
         let directory = try TemporaryDirectory("pcap")
         defer { directory.remove() }
         let file = try ProjectDirectory.url().appending(path: "fixtures/captures/failover.pcap.gz").path
-        let terminal = try await pcap([file], in: directory).output
+        let terminal = try await pcap([file, "-v"], in: directory).output
         let look = try #require(terminal.split(separator: "\n").first { $0.hasPrefix("  Wireshark") })
         let json = try overview(await pcap([file, "--format", "json"], in: directory).output)
         let peer = try #require(json.peers.first)

@@ -111,10 +111,10 @@ extension RealClusters {
                 var client = try NodeClient(port: first.port)
                 _ = try client.send([["CLIENT", "SETNAME", "billing-app"]])
                 let (plain, full) = (cluster.directory.file("plain.rcd"), cluster.directory.file("full.rcd"))
-                let scan = try await cluster.doctor("scan", cluster.names[0], "--save", plain)
+                let scan = try await cluster.doctor("scan", cluster.names[0], "--save", plain, "-v")
                 let note = "not saved: 1 client name, 1 key or channel name"
                 #expect(scan.output.contains(note), "\(scan.text)")
-                let again = try await cluster.doctor("scan", plain)
+                let again = try await cluster.doctor("scan", plain, "-v")
                 #expect(again.output.contains(note), "\(again.text)")
                 let asked = try await cluster.doctor("scan", cluster.names[0], "--save", full, "--include-user-data")
                 #expect(!asked.output.contains("left out"))

@@ -14,7 +14,7 @@ extension RealClusters {
                 }
                 let run = try await cluster.doctorOnAll("scan")
                 #expect(run.exit == 1, "\(run.text)")
-                #expect(run.output.hasPrefix("The cluster is down"), "\(run.text)")
+                #expect(run.output.contains("\nThe cluster is down"), "\(run.text)")
             }
         }
 

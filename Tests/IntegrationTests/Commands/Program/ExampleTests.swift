@@ -116,7 +116,7 @@ extension RealClusters {
                 for example in try await session.examples("lab") {
                     let output = try await session.check(example)
                     guard example.hasPrefix("rcdoctor scan") else { continue }
-                    #expect(output.hasPrefix("All slots are served. Problem: A replica has no"), "\(output)")
+                    #expect(output.contains("\nA replica cannot sync because masterauth is not set"), "\(output)")
                     let why = try await session.run("rcdoctor why 'replica is stale' \(session.node)").output
                     for line in (output + why).matches(of: /(?:next:|\n {3,7}) (rcdoctor [^\n]*)/).map({ String($0.1) })
                     {
@@ -188,7 +188,7 @@ extension RealClusters {
                 #expect(running.output.contains("3 of 3 nodes responded"), "\(running.text)")
                 for command in ["rcdoctor scan copy", "rcdoctor scan running --no-host"] {
                     let files = try await session.run(command)
-                    #expect(files.output.hasPrefix("Only files were examined"), "\(files.text)")
+                    #expect(files.output.contains("Only files were examined"), "\(files.text)")
                 }
                 let bare = try await session.run("rcdoctor \(session.node)-\(ports[0])")
                 #expect(bare.output.contains("1 of 1 node responded"), "\(bare.text)")
