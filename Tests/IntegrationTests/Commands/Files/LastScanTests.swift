@@ -77,9 +77,9 @@ extension RealClusters {
                 #expect(html.contains("rcdoctor fix \(target) --apply"))
 
                 let plan = try await cluster.doctor(["fix"], environment: password)
-                #expect(plan.output.contains(try Regex(#"requirepass\s+on\s+"# + cluster.names[0])), "\(plan.text)")
+                #expect(plan.output.contains("<password of \(cluster.names[0])>"), "\(plan.text)")
                 let chinese = try await cluster.doctor(["fix", "--lang", "zh"], environment: password)
-                #expect(chinese.output.contains("即 \(cluster.names[0]) 的 requirepass"), "\(chinese.text)")
+                #expect(chinese.output.contains("<password of \(cluster.names[0])>"), "\(chinese.text)")
                 #expect(!chinese.output.contains(/目的\s+[a-z]+\s[a-z]+\s/), "\(chinese.text)")
                 #expect(!chinese.output.contains("persist the change"), "\(chinese.text)")
             }
