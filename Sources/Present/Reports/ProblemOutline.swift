@@ -163,10 +163,11 @@ extension Report {
 
     private func detail(of problem: Problem) -> ProblemOutline.Detail {
         let warnsOfDataLoss = problem.findings.contains(where: \.warnsOfDataLoss)
-        let hasErrors = diagnosis.problems.contains { $0.severity >= .error }
+        // A repair ends with all that is left to do, including the optional repairs of warnings.
+        let defersWarnings = !followsRepair && diagnosis.problems.contains { $0.severity >= .error }
         return switch problem.severity {
         case .critical, .error: .essential
-        case .warning: hasErrors && !warnsOfDataLoss ? .message : .essential
+        case .warning: defersWarnings && !warnsOfDataLoss ? .message : .essential
         case .notice: warnsOfDataLoss ? .message : .name
         }
     }

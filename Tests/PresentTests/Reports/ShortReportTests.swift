@@ -85,8 +85,9 @@ import Testing
         var repaired = try report([])
         repaired.followsRepair = true
         #expect(terminal(repaired) == "All slots are served. No problems found.\n")
-        var unrepaired = try report([rule("a/error", severity: .error)])
+        var unrepaired = try report([rule("a/error", severity: .error), rule("a/warning", severity: .warning)])
         unrepaired.followsRepair = true
         #expect(terminal(unrepaired).hasPrefix("ERROR a/error\n"))
+        #expect(terminal(unrepaired).contains("The impact of a/warning."))
     }
 }
