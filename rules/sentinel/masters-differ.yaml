@@ -85,7 +85,7 @@ tests:
         - { node: "s:2", name: jobs, master: jobs }
     expect: [{ case: reported, name: main, severity: warning }]
   - name: config files beside running Sentinels
-    given: { run: [{ kind: live, started: "2026-01-01T00:00:00Z", targets: "", tool_version: "", timeout_ms: 0 }], sentinel_monitor: *monitors }
+    given: { run: [{ kind: live }], sentinel_monitor: *monitors }
     expect: []
   - name: pasted replies give only the addresses
     given:
