@@ -59,6 +59,12 @@ package struct DetailFacts: Sendable {
         return rules.keys.contains { $0 == "~*" || $0 == "%R~*" } && commands.allSatisfy(rules.allows)
     }
 
+    /// The total number of calls of these commands, which are named as in INFO commandstats.
+    func calls(of commands: Set<String>) -> Int {
+        commandStats.lazy.filter { commands.contains($0.command) }
+            .reduce(0) { $0.plus(InfoPairs($1.value).integer("calls") ?? 0) }
+    }
+
     /// The hosts of Sentinels that fail to authenticate, recognized by rejections of four commands typical of them.
     var refusedSentinels: Set<String> {
         let isRefused = ["publish", "subscribe", "ping", "info"].map { "cmdstat_\($0)" }.allSatisfy { field in

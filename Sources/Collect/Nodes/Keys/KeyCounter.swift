@@ -13,8 +13,9 @@ struct KeyCounter {
     /// Counts keys in suspect slots, and compares each master's total with the keys in its own slots.
     func count(_ sample: LiveSample) async -> KeyCounts {
         let masters = sample.nodes.filter { $0.state == .answered && $0.nodes?.myself?.isMaster == true }
-        let suspects = await keys(in: sample.suspectSlots, at: masters)
-        return suspects.merging(recount: await census(of: masters))
+        let slots = sample.suspectSlots
+        let suspects = await keys(in: slots, at: masters)
+        return suspects.merging(recount: await census(of: masters, maySample: slots.isEmpty))
     }
 
     private func keys(in slots: SlotSet, at masters: [NodeSample]) async -> KeyCounts {
@@ -29,11 +30,12 @@ struct KeyCounter {
         }
     }
 
-    private func census(of masters: [NodeSample]) async -> KeyCounts {
+    private func census(of masters: [NodeSample], maySample: Bool) async -> KeyCounts {
         // An empty database has no key anywhere.
         let holders = masters.filter { $0.info?.entries(in: "keyspace").isEmpty == false }
         return await ask(holders) { query, node throws(KeyCountError) in
-            try await KeyCensus(query: query, owned: node.nodes?.myself?.slots ?? SlotSet()).count()
+            if maySample, let counts = try await SampledCensus(of: node, query: query)?.count() { return counts }
+            return try await KeyCensus(query: query, owned: node.nodes?.myself?.slots ?? SlotSet()).count()
         }
     }
 

@@ -16,7 +16,7 @@ struct KeyQuery {
     let databases: [Int]
     let deadline: ContinuousClock.Instant
     private let hidesKeys: Bool
-    private let hasSlotStats: Bool
+    let hasSlotStats: Bool
 
     init(connection: ServerConnection, node: NodeSample, deadline: ContinuousClock.Instant) {
         self.connection = connection
@@ -45,6 +45,15 @@ struct KeyQuery {
         let total = numbers.reduce(0) { $0.plus(min($1.first ?? 0, $1.last ?? 0)) }
         return (Self.sums(numbers.map { $0.dropFirst().dropLast() }, of: slots.count), total)
     }
+
+    /// The slot of each key on the first page of SCAN, and whether that page is the only one; nil if SCAN fails.
+    func slotsOfFirstKeys(count: Int) async -> (slots: [Int], isComplete: Bool)? {
+        var cursor = "0"
+        guard let keys = await connection.scan(&cursor, count: count, until: nextDeadline) else { return nil }
+        return (keys.map { HashSlot.of(key: $0) }, cursor == "0")
+    }
+
+    private var nextDeadline: ContinuousClock.Instant { max(deadline, connection.clock.now + Self.timeout) }
 
     /// Counts with one CLUSTER SLOT-STATS, which covers all databases (Valkey 9.1.0); nil unless it finds all keys.
     private func completeSlotStats(of slots: [Int]) async throws(KeyCountError) -> (keys: [Int], total: Int)? {
@@ -109,10 +118,7 @@ struct KeyQuery {
         var replies: [RESPValue] = []
         while replies.count < commands.count, !replies.contains(where: { $0.error != nil }) {
             let part = commands[replies.count...].prefix(replies.isEmpty ? 2 : Self.batch)
-            replies += try await connection.send(
-                Array(part),
-                deadline: max(deadline, connection.clock.now + Self.timeout)
-            )
+            replies += try await connection.send(Array(part), deadline: nextDeadline)
         }
         return replies
     }

@@ -3,10 +3,11 @@ import ServerConnection
 
 extension ServerConnection {
     /// Reads one page of SCAN and advances the cursor; nil if the server refuses or does not respond.
-    func scan(_ cursor: inout String, type: String? = nil, until deadline: ContinuousClock.Instant) async -> [[UInt8]]?
+    func scan(_ cursor: inout String, type: String? = nil, count: Int = 1000, until deadline: ContinuousClock.Instant)
+        async -> [[UInt8]]?
     {
         let filter: [RESPCommand.Argument] = type.map { ["TYPE", .text($0)] } ?? []
-        let command = RESPCommand("SCAN", arguments: [.text(cursor), "COUNT", "1000"] + filter)
+        let command = RESPCommand("SCAN", arguments: [.text(cursor), "COUNT", .number(count)] + filter)
         guard let page = try? await send([command], deadline: deadline).first?.array, page.count == 2,
             let next = page[0].string
         else { return nil }

@@ -23,6 +23,8 @@ enum OwnCommands {
         switch command {
         // `PauseProbe` sends one in each scan.
         case "pfcount": 2
+        // `SampledCensus` sends one in each scan.
+        case "scan": 5
         // A measurement sends 100 PINGs and 20 CLIENT LISTs a second.
         case "ping": 300
         default: isMonitoring(command) ? 60 : 0

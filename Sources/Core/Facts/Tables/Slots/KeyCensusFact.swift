@@ -13,6 +13,8 @@ package struct KeyCensusFact: Fact {
     /// How many slots it owns.
     package var ownedSlots: Int
     /// Its slot with the most keys; NULL if all are empty.
+    ///
+    /// If the keys were only sampled, this is exact only for a slot with a large share of the keys.
     package var fullestSlot: Int?
     /// Keys in that slot.
     package var fullestKeys: Int?
