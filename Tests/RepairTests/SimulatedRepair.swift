@@ -77,7 +77,7 @@ struct SimulatedRepair {
         let examination = try examine()
         let events = Mutex(Outcome())
         let run = RepairRun(connections: connections(for: examination), examination: examination, journal: journal) {
-            try examine()
+            _ in try examine()
         }
         let isComplete = try await work(run) { event in
             events.withLock {

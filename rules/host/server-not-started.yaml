@@ -10,9 +10,10 @@ sql: |
     h.uptime_seconds AS uptime_seconds, e.text AS text, MIN(s.silent_seconds, h.uptime_seconds) AS seconds,
     CASE WHEN s.silent_seconds + 3 > h.uptime_seconds THEN 'booted' WHEN e.kind IS NOT NULL THEN 'shut_down'
       ELSE 'killed' END AS what,
-    IIF(s.unit_enabled = 'enabled', NULL, s.unit) AS disabled_unit
+    IIF(s.unit_enabled = 'enabled', NULL, s.unit) AS disabled_unit, a.lasting AS lasting
   FROM stopped_server AS s
   JOIN host AS h ON h.machine = s.machine
+  LEFT JOIN absent_member AS a ON a.node = s.node
   LEFT JOIN log_event AS e ON e.node = s.node AND e.file = s.log_file AND e.kind = 'stopped' AND e.since_start = 1
   WHERE what <> 'killed'
     -- A server that exits by itself logs why.

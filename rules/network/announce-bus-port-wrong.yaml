@@ -9,6 +9,7 @@ confirm: 2s
 sql: |
   SELECT n.node AS node, n.host AS host, CAST(a.value AS INTEGER) AS announced, p.result AS probe,
     m.disconnected_votes AS disconnected, m.observers AS observers,
+    p.result = 'refused' AND m.disconnected_votes = m.observers AND n.uptime_seconds >= 60 AS lasting,
     -- Snapshots of earlier versions lack the first column.
     COALESCE(n.listening_bus_port, NULLIF(CAST(c.value AS INTEGER), 0), n.port + 10000) AS listening
   FROM node AS n

@@ -7,9 +7,10 @@ subjects: { node: node, successor: shard }
 confirm: 2s
 sql: |
   WITH complaint AS (
-    SELECT s.node AS node, MAX(s.ping_age_ms) AS ping_age_ms, COUNT(*) AS observers,
+    SELECT s.node AS node, MAX(s.ping_age_ms) AS ping_age_ms, COUNT(*) AS observers, MIN(s.lasting) AS lasting,
       SUM(s.ping_age_ms * 2 > o.node_timeout_ms AND s.silent * 2 <= o.known_nodes) AS trusted
-    FROM (SELECT node, observer, ping_age_ms, COUNT(*) OVER (PARTITION BY observer) AS silent FROM bus_silence) AS s
+    FROM (SELECT node, observer, ping_age_ms, lasting, COUNT(*) OVER (PARTITION BY observer) AS silent
+      FROM bus_silence) AS s
     JOIN node AS o ON o.node = s.observer AND o.state = 'answered'
     GROUP BY s.node
   )
@@ -18,7 +19,8 @@ sql: |
     CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN
       (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor,
     COALESCE(m.fail_votes + m.pfail_votes, 0) AS votes, COALESCE(m.observers, 0) AS observers,
-    COALESCE(c.observers, 0) AS waiting, COALESCE(c.ping_age_ms, 0) / 1000 AS ping_age_seconds, t.tried AS tried
+    COALESCE(c.observers, 0) AS waiting, COALESCE(c.ping_age_ms, 0) / 1000 AS ping_age_seconds, t.tried AS tried,
+    c.lasting AND NOT p.ok AND n.uptime_seconds * 1000 > c.ping_age_ms AS lasting
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN probe AS p ON p.kind = 'bus-port' AND p.node = n.node

@@ -20,10 +20,13 @@ sql: |
         AND (r.node = l.origin AND r.master = l.target OR r.node = l.target AND r.master = l.origin))
       THEN 'same_shard' END AS "case",
     CASE WHEN l.layer = 'packets' THEN 'no_connection' WHEN l.holds = 'packets' THEN 'packets_lost'
-      ELSE 'no_pong' END AS how
+      ELSE 'no_pong' END AS how,
+    -- A node that has just restarted has yet to answer the pings from its downtime.
+    s.lasting AND n.uptime_seconds * 1000 > s.ping_age_ms AS lasting
   FROM lost AS l
   JOIN node AS n ON n.node = l.target
   JOIN member AS m ON m.node = l.target
+  LEFT JOIN bus_silence AS s ON (s.observer, s.node) = (l.origin, l.target)
   -- A node that most others have lost, or that has lost most others, is a finding about that node.
   WHERE l.losers * 2 <= m.observers AND l.losses * 2 <= m.observers
 message: "{observer:node} can't reach the cluster bus port of {node:node}, although most other nodes can"

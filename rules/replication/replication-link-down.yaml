@@ -34,9 +34,13 @@ sql: |
       WHEN c.text LIKE '% only on a loopback address' THEN 'loopback'
       WHEN c.text LIKE '% listens on port %' THEN 'wrong_port' ELSE c.text END AS obstacle,
     c.text AS logged, c.count AS attempts,
+    -- A replica needs a moment to connect to a master that has just restarted, or that it was just given.
+    c.since_seconds >= 60 AND r.never_connected = 0 AND m.uptime_seconds > c.since_seconds AS lasting,
     COALESCE((SELECT 'predicted' FROM node AS n WHERE n.node = c.origin AND n.origin = 'predicted'),
       (SELECT 'logged' FROM server_log AS l WHERE l.file = c.source)) AS "case"
   FROM broken_connection AS c
+  LEFT JOIN replica_link AS r ON r.node = c.origin
+  LEFT JOIN node AS m ON m.node = c.target
   WHERE c.purpose = 'replication' AND c.layer NOT IN ('login', 'permissions')
     AND (c.since_seconds >= 10 OR c.since_seconds IS NULL
       -- With a known reason there is no need to wait as long.

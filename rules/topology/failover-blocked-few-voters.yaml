@@ -8,8 +8,9 @@ subjects: { master: shard }
 confirm: 2s
 sql: |
   SELECT s.master AS master, s.slots AS slots, s.slot_count AS slot_count, s.live_replicas AS live_replicas,
-    (SELECT COUNT(*) FROM shard AS o) AS owners
+    (SELECT COUNT(*) FROM shard AS o) AS owners, a.lasting AS lasting
   FROM shard AS s
+  LEFT JOIN absent_member AS a ON a.node = s.master
   WHERE s.master_alive = 0 AND s.live_replicas > 0 AND (SELECT COUNT(*) FROM shard AS o) < 3
 message: "The master {master:node} is down and cannot fail over: the cluster has only {owners:plural(master)} with
   slots, so no majority is left to elect a

@@ -10,7 +10,7 @@ confirm: 2s
 sql: |
   WITH owner AS (
     SELECT m.node AS node, COALESCE(a.reason IN ('stopped', 'removed') OR a.reason = 'hung' AND a.suspected, 0) AS dead,
-      COALESCE(a.may_serve AND a.suspected, 0) AS silent
+      COALESCE(a.may_serve AND a.suspected, 0) AS silent, a.lasting AS lasting
     FROM member AS m
     LEFT JOIN absent_member AS a ON a.id = m.id
     WHERE m.slot_count > 0
@@ -19,7 +19,7 @@ sql: |
     GROUP_CONCAT(CASE WHEN o.dead OR o.silent THEN o.node END, ' ') AS nodes,
     GROUP_CONCAT(CASE WHEN o.dead OR o.silent THEN o.node END, ',') AS lost_list,
     GROUP_CONCAT(CASE WHEN o.dead OR o.silent THEN o.node END, ', ') AS names,
-    IIF(SUM(o.dead OR o.silent) <= 3, 'few', 'many') AS which
+    IIF(SUM(o.dead OR o.silent) <= 3, 'few', 'many') AS which, TOTAL(o.lasting) * 2 >= COUNT(*) AS lasting
   FROM owner AS o
   -- One or two owners can never outvote a failed one: that is failover-blocked-few-voters.
   HAVING COUNT(*) >= 3 AND lost * 2 >= COUNT(*)

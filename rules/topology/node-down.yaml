@@ -12,7 +12,7 @@ sql: |
     CASE WHEN n.state = 'not_redis' THEN 'other_program' WHEN b.reason = 'removed' THEN 'removed'
       WHEN s.node IS NOT NULL THEN 'no_ssh' ELSE 'none' END AS hint,
     m.fail_votes AS fail_votes, m.observers AS observers, IIF(m.slot_count = 0, 'replaced', NULL) AS "case",
-    IIF(m.slot_count > 0, 'critical', NULL) AS severity,
+    IIF(m.slot_count > 0, 'critical', NULL) AS severity, b.lasting AS lasting,
     (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
     (SELECT s.live_replicas FROM shard AS s WHERE s.master = m.node) AS live_replicas,
     -- A former master was replaced, and now its successor lacks a replica.

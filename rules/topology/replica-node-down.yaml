@@ -9,7 +9,7 @@ sql: |
   SELECT m.node AS node, m.id AS id, m.master AS master, n.state AS state, n.detail AS detail,
     CASE WHEN n.state = 'not_redis' THEN 'other_program' WHEN b.reason = 'removed' THEN 'removed'
       ELSE 'none' END AS hint, m.fail_votes AS fail_votes, m.observers AS observers,
-    (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
+    (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living, b.lasting AS lasting,
     MIN(w.name) AS name, MIN(w.node) AS sentinel, IIF(c.clustered, NULL, 'replication') AS "case"
   FROM member AS m
   JOIN node AS n ON n.node = m.node

@@ -10,6 +10,8 @@ confirm: 2s
 sql: |
   SELECT s.master AS master, s.master_id AS master_id, s.slots AS slots, s.slot_count AS slot_count,
     s.replicas AS replicas,
+    (SELECT MIN(a.lasting IS 1) FROM member AS m LEFT JOIN absent_member AS a ON a.id = m.id
+      WHERE m.id = s.master_id OR m.master_id = s.master_id) AS lasting,
     s.master || COALESCE((SELECT ',' || GROUP_CONCAT(r.node) FROM member AS r WHERE r.master_id = s.master_id), '')
       AS members,
     CASE WHEN (

@@ -22,19 +22,24 @@ struct ExaminationRun {
     var lost: Set<NodeName>?
     /// The members that each scan of a repair examines, even while no running node lists them.
     var knownMembers: Set<Endpoint> = []
+    let memory = ScanMemory.persistent()
 
     /// Examines a running cluster.
     func examine(_ seeds: [Endpoint]) async throws -> Examination {
         var sources = sources(seeds)
         sources.measuresRates = true
+        sources.memory = memory
         var examination = try await Self.examine(sources, with: book)
         examination.lost = lost
         return examination
     }
 
     /// Like `examine`, but during a repair, which handles interruptions itself.
-    func rescan(_ seeds: [Endpoint]) async throws -> Examination {
-        var examination = try await book.examiner.examine(sources(seeds)) { Output.progress($0) }
+    func rescan(_ seeds: [Endpoint], settling: Settling = .awaited) async throws -> Examination {
+        var sources = sources(seeds)
+        sources.memory = memory
+        sources.settling = settling
+        var examination = try await book.examiner.examine(sources) { Output.progress($0) }
         examination.lost = lost
         try Self.requireAnswer(examination)
         return examination
@@ -79,10 +84,13 @@ struct ExaminationRun {
             }
             return examination
         }
+        let memory = sources.memory ?? .persistent()
         let search = MemberSearch {
             ScanStore.neighbours(of: $0)
         } scan: { sources in
-            try await examiner.examine(sources) { Output.progress($0) }
+            var sources = sources
+            sources.memory = memory
+            return try await examiner.examine(sources) { Output.progress($0) }
         }
         let work = Task {
             try await search.examine(sources, keepsSeeds: allowsUnreachable) { failed, others in

@@ -51,7 +51,7 @@ package struct Examiner: Sendable {
                 diagnosis = try diagnose(lasting, in: scan.store, after: watch)
             }
         } else if sources.isLive, try await !isConfirmedBySubset(diagnosis, of: scan, from: sources, note: note) {
-            var earlier = (outcomes: outcomes, unconfirmed: Confirmation.unconfirmed(in: diagnosis).map(\.rule))
+            var earlier = (outcomes: outcomes, unconfirmed: sources.rechecks(for: diagnosis, of: scan))
             for _ in 1...2 where !earlier.unconfirmed.isEmpty {
                 guard
                     let later = try await sources.rescan(
@@ -61,7 +61,8 @@ package struct Examiner: Sendable {
                         note: note
                     )
                 else {
-                    try scan.store.add([Confirmation.interruptionFact(for: earlier.unconfirmed)])
+                    let omitted = Confirmation.unconfirmed(in: diagnosis) + earlier.unconfirmed.map(\.finding)
+                    try scan.store.add([Confirmation.interruptionFact(for: omitted.map(\.rule))])
                     diagnosis = try diagnose(Confirmation.keep(earlier.outcomes, seenIn: []), in: scan.store)
                     break
                 }
@@ -78,10 +79,12 @@ package struct Examiner: Sendable {
                 let new = Confirmation.unconfirmed(in: try diagnose(outcomes, in: scan.store)).filter {
                     $0.severity >= .error && !reported.contains($0.id)
                 }
-                earlier = (outcomes, new.map(\.rule))
+                // The fault began before the second scan, so its delay counts from the start of the examination.
+                earlier = (outcomes, new.map { Confirmation.Recheck(of: $0, since: sources.startInstant) })
             }
         }
 
+        sources.memory?.remember(diagnosis)
         try diagnosis.write(to: scan.store)
         scan.sample.trimHeapIfLarge()
         return try Examination(sources, scan: scan, diagnosis: diagnosis)
@@ -96,11 +99,12 @@ package struct Examiner: Sendable {
         from sources: Sources,
         note: @Sendable (String) -> Void
     ) async throws -> Bool {
-        let findings = Confirmation.unconfirmed(in: diagnosis)
+        let rechecks = sources.rechecks(for: diagnosis, of: scan)
+        let findings = rechecks.map(\.finding)
         guard !findings.isEmpty, let part = Confirmation.subset(of: scan.sample, showing: findings),
             let later = try await sources.rescan(
                 after: scan,
-                for: findings.map(\.rule),
+                for: rechecks,
                 of: part,
                 toolVersion: toolVersion,
                 note: note

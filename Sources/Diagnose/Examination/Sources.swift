@@ -3,6 +3,7 @@ package import Capture
 package import ClusterModel
 package import ConfigFiles
 import Derivations
+import Diagnosis
 package import Facts
 import Foundation
 import HostAccess
@@ -33,6 +34,9 @@ package struct Sources: Sendable {
     package var cachedSamples: CachedSamples?
     /// Results of earlier scans, for callers that scan repeatedly.
     package var watchState: WatchState?
+    /// What recent scans have established; a watch has `watchState` instead.
+    package var memory: ScanMemory?
+    package var settling = Settling.awaited
     /// The addresses of the nodes that this process is measuring meanwhile.
     package var measuredNodes: Set<NodeName> = []
     /// Checks on behalf of one application, run once after the first pass.
@@ -131,7 +135,7 @@ package struct Sources: Sendable {
             second: second,
             lostNodes: lostNodes,
             recordedLinks: recordedLinks,
-            collectedAt: access.clock.now
+            startedAt: pass.scan.startedAt
         )
     }
 
@@ -158,10 +162,12 @@ package struct Sources: Sendable {
     ) {
         let collector = liveCollector
         async let empty = makeStore(toolVersion: toolVersion)
+        let startedAt = access.clock.now
         let visit = await collector.visit(seeds)
+        memory?.observe(visit.first, at: access.clock.now)
         visit.first.trimHeapIfLarge()
         // Run follow-up queries and examine the host while the first replies are being stored.
-        let waitsForRates = measuresRates && (visit.first.needsRates || hasSmallCPULimit)
+        let waitsForRates = needsRates(visit.first)
         if waitsForRates { note("measuring rates") }
         let shortMeasurement: RateMeasurement = measuresRates ? .commands : .immediate
         async let answers = collector.complete(visit, measuring: waitsForRates ? .errors : shortMeasurement)
@@ -171,10 +177,26 @@ package struct Sources: Sendable {
         var numbers = SampleOrdinals()
         try visit.first.markingOwnConnections(on: measuredNodes).writeNodes(to: store, numbers: &numbers)
         let (sample, second) = await answers
-        return (Scan(store: store, sample: sample, hosts: await hosts, second: second), numbers)
+        return (Scan(store: store, sample: sample, hosts: await hosts, second: second, startedAt: startedAt), numbers)
     }
 
-    /// Queries the nodes again after the delay that the unconfirmed rules require; nil if interrupted.
+    /// Whether to measure rates for a whole second; even a scan that does not leaves a baseline for the next one.
+    private func needsRates(_ sample: LiveSample) -> Bool {
+        guard measuresRates || memory != nil else { return false }
+        let errors = sample.clientErrors
+        let earlier = memory?.exchange(errors) ?? [:]
+        return measuresRates && (hasSmallCPULimit || sample.needsRates(for: errors, since: earlier))
+    }
+
+    /// The findings of a scan that need a second scan.
+    func rechecks(for diagnosis: Diagnosis, of scan: Scan) -> [Confirmation.Recheck] {
+        let end = scan.sample.observedAt ?? access.clock.now
+        let start = min(scan.startedAt ?? startInstant, end)
+        let knowledge = memory?.knowledge ?? Confirmation.Knowledge()
+        return knowledge.rechecks(for: diagnosis, observedIn: start...end, settling: settling)
+    }
+
+    /// Queries the nodes again when all rechecks are due; nil if interrupted.
     ///
     /// Files are reread because they are compared with the new replies; the other host data is reused. The caller
     /// populates the new store with `writeFacts(of:)`, so it can release the first store beforehand.
@@ -182,7 +204,7 @@ package struct Sources: Sendable {
     /// - Parameter part: the members to query; nil for all.
     func rescan(
         after first: Scan,
-        for unconfirmed: [Rule],
+        for rechecks: [Confirmation.Recheck],
         of part: Set<Endpoint>? = nil,
         toolVersion: String,
         note: @Sendable (String) -> Void
@@ -194,11 +216,8 @@ package struct Sources: Sendable {
         if let second = first.second {
             sample = second
         } else {
-            let wait = unconfirmed.compactMap(\.confirmMilliseconds).max() ?? 0
-            let names = Set(unconfirmed.map(\.id)).sorted().joined(separator: ", ")
-            note("checking again in \(wait) ms: \(names)")
-            // In a large cluster, storing the replies has taken much of that time.
-            var answered = part == nil ? nil : first.sample.nodes.compactMap(\.answeredAt).max()
+            // Measuring rates and evaluating the rules have taken a part of the delay.
+            var due = rechecks.map(\.time).max() ?? access.clock.now
             var collector = liveCollector
             collector.keys = first.sample.keys
             collector.subset = part
@@ -206,9 +225,11 @@ package struct Sources: Sendable {
             if hasSmallCPULimit {
                 // Rates must not cover the time in which the scan's shells caused CPU throttling of the servers.
                 baseline = await collector.collect(from: seeds).first
-                answered = access.clock.now
+                due = access.clock.now + (rechecks.map(\.finding.rule.confirmationDelay).max() ?? .zero)
             }
-            await access.clock.wait(until: (answered ?? first.collectedAt ?? startInstant) + .milliseconds(wait))
+            let names = Set(rechecks.map(\.finding.rule.id)).sorted().joined(separator: ", ")
+            note("checking again in \(Int(max(.zero, due - access.clock.now).milliseconds)) ms: \(names)")
+            await access.clock.wait(until: due)
             // An interrupted recheck has less data than the first pass.
             if Task.isCancelled { return nil }
             // Outside a cluster, a replica that keeps reconnecting is listed only now and then.
@@ -216,6 +237,7 @@ package struct Sources: Sendable {
             collector.lostNodes = first.lostNodes
             collector.lostNodes.extraCandidates.formUnion(replicas.map(\.endpoint))
             sample = await collector.collect(from: seeds).first
+            if part == nil { memory?.observe(sample, at: access.clock.now) }
         }
         let queried = Set(sample.nodes.map(\.name))
         baseline.nodes.removeAll { !queried.contains($0.name) }
@@ -334,8 +356,8 @@ struct Scan: Sendable {
     /// Includes the addresses that were tried because logs, config files or the last scan name them.
     var lostNodes = LostNodeLocator()
     var recordedLinks: [RecordedLinkFact] = []
-    /// When the first pass ended; evaluating the rules afterwards counts toward the recheck delay.
-    var collectedAt: ContinuousClock.Instant?
+    /// When the first query was sent.
+    var startedAt: ContinuousClock.Instant?
 }
 
 extension LiveSample {

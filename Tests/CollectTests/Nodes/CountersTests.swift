@@ -72,17 +72,6 @@ import Testing
         #expect(rates(from: "evicted_keys:0\n", to: later).isEmpty)
     }
 
-    @Test("errors, evictions and many connections are worth measuring, unlike the errors of earlier scans")
-    func failure() {
-        for text in ["errorstat_OOM:count=10", "evicted_keys:1", "total_connections_received:900"] {
-            #expect(counters(text).showsClientErrors, "\(text)")
-        }
-        #expect(
-            !counters("errorstat_ERR:count=40\ncmdstat_cluster|nodes:rejected_calls=0,failed_calls=40")
-                .showsClientErrors
-        )
-    }
-
     @Test("a counter that fell ends the window for all but the CPU time; the end of a save does not")
     func fallenCounter() {
         func rates(afterFallOf field: String) -> [String] {

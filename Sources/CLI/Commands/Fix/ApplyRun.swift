@@ -130,9 +130,9 @@ struct ApplyRun {
     private func show(_ step: NextStep, labels: NodeLabels) { Output.result(step.text(style, labels: labels)) }
 
     private func loop(journal: Journal, seeds: [Endpoint]) -> RepairLoop {
-        RepairLoop(access: scanner.access, journal: journal, options: options) {
-            [scanner] in
-            try await scanner.rescan(seeds)
+        RepairLoop(access: scanner.access, journal: journal, options: options, memory: scanner.memory) {
+            [scanner] settling in
+            try await scanner.rescan(seeds, settling: settling)
         }
     }
 
@@ -155,6 +155,8 @@ struct ApplyRun {
         if case .set = state.plan.maintenance {
             scanner.knownMembers = Set(state.plan.steps.compactMap(\.node.endpoint))
         }
+        // The last step may have run a moment ago.
+        scanner.memory.recordChange()
         let examination = try await scanner.examine(seeds)
         let resumption = try Resumption(of: journal, state: state, passwordRequest: passwordRequest, in: examination)
         scanner.access.learnPasswords(from: examination, for: state.plan)

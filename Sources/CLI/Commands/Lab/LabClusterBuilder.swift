@@ -26,7 +26,7 @@ struct LabClusterBuilder {
         // Forming a practice cluster is never undone, so its journal is kept only if it fails.
         let directory = FileManager.default.temporaryDirectory.appending(path: "rcdoctor-lab-\(UUID().uuidString)")
         let journal = try Journal(in: directory, targets: examination.targets, tool: Version.text)
-        let repair = RepairLoop(access: access, journal: journal, options: RepairOptions(), reexamine: examine)
+        let repair = RepairLoop(access: access, journal: journal, options: RepairOptions()) { _ in try await examine() }
         let complete = try await repair.run(plan, from: examination, scope: .exactPlan) { event in
             if case .failed = event { LabConsole.progress(StepText.line(event, unicode: false)) }
         }

@@ -57,21 +57,6 @@ package struct Counters: Sendable {
         return values
     }
 
-    /// Whether clients have had errors since startup; only a rate shows whether they still do.
-    var showsClientErrors: Bool {
-        let values = parseValues()
-        func sum(_ prefix: String) -> Double { values.reduce(0) { $1.key.hasPrefix(prefix) ? $0 + $1.value : $0 } }
-        let connections = sum("total_connections_received")
-        // Scans and exporters cause errors, too: CLUSTER INFO on a plain server, or ACL LOG without permission.
-        let handshake = ["|setinfo", "|slots", "|shards"]
-        let monitoring = values.filter { name, _ in
-            (name.contains("|") || name.hasSuffix("_cluster")) && !handshake.contains(where: name.hasSuffix)
-        }.values.reduce(0, +)
-        return sum("errorstat_") - monitoring >= 10 || sum("evicted_") + sum("client_output_") > 0
-            || connections >= 100_000
-            || connections >= 100 && connections * 10 > sum("total_commands_processed")
-    }
-
     /// The commands per second that applications have sent since `earlier`; nil after a restart or a reset.
     package func commandsPerSecond(since earlier: Counters) -> Double? {
         commands(since: earlier).map { $0.count * 1000 / $0.window.milliseconds }

@@ -37,6 +37,7 @@ struct FollowUpCollector {
         sample.slotKeys = counts.slotKeys
         sample.censuses = counts.censuses
         sample.uncounted = counts.uncounted
+        sample.observedAt = access.clock.now
         // Counting may outlast the deadline. Extend it, or the remaining queries would find nothing and look healthy.
         let end = max(deadline, access.clock.now + measurement.window + LiveCollector.minFollowUpTime)
         let rest = FollowUpCollector(access: access, pool: pool, deadline: end, measurement: measurement)

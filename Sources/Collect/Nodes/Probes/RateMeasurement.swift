@@ -13,7 +13,7 @@ package enum RateMeasurement: Sendable {
     case errors
 
     /// The time between the two readings if clients are active.
-    var window: Duration {
+    package var window: Duration {
         switch self {
         case .immediate: Counters.minWindow
         case .commands: .milliseconds(250)

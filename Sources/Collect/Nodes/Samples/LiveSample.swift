@@ -13,6 +13,8 @@ package struct LiveSample: Sendable {
     package var aliases: [Alias] = []
     /// Whether the follow-up queries were interrupted.
     package var wasInterrupted = false
+    /// When the state of the nodes had been read, including the key counts; the wait for rates comes afterwards.
+    package internal(set) var observedAt: ContinuousClock.Instant?
     package var slotKeys: [SlotKeysFact]
     package var censuses: [KeyCensusFact] = []
     package var keys = KeySample()
@@ -87,22 +89,6 @@ package struct LiveSample: Sendable {
 
     /// The counters of each node, as the baseline for rates.
     package var counters: [NodeName: Counters] { nodes.reduce(into: [:]) { $0[$1.name] = $1.counters() } }
-
-    /// Whether a node whose clients have had errors is receiving requests now.
-    package var needsRates: Bool {
-        nodes.contains { node in
-            // A rejected replica is listed nowhere, and is connected only for a moment each second.
-            if !newPasswords.isEmpty, node.hasRejectedReplica { return true }
-            let inputRate = node.info?["instantaneous_input_kbps"].flatMap(Double.init) ?? 0
-            // The acknowledgements of two replicas stay below this.
-            let hasInput = inputRate > 0.1
-            let hasClient = node.details?.clients.contains {
-                let idleSeconds = $0.idleSeconds ?? 0
-                return $0.kind == "normal" && $0.own != true && idleSeconds < 3
-            }
-            return (hasInput || hasClient == true) && node.counters()?.showsClientErrors == true
-        }
-    }
 
     /// Slots that are migrating or importing, claimed by two masters, or unassigned in every view.
     var suspectSlots: SlotSet {

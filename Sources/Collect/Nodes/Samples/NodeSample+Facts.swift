@@ -135,6 +135,7 @@ extension NodeSample {
     func silences(_ names: [NodeID: NodeName]) -> [BusSilenceFact] {
         guard let clock = clockMilliseconds else { return [] }
         let name = name
+        let lastingAge = nodeTimeout.map { Int64(max($0.times(3), 5000)) }
         return (nodes?.awaitingPong ?? []).compactMap { line in
             guard clock.minus(line.pingSent) >= 1000 else { return nil }
             let subject = names[line.id] ?? line.endpoint.map(NodeName.init) ?? NodeName(withoutAddress: line.id)
@@ -142,7 +143,8 @@ extension NodeSample {
                 observer: name,
                 node: subject,
                 pingAgeMilliseconds: Int(clock.minus(line.pingSent)),
-                pongAgeMilliseconds: line.pongReceived > 0 ? Int(clock.minus(line.pongReceived)) : nil
+                pongAgeMilliseconds: line.pongReceived > 0 ? Int(clock.minus(line.pongReceived)) : nil,
+                lasting: lastingAge.map { clock.minus(line.pingSent) > $0 }
             )
         }
     }

@@ -70,6 +70,11 @@ package enum SafeFile {
         }
     }
 
+    /// Creates or replaces a private file atomically, without waiting for the disk; a power failure may damage it.
+    package static func writeCache(_ data: Data, to path: String) throws {
+        try Location(path, followsLast: false).replace(with: data, mode: 0o600, like: nil, isDurable: false)
+    }
+
     /// Creates a directory and its parents, unless they exist, and returns who owns it.
     @discardableResult
     package static func createDirectory(_ path: String, mode: mode_t) throws -> Owner {
@@ -126,7 +131,7 @@ package enum SafeFile {
         }
 
         /// Writes a new file under a random name and renames it, which follows no link.
-        func replace(with data: Data, mode: mode_t, like original: stat?) throws {
+        func replace(with data: Data, mode: mode_t, like original: stat?, isDurable: Bool = true) throws {
             var temporary = self
             temporary.name = ".rcdoctor-\(String(UInt64.random(in: .min ... .max), radix: 36))"
             let descriptor = try temporary.open(flags: O_WRONLY | O_CREAT | O_EXCL, mode: mode)
@@ -140,9 +145,9 @@ package enum SafeFile {
                 try check(fchmod(descriptor, original.st_mode & 0o777))
             }
             try file.write(contentsOf: data)
-            try file.synchronize()
+            if isDurable { try file.synchronize() }
             try check(renameat(directory.fileDescriptor, temporary.name, directory.fileDescriptor, name))
-            syncDirectory()
+            if isDurable { syncDirectory() }
         }
 
         /// Makes a new name survive a power failure, which syncing the file alone does not guarantee.

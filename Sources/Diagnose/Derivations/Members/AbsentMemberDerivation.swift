@@ -16,7 +16,8 @@ package enum AbsentMemberDerivation: Derivation {
                 host: row["host"],
                 reason: reason,
                 suspected: row["suspected"],
-                mayServe: [.hostUnreachable, .addressLost].contains(reason) || mayHaveMoved
+                mayServe: [.hostUnreachable, .addressLost].contains(reason) || mayHaveMoved,
+                lasting: row.number("lasting") == 1
             )
         }
     }
@@ -37,15 +38,16 @@ package enum AbsentMemberDerivation: Derivation {
 
     private static let candidates = """
         WITH candidate AS (
-            SELECT node, id, (fail_votes + pfail_votes) * 2 > observers AS suspected FROM member
+            SELECT node, id, (fail_votes + pfail_votes) * 2 > observers AS suspected, observers FROM member
             WHERE NOT answered AND elsewhere IS NOT 1
             UNION ALL
-            SELECT node, NULL, 0 FROM node
+            SELECT node, NULL, 0, 0 FROM node
             WHERE state <> 'answered' AND node NOT IN (SELECT node FROM member)
                 AND (node IN (SELECT node FROM stopped_server) OR node IN (SELECT peer FROM sentinel_peer WHERE down)
                     OR node IN (SELECT node FROM recorded_link UNION SELECT master FROM recorded_link)
                     OR NOT EXISTS (SELECT 1 FROM member) AND node IN (SELECT address FROM nodes_conf_member)))
         SELECT c.node, c.id, c.suspected, n.host, n.state, g.id AS ghost, g.new_id, s.pid, s.files_missing,
+            c.suspected AND w.observers * 2 > c.observers AS lasting,
             s.config_file IS NULL AND c.node NOT IN (SELECT master FROM sentinel_master) AND (
                 SELECT min(coalesce(l.never_connected = 1 AND r.keys = 0 AND r.cluster_enabled = 0, 0))
                 FROM replica_link AS l JOIN node AS r ON r.node = l.node WHERE l.master = c.node) AS never_reached
@@ -53,6 +55,8 @@ package enum AbsentMemberDerivation: Derivation {
         LEFT JOIN node AS n ON n.node = c.node
         LEFT JOIN ghost_member AS g ON g.id = c.id
         LEFT JOIN stopped_server AS s ON s.node = c.node
+        LEFT JOIN (SELECT node, count(*) AS observers FROM bus_silence WHERE lasting GROUP BY node) AS w
+            ON w.node = c.node
         ORDER BY n.host, c.node
         """
 }

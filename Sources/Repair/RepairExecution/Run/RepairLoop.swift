@@ -15,17 +15,21 @@ package struct RepairLoop: Sendable {
     private let access: ClusterAccess
     private let journal: Journal
     private let options: RepairOptions
-    private let reexamine: @Sendable () async throws -> Examination
+    private let memory: ScanMemory?
+    private let reexamine: RepairRun.Reexamine
 
+    /// - Parameter memory: that of the scans in `reexamine`, which is told about each step.
     package init(
         access: ClusterAccess,
         journal: Journal,
         options: RepairOptions,
-        reexamine: @escaping @Sendable () async throws -> Examination
+        memory: ScanMemory? = nil,
+        reexamine: @escaping RepairRun.Reexamine
     ) {
         self.access = access
         self.journal = journal
         self.options = options
+        self.memory = memory
         self.reexamine = reexamine
     }
 
@@ -66,7 +70,7 @@ package struct RepairLoop: Sendable {
             let changesMembers = plan.steps.contains { $0.isMeet || $0.ordering.isPartOfRecovery }
             let settled = changesMembers ? try await scanWhenSettled() : nil
             guard scope != .exactPlan, number < Self.maxRounds, !Task.isCancelled else { break }
-            view = try await Self.awaitElections(after: settled, clock: access.clock, reexamine: reexamine)
+            view = try await Self.awaitElections(after: settled, clock: access.clock) { try await reexamine(.awaited) }
             guard let further = scope.nextRound(after: tried, in: view) else { break }
             plan = further
             announceRound()
@@ -95,6 +99,7 @@ package struct RepairLoop: Sendable {
             examination: examination,
             journal: journal,
             options: options,
+            memory: memory,
             reexamine: reexamine
         )
     }
@@ -103,7 +108,7 @@ package struct RepairLoop: Sendable {
     private func scanWhenSettled() async throws -> Examination {
         let start = access.clock.now
         while true {
-            let view = try await reexamine()
+            let view = try await reexamine(.awaited)
             let limit = view.rejoinDelay ?? (view.awaitsSync ? Self.syncTimeout : .zero)
             guard access.clock.now < start + limit, !Task.isCancelled else { return view }
             await access.clock.wait(for: .milliseconds(500))

@@ -15,10 +15,12 @@ import RuleFormat
 /// A failed step is reported and journalled, and the result is false. It throws if the journal can't be written.
 package struct RepairRun: Sendable {
     package typealias Report = @Sendable (RepairExecutor.Event) -> Void
+    package typealias Reexamine = @Sendable (Settling) async throws -> Examination
 
     private let clock: any MonotonicClock
     private let executor: RepairExecutor
-    private let reexamine: @Sendable () async throws -> Examination
+    private let memory: ScanMemory?
+    private let reexamine: Reexamine
     private let examination: Examination
     private let journal: Journal
 
@@ -27,7 +29,8 @@ package struct RepairRun: Sendable {
         examination: Examination,
         journal: Journal,
         options: RepairOptions = RepairOptions(),
-        reexamine: @escaping @Sendable () async throws -> Examination
+        memory: ScanMemory? = nil,
+        reexamine: @escaping Reexamine
     ) {
         clock = connections.clock
         executor = RepairExecutor(
@@ -38,6 +41,7 @@ package struct RepairRun: Sendable {
         )
         self.examination = examination
         self.journal = journal
+        self.memory = memory
         self.reexamine = reexamine
     }
 
@@ -61,6 +65,8 @@ package struct RepairRun: Sendable {
         var view = examination
         // Whether a step has run since the last scan.
         var isStale = false
+        // Whether the last scan may show findings that the steps so far are about to resolve.
+        var isUnsettled = false
         var hasActed = false
         var pendingFindings = PendingFindings(groups.joined().map { $0 })
         // Findings whose repair has failed.
@@ -71,9 +77,12 @@ package struct RepairRun: Sendable {
             let isNew = numbers.allSatisfy { before[$0] == nil }
             for (number, step) in group where before[number] == .verified { pendingFindings.record(step) }
             if group.allSatisfy({ failed.isSuperset(of: $0.step.findings) }) { continue }
-            if isStale, isNew {
-                guard let fresh = try await scan() else { return await stop() }
+            let settling = Self.settling(before: group.map(\.step), plannedFrom: examination.diagnosis)
+            if isStale || isUnsettled && settling == .awaited, isNew {
+                guard let fresh = try await scan(settling) else { return await stop() }
                 view = fresh
+                isStale = false
+                isUnsettled = settling == .skipped
                 await executor.use(view)
             }
             let wanted =
@@ -116,6 +125,7 @@ package struct RepairRun: Sendable {
                 if Task.isCancelled { return await stop() }
                 hasActed = true
                 isStale = true
+                memory?.recordChange()
                 pendingFindings.record(planned)
                 switch try await executor.run(
                     step,
@@ -138,6 +148,7 @@ package struct RepairRun: Sendable {
             guard let fresh = try await scan(until: due, within: limit) else { return await stop() }
             view = fresh
             isStale = false
+            isUnsettled = true
             await executor.use(view)
             for left in fresh.diagnosis.findings where due[left.id] != nil {
                 let reason = RepairError.check(.findingRemains(left, timeout: limit))
@@ -152,24 +163,36 @@ package struct RepairRun: Sendable {
         return true
     }
 
+    /// Whether the earlier steps must have taken effect before these steps are checked against the cluster.
+    ///
+    /// Waiting can only show that a transient finding has ended. That is irrelevant to safe steps for other findings.
+    static func settling(before steps: [RepairStep], plannedFrom diagnosis: Diagnosis) -> Settling {
+        let stable = Set(diagnosis.findings.filter { $0.rule.confirmMilliseconds == nil }.map(\.id))
+        let isIndependent = steps.allSatisfy {
+            $0.risk == .safe && !$0.findings.isEmpty && stable.isSuperset(of: $0.findings)
+        }
+        return isIndependent ? .skipped : .awaited
+    }
+
     /// Rescans until these findings are resolved or their time is up.
     ///
     /// - Returns: the last scan; nil if interrupted.
     private func scan(until resolved: [String: Duration], within limit: Duration) async throws -> Examination? {
         let deadline = clock.now + limit
-        while let view = try await scan() {
+        while let view = try await scan(.skipped) {
             let isDone = !view.diagnosis.findings.contains { resolved[$0.id] != nil }
-            if isDone || clock.now > deadline { return view }
+            if isDone { return view }
+            if clock.now > deadline { return try await scan(.awaited) }
             await clock.wait(for: .milliseconds(300))
         }
         return nil
     }
 
     /// Nil if interrupted.
-    private func scan() async throws -> Examination? {
+    private func scan(_ settling: Settling) async throws -> Examination? {
         var view: Examination?
         for _ in 0..<3 where !Task.isCancelled {
-            let seen = try await reexamine()
+            let seen = try await reexamine(settling)
             view = seen
             // Retry if a busy node did not count its keys in time: its stray keys would be missed.
             if !seen.sample.uncounted.contains(where: { $0.status == .timedOut }) { break }

@@ -16,6 +16,8 @@ package struct AbsentMemberFact: Fact {
     package var suspected: Bool
     /// 1 if it may be serving clients on the other side of a network partition.
     package var mayServe: Bool
+    /// 1 if most of the nodes that know it have had no reply for a long time; see bus_silence.lasting.
+    package var lasting: Bool?
 }
 
 /// Why a member does not respond; the raw values are those of `absent_member.reason`.

@@ -16,4 +16,6 @@ package struct BusSilenceFact: Fact {
     package var pingAgeMilliseconds: Int
     /// Age of the last pong, rounded to the second by the server.
     package var pongAgeMilliseconds: Int?
+    /// 1 if the ping is older than three node timeouts and than five seconds, so any failover has had time to finish.
+    package var lasting: Bool?
 }

@@ -1,0 +1,88 @@
+import ClusterModel
+import Diagnosis
+import Facts
+import RuleFormat
+import Rules
+
+/// Whether a scan gives the last change to the servers time to take effect.
+package enum Settling: Sendable {
+    /// A known finding is reported only if it outlasts the change by its rule's `confirm` time.
+    case awaited
+    /// Known findings are reported at once, even if they are about to disappear; new findings are still confirmed.
+    case skipped
+}
+
+extension Confirmation {
+    /// A finding that counts only if the servers still show it at a later time.
+    struct Recheck {
+        let finding: Finding
+        let time: ContinuousClock.Instant
+
+        init(of finding: Finding, since start: ContinuousClock.Instant) {
+            self.finding = finding
+            time = start + finding.rule.confirmationDelay
+        }
+    }
+
+    /// What earlier scans contribute to the decision whether a finding needs a second scan.
+    struct Knowledge: Codable {
+        /// When a scan first saw the latest change to the servers.
+        var lastChange: ContinuousClock.Instant?
+        /// The signatures of the findings that the last scan reported.
+        private var confirmed: Set<UInt64> = []
+
+        mutating func setConfirmedFindings(to findings: [Finding]) {
+            confirmed = Set(findings.filter { $0.rule.confirmMilliseconds != nil }.map(\.signature))
+        }
+
+        /// The findings that may be transient, without those that are already known to last.
+        ///
+        /// - Parameter period: the time in which the scan read the state of the nodes.
+        func rechecks(
+            for diagnosis: Diagnosis,
+            observedIn period: ClosedRange<ContinuousClock.Instant>,
+            settling: Settling
+        ) -> [Recheck] {
+            let findings = Confirmation.unconfirmed(in: diagnosis)
+            let byID = Dictionary(findings.map { ($0.id, $0) }) { first, _ in first }
+            func isLasting(_ finding: Finding) -> Bool {
+                finding.isLasting || finding.causedBy.flatMap { byID[$0] }.map(isLasting) == true
+            }
+            return findings.compactMap { finding in
+                let wasReported = confirmed.contains(finding.signature)
+                if wasReported, settling == .skipped { return nil }
+                guard wasReported || isLasting(finding), !finding.rule.measuresActivity else {
+                    return Recheck(of: finding, since: period.upperBound)
+                }
+                guard let lastChange, lastChange > period.lowerBound - finding.rule.confirmationDelay else {
+                    return nil
+                }
+                return Recheck(of: finding, since: min(lastChange, period.upperBound))
+            }
+        }
+    }
+}
+
+extension Finding {
+    /// Whether the rule has found proof that the condition is not transient.
+    fileprivate var isLasting: Bool { row["lasting"]?.integer == 1 }
+
+    /// Identifies the condition more narrowly than the id does.
+    ///
+    /// A reshard keeps moving on to other slots, and a consequence may outlive its cause for a moment.
+    fileprivate var signature: UInt64 {
+        let columns = [Rule.caseColumn] + rule.subjects.map(\.column)
+        let values = columns.map { (row[$0] ?? .null).description }
+        let parts = [id, ownSeverity.rawValue, causedBy ?? ""] + values
+        return FNV1a.hash(parts.joined(separator: " "))
+    }
+}
+
+extension Rule {
+    var confirmationDelay: Duration { .milliseconds(confirmMilliseconds ?? 0) }
+
+    /// Whether the query may need the time between two scans as the window of its rates.
+    fileprivate var measuresActivity: Bool {
+        tableUsage?.tables.contains { [RateFact.table.name, PastFailureFact.table.name].contains($0) } ?? true
+    }
+}
