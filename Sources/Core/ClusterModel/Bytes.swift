@@ -57,10 +57,10 @@ extension UnsafeBufferPointer<UInt8> {
     }
 
     /// Whether the bytes are the same.
-    func hasSameBytes(as other: [UInt8]) -> Bool {
+    func hasSameBytes(as other: Slice<Self>) -> Bool {
         guard count == other.count else { return false }
-        guard let baseAddress else { return true }
-        return memcmp(baseAddress, other, count) == 0
+        guard let baseAddress, let otherAddress = Self(rebasing: other).baseAddress else { return true }
+        return memcmp(baseAddress, otherAddress, count) == 0
     }
 }
 

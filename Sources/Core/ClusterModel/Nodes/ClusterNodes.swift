@@ -21,10 +21,21 @@ package struct ClusterNodes: Sendable, Hashable {
     ///
     /// - Parameter lines: deduplicates lines across observers.
     package static func parse(_ text: String, sharing lines: SharedLines? = nil) -> ClusterNodes {
+        parse(text, sharing: lines) { _, _, _ in false }
+    }
+
+    /// - Parameter isSkipped: called with each line, as by `forEachRawLine`; returns true if it is not about a node.
+    static func parse(
+        _ text: String,
+        sharing lines: SharedLines?,
+        skipping isSkipped: (Int, Range<Int>, UnsafeBufferPointer<UInt8>) -> Bool
+    ) -> ClusterNodes {
         var view = ClusterNodes(nodes: [])
         view.nodes.reserveCapacity(min(text.lineCount, Self.maxCount))
-        text.forEachRawLine { number, place, bytes in
-            view.read(text, number: number, place: place, bytes: bytes, sharing: lines)
+        if let lines {
+            lines.withNodeLines { table in view.read(text, skipping: isSkipped) { table.node(for: $0) } }
+        } else {
+            view.read(text, skipping: isSkipped) { _ in nil }
         }
         view.finish()
         return view
@@ -44,27 +55,35 @@ package struct ClusterNodes: Sendable, Hashable {
     /// The lines that name this node as their master.
     package func attachedReplicas(of master: NodeID) -> [ClusterNode] { nodes.filter { $0.masterID == master } }
 
-    /// Reads one line of a text.
-    mutating func read(
+    private mutating func read(
         _ text: String,
-        number: Int,
-        place: Range<Int>,
-        bytes: UnsafeBufferPointer<UInt8>,
-        sharing lines: SharedLines?
+        skipping isSkipped: (Int, Range<Int>, UnsafeBufferPointer<UInt8>) -> Bool,
+        sharedNode: (UnsafeBufferPointer<UInt8>) -> ClusterNode?
     ) {
-        guard nodes.count < Self.maxCount else { return problems.note(0, reason: .tooManyEntries(Self.maxCount)) }
-        if let lines, let node = lines.node(for: bytes, text: text.bytes(at: place)) {
-            nodes.append(node)
-        } else if let node = ClusterNode(line: text.bytes(at: place), number: number, problems: &problems) {
-            nodes.append(node)
+        text.forEachRawLine { number, place, bytes in
+            if isSkipped(number, place, bytes) { return }
+            guard nodes.count < Self.maxCount else { return problems.note(0, reason: .tooManyEntries(Self.maxCount)) }
+            if let node = sharedNode(bytes) {
+                nodes.append(node)
+            } else if let node = ClusterNode(line: text.bytes(at: place), number: number, problems: &problems) {
+                nodes.append(node)
+            }
         }
     }
 
-    /// Checks for problems that span lines.
-    mutating func finish() {
-        myselfIndex = nodes.firstIndex(where: \.isMyself)
+    private mutating func noteDuplicates() {
+        // Distinct prefixes rule out duplicates, at a fraction of the cost of a set.
+        var prefixes = KeyNumbering(minimumCapacity: nodes.count)
+        for index in nodes.indices { prefixes.number(adding: nodes[index].id.high) }
+        guard prefixes.count < nodes.count else { return }
         var seen = Set<NodeID>(minimumCapacity: nodes.count)
         for node in nodes where !seen.insert(node.id).inserted { problems.note(0, reason: .duplicateNode(node.id)) }
+    }
+
+    /// Checks for problems that span lines.
+    private mutating func finish() {
+        myselfIndex = nodes.firstIndex(where: \.isMyself)
+        noteDuplicates()
         if nodes.isEmpty {
             problems.note(0, reason: .empty)
         } else if myselfIndex == nil {

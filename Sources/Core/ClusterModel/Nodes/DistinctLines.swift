@@ -2,7 +2,7 @@
 package struct DistinctLines: Sendable {
     /// The lines in order of first occurrence, with the ping and pong times of that occurrence.
     package private(set) var lines: [ClusterNode] = []
-    private var indices: [ObjectIdentifier: Int] = [:]
+    private var indices = KeyNumbering()
 
     package init(of views: [ClusterNodes] = []) {
         for view in views { add(view) }
@@ -12,7 +12,7 @@ package struct DistinctLines: Sendable {
     @discardableResult
     package mutating func add(_ view: ClusterNodes) -> ArraySlice<ClusterNode> {
         let start = lines.count
-        for line in view.nodes { _ = index(adding: line) }
+        _ = indices(adding: view)
         return lines[start...]
     }
 
@@ -21,8 +21,7 @@ package struct DistinctLines: Sendable {
         var distinct = DistinctLines()
         var holders: [[Int32]] = []
         for (number, view) in views.enumerated() {
-            for line in view.nodes {
-                let index = distinct.index(adding: line)
+            for index in distinct.indices(adding: view) {
                 if index == holders.count { holders.append([]) }
                 holders[index].append(Int32(number))
             }
@@ -30,11 +29,12 @@ package struct DistinctLines: Sendable {
         return zip(distinct.lines, holders).map { ($0, $1) }
     }
 
-    private mutating func index(adding line: ClusterNode) -> Int {
-        let identity = ObjectIdentifier(line.advertised)
-        if let index = indices[identity] { return index }
-        indices[identity] = lines.count
-        lines.append(line)
-        return lines.count - 1
+    /// Returns the index in `lines` of each line of a view.
+    private mutating func indices(adding view: ClusterNodes) -> [Int] {
+        view.nodes.indices.map { position in
+            let index = indices.number(adding: ObjectIdentifier(view.nodes[position].advertised))
+            if index == lines.count { lines.append(view.nodes[position]) }
+            return index
+        }
     }
 }

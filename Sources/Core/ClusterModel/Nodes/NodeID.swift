@@ -4,7 +4,7 @@ package struct NodeID: Sendable, Hashable {
     package static let unknownDigits = "fefefefefefefefefefe0000"
 
     // 160 bits, packed: views of many nodes hold the same IDs over and over.
-    private let high: UInt64
+    let high: UInt64
     private let middle: UInt64
     private let low: UInt32
 

@@ -14,16 +14,14 @@ package struct NodesConf: Sendable, Hashable {
     ///
     /// - Parameter lines: deduplicates lines across files.
     package static func parse(_ text: String, sharing lines: SharedLines? = nil) -> NodesConf {
-        var view = ClusterNodes(nodes: [])
         var vars: (line: Int, text: Bytes)?
-        text.forEachRawLine { number, place, bytes in
-            if bytes.prefix(4).elementsEqual("vars".utf8), bytes.count == 4 || bytes[4] == UInt8(ascii: " ") {
-                vars = (number, text.bytes(at: place))
-            } else {
-                view.read(text, number: number, place: place, bytes: bytes, sharing: lines)
+        let view = ClusterNodes.parse(text, sharing: lines) { number, place, bytes in
+            guard bytes.starts(with: "vars".utf8), bytes.count == 4 || bytes[4] == UInt8(ascii: " ") else {
+                return false
             }
+            vars = (number, text.bytes(at: place))
+            return true
         }
-        view.finish()
         var file = NodesConf(nodes: view.nodes, problems: view.problems)
         if let vars {
             file.readVars(vars.text, number: vars.line)
