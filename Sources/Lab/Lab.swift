@@ -297,7 +297,7 @@ extension Lab {
         let replication = replies[0].string.flatMap { ReplicationInfo(InfoText($0)) }
         status.role = replication?.role
         status.linkIsUp = replication?.linkStatus.map { $0 == .up }
-        let cluster = replies[1].string.map(ClusterInfo.parse)
+        let cluster = replies[1].string.map { ClusterInfo.parse($0) }
         status.clusterState = cluster?.state
         status.knownNodes = cluster?.knownNodes
         return status

@@ -35,7 +35,7 @@ enum NodeQuery: CaseIterable {
         }
         switch self {
         case .clusterNodes: sample.nodes = reply.string.map { ClusterNodes.parse($0, sharing: lines) }
-        case .clusterInfo: sample.clusterInfo = reply.string.map(ClusterInfo.parse)
+        case .clusterInfo: sample.clusterInfo = reply.string.map { ClusterInfo.parse($0, sharing: lines) }
         case .info: sample.info = reply.string.map { InfoText($0, sharing: lines) }
         case .config:
             sample.config = reply.pairs.map { pairs in

@@ -18,9 +18,9 @@ package struct ClusterInfo: Sendable, Hashable {
     package var messagesReceived: Int { others["cluster_stats_messages_received"].flatMap { Int($0) } ?? 0 }
 
     /// Reads the text of any version; what can't be read stays nil.
-    package static func parse(_ text: String) -> ClusterInfo {
+    package static func parse(_ text: String, sharing lines: SharedLines? = nil) -> ClusterInfo {
         var info = ClusterInfo()
-        for entry in InfoText(text).entries { info.read(entry) }
+        for entry in InfoText(text, sharing: lines).entries { info.read(entry) }
         return info
     }
 

@@ -16,43 +16,60 @@ package struct InfoText: Sendable, Hashable {
         }
 
         /// The field without `cmdstat_`: in the section `commandstats`, a name such as `get` or `config|set`.
-        package var command: String { field.hasPrefix("cmdstat_") ? String(field.dropFirst(8)) : field }
+        package var command: String { field.hasPrefix("cmdstat_") ? field.bytes(at: 8..<field.utf8.count).text : field }
     }
 
     /// The names in a reply, which most nodes of a cluster have in common.
-    struct Layout: Sendable, Hashable {
+    final class Layout: Sendable, Hashable {
         fileprivate struct Section: Hashable {
             let title: String
+            let lowercasedTitle: String
             var indices: Range<Int>
         }
 
-        fileprivate var sections: [Section] = []
-        fileprivate var fields: [String] = []
-        fileprivate var index = NameIndex()
+        fileprivate let sections: [Section]
+        fileprivate let fields: [String]
+        /// The first byte of each field, which rules out most fields in a search by prefix.
+        fileprivate let initials: [UInt8?]
+        fileprivate let index: NameIndex
 
         /// - Parameter outline: lines of the forms `# Title` and `field:`.
-        init(outline: String) {
+        convenience init(outline: String) {
             var title = ""
+            var entries: [Entry] = []
             outline.forEachRawLine { _, _, line in
                 if line.first == UInt8(ascii: "#") {
                     title = line.drop { $0 == UInt8(ascii: "#") || $0 == UInt8(ascii: " ") }.text
                 } else {
-                    add(line.dropLast().text, to: title)
+                    entries.append(Entry(section: title, field: line.dropLast().text, value: ""))
                 }
             }
-            index = NameIndex(fields)
+            self.init(entries[...])
         }
 
         fileprivate init(_ entries: ArraySlice<Entry>) {
-            for entry in entries { add(entry.field, to: entry.section) }
+            var sections: [Section] = []
+            for (index, entry) in entries.enumerated() {
+                let title = entry.section
+                if let last = sections.last, last.title == title {
+                    sections[sections.count - 1].indices = last.indices.lowerBound..<(index + 1)
+                } else {
+                    sections.append(
+                        Section(title: title, lowercasedTitle: title.lowercased(), indices: index..<(index + 1))
+                    )
+                }
+            }
+            self.sections = sections
+            fields = entries.map(\.field)
+            initials = fields.map(\.utf8.first)
             index = NameIndex(fields)
         }
 
-        private mutating func add(_ field: String, to title: String) {
-            let start = sections.last?.title == title ? sections.removeLast().indices.lowerBound : fields.count
-            fields.append(field)
-            sections.append(Section(title: title, indices: start..<fields.count))
+        static func == (left: Layout, right: Layout) -> Bool {
+            left.sections == right.sections && left.fields == right.fields
         }
+
+        func hash(into hasher: inout Hasher) { hasher.combine(fields) }
     }
 
     private let layout: Layout
@@ -76,7 +93,7 @@ package struct InfoText: Sendable, Hashable {
                     return problems.note(0, reason: .tooManyEntries(Self.maxEntries))
                 }
                 // Only titles with a field are kept, which bounds their number, too.
-                names += exchange(&title, with: [])
+                if !title.isEmpty { names += exchange(&title, with: []) }
                 names += UnsafeBufferPointer(rebasing: line[...colon])
                 names.append(UInt8(ascii: "\n"))
                 values.append(line[(colon + 1)...].text)
@@ -123,7 +140,7 @@ package struct InfoText: Sendable, Hashable {
     /// The entries of one section, by its title without regard to case.
     package func entries(in section: String) -> [Entry] {
         let title = section.lowercased()
-        return entries(in: layout.sections.filter { $0.title.lowercased() == title }, withPrefix: "")
+        return entries(in: layout.sections.filter { $0.lowercasedTitle == title }, withPrefix: "")
     }
 
     /// The number of entries.
@@ -144,8 +161,12 @@ package struct InfoText: Sendable, Hashable {
 
     private func entries(in sections: [Layout.Section], withPrefix prefix: String) -> [Entry] {
         var entries: [Entry] = []
+        if prefix.isEmpty { entries.reserveCapacity(sections.reduce(0) { $0 + $1.indices.count }) }
+        let initial = prefix.utf8.first
         for section in sections {
-            for index in section.indices where prefix.isEmpty || layout.fields[index].hasPrefix(prefix) {
+            for index in section.indices {
+                guard prefix.isEmpty || layout.initials[index] == initial && layout.fields[index].hasPrefix(prefix)
+                else { continue }
                 entries.append(Entry(section: section.title, field: layout.fields[index], value: values[index]))
             }
         }

@@ -5,10 +5,12 @@ package struct ConfigReply: Sendable, Hashable {
         /// Canonical, see `ConfigName.canonical(_:)`.
         package let name: String
         package let value: ConfigValue
+        fileprivate let nameHash: Int
 
         init(name: String, value: String) {
             self.name = ConfigName.canonical(name)
             self.value = ConfigValue(value, canonical: self.name)
+            nameHash = self.name.hashValue
         }
 
         package var description: String { "\(name) \(value)" }
@@ -21,8 +23,8 @@ package struct ConfigReply: Sendable, Hashable {
     }
 
     /// Each setting once, in the order of the reply.
-    package private(set) var settings: [Setting] = []
-    private var index = NameIndex()
+    package let settings: [Setting]
+    private let index: NameIndex
     /// Servers have some three hundred, modules add theirs.
     private static let maxCount = 5_000
 
@@ -34,12 +36,23 @@ package struct ConfigReply: Sendable, Hashable {
     /// Takes the reply as RESP3 sends it; the first alias of a setting wins.
     package init(pairs: [(name: String, value: String)], sharing lines: SharedLines? = nil) {
         let pairs = pairs.prefix(Self.maxCount)
-        var seen = Set<String>(minimumCapacity: pairs.count)
         let all = lines?.settings(pairs) ?? pairs.map { Setting(name: $0.name, value: $0.value) }
+        var index = NameIndex(capacity: all.count)
+        var settings: [Setting] = []
         settings.reserveCapacity(all.count)
-        for setting in all where seen.insert(setting.name).inserted { settings.append(setting) }
-        index = NameIndex(settings.map(\.name))
+        for setting in all {
+            let isNew = index.insert(settings.count, nameHash: setting.nameHash) {
+                settings[$0].nameHash == setting.nameHash && settings[$0].name == setting.name
+            }
+            if isNew { settings.append(setting) }
+        }
+        self.settings = settings
+        self.index = index
     }
+
+    package static func == (left: ConfigReply, right: ConfigReply) -> Bool { left.settings == right.settings }
+
+    package func hash(into hasher: inout Hasher) { hasher.combine(settings) }
 
     /// The value under any name of the setting, nil when the server did not list it.
     package subscript(_ name: String) -> ConfigValue? {
@@ -56,16 +69,23 @@ package struct ConfigReply: Sendable, Hashable {
         in replies: [ConfigReply],
         body: (_ name: String, _ values: [(replyIndex: Int, text: String)]) throws -> Void
     ) rethrows {
-        var places: [String: [(reply: Int32, setting: Int32)]] = [:]
-        for (number, reply) in replies.enumerated() {
-            for (index, setting) in reply.settings.enumerated() {
-                places[setting.name, default: []].append((Int32(number), Int32(index)))
+        // Most replies share their instances, so only the distinct ones are grouped by name.
+        var numbers = KeyNumbering()
+        var distinct: [(setting: Setting, replies: [Int32])] = []
+        for (replyIndex, reply) in replies.enumerated() {
+            for setting in reply.settings {
+                let number = numbers.number(adding: ObjectIdentifier(setting))
+                if number == distinct.count { distinct.append((setting, [])) }
+                distinct[number].replies.append(Int32(replyIndex))
             }
         }
-        for (name, places) in places.sorted(by: { $0.key < $1.key }) {
-            let values = places.compactMap { reply, setting in
-                replies[Int(reply)].settings[Int(setting)].value.text.map { (Int(reply), $0) }
+        for (name, variants) in Dictionary(grouping: distinct, by: \.setting.name).sorted(by: { $0.key < $1.key }) {
+            var values: [(replyIndex: Int, text: String)] = []
+            for (setting, replies) in variants {
+                guard let text = setting.value.text else { continue }
+                for replyIndex in replies { values.append((Int(replyIndex), text)) }
             }
+            if variants.count > 1 { values.sort { $0.replyIndex < $1.replyIndex } }
             try body(name, values)
         }
     }

@@ -41,6 +41,26 @@ import Testing
         #expect(replies[0].settings[0] === replies[1].settings[0])
     }
 
+    @Test("settings are listed by name, and their values in the order of the replies")
+    func settingsByName() {
+        let lines = SharedLines()
+        let replies = [("slaveof", "a"), ("replicaof", "b"), ("slaveof", "a")].map {
+            ConfigReply(pairs: [$0, ("masterauth", "x"), ("hz", "c")], sharing: lines)
+        }
+        var listed: [String] = []
+        ConfigReply.forEachSetting(in: replies) { name, values in
+            listed.append(name + values.map { " \($0.replyIndex)\($0.text)" }.joined())
+        }
+        #expect(listed == ["hz 0c 1c 2c", "masterauth", "replicaof 0a 1b 2a"])
+    }
+
+    @Test("node IDs that begin alike are not duplicates")
+    func similarIDs() {
+        let start = String(repeating: "a", count: 39)
+        let text = "\(start)1 h:1 myself,master - 0 0 1 connected\n\(start)2 h:2 master - 0 0 2 connected"
+        #expect(ClusterNodes.parse(text, sharing: SharedLines()).problems.isEmpty)
+    }
+
     private let id = String(repeating: "ab", count: 20)
 
     @Test("parsing gives the same result with and without shared lines", arguments: Samples.versions)
