@@ -88,11 +88,12 @@ struct DetailReader {
     private func client(_ line: ClientLine) -> ClientFact {
         let command = line["cmd"]?.lowercased()
         let library = [line["lib-name"], line["lib-ver"]].compactMap { $0 }.filter { !$0.isEmpty }
+        let endpoint = line.endpoint
         return ClientFact(
             node: node,
             clientID: line.integer("id"),
-            host: line.endpoint?.host ?? line["addr"] ?? "",
-            port: line.endpoint?.port,
+            host: endpoint?.host ?? line["addr"] ?? "",
+            port: endpoint?.port,
             name: includesUserData ? line["name"].flatMap { $0.isEmpty ? nil : $0 } : nil,
             sentinel: Self.sentinel(line),
             user: line["user"],

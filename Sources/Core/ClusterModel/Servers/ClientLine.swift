@@ -7,26 +7,16 @@ package struct ClientLine: Sendable, Hashable {
     }
 
     /// Every field as written, known or not; the first duplicate wins.
-    private let fields: [String: String]
+    private let fields: InfoPairs
 
     /// Nil for a line without a single field.
-    init?(_ line: some Collection<UInt8>) {
-        var fields: [String: String] = [:]
-        let words = Array(line).split(separator: UInt8(ascii: " "))
-        fields.reserveCapacity(min(words.count, 64))
-        for word in words {
-            guard let equals = word.firstIndex(of: UInt8(ascii: "=")) else { continue }
-            let name = String(decoding: word[..<equals], as: UTF8.self)
-            if fields[name] == nil {
-                fields[name] = String(decoding: word[word.index(after: equals)...], as: UTF8.self)
-            }
-        }
-        guard !fields.isEmpty else { return nil }
-        self.fields = fields
+    private init?(_ line: Slice<UnsafeBufferPointer<UInt8>>) {
+        guard line.contains(UInt8(ascii: "=")) else { return nil }
+        fields = InfoPairs(line.text, separator: UInt8(ascii: " "))
     }
 
     package subscript(_ name: String) -> String? { fields[name] }
-    package func integer(_ name: String) -> Int? { fields[name].flatMap { Int($0) } }
+    package func integer(_ name: String) -> Int? { fields.integer(name) }
 
     /// Host and port of the client; nil for a Unix socket.
     package var endpoint: Endpoint? { fields["addr"].flatMap { Endpoint($0) } }
@@ -35,6 +25,7 @@ package struct ClientLine: Sendable, Hashable {
 
     /// By the flags: `M` master, `S` replica, `O` monitor, `P` pub/sub; a client may have several.
     package var kind: Kind {
+        let flags = flags
         if flags.contains("M") { return .master }
         // Up to 6.x a monitor is a replica too (`OS`), so it is checked first.
         if flags.contains("O") { return .monitor }
@@ -51,7 +42,10 @@ package struct ClientLine: Sendable, Hashable {
 
     /// - Parameter maxCount: how many lines are read, at most.
     package static func parse(_ text: String, maxCount: Int = .max) -> [ClientLine] {
-        text.utf8.split(maxSplits: maxCount) { $0 == UInt8(ascii: "\n") || $0 == UInt8(ascii: "\r") }.prefix(maxCount)
-            .compactMap { ClientLine($0) }
+        var text = text
+        return text.withUTF8 { bytes in
+            bytes.split(maxSplits: maxCount) { $0 == UInt8(ascii: "\n") || $0 == UInt8(ascii: "\r") }.prefix(maxCount)
+                .compactMap { ClientLine($0) }
+        }
     }
 }

@@ -24,6 +24,15 @@ import Testing
         #expect(try #require(ClientLine.parse("id=1 addr=[::1]:5 flags=\(flags)").first).kind == kind)
     }
 
+    @Test(
+        "a field is found only by its whole name, and the first duplicate wins",
+        arguments: [("sub", "3"), ("id", nil), ("name", "id=7,sub=8"), ("user", ""), ("db", nil)] as [(String, String?)]
+    )
+    func fields(name: String, expected: String?) throws {
+        let line = try #require(ClientLine.parse("psub=1 idle=2 name=id=7,sub=8 sub=3 sub=4 user= db").first)
+        #expect(line[name] == expected)
+    }
+
     @Test("junk gives no client and no crash")
     func junk() {
         #expect(ClientLine.parse("").isEmpty)
