@@ -145,8 +145,8 @@ struct FactDeclaration {
                 \(columns.map { "self.\($0.property) = \($0.property)" }.joined(separator: "\n        "))
             }
 
-            package var cells: [FactValue] {
-                [\(columns.map { "self.\($0.property).factValue" }.joined(separator: ", "))]
+            package func forEachCell(_ body: (FactValue) -> Void) {
+                \(columns.map { "body(self.\($0.property).factValue)" }.joined(separator: "\n        "))
             }
 
             package static let table = FactTable(

@@ -37,7 +37,7 @@ import Testing
             #"(name: "lag_s", type: .real, meaning: "How far it is behind.", canBeUnknown: true)"#,
             #"(name: "name", type: .text, meaning: "Name that a user gave it.", sensitivity: .userData)"#,
             #"(name: "cuts", type: .integer, meaning: "How often it was cut.")"#,
-            "[self.masterID.factValue, self.lag.factValue, self.name.factValue, self.cuts.factValue]",
+            "body(self.masterID.factValue)\n        body(self.lag.factValue)\n        body(self.name.factValue)",
             "masterID: String? = nil,", "cuts: Int = 0,",
         ] {
             #expect(fact.generated.contains(line), "\(line)")

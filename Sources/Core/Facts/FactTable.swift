@@ -4,8 +4,8 @@
 /// (`FactGenerator`).
 package protocol Fact: Sendable {
     static var table: FactTable { get }
-    /// One value for each column.
-    var cells: [FactValue] { get }
+    /// Calls `body` with the value of each column, in order.
+    func forEachCell(_ body: (FactValue) -> Void)
 }
 
 extension Fact {

@@ -51,18 +51,6 @@ struct RawStatement {
         }
     }
 
-    /// Binds consecutive parameters, which are numbered from 1, and advances `parameter` past them.
-    func bind(_ values: [FactValue], from parameter: inout Int32) {
-        // In a debug build, an iterator costs more than the binding.
-        let count = values.count
-        var index = 0
-        while index < count {
-            bind(values[index], to: parameter)
-            index += 1
-            parameter += 1
-        }
-    }
-
     func bind(_ value: FactValue, to place: Int32) {
         switch value {
         case .null: sqlite3_bind_null(handle, place)
@@ -84,6 +72,60 @@ struct RawStatement {
             } else {
                 sqlite3_bind_value(handle, column + 1, sqlite3_column_value(query.handle, column))
             }
+        }
+    }
+}
+
+extension RawStatement {
+    /// Binds the parameters of one run in order; their texts share a buffer, or SQLite would allocate a copy of each.
+    struct Parameters: ~Copyable {
+        private static let capacity = 4096
+
+        private let statement: RawStatement
+        private let texts = UnsafeMutablePointer<UInt8>.allocate(capacity: capacity)
+        private var usedBytes = 0
+        private var count: Int32 = 0
+
+        fileprivate init(of statement: RawStatement) { self.statement = statement }
+
+        deinit {
+            // The statement is cached, and must not keep pointers into the buffer.
+            sqlite3_clear_bindings(statement.handle)
+            texts.deallocate()
+        }
+
+        mutating func append(_ value: FactValue) {
+            count += 1
+            guard case .text(let text) = value, let length = copy(text) else { return statement.bind(value, to: count) }
+            let start = UnsafeRawPointer(texts + usedBytes).assumingMemoryBound(to: CChar.self)
+            // Without a destructor (SQLITE_STATIC), SQLite reads the text in place.
+            sqlite3_bind_text(statement.handle, count, start, Int32(length), nil)
+            usedBytes += length
+        }
+
+        /// Copies a text behind the used bytes, and returns its length; nil if it does not fit.
+        private func copy(_ text: String) -> Int? {
+            guard text.utf8.count <= Self.capacity - usedBytes else { return nil }
+            let target = texts + usedBytes
+            return text.utf8.withContiguousStorageIfAvailable { bytes in
+                if let source = bytes.baseAddress { target.initialize(from: source, count: bytes.count) }
+                return bytes.count
+            }
+        }
+
+        fileprivate mutating func run() throws {
+            try statement.run()
+            usedBytes = 0
+            count = 0
+        }
+    }
+
+    /// Runs a statement that returns no rows repeatedly; `bind` supplies all parameters before each run.
+    func run(times: Int, bind: (inout Parameters) -> Void) throws {
+        var parameters = Parameters(of: self)
+        for _ in 0..<times {
+            bind(&parameters)
+            try parameters.run()
         }
     }
 }

@@ -41,6 +41,15 @@ import Testing
         #expect(row["is_set"] as Int == 0 && row["value_no"] as Int? == nil && row["node"] as String == "h:1")
     }
 
+    @Test("texts of any length are stored unchanged, in batches and singly", arguments: [0, 1, 100, 1365, 5000])
+    func texts(length: Int) throws {
+        let store = try FactStore()
+        let values = (0..<70).map { String(repeating: "\($0 % 10)é", count: length) }
+        try store.add(values.map { InfoFact(node: "h:1", section: "", field: "f", value: $0) })
+        let stored = try store.read { try String.fetchAll($0, sql: "SELECT value FROM info ORDER BY rowid") }
+        #expect(stored == values)
+    }
+
     @Test("a transaction is atomic")
     func transaction() throws {
         struct InjectedError: Error {}
