@@ -46,7 +46,9 @@ package struct RESPCommand: Hashable, Sendable {
     /// The argument at `index`, uppercased; nil if it is missing or secret.
     package func keyword(at index: Int) -> String? {
         guard argv.indices.contains(index), argv[index].secretName == nil else { return nil }
-        return String(decoding: argv[index].bytes, as: UTF8.self).uppercased()
+        let word = String(decoding: argv[index].bytes, as: UTF8.self)
+        // Most keywords are in capitals already, and `uppercased` looks up each letter in the Unicode tables.
+        return argv[index].bytes.allSatisfy { $0 < UInt8(ascii: "a") } ? word : word.uppercased()
     }
 }
 

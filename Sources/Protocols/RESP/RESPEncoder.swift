@@ -20,8 +20,13 @@ package enum RESPEncoder {
 
     private static func appendHeader(_ type: UInt8, number: Int, to bytes: inout [UInt8]) {
         bytes.append(type)
-        bytes.append(contentsOf: String(number).utf8)
+        appendDigits(of: number, to: &bytes)
         bytes.append(0x0D)
         bytes.append(0x0A)
+    }
+
+    private static func appendDigits(of number: Int, to bytes: inout [UInt8]) {
+        if number >= 10 { appendDigits(of: number / 10, to: &bytes) }
+        bytes.append(UInt8(ascii: "0") + UInt8(number % 10))
     }
 }

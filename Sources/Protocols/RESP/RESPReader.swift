@@ -13,8 +13,7 @@ struct RESPReader {
     ///
     /// The scanner's depth limit bounds the recursion.
     mutating func value() -> RESPValue {
-        skipAttributes()
-        guard let line = line() else { return .null }
+        guard let line = lineAfterAttributes() else { return .null }
         switch line.kind {
         case .simpleString: return .simpleString(String(decoding: line.content, as: UTF8.self))
         case .error: return .error(RESPServerError(line: String(decoding: line.content, as: UTF8.self)))
@@ -37,18 +36,16 @@ struct RESPReader {
         }
     }
 
-    private var nextKind: RESPKind? {
-        position < bytes.count ? RESPKind(rawValue: bytes[position]) : nil
-    }
-
-    private mutating func skipAttributes() {
-        while nextKind == .attribute, let line = line() {
+    private mutating func lineAfterAttributes() -> RESPLine? {
+        while let line = line() {
+            guard line.kind == .attribute else { return line }
             _ = pairs(ASCIINumber.unsigned(line.content) ?? 0)
         }
+        return nil
     }
 
     private mutating func line() -> RESPLine? {
-        guard let kind = nextKind else { return nil }
+        guard position < bytes.count, let kind = RESPKind(rawValue: bytes[position]) else { return nil }
         var end = position + 1
         while end < bytes.count, bytes[end] != 0x0D { end += 1 }
         let line = RESPLine(kind: kind, content: bytes[(position + 1)..<end], end: end)
@@ -56,9 +53,9 @@ struct RESPReader {
         return line
     }
 
-    private mutating func payload(of line: RESPLine) -> Slice<UnsafeBufferPointer<UInt8>>? {
+    private mutating func payload(of line: RESPLine) -> UnsafeBufferPointer<UInt8>? {
         guard let length = ASCIINumber.unsigned(line.content), length <= bytes.count - position else { return nil }
-        let payload = bytes[position..<(position + length)]
+        let payload = UnsafeBufferPointer(rebasing: bytes[position..<(position + length)])
         position = min(position + length + 2, bytes.count)
         return payload
     }
