@@ -9,6 +9,7 @@ struct CommandCounters: Sendable {
 
     init(_ entries: [InfoText.Entry], info: InfoText) {
         outerMicroseconds = info.integer("eventloop_duration_cmd_sum")
+        commands.reserveCapacity(entries.count)
         for entry in entries {
             let pairs = InfoPairs(entry.value)
             commands[entry.command] = (

@@ -16,8 +16,8 @@ struct AuthenticationProbe {
     /// One for each replica whose link is down and whose settings and master are known.
     static func needed(in sample: LiveSample) -> [AuthenticationProbe] {
         sample.nodes.compactMap { node in
-            guard let info = node.info, let link = ReplicationInfo(info), link.linkStatus == .down,
-                let config = node.config, let master = master(of: node, link: link, in: sample),
+            guard let link = node.brokenLink, let config = node.config,
+                let master = master(of: node, link: link, in: sample),
                 // An unresponsive master would only cost another timeout.
                 master.isResponsive
             else { return nil }

@@ -45,7 +45,7 @@ package struct Counters: Sendable {
         for entry in info.entries(withPrefix: "errorstat_") {
             values[entry.field] = InfoPairs(entry.value).integer("count").map(Double.init)
         }
-        for entry in commandStats {
+        for entry in commandStats where !entry.value.hasSuffix(",rejected_calls=0,failed_calls=0") {
             let pairs = InfoPairs(entry.value)
             if let calls = pairs.integer("rejected_calls"), calls > 0 {
                 values["cmdrejected_\(entry.command)"] = Double(calls)

@@ -80,10 +80,9 @@ struct FollowUpCollector {
 
     /// What each replica without a link is waiting for: INFO reports only that the link is down.
     private func linkStates(_ sample: LiveSample) async -> [ProbeFact] {
-        let facts = await sample.nodes.concurrentMap { node -> ProbeFact? in
-            guard let info = node.info, let link = ReplicationInfo(info), link.linkStatus == .down,
-                let host = link.masterHost, let port = link.masterPort
-            else { return nil }
+        let disconnected = sample.nodes.filter { $0.brokenLink != nil }
+        let facts = await disconnected.concurrentMap { node -> ProbeFact? in
+            guard let link = node.brokenLink, let host = link.masterHost, let port = link.masterPort else { return nil }
             let answer = await pool.send([RESPCommand("ROLE")], to: node.endpoint, until: deadline)
             guard let role = answer?.first?.array, role.count > 3,
                 let state = role[3].string.flatMap(ProbeResult.init)
@@ -101,13 +100,15 @@ struct FollowUpCollector {
 
     /// Whether clients wait for keyspace notifications on nodes that send none; patterns can't be listed.
     private func keyEvents(_ sample: LiveSample) async -> [ProbeFact] {
-        let silent = sample.nodes.filter { $0.config?["notify-keyspace-events"]?.isEmpty == true }
-        let facts = await silent.concurrentMap { node -> ProbeFact? in
+        let silent = sample.nodes.filter { node in
             // Listing takes the server as long as KEYS would.
-            guard let channels = node.info?["pubsub_channels"].flatMap({ Int($0) }),
-                (1...10_000).contains(channels),
-                node.details?.mayRead(with: ["pubsub|channels"]) == true
-            else { return nil }
+            guard let channels = node.info?.integer("pubsub_channels"), (1...10_000).contains(channels) else {
+                return false
+            }
+            return node.config?["notify-keyspace-events"]?.isEmpty == true
+                && node.details?.mayRead(with: ["pubsub|channels"]) == true
+        }
+        let facts = await silent.concurrentMap { node -> ProbeFact? in
             let command = RESPCommand("PUBSUB", "CHANNELS", "__key[se]????@*")
             let answer = await pool.send([command], to: node.endpoint, until: deadline)
             guard answer?.first?.array?.isEmpty == false else { return nil }

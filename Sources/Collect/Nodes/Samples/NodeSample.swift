@@ -7,7 +7,11 @@ package import ServerConnection
 /// One node's parsed replies at one moment.
 package struct NodeSample: Sendable {
     /// The address that identifies the node; for a seed, its cluster address may replace the requested one.
-    package var endpoint: Endpoint
+    package var endpoint: Endpoint {
+        didSet { name = NodeName(endpoint) }
+    }
+    /// The node's name in facts and reports, which is its endpoint as text.
+    package private(set) var name: NodeName
     /// The address that was requested: a user-supplied name, or one reported by another node.
     package let requestedEndpoint: Endpoint
     /// Whether the user named this node, as opposed to it being discovered.
@@ -56,6 +60,7 @@ package struct NodeSample: Sendable {
 
     package init(endpoint: Endpoint, seed: Bool, state: NodeState, detail: String? = nil) {
         self.endpoint = endpoint
+        name = NodeName(endpoint)
         requestedEndpoint = endpoint
         self.isSeed = seed
         self.state = state
@@ -67,9 +72,6 @@ package struct NodeSample: Sendable {
         if let nodes { return nodes.myself?.id }
         return state == .answered ? info?["run_id"].flatMap { NodeID($0) } : nil
     }
-
-    /// The node's name in facts and reports, which is its endpoint as text.
-    package var name: NodeName { NodeName(endpoint) }
 
     /// Whether the node responded, or failed in a way that shows why it can't serve clients.
     package var isExamined: Bool { [.answered, .unresponsive, .busy, .loading, .maxClients].contains(state) }
@@ -250,6 +252,12 @@ extension NodeSample {
         case .answered, .noPassword, .wrongPassword, .noPermission: true
         default: false
         }
+    }
+
+    /// Its replication state, if it is a replica whose link is down.
+    var brokenLink: ReplicationInfo? {
+        guard let info, info.role == .replica, info["master_link_status"] == "down" else { return nil }
+        return ReplicationInfo(info)
     }
 
     func listens(at link: ReplicationInfo) -> Bool {

@@ -32,12 +32,13 @@ struct NodeViewTable {
     private var addresses: [NodeID: NodeName] = [:]
 
     init(_ sample: LiveSample) {
-        let named = sample.nodes.map { (name: $0.name, node: $0) }.sorted { $0.name < $1.name }
-        for (name, node) in named {
-            if let id = node.id { addresses[id] = name }
+        let named = sample.nodes.map { (name: $0.name, id: $0.id, endpoint: $0.endpoint, view: $0.nodes) }
+            .sorted { $0.name < $1.name }
+        for node in named {
+            if let id = node.id { addresses[id] = node.name }
         }
-        let reached = Dictionary(named.map { ($0.node.endpoint, $0.name) }) { first, _ in first }
-        let views = named.compactMap { name, node in node.nodes.map { (name: name, view: $0) } }
+        let reached = Dictionary(named.map { ($0.endpoint, $0.name) }) { first, _ in first }
+        let views = named.compactMap { node in node.view.map { (name: node.name, view: $0) } }
         names = views.map(\.name)
         for (name, view) in views { viewSizes[name] = view.nodes.count }
         var places: [NodeView: Int] = [:]
