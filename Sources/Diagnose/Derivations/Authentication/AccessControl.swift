@@ -9,8 +9,8 @@ struct AccessControl: Sendable, Hashable {
         var isOn = true
         /// The accepted passwords; only `unset` for a user with `nopass`.
         var passwords: Set<PasswordValue>
-        /// The rules of ACL SETUSER for commands, keys and channels; nil if they are not known.
-        var permissions: String?
+        /// The rules for commands, keys and channels; nil if they are not known.
+        var permissions: ACLRules?
         /// The databases that the user may select (Valkey 9.1); nil for all.
         var databases: Set<Int>?
         var hasSelectors = false
@@ -19,7 +19,7 @@ struct AccessControl: Sendable, Hashable {
 
         /// The default user of a server that has no ACL rules for that user.
         static func unrestricted(requirepass: PasswordValue) -> User {
-            User(passwords: [requirepass], permissions: "+@all ~* &*")
+            User(passwords: [requirepass], permissions: ACLRules(user: defaultUser, rules: ["+@all", "~*", "&*"]))
         }
     }
 
@@ -85,8 +85,7 @@ struct AccessControl: Sendable, Hashable {
         guard let user = users[name], let permissions = user.permissions else {
             return Answer(result: .unknown, user: name)
         }
-        let rules = ACLRules(user: name, rules: permissions.split(separator: " ").map(String.init))
-        let missing = required.missing(from: rules)
+        let missing = required.missing(from: permissions)
         if missing.isEmpty { return authentication }
         // A selector may grant what the other rules don't.
         if user.hasSelectors { return Answer(result: .unknown, user: name) }

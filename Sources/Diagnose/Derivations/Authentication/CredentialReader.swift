@@ -214,7 +214,10 @@ struct CredentialReader {
             }
             // The patterns of channels may be anonymized.
             let hasChannel = !hasChannelRules || (row["hears_sentinels"] as Bool? ?? grantsChannels)
-            user.permissions = row.text("commands").map { "\($0) \(row.text("keys") ?? "") \(hasChannel ? "&*" : "")" }
+            user.permissions = row.text("commands").map { commands in
+                let rules = "\(commands) \(row.text("keys") ?? "") \(hasChannel ? "&*" : "")"
+                return ACLRules(user: name, rules: rules.split(separator: " ").map(String.init))
+            }
             user.databases = row.text("databases").flatMap { ACLRules(user: name, rules: [$0]).databases }
             user.hasSelectors = (row.number("selectors") ?? 0) > 0
             users[name] = user
