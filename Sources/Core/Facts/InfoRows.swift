@@ -42,11 +42,4 @@ package struct InfoRows {
             body(InfoText.Entry(section: query.text(at: 0), field: query.text(at: 1), value: query.text(at: 2)))
         }
     }
-
-    /// The selected rows of a node; nil if it has none.
-    package func info(of node: NodeName) throws -> InfoText? {
-        var entries: [InfoText.Entry] = []
-        try forEachEntry(of: node) { entries.append($0) }
-        return entries.isEmpty ? nil : InfoText(entries)
-    }
 }

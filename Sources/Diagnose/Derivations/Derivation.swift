@@ -1,5 +1,6 @@
 package import Facts
 package import GRDB
+package import Nodes
 
 /// Computes one derived table from facts that are already in the store.
 package protocol Derivation: Sendable {
@@ -7,47 +8,63 @@ package protocol Derivation: Sendable {
     static func derive(from db: Database) throws -> [Derived]
 }
 
-/// Computes one derived table from each node's INFO replication, which is parsed once for all such derivations.
-package protocol ReplicationDerivation: Sendable {
-    associatedtype Derived: Fact
-    static func derive(from db: Database, reports: ReplicationReports) throws -> [Derived]
-}
-
 /// All derivations, in dependency order.
 ///
 /// They read collected tables only, so they run again for each snapshot that is loaded. Missing input gives no rows;
 /// only a database error throws.
 package enum Derivations {
-    /// INFO's list fields, and cluster membership as all nodes see it.
+    /// Cluster membership as all nodes see it.
     private static let first: [any Derivation.Type] = [
-        KeyspaceDerivation.self, CommandStatDerivation.self, ErrorStatDerivation.self, KeySizeDerivation.self,
         MemberDerivation.self, ShardDerivation.self, MaintenanceDerivation.self, PastFailureDerivation.self,
     ]
-    /// Derivations that need the members and INFO replication of all nodes.
-    private static let ofReplication: [any ReplicationDerivation.Type] = [
-        ReplicaLinkDerivation.self, AttachedReplicaDerivation.self,
-    ]
     private static let last: [any Derivation.Type] = [
-        SlotDisagreementDerivation.self, UnknownMemberDerivation.self, GhostMemberDerivation.self,
-        AbsentMemberDerivation.self, BlindSpotDerivation.self,
+        UnknownMemberDerivation.self, GhostMemberDerivation.self, AbsentMemberDerivation.self,
         PartitionDerivation.self, TakeoverDerivation.self, ConfigDriftDerivation.self, OutputLimitDerivation.self,
         SavePointDerivation.self, SlotGapDerivation.self, OpenSlotDerivation.self, StrayKeysDerivation.self,
-        AddressClaimDerivation.self, SlotConflictDerivation.self, SlotDisownedDerivation.self,
+        AddressClaimDerivation.self,
         ConfigDifferenceDerivation.self, AuthenticationDerivation.self, ACLDifferenceDerivation.self,
         PlacementDerivation.self, ConnectionAttemptDerivation.self, BrokenConnectionDerivation.self,
-        AnomalyDerivation.self, UpgradeSettingDerivation.self, CopyDerivation.self, TimelineDerivation.self,
-        SequenceDerivation.self, ClientImpactDerivation.self,
+        AnomalyDerivation.self, UpgradeSettingDerivation.self,
     ]
 
     /// Fills all derived tables of a store that holds what was collected.
-    package static func run(on store: FactStore) throws {
+    ///
+    /// - Parameter samples: the nodes whose replies were written to the store; they only save time.
+    package static func run(on store: FactStore, samples: [NodeSample] = []) throws {
         try store.derive { db, writer in
-            try InfoReports(db).writeViews(to: writer)
+            try addInfoTables(in: db, samples: samples, to: writer)
             for derivation in first { try add(derivation, in: db, to: writer) }
-            let replication = try ReplicationReports(db)
-            for derivation in ofReplication { try add(derivation, reports: replication, in: db, to: writer) }
+
+            let replication = try ReplicationReports(db, samples: samples)
+            try writer.add(ReplicaLinkDerivation.derive(from: db, reports: replication))
+            try writer.add(AttachedReplicaDerivation.derive(from: db, reports: replication))
+            try addViewDifferences(in: db, to: writer)
             for derivation in last { try add(derivation, in: db, to: writer) }
+
+            try writer.add(CopyDerivation.derive(from: db, samples: samples))
+            let timeline = try TimelineDerivation.derive(from: db)
+            try writer.add(timeline)
+            try writer.add(SequenceDerivation.derive(from: timeline))
+            try writer.add(ClientImpactDerivation.derive(from: db, samples: samples))
         }
+    }
+
+    private static func addInfoTables(in db: Database, samples: [NodeSample], to writer: borrowing FactWriter) throws {
+        let replies = try InfoReplies(db, samples: samples)
+        try InfoReports(db, replies: replies).writeViews(to: writer)
+        try writer.add(KeyspaceDerivation.derive(from: replies))
+        try writer.add(CommandStatDerivation.derive(from: replies))
+        try writer.add(ErrorStatDerivation.derive(from: replies))
+        try writer.add(KeySizeDerivation.derive(from: replies))
+    }
+
+    private static func addViewDifferences(in db: Database, to writer: borrowing FactWriter) throws {
+        let views = try Views(db)
+        let claims = SlotClaims(views)
+        try writer.add(BlindSpotDerivation.derive(from: views))
+        try writer.add(SlotDisagreementDerivation.derive(from: views, claims: claims))
+        try writer.add(SlotConflictDerivation.derive(from: db, views: views, claims: claims))
+        try writer.add(SlotDisownedDerivation.derive(from: db, views: views, claims: claims))
     }
 
     private static func add<Kind: Derivation>(
@@ -56,14 +73,5 @@ package enum Derivations {
         to writer: borrowing FactWriter
     ) throws {
         try writer.add(derivation.derive(from: db))
-    }
-
-    private static func add<Kind: ReplicationDerivation>(
-        _ derivation: Kind.Type,
-        reports: ReplicationReports,
-        in db: Database,
-        to writer: borrowing FactWriter
-    ) throws {
-        try writer.add(derivation.derive(from: db, reports: reports))
     }
 }

@@ -62,7 +62,7 @@ package struct Examination: Sendable {
         var copies = cache.copies.withLock { known in
             let copies =
                 known ?? withWarningOnFailure("the datasets of the nodes can't be compared") {
-                    try store.read { try Copies($0) }
+                    try store.read { try Copies($0, samples: sample.nodes) }
                 } ?? Copies()
             known = copies
             return copies

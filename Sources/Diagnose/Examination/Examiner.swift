@@ -42,7 +42,7 @@ package struct Examiner: Sendable {
                 scan = try await later.scan(toolVersion: toolVersion, note: note)
             }
         }
-        var outcomes = try await evaluate(scan.store, from: sources)
+        var outcomes = try await evaluate(scan, from: sources)
         var diagnosis = try diagnose(outcomes, in: scan.store, after: sources.watchState)
 
         // A transient condition, such as a failover, is reported only if a second scan finds it again.
@@ -68,7 +68,7 @@ package struct Examiner: Sendable {
                 }
                 scan = later
                 try sources.writeFacts(of: scan)
-                outcomes = try await evaluate(scan.store, from: sources)
+                outcomes = try await evaluate(scan, from: sources)
                 diagnosis = try diagnose(Confirmation.keep(outcomes, seenIn: earlier.outcomes), in: scan.store)
                 // A node that fails mid-scan shows a different fault in each pass, which must not pass as transient.
                 let errors = diagnosis.unmutedFindings.filter { $0.ownSeverity >= .error }
@@ -113,12 +113,14 @@ package struct Examiner: Sendable {
         try sources.writeFacts(of: later)
         let ids = Set(findings.map(\.rule.id))
         let outcomes = try await Examiner(rules: rules.filter { ids.contains($0.id) }, toolVersion: toolVersion)
-            .evaluate(later.store, from: sources)
+            .evaluate(later, from: sources)
         return Confirmation.findingIDs(in: outcomes).isSuperset(of: findings.map(\.id))
     }
 
     /// Derives further facts from the collected ones, and evaluates the rules on all of them.
-    private func evaluate(_ store: FactStore, from sources: Sources) async throws -> [RuleOutcome] {
+    private func evaluate(_ scan: Scan, from sources: Sources) async throws -> [RuleOutcome] {
+        let store = scan.store
+        let samples = scan.sample.nodes
         if let target = sources.upgrade { try store.add([UpgradeFact(target)]) }
         let hasData = try queryFilter(for: store, sources: sources)
         let select = { rules.compactMap { $0.keepingQueries(where: hasData) } }
@@ -128,10 +130,10 @@ package struct Examiner: Sendable {
         if groups.count > 1 {
             outcomes = try GroupedEvaluation(store: store, groups: groups).evaluate(select())
         } else if let prepared = sources.watchState?.stores.queries(of: store) {
-            try Derivations.run(on: store)
+            try Derivations.run(on: store, samples: samples)
             outcomes = try engine.evaluate(select(), reusing: prepared)
         } else {
-            outcomes = try await engine.evaluate(select, after: { try Derivations.run(on: store) })
+            outcomes = try await engine.evaluate(select, after: { try Derivations.run(on: store, samples: samples) })
         }
         return sources.snapshot.map { Confirmation.keep(outcomes, where: $0.confirms) } ?? outcomes
     }

@@ -11,7 +11,11 @@ import Testing
         try store.add(rows.map { InfoFact(node: NodeName($0), section: "server", field: "hz", value: $1) })
         let (nodes, values) = try store.read { db in
             let rows = try InfoRows(db, where: "value <> 'skipped'")
-            return (rows.nodes, try rows.nodes.map { try rows.info(of: $0)?.entries.map(\.value) })
+            var values: [NodeName: [String]] = [:]
+            for node in rows.nodes {
+                try rows.forEachEntry(of: node) { values[node, default: []].append($0.value) }
+            }
+            return (rows.nodes, rows.nodes.map { values[$0] })
         }
         #expect(nodes == ["b", "a", "c"])
         #expect(values == [["1", "3"], ["2"], nil])

@@ -8,7 +8,7 @@ import Testing
     private func sizes(_ field: String, value: String) throws -> [String] {
         let store = try FactStore()
         try store.add([InfoFact(node: "h:1", section: "keysizes", field: field, value: value)])
-        return try store.read(KeySizeDerivation.derive)
+        return try store.read { KeySizeDerivation.derive(from: try InfoReplies($0)) }
             .map { "\($0.database) \($0.kind) \($0.unit) \($0.atLeast) \($0.keys)" }
     }
 

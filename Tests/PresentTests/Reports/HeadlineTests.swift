@@ -28,7 +28,7 @@ import Testing
             )
             try $0.execute(sql: "DELETE FROM client_impact")
         }
-        try store.add(store.read(ClientImpactDerivation.derive))
+        try store.add(store.read { try ClientImpactDerivation.derive(from: $0) })
         return try SampleReport.report(store, rules: rules)
     }
 

@@ -31,9 +31,9 @@ package struct DetailFacts: Sendable {
     var user: String?
     var shardID: String?
     var commandCount: Int?
-    var commandStats: [InfoText.Entry] = []
+    package var commandStats: [InfoText.Entry] = []
     /// The fields of INFO tls.
-    var tlsInfo: [InfoText.Entry] = []
+    package var tlsInfo: [InfoText.Entry] = []
     var commandStatsReadAt: ContinuousClock.Instant?
     var clients: [ClientFact] = []
     /// ID prefixes of the connected Sentinels, with a count for each: cloned Sentinels share an ID.

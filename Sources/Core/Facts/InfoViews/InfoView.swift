@@ -8,10 +8,10 @@ package enum InfoView {
     /// The row of a node in a view.
     ///
     /// A field that a version does not have is NULL, and so is a value that is not a number where a number belongs.
-    package static func cells(of table: FactTable, node: String, fields: [String: String]) -> [FactValue] {
+    package static func cells(of table: FactTable, node: String, value: (_ field: String) -> String?) -> [FactValue] {
         table.columns.map { column in
             if column.fields.isEmpty { return .text(node) }
-            let text = column.fields.lazy.compactMap { fields[$0] }.first
+            let text = column.fields.reduce(nil) { $0 ?? value($1) }
             return switch column.type {
             case .text: text.factValue
             case .integer: text.flatMap { Int64($0) }.factValue

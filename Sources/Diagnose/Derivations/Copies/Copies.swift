@@ -1,6 +1,7 @@
 package import ClusterModel
 import Facts
 package import GRDB
+package import Nodes
 
 /// Every dataset of every shard, and the master that each node replicates from.
 package struct Copies: Sendable {
@@ -140,11 +141,13 @@ package struct Copies: Sendable {
 
 extension Copies {
     /// Reads the datasets from a store whose `member` and `shard` tables are already derived.
-    package init(_ db: Database) throws {
+    ///
+    /// - Parameter samples: see `InfoReplies`.
+    package init(_ db: Database, samples: [NodeSample] = []) throws {
         self.init()
         // In a scan of files, the runtime state of servers is only predicted.
         let isFileScan = try db.strings("SELECT kind FROM run") == ["files"]
-        let infoRows = isFileScan ? nil : try InfoRows(db, where: Self.infoCondition)
+        let replies = isFileScan ? nil : try InfoReplies(db, samples: samples, where: Self.infoCondition)
         var links: [(node: NodeName, isMaster: Bool, host: String?, port: Int?)] = []
         let settings = try db.rows(
             """
@@ -160,7 +163,8 @@ extension Copies {
             try db.nodeNames("SELECT node FROM log_event WHERE kind = 'stopped' AND since_start AND node IS NOT NULL")
         )
         for node in try db.nodeNames(Self.servers) {
-            let info = try infoRows?.info(of: node)
+            let reply = replies?[node]
+            let info = reply?.info
             if let info {
                 links.append((node, info.role == .master, info["master_host"], info.integer("master_port")))
             }
@@ -169,7 +173,9 @@ extension Copies {
                 readsAOF: settings[node]?["appendonly"]?.lowercased() == "yes",
                 hasPreamble: settings[node]?["aof-use-rdb-preamble"] != "no"
             )
-            var copy = info.map { DataCopy(node: node, info: $0, files: own) } ?? DataCopy(node: node, files: own)
+            var copy =
+                reply.map { DataCopy(node: node, info: $0.info, commandStats: $0.commandStats, files: own) }
+                ?? DataCopy(node: node, files: own)
             copy.backlogTTL = settings[node]?["repl-backlog-ttl"].flatMap { Int($0) } ?? copy.backlogTTL
             copy.hasSyncedAOF = shutDown.contains(node) || settings[node]?["appendfsync"] == "always"
             copy.hasSavePoints = settings[node]?["save"]?.isEmpty == false

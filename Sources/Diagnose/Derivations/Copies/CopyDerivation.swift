@@ -1,10 +1,11 @@
 package import Facts
 package import GRDB
+package import Nodes
 
 /// Derives the datasets of each shard, and which dataset contains which.
-package enum CopyDerivation: Derivation {
-    package static func derive(from db: Database) throws -> [CopyFact] {
-        let copies = try Copies(db)
+package enum CopyDerivation {
+    package static func derive(from db: Database, samples: [NodeSample] = []) throws -> [CopyFact] {
+        let copies = try Copies(db, samples: samples)
         return copies.all.map { copy in
             let master = copy.master.map { copies[$0] }
             return CopyFact(

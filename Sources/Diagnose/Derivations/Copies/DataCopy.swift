@@ -159,6 +159,13 @@ package struct DataCopy: Sendable {
     ///   - info: its INFO, with the section commandstats.
     ///   - now: when it responded.
     package init(node: NodeName, info: InfoText, files: DataFiles = DataFiles(), at now: Int = 0) {
+        self.init(node: node, info: info, commandStats: info.entries(in: "commandstats"), files: files, at: now)
+    }
+
+    init(node: NodeName, info: InfoText, commandStats: [InfoText.Entry], files: DataFiles, at now: Int = 0) {
+        func counts(of field: String) -> InfoPairs? {
+            (info[field] ?? commandStats.first { $0.field == field }?.value).map { InfoPairs($0) }
+        }
         self.node = node
         self.files = files
         guard let link = ReplicationInfo(info) else {
@@ -167,8 +174,8 @@ package struct DataCopy: Sendable {
         }
         let keys = info.databases.values.reduce(0) { $0.plus($1) }
         let started = now.minus(info.integer("uptime_in_seconds") ?? 0)
-        let writes = Self.writes(info)
-        let hasNoWrites = writes == 0 && Self.hasCountedWrites(info)
+        let writes = Self.writes(in: commandStats)
+        let hasNoWrites = writes == 0 && !commandStats.isEmpty && Self.hasCountedWrites(info)
         let loaded = Self.source(info, files: files, keys: keys, started: started, hasNoWrites: hasNoWrites)
         var databases: [String: (keys: Int, lasting: Int)] = [:]
         for entry in info.entries(in: "keyspace") {
@@ -191,7 +198,7 @@ package struct DataCopy: Sendable {
             loaded: loaded,
             hasNoWrites: hasNoWrites,
             writes: writes,
-            hasImported: ["restore-asking", "restore", "asking"].contains { info["cmdstat_\($0)"] != nil },
+            hasImported: ["restore-asking", "restore", "asking"].contains { counts(of: "cmdstat_\($0)") != nil },
             writesAOF: info["aof_enabled"] == "1",
             started: started,
             hasServedSync: ["sync_full", "sync_partial_ok"].contains { info.isPositive($0) },
@@ -199,7 +206,7 @@ package struct DataCopy: Sendable {
             databases: databases,
             libraries: info.integer("number_of_libraries") ?? 0,
             flushes: ["cmdstat_flushall", "cmdstat_flushdb"].reduce(0) {
-                $0.plus(info[$1].flatMap { InfoPairs($0).integer("calls") } ?? 0)
+                $0.plus(counts(of: $1)?.integer("calls") ?? 0)
             },
             hasEvictedKeys: (info.integer("evicted_keys") ?? 0) > 0,
             isWritable: link.role == .replica && info["slave_read_only"] == "0",
@@ -439,12 +446,11 @@ package struct DataCopy: Sendable {
 
     /// CONFIG RESETSTAT clears commandstats but not `rdb_changes_since_last_save`, which loading an AOF also raises.
     private static func hasCountedWrites(_ info: InfoText) -> Bool {
-        !info.entries(in: "commandstats").isEmpty
-            && (info["aof_enabled"] == "1" || info["rdb_changes_since_last_save"] == "0")
+        info["aof_enabled"] == "1" || info["rdb_changes_since_last_save"] == "0"
     }
 
-    private static func writes(_ info: InfoText) -> Int {
-        info.entries(in: "commandstats").reduce(0) { sum, entry in
+    private static func writes(in commandStats: [InfoText.Entry]) -> Int {
+        commandStats.reduce(0) { sum, entry in
             // A module's command is not in the table, and may write.
             if ServerCommand.nonWriting.contains(entry.command.lowercased()) { return sum }
             let counts = InfoPairs(entry.value)

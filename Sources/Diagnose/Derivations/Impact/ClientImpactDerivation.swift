@@ -1,14 +1,15 @@
 import ClusterModel
 package import Facts
 package import GRDB
+package import Nodes
 
 /// Stores the `ClientImpact` of the examined nodes, for rules and for the diagnosis.
-package enum ClientImpactDerivation: Derivation {
-    package static func derive(from db: Database) throws -> [ClientImpactFact] {
+package enum ClientImpactDerivation {
+    package static func derive(from db: Database, samples: [NodeSample] = []) throws -> [ClientImpactFact] {
         // Files alone don't show how clients are served.
         let isPredicted = try Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM node WHERE origin = 'predicted')")
         guard isPredicted != true else { return [] }
-        return ClientImpact(nodes: try NodeStatus.allWithReplies(in: db)).shards.map { shard in
+        return ClientImpact(nodes: try NodeStatus.allWithReplies(in: db, samples: samples)).shards.map { shard in
             ClientImpactFact(
                 master: shard.master,
                 group: shard.group,

@@ -6,8 +6,9 @@ package import Nodes
 extension NodeStatus {
     /// The nodes in the facts of an examination, with all that `service` needs.
     ///
+    /// - Parameter samples: see `InfoReplies`.
     /// - Throws: `DatabaseError`.
-    package static func allWithReplies(in db: Database) throws -> [NodeStatus] {
+    package static func allWithReplies(in db: Database, samples: [NodeSample] = []) throws -> [NodeStatus] {
         func rowsByNode(_ sql: String) throws -> [String: [Row]] {
             Dictionary(grouping: try db.rows(sql)) { $0["node"] }
         }
@@ -24,7 +25,7 @@ extension NodeStatus {
         )
         let elections = try rowsByNode("SELECT replica AS node, eligible FROM takeover")
         let paused = try Set(db.nodeNames("SELECT node FROM probe WHERE kind = 'pause'"))
-        let infoRows = try InfoRows(db, where: infoCondition)
+        let replies = try InfoReplies(db, samples: samples, where: infoCondition)
         let ownConnections = try ClientFact.ownConnectionCounts(in: db)
         let rates = try commandRates(in: db)
         return try all(in: db).map { node in
@@ -35,7 +36,7 @@ extension NodeStatus {
                 SentinelReport(group: $0["name"], flags: $0["flags"], hasQuorum: $0["has_quorum"])
             }
             guard node.connection != nil else { return node }
-            node.info = try infoRows.info(of: node.name)
+            node.info = replies[node.name]?.info
             node.hasBlockedProbe = paused.contains(node.name)
             node.isEligible = elections[node.address]?.first?["eligible"]
             for row in settings[node.address, default: []] { node.settings[row["name"]] = row.text("value") }

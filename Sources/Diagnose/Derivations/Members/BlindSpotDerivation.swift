@@ -1,13 +1,11 @@
 import ClusterModel
-package import Facts
-package import GRDB
+import Facts
 
 /// Pairs of nodes that both responded, where one has lost its link to the other or flags it as failing.
 ///
 /// Only such pairs have rows; the consensus is expanded per observer only if it is unhealthy.
-package enum BlindSpotDerivation: Derivation {
-    package static func derive(from db: Database) throws -> [BlindSpotFact] {
-        let views = try Views(db)
+enum BlindSpotDerivation {
+    static func derive(from views: Views) -> [BlindSpotFact] {
         var spots: [Pair: Views.NodeView] = [:]
         for (id, own) in views.own {
             if let consensus = views.consensus[id], isBad(consensus) {

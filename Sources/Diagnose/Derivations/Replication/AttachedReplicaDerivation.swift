@@ -3,7 +3,7 @@ package import Facts
 package import GRDB
 
 /// The replicas that each master lists in INFO replication, members of the cluster or not.
-package enum AttachedReplicaDerivation: ReplicationDerivation {
+package enum AttachedReplicaDerivation {
     package static func derive(
         from db: Database,
         reports: ReplicationReports

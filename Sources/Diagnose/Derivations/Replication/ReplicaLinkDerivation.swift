@@ -3,7 +3,7 @@ package import Facts
 package import GRDB
 
 /// Each replica's link to its master, with what that master reports about the replica.
-package enum ReplicaLinkDerivation: ReplicationDerivation {
+package enum ReplicaLinkDerivation {
     package static func derive(from db: Database, reports: ReplicationReports) throws -> [ReplicaLinkFact] {
         let masters = try db.rows("SELECT node, master FROM member WHERE role = 'replica'")
             .reduce(into: [NodeName: NodeName]()) { $0[$1["node"]] = $1["master"] as NodeName? }

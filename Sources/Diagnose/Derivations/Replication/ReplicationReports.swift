@@ -1,5 +1,6 @@
 import ClusterModel
 package import GRDB
+package import Nodes
 
 /// What each node reports in INFO replication.
 package struct ReplicationReports {
@@ -8,15 +9,10 @@ package struct ReplicationReports {
     private let aliases: [String: NodeName]
     private let otherPorts: [NodeName: [Int?]]
 
-    package init(_ db: Database) throws {
-        let sql = "SELECT node, field, value FROM info WHERE section = 'replication'"
-        var reports: [NodeName: [InfoText.Entry]] = [:]
-        let rows = try db.cursor(sql)
-        while let row = try rows.next() {
-            let entry = InfoText.Entry(section: "Replication", field: row[1], value: row[2])
-            reports[row[0], default: []].append(entry)
-        }
-        byNode = reports.compactMapValues { ReplicationInfo(InfoText($0)) }
+    /// - Parameter samples: see `InfoReplies`.
+    package init(_ db: Database, samples: [NodeSample] = []) throws {
+        let replies = try InfoReplies(db, samples: samples, where: "section = 'replication'")
+        byNode = replies.all.reduce(into: [:]) { $0[$1.node] = ReplicationInfo($1.info) }
         aliases = try db.rows("SELECT address, node FROM alias").reduce(into: [:]) {
             $0[$1["address"]] = $1.nodeName("node")
         }

@@ -1,30 +1,22 @@
 import ClusterModel
-package import Facts
-package import GRDB
+import Facts
 
 /// `cmdstat_get:calls=5,usec=10,…` in INFO commandstats.
-package enum CommandStatDerivation: Derivation {
-    package typealias Derived = CommandStatFact
-
-    package static func derive(from db: Database) throws -> [CommandStatFact] {
-        let rows = try InfoRows(db, where: "section = 'commandstats' AND field GLOB 'cmdstat_*'")
-        var facts: [CommandStatFact] = []
-        for node in rows.nodes {
-            try rows.forEachEntry(of: node) { entry in
+enum CommandStatDerivation {
+    static func derive(from replies: InfoReplies) -> [CommandStatFact] {
+        replies.all.flatMap { reply in
+            reply.commandStats.compactMap { entry in
                 let pairs = InfoPairs(entry.value)
-                guard let calls = pairs.integer("calls") else { return }
-                facts.append(
-                    CommandStatFact(
-                        node: node,
-                        command: entry.command.lowercased(),
-                        calls: calls,
-                        durationMicroseconds: pairs.integer("usec"),
-                        rejected: pairs.integer("rejected_calls"),
-                        failed: pairs.integer("failed_calls")
-                    )
+                guard entry.field.hasPrefix("cmdstat_"), let calls = pairs.integer("calls") else { return nil }
+                return CommandStatFact(
+                    node: reply.node,
+                    command: entry.command.lowercased(),
+                    calls: calls,
+                    durationMicroseconds: pairs.integer("usec"),
+                    rejected: pairs.integer("rejected_calls"),
+                    failed: pairs.integer("failed_calls")
                 )
             }
         }
-        return facts
     }
 }

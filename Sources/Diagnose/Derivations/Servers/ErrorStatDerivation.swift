@@ -1,36 +1,24 @@
 import ClusterModel
-package import Facts
-package import GRDB
+import Facts
 
 /// `errorstat_MOVED:count=5` in INFO errorstats (6.2 on), with the mean rate since the start.
-package enum ErrorStatDerivation: Derivation {
-    package typealias Derived = ErrorStatFact
-
+enum ErrorStatDerivation {
     private static let prefix = "errorstat_"
 
-    package static func derive(from db: Database) throws -> [ErrorStatFact] {
-        var uptimes: [NodeName: Int] = [:]
-        var facts: [ErrorStatFact] = []
-        let rows = try db.cursor(
-            """
-            SELECT node, field, value FROM info
-            WHERE section = 'errorstats' OR field = 'uptime_in_seconds' ORDER BY rowid
-            """
-        )
-        while let row = try rows.next() {
-            let node: NodeName = row[0]
-            let field: String = row[1]
-            let value: String = row[2]
-            if field == "uptime_in_seconds" {
-                uptimes[node] = uptimes[node] ?? Int(value)
-            } else if field.hasPrefix(prefix), let count = InfoPairs(value).integer("count") {
-                facts.append(ErrorStatFact(node: node, error: String(field.dropFirst(prefix.count)), count: count))
-            }
-        }
-        return facts.map { fact in
-            var fact = fact
-            fact.perSecond = uptimes[fact.node].map { Double(fact.count) / Double(max(1, $0)) }
-            return fact
+    static func derive(from replies: InfoReplies) -> [ErrorStatFact] {
+        replies.all.flatMap(errors)
+    }
+
+    private static func errors(in reply: InfoReplies.Reply) -> [ErrorStatFact] {
+        let uptime = reply.info.integer("uptime_in_seconds")
+        return reply.info.entries(in: "errorstats").compactMap { entry in
+            guard entry.field.hasPrefix(prefix), let count = InfoPairs(entry.value).integer("count") else { return nil }
+            return ErrorStatFact(
+                node: reply.node,
+                error: String(entry.field.dropFirst(prefix.count)),
+                count: count,
+                perSecond: uptime.map { Double(count) / Double(max(1, $0)) }
+            )
         }
     }
 }

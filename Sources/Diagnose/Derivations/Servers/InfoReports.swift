@@ -2,17 +2,16 @@ import ClusterModel
 import Facts
 import GRDB
 
-/// INFO of nodes, read once for all typed views.
+/// Fills the typed views of INFO.
 struct InfoReports {
-    private let rows: InfoRows
+    private let replies: InfoReplies
     /// From Redis 8.4 on, `connected_slaves` includes the connections of a slot migration; the list of replicas does not.
     private let nodesCountingMigrations: Set<NodeName>
 
-    private static let wanted = Set(InfoView.tables.flatMap(\.columns).flatMap(\.fields))
+    private static let wanted = InfoView.tables.flatMap(\.columns).flatMap(\.fields)
 
-    init(_ db: Database) throws {
-        let names = Self.wanted.map { "'\($0)'" }.joined(separator: ", ")
-        rows = try InfoRows(db, where: "field IN (\(names)) OR field GLOB 'slave[0-9]*'")
+    init(_ db: Database, replies: InfoReplies) throws {
+        self.replies = replies
         let sql = """
             SELECT node FROM node
             WHERE flavour = 'redis' AND version_num >= 80400 AND cluster_enabled AND uptime_seconds IS NOT NULL
@@ -21,27 +20,19 @@ struct InfoReports {
     }
 
     func writeViews(to writer: borrowing FactWriter) throws {
-        for node in rows.nodes {
-            guard let fields = try fields(of: node) else { continue }
-            for table in InfoView.tables {
-                try writer.add(to: table, count: 1) { _ in InfoView.cells(of: table, node: node.text, fields: fields) }
+        let replies = replies.all.filter { reply in Self.wanted.contains { reply.info[$0] != nil } }
+        for table in InfoView.tables {
+            try writer.add(to: table, count: replies.count) { index in
+                let reply = replies[index]
+                return InfoView.cells(of: table, node: reply.node.text) { value(of: $0, in: reply) }
             }
         }
     }
 
-    /// If a field appears twice, the first counts, which is the server's own; nil if no view has any of the fields.
-    private func fields(of node: NodeName) throws -> [String: String]? {
-        var fields = [String: String](minimumCapacity: Self.wanted.count)
-        var replicas = 0
-        try rows.forEachEntry(of: node) { entry in
-            if Self.wanted.contains(entry.field) {
-                if fields[entry.field] == nil { fields[entry.field] = entry.value }
-            } else {
-                replicas += 1
-            }
+    private func value(of field: String, in reply: InfoReplies.Reply) -> String? {
+        guard field == "connected_slaves", nodesCountingMigrations.contains(reply.node) else {
+            return reply.info[field]
         }
-        guard !fields.isEmpty else { return nil }
-        if nodesCountingMigrations.contains(node) { fields["connected_slaves"] = String(replicas) }
-        return fields
+        return String(ReplicationInfo(reply.info)?.replicas.count ?? 0)
     }
 }

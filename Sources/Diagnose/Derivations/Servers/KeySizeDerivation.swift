@@ -1,15 +1,11 @@
 import ClusterModel
-package import Facts
-package import GRDB
+import Facts
 
 /// `db0_distrib_strings_sizes:1=1,4=2,1K=8` and `db0_distrib_hashes_items:2=1` in INFO keysizes (Redis 8.0 on).
-package enum KeySizeDerivation: Derivation {
-    package typealias Derived = KeySizeFact
-
-    package static func derive(from db: Database) throws -> [KeySizeFact] {
-        let sql = "SELECT node, field, value FROM info WHERE section = 'keysizes'"
-        return try db.rows(sql).flatMap {
-            facts($0["node"], field: $0["field"], value: $0["value"])
+enum KeySizeDerivation {
+    static func derive(from replies: InfoReplies) -> [KeySizeFact] {
+        replies.all.flatMap { reply in
+            reply.info.entries(in: "keysizes").flatMap { facts(reply.node, field: $0.field, value: $0.value) }
         }
     }
 

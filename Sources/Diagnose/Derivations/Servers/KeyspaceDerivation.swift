@@ -1,19 +1,20 @@
 import ClusterModel
-package import Facts
-package import GRDB
+import Facts
 
 /// `db0:keys=5,expires=0,avg_ttl=0` in INFO keyspace, one row for each database.
-package enum KeyspaceDerivation: Derivation {
-    package typealias Derived = KeyspaceFact
+enum KeyspaceDerivation {
+    static func derive(from replies: InfoReplies) -> [KeyspaceFact] {
+        replies.all.flatMap(databases)
+    }
 
-    package static func derive(from db: Database) throws -> [KeyspaceFact] {
-        let sql = "SELECT node, field, value FROM info WHERE section = 'keyspace' AND field LIKE 'db%'"
-        return try db.rows(sql).compactMap { row in
-            let field: String = row["field"]
-            let pairs = InfoPairs(row["value"])
-            guard let database = Int(field.dropFirst(2)), let keys = pairs.integer("keys") else { return nil }
+    private static func databases(in reply: InfoReplies.Reply) -> [KeyspaceFact] {
+        reply.info.entries(in: "keyspace").compactMap { entry in
+            let pairs = InfoPairs(entry.value)
+            guard entry.field.hasPrefix("db"), let database = Int(entry.field.dropFirst(2)),
+                let keys = pairs.integer("keys")
+            else { return nil }
             return KeyspaceFact(
-                node: row["node"],
+                node: reply.node,
                 database: database,
                 keys: keys,
                 expires: pairs.integer("expires"),

@@ -19,14 +19,14 @@ package enum OpenSlotDerivation: Derivation {
             LEFT JOIN slot_keys AS kt ON kt.node = p.node AND kt.slot = h.slot
             ORDER BY h.slot, h.node
             """
+        let rows = try db.rows(sql)
+        guard !rows.isEmpty else { return [] }
         let claims = try db.rows("SELECT subject, slots FROM node_view WHERE own AND slots <> ''")
             .map { (node: $0["subject"] as NodeName, slots: SlotText.set($0["slots"])) }
-        let rows = try db.rows(sql)
-        let views = rows.isEmpty ? nil : try Views(db)
+        let views = try Views(db)
         /// Whether the other side assigns the slot to this node.
         func isHandedOver(_ row: Row) -> Bool {
-            guard row.text("direction") == "importing", let peer = row.nodeName("peer"), let id = row.text("own_id"),
-                let views
+            guard row.text("direction") == "importing", let peer = row.nodeName("peer"), let id = row.text("own_id")
             else { return false }
             let disagreement = views.disagreements[id]?.first { $0.observer == peer }?.nodeView
             return SlotText.set((disagreement ?? views.consensus[id])?.slots ?? "").contains(row["slot"])

@@ -1,12 +1,10 @@
 import ClusterModel
-package import Facts
-package import GRDB
+import Facts
+import GRDB
 
 /// Slots that two masters claim for themselves, the loser by config epoch first.
-package enum SlotConflictDerivation: Derivation {
-    package static func derive(from db: Database) throws -> [SlotConflictFact] {
-        let views = try Views(db)
-        let claims = SlotClaims(views)
+enum SlotConflictDerivation {
+    static func derive(from db: Database, views: Views, claims: SlotClaims) throws -> [SlotConflictFact] {
         guard !claims.contested.isEmpty else { return [] }
         let keys = try SlotKeyCounts(db)
         let parties = claims.owners(of: claims.contested).filter { views.own[$0.claim.id] != nil }

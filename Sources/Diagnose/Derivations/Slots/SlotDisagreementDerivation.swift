@@ -1,21 +1,19 @@
 import ClusterModel
-package import Facts
-package import GRDB
+import Facts
 
 /// Nodes whose slot map differs from what the owners claim.
 ///
 /// Works on the differences alone: a cluster in which all maps agree costs one pass over its node views. Slots that two
 /// masters claim, or none, are other facts (slot_conflict, slot_disowned) and left out here.
-package enum SlotDisagreementDerivation: Derivation {
-    package static func derive(from db: Database) throws -> [SlotDisagreementFact] {
-        let views = try Views(db)
-        let claims = SlotClaims(views)
-        let given = assignedSlots(in: views)
+enum SlotDisagreementDerivation {
+    static func derive(from views: Views, claims: SlotClaims) -> [SlotDisagreementFact] {
+        lazy var given = assignedSlots(in: views)
         var found: [Difference: SlotSet] = [:]
         for (id, consensus) in views.consensus {
-            let consensusSlots = SlotText.set(consensus.slots)
             if let own = views.own[id], own.slots != consensus.slots {
-                let slots = consensusSlots.subtracting(SlotText.set(own.slots)).subtracting(claims.contested)
+                let slots = SlotText.set(consensus.slots).subtracting(SlotText.set(own.slots)).subtracting(
+                    claims.contested
+                )
                 record(
                     slots,
                     seen: consensus,

@@ -1,12 +1,10 @@
 import ClusterModel
-package import Facts
-package import GRDB
+import Facts
+import GRDB
 
 /// Slots that the others assign to a master which does not claim them, and that nobody else claims.
-package enum SlotDisownedDerivation: Derivation {
-    package static func derive(from db: Database) throws -> [SlotDisownedFact] {
-        let views = try Views(db)
-        let claims = SlotClaims(views)
+enum SlotDisownedDerivation {
+    static func derive(from db: Database, views: Views, claims: SlotClaims) throws -> [SlotDisownedFact] {
         let keys = try SlotKeyCounts(db)
         return views.own.keys.sorted().compactMap { id in
             guard let own = views.own[id], own.role == .master, let consensus = views.consensus[id],

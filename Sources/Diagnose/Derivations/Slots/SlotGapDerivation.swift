@@ -11,7 +11,7 @@ package enum SlotGapDerivation: Derivation {
     package static func derive(from db: Database) throws -> [SlotGapFact] {
         let sql = "SELECT DISTINCT slots FROM node_view WHERE slots <> '' AND (own OR is_consensus)"
         let owned = try db.strings(sql).reduce(SlotSet()) { $0.union(SlotText.set($1)) }
-        guard !owned.isEmpty else { return [] }
+        guard !owned.isEmpty, owned != .all else { return [] }
         let evidence = try Evidence(db)
         return SlotSet.all.subtracting(owned).ranges.flatMap { range in split(range, evidence: evidence) }
     }

@@ -1,9 +1,8 @@
 import ClusterModel
-package import Facts
-package import GRDB
+import Facts
 
 /// Detects patterns of events in the timeline, such as sync loops and repeated TILT mode.
-package enum SequenceDerivation: Derivation {
+enum SequenceDerivation {
     /// A link that stays up for this many seconds ends a sync loop.
     private static let stableLinkSeconds = 120
     /// A sync loop with no event for this many seconds has ended, for example because the replica was removed.
@@ -11,8 +10,7 @@ package enum SequenceDerivation: Derivation {
     /// The offset above which a replica must have received more than a few hours of pings.
     private static let usedOffset = 10_000
 
-    package static func derive(from db: Database) throws -> [SequenceFact] {
-        let timeline = try TimelineDerivation.derive(from: db)
+    static func derive(from timeline: [TimelineFact]) -> [SequenceFact] {
         let nodes = Dictionary(grouping: timeline, by: \.node).sorted { $0.key < $1.key }.map(\.value)
         return nodes.flatMap { syncLoops($0) + emptyCopies($0) + tilts($0) + unansweredPeers($0) } + sharedIDs(nodes)
     }
