@@ -10,12 +10,12 @@ sql: |
   SELECT i.node AS node, CAST(i.value AS INTEGER) AS evicted, c.value AS limit_value, r.difference AS now,
     IIF(c.value GLOB '*%', MIN(100, 2 * c.value) || '%', MAX(64, c.value / 524288) || 'mb') AS wanted_limit,
     IIF(q.node IS NULL, NULL, 'warning') AS severity
-  FROM info AS i
+  FROM config AS c
+  CROSS JOIN info AS i ON i.node = c.node AND i.field = 'evicted_clients'
   JOIN node AS n ON n.node = i.node
-  JOIN config AS c ON c.name = 'maxmemory-clients' AND c.node = i.node AND c.origin = 'live' AND c.value <> '0'
   LEFT JOIN rate AS r ON r.node = i.node AND r.name = 'evicted_clients'
   LEFT JOIN past_failure AS q ON (q.node, q.name) = (i.node, i.field)
-  WHERE i.field = 'evicted_clients'
+  WHERE c.name = 'maxmemory-clients' AND c.origin = 'live' AND c.value <> '0'
     -- Now, or more than one a minute since the start.
     AND (r.difference > 0 OR CAST(i.value AS INTEGER) * 60 > n.uptime_seconds)
 message: "{node:node} has disconnected {evicted:plural(client)} because total client memory exceeded maxmemory-clients"

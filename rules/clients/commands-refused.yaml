@@ -93,7 +93,7 @@ sql: |
         AND (h.ran IS NULL OR h.ran = f.ran) AND (h.role IS NULL OR h.role = n.role) ORDER BY h.rank LIMIT 1)
       ELSE IIF(n.command_count < (SELECT MAX(o.command_count) FROM node AS o), 'lacks_commands', 'err') END AS meaning
   FROM rate AS r
-  JOIN error_code AS k ON r.name = 'errorstat_' || k.error
+  CROSS JOIN error_code AS k ON r.name = 'errorstat_' || k.error
   JOIN error_stat AS e ON e.node = r.node AND e.error = k.error
   LEFT JOIN node AS n ON n.node = r.node
   LEFT JOIN failing AS f ON f.node = r.node AND f.command = (

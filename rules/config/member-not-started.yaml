@@ -4,7 +4,7 @@ applies: ">=3.0"
 key: [start_file, member]
 subjects: [member]
 sql: |
-  WITH started AS (
+  WITH started AS MATERIALIZED (
     SELECT f.node AS node, f.start_file AS start_file, s.id AS id, host_of(s.address) AS host
     FROM config_file AS f
     LEFT JOIN nodes_conf_member AS s ON s.node = f.node AND s.is_self = 1
@@ -13,7 +13,7 @@ sql: |
   SELECT m.address AS member, s.start_file AS start_file, MAX(m.slot_count) AS slots, m.file AS file, m.id AS id,
     COUNT(DISTINCT s.node) AS nodes, IIF(MAX(m.slot_count) = 0, 'no_slots', NULL) AS "case"
   FROM started AS s
-  JOIN nodes_conf_member AS m ON m.node = s.node AND host_of(m.address) = s.host
+  CROSS JOIN nodes_conf_member AS m ON m.node = s.node AND host_of(m.address) = s.host
   WHERE NOT EXISTS (SELECT 1 FROM started AS o WHERE o.id = m.id OR port_of(o.node) = port_of(m.address))
   GROUP BY s.start_file, m.address
   -- A script for a single node says nothing about the others.

@@ -12,6 +12,9 @@ sql: |
   LEFT JOIN log_event AS y ON y.node = e.node AND y.kind = 'ready'
   LEFT JOIN node AS n ON n.node = e.node
   LEFT JOIN maintenance AS p ON p.node = e.node
+  LEFT JOIN log_event AS c ON c.node = e.node AND c.kind IN ('crash', 'last-word') AND c.recent_count > 0
+  -- Servers that share a log count each other's starts.
+  LEFT JOIN log_event AS o ON o.file = e.file AND o.first_at = e.first_at AND o.node <> e.node
   WHERE e.kind = 'started' AND e.recent_count - COALESCE(p.recent_restarts, 0) >= 4
     AND (
       -- A server that exits by itself neither gets ready nor is told to stop.
@@ -20,11 +23,7 @@ sql: |
       OR e.age_seconds < 3600 AND n.state = 'answered'
         AND (e.recent_count - COALESCE(s.recent_count, 0) >= 4 OR e.recent_count >= 8)
     )
-    AND NOT EXISTS (
-      SELECT 1 FROM log_event AS c WHERE c.node = e.node AND c.kind IN ('crash', 'last-word') AND c.recent_count > 0
-    )
-    -- Servers that share a log count each other's starts.
-    AND NOT EXISTS (SELECT 1 FROM log_event AS o WHERE o.file = e.file AND o.first_at = e.first_at AND o.node <> e.node)
+    AND c.node IS NULL AND o.node IS NULL
   GROUP BY e.node
 message: >-
   {node:node} was repeatedly {how} and restarted ({times} starts in ten minutes), probably by a health check or

@@ -148,7 +148,7 @@ cases:
         IIF(c.result IN ('timed_out', 'unreachable'), 'warning', NULL) AS severity,
         IIF(c.result IN ('timed_out', 'unreachable'), 'none', NULL) AS client_effect
       FROM address_claim AS c
-      JOIN config AS a ON a.node = c.node AND a.origin = 'live' AND a.name LIKE 'cluster-announce-client-%'
+      JOIN config AS a ON a.node = c.node AND a.origin = 'live' AND a.name GLOB 'cluster-announce-client-*'
         AND a.value NOT IN ('', '0')
       WHERE c.address <> c.node
         AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))

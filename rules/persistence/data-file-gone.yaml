@@ -14,7 +14,7 @@ sql: |
   JOIN config AS c ON c.name = 'appendonly' AND c.node = f.node AND c.origin = 'live' AND c.value = 'yes'
   WHERE f.state = 'missing' AND f.kind = CASE WHEN n.version_num >= 70000 THEN 'aof-manifest' ELSE 'aof' END
     -- After CONFIG SET appendonly yes, the file appears only when the first rewrite ends.
-    AND NOT EXISTS (SELECT 1 FROM info AS i WHERE i.node = f.node AND i.value = '1'
+    AND f.node NOT IN (SELECT i.node FROM info AS i WHERE i.value = '1'
       AND i.field IN ('aof_rewrite_in_progress', 'aof_rewrite_scheduled'))
 message: "{node:node} writes to an append-only file that no longer exists: {path} was deleted while open"
 impact: >-

@@ -8,9 +8,9 @@ sql: |
     IIF(c.value = 'yes', m.tls_port, m.plain_port) AS right_port, IIF(l.status = 'up', 'warning', NULL) AS severity,
     IIF(m.cluster_enabled = 0, 'standalone', NULL) AS "case"
   FROM replica_link AS l
-  JOIN replication AS r ON r.node = l.node
-  JOIN config AS c ON c.node = l.node AND c.origin = 'live' AND c.name = 'tls-replication'
-  JOIN node AS m ON m.node = l.master AND r.master_port = IIF(c.value = 'yes', m.plain_port, m.tls_port)
+  CROSS JOIN replication AS r ON r.node = l.node
+  CROSS JOIN config AS c ON c.node = l.node AND c.origin = 'live' AND c.name = 'tls-replication'
+  CROSS JOIN node AS m ON m.node = l.master AND r.master_port = IIF(c.value = 'yes', m.plain_port, m.tls_port)
   WHERE right_port IS NOT NULL
 message: >-
   {replica:node} connects to port {port} of its master, but must use port {right_port} because tls-replication is set to

@@ -10,7 +10,7 @@ sql: |
     COALESCE(m.address, m.id) AS master, r.shard_id AS replica_shard, m.shard_id AS master_shard,
     n.uptime_seconds AS uptime_seconds
   FROM nodes_conf_member AS r
-  JOIN nodes_conf_member AS m ON m.node = r.node AND m.file = r.file AND m.id = r.master_id
+  CROSS JOIN nodes_conf_member AS m ON m.node = r.node AND m.file = r.file AND m.id = r.master_id
   LEFT JOIN node AS n ON n.node = r.node
   LEFT JOIN (SELECT f.node AS node, MAX(f.server_version) AS server_version FROM data_file AS f GROUP BY f.node) AS d
     ON d.node = r.node
@@ -22,7 +22,8 @@ sql: |
       OR d.server_version GLOB '[Rr]edis 8*'
     ), 0)
     AND NOT COALESCE(n.state = 'answered' AND n.version_num IS NULL, 0)
-    AND r.shard_id <> m.shard_id
+    -- Unlike <>, these conditions skip the lines without a shard ID before the join.
+    AND r.shard_id IS NOT NULL AND m.shard_id IS NOT NULL AND r.shard_id IS NOT m.shard_id
 message: "{file} lists different shard IDs for the replica {replica:node} and its master {master:node}"
 impact: "Before Redis 7.4.3 and Valkey 8.1.3, a restart of {node:node} may fail with \"Unrecoverable error: corrupted
   cluster config file\"."
