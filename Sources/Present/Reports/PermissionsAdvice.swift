@@ -21,7 +21,8 @@ package enum PermissionsAdvice {
 
     /// Nil if no node refused anything for lack of permission.
     static func line(_ diagnosis: Diagnosis) -> String? {
-        let refused = diagnosis.collection.filter { $0.detail?.contains("NOPERM") == true }
+        let denials = Set(diagnosis.collection.compactMap(\.detail)).filter { $0.contains("NOPERM") }
+        let refused = diagnosis.collection.filter { $0.detail.map(denials.contains) == true }
         guard !refused.isEmpty else { return nil }
         let extra = Set(refused.compactMap(permission)).sorted()
         return ([line(version: diagnosis.cluster.version)] + extra).joined(separator: " ")

@@ -1,6 +1,7 @@
 package import Diagnosis
 package import Facts
 package import Localization
+package import Nodes
 import Platform
 import RuleFormat
 package import Rules
@@ -21,6 +22,8 @@ package struct Report: Sendable {
     package var snapshot: String?
     /// The facts, for the formats with diagrams.
     package var facts: FactStore?
+    /// The replies behind `facts`, if they are at hand; they only make the node table faster.
+    package var samples: [NodeSample] = []
     /// The traffic summary, if captures were examined.
     package var capture: CaptureOverview?
     /// Shell-quoted arguments that make `rcdoctor fix` examine the same targets.
@@ -46,7 +49,9 @@ package struct Report: Sendable {
     /// The node table; nil without facts, or with a warning if they can't be read.
     package func nodeTable() -> NodeTable? {
         guard let facts else { return nil }
-        return withWarningOnFailure("the nodes can't be listed") { try NodeTable(facts, labels: labels) }
+        return withWarningOnFailure("the nodes can't be listed") {
+            try NodeTable(facts, samples: samples, labels: labels)
+        }
     }
 
     /// The command that plans a repair of these targets, wherever it is run.

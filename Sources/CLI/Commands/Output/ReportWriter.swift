@@ -3,6 +3,7 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Foundation
+import Nodes
 import Platform
 import Reports
 import RuleFormat
@@ -25,6 +26,7 @@ struct ReportWriter {
     /// - Parameter anonymize: whether written files use pseudonyms; the terminal always shows the real names.
     func write(_ examination: Examination, with book: RuleBook, anonymize: Bool = false) async throws {
         var report = try Report(examination)
+        report.samples = examination.sample.nodes
         report.nextStep = nextStep ?? report.nextStep
         report.recentProblems = PastProblem.recent(for: examination, in: flags.languageFlags.language)
         report.mentionsWhy =
