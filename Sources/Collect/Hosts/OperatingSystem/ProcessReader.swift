@@ -2,15 +2,18 @@ import ClusterModel
 import Facts
 import Foundation
 import Platform
+import Synchronization
 
 /// What the kernel knows about one server process.
-struct ProcessReader {
+final class ProcessReader: Sendable {
     private let files: FileTree
     private let users: UserTable
     /// Whether any process has transparent huge pages.
     private let hasHugePages: Bool
     /// The host's uptime, in seconds.
     private let uptime: Double?
+    /// By the text of `/proc/PID/cgroup`, because servers often share their groups.
+    private let groups = Mutex<[String: ControlGroup]>([:])
 
     init(files: FileTree) {
         self.files = files
@@ -24,7 +27,7 @@ struct ProcessReader {
         let directory = "/proc/\(pid)"
         let limits = (files.text(directory + "/limits") ?? "").utf8.split(separator: UInt8(ascii: "\n"))
         let open = limit("Max open files", in: limits)
-        let group = ControlGroup(files: files, pid: pid)
+        let group = controlGroup(of: pid)
         let stat = stat(directory)
         return HostProcessFact(
             node: node,
@@ -57,6 +60,14 @@ struct ProcessReader {
             waitsIn: files.line(directory + "/wchan"),
             cpus: cpus(directory)
         )
+    }
+
+    private func controlGroup(of pid: Int) -> ControlGroup {
+        let membership = files.text("/proc/\(pid)/cgroup") ?? ""
+        if let known = groups.withLock({ $0[membership] }) { return known }
+        let group = ControlGroup(files: files, membership: membership)
+        groups.withLock { $0[membership] = group }
+        return group
     }
 
     /// The percentage of periods in which the group's long-running processes used up its CPU quota.
@@ -142,8 +153,8 @@ private struct ControlGroup {
     var cpuSeconds: Double?
     var isFrozen: Bool?
 
-    init(files: FileTree, pid: Int) {
-        for line in (files.text("/proc/\(pid)/cgroup") ?? "").split(separator: "\n") {
+    init(files: FileTree, membership: String) {
+        for line in membership.split(separator: "\n") {
             let parts = line.split(separator: ":", maxSplits: 2, omittingEmptySubsequences: false)
             guard parts.count == 3 else { continue }
             if parts[1].isEmpty {

@@ -4,20 +4,19 @@
 enum LogText {
     static let limit = 200
 
-    /// Markers that start the omitted text, each with one of its bytes for a quick check.
+    /// Markers that start the omitted text.
     private static let endings = [
-        (UInt8(ascii: ","), ", with args beginning"), (UInt8(ascii: "("), " (user request from"),
-        (UInt8(ascii: ">"), " >>> "), (UInt8(ascii: "Y"), " You can try killing"),
-        (UInt8(ascii: "Q"), " Query buffer"), (UInt8(ascii: "("), " (qbuf initial bytes"),
+        ", with args beginning", " (user request from", " >>> ", " You can try killing", " Query buffer",
+        " (qbuf initial bytes",
     ]
 
     static func sanitized(_ message: String, kind: LogEventKind) -> String {
         guard !kind.hidesDetail else { return "(\(kind.meaning))" }
         var text = message[...]
         // `ERR unknown command 'AUTH', with args beginning with: 'the password'`
-        for (sign, end) in endings {
-            // Looking for one byte costs next to nothing, and few lines have any of them.
-            guard text.utf8.contains(sign), let cut = text.firstRange(of: end) else { continue }
+        for end in endings {
+            // The bytewise search is much faster, and few lines have any marker.
+            guard message.containsBytes(of: end), let cut = text.firstRange(of: end) else { continue }
             text = text[..<cut.lowerBound]
         }
         // The failed assertion is server source code, and a refusal has only known words.
@@ -70,16 +69,23 @@ enum LogText {
 
     /// Removes quoted text, unless it is a directive, a command, a server error, or the name of a file or a host.
     private static func unquoted(_ text: Substring) -> String {
-        guard text.utf8.contains(where: "'\"`".utf8.contains) else { return String(text) }
+        guard text.utf8.contains(where: isQuotationMark) else { return String(text) }
         var shown = ""
         var rest = text
         while shown.utf8.count < 4 * limit, let sign = rest.popFirst() {
             // The apostrophe in "can't" does not open a quotation.
-            let opens = "\"`".contains(sign) || sign == "'" && shown.last?.isLetter != true
+            let opens = sign == "\"" || sign == "`" || sign == "'" && shown.last?.isLetter != true
             let isName = opens && ["file ", "hostname ", "chdir to "].contains(where: shown.hasSuffix)
             let isReply = opens && ["error to its master: ", "error to its primary: "].contains(where: shown.hasSuffix)
             shown.append(sign)
-            guard opens else { continue }
+            guard opens else {
+                // Copy plain text at once, except for its last byte, which a combining mark may follow.
+                let plain = rest.utf8.prefix(max(0, 4 * limit - shown.utf8.count))
+                    .prefix { isPrintable($0) && !isQuotationMark($0) }.dropLast()
+                shown += rest[..<plain.endIndex]
+                rest = rest[plain.endIndex...]
+                continue
+            }
             let inner = rest.prefix { $0 != sign }
             let isError =
                 isReply && inner.allSatisfy { $0.isLetter || $0 == " " }
@@ -98,8 +104,15 @@ enum LogText {
         return shown
     }
 
+    private static func isQuotationMark(_ byte: UInt8) -> Bool {
+        byte == UInt8(ascii: "'") || byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "`")
+    }
+
+    private static func isPrintable(_ byte: UInt8) -> Bool { (0x20..<0x7F).contains(byte) }
+
     private static func clean(_ text: String) -> String {
-        if text.utf8.count <= limit, text.utf8.allSatisfy({ (0x20..<0x7F).contains($0) }) { return text }
+        let start = text.utf8.prefix(limit + 1)
+        if start.allSatisfy(isPrintable) { return start.count <= limit ? text : start.prefix(limit - 1).text + "…" }
         let short = text.count > limit ? text.prefix(limit - 1) + "…" : text[...]
         return String(short.map { $0.unicodeScalars.allSatisfy { $0.value >= 0x20 && $0.value != 0x7F } ? $0 : "." })
     }

@@ -66,7 +66,7 @@ package struct Endpoint: Sendable, Hashable {
     /// `block-` with the number of its pasted config. Snapshots of 1.2.0 have the bare name of the log.
     package static func isPlaceholder(_ host: some StringProtocol) -> Bool {
         // The first test spares most hosts the slow regular expression.
-        ["unnamed-", "node-", "server-of-", "block-", ".log", ".txt"].contains(where: String(host).contains)
+        ["unnamed-", "node-", "server-of-", "block-", ".log", ".txt"].contains(where: String(host).containsBytes)
             && String(host).contains(/^unnamed-|^server-of-|^block-\d+$|^node-[0-9a-f]{8}$|\.(log|txt)(-\d+)?$/)
     }
 
