@@ -90,8 +90,9 @@ extension Array: Archivable where Element: Archivable {
     package static var blank: Self { [] }
     package mutating func transfer(with archive: inout RuleArchive) {
         let count = archive.transfer(count)
-        if archive.isReading { self = Array(repeating: .blank, count: count) }
-        for index in indices { self[index].transfer(with: &archive) }
+        if archive.isReading { self = count == 0 ? [] : Array(repeating: .blank, count: count) }
+        // Unlike `indices`, a range needs no lookup of generic metadata.
+        for index in 0..<count { self[index].transfer(with: &archive) }
     }
 }
 
