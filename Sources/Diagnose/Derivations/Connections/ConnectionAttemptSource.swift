@@ -276,6 +276,7 @@ extension ConnectionAttemptSource {
                         WHEN 'LOADING' THEN 'loading' END AS result,
                     e.node || ' INFO errorstats' AS source, 'errorstat_' || e.error || ':count=' || e.count AS text
                 FROM error_stat AS e LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_' || e.error
+                WHERE result IS NOT NULL
                 """
         ),
     ]

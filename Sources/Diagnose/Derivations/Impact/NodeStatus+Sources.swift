@@ -69,7 +69,7 @@ extension NodeStatus {
         // A slot that its only owner has dropped is unassigned, whatever the other nodes still report.
         let gaps = try String.fetchAll(db, sql: "SELECT slots FROM slot_gap WHERE slots IS NOT NULL")
             .reduce(SlotSet()) { $0.union(SlotSet(text: $1) ?? SlotSet()) }
-        return try Row.fetchAll(db, sql: sql).map { row in
+        let nodes = try db.cursor(sql).map { row in
             // The examples of `explain` come from the tests of rules, whose rows may omit any column.
             var node = NodeStatus(address: row["address"] ?? "")
             node.role = row.role
@@ -93,6 +93,7 @@ extension NodeStatus {
             )
             return node
         }
+        return try Array(nodes)
     }
 
     /// The commands per second of applications, by address.

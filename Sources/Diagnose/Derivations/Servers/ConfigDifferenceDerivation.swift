@@ -20,8 +20,10 @@ package enum ConfigDifferenceDerivation: Derivation {
         ).compactMap(Subject.init)
         guard !nodes.isEmpty else { return [] }
         let settings = try settings(of: nodes, in: db)
-        return try nodes.enumerated().flatMap {
-            try (differences($1, settings: settings[$0]) + secrets($1, in: db)).filter($1.isFromFile)
+        let passwords = Dictionary(grouping: try db.rows(changedPasswords)) { $0["node"] as NodeName }
+        return zip(nodes, settings).flatMap { subject, settings in
+            (differences(subject, settings: settings) + secrets(subject, among: passwords[subject.node] ?? []))
+                .filter(subject.isFromFile)
         }
     }
 
@@ -82,7 +84,13 @@ package enum ConfigDifferenceDerivation: Derivation {
         let places = Dictionary(grouping: subjects.indices) { subjects[$0].node }
         var node: NodeName?
         var own: [Int] = []
-        let sql = "SELECT node, origin, name, value, file, line FROM config ORDER BY rowid"
+        // Only a setting with a line in a file, or with a known default, can be compared.
+        let defaults = SettingDefaults.names.map { "'\($0)'" }.joined(separator: ", ")
+        let sql = """
+            SELECT node, origin, name, value, file, line FROM config NOT INDEXED
+            WHERE name IN (\(defaults)) OR name IN (SELECT name FROM config WHERE origin <> 'live')
+            ORDER BY rowid
+            """
         let rows = try db.cursor(sql)
         while let row = try rows.next() {
             // Usually the same node as in the previous row.
@@ -128,21 +136,21 @@ package enum ConfigDifferenceDerivation: Derivation {
         }.sorted { ($0.name, $0.running ?? "") < ($1.name, $1.running ?? "") }
     }
 
-    private static func secrets(_ subject: Subject, in db: Database) throws -> [ConfigDifferenceFact] {
-        let sql = """
-            SELECT a.name, f.file, f.line
-            FROM secret AS a JOIN secret AS f ON f.node = a.node AND f.name = a.name AND f.origin = ?
-            WHERE a.node = ? AND a.origin IS NULL AND a.name IN ('requirepass', 'masterauth', 'tls-key-file-pass')
-                AND (a.is_set <> f.is_set OR a.value_no <> f.value_no)
-                -- With an aclfile the password of the default user stands there.
-                AND NOT (a.name = 'requirepass' AND EXISTS (
-                    SELECT 1 FROM config AS c
-                    WHERE c.node = a.node AND c.name = 'aclfile' AND c.value <> ''
-                ))
-            ORDER BY a.name
-            """
-        let passwords = try db.cachedStatement(sql: sql)
-        return try Row.fetchAll(passwords, arguments: [subject.origin, subject.node]).map { row in
+    private static let changedPasswords = """
+        SELECT a.node, a.name, f.origin, f.file, f.line
+        FROM secret AS a JOIN secret AS f ON f.node = a.node AND f.name = a.name AND f.origin IS NOT NULL
+        WHERE a.origin IS NULL AND a.name IN ('requirepass', 'masterauth', 'tls-key-file-pass')
+            AND (a.is_set <> f.is_set OR a.value_no <> f.value_no)
+            -- With an aclfile the password of the default user stands there.
+            AND NOT (a.name = 'requirepass' AND EXISTS (
+                SELECT 1 FROM config AS c
+                WHERE c.node = a.node AND c.name = 'aclfile' AND c.value <> ''
+            ))
+        ORDER BY a.name
+        """
+
+    private static func secrets(_ subject: Subject, among passwords: [Row]) -> [ConfigDifferenceFact] {
+        passwords.filter { $0.text("origin") == subject.origin }.map { row in
             ConfigDifferenceFact(
                 node: subject.node,
                 name: row["name"],
