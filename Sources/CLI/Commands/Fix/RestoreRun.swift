@@ -60,7 +60,9 @@ struct RestoreRun {
             )
         }
         guard named.isEmpty else { return try await examining.rescan(named) }
-        if let origin = try await BackupRestore.origin(of: file, scan: examining.rescan) { return origin }
+        if let origin = try await BackupRestore.origin(of: file, scan: { try await examining.rescan($0) }) {
+            return origin
+        }
         let command = access.commandLine.command("fix", arguments: ["HOST:PORT", "--restore", ShellWord.quoted(path)])
         throw CommandError(
             .usage,

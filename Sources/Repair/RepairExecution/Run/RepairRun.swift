@@ -1,5 +1,5 @@
 import Diagnosis
-import Examination
+package import Examination
 import Facts
 import Nodes
 import Platform
