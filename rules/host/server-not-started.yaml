@@ -68,6 +68,12 @@ tests:
       stopped_server: [{ node: "h:9001", machine: m, log_file: /l, silent_seconds: 900, unit: redis.service }]
       host: [{ machine: m, uptime_seconds: 600 }]
     expect: [{ node: "h:9001", seconds: 600, what: booted, disabled_unit: redis.service }]
+  - name: the other nodes have long missed the server
+    given:
+      stopped_server: [{ node: "h:1", machine: m, log_file: /l, silent_seconds: 900 }]
+      host: [{ machine: m, uptime_seconds: 600 }]
+      absent_member: [{ node: "h:0", lasting: 0 }, { node: "h:1", lasting: 1 }]
+    expect: [{ node: "h:1", lasting: 1 }]
   - name: shut down
     given:
       stopped_server: [{ node: "h:9001", machine: m, log_file: /l, silent_seconds: 50, config_file: /c }]

@@ -133,6 +133,17 @@ tests:
       member: [{ id: ee, node: "h:9005", observers: 5 }]
       node: [{ node: "h:9005", host: h, port: 9005, state: answered }]
     expect: [{ observer: "h:9001", node: "h:9005", bus_port: 19005, how: no_connection }]
+  - name: an old ping proves nothing about a node that has restarted since
+    given:
+      broken_connection:
+        - { origin: "h:1", target: "h:2", purpose: bus, layer: data }
+        - { origin: "h:1", target: "h:3", purpose: bus, layer: data }
+      bus_silence:
+        - { observer: "h:1", node: "h:2", ping_age_ms: 60000, lasting: 1 }
+        - { observer: "h:1", node: "h:3", ping_age_ms: 60000, lasting: 1 }
+      member: [{ node: "h:2", observers: 5 }, { node: "h:3", observers: 5 }]
+      node: [{ node: "h:2", state: answered, uptime_seconds: 900 }, { node: "h:3", state: answered, uptime_seconds: 0 }]
+    expect: [{ node: "h:2", lasting: 1 }, { node: "h:3", lasting: 0 }]
   - name: large packets are lost
     given:
       broken_connection:

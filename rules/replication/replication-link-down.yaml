@@ -159,6 +159,24 @@ tests:
         - { origin: "h:9004", target: "h:9001", purpose: replication, layer: tls, result: tls, text: x }
         - { origin: "h:9005", target: "h:9001", purpose: replication, layer: tls, result: tls, text: x }
     expect: [{ replica: "h:9004", case: predicted }, { replica: "h:9005", case: null }]
+  - name: a link has long been down unless the replica is new or the master has just restarted
+    given:
+      broken_connection:
+        - { origin: "r:1", target: "m:1", purpose: replication, layer: data, result: down, since_seconds: 60 }
+        - { origin: "r:2", target: "m:1", purpose: replication, layer: data, result: down, since_seconds: 59 }
+        - { origin: "r:3", target: "m:1", purpose: replication, layer: data, result: down, since_seconds: 60 }
+        - { origin: "r:4", target: "m:2", purpose: replication, layer: data, result: down, since_seconds: 60 }
+      replica_link:
+        - { node: "r:1", never_connected: 0 }
+        - { node: "r:2", never_connected: 0 }
+        - { node: "r:3", never_connected: 1 }
+        - { node: "r:4", never_connected: 0 }
+      node: [{ node: "m:1", uptime_seconds: 900 }, { node: "m:2", uptime_seconds: 1 }]
+    expect:
+      - { replica: "r:1", lasting: 1 }
+      - { replica: "r:2", lasting: 0 }
+      - { replica: "r:3", lasting: 0 }
+      - { replica: "r:4", lasting: 0 }
   - name: for a minute already
     given:
       broken_connection:

@@ -180,7 +180,7 @@ tests:
       authentication:
         - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: running,
             name: main, result: unknown, failing: 1 }
-    expect: [{ server: "h:1", role: master, sentinels: 1, teach: "h:1", replica: null, case: null }]
+    expect: [{ server: "h:1", role: master, sentinels: 1, teach: "h:1", replica: null, case: null, lasting: 0 }]
   - name: a replica with another password
     given:
       node: *servers

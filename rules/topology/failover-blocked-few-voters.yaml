@@ -45,6 +45,11 @@ tests:
     given:
       shard: [{ master: "h:9001", slots: "0-16383", slot_count: 16384, live_replicas: 1, master_alive: 0 }]
     expect: [{ master: "h:9001", owners: 1 }]
+  - name: the master has long been down
+    given:
+      shard: [{ master: "h:1", slot_count: 16384, live_replicas: 1, master_alive: 0 }]
+      absent_member: [{ node: "h:0", lasting: 0 }, { node: "h:1", lasting: 1 }]
+    expect: [{ master: "h:1", lasting: 1 }]
   - name: three owners, the election will come
     given:
       shard:

@@ -102,6 +102,14 @@ tests:
         - { master: "h:9002", master_id: bb, slots: "5461-16383", slot_count: 10923, replicas: 1, live_replicas: 1,
             master_alive: 1 }
     expect: [{ master: "h:9001", slots: "0-5460", slot_count: 5461, replicas: 1, members: "h:9001" }]
+  - name: the failure has lasted only if all members have long been down
+    given:
+      shard:
+        - { master: "h:1", master_id: a, slot_count: 1, live_replicas: 0, master_alive: 0 }
+        - { master: "h:2", master_id: b, slot_count: 1, live_replicas: 0, master_alive: 0 }
+      member: [{ id: a }, { id: b }, { id: c, master_id: b }]
+      absent_member: [{ id: a, lasting: 1 }, { id: b, lasting: 1 }, { id: c, lasting: 0 }]
+    expect: [{ master: "h:1", lasting: 1 }, { master: "h:2", lasting: 0 }]
   - name: both were on the host that is down
     given:
       shard:
