@@ -151,6 +151,7 @@ try-deb: dist ## the package on a bare Debian 12 and Ubuntu 24.04; needs root
 
 bench: ## benchmark a release build against redis-cli, tcpdump and tshark
 	Benchmarks/scan-six-nodes
+	Benchmarks/scan-faulty-nodes
 	Benchmarks/scan-hundred-nodes
 	Benchmarks/scan-thousand-nodes
 	Benchmarks/list-nodes
