@@ -61,7 +61,7 @@ extension NodeSample {
     /// record of such commands.
     private static let commandsThatStrandKeys: Set = [
         "cluster|setslot", "cluster|delslots", "cluster|delslotsrange", "cluster|flushslots", "cluster|reset",
-        "debug", "module|load", "module|loadex", "module|unload", "config|resetstat",
+        "cluster|forget", "debug", "module|load", "module|loadex", "module|unload", "config|resetstat",
     ]
 
     /// Whether all keys are in one hash table; Redis 7.4 and Valkey 8.0 have one for each slot, and scan slot by slot.
@@ -71,13 +71,17 @@ extension NodeSample {
 
     /// Whether anything since the server's start could have left keys outside its slots.
     ///
-    /// A master that loads such keys from a file marks their slots as importing, until CLUSTER SETSLOT ends that state.
+    /// A master that loads such keys from a file marks their slots as importing, until CLUSTER SETSLOT ends that state,
+    /// or until their owner is forgotten. Since 7.2, CLUSTER FORGET spreads through the bus, which leaves no count.
     /// A replica accepts any key, and so does a module. Before 7.0, INFO shows neither subcommands nor received bytes.
     fileprivate var mayHaveReceivedForeignKeys: Bool {
         guard let info, let details, !details.commandStats.isEmpty else { return true }
         let wasReplica =
             info.integer("total_net_repl_input_bytes") != 0 || details.calls(of: ["cluster|failover"]) > 0
             || hasFormerReplicationID
+        let mayHaveLoadedKeys = info.integer("rdb_last_load_keys_loaded") != 0 || info.isPositive("aof_enabled")
+        let forgetsThroughBus = ServerVersion(info: info).map { $0.number >= 70_200 } ?? true
+        if mayHaveLoadedKeys, forgetsThroughBus { return true }
         return wasReplica || !details.modules.isEmpty || details.refusals[.moduleList] != nil
             || details.calls(of: Self.commandsThatStrandKeys) > 0
     }
