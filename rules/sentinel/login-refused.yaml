@@ -20,7 +20,9 @@ sql: |
         OR a.result = 'unknown' AND a.failing = 1)
   )
   SELECT s.server AS server, s.name AS name, s.master AS master, s.role AS role, s.user AS user, s.result AS result,
-    COUNT(DISTINCT s.node) AS sentinels, MIN(s.node) AS node, TOTAL(s.result = 'unknown') = 0 AS lasting,
+    COUNT(DISTINCT s.node) AS sentinels, MIN(s.node) AS node,
+    -- During a password change, the open connections of the Sentinels keep working.
+    MAX(s.failing AND s.result <> 'unknown') AS lasting,
     REPLACE(GROUP_CONCAT(DISTINCT s.node), ',', ' ') AS nodes, NULLIF(s.user, 'default') AS own_user,
     IIF(s.is_reference AND s.result NOT IN ('unknown_user', 'user_off'), s.server, NULL) AS teach,
     IIF(s.role = 'replica', s.server, NULL) AS replica, IIF(s.failing, s.node, NULL) AS observer,

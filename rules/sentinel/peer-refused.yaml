@@ -7,7 +7,7 @@ confirm: 2s
 sql: |
   SELECT p.peer AS node, m.name AS name, m.master AS master, COUNT(DISTINCT p.node) AS observers,
     MIN(IIF(p.down, p.node, NULL)) AS observer, a.user AS user,
-    TOTAL(a.result IN ('no_password', 'wrong_password', 'unknown_user', 'user_off')) > 0 AS lasting,
+    MAX(p.down AND a.result IN ('no_password', 'wrong_password', 'unknown_user', 'user_off')) AS lasting,
     CASE WHEN a.target IS NULL THEN 'blocked' WHEN a.result IN ('unknown_user', 'user_off') THEN 'user'
       ELSE 'password' END AS why,
     IIF(a.target IS NULL, n.port, NULL) AS blocked, IIF(TOTAL(p.down) = 0, 'predicted', NULL) AS "case",
