@@ -42,6 +42,13 @@ import Testing
         #expect(totals(Self.handshakes + "errorstat_OOM:count=10", hasDisconnectedReplica: true) != nil)
     }
 
+    @Test("attempts between the two replies do not hide the errors of applications")
+    func laterCommandStatistics() {
+        let text = Self.handshakes.replacing("count=800", with: "count=700")
+        let application = "errorstat_OOM:count=10\ncmdstat_set:calls=0,rejected_calls=10"
+        #expect(totals(text + application, hasDisconnectedReplica: true) != nil)
+    }
+
     @Test(
         "any new error, eviction, burst of connections, restart or reset requires a new measurement",
         arguments: [

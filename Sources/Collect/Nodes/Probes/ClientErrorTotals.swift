@@ -38,7 +38,9 @@ package struct ClientErrorTotals: Sendable, Codable {
         let hasManyConnections = accepted >= 100_000 || accepted >= 100 && accepted.times(10) > commands
 
         runID = info["run_id"]
-        errors = Self.sum(of: errorCounts).minus(Self.sum(of: explained))
+        // The command statistics are read later, so they include attempts that the error counts lack.
+        let failedCommands = hasDisconnectedReplica ? Self.sum(of: Array(failures.values)) : 0
+        errors = max(Self.sum(of: errorCounts), failedCommands).minus(Self.sum(of: explained))
         evictions = Self.sum(of: evictionFields.compactMap { info.integer($0) })
         connections = hasManyConnections ? accepted : nil
         guard errors >= 10 || evictions > 0 || hasManyConnections else { return nil }
