@@ -228,7 +228,8 @@ package struct Sources: Sendable {
                 due = access.clock.now + (rechecks.map(\.finding.rule.confirmationDelay).max() ?? .zero)
             }
             let names = Set(rechecks.map(\.finding.rule.id)).sorted().joined(separator: ", ")
-            note("checking again in \(Int(max(.zero, due - access.clock.now).milliseconds)) ms: \(names)")
+            let seconds = Int(((due - access.clock.now) / .seconds(1)).rounded())
+            note(seconds > 0 ? "checking again in \(seconds) s: \(names)" : "checking again: \(names)")
             await access.clock.wait(until: due)
             // An interrupted recheck has less data than the first pass.
             if Task.isCancelled { return nil }
