@@ -46,7 +46,8 @@ import Testing
             ])
             defer { watch.process.signal(SIGKILL) }
             let scans = Task { while !Task.isCancelled { _ = try await cluster.scan() } }
-            let answer = try await cluster.doctor("why", "slow", cluster.names[0], "--for", "10s").output
+            // On a busy host, stalls are confirmed as the cause, and only -v then shows the rates.
+            let answer = try await cluster.doctor("why", "slow", cluster.names[0], "--for", "10s", "-v").output
             let metrics = LoopbackHTTP.get("/metrics", port: port)?.body ?? ""
             scans.cancel()
             _ = await scans.result
