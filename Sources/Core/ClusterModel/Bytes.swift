@@ -3,6 +3,9 @@ import Glibc
 /// A piece of a text as UTF-8; parsers split by bytes, because a `Character` would treat CR LF as one unit.
 typealias Bytes = Substring.UTF8View
 
+/// Like ``Bytes``, but without reference counting; it points into a text and must not outlive that text.
+typealias RawBytes = Slice<UnsafeBufferPointer<UInt8>>
+
 extension String {
     /// Calls the body for each line with its number from 1; lines end with LF or CR LF, empty ones are left out.
     func forEachLine(_ body: (Int, Bytes) -> Void) {
@@ -25,6 +28,15 @@ extension String {
                 start = end + 1
                 number += 1
             }
+        }
+    }
+
+    /// A fast bytewise substring test.
+    package func containsBytes(of part: String) -> Bool {
+        var text = self
+        var part = part
+        return text.withUTF8 { whole in
+            part.withUTF8 { $0.isEmpty || whole.firstOffset(of: $0, in: whole.indices) != nil }
         }
     }
 
@@ -71,9 +83,12 @@ extension [UInt8] {
     }
 }
 
-extension Slice<UnsafeBufferPointer<UInt8>> {
+extension RawBytes {
     /// Copies the slice into a string.
     var text: String { String(decoding: UnsafeBufferPointer(rebasing: self), as: UTF8.self) }
+
+    /// The bytes as a decimal number; nil if they are not a number or the number overflows.
+    func integer() -> Int? { Int(text) }
 }
 
 extension Bytes {
@@ -87,15 +102,17 @@ extension Bytes {
         let shown = prefix(48).map { (0x20...0x7E).contains($0) ? $0 : UInt8(ascii: ".") }
         return String(decoding: shown, as: UTF8.self) + (dropFirst(48).isEmpty ? "" : "...")
     }
+}
 
+extension BidirectionalCollection<UInt8> {
     /// The parts before and after the first such byte, nil when there is none.
-    func cut(atFirst byte: UInt8) -> (head: Bytes, tail: Bytes)? {
+    func cut(atFirst byte: UInt8) -> (head: SubSequence, tail: SubSequence)? {
         guard let index = firstIndex(of: byte) else { return nil }
         return (self[..<index], self[self.index(after: index)...])
     }
 
     /// The parts before and after the last such byte, nil when there is none.
-    func cut(atLast byte: UInt8) -> (head: Bytes, tail: Bytes)? {
+    func cut(atLast byte: UInt8) -> (head: SubSequence, tail: SubSequence)? {
         guard let index = lastIndex(of: byte) else { return nil }
         return (self[..<index], self[self.index(after: index)...])
     }

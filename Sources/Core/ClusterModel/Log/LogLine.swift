@@ -35,9 +35,13 @@ package struct LogLine: Sendable, Hashable {
     package let format: Format
 
     /// Nil for a line without a prefix.
-    package init?(_ line: String) { self.init(line[...].utf8) }
+    package init?(_ line: String) {
+        var text = line
+        guard let parsed = text.withUTF8({ LogLine($0[...]) }) else { return nil }
+        self = parsed
+    }
 
-    init?(_ line: Bytes) {
+    init?(_ line: RawBytes) {
         if line.first == UInt8(ascii: "p") {
             self.init(logfmt: line)
         } else {
@@ -45,7 +49,7 @@ package struct LogLine: Sendable, Hashable {
         }
     }
 
-    private init?(plain line: Bytes) {
+    private init?(plain line: RawBytes) {
         guard let (process, afterProcess) = line.cut(atFirst: UInt8(ascii: ":")), process.count <= 10,
             let processID: Int = process.integer(), let letter = afterProcess.first,
             let writer = Writer(letter: letter),
@@ -81,8 +85,8 @@ package struct LogLine: Sendable, Hashable {
     }
 
     /// `pid=1 role=primary timestamp="…" level=notice message="…"`; quotes within the message have become single ones.
-    private init?(logfmt line: Bytes) {
-        var fields: [String: Bytes] = [:]
+    private init?(logfmt line: RawBytes) {
+        var fields: [String: RawBytes] = [:]
         var rest = line
         while !rest.isEmpty, let (key, value) = rest.cut(atFirst: UInt8(ascii: "=")) {
             if value.first == UInt8(ascii: "\"") {
@@ -113,7 +117,7 @@ package struct LogLine: Sendable, Hashable {
         self.message = message.text
     }
 
-    private static func popField(_ rest: inout Bytes) -> Bytes? {
+    private static func popField(_ rest: inout RawBytes) -> RawBytes? {
         guard let (word, tail) = rest.cut(atFirst: UInt8(ascii: " ")), !word.isEmpty else { return nil }
         rest = tail
         return word

@@ -1,21 +1,24 @@
 /// What follows the level in a log line, with its kind and the servers that it names.
 ///
-/// Log readers use this type instead of matching message text themselves.
-struct LogMessage: Sendable {
+/// Log readers use this type instead of matching message text themselves. It is an immutable class, so that the
+/// thousands of lines of a retry loop share one instance.
+final class LogMessage: Sendable {
     let text: String
     let kind: LogEventKind
     /// The other server, by its address.
-    private(set) var peer: Endpoint?
+    let peer: Endpoint?
     /// Node IDs, replication IDs and IDs of Sentinels, in their order.
-    private(set) var ids: [NodeID] = []
+    let ids: [NodeID]
     /// The addresses that the message associates with IDs.
-    private(set) var addresses: [NodeID: Endpoint] = [:]
+    let addresses: [NodeID: Endpoint]
+    /// Whether the message only reports that a job failed, after a line with the reason.
+    let isSummary: Bool
 
     init(_ text: String, kind: LogEventKind? = nil) {
-        self.text = text
-        self.kind = kind ?? LogPatterns.kind(of: text) ?? .other
-        guard self.kind != .routine else { return }
-        let tokens = tokens
+        let kind = kind ?? LogPatterns.kind(of: text) ?? .other
+        let tokens = kind == .routine ? [] : Self.tokens(of: text)
+        var ids: [NodeID] = []
+        var addresses: [NodeID: Endpoint] = [:]
         for (place, word) in tokens.enumerated() where word.utf8.count >= 40 {
             guard let id = NodeID(utf8: word.drop { $0 == "'" }.utf8.prefix(40)) else { continue }
             ids.append(id)
@@ -24,17 +27,26 @@ struct LogMessage: Sendable {
                 addresses[id] = Self.endpoint(next.dropFirst().prefix { $0 != ")" })
             }
         }
-        switch self.kind {
+        switch kind {
         case .connecting, .syncRequested, .replicaSynced, .replicaLinkLost, .addressChanged:
             peer = tokens.lazy.compactMap(Self.endpoint).first
-        case .sentinelFailover: peer = address(at: 4)
+        case .sentinelFailover: peer = Self.address(at: 4, in: tokens)
         // `+sdown TYPE NAME HOST PORT`
-        default: if text.hasPrefix("+") || text.hasPrefix("-") { peer = address(at: 3) }
+        default: peer = text.hasPrefix("+") || text.hasPrefix("-") ? Self.address(at: 3, in: tokens) : nil
         }
-        if self.kind == .addressChanged || self.kind == .sentinelFound, let id = ids.first { addresses[id] = peer }
+        if kind == .addressChanged || kind == .sentinelFound, let id = ids.first { addresses[id] = peer }
+        self.text = text
+        self.kind = kind
+        self.ids = ids
+        self.addresses = addresses
+        isSummary = LogPatterns.isSummary(text)
     }
 
-    private var tokens: [Substring] { text.utf8.split(separator: UInt8(ascii: " ")).map(Substring.init) }
+    private var tokens: [Substring] { Self.tokens(of: text) }
+
+    private static func tokens(of text: String) -> [Substring] {
+        text.utf8.split(separator: UInt8(ascii: " ")).map(Substring.init)
+    }
 
     /// Truncated, without secrets and key names.
     var sanitized: String { LogText.sanitized(text, kind: kind) }
@@ -44,9 +56,6 @@ struct LogMessage: Sendable {
 
     /// The other server by its address, or else by its ID.
     var peerName: String? { peer?.description ?? subject?.text }
-
-    /// Whether the message only reports that a job failed, after a line with the reason.
-    var isSummary: Bool { LogPatterns.isSummary(text) }
 
     /// Whether the reason is in the previous line.
     var hasReasonInPreviousLine: Bool {
@@ -102,7 +111,7 @@ struct LogMessage: Sendable {
             .contains(where: text.containsBytes)
     }
 
-    private func address(at place: Int) -> Endpoint? {
+    private static func address(at place: Int, in tokens: [Substring]) -> Endpoint? {
         let pair = Array(tokens.dropFirst(place).prefix(2))
         guard pair.count == 2, let host = Endpoint.plainHost(pair[0]), let port = UInt16(pair[1]) else { return nil }
         return Endpoint(host: host, port: Int(port))

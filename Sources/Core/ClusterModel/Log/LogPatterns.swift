@@ -360,14 +360,3 @@ enum LogPatterns {
         return index
     }()
 }
-
-extension String {
-    /// A fast bytewise substring test.
-    func containsBytes(of part: String) -> Bool {
-        var text = self
-        var part = part
-        return text.withUTF8 { whole in
-            part.withUTF8 { $0.isEmpty || whole.firstOffset(of: $0, in: whole.indices) != nil }
-        }
-    }
-}

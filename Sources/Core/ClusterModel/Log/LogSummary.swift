@@ -34,9 +34,9 @@ package struct LogSummary: Sendable {
 
     /// - Parameter isTail: the text begins somewhere within the log, so its first line may be half a line.
     package init(_ text: String, isTail: Bool = false) {
-        text.forEachLine { number, line in
-            if isTail, number == 1, LogLine(line) == nil { return }
-            consume(line, number: number)
+        text.forEachRawLine { number, _, line in
+            if isTail, number == 1, LogLine(line[...]) == nil { return }
+            consume(line[...], number: number)
         }
         messageCache = [:]
         recordFatalWarning()
@@ -70,14 +70,13 @@ package struct LogSummary: Sendable {
 
     package subscript(_ kind: LogEventKind) -> LogEvent? { kinds[kind] }
 
-    private mutating func consume(_ bytes: Bytes, number: Int) {
+    private mutating func consume(_ bytes: RawBytes, number: Int) {
         lines += 1
         guard let line = LogLine(bytes) else { return consumeUnprefixed(bytes, number: number) }
         format = line.format
         start = start ?? line.time
         end = line.time
-        var message = messageCache[line.message] ?? LogMessage(line.message)
-        if messageCache.count < 4096 { messageCache[line.message] = message }
+        var message = parsedMessage(line.message)
         if message.kind == .fatalError, message.hasReasonInPreviousLine, let lastWarning, lastWarning.line == number - 1
         {
             message = LogMessage("\(lastWarning.message.sanitized) \(message.text)", kind: .fatalError)
@@ -103,6 +102,13 @@ package struct LogSummary: Sendable {
         add(record)
     }
 
+    private mutating func parsedMessage(_ text: String) -> LogMessage {
+        if let known = messageCache[text] { return known }
+        let message = LogMessage(text)
+        if messageCache.count < 4096 { messageCache[text] = message }
+        return message
+    }
+
     private mutating func add(_ record: LogRecord) {
         switch record.kind {
         case .crash, .signal: isInCrashReport = true
@@ -118,7 +124,7 @@ package struct LogSummary: Sendable {
     }
 
     /// Reads a line without a prefix: the banner, a crash report, or output from before logging is set up.
-    private mutating func consumeUnprefixed(_ bytes: Bytes, number: Int) {
+    private mutating func consumeUnprefixed(_ bytes: RawBytes, number: Int) {
         let text = bytes.text
         defer { expectsCrashSite = text == "EIP:" }
         var message: LogMessage?
@@ -143,7 +149,7 @@ package struct LogSummary: Sendable {
     }
 
     /// A line of the banner: it begins with a blank, or holds no letter and no digit.
-    private func isBannerLine(_ bytes: Bytes) -> Bool {
+    private func isBannerLine(_ bytes: RawBytes) -> Bool {
         if let first = bytes.first, [UInt8(ascii: " "), UInt8(ascii: "("), UInt8(ascii: "\t")].contains(first) {
             return true
         }

@@ -51,20 +51,21 @@ enum LogText {
     }
 
     private static func withoutFields(_ text: Substring) -> String {
-        let tokens = text.utf8.split(separator: UInt8(ascii: " "), omittingEmptySubsequences: false)
-        return tokens.map(Substring.init).compactMap(word).joined(separator: " ")
+        var text = text
+        return text.withUTF8 { bytes in
+            let words = bytes.split(separator: UInt8(ascii: " "), omittingEmptySubsequences: false)
+            return words.filter(isShown).map(\.text).joined(separator: " ")
+        }
     }
 
-    private static let shownFields: Set<Substring> = ["id", "addr", "laddr", "flags", "age", "idle", "omem", "tot-mem"]
+    private static let shownFields: Set<String> = ["id", "addr", "laddr", "flags", "age", "idle", "omem", "tot-mem"]
 
-    /// Returns nil for a `key=value` field unless it describes the connection; other words pass through.
-    private static func word(_ word: Substring) -> Substring? {
-        guard let sign = word.utf8.firstIndex(of: UInt8(ascii: "=")), sign > word.startIndex else { return word }
-        let key = word[..<sign]
-        guard key.utf8.allSatisfy({ $0 == 0x2D || (UInt8(ascii: "a")...UInt8(ascii: "z")).contains($0) }) else {
-            return word
-        }
-        return shownFields.contains(key) ? word : nil
+    /// False for a `key=value` field, unless the field describes the connection.
+    private static func isShown(_ word: RawBytes) -> Bool {
+        guard let key = word.cut(atFirst: UInt8(ascii: "="))?.head, !key.isEmpty,
+            key.allSatisfy({ $0 == 0x2D || (UInt8(ascii: "a")...UInt8(ascii: "z")).contains($0) })
+        else { return true }
+        return shownFields.contains(key.text)
     }
 
     /// Removes quoted text, unless it is a directive, a command, a server error, or the name of a file or a host.

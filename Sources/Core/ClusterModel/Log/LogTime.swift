@@ -58,7 +58,7 @@ extension LogTime {
     private static let months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"]
 
     /// `22 Nov 2026 21:28:36.404`, `22 Nov 21:24:50.972`, `2026-11-25T18:44:51.052+00:00` or milliseconds since 1970.
-    init?(_ text: Bytes) {
+    init?(_ text: RawBytes) {
         let fields = text.split(separator: UInt8(ascii: " "))
         switch fields.count {
         case 4: self.init(day: fields[0], month: fields[1], year: fields[2], time: fields[3])
@@ -68,7 +68,7 @@ extension LogTime {
         }
     }
 
-    init?(day: Bytes, month: Bytes, year: Bytes?, time: Bytes) {
+    init?(day: RawBytes, month: RawBytes, year: RawBytes?, time: RawBytes) {
         guard let day: Int = day.integer(), (1...31).contains(day),
             let month = LogTime.months.firstIndex(of: month.text)
         else { return nil }
@@ -82,7 +82,7 @@ extension LogTime {
     }
 
     /// Parses an ISO 8601 time or Unix time in milliseconds.
-    init?(word: Bytes) {
+    init?(word: RawBytes) {
         if let (date, time) = word.cut(atFirst: UInt8(ascii: "T")) {
             let parts = date.split(separator: UInt8(ascii: "-"))
             guard parts.count == 3, let year: Int = parts[0].integer(), (1970...9999).contains(year),
@@ -103,8 +103,8 @@ extension LogTime {
     /// Parses `HH:MM:SS.mmm` into the time fields.
     ///
     /// - Returns: The zone that follows, nil if there is no suffix, or `?` for an invalid time.
-    private mutating func read(_ time: Bytes) -> String? {
-        let digits = Array(time.prefix(12))
+    private mutating func read(_ time: RawBytes) -> String? {
+        let digits = UnsafeBufferPointer(rebasing: time.prefix(12))
         let rest = time.dropFirst(12)
         func number(_ range: Range<Int>) -> Int? {
             guard range.upperBound <= digits.count else { return nil }

@@ -61,7 +61,7 @@ package struct InfoText: Sendable, Hashable {
             }
             self.sections = sections
             fields = entries.map(\.field)
-            initials = fields.map(\.utf8.first)
+            initials = fields.map { $0.utf8.first }
             index = NameIndex(fields)
         }
 
