@@ -10,6 +10,18 @@ package struct ConfigLines: Sendable {
         let directive: ConfigDirective
         /// Line in the file, which may hold the directive inside a script or a YAML value.
         let number: Int
+        /// The canonical name of the directive.
+        let name: String
+        /// See `ConfigDirective.shownValue`, which validates the value on each call.
+        let shownValue: String?
+
+        init(file: String, directive: ConfigDirective, number: Int) {
+            self.file = file
+            self.directive = directive
+            self.number = number
+            name = ConfigName.canonical(directive.name)
+            shownValue = directive.shownValue
+        }
     }
 
     /// Something that a server would reject, or that could not be read; never holds a value.
@@ -29,6 +41,8 @@ package struct ConfigLines: Sendable {
     private static let maxLevelsUp = 3
 
     private(set) var lines: [Line] = []
+    /// The last line of each directive, by its canonical name.
+    private(set) var effectiveLines: [String: Line] = [:]
     private(set) var problems: [Problem] = []
     /// Real paths of the included files.
     private(set) var included: Set<String> = []
@@ -148,12 +162,13 @@ package struct ConfigLines: Sendable {
 
     private mutating func follow(_ line: Line, above: [String]) {
         let directive = line.directive
-        let name = ConfigName.canonical(directive.name)
+        let name = line.name
         if !name.isKnown {
             isPartial = true
         } else if directive.value.text?.isKnown == false {
             unresolvedSettings.insert(name)
-            lines.removeAll { ConfigName.canonical($0.directive.name) == name }
+            lines.removeAll { $0.name == name }
+            effectiveLines[name] = nil
             if !Self.independent.contains(where: name.hasPrefix) { isPartial = true }
         } else if name == "include", directive.argumentCount == 1 {
             for path in directive.arguments.flatMap({ paths($0) }) {
@@ -216,6 +231,7 @@ package struct ConfigLines: Sendable {
         // A module adds its own directives, module.name.
         guard !KnownDirectives.contains(directive.name), !directive.name.contains(".") else {
             lines.append(line)
+            effectiveLines[line.name] = line
             if let refusal = Self.refusal(of: directive), directive.value.secret?.reveal().isKnown != false {
                 note(at, kind: "bad-value", text: refusal)
             }

@@ -105,10 +105,10 @@ extension ConfigSample {
     /// Unknown directives are omitted: one may be a misspelt password.
     var configFacts: [ConfigFact] {
         var last: [String: Int] = [:]
-        for (index, line) in lines.lines.enumerated() { last[ConfigName.canonical(line.directive.name)] = index }
+        for (index, line) in lines.lines.enumerated() { last[line.name] = index }
         return lines.lines.enumerated().compactMap { index, line in
-            let name = ConfigName.canonical(line.directive.name)
-            guard let value = line.directive.shownValue, KnownDirectives.contains(name),
+            let name = line.name
+            guard let value = line.shownValue, KnownDirectives.contains(name),
                 last[name] == index || Self.additive.contains(name)
             else { return nil }
             return ConfigFact(
@@ -129,7 +129,7 @@ extension ConfigSample {
         var last: [String: ConfigLines.Line] = [:]
         // What looks like the setting of a module may be a password on a line of its own.
         for line in lines.lines where line.directive.value.secret != nil && !line.directive.name.contains(".") {
-            last[ConfigName.canonical(line.directive.name)] = line
+            last[line.name] = line
         }
         var facts = last.keys.sorted().compactMap { name -> SecretFact? in
             guard let line = last[name], let secret = line.directive.value.secret else { return nil }

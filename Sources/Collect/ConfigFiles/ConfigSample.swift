@@ -82,16 +82,15 @@ package struct ConfigSample: Sendable {
 
     /// The effective line: the last one.
     func last(_ name: String) -> ConfigLines.Line? {
-        let name = ConfigName.canonical(name)
-        return lines.lines.last { ConfigName.canonical($0.directive.name) == name }
+        lines.effectiveLines[ConfigName.canonical(name)]
     }
 
     /// Returns the effective value of a setting; nil if it is unset, empty or secret.
-    package func text(_ name: String) -> String? { last(name)?.directive.shownValue.flatMap { $0.isEmpty ? nil : $0 } }
+    package func text(_ name: String) -> String? { last(name)?.shownValue.flatMap { $0.isEmpty ? nil : $0 } }
 
     /// Whether its default user needs a password, or may need one by an aclfile.
     package var hasPassword: Bool {
-        let users = lines.lines.filter { ConfigName.canonical($0.directive.name) == "user" }
+        let users = lines.lines.filter { $0.name == "user" }
         let rules = users.compactMap { $0.directive.value.secret?.reveal().split(separator: " ") }
         let isLocked = rules.contains { $0.first == "default" && !$0.contains("nopass") }
         return secret("requirepass") != nil || isLocked || text("aclfile") != nil
@@ -118,7 +117,7 @@ package struct ConfigSample: Sendable {
         guard let effective = last(name) else { return nil }
         let name = ConfigName.canonical(name)
         return lines.lines.last {
-            ConfigName.canonical($0.directive.name) == name && $0.file != effective.file
+            $0.name == name && $0.file != effective.file
                 && $0.directive.value != effective.directive.value
         }
     }

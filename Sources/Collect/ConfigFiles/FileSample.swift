@@ -49,7 +49,7 @@ package struct FileSample: Sendable {
         try writer.add(configs.flatMap(\.recentDirectives))
         for config in configs { try writer.add(config.secretFacts(&numbers)) }
         try writer.add(nodesConfs.map(\.fact))
-        try writer.add(nodesConfs.flatMap(\.members))
+        for file in nodesConfs { try writer.add(file.members) }
         try writer.add(logs.map(\.fact))
         try writer.add(logs.flatMap(\.events))
         try writer.add(logs.flatMap(\.entries))

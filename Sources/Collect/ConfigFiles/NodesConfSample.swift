@@ -7,7 +7,10 @@ package struct NodesConfSample: Sendable {
     package private(set) var fact: NodesConfFact
     private(set) var failure: FileError?
 
-    private(set) var members: [NodesConfMemberFact] = []
+    private var nodes: [ClusterNode] = []
+
+    /// Made on demand, because the files of a hundred nodes have ten thousand lines.
+    var members: [NodesConfMemberFact] { nodes.map { Self.member($0, of: fact) } }
     /// Whether the running server may write it.
     var writable: Bool? {
         get { fact.writable }
@@ -43,7 +46,7 @@ package struct NodesConfSample: Sendable {
         )
         do throws(FileError) {
             let bytes = try files.read(path)
-            members = Self.evaluate(bytes, fact: &fact, sharing: lines)
+            nodes = Self.evaluate(bytes, fact: &fact, sharing: lines)
         } catch {
             fact.state = error.isMissing ? "missing" : "unreadable"
             if !error.isMissing {
@@ -58,7 +61,7 @@ package struct NodesConfSample: Sendable {
         _ bytes: [UInt8],
         fact: inout NodesConfFact,
         sharing lines: SharedLines?
-    ) -> [NodesConfMemberFact] {
+    ) -> [ClusterNode] {
         // A server treats an empty file as a new node.
         guard !bytes.isEmpty else {
             fact.state = "empty"
@@ -75,7 +78,7 @@ package struct NodesConfSample: Sendable {
             fact.state = "corrupt"
             fact.problem = "\(problem)"
         }
-        return conf.nodes.map { member($0, of: fact) }
+        return conf.nodes
     }
 
     private static func member(_ line: ClusterNode, of fact: NodesConfFact) -> NodesConfMemberFact {
@@ -91,7 +94,7 @@ package struct NodesConfSample: Sendable {
             flags: texts.flags,
             slots: texts.slots,
             slotCount: texts.slotCount,
-            configEpoch: Int(line.configEpoch),
+            configEpoch: Int(line.advertised.attributes.configEpoch),
             shardID: line.shardID
         )
     }

@@ -200,7 +200,7 @@ extension OfflineCluster {
     /// As CONFIG GET would return them; unset ones get their default if it is the same in all versions.
     private static func settings(_ server: Server) -> ConfigReply {
         let config = server.config
-        let lines = Dictionary(grouping: config.lines.lines) { ConfigName.canonical($0.directive.name) }
+        let lines = Dictionary(grouping: config.lines.lines) { $0.name }
         var pairs: [(name: String, value: String)] = []
         if server.hasKnownCredentials {
             pairs = ["requirepass", "masterauth"].map { ($0, config.secret($0)?.reveal() ?? "") }
@@ -212,7 +212,7 @@ extension OfflineCluster {
         let names = Set(lines.keys).union(config.isComplete ? SettingDefaults.names : [])
         for name in names.sorted() where !ConfigReply.isSecret(name) && !config.lines.unresolvedSettings.contains(name)
         {
-            let written = lines[name]?.compactMap(\.directive.shownValue)
+            let written = lines[name]?.compactMap(\.shownValue)
             guard let values = written ?? SettingDefaults.commonValue(of: name).map({ [$0] }) else { continue }
             pairs.append((name, SettingText.runtimeValue(values, of: name)))
         }
