@@ -1,4 +1,5 @@
 import ClusterModel
+import Facts
 import Testing
 
 @testable import Nodes
@@ -40,6 +41,25 @@ import Testing
         #expect(totals(Self.handshakes, hasDisconnectedReplica: true) == nil)
         #expect(totals(Self.handshakes, hasDisconnectedReplica: false) != nil)
         #expect(totals(Self.handshakes + "errorstat_OOM:count=10", hasDisconnectedReplica: true) != nil)
+    }
+
+    @Test(
+        "the replies to the handshakes of a rejected replica are not requests",
+        arguments: [("down", 23.75, false), ("down", 29.77, true), ("up", 23.75, true)]
+    )
+    func replicationInput(link: String, input: Double, needsRates: Bool) {
+        var replica = NodeSample(endpoint: Endpoint(host: "h", port: 2), seed: true, state: .answered)
+        replica.info = InfoText(
+            """
+            role:slave
+            master_link_status:\(link)
+            instantaneous_input_kbps:\(input)
+            instantaneous_input_repl_kbps:23.75
+            errorstat_ERR:count=19
+            """
+        )
+        let sample = LiveSample(nodes: [replica])
+        #expect(sample.needsRates(for: sample.clientErrors, since: [:]) == needsRates)
     }
 
     @Test("attempts between the two replies do not hide the errors of applications")

@@ -97,7 +97,9 @@ extension LiveSample {
 
 extension NodeSample {
     fileprivate var isReceivingRequests: Bool {
-        let inputRate = info?["instantaneous_input_kbps"].flatMap(Double.init) ?? 0
+        var inputRate = info?["instantaneous_input_kbps"].flatMap(Double.init) ?? 0
+        // The input of a rejected replica includes the replies to its handshakes (Redis 7.0.15).
+        if brokenLink != nil { inputRate -= info?["instantaneous_input_repl_kbps"].flatMap(Double.init) ?? 0 }
         // The acknowledgements of two replicas stay below this.
         let hasInput = inputRate > 0.1
         let hasClient = details?.clients.contains {
