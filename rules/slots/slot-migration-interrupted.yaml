@@ -11,12 +11,11 @@ sql: |
     o.peer AS peer, o.peer_id AS peer_id, SUM(o.keys_here) AS keys_here,
     -- Redirected clients create keys at the target, whether or not anything moves.
     IIF(a.calls > 0, NULL, SUM(o.keys_there)) AS keys_there, SUM(o.keys_there) AS target_keys,
-    s.id AS node_id, p.host AS peer_host, p.port AS peer_port, IIF(t.difference > 0, 'error', NULL) AS severity,
+    s.id AS node_id, p.host AS peer_host, p.port AS peer_port, IIF(o.fails_requests, 'error', NULL) AS severity,
     CASE WHEN c.node IS NOT NULL THEN 'migrate_disabled' WHEN COUNT(*) > 1 THEN 'many' END AS "case"
   FROM open_slot AS o
   JOIN node AS s ON s.node = o.node AND s.role = 'master'
   LEFT JOIN missing_command AS c ON c.node = o.node AND c.command = 'migrate'
-  LEFT JOIN rate AS t ON t.node = o.node AND t.name = 'errorstat_TRYAGAIN'
   LEFT JOIN command_stat AS a ON a.node = o.peer AND a.command = 'asking'
   LEFT JOIN node AS p ON p.node = o.peer
   -- The key counts are part of the key: a move that continues is another finding in the second scan.

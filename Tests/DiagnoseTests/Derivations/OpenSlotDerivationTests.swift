@@ -5,7 +5,12 @@ import Testing
 @testable import Derivations
 
 @Suite struct OpenSlotDerivationTests {
-    private func open(_ halves: [OpenHalfFact], target: String = "answered", keys: [SlotKeysFact] = []) throws
+    private func open(
+        _ halves: [OpenHalfFact],
+        target: String = "answered",
+        keys: [SlotKeysFact] = [],
+        rates: [RateFact] = []
+    ) throws
         -> [OpenSlotFact]
     {
         let store = try FactStore()
@@ -16,6 +21,7 @@ import Testing
         ])
         try store.add(halves)
         try store.add(keys)
+        try store.add(rates)
         return try store.read(OpenSlotDerivation.derive)
     }
 
@@ -29,6 +35,21 @@ import Testing
         #expect(found.map(\.node) == ["h:1", "h:2"] && found.map(\.peer) == ["h:2", "h:1"])
         #expect(found.map(\.partnerOpen) == [true, true] && found.map(\.owner) == ["h:1", "h:1"])
         #expect(found.map(\.keysHere) == [7, 2] && found.map(\.keysThere) == [2, 7])
+    }
+
+    @Test("only new TRYAGAIN replies of the node itself count as failing requests", arguments: [0.0, 3.0])
+    func failingRequests(count: Double) throws {
+        let rates = [
+            RateFact(
+                node: "h:1",
+                name: "errorstat_TRYAGAIN",
+                difference: count,
+                perSecond: count,
+                windowMilliseconds: 1000
+            ),
+            RateFact(node: "h:2", name: "errorstat_MOVED", difference: 9, perSecond: 9, windowMilliseconds: 1000),
+        ]
+        #expect(try open([migrating, importing], rates: rates).map(\.failsRequests) == [count > 0, nil])
     }
 
     @Test("one side only: the peer was queried and has no open slot")

@@ -8,7 +8,7 @@ package enum OpenSlotDerivation: Derivation {
         let sql = """
             SELECT h.node, h.slot, h.direction, h.peer_id, p.node AS peer, self.id AS own_id,
                 CASE WHEN pn.state = 'answered' THEN o.slot IS NOT NULL END AS partner_open,
-                kh.keys AS keys_here, kt.keys AS keys_there
+                kh.keys AS keys_here, kt.keys AS keys_there, r.difference > 0 AS fails_requests
             FROM open_half AS h
             LEFT JOIN member AS p ON p.id = h.peer_id
             LEFT JOIN node AS pn ON pn.node = p.node
@@ -17,6 +17,7 @@ package enum OpenSlotDerivation: Derivation {
                 ON o.node = p.node AND o.slot = h.slot AND o.direction <> h.direction AND o.peer_id = self.id
             LEFT JOIN slot_keys AS kh ON kh.node = h.node AND kh.slot = h.slot
             LEFT JOIN slot_keys AS kt ON kt.node = p.node AND kt.slot = h.slot
+            LEFT JOIN rate AS r ON r.node = h.node AND r.name = 'errorstat_TRYAGAIN'
             ORDER BY h.slot, h.node
             """
         let rows = try db.rows(sql)
@@ -43,6 +44,7 @@ package enum OpenSlotDerivation: Derivation {
                 handedOver: isHandedOver(row),
                 keysHere: row["keys_here"],
                 keysThere: row["keys_there"],
+                failsRequests: row["fails_requests"],
                 owner: claims.first { $0.slots.contains(slot) }?.node
             )
         }

@@ -22,6 +22,8 @@ package struct OpenSlotFact: Fact {
     package var keysHere: Int?
     /// Keys of the slot on the other side; NULL if not counted.
     package var keysThere: Int?
+    /// 1 if this node replied TRYAGAIN, for any slot, while the scan measured rates; NULL if there is no such rate.
+    package var failsRequests: Bool?
     /// Master that claims the slot.
     package var owner: NodeName?
 }
