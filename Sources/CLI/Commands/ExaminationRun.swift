@@ -25,9 +25,12 @@ struct ExaminationRun {
     let memory = ScanMemory.persistent()
 
     /// Examines a running cluster.
-    func examine(_ seeds: [Endpoint]) async throws -> Examination {
+    ///
+    /// - Parameter isOnlyForPlan: whether the result is neither reported nor saved, and so needs no command rates.
+    func examine(_ seeds: [Endpoint], isOnlyForPlan: Bool = false) async throws -> Examination {
         var sources = sources(seeds)
         sources.measuresRates = true
+        sources.measuresCommandRate = !isOnlyForPlan
         sources.memory = memory
         var examination = try await Self.examine(sources, with: book)
         examination.lost = lost

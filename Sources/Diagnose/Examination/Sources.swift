@@ -24,6 +24,8 @@ package struct Sources: Sendable {
     package var examinesHost = true
     /// Whether to spend up to a second measuring rates if clients are active; off for rescans during a repair.
     package var measuresRates = false
+    /// Whether `measuresRates` also waits for the commands per second, which the node table of a report shows.
+    package var measuresCommandRate = true
     /// The last known file paths of servers, for those that no longer respond.
     package var knownServers = KnownServers()
     /// The replication groups of earlier scans.
@@ -169,7 +171,7 @@ package struct Sources: Sendable {
         // Run follow-up queries and examine the host while the first replies are being stored.
         let waitsForRates = needsRates(visit.first)
         if waitsForRates { note("measuring rates") }
-        let shortMeasurement: RateMeasurement = measuresRates ? .commands : .immediate
+        let shortMeasurement: RateMeasurement = measuresRates && measuresCommandRate ? .commands : .immediate
         async let answers = collector.complete(visit, measuring: waitsForRates ? .errors : shortMeasurement)
         if hasSmallCPULimit { _ = await answers }
         async let hosts = collectHosts(visit.first.nodes)

@@ -68,7 +68,7 @@ struct ApplyRun {
                     labels: examination.diagnosis.labels
                 )
             } reexamine: { [scanner] in
-                try await scanner.examine(seeds)
+                try await scanner.examine(seeds, isOnlyForPlan: true)
             }
         } catch is CommandError where !confirmed.isEmpty {
             // Earlier rounds have changed the servers, so report their state instead of the error.
@@ -169,7 +169,7 @@ struct ApplyRun {
         let later = try await RepairSession.confirm(resumption.consent) {
             try ask(left, target: state.targets.first, labels: examination.diagnosis.labels)
         } reexamine: { [scanner] in
-            try await scanner.examine(seeds)
+            try await scanner.examine(seeds, isOnlyForPlan: true)
         }
         finishedJournals += try await execute(later ?? examination, seeds: seeds) {
             journal
