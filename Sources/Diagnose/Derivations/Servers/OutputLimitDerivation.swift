@@ -6,11 +6,18 @@ package import GRDB
 package enum OutputLimitDerivation: Derivation {
     package static func derive(from db: Database) throws -> [OutputLimitFact] {
         let sql = "SELECT node, value FROM config WHERE origin = 'live' AND name = 'client-output-buffer-limit'"
-        return try db.rows(sql).flatMap { row in limits(row["node"], text: row["value"]) }
+        // Most nodes have the same value.
+        var parsed: [String: [OutputBufferLimit]] = [:]
+        return try db.rows(sql).flatMap { row in
+            let text: String = row["value"]
+            let limits = parsed[text] ?? OutputBufferLimit.list(in: text)
+            parsed[text] = limits
+            return facts(of: row["node"], limits: limits)
+        }
     }
 
-    private static func limits(_ node: NodeName, text: String) -> [OutputLimitFact] {
-        OutputBufferLimit.list(in: text).map { limit in
+    private static func facts(of node: NodeName, limits: [OutputBufferLimit]) -> [OutputLimitFact] {
+        limits.map { limit in
             OutputLimitFact(
                 node: node,
                 kind: limit.clientClass.rawValue,

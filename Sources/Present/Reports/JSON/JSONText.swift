@@ -96,5 +96,8 @@ private struct PrettyPrinter {
 
     private mutating func indent(to depth: Int) { bytes += repeatElement(UInt8(ascii: " "), count: 2 * depth) }
 
-    private mutating func append(_ text: String) { bytes += text.utf8 }
+    private mutating func append(_ text: String) {
+        var text = text
+        text.withUTF8 { bytes += $0 }
+    }
 }
