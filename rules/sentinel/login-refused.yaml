@@ -183,6 +183,17 @@ tests:
         - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: running,
             name: main, result: unknown, failing: 1 }
     expect: [{ server: "h:1", role: master, sentinels: 1, teach: "h:1", replica: null, case: null, lasting: 0 }]
+  - name: a rejected password is lasting, and other Sentinels and groups are unrelated
+    given:
+      node: *servers
+      sentinel_master:
+        - { node: "s:1", name: main, master: "h:1", down: 0 }
+        - { node: "s:1", name: other, master: "h:2", down: 0 }
+        - { node: "s:2", name: main, master: "h:2", down: 0 }
+      authentication:
+        - { origin: "s:1", target: "h:2", purpose: sentinel_server, variant: running,
+            name: main, result: wrong_password, failing: 1 }
+    expect: [{ server: "h:2", master: "h:1", role: replica, lasting: 1 }]
   - name: a replica with another password
     given:
       node: *servers
