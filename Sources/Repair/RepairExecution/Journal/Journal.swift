@@ -2,6 +2,7 @@ import ClusterModel
 package import Foundation
 import Platform
 package import RepairPlanning
+import Synchronization
 
 /// The record of a repair: one JSON line for each event, synced to disk before the command is sent.
 ///
@@ -10,6 +11,11 @@ package import RepairPlanning
 /// The format is JSON Lines, one ``JournalEntry`` each. A file that can't be created, written or parsed throws
 /// ``JournalError``.
 package struct Journal: Sendable {
+    /// The last large journal that was decoded, by its content: a repair reads its journal several times at the end.
+    private static let lastDecoded = Mutex<(data: Data, entries: [JournalEntry])?>(nil)
+    /// Smaller journals take only milliseconds to decode.
+    private static let minCachedBytes = 64 << 10
+
     package let path: String
     /// Where the keys of running nodes are backed up.
     private let backupDirectory: URL
@@ -138,6 +144,13 @@ package struct Journal: Sendable {
                 "cannot read the journal \(path): \(SystemReason.of(error)). Check its path and permissions."
             )
         }
+        if let known = Self.lastDecoded.withLock({ $0 }), known.data == data { return known.entries }
+        let entries = try decode(data)
+        if data.count >= Self.minCachedBytes { Self.lastDecoded.withLock { $0 = (data, entries) } }
+        return entries
+    }
+
+    private func decode(_ data: Data) throws -> [JournalEntry] {
         let lines = data.split(separator: UInt8(ascii: "\n"))
         let entries: [JournalEntry] = try lines.enumerated().compactMap { index, line in
             do {
