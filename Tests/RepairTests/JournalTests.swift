@@ -30,6 +30,20 @@ import Testing
         try (content(journal) + text).write(toFile: journal.path, atomically: false, encoding: .utf8)
     }
 
+    @Test("a large journal that has been read shows later entries and later damage")
+    func largeJournal() throws {
+        defer { directory.remove() }
+        let journal = try journal()
+        var entry = journal.entry(.begin)
+        entry.detail = String(repeating: "x", count: 100_000)
+        try journal.append(entry)
+        for _ in 1...2 { #expect(try journal.entries().map(\.event) == [.started, .begin]) }
+        try journal.append(journal.entry(.finished))
+        #expect(try journal.entries().last?.event == .finished)
+        try add("damaged\n", to: journal)
+        #expect(throws: JournalError.self) { try journal.entries() }
+    }
+
     @Test("what is written comes back, in order")
     func roundTrip() throws {
         defer { directory.remove() }
