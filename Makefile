@@ -96,7 +96,7 @@ scale: build-tests ## huge replies, and up to 1000 simulated nodes
 	"$(PROGRAM)" rules check rules$(if $(SHORT),/slots)
 	.build/debug/Simulator measure --rcdoctor "$(PROGRAM)" $(if $(SHORT),10)
 
-# FAULTS takes the options of Benchmarks/inject-faults, such as "--only NAME" or "--readme docs/benchmarks.md".
+# FAULTS takes the options of Benchmarks/inject-faults, such as "--only NAME" or "--readme docs/reference/benchmarks.md".
 faults: ## detect every lab fault, compared with redis-cli
 	Benchmarks/inject-faults $(if $(SHORT),--only masterauth --jobs 3) $(FAULTS)
 

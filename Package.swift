@@ -17,7 +17,7 @@ let settings = languageSettings + (isFuzzing ? [.unsafeFlags(sanitizers)] : [])
 let parserSettings = settings + [.unsafeFlags(["-Osize", "-assert-config", "Debug"], .when(configuration: .debug))]
 
 // A target lists the modules that it imports, and after "Indirect" the modules that those import: SwiftPM 6.3 recompiles
-// a target only when a listed module changes. `make lint` checks the lists; docs/architecture.md describes the modules.
+// a target only when a listed module changes. `make lint` checks the lists; docs/internals/architecture.md describes the modules.
 let package = Package(
     name: "rcdoctor",
     products: [.executable(name: "rcdoctor", targets: ["rcdoctor"])],

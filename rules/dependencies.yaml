@@ -5,7 +5,7 @@
 # of, or anything that this needs, however indirectly, and if both are about the same node, link, shard or slots.
 #
 # So a full disk explains a failed save on that host, and a missing password explains the broken replication link,
-# the stale replica, and the failover that can't happen. Neither rule has to know the other. See docs/causes.md.
+# the stale replica, and the failover that can't happen. Neither rule has to know the other. See docs/internals/causes.md.
 
 # One server
 startup:

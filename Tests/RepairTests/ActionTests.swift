@@ -33,7 +33,7 @@ import Testing
         }
     }
 
-    @Test("the table in docs/repair.md is that of the code; make golden updates it")
+    @Test("the table in docs/reference/repair.md is that of the code; make golden updates it")
     func table() throws {
         let address = PeerAddress(parsedFromCommand: Endpoint(host: "h", port: 1))
         let node = SlotMove.MigrationPeer(node: "h:1", id: try #require(NodeID(Self.id)), address: address)
@@ -53,7 +53,7 @@ import Testing
             }
             return "| \(name) |\(marks.joined())\n"
         }
-        let file = try ProjectDirectory.url().appending(path: "docs/repair.md")
+        let file = try ProjectDirectory.url().appending(path: "docs/reference/repair.md")
         let page = try String(contentsOf: file, encoding: .utf8)
         let head = "| action | data | access | roles | files |\n|---|---|---|---|---|\n"
         let start = try #require(page.firstRange(of: head)).upperBound

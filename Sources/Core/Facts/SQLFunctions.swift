@@ -1,7 +1,7 @@
 import ClusterModel
 import GRDBSQLite
 
-/// The SQL functions that rcdoctor adds for rules and derivations; docs/writing-rules.md describes them.
+/// The SQL functions that rcdoctor adds for rules and derivations; docs/internals/writing-rules.md describes them.
 ///
 /// Each function takes one text, and returns NULL for NULL.
 package enum SQLFunctions {

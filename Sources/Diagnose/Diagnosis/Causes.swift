@@ -1,7 +1,7 @@
 import Facts
 import RuleFormat
 
-/// Links causes to their consequences where their subjects overlap; see docs/causes.md.
+/// Links causes to their consequences where their subjects overlap; see docs/internals/causes.md.
 enum Causes {
     /// - Parameter rules: all that were evaluated, with `breaks` completed by `Dependencies`.
     static func link(_ findings: inout [Finding], rules: [Rule], members: ShardMembers) {

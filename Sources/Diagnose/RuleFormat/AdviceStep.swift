@@ -1,6 +1,6 @@
 import Yams
 
-/// A step of advice as written in its file, with placeholders; docs/writing-advice.md describes the format.
+/// A step of advice as written in its file, with placeholders; docs/internals/writing-advice.md describes the format.
 package struct AdviceStep: Sendable, Hashable {
     /// The type of an action; the raw value is its key.
     package enum Kind: String, Sendable, CaseIterable {

@@ -11,7 +11,7 @@ package enum Topology: String, Sendable, Hashable, CaseIterable {
 /// One fault: one file below `rules/`, with an SQL query whose rows are findings.
 ///
 /// Rows carry data; all text is in templates with named placeholders such as `{replica:node}`. The format is described
-/// in docs/writing-rules.md.
+/// in docs/internals/writing-rules.md.
 package struct Rule: Sendable, Hashable {
     /// `<area>/<name>`, the same as the file's path.
     package var id: String

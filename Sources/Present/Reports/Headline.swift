@@ -16,7 +16,7 @@ extension Report {
     func headlineSentences(_ language: Language) -> [String] { Headline(report: self, language: language).sentences }
 }
 
-/// The verdict that a report ends with; see docs/causes.md.
+/// The verdict that a report ends with; see docs/reference/reports.md.
 ///
 /// The title of a rule is always a sentence of its own, because a title may already contain a conjunction.
 private struct Headline {

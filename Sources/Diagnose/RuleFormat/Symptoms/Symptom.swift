@@ -10,7 +10,7 @@ package struct Wording: Sendable, Hashable {
 
 /// An application error or a user's complaint: one file in `rules/why/symptoms`.
 ///
-/// The format of this and the other files below `rules/why` is described in docs/why.md.
+/// The format of this and the other files below `rules/why` is described in docs/internals/symptoms.md.
 package struct Symptom: Sendable {
     /// Where the message originates; if a text has two symptoms, the later kind is closer to the cause.
     package enum Kind: String, Sendable, CaseIterable {

@@ -5,7 +5,7 @@ import RuleFormat
 package import Symptoms
 
 extension JSONReport {
-    /// The JSON of `why`: that of the scan, if there was one, with the keys that docs/why.md lists.
+    /// The JSON of `why`: that of the scan, if there was one, with the keys that docs/reference/why.md lists.
     ///
     /// - Parameter answer: nil if the text was not understood; `symptom` is null then.
     package static func data(_ answer: Answer?, report: Report?, toolVersion: String) throws -> Data {

@@ -3,7 +3,7 @@ package import Keyspace
 import Localization
 import RuleFormat
 
-/// A ``KeyReport`` as JSON, schema 1: keys may be added, but are never removed or changed; see docs/keys.md.
+/// A ``KeyReport`` as JSON, schema 1: keys may be added, but are never removed or changed; see docs/reference/keys.md.
 package enum KeysJSON {
     package static func data(_ report: KeyReport) throws -> Data { try JSONText.pretty(document(report)) }
 

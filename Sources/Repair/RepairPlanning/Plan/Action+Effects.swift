@@ -1,5 +1,5 @@
 extension Action {
-    /// What an action may change; docs/repair.md has the table.
+    /// What an action may change; docs/internals/actions.md has the table.
     package struct Effects: OptionSet, Sendable {
         package let rawValue: Int
 

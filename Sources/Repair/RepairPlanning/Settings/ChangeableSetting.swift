@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// The settings that `rcdoctor set` accepts; docs/settings.md lists their order and their checks.
+/// The settings that `rcdoctor set` accepts; docs/reference/settings.md lists their order and their checks.
 package enum ChangeableSetting: String, Sendable, CaseIterable, Codable {
     case maxmemory
     case evictionPolicy = "maxmemory-policy"

@@ -87,7 +87,7 @@ extension RealClusters {
                 }
             }
 
-            let steps = Self.steps(try read("docs/tutorial.md"))
+            let steps = Self.steps(try read("docs/guides/tutorial.md"))
             let quoted = try ["README.md", "README.zh-CN.md"].flatMap { Self.steps(try read($0)) }
             #expect(quoted.count == 6)
             #expect(steps.contains { $0.command == "rcdoctor fix" })

@@ -146,14 +146,14 @@ package struct ConfiguredCluster: Sendable {
         return lines
     }
 
-    /// Users with exactly the permissions that docs/usage.md lists.
+    /// Users with exactly the permissions that docs/reference/connections.md lists.
     private static func users(for configuration: ClusterConfiguration) throws -> [String] {
-        let text = try String(contentsOf: ProjectDirectory.url().appending(path: "docs/usage.md"), encoding: .utf8)
+        let text = try String(contentsOf: ProjectDirectory.url().appending(path: "docs/reference/connections.md"), encoding: .utf8)
         func permissions(_ row: String) throws -> String {
             guard
                 let cell = text.split(separator: "\n").first(where: { $0.hasPrefix("| \(row) | ") })?
                     .split(separator: "`").dropLast().last
-            else { throw TestError("docs/usage.md has no permissions for \(row)") }
+            else { throw TestError("docs/reference/connections.md has no permissions for \(row)") }
             return String(cell.filter { $0 != "\\" })
         }
         var versions = configuration.has(.redis62) ? ["Redis 6"] : ["7.0 and later", "7.2 and later"]
