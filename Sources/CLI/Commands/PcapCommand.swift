@@ -19,7 +19,7 @@ struct PcapCommand: ReportCommand {
             content, not by port. Frame numbers match Wireshark's. Multiple captures are
             first merged by time. Passwords are never shown.
 
-            Exit status: 0 no findings, 1 findings, 2 no readable Redis traffic or packets
+            Exit status: 0 no errors, 1 errors, 2 no readable Redis traffic or packets
             truncated by the snap length, 64 invalid filter, 66 unreadable, truncated or
             empty file (the readable part is still reported).
             """

@@ -31,7 +31,7 @@ struct ScanCommand: ReportCommand, SourceFlags {
             The word scan is optional before an address. Scanning a directory also
             examines the local servers that run from it, unless you add --no-host.
 
-            Exit status: 0 no findings, 1 findings, 2 no findings but incomplete scan,
+            Exit status: 0 no errors, 1 errors (see --fail-on), 2 incomplete scan,
             66 unrecognized input, 69 no target reachable, 77 wrong password.
             """
     )
@@ -39,7 +39,7 @@ struct ScanCommand: ReportCommand, SourceFlags {
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
     @OptionGroup var local: LocalFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
-    @OptionGroup(title: "Machines") var hostFlags: HostFlags
+    @OptionGroup(title: "Hosts") var hostFlags: HostFlags
     @OptionGroup(title: "Traffic") var trafficFlags: TrafficFlags
     @OptionGroup(title: "Snapshot") var privacy: PrivacyFlags
     @OptionGroup(title: "Application") var client: ClientFlags

@@ -37,7 +37,7 @@ struct HelpDump: Decodable {
 
     /// The titles of the option groups that several commands share, which the help and the manual list only once.
     static let sharedGroups = [
-        "Connection", "Containers", "Machines", "Report", "Rules", "Traffic", "Application", "Snapshot",
+        "Connection", "Containers", "Hosts", "Report", "Rules", "Traffic", "Application", "Snapshot",
     ]
 
     let command: Command

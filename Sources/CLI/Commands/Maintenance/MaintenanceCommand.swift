@@ -83,7 +83,7 @@ extension MaintenanceCommand {
 struct MaintenanceFlags: ParsableArguments {
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
-    @OptionGroup(title: "Machines") var hostFlags: HostFlags
+    @OptionGroup(title: "Hosts") var hostFlags: HostFlags
     @OptionGroup(title: "Report") var flags: ReportFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
 

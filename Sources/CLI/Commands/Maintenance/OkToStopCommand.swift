@@ -58,7 +58,7 @@ struct OkToStopCommand: ResultCommand {
     @OptionGroup var languageFlags: LanguageFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
-    @OptionGroup(title: "Machines") var hostFlags: HostFlags
+    @OptionGroup(title: "Hosts") var hostFlags: HostFlags
 
     @Argument(
         help: ArgumentHelp(

@@ -50,7 +50,7 @@ struct UpgradeCommand: ResultCommand {
     @OptionGroup var languageFlags: LanguageFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
-    @OptionGroup(title: "Machines") var hostFlags: HostFlags
+    @OptionGroup(title: "Hosts") var hostFlags: HostFlags
 
     @Argument(help: ArgumentHelp("A node, or a snapshot.", valueName: "target"), completion: Completions.snapshot)
     var targets: [String] = []

@@ -61,7 +61,7 @@ struct WatchCommand: AsyncParsableCommand {
     @OptionGroup(title: "Serving") var serving: ServingFlags
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
-    @OptionGroup(title: "Machines") var hostFlags: HostFlags
+    @OptionGroup(title: "Hosts") var hostFlags: HostFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
     @OptionGroup var languageFlags: LanguageFlags
 
