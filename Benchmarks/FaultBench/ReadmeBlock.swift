@@ -4,9 +4,8 @@ import TestSupport
 /// The part of a Markdown file between `<!-- name -->` and `<!-- /name -->`, written by the benchmark.
 struct ReadmeBlock {
     let name: String
-    /// Appears above the table, in lines of at most 118 characters.
+    /// Written in lines of at most 118 characters.
     let summary: String
-    let table: [String]
 
     func rewrite(_ path: String) throws {
         let text = String(decoding: FileManager.default.contents(atPath: path) ?? Data(), as: UTF8.self)
@@ -14,7 +13,7 @@ struct ReadmeBlock {
         guard let from = text.range(of: start), let to = text.range(of: end), from.upperBound <= to.lowerBound else {
             throw TestError("\(path) has no block between \(start) and \(end)")
         }
-        let block = ([""] + Self.wrapped(summary) + [""] + table + [""]).joined(separator: "\n")
+        let block = ([""] + Self.wrapped(summary) + [""]).joined(separator: "\n")
         let new = text[..<from.upperBound] + block + text[to.lowerBound...]
         try Data(String(new).utf8).write(to: URL(fileURLWithPath: path))
     }

@@ -25,17 +25,7 @@ struct RepairTable {
             """
     }
 
-    /// The compact table of the README: fault, class, result.
-    var block: ReadmeBlock {
-        let lines = ["| fault | class | rcdoctor fix | redis-cli --cluster fix |", "|---|---|---|---|"]
-        let rows = tried.sorted { ($0.grade.rawValue, $0.name) < ($1.grade.rawValue, $1.name) }.map { trial in
-            let own = trial.outcome == .failed ? "**not repaired**" : trial.outcome.rawValue
-            let lost = trial.rivalKeysLost == 0 ? "" : ", \(trial.rivalKeysLost) keys lost"
-            let other = trial.rival.map { ($0.isEmpty ? "repaired" : "not repaired") + lost } ?? "not asked"
-            return "| \(trial.name) | \(trial.grade.rawValue) | \(own) | \(other) |"
-        }
-        return ReadmeBlock(name: "repairs", summary: summary, table: lines + rows)
-    }
+    var block: ReadmeBlock { ReadmeBlock(name: "repairs", summary: summary) }
 
     private func share(_ grade: RepairClass) -> String {
         let graded = tried.filter { $0.grade == grade }

@@ -50,15 +50,7 @@ struct ResultTable {
         return line.count > 110 ? String(line.prefix(109)) + "…" : line
     }
 
-    /// The compact table of the README: fault, finding, redis-cli's verdict.
-    var block: ReadmeBlock {
-        let lines = ["| fault | rcdoctor | redis-cli |", "|---|---|---|"]
-        let rows = results.judged.sorted { ($0.area, $0.name) < ($1.area, $1.name) }.map { trial in
-            let own = trial.isFound ? trial.rule : "**\(trial.outcome.rawValue)** (\(trial.rule))"
-            return "| \(trial.name) | \(own) | \(trial.verdict.rawValue) |"
-        }
-        return ReadmeBlock(name: "faults", summary: summary, table: lines + rows)
-    }
+    var block: ReadmeBlock { ReadmeBlock(name: "faults", summary: summary) }
 }
 
 extension FaultTrial {

@@ -33,7 +33,7 @@ import Testing
         }
     }
 
-    @Test("the table in docs/reference/repair.md is that of the code; make golden updates it")
+    @Test("the table in docs/internals/actions.md is that of the code; make golden updates it")
     func table() throws {
         let address = PeerAddress(parsedFromCommand: Endpoint(host: "h", port: 1))
         let node = SlotMove.MigrationPeer(node: "h:1", id: try #require(NodeID(Self.id)), address: address)
@@ -45,17 +45,19 @@ import Testing
             ("stop a server", .onHost(.stop(server))), ("save a copy", .saveCopy),
             ("any other command: destructive", .unknown([])),
         ]
-        let rows = (Self.commands.map { ("`\($0.shown.replacing(Self.id, with: "ID"))`", Action($0)) } + others).map {
-            name,
-            action in
-            let marks = [Action.Effects.data, .access, .roles, .files].map {
-                action.effects.contains($0) ? " x |" : " |"
-            }
-            return "| \(name) |\(marks.joined())\n"
+        let actions = Self.commands.map { ("`\($0.shown.replacing(Self.id, with: "ID"))`", Action($0)) } + others
+        let effects: [(effect: Action.Effects, name: String)] = [
+            (.data, "data"), (.access, "access"), (.roles, "roles"), (.files, "files"),
+        ]
+        var groups: [String: [String]] = [:]
+        for (name, action) in actions {
+            let changes = effects.filter { action.effects.contains($0.effect) }.map(\.name)
+            groups[changes.isEmpty ? "nothing protected" : changes.joined(separator: ", "), default: []].append(name)
         }
-        let file = try ProjectDirectory.url().appending(path: "docs/reference/repair.md")
+        let rows = groups.sorted { $0.key < $1.key }.map { "| \($0.key) | \($0.value.joined(separator: ", ")) |\n" }
+        let file = try ProjectDirectory.url().appending(path: "docs/internals/actions.md")
         let page = try String(contentsOf: file, encoding: .utf8)
-        let head = "| action | data | access | roles | files |\n|---|---|---|---|---|\n"
+        let head = "| may change | actions |\n|---|---|\n"
         let start = try #require(page.firstRange(of: head)).upperBound
         let end = page[start...].firstRange(of: "\n\n").map { page.index(after: $0.lowerBound) } ?? page.endIndex
         if ProcessInfo.processInfo.environment["RCDOCTOR_UPDATE_GOLDEN"] != nil {

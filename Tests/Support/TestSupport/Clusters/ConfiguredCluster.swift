@@ -148,7 +148,7 @@ package struct ConfiguredCluster: Sendable {
 
     /// Users with exactly the permissions that docs/reference/connections.md lists.
     private static func users(for configuration: ClusterConfiguration) throws -> [String] {
-        let text = try String(contentsOf: ProjectDirectory.url().appending(path: "docs/reference/connections.md"), encoding: .utf8)
+        let text = try ProjectDirectory.text("docs/reference/connections.md")
         func permissions(_ row: String) throws -> String {
             guard
                 let cell = text.split(separator: "\n").first(where: { $0.hasPrefix("| \(row) | ") })?
