@@ -6,12 +6,14 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT p.node AS node, IIF(n.role = 'master' AND p.detail = 'master', 'masters', NULL) AS "case",
-    -- The address may be meant for reads.
+    -- An address that leads to a master and its replicas may be meant for reads.
+    -- Report only a notice, unless a server has returned READONLY errors.
     IIF(n.role = 'master' AND p.detail = 'master' OR EXISTS (SELECT 1 FROM error_stat AS e WHERE e.error = 'READONLY'),
       NULL, 'notice') AS severity
   FROM probe AS p
   JOIN node AS n ON n.node = p.node
-  -- Replicas may share an address for reads, and a managed service has proxies of its own.
+  -- Skip addresses that lead only to replicas, because replicas may share an address for reads.
+  -- Skip managed services, because a managed service has its own proxies.
   WHERE p.kind = 'same-server' AND p.ok = 0 AND 'master' IN (n.role, p.detail) AND n.service IS NULL
 message: Connections to {node:node} are load-balanced across a master and its replicas
 impact: "Writes fail with READONLY on connections that reach a replica."
@@ -45,7 +47,7 @@ cases:
       FROM probe AS p
       JOIN node AS n ON n.node = p.node
       WHERE p.kind = 'shared-name' AND n.role = 'master' AND n.cluster_enabled = 0 AND n.service IS NULL
-        -- The clients of these servers get the address from a Sentinel.
+        -- Skip servers that a Sentinel monitors, because clients ask the Sentinel for the address of the master.
         AND p.node NOT IN (SELECT master FROM sentinel_master UNION SELECT replica FROM sentinel_replica)
       GROUP BY p.target
       HAVING COUNT(*) > 1

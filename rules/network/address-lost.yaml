@@ -7,7 +7,7 @@ key: [id]
 subjects: []
 confirm: 2s
 sql: |
-  -- The others hear from it, and most of them can't reach it at the address that it announces.
+  -- Find nodes that still send cluster bus messages, although most peers can't connect to the announced address.
   SELECT m.id AS id, m.node AS node, m.role AS role, m.slot_count AS slot_count, m.observers AS observers,
     m.node AS address,
     CASE WHEN e.node IS NOT NULL THEN 'bound_elsewhere'
@@ -74,7 +74,8 @@ cases:
   noaddr:
     confirm: 2s
     sql: |
-      -- Another node answers at its address, so the others have dropped it. Its replicas still use what it announced.
+      -- The cluster flags a master as noaddr when a different node responds at the master's address.
+      -- Read the lost address from the replicas, which still report that address as master_host and master_port.
       WITH announced AS (
         SELECT r.master_id AS id, MIN(p.master_host) AS host, MIN(p.master_port) AS port
         FROM member AS r
@@ -100,10 +101,10 @@ cases:
       LEFT JOIN cluster_info AS i ON i.slots_fail >= g.slot_count
       WHERE g.slot_count > 0
         AND (g.new_id IS NULL OR g.new_id IN (SELECT o.id FROM member AS o WHERE o.observers > 0))
-        -- One whose slots are down is not alive elsewhere: node-identity-lost.
+        -- Skip masters whose slots have failed, because the master is then not running at another address.
         AND i.node IS NULL
-        -- Nor is one whose address belongs to a node that knows nobody.
-        -- If no replica still has that address, any such node may be the one.
+        -- Skip the master if a node without peers runs at the master's address, because the master has probably lost
+        -- nodes.conf. If the address is unknown, any node without peers may be the master.
         AND NOT EXISTS (SELECT 1 FROM node AS n
           WHERE n.known_nodes = 1 AND (t.host IS NULL OR n.host = t.host AND n.port = t.port))
   duplicate_address:
@@ -122,7 +123,7 @@ cases:
   forwarded:
     confirm: 2s
     sql: |
-      -- The others hear it, and its client port answers with another node's id.
+      -- Find nodes that are healthy on the cluster bus, but whose client port leads to a node with a different ID.
       SELECT m.id AS id, m.node AS node, m.role AS role, m.slot_count AS slot_count, m.observers AS observers,
         m.node AS address, 'forwarded' AS how, a.node AS other
       FROM member AS m

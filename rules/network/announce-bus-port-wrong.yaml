@@ -10,7 +10,7 @@ sql: |
   SELECT n.node AS node, n.host AS host, CAST(a.value AS INTEGER) AS announced, p.result AS probe,
     m.disconnected_votes AS disconnected, m.observers AS observers,
     p.result = 'refused' AND m.disconnected_votes = m.observers AND n.uptime_seconds >= 60 AS lasting,
-    -- Snapshots of earlier versions lack the first column.
+    -- Calculate the bus port for snapshots from older rcdoctor versions, which lack listening_bus_port.
     COALESCE(n.listening_bus_port, NULLIF(CAST(c.value AS INTEGER), 0), n.port + 10000) AS listening
   FROM node AS n
   JOIN config AS a ON a.node = n.node AND a.origin = 'live' AND a.name = 'cluster-announce-bus-port' AND a.value <> '0'
@@ -18,11 +18,14 @@ sql: |
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN probe AS p ON p.kind = 'bus-port' AND p.node = n.node
   WHERE n.state = 'answered' AND announced <> listening
-    -- Behind NAT the announced port differs on purpose, and then the others get through.
+    -- Behind NAT, a node announces a different bus port on purpose.
+    -- Report an unreachable port only if a peer is disconnected from the node, or if the node has no peers.
     AND CASE WHEN p.result <> 'open' THEN m.disconnected_votes > 0 OR m.observers = 0
-      -- The node opened this port before tls-cluster was changed.
+      -- Accept an open port that is 10000 above either client port.
+      -- The node opened that bus port before tls-cluster was changed.
       WHEN announced - 10000 IN (n.plain_port, n.tls_port) THEN 0
-      -- Another process listens there, or it is the node's own client port.
+      -- An open port may be the node's client port or belong to another process, so check whether
+      -- peers fail to connect.
       WHEN p.result = 'open' THEN EXISTS (
         SELECT 1 FROM broken_connection AS b WHERE b.purpose = 'bus' AND b.target = n.node AND b.origin <> 'rcdoctor'
       ) END
@@ -59,7 +62,7 @@ fix:
         set: cluster-announce-bus-port 0
 cases:
   # Redis 6.2.6 to 8.8.0 and Valkey 9.1.0 open the bus port at startup, but derive the announced port from the current
-  # value of tls-cluster. The existing socket does switch to TLS.
+  # value of tls-cluster. When tls-cluster is enabled at run time, the original bus port switches to TLS.
   tls_switched:
     severity: critical
     fix_kind: repair

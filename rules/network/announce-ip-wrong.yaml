@@ -8,16 +8,19 @@ subjects: [node, claimed]
 sql: |
   SELECT n.node AS node, c.address AS claimed, a.name AS setting, a.value AS announced, c.result AS result,
     c.answers_id AS answers_id, c.id AS id, IIF(a.name = 'cluster-announce-port', 'port', NULL) AS "case",
-    -- Without CLIENT LIST, it is unknown whether rcdoctor is outside of the network in which the address is valid.
+    -- Report only a warning if CLIENT LIST is unavailable, because rcdoctor then can't detect NAT or a tunnel.
+    -- The announced address may be valid inside the cluster's network.
     IIF(n.forwarded IS NULL, 'warning', NULL) AS severity, IIF(n.forwarded IS NULL, 'none', NULL) AS client_effect
   FROM address_claim AS c
   JOIN node AS n ON n.node = c.node AND n.state = 'answered'
   JOIN config AS a ON a.node = n.node AND a.origin = 'live'
     AND a.name IN ('cluster-announce-ip', 'cluster-announce-port') AND a.value NOT IN ('', '0')
-  -- If it announces where it was reached, the wrong address is one that the others remember.
+  -- Skip settings that match the address at which rcdoctor reached the node.
+  -- The setting is then correct, and the peers have an outdated address.
   WHERE c.address <> c.node AND a.value IS NOT IIF(a.name = 'cluster-announce-ip', n.host, CAST(n.port AS TEXT))
     AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
-    -- From outside, only the peers' links tell that an address is wrong, and they don't use the client port.
+    -- Skip cluster-announce-port if rcdoctor connects through NAT or a tunnel. Only the cluster bus links can then show
+    -- that an address is wrong, and the cluster bus does not use the client port.
     AND (a.name = 'cluster-announce-ip' OR n.forwarded IS NOT 1)
 message: "{node:node} announces the address {claimed}, but rcdoctor can't reach the node there"
 impact: "Clients and replicas that can't reach that address can't connect to the node, even if cluster_state stays ok."
@@ -94,7 +97,7 @@ cases:
     subjects: [node]
     sql: |
       WITH sender AS (
-        -- The bus port tells on which port the node really listens, unless it was chosen freely.
+        -- Estimate the real client port from the bus port, which is 10000 higher unless cluster-port is set.
         SELECT b.node AS node, b.host AS host, b.announced_ip AS announced_ip, b.last_frame AS last_frame,
           b.bus_port - 10000 AS usual,
           port_of(b.node) AS port
@@ -106,18 +109,19 @@ cases:
         COALESCE(m.announced_ip <> m.host, 0) AS wrong_ip, IIF(MIN(c.bus), 'none', NULL) AS client_effect,
         IIF(m.host LIKE '%:%', '[' || m.host || ']', m.host) || ':' || IIF(m.announced_ip <> m.host, m.port, m.usual)
           AS real_node,
-        -- Its port there is a guess until it was seen to answer.
+        -- The real client port is an estimate, so show the port only if the capture contains a reply from that port.
         COALESCE((
           SELECT a.address FROM answering AS a
           WHERE a.address = m.host || ':' || IIF(m.announced_ip IS NULL OR m.announced_ip = m.host, m.usual, m.port)
         ), m.host) AS real
       FROM sender AS m
-      -- Its client port or its bus port there; another server of that host may well be down.
+      -- Count only failed connections to this node's client port or bus port, because another server on the same host
+      -- may really be down.
       JOIN connect_failure AS c ON (c.server = m.node OR c.node = m.node) AND c.syns >= 3
       WHERE m.announced_ip <> m.host AND c.server_host = m.announced_ip
         OR c.server = m.node AND c.outcome = 'refused' AND m.last_frame > c.first_frame
           AND m.usual > 0 AND m.usual <> m.port
-          -- A node that was down for a while refuses connections, too.
+          -- Skip client ports that carry traffic after the first refusal, because the node was only down temporarily.
           AND NOT EXISTS (
             SELECT 1 FROM flow AS f WHERE f.server = m.node AND f.kind <> 'bus' AND f.last_frame > c.first_frame
           )
@@ -142,9 +146,10 @@ cases:
     title: A node announces a client address at which it is unreachable
     key: [node]
     sql: |
-      -- Valkey lists this address in its replies to clients, and uses the real one on the bus.
+      -- Valkey gives the cluster-announce-client-* address only to clients. The cluster bus does not use that address.
       SELECT c.node AS node, c.address AS claimed, MIN(a.name) AS setting, c.result AS result,
-        -- An address that is meant for another network does not answer from here.
+        -- Report only a warning if the address is unreachable, because the address may be meant for
+        -- clients in another network.
         IIF(c.result IN ('timed_out', 'unreachable'), 'warning', NULL) AS severity,
         IIF(c.result IN ('timed_out', 'unreachable'), 'none', NULL) AS client_effect
       FROM address_claim AS c
@@ -195,7 +200,7 @@ tests:
       node: [{ node: "h:9001", id: aa, state: answered }]
       config: [{ node: "h:9001", name: cluster-announce-port, value: "9999", origin: live }]
     expect: [{ case: port, node: "h:9001", claimed: "x:9001", announced: "9999" }]
-  # With Redis 7.0.15 and Valkey 9.1.0 in three network namespaces, the handshakes never end.
+  # The handshakes never complete (observed with Redis 7.0.15 and Valkey 9.1.0 in three network namespaces).
   - name: containers announce loopback
     given:
       container:

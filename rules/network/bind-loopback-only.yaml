@@ -5,7 +5,7 @@ proved_by_files: true
 key: [node]
 subjects: [node]
 sql: |
-  -- An address where nothing answers may be a wrong one.
+  -- Find nodes with a non-loopback address. Skip unreachable addresses, because the address itself may be wrong.
   WITH elsewhere AS (
     SELECT MIN(p.node) AS node, MAX(p.node) AS last FROM placement AS p
     LEFT JOIN node AS n ON n.node = p.node
@@ -13,7 +13,8 @@ sql: |
   )
   SELECT c.node AS node, c.value AS value, COALESCE(c.file || ':' || c.line, 'CONFIG GET') AS source,
     IIF(e.node = c.node, e.last, e.node) AS other, NULL AS machine, NULL AS host_ip,
-    -- Only containers and nodes.conf state on which hosts the servers of config files run.
+    -- A config file does not name the server's host. Without a container definition or nodes.conf, the report must
+    -- state the assumption that the servers run on separate hosts.
     (SELECT 'separate_hosts' FROM config_file AS s JOIN node AS m ON m.node = e.node AND m.origin = 'predicted'
       WHERE s.node = c.node AND s.in_container = 0 AND s.cluster_enabled IS NOT 1) AS assumption,
     IIF(e.node = c.node AND e.last = c.node, 'alone', NULL) AS "case"
@@ -24,7 +25,7 @@ sql: |
       WHERE f.node = c.node AND f.deployment <> g.deployment)
   GROUP BY c.node
   UNION ALL
-  -- Nothing listens at the address that the others have for it, but something does on its host's loopback address.
+  -- Also find nodes that refuse connections while the node's port is open on the loopback address of the same host.
   SELECT n.node, l.address, 'sockets', (SELECT MIN(x.node) FROM node AS x WHERE x.node <> n.node), l.machine,
     n.host, NULL, NULL
   FROM node AS n
@@ -71,7 +72,7 @@ cases:
   container:
     severity: warning
     sql: |
-      -- Containers that share an address reach each other on loopback.
+      -- Skip containers that share an IP address, because these containers can reach each other on loopback.
       WITH alone AS (
         SELECT f.node AS node, f.deployment AS deployment, f.complete AS complete
         FROM config_file AS f

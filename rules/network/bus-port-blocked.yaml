@@ -15,7 +15,7 @@ sql: |
     GROUP BY s.node
   )
   SELECT n.node AS node, n.host AS host, COALESCE(n.bus_port, n.port + 10000) AS bus_port, p.result AS probe,
-    -- Where it was replaced, its successor lacks a replica.
+    -- A master without slots was probably replaced in a failover. Assume that the new master has no live replica.
     CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN
       (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor,
     COALESCE(m.fail_votes + m.pfail_votes, 0) AS votes, COALESCE(m.observers, 0) AS observers,
@@ -30,15 +30,15 @@ sql: |
     WHERE x.purpose = 'bus' AND x.layer = 'packets' AND x.probed AND x.origin <> 'rcdoctor' GROUP BY x.target
   ) AS t ON t.node = n.node
   WHERE n.state = 'answered' AND (
-    -- Where only a few complain, the path between two nodes is blocked, not a port.
+    -- Require unanswered pings from most peers. If only a few peers are affected, the port itself is not blocked.
     c.trusted * 2 > COALESCE(m.observers, 0)
-      -- Connections that are made and then get no answer point to TLS, or to the size of packets.
+      -- Skip nodes that accept bus connections but don't reply, because the likely cause is then TLS or the MTU.
       AND NOT EXISTS (
         SELECT 1 FROM broken_connection AS x WHERE x.purpose = 'bus' AND x.target = n.node AND x.holds = 'packets'
       )
     OR p.result IN ('timed_out', 'refused')
       AND (c.observers > 0 OR m.disconnected_votes > 0 OR COALESCE(m.observers, 0) = 0
-        -- If it hears nodes that rcdoctor can't reach, the obstacle is on this side.
+        -- Ignore the failed probe if rcdoctor can't reach other running nodes either, because rcdoctor may be blocked.
         AND NOT EXISTS (SELECT 1 FROM member AS o WHERE o.elsewhere = 1))
     OR t.tried * 2 > m.observers
     OR p.result IS NOT 'open' AND (m.fail_votes + m.pfail_votes) * 2 > m.observers
@@ -107,11 +107,12 @@ cases:
       SELECT c.node AS node, c.server AS server, MIN(c.client) AS client, COUNT(DISTINCT c.client) AS hosts,
         SUM(c.count) AS count, MIN(c.first_frame) AS first_frame, IIF(c.sends, 'sending', 'silent') AS itself
       FROM failure AS c
-      -- A host that is cut off reaches no node, which says nothing about their ports.
+      -- Ignore connection attempts from a host that has stopped sending cluster bus messages.
+      -- An isolated host can't reach any node, even if the bus ports are open.
       WHERE COALESCE(
           (SELECT MAX(m.last_frame) FROM bus_message AS m WHERE m.source = c.client) * 2 > c.first_frame + c.last_frame,
           1)
-        -- Where the client port of a silent node does not answer either, its host is down: node-failed.
+        -- Skip nodes that send no bus messages and don't respond on the client port, because the host is probably down.
         AND (c.sends OR NOT (
           EXISTS (
             SELECT 1 FROM connect_failure AS p WHERE p.server = c.node AND p.outcome = 'unanswered' AND p.syns >= 2

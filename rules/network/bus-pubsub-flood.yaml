@@ -10,7 +10,7 @@ sql: |
     i.publish_sent * 100 / i.messages_sent AS percent, n.uptime_seconds AS uptime_seconds
   FROM cluster_info AS i
   JOIN node AS n ON n.node = i.node
-  -- More than half of the messages, and more than 100 each second since the start.
+  -- Require an average of more than 100 PUBLISH messages per second, because a high share is harmless on a quiet bus.
   WHERE i.publish_sent * 100 > i.messages_sent * :percent
     AND i.publish_sent > n.uptime_seconds * 100 AND i.publish_sent > 100000
 message: "{percent}% of the cluster bus messages sent by {node:node} are PUBLISH ({publish_sent:number} messages)"

@@ -22,7 +22,7 @@ sql: |
   JOIN config AS c ON c.name = 'tls-cluster' AND c.node = l.node AND c.origin = 'live' AND c.value = 'yes'
   JOIN probe AS p ON p.kind = 'bus-port' AND p.node = l.node AND p.result = 'open'
   LEFT JOIN log_event AS e ON e.node = l.node AND e.kind = 'accept-failed' AND e.age_seconds < 600
-  -- A peer with a plain-text bus fails regardless of the certificates; see auth/tls-mismatch.
+  -- Skip peers with "tls-cluster no", because their links fail with any certificate (see auth/tls-mismatch).
   WHERE l.peer NOT IN (SELECT t.node FROM config AS t
     WHERE t.name = 'tls-cluster' AND t.origin = 'live' AND t.value = 'no')
   GROUP BY l.node

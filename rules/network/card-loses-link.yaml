@@ -5,7 +5,6 @@ key: [node]
 subjects: [node]
 sql: |
   WITH trouble AS (
-    -- Nodes that lost contact more than once within ten minutes.
     SELECT e.node AS node FROM log_event AS e
     WHERE e.kind IN ('cluster-fail', 'node-failing', 'master-link-lost', 'replica-link-lost', 'sync-timeout',
         'replica-timeout')
@@ -21,7 +20,8 @@ sql: |
   JOIN host_process AS p ON p.node = c.node
   LEFT JOIN host AS h ON h.machine = p.machine
   LEFT JOIN kernel_trouble AS k ON k.machine = p.machine AND k.kind = 'link-down' AND k.age_seconds < 3600
-  -- A few losses since the start are usual: drivers and switches are set up.
+  -- A network link normally goes down a few times while drivers and switches are set up. Without a recent kernel
+  -- message, require more than one link loss per hour, or a node that has recently lost contact with other nodes.
   WHERE k.kind IS NOT NULL
     OR c.link_losses >= 3 AND (c.link_losses * 3600 > h.uptime_seconds OR c.node IN (SELECT t.node FROM trouble AS t))
 message: "Host \"{machine}\" keeps losing its network link: {device} went down {times:plural(time)}"

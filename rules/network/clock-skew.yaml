@@ -9,7 +9,7 @@ sql: |
       ROW_NUMBER() OVER (ORDER BY c.skew_ms) AS place, COUNT(*) OVER () AS nodes
     FROM clock AS c
   ),
-  -- The middle one of all, so that this host's own clock does not matter.
+  -- Compare each clock with the median of all nodes, so that a wrong clock on rcdoctor's host has no effect.
   middle AS MATERIALIZED (SELECT r.skew_ms AS skew_ms FROM ranked AS r WHERE r.place = (r.nodes + 1) / 2)
   SELECT r.node AS node, r.skew_ms - m.skew_ms AS difference_ms,
     ABS(r.skew_ms - m.skew_ms) / 1000 AS difference_seconds,

@@ -17,13 +17,14 @@ sql: |
   LEFT JOIN host_process AS h ON h.node = c.filter_node
   LEFT JOIN stopped_server AS s ON s.node = c.filter_node
   WHERE c.filter IS NOT NULL
-    -- A bus port that is open to the other members only is configured correctly.
+    -- Skip bus ports that are blocked only for rcdoctor, because a bus port needs to be open only to cluster nodes.
     AND NOT (c.origin = 'rcdoctor' AND c.purpose = 'bus'
       AND EXISTS (SELECT 1 FROM node AS t WHERE t.node = c.target AND t.known_nodes > 1)
       AND NOT EXISTS (SELECT 1 FROM broken_connection AS o WHERE o.target = c.target AND o.origin <> 'rcdoctor'))
   GROUP BY c.filter_node, c.filter
   UNION ALL
-  -- Clients of one host have reached the limit, others get through.
+  -- Also report connection limits and rate limits that have dropped packets.
+  -- A limit can block the clients of one host while rcdoctor still connects.
   SELECT n.node, f.machine, f.text, 0, 'limit_clients', 'rule_counter', f.packets, NULL, 1
   FROM firewall_rule AS f
   JOIN host_process AS p ON p.machine = f.machine

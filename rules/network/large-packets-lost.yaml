@@ -17,7 +17,8 @@ sql: |
   LEFT JOIN network_card AS b ON b.node = MAX(c.origin, c.target)
   LEFT JOIN usual AS u
   WHERE c.origin <> 'rcdoctor' AND (c.result = 'large_lost'
-    -- Connected, and then no answer: with an MTU above that of the others, packet size is the likely cause.
+    -- If a connection opens but gets no reply, and both hosts have a larger MTU than most hosts, large packets are
+    -- probably being dropped.
     OR c.result IN ('silent', 'down', 'unresponsive') AND c.holds = 'packets' AND MIN(a.mtu, b.mtu) > u.mtu)
   GROUP BY MIN(c.origin, c.target), MAX(c.origin, c.target)
   UNION ALL
@@ -84,11 +85,11 @@ cases:
         COUNT(*) AS connections, PRINTF('%.1f', MAX(f.client_unheard_s + f.server_unheard_s)) AS seconds,
         MIN(f.stream) AS stream, MIN(f.first_frame) AS frame
       FROM flow AS f
-      -- The handshake was answered, but not the first full segment, however often it was retransmitted.
+      -- Find connections where the TCP handshake succeeded, but the first full-size segment was never acknowledged.
       WHERE f.handshake = 'answered' AND f.retransmissions >= 3
         AND (f.client_unheard_s >= 1 AND f.client_bytes BETWEEN 1000 AND 9000
           OR f.server_unheard_s >= 1 AND f.server_bytes BETWEEN 1000 AND 9000)
-        -- Small packets pass meanwhile; otherwise one of the hosts is down.
+        -- Require another successful TCP handshake during the stall, which shows that both hosts are still up.
         AND (f.unheard_frame IS NULL OR EXISTS (SELECT 1 FROM flow AS a
           WHERE a.client_host = f.client_host AND a.server = f.server AND a.handshake = 'answered'
             AND a.first_frame BETWEEN f.unheard_frame AND f.last_frame))

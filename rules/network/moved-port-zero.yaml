@@ -6,7 +6,8 @@ for: cluster
 key: [node]
 subjects: [node]
 sql: |
-  -- CLUSTER SHARDS lists both ports. A node that has neither has lost its address, which is another fault.
+  -- CLUSTER SHARDS lists the plain-text port and the TLS port.
+  -- Skip nodes with neither port, because a lost address is a different fault.
   SELECT COALESCE(s.node, s.endpoint || ':' || COALESCE(s.plain_port, s.tls_port)) AS node, z.endpoint AS host,
     MIN(z.observer) AS observer, IIF(s.tls_port IS NULL, 'tls-port', 'port') AS setting,
     IIF(s.tls_port IS NULL, 'tls', 'plain') AS clients
@@ -38,7 +39,8 @@ cases:
     severity: warning
     client_effect: none
     sql: |
-      -- A scan without TLS sees no port 0, and clients are not redirected to a replica before its promotion.
+      -- Find nodes that lack a TLS port although CLUSTER SLOTS shows no master with port 0.
+      -- This happens if rcdoctor connects without TLS, or if the node is a replica.
       SELECT COALESCE(s.node, s.endpoint || ':' || s.plain_port) AS node, MIN(s.observer) AS observer,
         s.plain_port AS port, 'tls-port' AS setting
       FROM advertised_endpoint AS s

@@ -8,7 +8,7 @@ sql: |
   SELECT n.node AS node, n.host AS host, r.port AS port
   FROM client_route AS r
   JOIN node AS n ON n.node = r.node
-  -- Without a host at all (NULL) it is moved-empty-host.
+  -- Match only an empty string as the host. The rule network/moved-empty-host reports a NULL host.
   WHERE r.endpoint = '' AND n.known_nodes = 1 AND n.slots_owned = 16384
   GROUP BY n.node
 message: "{node:node} does not know its own address, and gives clients a slot map with an empty host"

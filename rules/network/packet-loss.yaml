@@ -11,7 +11,7 @@ sql: |
       p.resent >= 5 AND p.resent * 100 > p.sent * :percent AS is_bad
     FROM network_path AS p WHERE p.sent > 0
   ),
-  -- Nodes that lose packets to most others, or from most others.
+  -- Attribute packet loss to a node if most paths from the node, or most paths to the node, lose packets.
   measured AS (
     SELECT l.node AS node, SUM(l.resent) AS resent, SUM(l.sent) AS sent FROM lossy AS l
     GROUP BY l.node HAVING SUM(l.is_bad) * 2 > COUNT(*)
@@ -26,12 +26,12 @@ sql: |
     CASE WHEN k.queue IN ('netem', 'tbf', 'red', 'choke', 'sfb') THEN k.queue END AS queue,
     CASE WHEN k.queue IN ('netem', 'tbf', 'red', 'choke', 'sfb') THEN k.device END AS shaped
   FROM node AS n
-  -- Loopback loses nothing: there the server is frozen, and accepts no more connections.
+  -- Ignore failed probes on loopback, where no packets are lost. A probe fails there because the server is frozen.
   LEFT JOIN probe AS p ON p.node = n.node AND p.kind = 'path' AND p.result = 'lossy'
     AND NOT is_loopback(n.host)
   LEFT JOIN measured AS m ON m.node = n.node
   LEFT JOIN network_card AS k ON k.node = n.node
-  -- The counters of a connection include what it lost long ago.
+  -- The counters of a TCP connection include old losses, so also require retransmissions during the scan.
   WHERE p.node IS NOT NULL OR m.node IS NOT NULL AND k.resent > 0
   GROUP BY n.node
 message: "The network path to or from {node:node} is losing packets"
@@ -82,19 +82,19 @@ cases:
       percent: { default: 1, unit: "%", meaning: "percentage of retransmitted segments at which packet loss is reported"
         }
     sql: |
-      -- One row for each pair of hosts, whichever of them opened the connections.
+      -- Add up the retransmissions for each pair of hosts, regardless of which host opened the connection.
       WITH pair AS (
         SELECT MIN(f.client_host, host_of(f.server)) AS one, MAX(f.client_host, host_of(f.server)) AS other,
           COALESCE(MIN(IIF(f.kind = 'bus', NULL, f.server)), MIN(f.server)) AS server,
           SUM(f.retransmissions) AS count, SUM(f.packets) AS packets, MIN(f.first_frame) AS first_frame
         FROM flow AS f
         WHERE (f.kind <> 'bus' OR f.bus_messages > 0)
-          -- Linux retransmits up to 15 times to a peer that has disappeared. That is an outage, not a loss rate.
+          -- Skip connections to a peer that went down, because Linux then retransmits up to 15 times on a good link.
           AND NOT (COALESCE(MAX(f.client_unheard_s, f.server_unheard_s), 0) >= 2 AND f.retransmissions <= 16)
         GROUP BY 1, 2
       ),
       path AS MATERIALIZED (SELECT p.*, p.count * 100 >= p.packets * :percent AS is_lossy FROM pair AS p),
-      -- A host is at fault if several of its paths lose packets, and no busy path is nearly free of loss.
+      -- Report a host if at least two paths to the host lose packets, unless another busy path to the host is healthy.
       lossy_host AS MATERIALIZED (
         SELECT e.host AS host, SUM(e.count) AS count
         FROM (SELECT p.one AS host, p.* FROM path AS p UNION ALL SELECT p.other, p.* FROM path AS p) AS e

@@ -12,7 +12,7 @@ sql: |
     MAX(CASE WHEN p.part = 1 THEN p.owners END) AS owners
   FROM partition AS p
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = p.node AND b.result IN ('refused', 'timed_out')
-  -- Where the bus port of each lost node is closed, that is the finding.
+  -- Report no partition if every isolated node has a closed bus port, because other rules report closed bus ports.
   HAVING SUM(p.part > 1 AND b.node IS NULL) > 0
 message: The cluster has split into {parts} partitions. The main partition cannot reach {cut_off:plural(node)}
   ({nodes})
@@ -59,9 +59,9 @@ cases:
       JOIN bus_node AS m ON m.node = a.reporter AND m.role = 'master' AND m.slot_count > 0
       JOIN bus_node AS n ON n.node = b.reporter AND n.role = 'master' AND n.slot_count > 0
       WHERE a.state IN ('fail', 'fail?') AND a.reporter < b.reporter
-        -- Both send at the same time, so both are up.
+        -- Require the two masters to send gossip during the same period, which proves that both masters are running.
         AND a.first_frame < b.last_frame AND b.first_frame < a.last_frame
-        -- A node that keeps coming back stalls now and then: flapping.
+        -- Skip masters that recover repeatedly, because repeated recoveries suggest a stalling node, not a partition.
         AND (SELECT COUNT(*) FROM traffic_event AS k
           WHERE k.kind = 'back' AND k.node IN (a.reporter, b.reporter)) < 2
       GROUP BY a.reporter, b.reporter

@@ -21,13 +21,14 @@ sql: |
       THEN 'same_shard' END AS "case",
     CASE WHEN l.layer = 'packets' THEN 'no_connection' WHEN l.holds = 'packets' THEN 'packets_lost'
       ELSE 'no_pong' END AS how,
-    -- A node that has just restarted has yet to answer the pings from its downtime.
+    -- Treat the failure as persistent only if the unanswered ping was sent after the target node started.
+    -- A restarted node needs a moment to reconnect.
     s.lasting AND n.uptime_seconds * 1000 > s.ping_age_ms AS lasting
   FROM lost AS l
   JOIN node AS n ON n.node = l.target
   JOIN member AS m ON m.node = l.target
   LEFT JOIN bus_silence AS s ON (s.observer, s.node) = (l.origin, l.target)
-  -- A node that most others have lost, or that has lost most others, is a finding about that node.
+  -- Skip nodes whose links to or from most peers are broken, because the fault is then the node, not a single link.
   WHERE l.losers * 2 <= m.observers AND l.losses * 2 <= m.observers
 message: "{observer:node} can't reach the cluster bus port of {node:node}, although most other nodes can"
 cause: "{how}"
@@ -95,12 +96,12 @@ cases:
       JOIN bus_message AS m ON m.sender = c.node AND m.source = c.server_host AND m.destination = c.client
         AND m.type = 'PING' AND m.last_frame > c.first_frame
       WHERE c.bus = 1 AND (c.count >= 5 OR c.outcome = 'unanswered' AND c.syns >= 3)
-        -- Where no host gets through, the port is closed altogether: bus-port-refused or bus-port-blocked.
+        -- Require that some other host can reach the bus port. Other rules report a port that is closed to all hosts.
         AND EXISTS (
           SELECT 1 FROM flow AS o WHERE o.server = c.server AND o.kind = 'bus' AND o.last_frame > c.first_frame
             AND NOT EXISTS (SELECT 1 FROM connect_failure AS d WHERE d.server = o.server AND d.client = o.client_host)
         )
-        -- A node that was down for a while sends before and after, and can then be reached again.
+        -- Skip the failure if the same host connects successfully later, because the node was only down temporarily.
         AND NOT EXISTS (
           SELECT 1 FROM flow AS f
           WHERE f.server = c.server AND f.client_host = c.client AND f.handshake = 'answered'

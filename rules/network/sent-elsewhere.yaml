@@ -19,16 +19,16 @@ sql: |
   SELECT w.node AS node, h.machine AS machine, w.how AS how, w.device AS device, w.home AS home, w.route AS route,
     COUNT(DISTINCT w.peer) AS peers, MIN(w.peer) AS example, n.host AS host,
     IIF(w.how = 'mac' OR w.route LIKE 'RTNETLINK%' OR w.route LIKE 'local %', NULL, w.route) AS wrong_route,
-    -- Deleting the default route would disconnect the host.
+    -- Never suggest deleting a default route or a local route, because the host would lose its connectivity.
     w.how IN ('blackhole', 'interface', 'router') AND w.route NOT LIKE 'default%' AND w.route NOT LIKE 'local %'
       AS removable,
     IIF(w.how = 'mac', n.host, NULL) AS neighbour, IIF(w.how = 'mac', w.card, NULL) AS card,
     IIF(w.how = 'mac', w.real_card, NULL) AS real_card
   FROM wrong AS w
-  -- Another path may be intended, as long as the other node is reached.
+  -- An unusual route may be intentional, so report the route only if a connection between the two nodes is broken.
   JOIN broken_connection AS c ON c.layer IN ('packets', 'data')
     AND (c.origin = w.node AND c.target = w.peer OR c.origin = w.peer AND c.target = w.node)
-  -- A dead node on another address of the same host has a local route, as it should.
+  -- Skip stopped nodes at another address of the same host, because a local route is correct for that address.
   JOIN node AS n ON n.node = w.peer AND NOT (n.state = 'refused' AND COALESCE(w.route, '') LIKE 'local %')
   LEFT JOIN host_process AS h ON h.node = w.node
   GROUP BY w.node

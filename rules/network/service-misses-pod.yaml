@@ -10,7 +10,8 @@ sql: |
   FROM pod_service AS s
   JOIN pod AS p ON p.node = s.node
   WHERE s.fault IN ('no_pod', 'other_pods', 'no_port')
-    -- The address may be that of a Service in another namespace, and each pod is unready for a moment at its start.
+    -- Report a missing Service or an unready pod only if other nodes fail to connect.
+    -- The Service may be in another namespace, and every pod is briefly unready at startup.
     OR s.fault IS NOT NULL
       AND s.node IN (SELECT c.target FROM broken_connection AS c WHERE c.origin <> 'rcdoctor' AND c.layer = 'packets')
   GROUP BY s.node

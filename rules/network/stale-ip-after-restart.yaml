@@ -16,22 +16,26 @@ sql: |
   JOIN node AS n ON n.node = c.node AND n.state = 'answered'
   WHERE c.own = 0
     AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
-    -- One that listens on loopback only has no other address to be introduced at.
+    -- Skip nodes that listen only on loopback, because peers on other hosts have no new address for CLUSTER MEET.
     AND NOT (NOT is_loopback(c.address) AND EXISTS (SELECT 1 FROM config AS b WHERE b.node = n.node
       AND b.name = 'bind' AND b.origin = 'live' AND binds_only_loopback(b.value)))
-    -- An address that it announces for clients is not one that the others remember.
+    -- Skip addresses from the cluster-announce-client-* settings, because the node announces these
+    -- addresses on purpose.
     AND NOT EXISTS (SELECT 1 FROM config AS a WHERE a.node = n.node AND a.origin = 'live'
       AND a.name LIKE 'cluster-announce-client-%'
       AND (c.address LIKE a.value || ':%' OR c.address LIKE '%:' || a.value))
-    -- Nor has a node moved if it still announces that address, which its own line may not show yet.
+    -- Skip the address that cluster-announce-ip currently sets, because the "myself" line of
+    -- CLUSTER NODES may be outdated.
     AND NOT EXISTS (SELECT 1 FROM config AS a
       WHERE (a.node, a.origin, a.name, a.value || ':' || n.port) = (n.node, 'live', 'cluster-announce-ip', c.address))
-    -- Nor is that of its Service an old one.
+    -- Skip the addresses of Kubernetes Services, because a Service keeps the same address when a pod restarts.
     AND c.address NOT IN (SELECT s.address FROM pod_service AS s)
-    -- Without CLIENT LIST a tunnel may go unnoticed, so the peers' working links outweigh a failed probe.
+    -- Without CLIENT LIST, rcdoctor can't detect that the scan runs through a tunnel.
+    -- In that case, skip addresses to which all peers have a working bus link.
     AND (n.forwarded IS NOT NULL OR c.address NOT IN (
       SELECT v.subject FROM node_view AS v GROUP BY v.subject HAVING MIN(v.health = 'ok' AND v.connected)))
-    -- Seen through one forwarded port, a healthy cluster has addresses that work only inside.
+    -- Report nothing if rcdoctor reaches only one node of a running cluster.
+    -- The scan then probably uses a forwarded port, and the other addresses work only inside the cluster's network.
     AND (EXISTS (SELECT 1 FROM node AS l WHERE l.state = 'answered' AND l.node <> n.node)
       OR NOT EXISTS (SELECT 1 FROM member AS m WHERE m.elsewhere = 1))
 message: "{node:node} has moved, but {observers:plural(node still uses|nodes still use)} its old address {claimed}"
@@ -73,12 +77,13 @@ cases:
     subjects: [node]
     confirm: 2s
     sql: |
-      -- A node drops the address of a member when another id answers there, and never tries that member again.
+      -- A node flags a peer as noaddr when a different node ID responds at the peer's address.
+      -- The node then stops connecting to the peer.
       SELECT n.node AS node, n.host AS host, n.port AS port, SUM(v.observers) AS observers,
         IIF(n.slots_owned > 0, NULL, 'none') AS client_effect
       FROM node_view AS v
       JOIN node AS n ON n.id = v.subject_id AND n.known_nodes > 1
-      -- Otherwise it announces a wrong address, and would be dropped again.
+      -- Require the node to announce the correct address, because the peers would discard a wrong address again.
       JOIN address_claim AS c ON c.own = 1 AND c.address = n.node
       WHERE v.health = 'noaddr'
         AND NOT EXISTS (SELECT 1 FROM address_claim AS o WHERE o.address = n.node AND o.id <> n.id)

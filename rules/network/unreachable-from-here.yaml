@@ -114,7 +114,7 @@ cases:
         SELECT m.client, m.node, m.target, m.first_frame FROM traffic_slot_map AS m
         WHERE m.target NOT IN (SELECT f.server FROM flow AS f WHERE f.server_bytes > 0)
       ),
-      -- The nodes fail at its bus port, too, and no longer hear from it.
+      -- Treat a node as down if connections to the bus port fail and the node has stopped sending bus messages.
       down AS MATERIALIZED (
         SELECT u.node AS node FROM connect_failure AS u
         WHERE u.bus = 1
@@ -126,13 +126,13 @@ cases:
       FROM connect_failure AS c
       JOIN sent AS r ON r.client = c.client AND r.target = c.server
       WHERE c.last_frame > r.first_frame AND c.server NOT IN (SELECT d.node FROM down AS d)
-        -- The address is right if other clients are served there meanwhile.
+        -- Skip addresses that accept writes from other clients at the same time, because the address is then correct.
         AND NOT EXISTS (
           SELECT 1 FROM traffic_command AS o
           WHERE o.node = c.server AND o.client <> c.client AND o.writes = 1 AND o.replies > o.errors
             AND o.first_frame < c.last_frame AND o.last_frame > c.last_frame AND NOT is_loopback(c.server)
         )
-        -- A restart: refused once or twice, and then it was back.
+        -- Skip a few failed attempts that are followed by a successful connection, because the node probably restarted.
         AND NOT (c.count < :minimum AND EXISTS (
           SELECT 1 FROM flow AS f
           WHERE f.server = c.server AND f.client_host = c.client AND f.handshake = 'answered'
@@ -158,10 +158,11 @@ cases:
     sql: |
       SELECT m.node AS node, m.client AS client, m.target AS target, MIN(m.first_frame) AS first_frame
       FROM traffic_slot_map AS m
-      -- The client then connects to itself, which a capture of the network does not show.
+      -- A remote client that receives a loopback address connects to the client's own host.
+      -- A network capture can't show that connection, so the slot map is the only evidence.
       WHERE is_loopback(m.target_host) AND NOT is_loopback(m.client)
         AND host_of(m.node) <> m.client
-        -- A client that maps addresses works.
+        -- Skip clients whose requests succeed, because some clients translate the addresses in the slot map.
         AND m.client NOT IN (SELECT f.client_host FROM flow AS f WHERE f.served > 0)
       GROUP BY m.node
     message: >-

@@ -12,7 +12,8 @@ sql: |
   JOIN host_process AS p ON p.node = n.node
   WHERE n.state = 'answered' AND n.config_file <> ''
     AND NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node = n.node)
-    -- Files of this host can be read, and this one is not merely forbidden.
+    -- Treat the config file as deleted only if rcdoctor could read another config file on the same host, and got no
+    -- error such as "permission denied" for this file.
     AND EXISTS (SELECT 1 FROM config_file AS f JOIN host_process AS o ON o.node = f.node AND o.machine = p.machine)
     AND NOT EXISTS (
       SELECT 1 FROM collection AS c WHERE c.collector = 'config file' AND c.status <> 'ok' AND c.node = n.node

@@ -18,9 +18,9 @@ sql: |
   SELECT n.version AS version, e.line AS line, e.last AS last, e.year AS since, COUNT(*) AS nodes, MIN(n.node) AS node
   FROM node AS n
   JOIN ended AS e ON n.version_num BETWEEN e.low AND e.high AND n.flavour = 'redis'
-  -- A practice cluster on loopback may be as old as it likes.
+  -- Skip clusters that run entirely on loopback, because an old version is acceptable in a test cluster.
   WHERE EXISTS (SELECT 1 FROM placement AS l WHERE l.loopback = 0)
-    -- Cloud services fix their servers without a new number.
+    -- Skip managed services, because cloud providers patch servers without changing the version number.
     AND n.service IS NULL
   GROUP BY n.version
 message: "{nodes:plural(node runs|nodes run)} Redis {version}, which has reached end of life. The last {line} release

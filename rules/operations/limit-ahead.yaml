@@ -14,7 +14,8 @@ sql: |
   JOIN node AS n ON n.node = g.node
   LEFT JOIN memory AS m ON m.node = g.node
   WHERE g.seconds >= 60 AND g.seconds_left < :within
-    -- A cache that may evict its keys is meant to fill up, and a replica follows its master.
+    -- Ignore memory growth on masters that can evict most keys, because a cache is meant to fill up.
+    -- Also ignore memory growth on replicas, because a replica only grows with the master.
     AND (g.resource = 'connections' OR n.role = 'master' AND m.policy NOT LIKE 'allkeys%' AND NOT (
       m.policy LIKE 'volatile%' AND (SELECT SUM(k.expires) * 2 > SUM(k.keys) FROM keyspace AS k WHERE k.node = g.node)))
 message: "{node:node} will reach maxmemory in {seconds_left:duration}: its memory usage is growing by {per_minute:bytes}

@@ -14,7 +14,8 @@ sql: |
       'cluster|delslots', 'cluster|delslotsrange', 'cluster|flushslots', 'cluster|forget', 'cluster|reset',
       'cluster|bumpepoch'
     )
-    -- Of interest only where something is out of order now: a finished repair leaves the same traces.
+    -- Report manual CLUSTER commands only while the cluster is inconsistent, because successful
+    -- repairs use the same commands.
     AND CASE WHEN c.command IN ('cluster|forget', 'cluster|reset')
       THEN EXISTS (SELECT 1 FROM unknown_member AS u) OR EXISTS (SELECT 1 FROM ghost_member AS g)
       ELSE EXISTS (SELECT 1 FROM slot_gap AS s) OR EXISTS (SELECT 1 FROM slot_disowned AS d)

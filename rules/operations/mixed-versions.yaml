@@ -19,12 +19,12 @@ sql: |
     (SELECT COUNT(*) FROM seen) AS versions, (SELECT MIN(s.youngest) FROM seen AS s) AS last_start_seconds
   FROM seen AS o
   JOIN seen AS w
-  -- Redis before Valkey of the same number: the usual direction of a migration.
+  -- If Redis and Valkey have the same version number, treat Redis as older, because most migrations go to Valkey.
   WHERE (o.number, o.flavour) = (SELECT s.number, s.flavour FROM seen AS s ORDER BY s.number, s.flavour LIMIT 1)
     AND (w.number, w.flavour)
       = (SELECT s.number, s.flavour FROM seen AS s ORDER BY s.number DESC, s.flavour DESC LIMIT 1)
     AND (o.number, o.flavour) <> (w.number, w.flavour)
-    -- A rolling upgrade restarts nodes: as long as one is younger than a day it may be under way.
+    -- Report nothing if any node restarted in the last day, because a rolling upgrade may be in progress.
     AND (SELECT MIN(s.youngest) FROM seen AS s) > 86400
 message: "{old_nodes:plural(node runs|nodes run)} version {old_version} (for example {old_node:node}), while
   {new_nodes:plural(node runs|nodes run)} {new_version} (for example {new_node:node})"
@@ -61,7 +61,8 @@ cases:
         MIN(IIF(b.extensions = 0, b.node, NULL)) AS node, MIN(b.last_frame) AS frame
       FROM bus_node AS b
       WHERE b.bus_version = 1
-        -- A node sends extensions only to peers that it knows.
+        -- Ignore missing ping extensions if the node ID at an address has changed.
+        -- A reset node does not know any peers yet, and sends extensions only to known peers.
         AND NOT (b.extensions = 0 AND EXISTS (SELECT 1 FROM bus_node AS o WHERE o.node = b.node AND o.id <> b.id))
       HAVING SUM(b.extensions = 1) > 0 AND SUM(b.extensions = 0) > 0
     message: "The nodes appear to run different versions: {with_extensions:plural(node sends|nodes send)} cluster bus

@@ -30,7 +30,8 @@ sql: |
     FROM tool AS t LEFT JOIN installer AS i ON i.name = t.name
     GROUP BY t.machine
   ),
-  -- If nodes run, the case too_old compares the tools with them, not with the servers that are installed.
+  -- Compare the tools with the installed server binaries only if no node is running.
+  -- The case too_old compares the tools with running nodes.
   idle AS (
     SELECT p.*, s.oldest, s.newest FROM place AS p CROSS JOIN installed AS s
     WHERE (SELECT MAX(n.version_num) FROM node AS n) IS NULL
@@ -171,7 +172,7 @@ cases:
           MAX(IIF(t.name = 'ruby', t.path, NULL)) AS ruby
         FROM tool AS t CROSS JOIN server AS s LEFT JOIN installer AS i ON i.name = t.name
         GROUP BY t.machine
-        -- redis-trib.rb manages servers before 5.0; from then on redis-cli does.
+        -- Check Ruby only where redis-trib.rb is needed. Since Redis 5.0, redis-cli --cluster replaces redis-trib.rb.
         HAVING COALESCE(s.oldest < 50000, MAX(t.name = 'redis-trib.rb' AND t.path IS NOT NULL))
       ),
       found(machine, rank, path, version, problem) AS (

@@ -16,7 +16,8 @@ sql: |
   FROM anomaly AS o
   LEFT JOIN replication AS p ON p.node = o.node
   LEFT JOIN node AS s ON s.node = p.master_host || ':' || p.master_port
-  -- A link that is down is normal during a sync, or if the master is down or has another address.
+  -- Ignore master_link_status:down during a sync, or if the master does not respond, because the
+  -- status is then expected.
   WHERE NOT (o.name = 'master_link_status' AND (
     COALESCE(p.syncing, 0) = 1 OR p.master_host IS NOT NULL AND COALESCE(s.state, '') <> 'answered'
     OR EXISTS (
@@ -56,9 +57,9 @@ cases:
         MIN(e.first_frame) AS first_frame
       FROM traffic_error AS e
       JOIN traffic_command AS c ON c.client = e.client AND c.node = e.node AND c.command = e.command
-      -- Most calls fail, and the last one did.
+      -- Report a command only if most calls failed, including the last call, so that temporary errors are ignored.
       WHERE e.count >= 10 AND e.count * 2 > c.calls AND e.last_frame >= c.last_frame
-        -- Libraries try these when they connect, and do without.
+        -- Skip errors that client libraries expect and handle, such as NOSCRIPT or a rejected HELLO.
         AND e.code NOT IN ('(null)', 'BUSYGROUP', 'NOSCRIPT')
         AND e.command NOT IN ('HELLO', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS') AND e.optional IS NOT 1
       GROUP BY e.node, e.code
@@ -84,7 +85,8 @@ cases:
       FROM log_warning AS w
       LEFT JOIN node AS n ON n.node = w.node
       LEFT JOIN run AS r ON r.kind = 'pasted'
-      -- A server that was examined tells better what is over, and how its links, members and host are now.
+      -- Report every warning in a pasted log. Otherwise, skip startup warnings and resolved warnings. If the server
+      -- responds, also skip old warnings and topics that rcdoctor checks directly, such as replication.
       WHERE r.kind IS NOT NULL OR NOT w.is_over AND w.kind NOT GLOB '*-warning' AND (
         n.state IS NOT 'answered' OR n.origin = 'predicted'
         OR w.age_seconds < MIN(600, COALESCE(n.uptime_seconds + 2, 600))

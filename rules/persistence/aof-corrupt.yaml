@@ -12,9 +12,9 @@ sql: |
   SELECT f.node AS node, f.path AS path, COALESCE(f.problem, f.state) AS problem, e.text AS text, e.file AS log,
     IIF(f.kind = 'aof', f.path, COALESCE(m.path, f.path)) AS check_path,
     IIF(r.node IS NULL, 'no_start', 'no_restart') AS effect,
-    -- --fix cuts the file off at the first damage, which may be its first byte.
+    -- Suggest redis-check-aof --fix only for a truncated file, because --fix deletes everything after the first error.
     IIF(f.state = 'truncated', COALESCE(m.path, f.path), NULL) AS fix_path,
-    -- The single file, or the directory of the manifest.
+    -- The path of a multi-part AOF is the directory that contains the manifest.
     IIF(f.kind = 'aof', f.path, RTRIM(RTRIM(m.path, REPLACE(m.path, '/', '')), '/')) AS aof_path,
     (SELECT b.master FROM member AS b JOIN node AS o ON o.node = b.master
       WHERE b.node = f.node AND o.keys > 0) AS live_master
@@ -25,7 +25,7 @@ sql: |
   LEFT JOIN logged AS e ON e.node = f.node
   LEFT JOIN config_file AS g ON g.node = f.node AND g.complete = 1 AND g.deployment IS NOT NULL
   WHERE f.kind LIKE 'aof%'
-    -- A server that will start with appendonly no does not read the file.
+    -- Skip stopped servers that are configured with "appendonly no", because the server will not read the AOF.
     AND (r.node IS NOT NULL OR g.node IS NULL
       OR EXISTS (SELECT 1 FROM config AS a WHERE a.node = f.node AND a.name = 'appendonly' AND a.value LIKE 'yes'))
     AND (f.state = 'corrupt'

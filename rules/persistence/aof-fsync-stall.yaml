@@ -9,7 +9,8 @@ sql: |
   JOIN node AS n ON n.node = p.node
   LEFT JOIN rate AS r ON r.node = p.node AND r.name = 'aof_delayed_fsync'
   WHERE p.aof_enabled = 1 AND p.aof_delayed_fsyncs >= 10
-    -- It happens right now, or once a minute and more often on the average.
+    -- Report delayed fsync calls only if a delay occurred during the scan, or if delays average
+    -- more than one per minute.
     AND (r.difference > 0 OR p.aof_delayed_fsyncs * 60 > n.uptime_seconds)
 message: >-
   {node:node} has stalled {delayed} times in {uptime_seconds:duration} because the disk could not keep up with AOF

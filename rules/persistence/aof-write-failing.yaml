@@ -46,7 +46,7 @@ fix:
       - text: "{node.volume_advice}"
       - text: If you can't fix this quickly, plan a failover to a replica.
         if: [effect = refuses, node.replica]
-        # During an outage, scripts expect a fix or scan command as the next step.
+        # Suggest an rcdoctor command, because scripts expect "fix" or "scan" as the next step during an outage.
         rcdoctor: fix {all.seed} --drain {node}
 cases:
   reported:

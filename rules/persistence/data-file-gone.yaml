@@ -9,11 +9,12 @@ sql: |
   SELECT f.node AS node, f.path AS path, n.keys AS keys
   FROM data_file AS f
   JOIN node AS n ON n.node = f.node AND n.state = 'answered'
-    -- Of a server that does not run there is only its config file.
+    -- Skip servers with an uptime of 0, which are not running and are known only from a config file.
     AND COALESCE(n.uptime_seconds, 1) > 0
   JOIN config AS c ON c.name = 'appendonly' AND c.node = f.node AND c.origin = 'live' AND c.value = 'yes'
   WHERE f.state = 'missing' AND f.kind = CASE WHEN n.version_num >= 70000 THEN 'aof-manifest' ELSE 'aof' END
-    -- After CONFIG SET appendonly yes, the file appears only when the first rewrite ends.
+    -- Skip nodes with a running or scheduled AOF rewrite.
+    -- After CONFIG SET appendonly yes, the AOF exists only when the first rewrite has finished.
     AND f.node NOT IN (SELECT i.node FROM info AS i WHERE i.value = '1'
       AND i.field IN ('aof_rewrite_in_progress', 'aof_rewrite_scheduled'))
 message: "{node:node} writes to an append-only file that no longer exists: {path} was deleted while open"

@@ -15,12 +15,12 @@ sql: |
     WHERE s.slot_count > 0 AND n.keys IS NOT NULL
   ),
   emptied AS (
-    -- Keys are spread evenly over the slots, so the median master shows how many there should be.
+    -- Keys are spread evenly over slots, so estimate a master's expected key count from the median keys per slot.
     SELECT o.node AS node, CAST(m.density * o.slots AS INTEGER) AS expected
     FROM owner AS o
     JOIN owner AS m ON m.place = (m.owners + 1) / 2 AND o.density * 10 < m.density AND m.density * o.slots >= 100
     UNION ALL
-    -- Outside a cluster: its replica has run for longer, and once held far more.
+    -- An empty standalone master probably lost data if a replica has a longer uptime and once used far more memory.
     SELECT n.node, NULL
     FROM node AS n
     JOIN member AS r ON r.master = n.node
@@ -31,7 +31,7 @@ sql: |
   oldest AS (SELECT MAX(o.uptime_seconds) AS seconds FROM node AS o)
   SELECT e.node AS node, n.keys AS keys, e.expected AS expected, n.uptime_seconds AS uptime_seconds,
     COALESCE(c.calls, 0) AS flushes, IIF(c.calls > 0 AND p.aof_enabled = 1, e.node, NULL) AS logged_on,
-    -- Where all masters were flushed as often, that is not what sets this one apart.
+    -- In a cluster, report FLUSHALL or FLUSHDB as the cause only if some other master was flushed less often.
     CASE WHEN c.calls > 0 AND (e.expected IS NULL OR EXISTS (SELECT 1 FROM owner AS w WHERE w.node NOT IN (
         SELECT f.node FROM command_stat AS f WHERE f.command = c.command AND f.calls >= c.calls
         UNION SELECT t.node FROM collection AS t WHERE t.status = 'timed_out'))) THEN 'flushed'
@@ -45,7 +45,7 @@ sql: |
   LEFT JOIN persistence AS p ON p.node = e.node
   LEFT JOIN log_event AS g ON g.node = e.node AND g.kind = 'started'
   LEFT JOIN save_point AS v ON v.node = e.node
-  -- Otherwise its keys may have expired, or never been written.
+  -- Require evidence of a flush or a restart, because the missing keys may also have expired or never existed.
   WHERE how IS NOT NULL
   GROUP BY e.node
 message: "{node:node} has lost data and now holds {keys:plural(key)}"
@@ -105,12 +105,13 @@ cases:
     sql: |
       SELECT n.node AS node, COALESCE(n.keys, 0) AS keys, NULL AS expected, n.uptime_seconds AS uptime_seconds,
         f.calls AS flushes, IIF(p.aof_enabled = 1, n.node, NULL) AS logged_on, 'flushed' AS how,
-        -- The counter has no date: a server that has keys again may have been flushed months ago.
+        -- INFO commandstats does not show when a flush happened.
+        -- Report only a notice if the server has keys again and has run for over an hour, because the flush may be old.
         IIF(n.keys > 0 AND n.uptime_seconds > 3600, 'notice', NULL) AS severity
       FROM node AS n
       JOIN memory AS y ON y.node = n.node
         AND y.peak_bytes - y.used_bytes > 2 * COALESCE(y.dataset_bytes, y.used_bytes) + 524288
-      -- A server that is flushed all the time is flushed on purpose.
+      -- Skip servers that were flushed more than three times, because frequent flushes are intentional.
       JOIN command_stat AS f ON f.node = n.node AND f.command IN ('flushall', 'flushdb') AND f.calls BETWEEN 1 AND 3
       LEFT JOIN persistence AS p ON p.node = n.node
       WHERE n.cluster_enabled = 0 AND n.role = 'master'
@@ -128,13 +129,14 @@ cases:
       JOIN config AS c ON c.node = m.node AND c.origin = 'live' AND c.name = 'save' AND c.value = ''
       JOIN replica_link AS r ON r.master = m.node AND r.status = 'up'
       LEFT JOIN log_event AS e ON e.node = m.node AND e.kind = 'started' AND e.count > 1
-      -- A new group is started within seconds; only the log tells a restart from that.
+      -- The servers of a new deployment start within seconds of each other. Assume that the master restarted only if a
+      -- replica has run over 10 seconds longer, or if the master's log shows a restart.
       JOIN node AS q ON q.node = r.node AND q.uptime_seconds > n.uptime_seconds + IIF(e.node IS NULL, 10, 0)
-      -- A master that was a replica in between has its data back.
+      -- Skip masters that have been a replica since the restart, because the full sync restored the data.
       LEFT JOIN log_event AS s ON s.node = m.node AND s.kind = 'full-sync' AND s.since_start = 1
       WHERE m.role = 'master' AND s.node IS NULL
         AND NOT EXISTS (SELECT 1 FROM replication AS h WHERE h.node = m.node AND h.replid2 GLOB '*[^0]*' AND n.keys > 0)
-        -- A replica that is cut off, anywhere in a chain, still has the data.
+        -- Report no data loss while any disconnected replica still has the data that the master lacks.
         AND NOT EXISTS (SELECT 1 FROM copy AS k WHERE k.in_master = 'lacking')
       GROUP BY m.node
     message: >-
@@ -157,9 +159,9 @@ cases:
           - text: If the master must run without persistence, set RestartSec in its systemd unit well above the time
               that a failover takes.
             if: not in container
-  # A master returns at its address with neither data nor nodes.conf. Redis 7.2.11 and 8.8.0 drop the address and don't
-  # mark it as failed, so no election starts, and its replica syncs with the empty server. In Valkey 9.1.0 the replica
-  # takes over first, and keeps its keys.
+  # This case covers a master that restarts at the same address without data and without nodes.conf. Redis 7.2.11 and
+  # 8.8.0 flag the master as noaddr but not as FAIL, so no election starts and the replica syncs from the empty server.
+  # Valkey 9.1.0 promotes the replica first, so the keys survive.
   copied_new_node:
     title: A replica lost its data by syncing with an empty master
     for: cluster
@@ -171,7 +173,8 @@ cases:
         FROM node AS n
         JOIN persistence AS p ON p.node = n.node AND COALESCE(p.loaded_keys, n.keys) = 0
         JOIN replication AS r ON r.node = n.node
-        -- It has had more writes than its present history holds. Pings take less than 2 bytes a second.
+        -- Find nodes that have received more writes than the replication offset accounts for, which suggests that a
+        -- full sync replaced the dataset. Allow 2 bytes per second for the master's pings.
         WHERE r.received_bytes - r.offset > 1000 + 2 * n.uptime_seconds OR p.changes_since_save * 3 > r.offset
       ),
       lost AS (
@@ -183,18 +186,20 @@ cases:
         WHERE e.link_status = 'up'
           AND NOT EXISTS (SELECT 1 FROM copy AS o WHERE o.master = k.master AND o.in_master = 'lacking')
         UNION ALL
-        -- It has taken over since. A replica that was moved to a new shard has got its share of the keys.
+        -- Also find emptied replicas that have since been promoted. Require far fewer keys than the slot count
+        -- suggests, because a replica that was only moved to another shard has a normal number of keys.
         SELECT e.node, e.node, s.slot_count
         FROM emptied AS e
         JOIN shard AS s ON s.master = e.node
-        -- A share of a few keys may be empty by chance, and failed AUTHs count as received bytes, too.
+        -- Skip shards that are expected to hold 10 keys or fewer, because a small shard may be empty by chance.
+        -- The received bytes alone prove nothing, because failed AUTH attempts also increase that counter.
         WHERE e.replid2 GLOB '*[^0]*' AND MAX(2 * e.keys, 10) * 16384
           < s.slot_count * (SELECT TOTAL(o.keys) FROM node AS o WHERE o.role = 'master')
       )
       SELECT l.node AS node, l.replica AS replica, l.slots AS slots, e.keys AS keys, e.offset AS offset,
         e.received AS received, e.changes AS changes
       FROM lost AS l JOIN emptied AS e ON e.node = l.replica
-      -- Its log also tells when.
+      -- Skip replicas whose log shows the empty sync. Another case reports these replicas with the time of the sync.
       WHERE l.replica NOT IN (SELECT q.node FROM sequence AS q WHERE q.kind = 'empty-copy')
       GROUP BY l.node
     message: >-
@@ -218,7 +223,8 @@ cases:
     sql: |
       SELECT s.peer AS node, s.node AS replica, s.first_at AS at, s.first_frame AS frame, s.file AS file
       FROM sequence AS s
-      -- A log that somebody brings is about its whole time, a scan of running nodes about now.
+      -- A scan describes the current state, so ignore syncs that are over a day old.
+      -- In a pasted log, report syncs of any age.
       WHERE s.kind = 'empty-copy' AND (COALESCE(s.age_seconds, 0) < 86400 OR (SELECT kind FROM run) = 'pasted')
     message: "{replica:node} synced an empty dataset from {node:node} at {at:time}. That master had a new replication ID
       and no keys"

@@ -24,11 +24,12 @@ sql: |
   LEFT JOIN failing AS p ON p.node = n.node
   LEFT JOIN disk AS d ON d.node = n.node
   LEFT JOIN config AS c ON c.node = n.node AND c.origin = 'live' AND c.name = 'dir'
-  -- A failed save frees its space again, so the log counts for as long as saves fail.
+  -- Trust a logged "disk full" error for as long as saves fail.
+  -- The disk may not look full, because the server deletes the temporary file after a failed save.
   LEFT JOIN log_event AS e ON e.node = p.node AND e.kind = 'disk-full' AND e.since_start IS NOT 0
   WHERE e.kind IS NOT NULL OR d.free_inodes < 20
     OR d.free_bytes < 65536 AND n.state = 'refused'
-    -- A short write names no reason in the log.
+    -- Assume a full disk if saves fail with less than 1 MB free, because the server logs no reason for a short write.
     OR d.free_bytes < 1048576 AND p.node IS NOT NULL
   GROUP BY n.node
 message: "{node:node} can't save because the disk that holds {folder} {what}{used_by}"

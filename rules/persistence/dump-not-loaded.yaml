@@ -17,20 +17,20 @@ sql: |
     SUBSTR(d.path, LENGTH(RTRIM(d.path, REPLACE(d.path, '/', ''))) + 1) AS file_name
   FROM node AS n
   JOIN persistence AS p ON p.node = n.node
-  -- The file is older than the process.
   JOIN data_file AS d ON d.node = n.node AND d.state = 'ok' AND d.bytes > 1000 AND d.age_seconds + 1 >= n.uptime_seconds
   LEFT JOIN data_file AS r ON r.node = n.node AND r.kind = 'rdb'
   LEFT JOIN config AS w ON w.node = n.node AND w.origin = 'live' AND w.name = 'dir' AND d.kind = 'other-rdb'
     AND SUBSTR(d.path, 1, LENGTH(w.value) + 1) <> w.value || '/'
   WHERE n.role = 'master' AND CASE
     WHEN d.kind = 'rdb' THEN p.aof_enabled = 1 AND p.aof_base_bytes < 200
-      -- The data of a server that was only restarted may all be in the incremental files.
+      -- Include the incremental files in the AOF size, because the base file may be empty after a normal restart.
       AND (SELECT TOTAL(a.bytes) FROM data_file AS a WHERE a.node = n.node AND a.kind IN ('aof', 'aof-incr'))
-        -- A dump can be larger than the commands that made it: Valkey 9.1 adds some 20 bytes for each slot with keys.
-        -- So an AOF that was begun before the dump needs only 14 bytes for each key, as in the shortest MSET.
+        -- An RDB file can be larger than a complete AOF, because Valkey 9.1 adds about 20 bytes per non-empty slot.
+        -- If the AOF was started before the RDB file was saved, require only 14 bytes per key, as in the shortest MSET.
         < COALESCE((SELECT MIN(14 * d.keys, d.bytes) FROM data_file AS b
           WHERE b.node = n.node AND b.kind = 'aof-base' AND b.age_seconds >= d.created_seconds), d.bytes)
-    -- Many directories hold backups: one counts only if nothing was loaded, and no other node uses it.
+    -- An RDB file with another name or directory is often a backup.
+    -- Report the file only if the server loaded no keys and no other node uses the file.
     WHEN d.kind = 'other-rdb' THEN COALESCE(p.loaded_keys, CASE r.state WHEN 'missing' THEN 0 END) = 0
       AND (p.aof_enabled = 0 OR p.aof_base_bytes < 200)
       AND NOT EXISTS (SELECT 1 FROM data_file AS u WHERE u.path = d.path AND u.kind = 'rdb')

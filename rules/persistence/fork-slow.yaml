@@ -5,14 +5,14 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT a.node AS node, a.fork_us / 1000 AS fork_ms, m.rss_bytes AS rss_bytes, n.node_timeout_ms AS node_timeout_ms,
-    -- One value for the whole cluster, from its slowest fork.
+    -- Suggest the same cluster-node-timeout for all nodes, based on the slowest fork in the cluster.
     IIF(a.fork_us / 1000 * 4 > n.node_timeout_ms, MAX(15000, (MAX(a.fork_us) OVER () / 1000000 + 1) * 5000), NULL)
       AS wanted_ms
   FROM activity AS a
   JOIN memory AS m ON m.node = a.node
   JOIN node AS n ON n.node = a.node
   WHERE a.fork_us / 1000 * 4 > n.node_timeout_ms
-    -- 20 ms for each GB is what slow hosts need.
+    -- Report forks that take more than 20 ms per GB of memory, because only slow hosts need that long.
     OR (m.rss_bytes >= 1073741824 AND a.fork_us > 50000 AND a.fork_us > 20000.0 * m.rss_bytes / 1073741824)
 message: "The last fork of {node:node} took {fork_ms:number} ms for {rss_bytes:bytes} of memory"
 impact: >-

@@ -6,7 +6,7 @@ key: [node]
 subjects: [node]
 sql: |
   WITH longest AS MATERIALIZED (
-    -- The changes are those of the longest one.
+    -- Select the save point with the longest interval. SQLite takes "changes" from the row that MAX() selects.
     SELECT e.node AS node, MAX(e.seconds) AS seconds, e.changes AS changes FROM save_point AS e GROUP BY e.node
   )
   SELECT p.node AS node, c.unix_seconds - p.saved_at AS age_seconds, e.seconds AS seconds,

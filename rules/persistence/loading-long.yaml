@@ -55,7 +55,8 @@ cases:
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
         CAST(MAX(e.seconds) AS INTEGER) AS seconds, MIN(e.first_frame) AS first_frame, NULL AS sentinel, NULL AS name
       FROM traffic_error AS e
-      -- A replica sends PING first; refused replicas have a rule of their own.
+      -- Ignore LOADING replies to a replica's handshake (PING, PSYNC or SYNC), because another rule
+      -- reports rejected replicas.
       LEFT JOIN resync AS r ON r.replica = e.client AND r.master = e.node AND e.command = 'PING'
       WHERE e.code = 'LOADING' AND e.command NOT IN ('PSYNC', 'SYNC') AND r.replica IS NULL
       GROUP BY e.node

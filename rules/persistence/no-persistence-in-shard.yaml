@@ -12,7 +12,7 @@ sql: |
   keeper AS MATERIALIZED (
     SELECT p.node AS node, p.aof_enabled = 1 OR v.node IS NOT NULL AS keeps
     FROM persistence AS p
-    -- CROSS: node by node, by the index of config.
+    -- CROSS JOIN forces the join order, so that SQLite uses the index of the config table for each node.
     CROSS JOIN config AS c ON c.node = p.node AND c.origin = 'live' AND c.name = 'save'
     LEFT JOIN saver AS v ON v.node = p.node
   ),
@@ -33,11 +33,12 @@ sql: |
   FROM by_shard AS b
   JOIN node AS n ON n.node = b.master
   LEFT JOIN memory AS y ON y.node = b.master
-  -- A node that could not be asked may be the one that saves.
+  -- Require the settings of every node in the shard, because an unreachable node may have persistence enabled.
   WHERE b.keeps = 0 AND b.known = b.replicas + 1
     AND (
       EXISTS (SELECT 1 FROM by_shard AS o WHERE o.keeps = 1)
-      -- If no shard saves, that is by design, unless the keys do not look like a cache.
+      -- If no shard has persistence, assume that the cluster is a cache.
+      -- Report only large shards that use noeviction and whose keys mostly have no TTL.
       OR y.policy = 'noeviction' AND n.keys >= 100000 AND 2 * expires < n.keys
     )
 message: "RDB and AOF persistence are disabled on every node in the shard of {master:node} ({keys:plural(key)} in memory

@@ -22,10 +22,10 @@ sql: |
   LEFT JOIN host_process AS p ON p.node = a.node
   LEFT JOIN host_process AS q ON q.node = b.node
   WHERE a.kind IN ('rdb', 'aof', 'aof-manifest')
-    -- Files of two hosts may have one path.
+    -- Skip servers on different hosts, because the same path then refers to different files.
     AND (f.host IS NULL OR g.host IS NULL OR f.host = g.host OR f.in_container = 1)
     AND (f.deployment = g.deployment) IS NOT 0
-    -- A setting that is known only at startup may name another file.
+    -- Skip servers whose configuration is only partly known, because a value set at startup may change the file name.
     AND (f.deployment IS NULL OR MIN(f.complete, g.complete) IS NOT 0)
     AND (p.machine IS NULL OR q.machine IS NULL OR p.machine = q.machine)
   GROUP BY a.real_path

@@ -17,7 +17,7 @@ sql: |
   LEFT JOIN running AS r ON r.node = f.node
   LEFT JOIN logged AS e ON e.node = f.node
   WHERE f.kind = 'rdb' AND f.state IN ('corrupt', 'empty')
-    -- With an AOF the RDB is not loaded.
+    -- Skip servers with "appendonly yes", because these servers load the AOF instead of the RDB file.
     AND NOT EXISTS (SELECT 1 FROM config AS c WHERE c.node = f.node AND c.name = 'appendonly' AND c.value = 'yes')
   UNION ALL
   SELECT e.node, COALESCE(f.path, 'dump.rdb'), 'not_loaded', e.text, e.file, 'no_start', NULL

@@ -24,15 +24,15 @@ sql: |
     LEFT JOIN config AS s ON s.node = p.node AND s.origin = 'live' AND s.name = 'stop-writes-on-bgsave-error'
     LEFT JOIN disk AS d ON d.node = p.node
     LEFT JOIN config AS f ON f.node = p.node AND f.origin = 'live' AND f.name = 'dir'
-    -- A server whose directory was deleted reports an empty dir.
+    -- CONFIG GET dir returns an empty value if the directory was deleted, so read the path from the config file.
     LEFT JOIN config AS w ON w.node = p.node AND w.origin <> 'live' AND w.name = 'dir' AND f.value = ''
     LEFT JOIN log_event AS l ON l.node = p.node AND l.age_seconds < 3600 AND l.since_start IS NOT 0
       AND (l.kind IN ('disk-full', 'fork-failed')
         OR l.kind = 'save-failed' AND (l.text NOT LIKE 'Background saving %' OR l.text LIKE '%by signal 9'))
-    -- The log may have been deleted with the directory.
+    -- Treat a missing nodes.conf as evidence of a deleted directory, because the log may have been deleted, too.
     LEFT JOIN nodes_conf AS g ON g.node = p.node AND g.state = 'missing'
     WHERE p.save_status = 'err'
-      -- With save "" the status is that of some BGSAVE long ago, and no write is refused because of it.
+      -- Skip servers without save points, because the failed BGSAVE may be old and does not block writes.
       AND (p.node IN (SELECT e.node FROM save_point AS e)
         OR NOT EXISTS (SELECT 1 FROM config AS c WHERE c.node = p.node AND c.origin = 'live' AND c.name = 'save'))
     GROUP BY p.node
@@ -41,7 +41,7 @@ sql: |
     (SELECT h.user FROM host_process AS h WHERE h.node = f.node) AS server_user, f.data_dir AS folder,
     IIF(f.why = 'folder_deleted', 'unsaved', f.storage) AS restart,
     CASE WHEN f.why = 'disk_full' THEN 'disk_full' WHEN f.why <> 'folder_deleted' THEN NULL
-      -- From 7.0 on, CONFIG SET refuses dir by default.
+      -- Suggest CONFIG SET dir only before Redis 7.0, because later versions reject that command by default.
       WHEN f.version < 70000 THEN 'set_dir' WHEN f.role = 'master' THEN 'restart_master'
       ELSE 'restart_replica' END AS "case"
   FROM failing AS f
@@ -113,7 +113,7 @@ fix:
         run: BGSAVE
       - text: If you can't fix this quickly, plan a failover to a replica.
         if: [effect = refuses, node.replica]
-        # During an outage, scripts expect a fix or scan command as the next step.
+        # Suggest an rcdoctor command, because scripts expect "fix" or "scan" as the next step during an outage.
         rcdoctor: fix {all.seed} --drain {node}
 cases:
   disk_full:
@@ -128,7 +128,7 @@ cases:
             run: BGSAVE
           - text: If you can't fix this quickly, plan a failover to a replica.
             if: [effect = refuses, node.replica]
-            # During an outage, scripts expect a fix or scan command as the next step.
+            # Suggest an rcdoctor command, because scripts expect "fix" or "scan" as the next step during an outage.
             rcdoctor: fix {all.seed} --drain {node}
   set_dir:
     fix:

@@ -10,7 +10,7 @@ sql: |
   FROM persistence AS p
   JOIN memory AS m ON m.node = p.node
   LEFT JOIN rate AS r ON r.node = p.node AND r.name = 'current_save_keys_processed'
-  -- Even a slow disk or link takes 5 MB a second.
+  -- Allow a save 20 seconds plus one second per 5 MB, because even a slow disk or network transfers 5 MB per second.
   WHERE MAX(p.saving_seconds, p.rewriting_seconds) > 20 + m.used_bytes / 5000000
     AND MAX(p.saving_seconds, p.rewriting_seconds) > 3 * p.save_seconds AND COALESCE(r.difference, 0) = 0
 message: >-

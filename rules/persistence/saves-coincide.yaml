@@ -7,7 +7,7 @@ sql: |
   WITH save AS (
     SELECT l.machine AS machine, l.node AS node, m.used_bytes AS used_bytes, m.host_bytes AS host_bytes,
       COALESCE(p.saving, 0) OR COALESCE(p.aof_rewriting, 0) AS running, p.saved_at AS saved_at,
-      -- The time of the start counts as a save where there was none yet.
+      -- Check that the node has really saved, because rdb_last_save_time is the startup time until the first save.
       p.save_seconds >= 0 AS saved
     FROM placement AS l
     JOIN persistence AS p ON p.node = l.node

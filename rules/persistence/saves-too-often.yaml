@@ -11,11 +11,12 @@ sql: |
   JOIN node AS n ON n.node = s.node
   LEFT JOIN persistence AS p ON p.node = s.node
   LEFT JOIN config AS c ON c.node = s.node AND c.name = 'save' AND c.origin = 'live'
-  -- It counts its saves from 7.0 on.
+  -- INFO reports rdb_saves only since Redis 7.0, so older servers are skipped.
   CROSS JOIN info AS i ON i.node = s.node AND i.field = 'rdb_saves' AND CAST(i.value AS INTEGER) >= 5
     AND n.uptime_seconds < CAST(i.value AS INTEGER) * 60
   WHERE s.seconds <= 30 AND s.changes <= 1000
-    -- A save that takes no time may come often.
+    -- Frequent saves are harmless if each save is fast. Report a server only if the save interval is at most 2 seconds,
+    -- or if saving takes more than a quarter of the uptime.
     AND (s.seconds <= 2 OR p.save_seconds * CAST(i.value AS INTEGER) * 4 > n.uptime_seconds)
   GROUP BY s.node
 message: '{node:node} has saved its {dataset_bytes:bytes} dataset {saves} times in {uptime_seconds:duration}. Its "save"

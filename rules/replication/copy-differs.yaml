@@ -21,7 +21,7 @@ sql: |
   LEFT JOIN attached_replica AS a ON a.node = l.master AND a.replica = l.node
   WHERE l.status = 'up' AND COALESCE(a.lag_bytes, 0) < 1048576
     AND COALESCE(a.lag_seconds, 0) < 3
-    -- Writes in transit make a small difference.
+    -- Tolerate a difference of 100 keys plus 10%, because recent writes may not have reached the replica yet.
     AND ABS(r.keys - m.keys) > 100 + MAX(r.keys, m.keys) / 10
 message: >-
   The replica {replica:node} is connected, but has {keys:plural(key)} while its master {master:node} has

@@ -12,9 +12,10 @@ sql: |
   JOIN node AS n ON n.node = t.replica AND n.keys > 0
   LEFT JOIN node AS m ON m.node = t.master
   LEFT JOIN replica_link AS l ON l.node = t.replica
-  -- Neither the master's history nor the one before that: the data came from somebody else.
+  -- If the replica's replication ID matches neither master_replid nor master_replid2 of the master, the replica's data
+  -- came from a different master.
   WHERE t.eligible = 1 AND r.replid <> w.replid AND r.replid <> w.replid2 AND COALESCE(r.syncing, 0) = 0
-    -- A master that was restarted begins a new history; then the data is its own.
+    -- Skip masters that restarted when or after the link went down, because a restart also changes the replication ID.
     AND COALESCE(m.uptime_seconds > l.down_seconds + 5, 1)
 message: >-
   {replica:node} is a replica of {master:node}, but still holds {keys:plural(key)} from another master (the replication

@@ -13,11 +13,12 @@ sql: |
       ELSE 'cut_off' END AS how,
     o.hard_bytes AS limit_bytes, m.dataset_bytes AS dataset_bytes,
     o.soft_bytes AS soft_bytes, o.soft_seconds AS soft_seconds, r.backlog_bytes AS backlog_bytes,
-    -- What is written during one sync is seldom more than the data set itself.
+    -- Base the buffer limit on the dataset size, because the writes during one sync rarely exceed that size.
     MAX(COALESCE(m.dataset_bytes, 0) * 2, 1073741824) AS wanted,
     MAX(COALESCE(m.dataset_bytes, 0), 536870912) AS wanted_soft,
     MAX(COALESCE(r.backlog_bytes, 0), 67108864) AS wanted_backlog,
-    -- A larger buffer helps only after an overflow. Before 7.4, without a log, the only sign is a lowered limit.
+    -- Suggest a larger output buffer only after an overflow.
+    -- Before Redis 7.4, INFO does not count overflows, so treat a limit below the default of 256 MB as evidence.
     CASE WHEN e.node IS NULL AND d.origin IS NULL AND (c.result IS NOT NULL
       OR COALESCE(a.output_limit_disconnections > 0, o.hard_bytes BETWEEN 1 AND 268435455))
       THEN l.master END AS tunable
@@ -34,10 +35,12 @@ sql: |
   LEFT JOIN node AS n ON n.node = l.node
   LEFT JOIN node AS w ON w.node = l.master
   LEFT JOIN maintenance AS q ON q.node = l.master
-  -- The master has just cut it off; or five syncs and more, at least one each ten minutes on the average.
+  -- Report a loop if the master has just disconnected the replica.
+  -- Also report a loop after five or more full syncs, if the master averages more than one full sync per ten minutes.
   WHERE l.status = 'down' AND (c.result IS NOT NULL
     OR (a.full_syncs - COALESCE(q.failovers, 0) >= 5 AND a.full_syncs * 600 > p.uptime_seconds
-    -- An older replica can't read what it is sent, whatever the buffer; a master of Valkey 9.1 writes for older ones.
+    -- Skip replicas that are too old for the master's RDB version, because a larger buffer would not help.
+    -- Since Valkey 9.1, a master sends an RDB version that the replica can read.
     AND COALESCE(w.rdb_version <= n.rdb_version OR w.flavour = 'valkey' AND w.version_num >= 90100, 1)))
 message: >-
   {replica:node} cannot complete a sync. Its master {master:node} has started {full_syncs:plural(full sync)} in
@@ -117,7 +120,8 @@ cases:
           NULL) AS tunable,
         IIF(s.reason = 'timeout', s.peer, NULL) AS impatient, s.text AS text
       FROM sequence AS s
-      -- Running nodes know better how their links are now.
+      -- Use log files only if no running node was scanned, because running nodes report the current
+      -- state of replication.
       WHERE s.kind = 'sync-loop'
         AND (s.file IS NULL OR NOT EXISTS (SELECT 1 FROM node AS n WHERE n.origin = 'observed'))
       ORDER BY s.reason IS NULL, s.text IS NULL

@@ -13,7 +13,8 @@ sql: |
   LEFT JOIN log_event AS e ON e.node = r.node AND e.kind IN ('replica-link-lost', 'replica-buffer-overflow')
     AND e.since_start = 1
   LEFT JOIN maintenance AS p ON p.node = r.node
-  -- Each replica comes once, and now and then one is restarted; more than one a minute is neither.
+  -- A few syncs per replica are normal after startup, restarts and failovers.
+  -- Require clearly more syncs, and an average of more than one sync per minute.
   WHERE r.role = 'master' AND r.replicas > 0
     AND a.partial_syncs + a.full_syncs >= 8 + (2 + COALESCE(p.failovers, 0)) * r.replicas
     AND (a.partial_syncs + a.full_syncs) * 60 > n.uptime_seconds
@@ -61,14 +62,16 @@ cases:
         MIN(r.frame) AS first_frame, MAX(r.frame) AS last_frame, SUM(r.closed_by_master = 1) AS by_master,
         MAX(r.offset) - MIN(r.offset) AS moved,
         CASE WHEN SUM(r.closed_by_master = 1) > 0 THEN 'master'
-          -- A ping has 14 bytes.
+          -- Suspect repl-timeout if the replica closes an idle link.
+          -- On an idle link, the replication offset grows only by 14 bytes per PING.
           WHEN SUM(r.closed_by_master = 0) >= 2 AND MAX(r.offset) - MIN(r.offset) < COUNT(*) * 100
-            -- No timeout is shorter than a second.
+            -- Rule out repl-timeout if the replica reconnects more than once per second, because
+            -- the shortest timeout is one second.
             AND COUNT(*) <= COALESCE((SELECT q.seconds + 2 FROM capture_quality AS q), 1e9)
             THEN 'timeout'
           ELSE 'network' END AS why
       FROM resync AS r
-      -- A new replication id shows a failover, and not a link that broke.
+      -- Skip partial resyncs that change the replication ID, because the cause is a failover and not a broken link.
       WHERE r.answer = 'partial' AND (r.asked_replid = r.replid) IS NOT 0
       GROUP BY r.replica, r.replica_port, r.master
       HAVING COUNT(*) >= 3

@@ -27,7 +27,7 @@ sql: |
   FROM member AS m
   JOIN node AS n ON n.node = m.node
   LEFT JOIN member AS r ON r.role = 'replica' AND r.master = m.node
-  -- One that still feeds its replicas is only out of reach from here.
+  -- Skip masters that still have connected replicas, because the master is running and only rcdoctor can't connect.
   WHERE m.role = 'master' AND m.elsewhere IS NOT 1
     AND (
       n.state = 'refused'

@@ -7,14 +7,14 @@ subjects: { master: node, replica: about }
 topics: [OOM, EXECABORT, maxmemory]
 sql: |
   SELECT s.node AS master, MIN(r.node) AS replica, m.limit_bytes AS limit_bytes, m.used_bytes AS used_bytes,
-    -- 0 means no limit.
+    -- A maxmemory of 0 means no limit, so 0 counts as the highest value.
     CASE WHEN MIN(w.limit_bytes) = 0 THEN 0 ELSE MAX(w.limit_bytes) END AS replica_limit_bytes, m.policy AS policy,
     IIF(MIN(w.limit_bytes) = 0, MAX(64 << 20, m.used_bytes * 3 / 2), MAX(w.limit_bytes)) AS wanted_bytes
   FROM member AS s
   JOIN memory AS m ON m.node = s.node
   JOIN member AS r ON r.master = s.node
   JOIN memory AS w ON w.node = r.node AND (w.limit_bytes = 0 OR w.limit_bytes > m.limit_bytes)
-  -- A full cache is full by plan.
+  -- Skip masters with an allkeys-* eviction policy, because a cache is meant to fill up.
   WHERE s.role = 'master' AND m.limit_bytes > 0 AND m.policy NOT LIKE 'allkeys%'
     AND m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) >= m.limit_bytes
   GROUP BY s.node

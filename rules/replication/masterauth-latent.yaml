@@ -13,7 +13,8 @@ sql: |
   LEFT JOIN replica_link AS l ON l.node = a.origin AND l.master = a.target AND l.status = 'down'
   WHERE a.purpose = 'replication' AND a.variant = 'running' AND l.node IS NULL
     AND a.result IN ('no_password', 'no_password_wanted', 'wrong_password')
-    -- Each shard may have its own password for a replication user.
+    -- Compare passwords across shards only for the default user, because a dedicated replication user may have a
+    -- different password in each shard.
     AND (a.relation <> 'other_shard' OR a.user = 'default')
   GROUP BY a.origin
 message: "After a failover or reconnect, {node:node} could not sync from {target:node}: {mismatch}"

@@ -17,7 +17,7 @@ sql: |
   JOIN config AS c ON c.node = r.node AND c.origin = 'live' AND c.name = 'min-replicas-to-write'
   LEFT JOIN config AS g ON g.node = r.node AND g.origin = 'live' AND g.name = 'min-replicas-max-lag'
   JOIN shard AS s ON s.master = r.node
-  -- With a lag of 0 the condition is switched off.
+  -- Skip masters with "min-replicas-max-lag 0", because that value disables min-replicas-to-write.
   WHERE r.role = 'master' AND r.good_replicas < CAST(c.value AS INTEGER)
     AND CAST(COALESCE(g.value, '10') AS INTEGER) > 0
 message: >-

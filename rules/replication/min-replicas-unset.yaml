@@ -8,13 +8,13 @@ subjects: [node]
 sql: |
   WITH setting AS MATERIALIZED (
     SELECT s.master AS node, CAST(c.value AS INTEGER) AS least FROM shard AS s
-    -- CROSS: node by node, by the index of config.
+    -- CROSS JOIN forces the join order, so that SQLite uses the index of the config table for each node.
     CROSS JOIN config AS c ON c.node = s.master AND c.origin = 'live' AND c.name = 'min-replicas-to-write'
   )
   SELECT s.node AS node, (SELECT MAX(o.least) FROM setting AS o) AS usual,
     (SELECT COUNT(*) FROM setting AS o WHERE o.least > 0) AS masters_with, (SELECT COUNT(*) FROM setting) AS masters
   FROM setting AS s
-  -- 0 is the default and a choice; where most masters have another value it is an omission.
+  -- The default "min-replicas-to-write 0" is a valid choice, so report 0 only if most masters have a higher value.
   WHERE s.least = 0 AND (SELECT COUNT(*) FROM setting AS o WHERE o.least > 0) * 2 > (SELECT COUNT(*) FROM setting)
 message: >-
   min-replicas-to-write is 0 on {node:node}, while {masters_with} of {masters} masters require at least

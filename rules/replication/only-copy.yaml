@@ -16,7 +16,8 @@ sql: |
   FROM copy AS c
   JOIN copy AS m ON m.node = c.master AND m.place = 'memory'
   JOIN replica_link AS l ON l.node = c.node AND l.status = 'down' AND l.syncing = 0
-  -- Pings, and the messages of Sentinels, raise an offset, too.
+  -- A higher replication offset does not prove that the replica has extra data, because pings and Sentinel hello
+  -- messages also increase the offset. Compare the key counts as well.
   JOIN (
     SELECT a.node AS node, b.loaded IS 'nothing' AND b.keys <> a.keys OR a.keys > b.keys
       OR a.keys < b.keys AND NOT EXISTS (SELECT 1 FROM sentinel AS s) AS is_proved

@@ -17,9 +17,10 @@ sql: |
     AND e.since_start IS NOT 0
   WHERE r.role = 'master' AND r.replicas > 0
     AND (
-      -- Less than the servers' default of 1 MB.
+      -- Always report a backlog that is smaller than the default of 1 MB.
       r.backlog_bytes < 1048576
-      -- It holds less than a minute of the mean write rate, and replicas have come back too late for it.
+      -- Report a larger backlog if partial resyncs have failed and the backlog holds less than a
+      -- minute of average writes.
       OR (a.partial_syncs_refused > 2 AND (p.uptime_seconds >= 3600 OR e.recent_count > 2)
         AND r.offset / p.uptime_seconds * 60 > r.backlog_bytes)
     )

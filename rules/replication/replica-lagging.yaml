@@ -12,7 +12,8 @@ sql: |
   SELECT a.replica AS replica, a.node AS master, a.lag_seconds AS lag_seconds, a.lag_bytes AS lag_bytes
   FROM attached_replica AS a
   WHERE a.state = 'online' AND a.member = 1
-    -- It acknowledges once a second; 64 MB is what a slow link needs some seconds for.
+    -- A healthy replica sends an ACK every second.
+    -- The default threshold is 64 MB, because a slow link needs several seconds to transfer that amount.
     AND (a.lag_seconds >= 10 OR a.lag_bytes > :bytes)
 message: "{replica:node} is {lag_bytes:bytes} behind its master {master:node} (last ACK {lag_seconds:duration} ago)"
 impact: "If the replica is promoted now, the writes that it has not received will be lost."
@@ -52,11 +53,11 @@ cases:
       FROM resync AS r
       JOIN flow AS f ON f.stream = r.stream AND f.one_sided = 0 AND f.holes = 0
       WHERE r.answer IN ('full', 'partial', 'sync', 'unknown') AND COALESCE(r.transfer_finished, 1) = 1
-        -- One ACK a second; less than a third of them is a replica that was stalled for most of the time.
-        -- Where the start was seen, the transfer and the time to load it do not count.
+        -- A healthy replica sends an ACK every second, so report replicas that sent less than a third of the expected
+        -- ACKs. If the capture includes the sync, exclude the time for transferring and loading the RDB file.
         AND (
           CASE WHEN r.answer = 'unknown' THEN f.seconds ELSE r.ack_seconds END >= MAX(:seconds * 2, r.acks * 3 + 0.001)
-          -- It did at first, and then no more.
+          -- Also report replicas that stopped sending ACKs while the connection stayed open.
           OR r.silent_seconds >= :seconds AND f.closed_by IS NULL
         )
     message: >-

@@ -9,14 +9,16 @@ sql: |
     SELECT l.node AS replica, l.master AS master, l.status AS status, r.flavour || ' ' || r.version AS replica_version,
       m.flavour || ' ' || m.version AS master_version, r.rdb_version AS replica_rdb, m.rdb_version AS master_rdb,
       e.text AS text, e.file AS log,
-      -- Versions 12 to 79 are those of Redis alone.
+      -- Valkey can't read RDB versions 12 to 79, which are reserved for Redis.
       (m.rdb_version > r.rdb_version OR r.flavour = 'valkey' AND m.rdb_version BETWEEN 12 AND 79)
-        -- From Valkey 9.1 on a master writes for older replicas in their version, as long as its data fits.
+        -- Since Valkey 9.1, a master sends an RDB version that the replica can read. Report these masters only if the
+        -- replica logged a version error, or if hash field TTLs require the newer format.
         AND (m.flavour = 'redis' OR m.version_num < 90100 OR e.kind IS NOT NULL OR k.node IS NOT NULL) AS unreadable,
       CASE WHEN m.version_num / 100 > r.version_num / 100
         OR m.flavour <> r.flavour THEN NULLIF(a.replication_errors, 0) END AS rejected,
       k.field_expires AS hashes,
-      -- Valkey 9 marks a slot migration in the stream. Older replicas reject the marks, and get all keys.
+      -- Valkey 9 sends CLUSTER SYNCSLOTS to replicas during a slot migration.
+      -- Older replicas reject the command, but still receive all keys.
       EXISTS (SELECT 1 FROM command_stat AS s WHERE s.node = l.master AND s.command = 'cluster|syncslots') AS marks
     FROM replica_link AS l
     JOIN node AS r ON r.node = l.node

@@ -45,12 +45,13 @@ cases:
       SELECT e.node AS replica, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
         MIN(e.first_frame) AS first_frame
       FROM traffic_error AS e
-      -- A new replica has nothing to show until its first sync is complete.
+      -- Ignore brief MASTERDOWN errors during a successful full sync, because a new replica has no data to serve yet.
       LEFT JOIN resync AS r ON r.replica || ':' || r.replica_port = e.node AND r.answer = 'full'
         AND r.transfer_finished = 1
         AND r.frame <= e.last_frame AND e.seconds < :seconds
       WHERE e.code = 'MASTERDOWN' AND r.replica IS NULL
-        -- The snap length may hide that sync.
+        -- Ignore brief errors if the capture truncated the replica's packets, because a full sync
+        -- may have gone unnoticed.
         AND (e.seconds >= :seconds
           OR host_of(e.node) NOT IN (SELECT f.client_host FROM flow AS f WHERE f.cut_packets > 0))
       GROUP BY e.node

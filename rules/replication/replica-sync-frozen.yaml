@@ -9,7 +9,7 @@ sql: |
   FROM replication AS r
   JOIN replica_link AS l ON l.node = r.node
   WHERE r.syncing = 1
-    -- Half of repl-timeout's default.
+    -- The threshold of 30 seconds is half of the default repl-timeout.
     AND r.sync_silent_seconds >= 30
 message: "The full sync from {master:node} to {replica:node} has made no progress for {silent_seconds:duration}"
 impact: "The replica has no data until the sync completes. The sync starts over after repl-timeout."

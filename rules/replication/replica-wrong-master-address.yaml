@@ -15,9 +15,9 @@ sql: |
   JOIN member AS m ON m.node = l.node
   JOIN node AS n ON n.node = m.master AND n.state = 'answered' AND n.id = m.master_id
   JOIN replication AS v ON v.node = l.node AND (v.master_host <> n.host OR v.master_port <> n.port)
-  -- Looking its master up again does not help while the Service of the master fails.
+  -- Skip masters whose Kubernetes Service is broken, because reconfiguring the replica would not restore the link.
   WHERE n.node NOT IN (SELECT s.node FROM pod_service AS s WHERE s.fault IS NOT NULL)
-    -- Both client ports of the master are valid addresses.
+    -- Accept both the plain-text port and the TLS port of the master as correct addresses.
     AND (v.master_host, v.master_port, n.port) IS NOT (n.host, n.plain_port, n.tls_port)
     AND (v.master_host, v.master_port, n.port) IS NOT (n.host, n.tls_port, n.plain_port)
     AND l.status = 'down' AND l.syncing = 0 AND l.attached IS NOT 1

@@ -8,7 +8,8 @@ confirm: 2s
 sql: |
   SELECT a.node AS master, a.host || ':' || a.port AS address, COUNT(*) AS count
   FROM attached_replica AS a
-  -- A connection that has just ended may be listed for a while.
+  -- Count only replicas with a recent ACK, because the master may still list the old connection of
+  -- a reconnected replica.
   WHERE a.state = 'online' AND COALESCE(a.lag_seconds, 0) <= 3
   GROUP BY a.node, a.host, a.port
   HAVING COUNT(*) > 1

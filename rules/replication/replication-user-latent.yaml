@@ -7,7 +7,7 @@ key: [node]
 subjects: [node, target]
 sql: |
   SELECT a.origin AS node, MIN(a.target) AS target, COUNT(*) AS targets, a.user AS account, a.result AS result,
-    -- A repair must not enable a default user that was restricted on purpose.
+    -- Exclude the default user from the repair, because the default user may have been restricted on purpose.
     NULLIF(a.user, 'default') AS user
   FROM authentication AS a
   LEFT JOIN replica_link AS l ON l.node = a.origin AND l.master = a.target AND l.status = 'down'

@@ -15,7 +15,7 @@ tables:
       - [fork-failed, master, 3, fork]
       - [replica-buffer-overflow, master, 4, buffer]
       - [replica-timeout, master, 5, timeout]
-      # Snapshots of 1.0.0.
+      # The two sync-timeout rows are needed for snapshots that rcdoctor 1.0.0 wrote.
       - [sync-timeout, master, 5, timeout]
       - [sync-timeout, replica, 5, timeout]
 sql: |

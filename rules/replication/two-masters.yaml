@@ -13,28 +13,28 @@ sql: |
     FROM replication AS b
     JOIN replication AS a ON a.role = 'master' AND a.node <> b.node AND (
       a.replid = b.replid2
-      -- A master that restarts from an RDB file continues from the same former replication ID as its promoted replica.
+      -- A former master that restarts from an RDB file has the same master_replid2 as the promoted replica.
       OR a.replid2 = b.replid2 AND a.replid2 GLOB '*[^0]*'
         AND (SELECT (x.uptime_seconds, x.node) < (y.uptime_seconds, y.node) FROM node AS x JOIN node AS y
           ON y.node = b.node WHERE x.node = a.node AND x.cluster_enabled = 0)
         AND NOT EXISTS (SELECT 1 FROM recorded_link AS k WHERE k.node = a.node AND k.master = b.node)
-      -- After any other restart, only an earlier scan shows that the servers belong together.
+      -- If the replication IDs are unrelated, check whether an earlier scan saw replication between the two servers.
       OR a.replid2 IS NOT b.replid
         AND EXISTS (SELECT 1 FROM recorded_link AS k WHERE k.node = b.node AND k.master = a.node)
     )
-    -- Sentinels turn an old master that comes back into a replica.
+    -- Allow the Sentinels 30 seconds to turn a restarted former master into a replica.
     JOIN node AS n ON n.node = a.node AND (n.uptime_seconds > 30 OR NOT EXISTS (SELECT 1 FROM sentinel AS s)
       OR EXISTS (SELECT 1 FROM sentinel_replica AS r WHERE r.replica = a.node AND r.down = 1))
     WHERE b.role = 'master'
     UNION ALL
-    -- Sentinels have replaced it, and it has writes of its own.
+    -- Also find masters that the Sentinels have replaced, and that hold writes which the new master lacks.
     SELECT r.node, c.master, NULL
     FROM replication AS r
     LEFT JOIN copy AS c ON c.node = r.node
     WHERE r.role = 'master' AND c.in_master = 'lacking'
   )
   SELECT p.master AS master, p.other AS other, n.keys AS keys, o.keys AS other_keys, MAX(p.history) AS history,
-    -- Pings raise offsets, too; so the counts must differ as well.
+    -- Report diverged data only if the key counts differ, because pings also increase the replication offsets.
     IIF(c.in_master = 'lacking' AND c.holds_master = 'lacking' AND n.keys <> o.keys, 'critical', NULL) AS severity,
     CASE WHEN c.in_master = 'lacking' AND c.holds_master = 'lacking' AND n.keys <> o.keys
       THEN 'diverged' ELSE '' END AS how
@@ -104,7 +104,7 @@ cases:
         SELECT a.node AS node, r.master AS other, a.at AS at, a.seconds AS seconds, a.frame AS frame,
           'by_hand' AS reason
         FROM traffic_action AS a
-        -- Of a link that is older than the capture only the host of the replica is known.
+        -- Match the replica by host alone if replication began before the capture, because the port is then unknown.
         LEFT JOIN resync AS r ON r.master <> a.node AND (
           r.replica || ':' || r.replica_port = a.node
             OR r.replica_port IS NULL AND host_of(a.node) = r.replica
@@ -126,12 +126,12 @@ cases:
       FROM pair AS p
       JOIN writes AS n ON n.node = p.node AND n.last_s > p.seconds
       JOIN writes AS o ON o.node = p.other AND o.last_s - p.seconds >= :seconds
-      -- Sentinel makes the old one a replica after some seconds.
+      -- Skip former masters that later sync from the new master. Sentinel needs a few seconds to demote a master.
       LEFT JOIN resync AS f ON f.master = p.node AND f.frame > p.frame AND (
         f.replica || ':' || f.replica_port = p.other
           OR f.replica_port IS NULL AND host_of(p.other) = f.replica
       )
-      -- NO ONE may be only a step on the way to another master.
+      -- Skip promoted servers that later become a replica again, because REPLICAOF NO ONE was only a temporary step.
       WHERE f.master IS NULL AND NOT EXISTS (SELECT 1 FROM resync AS m
         WHERE m.replica || ':' || m.replica_port = p.node AND m.frame > p.frame)
       GROUP BY p.node, p.other

@@ -11,7 +11,8 @@ sql: |
   FROM replication AS r
   JOIN node AS n ON n.node = r.node
   JOIN pod AS p ON p.node = r.node
-  -- Pasted text may not show the cluster mode. Masters with replicas are then probably the shards of a cluster.
+  -- Pasted text may lack cluster_enabled.
+  -- In that case, skip masters that have replicas, because these masters are probably shards of a cluster.
   WHERE r.role = 'master' AND p.workload IS NOT NULL AND COALESCE(n.cluster_enabled, r.replicas, 0) = 0
   GROUP BY p.namespace, p.workload, p.container
   HAVING COUNT(DISTINCT p.pod) > 1

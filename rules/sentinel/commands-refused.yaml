@@ -9,13 +9,13 @@ sql: |
   WITH gone AS (
     SELECT c.node AS node, GROUP_CONCAT(UPPER(c.command), ', ') AS commands, MAX(UPPER(c.command)) AS command
     FROM missing_command AS c
-    -- Sentinels can be told the new names.
+    -- Ignore renamed commands if a config file gives the Sentinels the new names with "sentinel rename-command".
     WHERE NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.renames_for_sentinel = 1)
       AND c.command NOT IN ('psync', 'replconf', 'migrate')
     GROUP BY c.node
   ),
   login AS (SELECT DISTINCT c.node AS node FROM client AS c WHERE c.sentinel IS NOT NULL),
-  -- Sentinels of different versions need different permissions; the longest list counts.
+  -- Use the longest list of missing ACL permissions, because different Sentinel versions need different permissions.
   lacking AS (
     SELECT a.target AS node, a.user AS user, a.missing AS permissions, MAX(LENGTH(a.missing)) AS length
     FROM authentication AS a
@@ -27,7 +27,8 @@ sql: |
     l.user AS user, l.permissions AS permissions, g.command AS command, g.commands AS commands,
     (SELECT GROUP_CONCAT(o.node, ' ') FROM lacking AS o
       WHERE o.user = l.user AND o.permissions = l.permissions) AS servers,
-    -- Only its config file shows whether a Sentinel has been told.
+    -- Report a renamed command only as a warning if the Sentinel's config file was not read, because the file may
+    -- contain "sentinel rename-command".
     IIF(l.node IS NULL AND NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node IN (m.node, r.node)), 'warning',
       NULL) AS severity,
     CASE WHEN g.node IS NOT NULL THEN 'renamed' WHEN l.permissions = 'allchannels' THEN 'no_channels' END AS "case"

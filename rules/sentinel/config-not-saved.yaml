@@ -12,7 +12,8 @@ sql: |
   LEFT JOIN sentinel AS s ON s.node = l.node
   LEFT JOIN runs_from AS f ON f.node = l.node
   LEFT JOIN sentinel_master AS m ON m.node = l.node
-  -- Sentinels write down who is master and who follows whom.
+  -- Check only Sentinels and the servers that Sentinels monitor, because both persist a failover by
+  -- rewriting the config file.
   WHERE l.kind = 'config-rewrite-failed' AND l.since_start IS NOT 0
     AND NOT EXISTS (SELECT 1 FROM log_event AS g
       WHERE g.node = l.node AND g.kind = 'config-rewritten' AND g.last_at > l.last_at)

@@ -17,13 +17,13 @@ sql: |
       WHERE o.master = m.master AND o.answered = 1
       ORDER BY p.applied_offset DESC, o.node LIMIT 1) AS replica,
     REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes,
-    -- A forced failover fails in the same way if every replica rejects the Sentinels.
+    -- Check whether every replica rejects the Sentinels, because SENTINEL FAILOVER would then fail, too.
     (SELECT MIN(a.result = 'no_permission' OR a.failing) FROM authentication AS a
       WHERE a.purpose = 'sentinel_server' AND a.variant = 'running' AND a.name = m.name
         AND a.target <> m.master) AS rejected
   FROM sentinel_master AS m
   LEFT JOIN log_event AS l ON l.node = m.node AND l.kind = 'sentinel-failover-aborted' AND l.age_seconds < 900
-  -- A failover takes a few seconds.
+  -- Wait at least 10 seconds before reporting, because a normal failover takes a few seconds.
   WHERE m.agreed_down = 1 AND m.down_ms > 10000 + m.down_after_ms / 10
   GROUP BY m.name, m.master
 message: >-
@@ -89,7 +89,7 @@ cases:
         GROUP BY c.server
         HAVING MAX(c.seconds) >= :seconds
       ),
-      -- What a Sentinel can't reach at its own port, or on the master's host, is a Sentinel and not a replica.
+      -- Assume that an unreachable server is a Sentinel if the server uses the Sentinel port or the master's host.
       lost AS (
         SELECT s.master AS master, COUNT(DISTINCT c.server) AS count
         FROM traffic_sentinel AS s
@@ -114,7 +114,7 @@ cases:
         g.attempts AS attempts, g.frame AS frame, g.at AS at, MAX(s.last_frame) AS last_frame
       FROM traffic_sentinel AS s
       JOIN gone AS g ON g.server = s.master AND s.last_frame > g.frame
-      -- Each attempt to fail over raises the epoch; one that succeeds, that of the master, too.
+      -- Every failover attempt increases the current epoch, but only a successful failover increases the config epoch.
       WHERE (s.epoch > s.config_epoch OR s.down_queries >= 5 AND s.vote_requests = 0
           OR s.master IN (SELECT master FROM few))
         AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o

@@ -10,7 +10,8 @@ sql: |
   WITH refused AS (
     SELECT a.origin AS node, a.name AS name, a.target AS server, m.master AS master, a.user AS user,
       a.result AS result, a.failing AS failing, IIF(a.target = m.master, 'master', 'replica') AS role,
-      -- While the master is down, the Sentinels need the password of the replica that they are to promote.
+      -- The Sentinels normally need the master's password.
+      -- While the master is down, the Sentinels need the password of the replica that will be promoted.
       a.target = m.master OR m.down IS 1 AS is_reference
     FROM authentication AS a
     JOIN sentinel_master AS m ON m.node = a.origin AND m.name = a.name
@@ -21,7 +22,8 @@ sql: |
   )
   SELECT s.server AS server, s.name AS name, s.master AS master, s.role AS role, s.user AS user, s.result AS result,
     COUNT(DISTINCT s.node) AS sentinels, MIN(s.node) AS node,
-    -- During a password change, the open connections of the Sentinels keep working.
+    -- Treat a password mismatch as persistent only if a Sentinel is already failing.
+    -- During a password change, open connections keep working.
     MAX(s.failing AND s.result <> 'unknown') AS lasting,
     REPLACE(GROUP_CONCAT(DISTINCT s.node), ',', ' ') AS nodes, NULLIF(s.user, 'default') AS own_user,
     IIF(s.is_reference AND s.result NOT IN ('unknown_user', 'user_off'), s.server, NULL) AS teach,
@@ -29,7 +31,8 @@ sql: |
     CASE WHEN s.result = 'unknown_user' THEN 'no_user' WHEN s.result = 'user_off' THEN 'user_off'
       WHEN TOTAL(s.failing) = 0 THEN 'predicted' END AS "case"
   FROM refused AS s
-  -- A Sentinel has one password for a master and its replicas.
+  -- Skip the replicas if the master also rejects the Sentinel, because a Sentinel uses the same
+  -- password for all of these servers.
   WHERE s.role = 'master'
     OR NOT EXISTS (SELECT 1 FROM refused AS m WHERE m.node = s.node AND m.name = s.name AND m.role = 'master')
   GROUP BY s.server
@@ -121,7 +124,8 @@ cases:
   sentinels_unknown:
     confirm: 2s
     sql: |
-      -- Nobody but a Sentinel sends all of these, and one that no server lets in can't be found through them.
+      -- A Sentinel that can't authenticate to any server can't be discovered. Recognize the Sentinel by rejected PING,
+      -- INFO, PUBLISH and SUBSCRIBE calls, because other clients rarely send all four commands.
       WITH asked AS (
         SELECT c.node AS node
         FROM command_stat AS c

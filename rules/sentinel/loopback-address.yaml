@@ -8,9 +8,10 @@ sql: |
   SELECT m.node AS node, m.name AS name, m.host AS host, m.port AS port, m.master AS master, MIN(o.node) AS other,
     COALESCE(m.quorum, 2) AS quorum
   FROM sentinel_master AS m
-  -- An address that nobody answers at may be as wrong.
+  -- Require a server that responds at a non-loopback address, because an unreachable address may itself be wrong.
   JOIN node AS o ON o.state IN ('answered', 'no_password', 'wrong_password', 'protected') AND NOT is_loopback(o.host)
-    -- The servers of one container reach each other on loopback, as do clients if the published ports are the same.
+    -- Skip servers in the Sentinel's own container, where loopback works.
+    -- Clients can also use the loopback address if the container publishes the same port numbers.
     AND (o.origin IS NOT 'predicted' OR o.host <> host_of(m.node))
   WHERE is_loopback(m.host)
   GROUP BY m.node, m.name

@@ -52,7 +52,7 @@ fix:
         config: sentinel monitor {name} {MASTER_HOST} {MASTER_PORT} {quorum}
 cases:
   reported:
-    # A failover may have happened between the pasted replies.
+    # The severity is lower for pasted replies, because a failover may have happened between two replies.
     severity: error
     optional: [sentinel_monitor]
     sql: |
@@ -60,7 +60,8 @@ cases:
         SELECT r.node AS node, r.peer AS name, r.text AS master, NULL AS severity, 'SENTINEL' AS source
         FROM reported_fault AS r WHERE r.kind = 'masters-differ'
         UNION ALL
-        -- Beside pasted replies, config files do not fill sentinel_master. They may also be outdated.
+        -- Also compare the "sentinel monitor" lines of pasted config files, which the sentinel_master table may lack.
+        -- Report only a warning, because the files may be outdated.
         SELECT m.node, m.name, m.master, 'warning', 'sentinel monitor'
         FROM sentinel_monitor AS m, run WHERE run.kind = 'pasted' AND m.master LIKE '%:%'
       )

@@ -18,12 +18,12 @@ sql: |
   WITH candidate AS (
     SELECT r.node AS node, r.name AS name, r.replica AS replica, r.priority AS priority, r.down AS down,
       r.offset AS offset,
-      -- As Sentinels choose: a replica that lost its master long before the others did is too old.
+      -- Sentinel never promotes a replica that disconnected over 10 * down-after-milliseconds before the master failed.
       r.link_status IS NOT 'ok' AND COALESCE(r.link_down_ms, 0) > m.down_after_ms * 10 + COALESCE(m.down_ms, 0) AS stale
     FROM sentinel_replica AS r
     JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name
   ),
-  -- What kept a replica from its master while that lived; the master can't be asked any more.
+  -- Read the reason for a failed sync from the replica's log, because the master may no longer be running.
   kept AS (
     SELECT l.node AS replica, o.why AS why, l.text AS text, MIN(l.age_seconds) AS age_seconds
     FROM log_event AS l
@@ -51,7 +51,7 @@ sql: |
   WHERE m.may_lack_replicas IS NOT 1
   GROUP BY m.name, m.master
   HAVING SUM(COALESCE(r.priority > 0 AND r.down = 0 AND r.stale = 0, 0)) = 0
-    -- A cache may be alone: it is watched so that clients find it. Where all are down, each is a finding of its own.
+    -- Skip caches without replicas, which use Sentinel only for discovery. Other rules report replicas that are down.
     AND NOT (COUNT(r.replica) = 0
       AND COALESCE((SELECT y.policy FROM memory AS y WHERE y.node = m.master), '') LIKE 'allkeys%')
     AND COALESCE(MIN(r.down), 0) = 0

@@ -12,7 +12,7 @@ sql: |
     LEFT JOIN host_process AS h ON h.node = n.node
     WHERE n.state IS NOT 'refused'
   ),
-  -- Where hosts were scanned, a server that was not found there can't be compared.
+  -- If hosts were scanned, skip servers whose process was not found, because the host of these servers is unknown.
   place AS (SELECT s.node AS node, s.machine AS machine FROM seen AS s WHERE s.is_found = s.any_found)
   SELECT m.name AS name, m.master AS master, MAX(m.sentinels) AS sentinels, SUM(p.machine = q.machine) AS here,
     q.machine AS machine, MIN(m.node) AS node,
@@ -20,10 +20,10 @@ sql: |
   FROM sentinel_master AS m
   JOIN place AS p ON p.node = m.node
   JOIN place AS q ON q.node = m.master
-  -- On one host for practice nothing can be spread.
+  -- Skip deployments on a single host, because a test setup has no other host for the Sentinels.
   WHERE (SELECT COUNT(DISTINCT o.machine) FROM place AS o) > 1
   GROUP BY m.name, m.master
-  -- Fewer than three are another finding.
+  -- Require at least three Sentinels, because another rule reports deployments with too few Sentinels.
   HAVING MAX(m.sentinels) > 2 AND (MAX(m.sentinels) - SUM(p.machine = q.machine)) * 2 <= MAX(m.sentinels)
 message: "Host \"{machine}\" runs both the master \"{name}\" and {here} of its Sentinels"
 impact: "If that host fails, the remaining Sentinels have no majority and cannot promote a replica."

@@ -19,7 +19,7 @@ sql: |
     AND n.state IN ('answered', 'no_password', 'wrong_password')
   WHERE a.result IN ('no_password', 'wrong_password', 'unknown_user', 'user_off')
     OR a.result = 'unknown' AND a.failing = 1
-    -- Its hellos still arrive, through the servers that both watch.
+    -- An unreachable Sentinel is still running if its hello messages keep arriving through the monitored servers.
     OR p.down = 1 AND n.state IN ('timed_out', 'unreachable') AND p.hello_age_ms < 5000
       AND NOT EXISTS (SELECT 1 FROM sentinel AS s WHERE s.id = p.peer_id)
   GROUP BY p.peer
@@ -122,7 +122,7 @@ cases:
     subjects: []
     optional: [authentication]
     sql: |
-      -- Pasted text may have the ACL LOG of a Sentinel, but no list of its peers.
+      -- Detect rejected Sentinels from ACL LOG alone, because pasted text may lack the output of SENTINEL SENTINELS.
       SELECT l.node AS node, l.user AS user, l.object AS command, MAX(l.count) AS count
       FROM acl_log AS l
       WHERE l.object = 'sentinel|is-master-down-by-addr' AND l.age_seconds < 60

@@ -10,7 +10,7 @@ sql: |
     SELECT p.node AS node, p.name AS name, SUM(a.target IS NULL) AS down, COUNT(a.target) AS voting,
       GROUP_CONCAT(IIF(a.target IS NULL, p.peer, NULL), ', ') AS peers
     FROM sentinel_peer AS p
-    -- A Sentinel that rejects only PING is s_down, but still votes.
+    -- Count a Sentinel whose ACL denies only PING as usable, because the Sentinel still votes while flagged s_down.
     LEFT JOIN authentication AS a
       ON (a.origin, a.target, a.name, a.variant, a.missing) = (p.node, p.peer, p.name, 'running', '+ping')
     WHERE p.down = 1
@@ -33,7 +33,7 @@ sql: |
     CASE WHEN MIN(m.sentinels - COALESCE(l.down, 0)) * 2 > MAX(m.sentinels) AND MAX(l.down) > 0
       THEN REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') END AS willing,
     MAX(m.sentinels) / 2 + 1 AS majority, IIF(MAX(m.down), 'master_down', NULL) AS "case",
-    -- What Sentinels know of the replicas comes from the master: without it a reset forgets them.
+    -- Suggest SENTINEL RESET only while the master is up, because Sentinels rediscover replicas through the master.
     CASE WHEN MAX(m.down) = 0 THEN MIN(m.node) END AS reset_on,
     CASE WHEN MAX(m.down) AND h.node IS NOT NULL THEN MIN(m.node) END AS renew_on,
     CASE WHEN MAX(m.down) THEN h.node END AS replica, n.host AS host, n.port AS port,

@@ -12,7 +12,7 @@ sql: |
     UNION ALL
     SELECT p.node, p.name, p.peer, p.down, 0 FROM sentinel_peer AS p
   ),
-  -- A master that answers, and that no Sentinel watches.
+  -- Find running masters that have a replica but no Sentinel. The Sentinel may need to monitor one of these masters.
   free AS (
     SELECT f.node AS node FROM member AS f
     WHERE f.role = 'master' AND f.answered = 1

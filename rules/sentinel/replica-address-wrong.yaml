@@ -19,7 +19,8 @@ sql: |
   LEFT JOIN attached_replica AS a ON a.node = m.master AND a.replica = r.replica AND a.state = 'online'
   WHERE r.down = 1 OR r.replica = m.master
   GROUP BY r.replica
-  -- The master had it from a replica that was connected, so it ran then. After a failover it may be the old master.
+  -- Sentinels discover only running replicas, so an address that has never replied is probably wrong.
+  -- Do not assume a wrong address after a failover, because the address may belong to the failed master.
   HAVING MAX(r.replica = m.master) OR MAX(a.replica) IS NOT NULL
     OR (MAX(COALESCE(r.heard, 1)) = 0 AND MAX(COALESCE(m.config_epoch, 0)) = 0)
 message: "A replica of {master:node} announces {address}, {how}"

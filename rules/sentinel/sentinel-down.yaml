@@ -7,14 +7,15 @@ subjects: { node: node, master: shard }
 sql: |
   SELECT p.peer AS node, MIN(m.name) AS name, MIN(m.master) AS master, COUNT(DISTINCT p.node) AS observers,
     MIN(p.node) AS observer, n.state AS state, MAX(m.sentinels) AS sentinels,
-    -- Without the master a reset would forget the replicas.
+    -- Suggest SENTINEL RESET only while the master is up, because Sentinels rediscover replicas through the master.
     CASE WHEN MAX(m.down) = 0 THEN MIN(p.node) END AS reset_on,
     REPLACE(GROUP_CONCAT(DISTINCT p.node), ',', ' ') AS observer_nodes
   FROM sentinel_peer AS p
   JOIN sentinel_master AS m ON m.node = p.node AND m.name = p.name
   JOIN node AS n ON n.node = p.peer AND n.state IN ('refused', 'timed_out', 'unreachable')
   WHERE p.down = 1
-    -- One that answers elsewhere announces a wrong address.
+    -- Skip Sentinels that respond at another address, because the Sentinel is running and only
+    -- announces a wrong address.
     AND NOT EXISTS (SELECT 1 FROM sentinel AS s WHERE s.id = p.peer_id)
   GROUP BY p.peer
 message: "The Sentinel {node:node}, which monitors the master \"{name}\", is down"

@@ -49,7 +49,8 @@ cases:
         MIN(s.sentinel) AS sentinel, REPLACE(GROUP_CONCAT(DISTINCT s.sentinel), ',', ', ') AS places,
         MIN(s.first_frame) AS frame
       FROM traffic_sentinel AS s
-      -- One that has moved to another address does not go back.
+      -- Require hello messages that alternate between two addresses, because a Sentinel that has only moved never uses
+      -- the old address again.
       WHERE s.twin IS NOT NULL
       GROUP BY s.run_id
       HAVING COUNT(DISTINCT s.sentinel) >= 2

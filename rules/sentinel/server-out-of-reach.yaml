@@ -9,7 +9,8 @@ optional: [authentication]
 sql: |
   SELECT c.target AS server, COUNT(DISTINCT c.origin) AS sentinels, MIN(c.origin) AS node, MIN(m.master) AS master,
     MIN(m.name) AS name,
-    -- Sentinels that can't reach each other replace no master.
+    -- If the unreachable server is a Sentinel, the monitored master is also affected, because Sentinels must reach each
+    -- other to fail over.
     CASE WHEN n.role = 'sentinel' THEN MIN(m.master) END AS watched,
     c.purpose AS purpose, c.layer AS layer, MAX(c.since_seconds) AS since_seconds, c.source AS source,
     CASE WHEN n.state = 'tls' THEN 'tls' WHEN t.node IS NOT NULL THEN 'tls_port'
@@ -27,7 +28,7 @@ sql: |
   LEFT JOIN sentinel_master AS m ON m.node = c.origin
   LEFT JOIN config AS t ON t.name = 'tls-port' AND t.node = n.node AND t.origin = 'live' AND t.value + 0 = n.port
     AND c.result = 'silent'
-  -- Authentication failures have a finding of their own.
+  -- Skip authentication failures, because sentinel/login-refused and sentinel/peer-refused report these failures.
   WHERE c.purpose = 'watch' AND c.layer <> 'login'
     AND (c.origin, c.target, 'sentinel_peer', 'running', '+ping') NOT IN (
       SELECT a.origin, a.target, a.purpose, a.variant, COALESCE(a.missing, '') FROM authentication AS a)

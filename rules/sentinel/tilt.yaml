@@ -9,7 +9,8 @@ sql: |
     SELECT m.node AS node, m.master AS address FROM sentinel_master AS m WHERE m.down = 1
     UNION SELECT r.node, r.replica FROM sentinel_replica AS r WHERE r.down = 1
     UNION SELECT p.node, p.peer FROM sentinel_peer AS p WHERE p.down = 1
-    -- Without announce-hostnames a Sentinel shows the master's last IP address, and only the replicas have its name.
+    -- Read the master's host name from the replicas, because a Sentinel without announce-hostnames reports only the
+    -- last IP address of the master.
     UNION SELECT r.node, r.master FROM sentinel_replica AS r
       JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name AND m.down = 1
   ),
@@ -69,7 +70,7 @@ cases:
           - text: >-
               To prevent a recurrence, use fixed IP addresses, or names that resolve even while a server is down. Docker
               and Kubernetes names stop resolving when the container stops.
-  # A lookup can take longer than the scan waits for an answer.
+  # A Sentinel that is blocked in a DNS lookup may not reply before the scan times out, so this case relies on the log.
   lookup:
     title: A Sentinel hangs on failing DNS lookups
     severity: critical

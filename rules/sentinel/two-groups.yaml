@@ -12,9 +12,9 @@ sql: |
     REPLACE(GROUP_CONCAT(DISTINCT b.node), ',', ' ') AS nodes
   FROM sentinel_replica AS r
   JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name AND m.master <> r.replica
-  -- The same Sentinels may watch both.
+  -- Also compare a Sentinel with itself, because one Sentinel may monitor both masters under different names.
   JOIN sentinel_master AS b ON b.master = r.replica AND (b.node <> r.node OR b.name <> r.name)
-  -- Those who know each other only have not agreed yet.
+  -- Skip Sentinels that know each other as peers, because peers disagree only briefly after a failover.
   WHERE NOT EXISTS (SELECT 1 FROM sentinel_peer AS p WHERE p.node = r.node AND p.name = r.name AND p.peer = b.node)
     AND r.node NOT IN (SELECT t.node FROM collection AS t WHERE t.status = 'timed_out')
   GROUP BY r.replica

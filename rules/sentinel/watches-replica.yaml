@@ -18,7 +18,8 @@ sql: |
   JOIN member AS r ON r.node = m.master AND r.role = 'replica' AND r.answered = 1
   LEFT JOIN node AS n ON n.node = r.master
   LEFT JOIN node AS s ON s.node = m.node
-  -- A Sentinel that was started later has its address from a file, whoever made the server a replica.
+  -- Ignore a REPLICAOF command from before the Sentinel started, because the Sentinel then read the
+  -- wrong address from sentinel.conf.
   LEFT JOIN log_event AS l ON l.node = m.master AND l.kind = 'told-to-follow'
     AND l.age_seconds < MIN(900, COALESCE(s.uptime_seconds, 900))
   WHERE m.role_reported = 'slave'
