@@ -12,7 +12,7 @@ sql: |
   JOIN config_file AS f ON f.file = a.file
   WHERE a.purpose IN ('announced', 'announced_bus') AND a.is_dangling = 1
 message: "{node:node} announces {address}, but is reachable at {target}"
-impact: "Clients and servers that use the announced address reach another server, or none."
+impact: "Clients and servers that use the announced address reach the wrong server or fail to connect."
 explain: |
   The address of the Docker host must be announced together with the published port, and the container's own name or
   address together with the port on which the server listens. Without an announce setting for the port, a server

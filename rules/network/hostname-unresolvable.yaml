@@ -62,7 +62,7 @@ cases:
               so use a stable address there.
             shell: getent hosts {name}
             read_only: true
-          - text: For a Sentinel, also enable resolve-hostnames, without which it accepts only IP addresses.
+          - text: For a Sentinel, also enable resolve-hostnames. Otherwise, the Sentinel accepts only IP addresses.
 tests:
   - name: the name does not resolve
     given:

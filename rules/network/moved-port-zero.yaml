@@ -49,7 +49,7 @@ cases:
         AND s.id NOT IN (SELECT z.id FROM advertised_endpoint AS z WHERE z.port = 0 AND z.role = 'master')
       GROUP BY s.id
     message: "{node:node} announces no tls-port, although other nodes do"
-    impact: "TLS clients get port 0 for this node. Whenever the node is a master, they can't reach its keys."
+    impact: "TLS clients get port 0 for this node. While the node is a master, TLS clients can't reach its keys."
     evidence: [{ source: "{observer} CLUSTER SHARDS", text: "port {port}, no tls-port" }]
 tests:
   - name: a scan with TLS, where a master and a replica have no TLS port

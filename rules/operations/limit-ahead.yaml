@@ -62,8 +62,8 @@ cases:
     fix:
       - advice:
           - text: Make the client read faster, or send it less data.
-          - text: If the peak is temporary and the host has free memory, check the current limits and raise the one for
-              {kind} clients.
+          - text: If the peak is temporary and the host has free memory, check the current limits and raise the limit
+              for {kind} clients.
             run: CONFIG GET client-output-buffer-limit
 tests:
   - name: memory without eviction, and connections of a replica

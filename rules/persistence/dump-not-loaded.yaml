@@ -67,7 +67,7 @@ fix:
   - advice:
       - text: Back up the file before it is overwritten.
         shell: cp -pn {path} {path}.keep
-      - text: Loading the file discards all writes since startup, so export those that you need. Prevent a failover
+      - text: Loading the file discards all writes since startup, so export the writes you need. Prevent a failover
           during the restart, because a promoted replica would overwrite the restored data.
       - text: If the AOF directory has files that are newer than the RDB, back them up and restore their manifest
           instead of loading the RDB.

@@ -94,7 +94,7 @@ cases:
             if: why = master
             on: master
             set: client-output-buffer-limit "slave 1gb 512mb 120"
-          - text: Look for values that are large enough to fill the buffer.
+          - text: Look for values that are large enough to fill the replica output buffer.
             if: why = master
             rcdoctor: keys {master}
           - text: Look for packet loss between the two hosts, and for a firewall or proxy that closes connections.

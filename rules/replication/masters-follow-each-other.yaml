@@ -69,8 +69,8 @@ cases:
     fix:
       - { title: "restore a single master for the shard", risk: disruptive, procedure: choose-master }
       - advice:
-          - text: If the shard has a master, point the server at that master. Only if the shard has no master,
-              promote the server.
+          - text: If the shard has a master, point the server at that master. Promote the server only if the shard
+              has no master.
             on: one
             run: REPLICAOF NO ONE
             optional: true

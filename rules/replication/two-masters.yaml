@@ -45,7 +45,7 @@ sql: |
   GROUP BY p.master, p.other
 message: "{other:node} was promoted to master, but its former master {master:node} still accepts writes{how}"
 impact: >-
-  Clients can write to both masters. When one becomes a replica again, the writes that only it received will be lost.
+  Clients can write to both masters. The master that becomes a replica again will lose its own writes.
 words:
   how:
     diverged: ". Their datasets have diverged"

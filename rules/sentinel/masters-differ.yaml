@@ -46,7 +46,7 @@ fix:
       - on: WRONG_SENTINEL
         run: SENTINEL MONITOR {name} {MASTER_HOST} {MASTER_PORT} {quorum}
       - text: >-
-          Give all Sentinels the address of the one master (MASTER_HOST and MASTER_PORT), and make the other servers its
+          Give all Sentinels the same master address (MASTER_HOST and MASTER_PORT), and make the other servers its
           replicas. The Sentinels discover the replicas through the master.
         if: in files
         config: sentinel monitor {name} {MASTER_HOST} {MASTER_PORT} {quorum}

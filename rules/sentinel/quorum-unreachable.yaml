@@ -89,8 +89,8 @@ fix:
         if: [replica, not why = quorum]
         rcdoctor: fix {node} --gone {master}
       - text: >-
-          Only if the master is up and the missing Sentinels are permanently lost, reset the remaining Sentinels, 30
-          seconds apart.
+          Reset the remaining Sentinels only if the master is up and the missing Sentinels are permanently lost. Wait
+          30 seconds between resets.
         if: [reset_on, not missing = none]
         on: nodes
         run: SENTINEL RESET {name}

@@ -58,7 +58,7 @@ fix:
         if: how = cut_off
         shell: nc -zv -w 3 {master.host} {master.port}
         read_only: true
-      - text: An unmonitored master is running at {free}. Check whether it is the same master at a new address.
+      - text: An unmonitored master is running at {free}. Check whether the monitored master has moved there.
       - text: >-
           If the servers have moved, monitor the master at its new address. Replace MASTER_HOST and MASTER_PORT with
           that address.

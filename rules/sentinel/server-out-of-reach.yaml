@@ -62,8 +62,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: First move the clients away from the old master, and back up its dataset. Its recent writes are discarded
-          as soon as the Sentinels reach it.
+      - text: First move the clients away from the old master, and back up its dataset. The old master loses its
+          recent writes as soon as the Sentinels reconnect.
         if: deposed
         on: deposed
         cli: --rdb old-master.rdb
