@@ -13,7 +13,9 @@ sql: |
     IIF(s.tls_port IS NULL, 'tls', 'plain') AS clients
   FROM advertised_endpoint AS z
   JOIN advertised_endpoint AS s ON s.id = z.id AND (s.plain_port IS NULL) <> (s.tls_port IS NULL)
-  WHERE z.port = 0 AND z.role = 'master'
+  -- Skip masters that are flagged noaddr, because CLUSTER SLOTS then shows port 0 regardless of the TLS settings.
+  LEFT JOIN node_view AS v ON v.subject_id = z.id AND v.health = 'noaddr'
+  WHERE z.port = 0 AND z.role = 'master' AND v.subject_id IS NULL
   GROUP BY z.id
 message: "{clients} are redirected to {host}:0, because the master {node:node} announces no {setting}"
 impact: "These clients can't reach the keys of that master."
@@ -73,4 +75,11 @@ tests:
   - name: no node uses TLS
     given:
       advertised_endpoint: [{ id: a, observer: "h:1", endpoint: h, role: master, port: 1, plain_port: 1 }]
+    expect: []
+  - name: a master that is flagged noaddr still reports its own port
+    given:
+      advertised_endpoint:
+        - { id: b, observer: "h:1", endpoint: "", role: master, port: 0 }
+        - { id: b, observer: "h:2", endpoint: h, role: master, port: 2, plain_port: 2 }
+      node_view: [{ subject_id: b, health: noaddr }, { subject_id: b, health: ok }]
     expect: []
