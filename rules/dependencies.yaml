@@ -1,17 +1,18 @@
-# What depends on what. This page decides which finding is a cause, and which is its consequence.
+# rcdoctor uses the dependencies in this file to decide which findings are causes and which are consequences.
 #
-# Each entry is something that has to work, with what it cannot work without. A rule says what its fault `breaks`, and
-# of which failures its finding is a `symptom_of`. One finding explains another if it breaks what the other is a symptom
-# of, or anything that this needs, however indirectly, and if both are about the same node, link, shard or slots.
+# Each entry is a capability, such as replication, and `needs` lists the capabilities that the entry depends on. In a
+# rule, `breaks` lists the capabilities that the fault breaks, and `symptom_of` lists the capabilities whose failure can
+# cause the finding. Finding A explains finding B if A breaks a capability in the `symptom_of` list of B, or a direct or
+# indirect dependency of that capability. Both findings must concern the same node, link, shard or slots.
 #
-# So a full disk explains a failed save on that host, and a missing password explains the broken replication link,
-# the stale replica, and the failover that can't happen. Neither rule has to know the other. See docs/internals/causes.md.
+# For example, a full disk explains a failed save on the same host. A missing password explains a broken replication
+# link, a stale replica and a blocked failover. The rules do not have to name each other. See docs/internals/causes.md.
 
 # One server
 startup:
   meaning: the server accepts its config and data files, and starts
 process:
-  # Not `startup`: a server that runs does not read its files again.
+  # `process` does not depend on `startup`, because a running server does not read its config and data files again.
   meaning: the server is running
 speed:
   meaning: the server responds without delay
@@ -61,7 +62,8 @@ failover:
   meaning: a replica could be promoted if its master failed
   needs: [redundancy, bus]
 election:
-  # Not `process`: that the master is down is why an election is needed, not why it fails.
+  # `election` does not depend on `process`, because a stopped master triggers an election but does not
+  # make the election fail.
   meaning: a replica is promoted when its master is down
   needs: [connections, replication_login]
 slot_owners:

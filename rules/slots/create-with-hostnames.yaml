@@ -8,7 +8,7 @@ sql: |
   SELECT n.node AS node, c.failed AS failed
   FROM node AS n
   JOIN command_stat AS c ON c.node = n.node AND c.command = 'cluster|meet'
-  -- It failed here, and the node is still alone: nobody came back with an address.
+  -- Skip nodes that have joined a cluster, because the failed CLUSTER MEET no longer matters.
   WHERE n.known_nodes = 1 AND c.failed > 0
 message: "CLUSTER MEET failed on {node:node}, and the node has not joined a cluster"
 impact: "The node stays outside the cluster, and redis-cli --cluster create waits forever for it to join."

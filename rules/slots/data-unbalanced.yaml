@@ -10,9 +10,11 @@ sql: |
   FROM shard AS s
   JOIN node AS n ON n.node = s.master
   JOIN (SELECT SUM(o.keys) AS keys, COUNT(o.keys) AS owners FROM node AS o JOIN shard AS p ON p.master = o.node) AS t
-  -- The total is known only if every owner has answered, and says little if it is small.
+  -- Require a key count from every master, and at least 1000 keys in total, because a small dataset can
+  -- be uneven by chance.
   WHERE t.owners = (SELECT COUNT(*) FROM shard) AND t.keys >= 1000
-    -- Its share of the keys is twice its share of the slots, and above the mean.
+    -- Report a master whose share of the keys is at least twice its share of the slots. The master must also hold more
+    -- keys than the average master.
     AND n.keys * 16384 >= t.keys * s.slot_count * 2 AND n.keys * t.owners > t.keys
 message: "{node:node} holds {percent}% of all keys, but owns only {slot_percent}% of the slots"
 impact: "This master will run out of memory first. Resharding does not help if the keys are in the same slot."

@@ -11,7 +11,8 @@ sql: |
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
   WHERE s.kind = 'slow' AND s.command IN ('migrate', 'restore', 'restore-asking', 'dump')
-    -- Half of the node timeout: the others begin to suspect the node then.
+    -- Report commands that took more than half of cluster-node-timeout, because a stall of this length puts the node at
+    -- risk of being flagged as PFAIL.
     AND s.duration_us / 1000 * 2 > n.node_timeout_ms AND s.age_seconds < 86400
   GROUP BY s.node, s.command
 message: "A single {command} command blocked {node:node} for {longest_ms:number} ms (cluster-node-timeout is

@@ -8,13 +8,13 @@ optional: [acl_log, authentication]
 sql: |
   WITH move AS (
     SELECT m.name AS name, m.slots AS slots, m.age_seconds AS age_seconds, m.text AS text, m.node AS reporter,
-      -- The target reports a denied command as a malformed stream.
+      -- Check ACL LOG, because the target reports a denied command as a malformed migration stream.
       CASE WHEN m.cause = 'stream' AND EXISTS (
           SELECT 1 FROM acl_log AS l
           WHERE l.node IN (m.node, p.node) AND l.reason <> 'auth' AND ABS(l.age_seconds - m.age_seconds) < 60
             AND l.user IN (SELECT a.user FROM authentication AS a WHERE a.purpose = 'migration')
         ) THEN 'right'
-        -- Redis authenticates with the cluster's internal secret, which older servers take for a wrong password.
+        -- Redis authenticates a migration with an internal secret, which older versions reject as a wrong password.
         WHEN m.cause = 'login' AND i.node IS NOT NULL THEN 'version'
         ELSE m.cause END AS cause,
       i.node AS importer,
@@ -22,16 +22,16 @@ sql: |
       CASE m.direction WHEN 'export' THEN COALESCE(p.node, m.peer_id) ELSE m.node END AS target
     FROM slot_migration AS m
     LEFT JOIN member AS p ON p.id = m.peer_id
-    -- A Redis target repeats a failed import until it works or is cancelled.
+    -- Find the import task on a Redis target, because Redis retries a failed import until the task is cancelled.
     LEFT JOIN slot_migration AS i ON i.name = m.name AND i.direction = 'import' AND i.cause IS NOT 'cancelled'
       AND i.node IN (SELECT n.node FROM node AS n WHERE n.flavour = 'redis')
     WHERE m.cause <> 'cancelled' AND m.age_seconds < 86400
-      -- Replicas repeat their master's entry, without the other end.
+      -- Skip migrations without a peer ID, because these entries are copies that a replica has from its master.
       AND m.peer_id <> ''
       AND NOT EXISTS (
         SELECT 1 FROM slot_migration AS d
         WHERE d.result = 'done' AND d.slots = m.slots AND d.age_seconds <= m.age_seconds
-          -- The other end of a cancelled move sees only that its connection is closed.
+          -- Skip migrations that one node cancelled, because the other node reports the cancellation as a failure.
           OR d.name = m.name AND d.cause = 'cancelled' AND m.cause IN ('disconnected', 'other')
             AND d.age_seconds >= m.age_seconds - 2
       )
@@ -40,7 +40,7 @@ sql: |
     m.age_seconds AS age_seconds, m.age_seconds + 1 AS since_seconds, COUNT(DISTINCT m.name) AS times,
     m.importer AS importer, m.name AS task, IIF(m.importer IS NULL, NULL, 'retrying') AS "case",
     IIF(a.missing IS NULL, m.cause, 'permissions') AS cause, a.user AS user, a.missing AS permissions,
-    -- The newest entry counts, and of both ends the one that knows the cause.
+    -- Use the most recent failure, but prefer an error with a specific cause to a plain disconnect.
     MIN(m.age_seconds + IIF(m.cause IN ('disconnected', 'other'), 60, 0)) AS first
   FROM move AS m
   LEFT JOIN authentication AS a ON a.origin = m.source AND a.target = m.target AND a.purpose = 'migration'

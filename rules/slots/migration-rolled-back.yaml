@@ -9,7 +9,8 @@ subjects: [node]
 optional: [log_event]
 sql: |
   WITH restarted AS (
-    -- The dataset is from an RDB file. Neither a master nor a migration has added to it since.
+    -- Find the nodes that loaded an RDB file at startup and have received no keys through replication or
+    -- slot migration since then.
     SELECT p.node AS node FROM persistence AS p
     JOIN info AS i ON i.node = p.node AND i.field = 'total_net_repl_input_bytes' AND i.value = '0'
     WHERE p.aof_enabled = 0 AND p.loaded_keys > 0
@@ -24,7 +25,8 @@ sql: |
       AND (o.node IN (SELECT s.node FROM restarted AS s)
         OR o.node IN (SELECT c.node FROM command_stat AS c WHERE c.command = 'migrate'))
     UNION ALL
-    -- For more slots, see wrong-data-file.
+    -- Find the nodes that deleted the keys of unowned slots at startup. If 200 or more slots are affected, the rule
+    -- wrong-data-file reports the node instead.
     SELECT e.node, NULL, 'deleted', e.file, e.text FROM log_event AS e
     JOIN info AS i ON i.node = e.node AND i.field = 'rdb_saves' AND i.value = '0'
     JOIN persistence AS p ON p.node = e.node AND p.aof_enabled = 0

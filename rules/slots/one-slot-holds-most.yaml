@@ -9,7 +9,8 @@ sql: |
     c.fullest_keys * 100 / c.keys AS percent
   FROM key_census AS c
   WHERE c.keys >= 1000 AND c.fullest_keys * 2 > c.keys AND c.owned_slots >= 10
-    -- Where each master has such a slot it is intended, as with redis-benchmark.
+    -- Report nothing if most masters keep most of their keys in a single slot, because this layout is probably
+    -- intended. For example, redis-benchmark uses one hash tag per master.
     AND (SELECT COUNT(*) FROM key_census AS o WHERE o.keys >= 1000 AND o.fullest_keys * 2 > o.keys) * 2
       <= (SELECT COUNT(*) FROM shard)
 message: "Slot {slot} holds {percent}% of the keys on {node:node} ({slot_keys:number} keys), because these keys share a
@@ -52,9 +53,11 @@ cases:
         ON filled.node = s.node
       WHERE t.total >= :requests OR filled.node IS NOT NULL
       GROUP BY s.slot
-      -- Nearly all of the slot: two tags, or a tag and a key without one, meet in a slot by chance only.
+      -- Require that keys with a hash tag get at least 90% of the slot's requests. These keys probably share one tag,
+      -- because different tags rarely hash to the same slot.
       HAVING SUM(s.tagged) * 100 >= t.total * :percent AND SUM(s.tagged) * 10 >= SUM(s.reads + s.writes) * 9
-        -- A low rate does no harm, unless the node is full or the other masters get next to nothing.
+        -- Ignore a slot with a low request rate, unless the node is out of memory or the slot gets at
+        -- least 80% of all requests.
         AND (MAX(filled.node) IS NOT NULL OR SUM(s.tagged) * 10 >= t.total * 8
           OR SUM(s.tagged) >= :rate * COALESCE((SELECT MAX(c.last_s) FROM traffic_command AS c), 0))
     message: "Keys with a hash tag in slot {slot} on {node:node} receive {percent}% of the captured key requests

@@ -9,7 +9,8 @@ confirm: 2s
 sql: |
   SELECT o.node AS node, MIN(o.slot) AS slot, GROUP_CONCAT(o.slot) AS slots, COUNT(*) AS slot_count,
     o.peer AS peer, o.peer_id AS peer_id, SUM(o.keys_here) AS keys_here,
-    -- Redirected clients create keys at the target, whether or not anything moves.
+    -- Ignore the key count of a target that has received ASKING, because redirected clients create keys on the target
+    -- even while the migration is stalled.
     IIF(a.calls > 0, NULL, SUM(o.keys_there)) AS keys_there, SUM(o.keys_there) AS target_keys,
     s.id AS node_id, p.host AS peer_host, p.port AS peer_port, IIF(o.fails_requests, 'error', NULL) AS severity,
     CASE WHEN c.node IS NOT NULL THEN 'migrate_disabled' WHEN COUNT(*) > 1 THEN 'many' END AS "case"
@@ -18,7 +19,7 @@ sql: |
   LEFT JOIN missing_command AS c ON c.node = o.node AND c.command = 'migrate'
   LEFT JOIN command_stat AS a ON a.node = o.peer AND a.command = 'asking'
   LEFT JOIN node AS p ON p.node = o.peer
-  -- The key counts are part of the key: a move that continues is another finding in the second scan.
+  -- A migration counts as stalled only if its key counts are the same in two scans, so the counts must be known.
   WHERE o.direction = 'migrating' AND o.partner_open = 1 AND o.keys_here IS NOT NULL AND o.keys_there IS NOT NULL
   GROUP BY o.node, o.peer_id
 message: "The migration of slot {slot} from {node:node} to {peer:node} has stalled: no keys are moving"

@@ -11,7 +11,7 @@ sql: |
     o.peer_id AS peer_id, o.keys_here AS keys_here, o.keys_there AS keys_there
   FROM open_slot AS o
   JOIN node AS n ON n.node = o.node AND n.role = 'master'
-  -- The source has let it go already, and the target was never told that it is its own.
+  -- The source already lists the target as the owner of the slot, but the target never received CLUSTER SETSLOT NODE.
   WHERE o.handed_over = 1 AND o.partner_open = 0 AND o.owner IS NULL
 message: "Slot {slot} has no owner"
 cause: "its migration from {peer:node} to {node:node} stopped before CLUSTER SETSLOT NODE was run on the target"

@@ -14,7 +14,8 @@ sql: |
   JOIN node AS n ON n.node = o.node AND n.role = 'master'
   LEFT JOIN node AS w ON w.node = COALESCE(o.owner, o.peer)
   WHERE o.direction = 'importing' AND o.partner_open = 0 AND o.peer IS NOT NULL
-    -- Hundreds at once come from a data file that belongs elsewhere.
+    -- Skip nodes that import 200 or more slots at once, because the likely cause is that the node loaded the data file
+    -- of another master. The rule wrong-data-file reports this fault.
     AND (SELECT COUNT(*) FROM (
       SELECT 1 FROM open_slot AS a WHERE a.node = o.node AND a.direction = 'importing' LIMIT 200
     )) < 200

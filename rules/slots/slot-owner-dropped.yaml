@@ -8,7 +8,7 @@ subjects: { node: node, slots: slots }
 confirm: 2s
 sql: |
   SELECT d.node AS node, d.slots AS slots, d.slot_count AS slot_count, d.observers AS observers, d.keys AS keys,
-    -- The ends of the first range.
+    -- Extract the first and last slot of the first range, for example 5 and 9 from "5-9,20-30".
     CAST(d.slots AS INTEGER) AS first_slot,
     MAX(CAST(d.slots AS INTEGER), -CAST(LTRIM(d.slots, '0123456789') AS INTEGER)) AS last_slot
   FROM slot_disowned AS d

@@ -12,7 +12,8 @@ sql: |
     g.first_slot AS first_slot, g.last_slot AS last_slot
   FROM slot_gap AS g
   WHERE EXISTS (SELECT 1 FROM member AS m WHERE m.slot_count > 0)
-  -- One row for all gaps, with the owner of the largest.
+  -- Combine all unassigned slot ranges into one row. MAX() makes SQLite take the suggested owner from
+  -- the largest range.
   GROUP BY '' HAVING MAX(g.slot_count) > 0
 message: "{slot_count:plural(slot has|slots have)} no owner: {slots:slots}"
 impact: "Keys in unassigned slots cannot be read or written. With cluster-require-full-coverage yes (the default), the
@@ -94,7 +95,8 @@ cases:
     sql: |
       SELECT c.missing AS slots, c.missing_count AS slot_count, c.masters AS masters, c.frame AS frame
       FROM bus_coverage AS c
-      -- Only if every master that any node names was heard.
+      -- Require cluster bus messages from every known master, because a master that is missing from the capture may own
+      -- the remaining slots.
       WHERE c.missing_count > 0 AND c.unheard = 0 AND c.masters > 0
     message: "{slot_count:plural(slot is|slots are)} not owned by any live master ({slots:slots}). This is based on
       messages from {masters:plural(master)} (frame {frame})"
@@ -113,7 +115,8 @@ cases:
         MIN(e.first_frame) AS first_frame
       FROM traffic_error AS e
       WHERE e.code = 'CLUSTERDOWN' AND e.reason = 'Hash slot not served'
-        -- A cluster that is being created: the slots were assigned afterwards. The subcommand may be truncated.
+        -- Skip errors that were followed by CLUSTER ADDSLOTS, because the cluster was still being created. A bare
+        -- CLUSTER command also counts, because the capture may have truncated the subcommand.
         AND NOT EXISTS (
           SELECT 1 FROM traffic_command AS c
           WHERE c.node = e.node AND c.command IN ('CLUSTER', 'CLUSTER ADDSLOTS', 'CLUSTER ADDSLOTSRANGE')
@@ -164,7 +167,8 @@ cases:
       SELECT m.node AS node, m.client AS client, 16384 - m.covered_slots AS slot_count, MAX(m.last_frame) AS frame
       FROM traffic_slot_map AS m
       GROUP BY m.node
-      -- The latest map counts, and a cluster that is being created gets its slots afterwards.
+      -- Check only the last slot map that each node sent. Skip a map that was followed by CLUSTER ADDSLOTS, because the
+      -- cluster was still being created.
       HAVING m.covered_slots < 16384 AND MAX(m.last_frame) > (
         SELECT COALESCE(MAX(c.last_frame), 0) FROM traffic_command AS c WHERE c.command LIKE 'CLUSTER ADDSLOTS%')
     message: "{node:node} sent the client {client} a slot map in which {slot_count:plural(slot has|slots have)} no owner

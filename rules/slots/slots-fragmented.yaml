@@ -7,7 +7,7 @@ subjects: [node]
 sql: |
   SELECT s.master AS node, s.ranges AS ranges, s.slot_count AS slot_count
   FROM shard AS s
-  -- Each range is a row in every answer to CLUSTER SLOTS.
+  -- The number of slot ranges matters because each range adds an entry to every CLUSTER SLOTS reply.
   WHERE s.ranges > 50
 message: "The {slot_count:plural(slot)} of {node:node} are split into {ranges} separate ranges"
 impact: "CLUSTER SLOTS and CLUSTER NODES replies are larger, so clients take longer to refresh their slot

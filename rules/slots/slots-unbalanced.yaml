@@ -11,7 +11,8 @@ sql: |
     (SELECT o.master FROM shard AS o ORDER BY o.slot_count DESC, o.master LIMIT 1) AS most,
     (SELECT o.master FROM shard AS o ORDER BY o.slot_count, o.master LIMIT 1) AS least
   FROM shard AS s
-  -- A fifth more than an equal share. redis-cli moves slots from 2 % on, which is hardly worth a reshard.
+  -- Report a master that owns over 20% more slots than the average. redis-cli rebalances at a difference of 2%, but a
+  -- difference that small does not justify a reshard.
   HAVING MAX(s.slot_count) * 5 * COUNT(*) > 16384 * 6 AND SUM(s.slot_count) = 16384
     AND NOT EXISTS (SELECT 1 FROM open_slot AS o)
 message: "{most:node} owns {most_slots:plural(slot)}, compared with {share:number} per master in an even distribution"

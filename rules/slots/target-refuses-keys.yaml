@@ -109,7 +109,8 @@ cases:
       JOIN traffic_command AS c ON c.client = e.client AND c.node = e.node AND c.command = 'MIGRATE'
       LEFT JOIN traffic_error AS t ON t.command = 'RESTORE-ASKING'
         AND t.last_frame BETWEEN c.first_frame AND e.last_frame
-      -- The last attempt failed.
+      -- Report the error only if the last MIGRATE failed, because a successful retry means that the
+      -- migration continued.
       WHERE e.command = 'MIGRATE' AND e.last_frame >= c.last_frame
       GROUP BY e.node
     message: "MIGRATE on {source:node} failed with {code} because {reason} ({count:plural(attempt)}, first in frame

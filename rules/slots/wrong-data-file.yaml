@@ -8,7 +8,7 @@ subjects: [node, other]
 optional: [persistence]
 sql: |
   WITH half AS MATERIALIZED (
-    -- At its start a server marks slots of others in which it has keys as importing.
+    -- When a server loads keys of another master's slots at startup, the server marks the slots as importing.
     SELECT o.node AS node, o.owner AS owner, COUNT(*) AS slots, SUM(COALESCE(o.keys_here, 0)) AS keys
     FROM open_slot AS o
     WHERE o.direction = 'importing' AND o.partner_open = 0 AND o.owner IS NOT NULL
@@ -16,18 +16,19 @@ sql: |
     UNION ALL
     SELECT k.node, k.owner, k.slot_count, k.keys FROM stray_keys AS k
     WHERE k.importing = 0 AND k.owner IS NOT NULL
-      -- Keys that were not loaded are from no file.
+      -- Skip a node that has more misplaced keys than the total number of keys loaded at startup, because the data file
+      -- cannot explain the misplaced keys.
       AND NOT EXISTS (SELECT 1 FROM persistence AS p WHERE p.node = k.node AND p.loaded_keys < k.keys)
   )
   SELECT a.node AS node, a.owner AS other, MAX(a.slots) AS slots,
     IIF(MAX(b.slots) >= 200, 'swapped', 'foreign') AS how
   FROM half AS a
   LEFT JOIN half AS b ON b.node = a.owner AND b.owner = a.node
-  -- A reshard moves one slot after the other; hundreds at once come from a file.
+  -- Require at least 200 affected slots to rule out a reshard, which migrates one slot at a time.
   WHERE a.slots >= 200 AND (b.slots IS NULL OR b.slots < 200 OR b.node > a.node)
   GROUP BY a.node, a.owner
   UNION ALL
-  -- Valkey deletes them at its start, and says so.
+  -- At startup, Valkey deletes the keys in slots that other masters own, and logs the deletion.
   SELECT e.node, NULL, e.count, 'deleted'
   FROM log_event AS e
   WHERE e.kind = 'keys-of-foreign-slot' AND e.since_start = 1 AND e.count >= 200 AND e.text LIKE '%deleting%'

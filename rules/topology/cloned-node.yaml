@@ -7,7 +7,7 @@ proved_by_files: true
 key: [node, clone]
 subjects: [node, clone]
 sql: |
-  -- Which of the two was met first differs from scan to scan.
+  -- Sort the two addresses, so that the result does not depend on which server the scan reached first.
   SELECT MIN(c.target, p.target) AS node, MAX(c.target, p.target) AS clone, p.detail AS id,
     c.layer AS layer
   FROM broken_connection AS c
@@ -53,14 +53,16 @@ cases:
   logged:
     optional: [log_event]
     sql: |
-      -- Only one was reached, but the others log another address for it with every ping.
+      -- Detect a cloned node that the scan did not reach. When two servers share a node ID, the other nodes constantly
+      -- log address changes for this ID.
       SELECT n.node AS node, NULL AS clone, n.id AS id, 'address' AS layer, e.file AS file, e.text AS text,
         MAX(e.recent_count) AS times
       FROM node AS n
       JOIN log_event AS e ON e.subject_id = n.id AND e.kind = 'address-changed'
       WHERE e.recent_count >= 10 AND e.age_seconds < 30
         AND NOT EXISTS (SELECT 1 FROM probe AS p WHERE p.result = 'clone' AND p.detail = n.id)
-        -- Two nodes that claim one address confuse the others in the same way.
+        -- Skip a node whose address is also announced by another node, because an address collision causes the same log
+        -- messages as a cloned node.
         AND NOT EXISTS (SELECT 1 FROM address_claim AS a WHERE a.address = n.node AND a.own = 1 AND a.id <> n.id)
       GROUP BY n.node
     message: "{node:node} and another server have the same node ID: one server was cloned from the other, including its

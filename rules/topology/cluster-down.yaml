@@ -11,7 +11,7 @@ sql: |
   SELECT MIN(c.node) AS node, COUNT(*) AS nodes, MAX(c.slots_assigned) AS assigned
   FROM cluster_info AS c
   JOIN node AS n ON n.node = c.node AND n.origin = 'observed'
-  -- No client is sent to a node that is alone and has no slots.
+  -- Skip nodes that have not joined a cluster and own no slots, because clients are never redirected to these nodes.
   WHERE c.state = 'fail' AND (c.known_nodes > 1 OR c.slots_assigned > 0)
   HAVING COUNT(*) > 0
 message: "{nodes:plural(node rejects|nodes reject)} requests with CLUSTERDOWN"

@@ -7,8 +7,8 @@ key: []
 subjects: []
 sql: |
   WITH creator AS MATERIALIZED (
-    -- Nodes to which slots were given by hand once, which happens to the first masters of a cluster. A node that was
-    -- reset since has left its old cluster in good order.
+    -- Identify the original masters of a cluster by their successful CLUSTER ADDSLOTS calls. Skip nodes that have also
+    -- run CLUSTER RESET, because a reset node has left its old cluster properly.
     SELECT c.node AS node FROM command_stat AS c
     WHERE c.command IN ('cluster|addslots', 'cluster|addslotsrange', 'cluster|reset')
       AND c.calls > COALESCE(c.rejected, 0) + COALESCE(c.failed, 0)
@@ -22,7 +22,7 @@ sql: |
     JOIN creator AS b ON b.node = m.master
     GROUP BY m.master
   ),
-  -- Nodes that know nobody have merged with nobody.
+  -- Ignore slot conflicts with a node that lists no other nodes, because an isolated node has not merged.
   conflict AS MATERIALIZED (
     SELECT c.slot_count AS slot_count FROM slot_conflict AS c
     WHERE NOT EXISTS (SELECT 1 FROM node AS n WHERE n.node IN (c.node, c.other) AND n.known_nodes = 1)
@@ -39,7 +39,8 @@ sql: |
       (SELECT MIN(l.node) FROM lost AS l)) AS one,
     COALESCE((SELECT d.master FROM pair AS d ORDER BY d.other LIMIT 1),
       (SELECT c.other FROM slot_conflict AS c ORDER BY c.node LIMIT 1), (SELECT MIN(s.master) FROM shard AS s)) AS two
-  -- One shard may have such a past; most of them can't.
+  -- After two clusters merge, the original masters of one cluster replicate from the original masters of the other. A
+  -- single shard can look like this for other reasons, so require this pattern in most shards.
   WHERE ((SELECT COUNT(*) FROM pair) >= 2 AND (SELECT COUNT(*) FROM pair) * 2 > (SELECT COUNT(*) FROM shard))
     OR ((SELECT COUNT(*) FROM conflict) >= 2 AND (SELECT SUM(c.slot_count) FROM conflict AS c) >= 1000)
     OR (SELECT COUNT(*) FROM lost) >= 2
@@ -93,12 +94,12 @@ cases:
       JOIN bus_node AS a ON a.node = e.node
       JOIN bus_node AS b ON b.node = e.subject
       WHERE e.kind = 'clusters_joined'
-        -- Members without slots bring nothing that the others could lose.
+        -- Skip a joining cluster that owns no slots, because its nodes cannot take slots away from any master.
         AND EXISTS (SELECT 1 FROM bus_node AS o WHERE o.cluster = a.cluster AND o.role = 'master' AND o.slot_count > 0)
       GROUP BY e.node, e.subject
       UNION ALL
-      -- The other cluster is not in the capture: after the MEET a master follows the foreign node, though nobody
-      -- changed slots or roles.
+      -- Detect a merge when the capture covers only one of the two clusters. After CLUSTER MEET, a master becomes a
+      -- replica of the new node, although no client sent a command to change slots or roles.
       SELECT m.node, m.target, MIN(m.frame), MIN(m.at), MIN(m.stream), 0, b.slot_count
       FROM bus_node AS b
       JOIN traffic_event AS e ON e.kind = 'demoted' AND e.subject = b.node

@@ -11,7 +11,7 @@ sql: |
   JOIN node_view AS b ON b.own = 1 AND b.slots <> '' AND b.config_epoch = a.config_epoch
     AND b.subject_id > a.subject_id
   WHERE a.own = 1 AND a.slots <> ''
-    -- The epoch of a node that knows nobody competes with none.
+    -- Skip nodes that have not joined a cluster, because their config epochs cannot cause a conflict.
     AND NOT EXISTS (SELECT 1 FROM node AS n WHERE n.node IN (a.subject, b.subject) AND n.known_nodes = 1)
 message: "The masters {node:node} and {other:node} both have config epoch {epoch}"
 impact: "Nothing fails yet. If both masters later claim the same slot, the conflict cannot be resolved."
@@ -49,7 +49,7 @@ cases:
     severity: notice
     for: cluster
     sql: |
-      -- There are as many lines as the square of the nodes: the owners' own are picked out once.
+      -- Select the "myself" lines once for speed, because the nodes.conf files of N nodes have N * N lines in total.
       WITH own AS MATERIALIZED (
         SELECT s.node AS node, s.file AS file, s.id AS id, s.config_epoch AS epoch FROM nodes_conf_member AS s
         WHERE s.is_self = 1 AND s.slots <> ''
@@ -57,9 +57,10 @@ cases:
       SELECT a.node AS node, b.node AS other, a.epoch AS epoch, a.file AS file, b.file AS other_file
       FROM own AS a
       JOIN own AS b ON b.epoch = a.epoch AND b.id > a.id
-      -- While one of them runs its file may be old: then its own CLUSTER NODES counts.
+      -- Compare the nodes.conf files only if neither master responds. The file of a running node may be outdated, so
+      -- running nodes are checked with CLUSTER NODES instead.
       LEFT JOIN node AS n ON n.state = 'answered' AND (n.id = a.id OR n.id = b.id)
-      -- Of one cluster: the one knows the other.
+      -- Require that the first master's nodes.conf lists the second master, so that both are in the same cluster.
       WHERE n.node IS NULL AND EXISTS (SELECT 1 FROM nodes_conf_member AS k WHERE k.file = a.file AND k.id = b.id)
     message: "{node:node} and {other:node} both have config epoch {epoch} in their nodes.conf"
     impact: "If both masters claim the same slot at startup, their node IDs decide the conflict, so the wrong master may

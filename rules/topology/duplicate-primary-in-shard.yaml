@@ -17,9 +17,10 @@ sql: |
   LEFT JOIN member AS m ON m.id = a.id
   LEFT JOIN member AS o ON o.id = b.id
   WHERE a.source = 'CLUSTER SHARDS' AND a.role = 'master' AND a.health = 'online'
-    -- A replica that was reset is a master without slots, and accepts no writes.
+    -- Skip masters without slots, because they accept no writes. CLUSTER RESET leaves a replica in this state.
     AND NOT EXISTS (SELECT 1 FROM node AS n WHERE n.node IN (a.node, b.node) AND n.slots_owned = 0)
-    -- So is a master that was replaced a moment ago, and is not marked fail yet.
+    -- Skip an unreachable master without slots, because a master that was just replaced in a failover is listed as
+    -- online until the cluster marks the node as failed.
     AND NOT EXISTS (SELECT 1 FROM member AS x WHERE x.id IN (a.id, b.id) AND x.answered = 0 AND x.slot_count = 0)
   GROUP BY a.id, b.id
 message: "{node:node} and {other:node} are both masters of the same shard"

@@ -12,7 +12,7 @@ sql: |
   FROM member AS m
   JOIN node AS n ON n.node = m.node AND n.state = 'answered'
   WHERE m.role = 'master' AND m.slot_count = 0 AND m.observers > 0 AND n.slots_owned = 0
-    -- Ten minutes: whoever adds a master gives it slots soon afterwards.
+    -- Skip masters that started less than ten minutes ago, because the operator may be about to assign slots.
     AND n.uptime_seconds >= 600
     AND EXISTS (SELECT 1 FROM shard AS s)
     AND NOT EXISTS (SELECT 1 FROM open_slot AS o WHERE o.node = m.node OR o.peer = m.node)

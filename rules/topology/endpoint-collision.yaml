@@ -12,9 +12,11 @@ sql: |
   JOIN address_claim AS b ON b.address = a.address AND b.id > a.id
   JOIN node AS n ON n.id = a.id AND n.state = 'answered'
   JOIN node AS o ON o.id = b.id AND o.state = 'answered'
-  -- Whoever looks for a node at a loopback address finds itself there, and takes it for its own.
+  -- Ignore a shared loopback address unless the scan also reached the node over loopback. A node that tries to reach a
+  -- peer at a loopback address connects to itself, and then adopts the loopback address.
   WHERE (NOT is_loopback(a.address) OR is_loopback(n.host))
-    -- An address for clients alone does not confuse the nodes; network/announce-ip-wrong names its setting.
+    -- Skip nodes that set cluster-announce-client-*, because an address for clients does not affect the cluster bus.
+    -- The rule network/announce-ip-wrong checks these settings.
     AND NOT EXISTS (SELECT 1 FROM config AS c WHERE c.node IN (n.node, o.node) AND c.origin = 'live'
       AND c.name IN ('cluster-announce-client-ipv4', 'cluster-announce-client-ipv6', 'cluster-announce-client-port',
         'cluster-announce-client-tls-port') AND c.value NOT IN ('', '0'))

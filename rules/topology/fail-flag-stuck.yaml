@@ -14,7 +14,7 @@ sql: |
   JOIN node AS n ON n.node = m.node AND n.id = m.id AND n.state = 'answered'
   JOIN probe AS p ON p.kind = 'bus-port' AND p.node = m.node AND p.result = 'open'
   WHERE m.fail_votes > 0
-    -- The mark of a master with slots is kept on purpose until two node timeouts have passed.
+    -- Skip masters with slots, because the cluster deliberately keeps their FAIL flag for twice cluster-node-timeout.
     AND m.slot_count = 0
     AND n.uptime_seconds * 1000 > n.node_timeout_ms * 2
     AND NOT EXISTS (SELECT 1 FROM blind_spot AS b WHERE b.observer = m.node)

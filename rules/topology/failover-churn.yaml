@@ -12,7 +12,8 @@ sql: |
     SELECT s.master, m.node FROM shard AS s JOIN member AS m ON m.master = s.master
   ),
   stood AS (
-    -- A candidate asks all others for their vote, one message each.
+    -- In each election, a replica sends one vote request to every other node. Divide the requests by the number of
+    -- other nodes to estimate the number of elections.
     SELECT p.master AS master, MAX(n.uptime_seconds) AS seconds,
       SUM(MAX(0, CAST(ROUND(1.0 * i.votes_asked / MAX(1, n.known_nodes - 1)) AS INTEGER) - COALESCE(w.failovers, 0)))
         AS times
@@ -30,7 +31,7 @@ sql: |
     GROUP BY l.node
   ),
   seen AS (
-    -- Three in ten minutes, on average since the start.
+    -- Report a shard that has averaged at least three elections per ten minutes since its nodes started.
     SELECT t.master AS master, t.times AS times, t.seconds AS seconds FROM stood AS t
     WHERE t.times >= 3 AND t.seconds <= t.times * 200
     UNION ALL

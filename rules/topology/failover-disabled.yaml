@@ -9,7 +9,8 @@ sql: |
   FROM takeover AS t
   JOIN takeover AS o ON o.master = t.master AND o.obstacle = 'failover-disabled'
   WHERE t.obstacle = 'failover-disabled'
-    -- Another replica that may stand for election makes this one a copy by design.
+    -- Skip shards in which another replica has failover enabled, because cluster-replica-no-failover is then probably
+    -- set on purpose.
     AND NOT EXISTS (SELECT 1 FROM takeover AS e WHERE e.master = t.master
       AND (e.eligible = 1 OR e.obstacle IN ('syncing', 'no-data', 'too-old', 'no-majority')))
   GROUP BY t.replica

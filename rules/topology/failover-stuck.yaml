@@ -8,7 +8,7 @@ subjects: { master: shard, replica: about }
 confirm: 2s
 sql: |
   SELECT s.master AS master, s.slots AS slots, s.slot_count AS slot_count,
-    -- The others will copy the replica that is promoted, so it must have the newest data.
+    -- Choose the replica with the highest replication offset, because the other replicas will sync from the new master.
     (SELECT o.replica FROM takeover AS o LEFT JOIN replication AS p ON p.node = o.replica WHERE o.master = s.master
       ORDER BY p.applied_offset DESC, o.replica LIMIT 1) AS replica,
     GROUP_CONCAT(t.replica || ' ' || t.obstacle, ', ') AS obstacles,
@@ -112,7 +112,7 @@ cases:
             AND e.seconds - f.seconds <= :seconds + 60
             AND (e.kind <> 'back' OR e.node = f.subject)
         )
-        -- The rest of the cluster must have been heard long enough for its silence to mean something.
+        -- Require that the capture continues long enough after the FAIL message for an election to have started.
         AND (SELECT MAX(n.last_s) FROM bus_node AS n) - f.seconds >= :seconds
       GROUP BY f.subject
     message: "The master {master:node} ({slot_count:plural(slot)}) was marked as failed in frame {frame}, but the

@@ -12,7 +12,8 @@ sql: |
     SELECT b.peer AS node, MAX(b.age_ms) FILTER (WHERE b.direction = 'to') / 1000 AS seconds,
       MAX(b.age_ms) / 1000 AS oldest_seconds
     FROM bus_link AS b
-    -- A node that was not told to forget it has kept its link.
+    -- Use only the links of nodes that ran CLUSTER FORGET, because the other nodes never closed their
+    -- links to the removed node.
     WHERE b.observer IN (SELECT f.node FROM forgot AS f)
     GROUP BY b.peer
   )
@@ -22,12 +23,14 @@ sql: |
   JOIN node AS n ON n.node = m.node AND n.state = 'answered'
   JOIN link AS l ON l.node = m.node
   WHERE m.slot_count = 0
-    -- Most were told to forget somebody, this node was not, and all links to it are younger than itself.
+    -- INFO commandstats does not show which node CLUSTER FORGET removed. Look for a node that did not run the command
+    -- although most nodes did, and to which the other nodes connected long after startup.
     AND m.node NOT IN (SELECT f.node FROM forgot AS f)
     AND (SELECT COUNT(*) FROM forgot AS f) * 2 > m.observers
     AND l.seconds + 60 < n.uptime_seconds
     AND l.seconds + 60 < (SELECT MIN(o.uptime_seconds) FROM node AS o WHERE o.node IN (SELECT f.node FROM forgot AS f))
-    -- It knew the others all the time, so its own links are older than theirs; who is met again makes both at once.
+    -- A removed node keeps its outgoing cluster bus links, so these links are older than its incoming links. A node
+    -- that was added on purpose with CLUSTER MEET has links of the same age in both directions.
     AND l.oldest_seconds > l.seconds + 30
     AND m.observers > 0
 message: "{node:node} rejoined the cluster {back_seconds:duration} ago, after CLUSTER FORGET had been run on

@@ -10,7 +10,7 @@ sql: |
     (SELECT MIN(n.node) FROM node AS n WHERE n.state = 'answered' AND n.known_nodes > 1) AS living
   FROM ghost_member AS g
   LEFT JOIN member AS m ON m.id = g.id
-  -- One that still owns slots is a lost master, which is shard-down.
+  -- Skip stale node IDs that still own slots, because the rule shard-down reports lost masters.
   WHERE g.slot_count = 0
 message: "{observers:plural(node still lists|nodes still list)} a node that no longer exists (node ID {id})"
 impact: "Clients and tools that read CLUSTER NODES keep trying to connect to the stale entry, and may count it as a

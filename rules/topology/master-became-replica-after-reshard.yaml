@@ -16,7 +16,7 @@ sql: |
   JOIN mover AS g ON g.node = m.node AND g.gave > 0
   JOIN mover AS t ON t.node = m.master AND t.took > 0
   JOIN shard AS s ON s.master = m.master AND s.replicas >= 2
-  -- It came from elsewhere: the other replicas of this shard never moved a key.
+  -- Count the failed CLUSTER SETSLOT calls, because a master that has become a replica rejects this command.
   LEFT JOIN command_stat AS f ON f.node = m.node AND f.command = 'cluster|setslot'
   LEFT JOIN config AS c ON c.node = m.node AND c.origin = 'live' AND c.name = 'cluster-allow-replica-migration'
   WHERE COALESCE(c.value, 'yes') = 'yes'

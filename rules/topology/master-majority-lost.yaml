@@ -21,9 +21,11 @@ sql: |
     GROUP_CONCAT(CASE WHEN o.dead OR o.silent THEN o.node END, ', ') AS names,
     IIF(SUM(o.dead OR o.silent) <= 3, 'few', 'many') AS which, TOTAL(o.lasting) * 2 >= COUNT(*) AS lasting
   FROM owner AS o
-  -- One or two owners can never outvote a failed one: that is failover-blocked-few-voters.
+  -- Skip clusters with fewer than three masters, which lose their majority whenever a master fails. The rule
+  -- failover-blocked-few-voters reports these clusters.
   HAVING COUNT(*) >= 3 AND lost * 2 >= COUNT(*)
-    -- If half of them may be running elsewhere, that is minority-side.
+    -- If at least half of the masters may still be running behind a network partition, the rule minority-side reports
+    -- the outage instead.
     AND (SUM(o.silent) * 2 < COUNT(*) OR SUM(o.dead) * 2 >= COUNT(*))
 message: "{lost} of {owners} masters are down{which}. A failover requires the votes of {needed} running masters"
 impact: "The cluster cannot mark nodes as failed or promote replicas. The affected slots stay down until enough masters
@@ -82,10 +84,10 @@ cases:
           e.cluster AS cluster, IIF(e.clusters = 1, c.unheard, 0) AS unheard
         FROM bus_node AS b JOIN ending AS e ON e.cluster IS b.cluster JOIN bus_coverage AS c
         WHERE b.slot_count > 0
-          -- One that was replaced no longer counts.
+          -- Skip a master that was replaced in a failover, because a former master no longer votes.
           AND NOT EXISTS (SELECT 1 FROM bus_node AS o
             WHERE o.slots = b.slots AND o.config_epoch > b.config_epoch AND o.cluster IS b.cluster)
-          -- Those that are left say so.
+          -- Require that a surviving node reports the cluster as down in its cluster bus messages.
           AND EXISTS (SELECT 1 FROM bus_node AS n
             WHERE n.cluster_down = 1 AND e.s - n.last_s < :seconds AND n.cluster IS b.cluster)
       )

@@ -4,14 +4,14 @@ fix_kind: repair
 applies: ">=3.0"
 key: [node]
 subjects: [node, observer]
-# Gossip picks its nodes at random: after two seconds a new member is now and then still unknown to one.
+# Wait five seconds, because gossip is random and can take more than two seconds to announce a new member to all nodes.
 confirm: 5s
 sql: |
   SELECT u.id AS id, u.node AS node, COUNT(*) AS lacking, MIN(u.observer) AS observer, MAX(u.known_by) AS known_by,
     GROUP_CONCAT(u.observer, ' ') AS unaware,
     MAX(u.answered) AS answered, n.host AS host, n.port AS port,
     IIF(MAX(m.slot_count) > 0, 'slots_unserved', 'none') AS effect,
-    -- The other replicas will copy this one, so it must have the newest data.
+    -- Choose the replica with the highest replication offset, because the other replicas will sync from the new master.
     CASE WHEN MAX(m.slot_count) > 0 AND MAX(u.answered) = 0 AND MAX(m.elsewhere) IS NOT 1 THEN (
       SELECT r.node FROM member AS r JOIN replication AS p ON p.node = r.node JOIN node AS k ON k.node = r.node
       WHERE r.master_id = u.id AND k.keys > 0 AND NOT EXISTS (

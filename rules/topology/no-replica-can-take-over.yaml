@@ -11,7 +11,8 @@ sql: |
   JOIN shard AS s ON s.master = t.master AND s.master_alive = 1 AND s.live_replicas > 0
   GROUP BY t.master
   HAVING SUM(t.eligible) = 0 AND SUM(t.obstacle = 'syncing') = 0
-    -- If nothing but votes is missing, the findings about the masters say so: too few of them, or some are down.
+    -- Skip shards whose failover is blocked only by a lack of votes, because other rules report that the cluster has
+    -- too few running masters.
     AND SUM(t.obstacle <> 'no-majority') > 0
 message: "The master {master:node} has {replicas:plural(replica, which is not|replicas, but none is)} eligible for
   automatic failover"

@@ -7,7 +7,8 @@ subjects: [node]
 confirm: 3s
 sql: |
   WITH loss AS (
-    -- What the others wrote down: failed, and back, several times within ten minutes.
+    -- Find the nodes that another node logged as failing at least three times in ten minutes, not
+    -- counting planned restarts.
     SELECT m.node AS node, MAX(e.recent_count) AS times, 600 AS seconds, MIN(e.node) AS observer, MIN(e.file) AS file,
       MIN(e.text) AS text, MIN(e.age_seconds) AS age_seconds
     FROM log_event AS e
@@ -16,7 +17,8 @@ sql: |
     WHERE e.kind = 'node-failing' AND e.recent_count - COALESCE(p.recent_restarts, 0) >= 3 AND e.age_seconds < 600
     GROUP BY m.node
     UNION ALL
-    -- Most others have just made their links to it again, in both scans, and its own links to them are old.
+    -- Also find the nodes to which most peers reconnected in the last three seconds, while the links in the opposite
+    -- direction stayed open. A peer reconnects when its pings get no reply.
     SELECT t.peer, NULL, MAX(t.age_ms) / 1000 + 1, MIN(t.observer), NULL, NULL, NULL
     FROM bus_link AS t
     JOIN bus_link AS f ON f.observer = t.observer AND f.peer = t.peer AND f.direction = 'from' AND f.age_ms > 10000
@@ -28,7 +30,8 @@ sql: |
     MIN(l.file) AS log, MIN(l.text) AS text, n.uptime_seconds AS uptime_seconds,
     IIF(n.uptime_seconds < 60 AND n.uptime_seconds < MIN(l.age_seconds) + 5, 'restarts', 'stalls') AS how
   FROM loss AS l
-  -- One that is silent now is not back: new links to it say only that the others keep trying.
+  -- If a node does not respond now, require repeated failures in the logs. New cluster bus links do not prove that the
+  -- node ever came back, because its peers keep reconnecting during an outage.
   JOIN node AS n ON n.node = l.node
     AND (n.state = 'answered' OR n.state IN ('unresponsive', 'timed_out', 'unreachable') AND l.times IS NOT NULL)
   GROUP BY l.node
@@ -72,7 +75,8 @@ fix:
 cases:
   capture:
     sql: |
-      -- The others notice one outage at different times, so the reports of different nodes are never added up.
+      -- Count the outages separately for each reporting node and use the highest count, because several nodes report
+      -- the same outage at different times.
       SELECT w.node AS node, MAX(w.times) AS times, w.first_frame AS first_frame, w.last_frame AS last_frame,
         CAST(w.seconds AS INTEGER) AS seconds
       FROM (
@@ -81,7 +85,8 @@ cases:
         FROM traffic_event AS e
         WHERE e.kind IN ('back', 'pfail_withdrawn')
         GROUP BY e.kind, e.node, e.subject
-        -- A FAIL that arrives late makes a node withdraw twice.
+        -- Require that a PFAIL flag was cleared three times, because a late FAIL message can make a node clear the flag
+        -- twice for one outage.
         HAVING COUNT(*) >= IIF(e.kind = 'back', 2, 3)
       ) AS w
       WHERE w.seconds >= 2.0

@@ -15,17 +15,19 @@ sql: |
     IIF(m.slot_count > 0, 'critical', NULL) AS severity, b.lasting AS lasting,
     (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
     (SELECT s.live_replicas FROM shard AS s WHERE s.master = m.node) AS live_replicas,
-    -- A former master was replaced, and now its successor lacks a replica.
+    -- A master without slots was probably replaced in a failover. Assume that the new master is a master
+    -- that has no live replica.
     CASE WHEN m.slot_count = 0 THEN (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor
   FROM member AS m
   JOIN node AS n ON n.node = m.node
   LEFT JOIN absent_member AS b ON b.id = m.id
   LEFT JOIN collection AS s ON s.node = m.node AND s.collector = 'host' AND s.detail LIKE '%Connection refused%'
-    -- If another member responds there, the host only lacks an SSH server.
+    -- Ignore a refused SSH connection if another node on the same host responds, because the host is then up and merely
+    -- has no SSH server.
     AND NOT EXISTS (SELECT 1 FROM node AS o WHERE o.host = n.host AND o.state = 'answered')
   WHERE m.role = 'master'
-    -- A node that lives elsewhere announces a wrong address, and a host that says nothing may be cut off: other
-    -- findings.
+    -- Skip masters that are running at another address, and masters that time out and may be behind a network
+    -- partition. Other rules report both cases.
     AND n.state IN ('refused', 'not_redis') AND m.elsewhere IS NOT 1
 message: "The master {node:node} is down, and its slots are not served{hint}"
 impact: "Requests for these slots fail until the master returns or a replica is promoted."
@@ -130,7 +132,8 @@ cases:
       SELECT r.node AS node, r.source AS source, r.text AS text, u.node AS reporter,
         IIF(u.node IS NULL, 'suspected', 'missed_by_check') AS "case"
       FROM reported_fault AS r
-      -- redis-cli --cluster counts only the slots of the nodes that it reaches.
+      -- An unreachable node can explain an uncovered-slots error, because redis-cli --cluster counts only the slots of
+      -- reachable nodes.
       LEFT JOIN reported_fault AS u ON u.kind = 'slots-uncovered' AND u.source = r.source
       WHERE r.kind IN ('node-suspected', 'node-unreachable')
     message: "{node:node} is reported as unreachable by one node or client. The input does not show whether other nodes

@@ -18,16 +18,19 @@ sql: |
   LEFT JOIN member AS m ON m.id = g.id
   LEFT JOIN unknown_member AS u ON u.observer = n.node AND u.answered = 1
   WHERE n.state = 'answered' AND n.cluster_enabled = 1
-    -- A master that kept its data claims the slots of its keys.
+    -- Allow the new node to own slots, because a master that lost nodes.conf but kept its data claims the slots of its
+    -- keys at startup.
     AND (n.known_nodes = 1 AND n.slots_owned <= g.slot_count OR g.new_id = n.id AND n.known_nodes > 2)
-    -- The id that had this very address, else any whose address was dropped.
+    -- Match the node with the old node ID that had the same address. If no old ID had this address, use an old ID that
+    -- is flagged noaddr.
     AND NOT EXISTS (SELECT 1 FROM ghost_member AS w WHERE w.new_id = n.id AND g.new_id IS NOT n.id)
     AND NOT EXISTS (SELECT 1 FROM ghost_member AS w WHERE w.new_id IS g.new_id AND w.address IS g.address
       AND (w.slot_count > g.slot_count OR (w.slot_count = g.slot_count AND w.id < g.id)))
   GROUP BY n.node, g.id
   HAVING n.known_nodes = 1 OR COUNT(u.id) >= (SELECT COUNT(*) FROM node AS o WHERE o.state = 'answered') - 1
   UNION ALL
-  -- The newcomer is not found. Its slots are down, unlike those of a live node with a wrong address.
+  -- Also report an old node ID whose replacement the scan did not find. Require failed slots, to rule out a running
+  -- master that only announces a wrong address.
   SELECT m.node, NULL, NULL, NULL, g.id, g.role, g.slot_count, m.node,
     (SELECT l.node FROM living AS l), NULL, 'displaced', 'slots'
   FROM ghost_member AS g
@@ -101,13 +104,13 @@ cases:
         n.last_frame AS frame, n.bus_port AS bus_port, host_of(n.node) AS ip,
         CAST(port_of(n.node) AS TEXT) AS port,
         (SELECT MIN(m.node) FROM bus_node AS m WHERE m.node <> n.node AND m.cluster = o.cluster) AS other,
-        -- Its slots went down with the id, unless a replica took them over.
+        -- The slots of the old node ID are not served unless a replica was promoted.
         IIF(o.slot_count > 0 AND NOT EXISTS (
           SELECT 1 FROM traffic_event AS e WHERE e.kind = 'promoted' AND e.subject = o.node
         ), 'slots_lost', 'capture') AS "case"
       FROM bus_node AS n
       JOIN bus_node AS o ON o.node = n.node AND o.last_s < n.epoch_s
-      -- The new one is empty: it knows no epoch.
+      -- A current epoch of 0 shows that the node with the new ID started without any cluster state.
       WHERE n.current_epoch = 0 AND o.current_epoch > 0
     message: "{node:node} has had a new node ID since {at:time}, but the cluster still lists the old ID. The node lost
       its nodes.conf or was reset, or another server now has its

@@ -13,7 +13,8 @@ sql: |
   LEFT JOIN config_file AS f ON f.file = n.origin
   LEFT JOIN node AS r ON r.node = n.node AND r.state = 'answered' AND r.uptime_seconds > 0
   WHERE n.state = 'corrupt'
-    -- Older servers rewrite the file in place, so a scan may catch it halfway.
+    -- Skip a nodes.conf that a running node wrote in the last two seconds. Older servers rewrite the file in place, so
+    -- the scan may have read a partly written file.
     AND (r.node IS NULL OR COALESCE(n.age_seconds, 2) >= 2)
 message: "The cluster state file {file} of {node:node} is corrupt ({problem})"
 impact: >-

@@ -12,7 +12,8 @@ sql: |
   JOIN config_file AS f ON f.file = a.origin
   JOIN config_file AS g ON g.file = b.origin AND g.deployment IS f.deployment
     AND (g.host = f.host OR f.in_container = 1)
-  -- A setting that is known only at startup may name another file.
+  -- Skip deployments with settings that are resolved only at startup, because these settings may give each node a
+  -- separate nodes.conf.
   WHERE f.deployment IS NULL OR MIN(f.complete, g.complete) IS NOT 0
 message: "{origin} and {other_origin} both use {real_path} as their cluster-config-file"
 impact: "The second node to start exits because the file is locked. If locking does not work, the two nodes overwrite

@@ -23,16 +23,19 @@ sql: |
   JOIN node_view AS b ON b.subject_id = n.id AND b.own = 1
   LEFT JOIN nodes_conf_member AS w ON w.node = f.node AND w.file = f.file AND w.is_self = 1
   WHERE f.state = 'empty'
-    -- Only where its name is known: servers before 7.0 don't tell what their command line said.
+    -- Report a missing nodes.conf only if the file name is known. Servers before 7.0 do not report a
+    -- cluster-config-file that was set on the command line.
     OR f.state = 'missing' AND (n.config_file <> '' OR EXISTS (
       SELECT 1 FROM config AS c WHERE c.name = 'cluster-config-file' AND c.node = f.node
     ))
     OR f.state = 'ok' AND f.my_id <> n.id
-    -- A file that was written a moment ago is kept up, for example while slots move.
+    -- Skip a nodes.conf that was written in the last five seconds, because the node may still be updating the file, for
+    -- example during a reshard.
     OR f.state = 'ok' AND COALESCE(f.age_seconds, 60) > 5 AND (w.role <> b.role
       OR w.slots <> b.slots AND NOT EXISTS (SELECT 1 FROM open_slot AS o)
       OR COALESCE(w.master_id, '') <> COALESCE(b.master_id, '')
-      -- A node known only from gossip is written with the next change, and learned again after a restart.
+      -- Allow up to half of the members to be missing from nodes.conf. A server saves members learned through gossip
+      -- only with the next configuration change, and rediscovers missing members after a restart.
       OR f.known_nodes * 2 < n.known_nodes)
 message: "{file} does not match the running state of {node:node}: {what}"
 impact: "After its next restart, the node will have a different node ID or an outdated cluster configuration."

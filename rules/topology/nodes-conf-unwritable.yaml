@@ -13,7 +13,8 @@ sql: |
   FROM nodes_conf AS f
   LEFT JOIN node AS n ON n.node = f.node
   LEFT JOIN log_event AS e ON e.node = f.node AND e.kind = 'nodes-conf-unwritable' AND e.since_start = 1
-    -- A node that went on running for a day has written it since.
+    -- Ignore a write error that is more than a day old if the node is still running, because the node has probably
+    -- saved nodes.conf since then.
     AND (COALESCE(n.state, '') <> 'answered' OR n.uptime_seconds = 0 OR COALESCE(e.age_seconds, 0) < 86400)
   WHERE f.writable = 0 OR e.kind IS NOT NULL
 message: "{node:node} cannot write {file}"

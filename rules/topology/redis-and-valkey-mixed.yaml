@@ -6,7 +6,8 @@ for: cluster
 key: [node]
 subjects: [node]
 sql: |
-  -- Both forms of the same evidence: the node was reached at another address, or not at all.
+  -- rcdoctor records a garbled host as not-an-address.invalid. Find the nodes with this host, whether or not the scan
+  -- reached them at another address.
   WITH misread AS (
     SELECT p.node AS node FROM probe AS p WHERE p.target GLOB 'not-an-address.invalid:*'
     UNION

@@ -16,11 +16,14 @@ sql: |
   LEFT JOIN absent_member AS b ON b.id = m.id
   JOIN (SELECT COALESCE(MAX(o.cluster_enabled), 1) AS clustered FROM node AS o) AS c
   LEFT JOIN sentinel_replica AS s ON s.replica = m.node
-  -- Without the master a reset would forget all replicas.
+  -- Use only Sentinels whose master is up, because a Sentinel needs the master to rediscover the replicas after
+  -- SENTINEL RESET.
   LEFT JOIN sentinel_master AS w ON w.node = s.node AND w.name = s.name AND w.down = 0
-  -- One that the others still hear announces a wrong address, or is unreachable only from here.
+  -- Skip replicas that the other nodes can still reach. These replicas are running, but announce a wrong address or are
+  -- unreachable only from rcdoctor.
   WHERE m.role = 'replica' AND m.elsewhere IS NOT 1
-    -- In a cluster, a silent replica is machine-unreachable.
+    -- Count a timeout only outside cluster mode, because the rule machine-unreachable reports cluster
+    -- nodes that time out.
     AND (n.state = 'refused' OR IIF(c.clustered, n.state = 'not_redis',
       n.state IN ('timed_out', 'unreachable', 'unresolvable') AND m.fail_votes * 2 > m.observers))
   GROUP BY m.node, m.id

@@ -10,12 +10,13 @@ sql: |
     (SELECT s.master FROM shard AS s ORDER BY s.live_replicas, s.master LIMIT 1) AS neediest,
     (SELECT s.master_id FROM shard AS s ORDER BY s.live_replicas, s.master LIMIT 1) AS neediest_id
   FROM member AS m
-  -- Its own view: the others may still take it for a replica of the master that it had.
+  -- Read the master ID from the replica's own CLUSTER NODES, because other nodes may still list the previous master.
   JOIN node_view AS b ON b.subject_id = m.id AND b.own = 1 AND b.master_id IS NOT NULL
   WHERE m.observers > 0
-    -- The replica itself lists the id that it follows; nobody else does.
+    -- A master counts as unknown even if one node lists its ID, because a replica always lists its own master.
     AND b.master_id NOT IN (SELECT o.id FROM member AS o WHERE o.answered = 1 OR o.observers > 1)
-    -- While nobody else has taken the slots, this replica may have the only copy of their keys.
+    -- Skip a replica whose missing master still owns slots, because the replica may hold the only
+    -- remaining data of these slots.
     AND b.master_id NOT IN (SELECT s.master_id FROM shard AS s WHERE s.slot_count > 0 AND s.master_id IS NOT NULL)
 message: "{node:node} is a replica of the node ID {master_id}, which does not exist in the cluster"
 impact: "The replica receives no data and cannot be promoted in any shard."

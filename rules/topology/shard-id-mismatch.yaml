@@ -14,15 +14,16 @@ sql: |
   LEFT JOIN node AS n ON n.node = r.node
   LEFT JOIN (SELECT f.node AS node, MAX(f.server_version) AS server_version FROM data_file AS f GROUP BY f.node) AS d
     ON d.node = r.node
-  -- Newer servers correct the file when they load it.
+  -- Skip Redis 7.4.3, Valkey 8.1.3 and later versions, which correct the shard IDs when loading nodes.conf.
   WHERE COALESCE(n.version_num, 0) < CASE n.flavour WHEN 'valkey' THEN 80103 ELSE 70403 END
-    -- Of a stopped server, the data file tells the version.
+    -- If the server is stopped, use the server version that is recorded in its data file.
     AND NOT COALESCE(n.version_num IS NULL AND (
       d.server_version GLOB 'valkey 8.1.[3-9]*' OR d.server_version GLOB 'valkey 9*'
       OR d.server_version GLOB '[Rr]edis 8*'
     ), 0)
     AND NOT COALESCE(n.state = 'answered' AND n.version_num IS NULL, 0)
-    -- Unlike <>, these conditions skip the lines without a shard ID before the join.
+    -- Use IS NOT NULL and IS NOT instead of <> for speed, so that SQLite drops lines without a shard ID
+    -- before the join.
     AND r.shard_id IS NOT NULL AND m.shard_id IS NOT NULL AND r.shard_id IS NOT m.shard_id
 message: "{file} lists different shard IDs for the replica {replica:node} and its master {master:node}"
 impact: "Before Redis 7.4.3 and Valkey 8.1.3, a restart of {node:node} may fail with \"Unrecoverable error: corrupted

@@ -10,7 +10,8 @@ sql: |
     d.live_replicas AS donor_replicas
   FROM shard AS s
   JOIN shard AS d ON d.master = (SELECT o.master FROM shard AS o ORDER BY o.live_replicas DESC, o.master LIMIT 1)
-  -- A difference of one is no better the other way round; a shard without any is orphaned-master.
+  -- Require a difference of at least two replicas, because moving a replica would otherwise only reverse the imbalance.
+  -- The rule orphaned-master reports masters that have no replica.
   WHERE s.master_alive = 1 AND s.live_replicas > 0 AND d.live_replicas >= s.live_replicas + 2
 message: "The master {master:node} has only {replicas:plural(replica)}, while the master {donor:node} has
   {donor_replicas:plural(replica)}"

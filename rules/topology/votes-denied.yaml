@@ -15,7 +15,7 @@ sql: |
   JOIN log_event AS e ON e.kind = 'vote-denied' AND e.subject_id = r.id AND e.age_seconds < 300
   WHERE s.master_alive = 0
   GROUP BY s.master
-  -- Once by several masters, or again and again.
+  -- Require at least two denied votes, either from different masters or from the same master.
   HAVING SUM(e.recent_count) >= 2
 message: "The replica {replica:node} cannot replace its failed master {master:node}: {voters:plural(master)} refused to
   vote for the

@@ -4,7 +4,7 @@ applies: ">=3.0"
 key: [node, typed]
 subjects: { node: node, client: about }
 tables:
-  # Which command, with which setting or option, can cause which error or event.
+  # Each row names a command, its setting or option, and an error or event that the command can cause.
   effect:
     columns: [command, name, kind, outcome]
     rows:
@@ -62,7 +62,8 @@ sql: |
     SELECT l.node, l.outcome, MIN(l.first_at), MIN(l.first_frame), SUM(l.count)
     FROM traffic_login AS l GROUP BY l.node, l.outcome
     UNION ALL
-    -- Two nodes send a client to each other. A slot that is moved and moved back does so, too, but not at once.
+    -- Find pairs of nodes that redirect a client to each other. The redirects must overlap in time, to rule out a slot
+    -- that was migrated and later migrated back.
     SELECT r.node, 'loop', MIN(r.first_at), MIN(r.first_frame), SUM(r.count) FROM redirect AS r
     JOIN redirect AS b ON b.client = r.client AND b.slot = r.slot AND b.node = r.target AND b.target = r.node
     WHERE r.kind = 'moved' AND b.kind = 'moved' AND MIN(r.count, b.count) >= 2
@@ -76,17 +77,17 @@ sql: |
   FROM traffic_action AS a
   JOIN effect AS f ON f.command = a.command AND (f.name IS NULL OR f.name = a.name)
   JOIN trouble AS t ON t.kind = f.kind AND t.at >= a.at AND (t.node = a.node OR f.kind IN ('CLUSTERDOWN', 'loop'))
-  -- The node that CLUSTER FORGET and others name by its id.
+  -- Look up the address for the node ID in commands such as CLUSTER FORGET.
   LEFT JOIN bus_node AS b ON b.id = a.subject_id
   WHERE a.by_sentinel IS NOT 1 AND a.refusal IS NULL AND a.name IS NOT 'no one'
-    -- The last command before the trouble counts.
+    -- If a command was sent several times, report only the last call before the errors began.
     AND NOT EXISTS (
       SELECT 1 FROM traffic_action AS l
       WHERE l.node = a.node AND l.command = a.command AND l.name IS a.name AND l.refusal IS NULL
         AND l.frame > a.frame AND l.at <= t.at
     )
   GROUP BY a.node, typed, f.outcome HAVING SUM(t.count) >= 2
-  -- Of several outcomes of one command, the most frequent is reported.
+  -- If a command caused several kinds of errors, report the most frequent kind.
   ORDER BY SUM(t.count) DESC
 message: "{client} sent \"{typed}\" to {node:node} at {at:time}. Afterwards, {outcome} ({count:plural(time)})"
 impact: "The problem can recur as long as {client} is allowed to run this command."
@@ -145,7 +146,7 @@ cases:
         SELECT o.node, 'gone', o.began_at, o.frame, o.attempts FROM traffic_outage AS o
         WHERE o.was_up = 1 AND (o.ended_at IS NULL OR o.requests > 1)
       ),
-      -- Each trouble with the last command that was in effect when it began.
+      -- Attribute each delay or outage to the most recent admin command that was still in effect at the time.
       caused AS (
         SELECT a.node AS node, a.client AS client, MAX(a.at) AS at, a.frame AS frame, a.stream AS stream,
           a.command || COALESCE(' ' || a.name, '') || COALESCE(' ' || a.value, '') AS typed, f.outcome AS outcome,
@@ -156,7 +157,8 @@ cases:
         LEFT JOIN traffic_command AS c ON (c.client, c.node, c.command) = (a.client, a.node, a.command)
         WHERE a.refusal IS NULL AND t.at >= a.at AND (JULIANDAY(t.at) - JULIANDAY(a.at)) * 86400 <= CASE
           WHEN a.command = 'CLIENT PAUSE' THEN a.value / 1e3 WHEN a.command = 'DEBUG SLEEP' THEN a.value * 1.0
-          -- A setting lasts, and any other command is over with its reply.
+          -- CONFIG SET stays in effect indefinitely. The remaining commands are in effect only until the
+          -- server replies.
           WHEN a.command <> 'CONFIG SET' AND c.replies = c.calls THEN c.max_us / 1e6 ELSE 1e9 END
         GROUP BY t.node, t.kind, t.frame
       )
@@ -172,7 +174,7 @@ cases:
       FROM traffic_action AS a
       WHERE a.command IN ('FLUSHALL', 'FLUSHDB', 'SWAPDB', 'REPLICAOF', 'SLAVEOF')
         AND a.by_sentinel IS NOT 1 AND a.refusal IS NULL AND a.name IS NOT 'no one'
-        -- Few reads missed before, and most do now.
+        -- Assume that the command deleted keys if the miss rate of reads rose from under 25% to at least 50%.
         AND MIN(a.reads_before, a.reads_after) >= 10
         AND a.misses_before * 4 < a.reads_before AND a.misses_after * 2 >= a.reads_after
       GROUP BY a.node, typed
@@ -185,7 +187,7 @@ cases:
           - run: INFO keyspace
   clients_killed:
     sql: |
-      -- Connections of other clients that ended right after it.
+      -- Count the connections of other clients that the server closed immediately after CLIENT KILL.
       SELECT a.node AS node, MIN(a.client) AS client, MIN(a.at) AS at, MIN(a.frame) AS frame, MIN(a.stream) AS stream,
         a.command || COALESCE(' ' || a.name, '') || COALESCE(' ' || a.target, '') AS typed,
         'disconnects' AS outcome, COUNT(DISTINCT f.stream) AS count, MIN(f.last_frame) AS first_frame
@@ -200,7 +202,7 @@ cases:
           - text: Find the job on {client} that kills connections, and stop the job or narrow its filter.
   keys_stranded:
     sql: |
-      -- A migration was called off after keys had arrived, and none went back.
+      -- Find migrations that were aborted with CLUSTER SETSLOT STABLE and left migrated keys on the target.
       SELECT a.node AS node, a.client AS client, a.at AS at, a.frame AS frame, a.stream AS stream,
         a.command || ' ' || a.name || COALESCE(' ' || a.value, '') AS typed,
         'stranded' AS outcome, SUM(c.calls) AS count, MIN(a.frame) AS first_frame

@@ -14,7 +14,7 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM traffic_command AS c WHERE c.node = r.node AND c.command = 'MIGRATE')
   GROUP BY r.node, r.slot, r.target
   HAVING MAX(r.seconds) >= :seconds
-    -- Or for most of a shorter capture.
+    -- In a short capture, report ASK redirects that continue for at least two thirds of the capture.
     OR MAX(r.seconds) >= 3 AND MAX(r.seconds) * 3 >= (SELECT MAX(c.last_s) FROM traffic_command AS c) * 2
 message: "Clients received ASK for slot {slot} for {seconds:duration}, and the capture shows no keys being migrated
   from {node:node} to {target:node}"

@@ -9,7 +9,7 @@ sql: |
   SELECT c.client AS client, c.node AS node, c.command AS command, c.largest_request AS bytes, c.first_frame AS frame,
     c.calls AS calls
   FROM traffic_command AS c
-  -- A node that moves a slot or a client that restores a dump sends whole keys.
+  -- Skip RESTORE and RESTORE-ASKING, because a restore or a slot migration must send each key in a single request.
   WHERE c.largest_request >= :bytes AND c.command NOT IN ('RESTORE', 'RESTORE-ASKING')
 message: "{client} sent {bytes:bytes} to {node:node} in a single {command} request"
 impact: "A large value passes through the replication backlog to every replica, which can disconnect slow replicas."

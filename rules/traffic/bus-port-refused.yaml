@@ -15,7 +15,7 @@ sql: |
   WHERE c.outcome = 'refused' AND c.bus = 1
   GROUP BY c.node, c.server
   HAVING SUM(c.count) >= :minimum
-    -- A restart, however many nodes looked for it.
+    -- Skip a cluster bus port that accepted a connection later, because the node was probably just restarting.
     AND NOT EXISTS (
       SELECT 1 FROM flow AS f WHERE f.server = c.server AND f.handshake = 'answered' AND f.first_frame > c.first_frame
     )

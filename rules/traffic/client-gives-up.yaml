@@ -11,10 +11,10 @@ sql: |
   FROM traffic_command AS c
   JOIN flow AS f ON f.client_host = c.client AND f.server = c.node AND f.kind = 'resp' AND f.closed_by = 'client'
     AND f.unanswered > 0
-    -- A client that disconnects at once expects no reply.
+    -- Skip clients that disconnect within 30 ms, because these clients were not waiting for a reply.
     AND COALESCE(f.idle_seconds, f.seconds) >= 0.03
   WHERE c.command <> '(unknown)' AND (c.calls - c.replies) * 2 > c.calls
-    -- A server that answers others is not down, and its answers would have been seen.
+    -- Require replies to other commands, which show that the server was up and that the capture includes replies.
     AND EXISTS (SELECT 1 FROM traffic_command AS o
       WHERE o.node = c.node AND o.command <> c.command AND o.replies >= :times AND o.last_s > c.last_s - 5)
   GROUP BY c.client, c.node, c.command

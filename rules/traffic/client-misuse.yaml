@@ -24,13 +24,14 @@ sql: |
     h.stream AS stream, h.access_pattern AS "case"
   FROM traffic_pattern AS h
   JOIN threshold AS k ON k.access_pattern = h.access_pattern
-  -- Workers that are shut down hang up all at once.
+  -- Ignore patterns that last less than 1.5 seconds, because an application closes all its connections at once during a
+  -- normal shutdown.
   WHERE h.seconds >= 1.5
-    -- A client that gets the server's timeout reply waits long enough.
+    -- Skip clients that received a nil reply to a blocking command, because their socket timeout is long enough.
     AND NOT (h.access_pattern = 'abandons_blocking' AND EXISTS (
       SELECT 1 FROM traffic_command AS c
       WHERE c.client = h.client AND c.misses > 0 AND (c.command GLOB 'B[LRZ]*' OR c.command GLOB 'XREAD*')))
-    -- As long as nothing arrives, there is no last id.
+    -- Count only XREAD calls that returned entries, because a client has to pass $ until the first entry arrives.
     AND (h.access_pattern <> 'reads_from_now' OR EXISTS (SELECT 1 FROM traffic_command AS c
       WHERE c.client = h.client AND c.node = h.node AND c.command = 'XREAD' AND h.count - c.misses >= k.minimum
         AND h.count * 10 >= c.calls * 9))

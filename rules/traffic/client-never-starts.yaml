@@ -5,7 +5,7 @@ key: [client]
 subjects: { node: about, client: about }
 optional: [flow]
 sql: |
-  -- Clients that closed each of their connections right after a refusal.
+  -- Find the clients that closed every connection immediately after an error reply.
   WITH given_up AS MATERIALIZED (
     SELECT f.client_host AS client FROM flow AS f WHERE f.kind = 'resp' GROUP BY f.client_host
     HAVING SUM(f.last_refused IS NOT NULL AND f.closed_by = 'client' AND f.idle_seconds < 0.1) = COUNT(*)
@@ -30,10 +30,10 @@ sql: |
   WHERE s.work = 0
     AND (s.refused > 0 AND s.client IN (SELECT g.client FROM given_up AS g)
       OR (s.refused >= 5 AND s.pings = 0 OR s.empty >= 5 AND s.empty = s.asked)
-        -- A pool that is filled in advance keeps its connections.
+        -- If only CLIENT commands failed, require ten short-lived connections, to rule out an idle connection pool.
         AND (s.hellos > 0 OR s.empty > 0
           OR (SELECT TOTAL(p.short_lived) FROM traffic_peer AS p WHERE p.client = s.client) >= 10))
-    -- Authentication failures have their own rules.
+    -- Skip clients that failed to authenticate, because other rules report authentication failures.
     AND NOT EXISTS (SELECT 1 FROM traffic_login AS l WHERE l.client = s.client AND l.outcome <> 'late')
 message: "{client} connects, but sends no data command in the capture"
 cause: "{why}"

@@ -7,7 +7,7 @@ subjects: { node: node, client: about }
 sql: |
   SELECT f.client_host AS client, f.server AS node, COUNT(*) AS connections, MIN(f.last_frame) AS frame,
     CASE WHEN MIN(f.client_bytes / MAX(f.commands, 1)) >= 1000000 THEN 'big_request'
-      -- The request came after the FIN.
+      -- The client sent its request after the server had already closed the idle connection.
       WHEN COUNT(f.idle_seconds) = 0 AND MIN(f.seconds) >= 1 THEN 'idle_closed'
       WHEN MIN(f.was_reset) = 1 AND MIN(f.seconds - f.commands) >= 1 THEN 'idle_reset'
       WHEN MIN(f.was_reset) = 1 THEN 'reset'
@@ -15,15 +15,17 @@ sql: |
   FROM flow AS f
   WHERE f.kind = 'resp' AND f.closed_by = 'server' AND f.errors = 0
     AND (f.unanswered > 0 OR f.commands = 0 AND f.client_bytes >= 1000000)
-    -- slow-reader covers clients that do not read.
+    -- Skip clients whose TCP receive window was full, because the rule slow-reader reports these clients.
     AND COALESCE(f.client_zero_windows, 0) = 0
-    -- The server runs and answers others, and nobody told it to disconnect clients.
+    -- Require that the server stayed up and replied to other requests. Skip servers that received an admin command such
+    -- as CLIENT KILL, which may have closed the connections.
     AND f.server IN (SELECT o.server FROM flow AS o WHERE o.replies > 0)
     AND f.server NOT IN (SELECT o.node FROM traffic_outage AS o UNION SELECT a.node FROM traffic_action AS a
       WHERE a.command <> 'CONFIG SET')
     AND f.server NOT IN (SELECT l.node FROM traffic_login AS l WHERE l.outcome IN ('too_many_clients', 'protected'))
   GROUP BY f.client_host, f.server
-  -- One after the other, or while others go on; a restart ends all at once.
+  -- Rule out a restart, which closes all connections at once. The connections must have been closed at different times,
+  -- or while another connection kept working.
   HAVING COUNT(*) >= 3 AND (MAX(f.first_frame) > MIN(f.last_frame) OR EXISTS (
     SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.closed_by IS NULL AND o.unanswered = 0 AND o.replies > 0
       AND f.last_frame BETWEEN o.first_frame AND o.last_frame))

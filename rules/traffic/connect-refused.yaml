@@ -32,7 +32,8 @@ sql: |
     GROUP BY c.server
     HAVING SUM(c.count) >= :minimum
   ) AS r
-  -- The addresses that the nodes know, and the hosts that they try: they keep trying a member that is down.
+  -- Check whether the address belongs to a cluster member. A host that the nodes fail to connect to also counts,
+  -- because nodes keep reconnecting to a member that is down.
   LEFT JOIN (SELECT COUNT(*) AS nodes FROM bus_node) AS k ON k.nodes >= 2
   LEFT JOIN (SELECT b.node AS node FROM bus_node AS b UNION SELECT g.subject FROM bus_gossip AS g) AS member
     ON member.node = r.server
@@ -41,7 +42,7 @@ sql: |
   ) AS sought ON sought.host = host_of(r.server)
   LEFT JOIN (SELECT DISTINCT h.host AS host FROM bus_node AS h) AS home
     ON home.host = host_of(r.server)
-  -- A quick restart, however often a client tried meanwhile.
+  -- Ignore a quick restart, in which the server refused connections for less than two seconds and then recovered.
   WHERE NOT (
     COALESCE(r.seconds, 2) < 2
     AND EXISTS (SELECT 1 FROM flow AS f

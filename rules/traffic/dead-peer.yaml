@@ -15,16 +15,19 @@ sql: |
         AND n.first_frame > f.first_frame AND n.client_unheard_s < 1
     ), 'forgotten', 'unknown') AS why
   FROM flow AS f
-  -- That there is no answer can be told only where answers pass: others at this server are seen in both directions.
+  -- In a capture of only one direction, all packets look unacknowledged. Require either two-way traffic for this server
+  -- or at least five retransmissions.
   WHERE (f.one_sided = 0 OR EXISTS (SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.one_sided = 0)
       OR f.retransmissions >= 5)
-    -- A kernel acknowledges within half a second, whatever the process does.
+    -- A slow process cannot explain missing ACKs, because the kernel acknowledges packets within half a second.
     AND (f.unanswered_probes >= 2 OR f.client_unheard_s >= :seconds OR f.server_unheard_s >= :seconds)
-    -- A full receive window is probed, too: that is slow-reader.
+    -- Skip connections with a full receive window, because TCP window probes look like unanswered keepalives. The rules
+    -- slow-reader and server-not-reading report full windows.
     AND COALESCE(f.client_zero_windows, 0) + COALESCE(f.server_zero_windows, 0) = 0
-    -- The cluster bus has rules of its own.
+    -- Skip cluster bus connections, because other rules check the cluster bus.
     AND f.kind <> 'bus'
-    -- Where new connections get no answer either, that is the finding.
+    -- Skip servers that do not respond to new connections either, because the rule connect-unanswered
+    -- reports this fault.
     AND NOT EXISTS (SELECT 1 FROM connect_failure AS c
       WHERE c.client = f.client_host AND c.server = f.server AND c.outcome = 'unanswered' AND c.syns >= 2)
   GROUP BY f.server, f.client_host

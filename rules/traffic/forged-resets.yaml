@@ -7,7 +7,7 @@ subjects: { node: node, client: about }
 sql: |
   SELECT h.client AS client, h.node AS node, h.count AS count, h.first_frame AS first_frame, h.stream AS stream
   FROM traffic_pattern AS h
-  -- In merged captures, the order of packets depends on the clocks of the hosts.
+  -- Require a single capture file, because clock differences between hosts can reorder the packets of merged captures.
   WHERE h.access_pattern = 'forged_reset' AND h.count >= 3 AND (SELECT COUNT(*) FROM capture_file) = 1
 message: "Connections between {client} and {node:node} were reset {count:plural(time)}, but the apparent sender of the
   reset kept using them. A firewall or intrusion prevention system probably sent the resets"

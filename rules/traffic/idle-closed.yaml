@@ -9,7 +9,7 @@ sql: |
   FROM flow AS f
   WHERE f.kind = 'resp' AND f.closed_by = 'server' AND f.was_reset = 0 AND f.said_quit = 0 AND f.idle_seconds >= 1.0
     AND f.errors < f.commands AND f.client_zero_windows = 0
-    -- One that ends closes all of them.
+    -- Skip servers that went down during the capture, because a server closes all connections on exit.
     AND NOT EXISTS (SELECT 1 FROM traffic_outage AS o WHERE o.node = f.server)
     AND f.server NOT IN (SELECT a.node FROM traffic_action AS a WHERE a.command = 'CLIENT KILL')
   GROUP BY f.server

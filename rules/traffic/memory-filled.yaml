@@ -19,7 +19,7 @@ sql: |
   JOIN traffic_error AS e ON e.node = w.node AND e.code = 'OOM' AND e.reason = 'command not allowed when used memory'
   WHERE w.bytes >= :bytes AND w.bytes * 10 >= w.total * 8 AND w.clients >= 2
   GROUP BY w.node, w.client
-  -- It was full before this client wrote anything.
+  -- Do not blame a client if the node was already returning OOM errors before the client's first write.
   HAVING MIN(e.first_frame) > w.first_frame
 message: "{client} wrote {bytes:bytes} to {node:node} ({percent}% of the captured bytes written). The node rejected
   {refusals:plural(request)} with OOM"

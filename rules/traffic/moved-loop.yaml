@@ -11,11 +11,11 @@ sql: |
   JOIN redirect AS b ON b.client = a.client AND b.slot = a.slot AND b.kind = 'moved'
     AND b.node = a.target AND b.target = a.node
   WHERE a.count >= 2 AND b.count >= 2
-    -- Without ASKING it is the client's fault.
+    -- Count a loop of ASK and MOVED only if the client sends ASKING, because the client is otherwise at fault.
     AND (a.kind = 'moved' AND a.node < b.node OR a.kind = 'ask' AND b.count * 2 > a.count AND EXISTS (
       SELECT 1 FROM traffic_command AS c WHERE c.client = a.client AND c.node = a.target AND c.command = 'ASKING'
     ))
-    -- Both at the same time: a slot that moved there and back gives one after the other.
+    -- The redirects of both nodes must overlap in time, to rule out a slot that was migrated and later migrated back.
     AND a.first_frame < b.last_frame AND b.first_frame < a.last_frame
 message: >-
   {node:node} and {other:node} redirect client {client} back and forth for slot {slot} ({count:plural(redirect)}): {why}

@@ -22,7 +22,7 @@ sql: |
   SELECT e.client AS client, e.node AS node, e.count AS count, e.first_frame AS first_frame, e.reason AS reason,
     e.stream AS stream, p.meaning AS meaning
   FROM (
-    -- Only the server's reply counts: our own parser may be out of sync.
+    -- Count only protocol errors that the server returned, because rcdoctor may misparse an incomplete capture.
     SELECT t.client AS client, t.node AS node, SUM(t.count) AS count, MIN(t.first_frame) AS first_frame,
       MIN(t.reason) AS reason, MIN(t.stream) AS stream
     FROM traffic_error AS t

@@ -8,7 +8,7 @@ sql: |
     COUNT(*) AS count, MIN(r.frame) AS frame, MIN(r.stream) AS stream
   FROM resync AS r
   WHERE r.answer = 'refused' AND r.refusal NOT IN ('NOAUTH', 'NOPERM')
-    -- A master that has just started loads its data and then serves.
+    -- Ignore a LOADING error if a later sync request was accepted, because the master was only starting up.
     AND NOT (
       r.refusal = 'LOADING'
       AND EXISTS (

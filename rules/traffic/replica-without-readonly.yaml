@@ -10,17 +10,17 @@ sql: |
   WHERE r.kind = 'moved'
     AND NOT EXISTS (
       SELECT 1 FROM traffic_command AS c WHERE c.client = r.client AND c.node = r.node AND c.command = 'READONLY'
-        -- It holds for one connection.
+        -- READONLY applies to a single connection, so expect at least one call per connection.
         AND c.calls >= (SELECT COUNT(*) FROM flow AS o WHERE o.client_host = r.client AND o.server = r.node)
     )
-    -- It may have been sent before the capture began.
+    -- Skip clients whose connections were not captured completely, because the capture may have missed READONLY.
     AND NOT EXISTS (
       SELECT 1 FROM flow AS f
       WHERE f.client_host = r.client AND f.server = r.node AND (f.handshake <> 'answered' OR f.holes > 0)
     )
   GROUP BY r.client, r.node
   HAVING (MAX(r.count) >= 2 OR SUM(r.count) >= 20)
-    -- A client that writes there took it for the master.
+    -- Skip clients that also write to the replica, because these clients have mistaken the replica for a master.
     AND NOT EXISTS (SELECT 1 FROM traffic_command AS w WHERE w.client = r.client AND w.node = r.node AND w.writes = 1)
 message: "{client} reads from replica {node:node} without sending READONLY ({count:plural(MOVED redirect)})"
 impact: "The replica redirects every read to its master, which adds a round trip and takes no load off the master."

@@ -8,7 +8,7 @@ parameters:
   seconds: { default: 1, unit: "s", meaning: "time that a restart may take" }
 optional: [traffic_event, traffic_sentinel, traffic_command]
 sql: |
-  -- Nobody waits for a Sentinel, and a master that Sentinel has replaced is restarted on purpose.
+  -- Find the servers whose restart does not affect clients: Sentinels, and masters that Sentinel has replaced.
   WITH unused AS (
     SELECT t.sentinel AS node, -1 AS since FROM traffic_sentinel AS t GROUP BY t.sentinel
     UNION ALL
@@ -20,7 +20,7 @@ sql: |
     SELECT u.node AS node, MAX(u.last_at) AS last_at, MAX(u.seconds) AS seconds
     FROM connect_failure AS u WHERE u.bus = 1 GROUP BY u.node
   ),
-  -- A write that it never answered, not even once.
+  -- Find the write commands that never got a reply from a node, because these commands may have crashed the node.
   unanswered AS (
     SELECT t.node AS node, t.command AS command, t.client AS client, MIN(t.last_s) AS last_s FROM traffic_command AS t
     WHERE t.replies = 0 AND t.writes = 1 AND t.command NOT LIKE 'B%' AND t.command <> 'XREADGROUP' GROUP BY t.node
@@ -40,10 +40,11 @@ sql: |
   LEFT JOIN unanswered AS k ON k.node = o.node AND o.began_s - k.last_s BETWEEN 0 AND 2
   WHERE o.was_up = 1
   GROUP BY o.node
-  -- A restart that nobody had to wait for is not a fault.
+  -- Ignore a single short restart, unless the node was marked as failed or clients were affected.
   HAVING COUNT(*) >= 2 OR MAX(o.ended_at IS NULL) = 1 OR MAX(o.seconds) >= :seconds * 10
     OR o.node IN (SELECT e.subject FROM traffic_event AS e WHERE e.kind = 'fail')
-    -- SHUTDOWN itself has no reply, and the node's own host polls until it is up again.
+    -- Allow one unanswered request per outage, because SHUTDOWN gets no reply. Ignore refused connections from the
+    -- node's own host, because restart scripts poll the port until the server is up.
     OR MAX(c.node) IS NULL AND (SUM(o.requests) > COUNT(*) OR MAX(o.seconds) >= :seconds AND o.node IN (
       SELECT u.server FROM connect_failure AS u WHERE u.outcome = 'refused' AND u.client <> u.server_host))
 message: "{node:node} went down at {at:time}{cause}. {afterwards} ({outages})"
@@ -86,7 +87,8 @@ fix:
 cases:
   already_down:
     sql: |
-      -- Nothing listens on either port, and the node sends nothing itself.
+      -- Find the nodes that were down throughout the capture. These nodes refuse connections and send no
+      -- cluster bus messages.
       SELECT o.node AS node, o.began_at AS at, o.attempts AS attempts, o.frame AS frame, o.stream AS stream,
         IIF(o.node IN (SELECT u.server FROM connect_failure AS u), NULL, 'none') AS client_effect
       FROM traffic_outage AS o

@@ -12,23 +12,25 @@ sql: |
     MIN(s.reply_frame) AS reply_frame, GROUP_CONCAT(DISTINCT s.command) AS commands, MIN(s.began_at) AS at,
     IIF(MAX(s.unanswered), 'unanswered', 'answered') AS outcome
   FROM slow_request AS s
-  -- A late pong confirms the stall as well as a second client.
+  -- A late PONG on the cluster bus confirms a stall even if only one client connection was delayed.
   LEFT JOIN bus_lag AS b ON b.node = s.node AND b.max_ms >= 1000 AND ABS(b.ended_s - s.ended_s) < 0.2
-  -- So does a cluster that goes down while a simple request waits, where bus messages can't be read.
+  -- A CLUSTERDOWN error during a delayed simple request also confirms a stall. This check helps when the capture has no
+  -- readable cluster bus messages.
   LEFT JOIN traffic_error AS d ON d.code = 'CLUSTERDOWN' AND d.first_frame BETWEEN s.request_frame AND s.reply_frame
     AND s.command IN ('GET', 'SET', 'PING', '(unknown)')
   JOIN slow_request AS o ON o.node = s.node AND (o.stream <> s.stream OR b.node IS NOT NULL OR d.node IS NOT NULL)
     AND (
       o.ended_s - s.ended_s < 0.05 AND s.ended_s - o.ended_s < 0.05
-      -- Clients give up at different times.
+      -- Unanswered requests only need to overlap in time, because clients have different timeouts.
       OR s.unanswered + o.unanswered > 0 AND o.began_s < s.ended_s AND s.began_s < o.ended_s
     )
   WHERE s.ms >= :milliseconds AND o.ms >= :milliseconds
-    -- A replica waits for its master's child process, and nobody waits for the hello messages of Sentinels.
+    -- Skip PSYNC and SYNC, which normally wait for a background save. Skip PUBLISH, because a delayed Sentinel hello
+    -- message affects no client.
     AND s.command NOT IN ('PSYNC', 'SYNC', 'PUBLISH') AND o.command NOT IN ('PSYNC', 'SYNC')
-    -- An unknown command may be one that blocks.
+    -- Skip unidentified commands unless the cluster went down, because they may be blocking commands such as BLPOP.
     AND (s.command <> '(unknown)' AND o.command <> '(unknown)' OR d.node IS NOT NULL)
-    -- A request that was never acknowledged did not reach the server.
+    -- Skip requests that got no TCP acknowledgment, because these requests never reached the server.
     AND s.stream NOT IN (SELECT f.stream FROM flow AS f WHERE f.client_unheard_s >= 1 AND f.server_zero_windows = 0)
   GROUP BY s.node, CAST(CASE s.unanswered WHEN 1 THEN s.began_s ELSE s.ended_s END AS INTEGER)
   HAVING COUNT(DISTINCT s.stream) >= 3 OR COUNT(DISTINCT s.stream) = 2 AND MIN(s.ms) >= 1000
@@ -72,10 +74,11 @@ cases:
       FROM slow_request AS s
       WHERE s.cheap = 1 AND s.unanswered = 0 AND s.ms >= :milliseconds * 2
         AND s.command NOT IN ('PSYNC', 'SYNC', 'REPLCONF', '(unknown)')
-        -- Neither the network nor the client has held it up, and the size of the reply is known.
+        -- Skip connections on which the network or the client may have caused the delay. Also skip connections with
+        -- gaps in the capture, because the size of the reply is then unknown.
         AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.stream = s.stream
           AND (f.handshake_ms * 2 > s.ms OR f.retransmissions + f.client_zero_windows > 0 OR f.holes > 0))
-        -- Otherwise that command is the finding.
+        -- Skip delays that ended together with an expensive command, because the expensive command is reported instead.
         AND NOT EXISTS (SELECT 1 FROM slow_request AS o
           WHERE o.node = s.node AND o.cheap = 0 AND ABS(o.ended_s - s.ended_s) < 0.2)
       GROUP BY s.node

@@ -10,11 +10,11 @@ sql: |
   WHERE f.client_zero_windows > 0
     AND (f.kind IN ('resp', 'replication') OR f.kind = 'unknown'
       AND EXISTS (SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.kind = 'resp'))
-    -- A RST carries a zero window, too.
+    -- Ignore a single zero window on a connection that was reset, because a RST packet also advertises a zero window.
     AND (f.was_reset = 0 OR f.client_zero_windows > 1)
-    -- A large reply may fill the window for a moment.
+    -- Ignore a single zero window if the client keeps up otherwise, because a large reply can briefly fill the window.
     AND NOT (f.client_zero_windows = 1 AND COALESCE(f.replies >= 20 AND f.unanswered <= 1, 0))
-    -- A replica whose window closes a few times still keeps up.
+    -- Allow up to five zero windows on a replication link, because a replica can pause briefly and still keep up.
     AND (f.kind <> 'replication' OR f.client_zero_windows > 5)
   GROUP BY f.client_host, f.server
 message: >-

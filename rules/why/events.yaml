@@ -1,4 +1,4 @@
-# What has just happened. `ago` is in seconds, and NULL where nothing shows when.
+# These queries find recent events. The column `ago` is the age of an event in seconds, or NULL if the age is unknown.
 
 restarted:
   sql: |

@@ -1,4 +1,4 @@
-# What a measurement could not see or account for, and why.
+# These messages explain which data is missing from a load measurement, and why.
 
 no-answer:
   sql: SELECT GROUP_CONCAT(node, ', ') AS nodes FROM measurement_gap WHERE reason = 'no_answer' GROUP BY reason

@@ -1,4 +1,5 @@
-# What stands out in a measurement, whether or not it is a cause. The first row of each query is shown, in this order.
+# These queries find unusual load in a measurement, even if the load does not explain the problem. The report shows the
+# first row of each query, in the order of this file.
 
 command:
   suggests: costly-command
@@ -6,7 +7,8 @@ command:
     SELECT s.*, (p.window_ms + 500) / 1000 AS seconds
     FROM load_share AS s
     JOIN ping_series AS p ON p.node = s.node
-    -- An ordinary command takes a few microseconds. So may a step of an iteration over all keys.
+    -- Report commands that take much longer than the usual few microseconds. Also report frequent SCAN and KEYS calls,
+    -- because an iteration over all keys is expensive even if each call is fast.
     WHERE s.part = 'command' AND (s.amount * 100 >= p.window_ms AND s.amount * 1000 >= s.count * 50
       OR s.amount >= s.count * 10 OR s.command IN ('SCAN', 'KEYS') AND s.count * 20 >= p.window_ms)
     ORDER BY s.amount DESC

@@ -1,4 +1,4 @@
-# Slots, members, failovers and redirects.
+# This file lists the causes that involve slots, cluster membership, failovers and redirects.
 
 slots-uncovered:
   for: cluster
@@ -301,7 +301,7 @@ stale-map:
     - sql: |
         SELECT COUNT(*) AS nodes
         FROM member
-        -- Any other name may stand for a member.
+        -- Check only IP addresses and localhost, because any other host name may be an alias of a known node.
         WHERE :address IS NOT NULL AND :node IS NULL
           AND (:host = 'localhost' OR :host GLOB '*:*' OR :host NOT GLOB '*[^0-9.]*')
         HAVING COUNT(*) > 1
@@ -624,7 +624,7 @@ cli-too-old:
       where: local
       read_only: true
 
-# redis-cli 8.8.0 looks up an ID only among the nodes that it can connect to.
+# redis-cli 8.8.0 looks up a node ID only among the reachable nodes.
 tool-skips-dead-node:
   title:
     en: A node does not respond, and redis-cli only recognizes the IDs of nodes that respond
@@ -647,8 +647,8 @@ tool-skips-dead-node:
       zh: 如果要移除的节点是 {id}，并且它已永久丢失，请查看移除它的计划。
       rcdoctor: fix {seed} --gone {id}
 
-# redis-cli 8.8.0 compares the values with DEBUG, which is disabled by default since 7.0. With --cluster-replace, its fix
-# overwrote the owner's value with the copy of the importing node.
+# redis-cli 8.8.0 compares the two values of a key with DEBUG, which is disabled by default since Redis 7.0. In a test,
+# --cluster fix with --cluster-replace overwrote the value on the slot's owner with the value from the importing node.
 key-on-both-nodes:
   title:
     en: The key exists on both the source and the target, usually because MIGRATE timed out
@@ -660,7 +660,7 @@ key-on-both-nodes:
       rcdoctor: fix {seed} --apply --keep-both
   fix: *duplicate_key
 
-# Valkey 9.1.0 waits two seconds for the replicas to acknowledge CLUSTER SETSLOT, whatever min-replicas-to-write is.
+# Valkey 9.1.0 waits two seconds for the replicas to acknowledge CLUSTER SETSLOT, regardless of min-replicas-to-write.
 setslot-waits:
   for: cluster
   title:

@@ -1,4 +1,4 @@
-# What the application asks of the server.
+# This file lists the causes that involve the commands that the application sends.
 
 keys-in-several-slots:
   title:

@@ -1,4 +1,4 @@
-# What keeps a client from reaching a node, or ends its connection.
+# This file lists the causes of failed connection attempts and lost connections.
 
 seed-down:
   title:
@@ -333,7 +333,7 @@ other-servers:
     - sql: |
         SELECT COUNT(*) AS nodes
         FROM node
-        -- Any other name may stand for one of the nodes.
+        -- Check only IP addresses and localhost, because any other host name may be an alias of a known node.
         WHERE :address IS NOT NULL AND :node IS NULL
           AND (:host = 'localhost' OR :host GLOB '*:*' OR :host NOT GLOB '*[^0-9.]*')
         HAVING MAX(state = 'answered')

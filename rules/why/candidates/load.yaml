@@ -1,4 +1,5 @@
-# What a measurement shows. Each query orders its rows so that the first one is the answer.
+# This file lists the causes that `rcdoctor why` finds by measuring the load. Each query returns the most significant
+# row first, because only the first row is reported.
 
 stalling-command:
   title:
@@ -180,8 +181,8 @@ cpu-limit:
         FROM ping_series AS p
         LEFT JOIN host_process AS h ON h.node = p.node
         LEFT JOIN pod AS c ON c.node = p.node
-        -- Probes stall an idle server, too. Before each stall that clients cause, it works for most of its quota,
-        -- which is `percent` ms in a period of 100 ms.
+        -- Require real client load, because health checks can exhaust the CPU quota of an idle server too. The server
+        -- must have used at least half a quota for each stall. The quota is `percent` ms per 100 ms.
         WHERE percent < 100 AND p.stalls >= 3 AND p.busy_ms * 2 >= p.stalls * percent
           AND p.busy_ms * 500 >= p.window_ms * percent AND p.commands > 100
         ORDER BY p.stalled_ms DESC
@@ -231,7 +232,7 @@ large-replies:
         SELECT s.*, s.amount * 1000 / p.window_ms AS rate, COALESCE(s.command, 'reads') AS what
         FROM load_share AS s
         JOIN ping_series AS p ON p.node = s.node
-        -- 20 MB a second, and over 10 kB for each command of all clients.
+        -- Require at least 20 MB of output per second, and an average of at least 10 kB per command on the node.
         WHERE s.resource = 'output' AND s.amount / p.window_ms >= 20000 AND s.amount / MAX(p.commands, 1) >= 10000
         ORDER BY s.amount DESC
       source: "{node} INFO stats"
@@ -256,7 +257,8 @@ costly-command:
         SELECT s.*, s.count * 1000 / p.window_ms AS rate, s.amount * 1000 / s.count AS microseconds
         FROM load_share AS s
         JOIN ping_series AS p ON p.node = s.node
-        -- An ordinary command takes a few microseconds.
+        -- A command counts as expensive at 50 microseconds per call, because ordinary commands take only
+        -- a few microseconds.
         WHERE s.part = 'command' AND s.amount * 5 >= p.window_ms AND s.amount * 1000 >= s.count * 50
         ORDER BY s.amount DESC
       source: "{node} INFO commandstats"
@@ -535,7 +537,8 @@ group-unacknowledged:
   confirmed_by:
     - sql: |
         SELECT q.*, 1 AS has_keys FROM queue AS q
-        -- A group that has acknowledged before may do so in batches.
+        -- Allow five minutes if the consumer group has sent XACK before, because the group may
+        -- acknowledge entries in batches.
         WHERE q.unacknowledged_seconds >= IIF(q.never_acknowledged, 10, 300)
         ORDER BY q.pending DESC
       source: &pending "{node} XPENDING, database {database}"
@@ -569,7 +572,8 @@ consumer-dead:
     - sql: |
         SELECT q.*, 1 AS has_keys FROM queue AS q
         LEFT JOIN config AS c ON c.node = q.node AND c.name = 'timeout' AND c.origin = 'live'
-        -- A consumer may be working on a long job if it is connected, or if the server closes idle connections.
+        -- Allow five minutes for a consumer that may be working on a long job. A missing connection shows that the
+        -- consumer has stopped only if the server never closes idle connections (timeout 0).
         WHERE q.held_seconds >= IIF(q.disconnected AND c.value = '0', 10, 300)
         ORDER BY q.held DESC
       source: *pending
@@ -601,7 +605,7 @@ subscriber-behind:
     - sql: |
         SELECT s.*, SUM(c.output_bytes) AS earlier
         FROM load_share AS s
-        -- The scan has listed the clients before the measurement.
+        -- Use the CLIENT LIST output from before the measurement as the baseline for the growth of the buffers.
         JOIN client AS c ON c.node = s.node AND c.host = s.client_host
           AND c.subscriptions > 0 AND c.output_bytes > 0
         WHERE s.part = 'buffers'

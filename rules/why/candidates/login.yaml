@@ -1,6 +1,7 @@
-# Passwords, users and permissions.
-# ACL LOG lists the refusals of all clients. Unless the user is known, all entries must be for the same user.
-# Sentinels have their own users, and mostly log each other's refusals, so they are left out.
+# This file lists the causes that involve passwords, users and permissions.
+# ACL LOG covers all clients. If the application's user is unknown, the log confirms a cause only if all entries name
+# the same user. The ACL LOG of a Sentinel is ignored, because Sentinels have separate users and mostly log failures of
+# other Sentinels.
 
 wrong-password:
   title:
@@ -186,7 +187,8 @@ no-password:
     - sql: |
         SELECT e.node AS node, e.count AS count
         FROM error_stat AS e
-        -- If rcdoctor lacks the password, the server rejects its first five commands, one of which is TIME.
+        -- Discount the NOAUTH errors that rcdoctor itself caused. A scan without the password sends five commands,
+        -- including one TIME, so each rejected TIME stands for five errors.
         LEFT JOIN command_stat AS own ON own.node = e.node AND own.command = 'time'
         WHERE e.error = 'NOAUTH' AND :symptom = 'no-auth' AND e.count > 5 * COALESCE(own.rejected, 0)
         ORDER BY e.count DESC
@@ -246,7 +248,7 @@ password-differs:
           AND l.node NOT IN (SELECT node FROM node WHERE role = 'sentinel')
           AND NOT EXISTS (SELECT 1 FROM acl_log AS o WHERE :user IS NULL AND o.reason = 'auth' AND o.age_seconds < 600
             AND o.user <> l.user)
-          -- A client that both nodes refuse has neither password.
+          -- Skip users that both nodes rejected, because the client's password is then wrong for both nodes.
           AND NOT EXISTS (SELECT 1 FROM acl_log AS o WHERE o.node = v.node AND o.user = l.user AND o.reason = 'auth'
             AND o.age_seconds < 600)
         GROUP BY l.node, l.user
@@ -328,7 +330,7 @@ permission-missing:
             'sync', 'replconf') AND NOT EXISTS (SELECT 1 FROM acl_user AS u WHERE u.node = l.node AND u.user = l.user
             AND u.origin = 'live' AND l.reason = 'command' AND (u.commands = '+@all' OR ' ' || u.commands || ' ' LIKE
             '% +' || l.object || ' %'))
-            -- The denial of one command does not explain a message about another.
+            -- If the NOPERM error names a command, ignore the ACL LOG entries for other commands.
             AND (:command IS NULL OR :error IS NOT 'NOPERM' OR l.reason <> 'command' OR l.object = :command
               OR l.object LIKE :command || '|%' OR :command LIKE l.object || '|%')
         )

@@ -1,4 +1,4 @@
-# Speed, memory, persistence and replication.
+# This file lists the causes that involve latency, memory, persistence and replication.
 
 node-frozen:
   title:
@@ -66,7 +66,7 @@ slow-command:
         WHERE kind = 'slow' AND age_seconds < 3600 AND duration_us >= 1000 * COALESCE(:timeout_ms, IIF(:symptom =
           'slow', 100, 1000))
         GROUP BY node, command
-        -- One call can explain a recent timeout, but not lasting slowness.
+        -- A single slow call can explain a recent timeout. Require several slow calls to explain general slowness.
         HAVING MIN(age_seconds) < 300 AND (:symptom <> 'slow' OR COUNT(*) > 1) OR COUNT(*) >= 3
         ORDER BY 3 DESC
       source: "{node} SLOWLOG"
@@ -489,7 +489,8 @@ sync-fails:
         or a failed save."
       zh: 中断的原因见主节点的日志：从节点输出缓冲区限额、repl-timeout，或保存失败。
 
-# Measured with Redis 7.2.11 and 8.8.0, and Valkey 9.1.0: even SHUTDOWN SAVE does not prevent this full sync.
+# A replica that restarts from its AOF needs a full sync, even after SHUTDOWN SAVE. This behavior was observed with
+# Redis 7.2.11, Redis 8.8.0 and Valkey 9.1.0.
 replica-started-from-aof:
   title:
     en: A replica restarted from its AOF, which always requires a full sync
@@ -649,7 +650,7 @@ restarted-empty:
     - persistence/dump-not-loaded
     - replication/only-copy
     - slots/wrong-data-file
-    # A new node ID alone loses nothing: the node may have its keys, or a replica may.
+    # A new node ID indicates data loss only if the node is empty and the shard has no live replica.
     - sql: |
         SELECT n.node AS node, s.slot_count AS slots
         FROM ghost_member AS g
@@ -668,7 +669,7 @@ restarted-empty:
         JOIN persistence AS p ON p.node = n.node AND p.aof_enabled = 0
         WHERE n.role = 'master' AND n.uptime_seconds < 86400
           AND (n.cluster_enabled IS NOT 1 OR n.slots_owned > 0)
-          -- A promoted replica has its data from its master.
+          -- Skip promoted replicas, because they received their data through replication rather than from a file.
           AND n.node NOT IN (SELECT r.node FROM replication AS r WHERE r.replid2 GLOB '*[^0]*')
         ORDER BY n.uptime_seconds
       source: "{node} INFO"

@@ -1,4 +1,4 @@
-# TLS between the application and the nodes.
+# This file lists the causes that involve TLS between the application and the nodes.
 
 client-certificate:
   title:

@@ -6,7 +6,7 @@ messages:
   slots-missing: [Not all slots are covered after attempting, "Unable to map slot {slot} to a primary node"]
   cannot-connect: ["Unable to establish a connection to {address}"]
   connection-lost: [Connection lost while receiving response]
-  # 6.9.0 raises this TypeError when a command with several keys has used up its retries after TRYAGAIN.
+  # coredis 6.9.0 raises this TypeError when a multi-key command runs out of retries after TRYAGAIN.
   try-again: ["object of type 'ClusterError' has no len"]
   timeout: ["HELLO timed out after {timeout}"]
   connect-timeout: [Unable to establish a connection to ... TimeoutError]

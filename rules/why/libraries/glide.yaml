@@ -1,4 +1,4 @@
-# It retries after CLUSTERDOWN and TRYAGAIN until its timeout, and then shows only "timed out".
+# GLIDE retries after CLUSTERDOWN and TRYAGAIN until the request times out, and then reports only "timed out".
 title: valkey-glide
 tested: "2.6.0"
 signs: [glide, ClosingError, ReadyToDialAddress, An error was signalled by the server]

@@ -1,4 +1,4 @@
-# The messages are from its source; they have not been seen in a run.
+# These error messages come from the library's source code and have not been reproduced in a test.
 title: go-redis
 signs: [go-redis, dial tcp, read tcp]
 messages:

@@ -1,4 +1,4 @@
-# The messages are from its source; they have not been seen in a run.
+# These error messages come from the library's source code and have not been reproduced in a test.
 title: node-redis
 signs: ["@redis/client", node_modules/redis, RootNodesUnavailableError, SocketClosedUnexpectedlyError]
 messages:

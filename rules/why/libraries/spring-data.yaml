@@ -1,5 +1,5 @@
-# The messages are from its source; they have not been seen in a run.
-# It wraps Lettuce or Jedis, which win where a trace names them.
+# These error messages come from the library's source code and have not been reproduced in a test.
+# Spring Data Redis wraps Lettuce or Jedis. If a stack trace names Lettuce or Jedis, rcdoctor reports the named library.
 title: Spring Data Redis
 messages:
   cannot-connect: [Unable to connect to Redis, Cannot get Jedis connection]
