@@ -43,7 +43,7 @@ fix:
       - text: List the keys in each affected slot (the command shows the first slot). Before you move or delete any,
           check whether the slot's owner has newer keys with the same names.
         run: CLUSTER GETKEYSINSLOT {first_slot} 100
-      - text: Set KEY_NAME to each key that the owner lacks, and migrate that key. Then clear the slot's migration
+      - text: Migrate each key (KEY_NAME) that is missing on the slot's owner. Then clear the slot's migration
           state. If the owner requires a password, add the AUTH option.
         if: owner
         run: CLUSTER SETSLOT {first_slot} IMPORTING {owner.id}

@@ -98,7 +98,7 @@ fix:
         if: cause = right
         on: target
         run: ACL LOG 10
-      - text: Repair the cluster bus link between the two nodes. The secret is shared over that link.
+      - text: Repair the cluster bus link between the two nodes. That link carries the cluster's internal secret.
         if: cause = secret
       - text: Upgrade the older node, or remove the rename-command line for CLUSTER from its config file.
         if: cause = command

@@ -39,11 +39,11 @@ references:
   - "src/cluster_legacy.h"
 fix:
   - advice:
-      - text: Use either Redis or Valkey on all nodes. If the nodes of one kind own no slots, stop them and remove them
-          from the cluster.
+      - text: Use either Redis or Valkey on all nodes. If the Redis nodes or the Valkey nodes own no slots, stop them
+          and remove them from the cluster.
       - text: >-
           If Redis nodes and Valkey nodes both own slots, copy the keys to a separate cluster with a client and switch
-          the applications to that cluster. Replication cannot bridge incompatible RDB formats.
+          the applications to that cluster. Replication fails if the RDB formats are incompatible.
 tests:
   - name: the Redis node was reached
     given:

@@ -55,7 +55,7 @@ fix:
         if: how = writes_lost
 cases:
   repeated:
-    title: A node was promoted repeatedly on request
+    title: A node was promoted by repeated manual failovers
     severity: notice
 tests:
   - name: the old master was ahead

@@ -280,7 +280,7 @@ retry-at-random-node:
       text: "{pauses:plural(pause)} in {window_ms} ms, the longest {worst_ms} ms"
   check:
     - text: Raise the client's timeout above the longest pause. Allow more redirects too, because each retry counts as
-        one.
+        a redirect.
       zh: 把客户端超时调到大于停顿时间，并允许更多次重定向：每次重试都会消耗一次。
   options: [timeout, redirects]
 
@@ -435,7 +435,7 @@ back-before-timeout:
 node-timeout-short:
   for: cluster
   title:
-    en: cluster-node-timeout leaves too little room for stalls
+    en: cluster-node-timeout is too short to tolerate stalls
     zh: 节点超时太短，难以容忍停顿
   confirmed_by:
     - config/node-timeout-too-low
@@ -694,7 +694,7 @@ setslot-waits:
 tryagain-retries:
   for: cluster
   title:
-    en: A slot migration splits the keys of requests, which the client may keep retrying
+    en: The client may keep retrying requests whose keys are split by a slot migration
     zh: 请求中的键因槽迁移而分散在两个节点，客户端可能不断重试
   measured: true
   confirmed_by:

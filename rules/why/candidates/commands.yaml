@@ -152,7 +152,7 @@ wrong-type:
       zh: 查看该键（KEY_NAME）的类型。
       run: TYPE {KEY_NAME}
   fix:
-    - text: Find out what else uses this key name, and give each use its own prefix.
+    - text: Find out what else uses this key name, and use a separate key prefix for each purpose.
       zh: 查明还有谁在使用这个键名，并为每种用途使用各自的前缀。
 
 command-refused:

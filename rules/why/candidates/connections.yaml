@@ -564,8 +564,8 @@ idle-dropped:
       source: "{node} CONFIG GET"
       text: "tcp-keepalive {value}"
   check:
-    - text: If the error follows an idle period, set tcp-keepalive below the idle timeout of that device. A capture, run
-        as root, shows which side closes the connection.
+    - text: If the error follows an idle period, set tcp-keepalive below the idle timeout of the network device.
+        A capture, run as root, shows which side closes the connection.
       zh: "如果错误出现在空闲之后，请把 tcp-keepalive 设得小于该设备的空闲超时。\
         以 root 身份抓包可以看出是哪一方断开了连接。"
       rcdoctor: scan {seed} --capture 60s

@@ -593,7 +593,7 @@ consumer-dead:
       它持有 {held:number} 项，最长已有 {held_seconds:duration}。"
   check: *again
   fix:
-    - text: Unless a job takes that long, restart the consumer, and make the consumers run XAUTOCLAIM regularly.
+    - text: Unless the consumer is busy with a long job, restart it, and make the consumers run XAUTOCLAIM regularly.
       zh: 除非任务确实需要这么久，否则请重启该消费者，并让消费者定期运行 XAUTOCLAIM。
     - *names
 
@@ -620,6 +620,6 @@ subscriber-behind:
   check: *again
   fix:
     - text: Make the client read faster, or subscribe to fewer channels. At client-output-buffer-limit the client is
-        disconnected and these messages are lost, whereas a stream would keep them.
+        disconnected and its unread messages are lost. A stream would keep them.
       zh: "让该客户端读得更快，或者少订阅一些。达到 client-output-buffer-limit 时它会被断开，这些消息随之丢失；\
         改用流可以保留消息。"

@@ -89,7 +89,7 @@ sentinel-stalls:
 sentinel-impatient:
   for: replication
   title:
-    en: down-after-milliseconds leaves too little room for stalls of the master
+    en: down-after-milliseconds is too short to tolerate stalls of the master
     zh: down-after-milliseconds 太短，难以容忍主节点的停顿
   confirmed_by:
     - sentinel/down-after-too-short
