@@ -17,7 +17,8 @@ sql: |
   FROM (SELECT * FROM acl_difference AS a ORDER BY a.user, a.aspect) AS d
   LEFT JOIN config AS c ON c.node = d.node AND c.origin = 'live' AND c.name = 'aclfile' AND c.value <> ''
   LEFT JOIN config AS p ON p.node = d.node AND p.origin = 'live' AND p.name = 'acl-pubsub-default'
-  -- A user without channel rules gets all channels by default in 6.2.
+  -- Ignore an "&*" that is missing from the file if acl-pubsub-default is allchannels (the default in 6.2), because the
+  -- server then adds "&*" to every user without channel rules.
   WHERE NOT (d.aspect = 'channels' AND d.running IS '&*' AND COALESCE(d.written, '') = ''
     AND p.value IS 'allchannels')
   GROUP BY d.node

@@ -11,7 +11,7 @@ sql: |
     JOIN node AS n ON n.node = c.node AND n.state = 'answered' AND n.known_nodes > 1 AND n.role IS NOT 'sentinel'
     WHERE c.collector = 'ACL LIST' AND c.status = 'ok'
   ),
-  -- 0 stands for "this node has no such user".
+  -- If a user does not exist on a node, rules_no is 0, so that a missing user counts as a difference.
   held AS (
     SELECT a.node AS node, w.user AS user, COALESCE(u.rules_no, 0) AS rules_no, u.passwords AS passwords,
       u.password_no AS password_no, u.is_on || u.commands || u.keys || COALESCE(u.databases, '') AS access,
@@ -22,7 +22,7 @@ sql: |
   counted AS (
     SELECT h.user AS user, h.rules_no AS rules_no, COUNT(*) AS nodes, MIN(h.node) AS example,
       h.passwords AS passwords, h.permissions AS permissions, h.password_no AS password_no, h.access AS access,
-      -- Nodes that lack a user don't outvote two that have it.
+      -- If two nodes have the same definition of a user, assume that the user should exist on all nodes.
       ROW_NUMBER() OVER (PARTITION BY h.user
         ORDER BY h.rules_no <> 0 AND COUNT(*) > 1 DESC, COUNT(*) DESC, h.rules_no DESC) AS place
     FROM held AS h GROUP BY h.user, h.rules_no
@@ -31,11 +31,11 @@ sql: |
     SELECT h.node AS node, h.user AS user, c.nodes AS nodes, c.example AS example, h.passwords > c.passwords AS more,
       h.passwords = c.passwords AND h.password_no <> c.password_no AS other_password,
       CASE WHEN h.rules_no = 0 THEN 'missing' WHEN c.rules_no = 0 THEN 'extra'
-        -- In a rotation only the number of passwords differs. The line with more of them locks nobody out.
+        -- If a user has the same permissions but more passwords on some nodes, assume a password rotation.
         WHEN h.permissions = c.permissions AND h.passwords * c.passwords > 0 AND h.passwords <> c.passwords
         THEN 'rotating' ELSE 'different' END AS how
     FROM held AS h JOIN counted AS c ON c.user = h.user AND c.place = 1
-    -- Other rules report the password of the default user.
+    -- Skip the default user if the password is the only difference, because the password rules report that case.
     WHERE h.rules_no <> c.rules_no AND NOT (h.user = 'default' AND IFNULL(h.passwords, 0) < 2 AND h.access IS c.access)
   )
   SELECT d.node AS node, d.user AS user, d.nodes AS nodes, d.example AS example, d.how AS how,
@@ -44,7 +44,7 @@ sql: |
     IIF(d.how = 'extra' OR d.how = 'rotating' AND d.more, d.example, d.node) AS other,
     IIF(d.other_password, 'password', NULL) AS "case"
   FROM differing AS d
-  -- Groups that share nothing but their Sentinels need not be alike.
+  -- Skip Sentinel deployments with several masters, because each master may have different users.
   WHERE (SELECT TOTAL(t.role = 'master') FROM node g JOIN member t ON t.node = g.node WHERE g.cluster_enabled = 0) < 2
 message: "The ACL user \"{user}\" {how}"
 impact: >-

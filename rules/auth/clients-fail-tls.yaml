@@ -80,7 +80,7 @@ cases:
         MIN(IIF(f.tls_alert IS NULL, NULL, f.first_frame)) AS first_frame,
         IIF(MAX(f.tls_refused_by) = 'client', 'client', 'server') AS who
       FROM flow AS f
-      -- Connections that are older than the capture show no handshake.
+      -- Don't count connections that were opened before the capture began, because their handshakes are unknown.
       WHERE f.tls_alert IS NOT NULL OR f.handshake IS NOT 'missed'
       GROUP BY f.client_host, f.server
       HAVING COUNT(f.tls_alert) >= MIN(2, COUNT(*))
@@ -113,7 +113,8 @@ cases:
       WHERE f.kind = 'resp'
         AND (
           f.answered_tls = 1
-          -- Newer servers close silently; other clients show that the port speaks TLS.
+          -- Newer servers close a plain-text connection without a TLS alert.
+          -- In that case, require another connection that shows that the port uses TLS.
           OR f.commands > 0 AND f.server_bytes = 0 AND f.closed_by = 'server' AND f.one_sided = 0 AND f.holes = 0
             AND EXISTS (SELECT 1 FROM flow AS t WHERE t.server = f.server AND t.kind = 'tls' AND t.server_bytes > 0)
         )
@@ -163,7 +164,8 @@ cases:
       - advice:
           - text: "Check that the client has TLS enabled, trusts the server's CA and sends any required certificate.
               Ignore failures from health checks that only open the port."
-  # Redis 6.2.6 with tls-cluster no lists the plain-text ports in CLUSTER SLOTS and MOVED, also over TLS; 7.2 does not.
+  # With "tls-cluster no", Redis 6.2.6 lists plain-text ports in CLUSTER SLOTS and MOVED, even for TLS clients.
+  # Redis 7.2 lists the TLS ports for TLS clients.
   plain_redirects:
     title: TLS clients are redirected to plain-text ports
     for: cluster

@@ -14,11 +14,11 @@ sql: |
     (SELECT GROUP_CONCAT(o.node, ' ') FROM acl_user AS o WHERE o.user = u.user AND o.origin = 'live')
   FROM acl_user AS u
   JOIN client AS k ON k.node = u.node AND k.user = u.user AND k.kind IN ('normal', 'pubsub') AND k.own IS NOT 1
-    -- Sentinels need these commands.
+    -- Skip connections from Sentinels, because Sentinels need commands in the @dangerous category.
     AND k.sentinel IS NULL
   WHERE u.origin = 'live' AND u.is_on = 1 AND u.dangerous = 1 AND u.user <> 'default'
   GROUP BY u.node, u.user
-  -- One connection is an operator at work; a pool is an application.
+  -- Require three connections, which suggest an application's pool. Fewer connections may belong to an operator.
   HAVING COUNT(*) >= 3
 message: "The {kind} \"{what}\" on {node:node} allows clients to run dangerous commands"
 impact: "A compromised or buggy client can crash the server, load code into it, or delete all data."

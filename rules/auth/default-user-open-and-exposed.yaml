@@ -12,10 +12,10 @@ sql: |
   FROM node AS n
   JOIN placement AS p ON p.node = n.node AND p.loopback = 0
   WHERE n.state = 'answered' AND n.auth_required = 0
-    -- The address of a server that was not queried does not show that the server can be reached there.
+    -- Skip a server that is known only from its config file if bind or protected mode blocks remote clients.
     AND NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node = n.node AND n.origin = 'predicted'
       AND f.remote_access IN ('loopback', 'protected', 'protected_since_7'))
-    -- A client certificate may have authenticated this scan.
+    -- Skip nodes whose default user has a password. A client certificate may have let the scan connect without AUTH.
     AND n.node NOT IN (SELECT p.node FROM acl_password AS p WHERE p.user = 'default' AND p.origin = 'live')
 message: "{node:node} accepts commands from the network without a password"
 impact: >-
@@ -63,7 +63,6 @@ cases:
       JOIN config AS b ON b.node = n.node AND b.name = 'bind' AND b.origin = 'live'
       WHERE n.state = 'answered' AND n.auth_required = 0
         AND n.node NOT IN (SELECT p.node FROM acl_password AS p WHERE p.user = 'default' AND p.origin = 'live')
-        -- What listens on loopback only can't be reached from elsewhere.
         AND NOT binds_only_loopback(b.value)
     message: >-
       {node:node} accepts network connections (bind is "{bind}") with no password and with protected mode disabled

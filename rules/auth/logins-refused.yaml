@@ -14,7 +14,7 @@ sql: |
       TOTAL(r.difference * (r.name = 'errorstat_WRONGPASS')) AS wrong,
       TOTAL(r.difference * (r.name = 'cmdrejected_replconf')) AS handshakes,
       TOTAL(r.difference * (r.name GLOB 'cmdrejected_*')) AS rejected,
-      -- What replicas, Sentinels, health checks and other scans send.
+      -- Count the commands that replicas, Sentinels and monitoring tools send, so that applications are not blamed.
       TOTAL(r.difference * (r.name GLOB 'cmdrejected_*' AND SUBSTR(r.name, 13) IN (
         'ping', 'info', 'role', 'replconf', 'psync', 'sync', 'publish', 'subscribe', 'cluster|nodes', 'cluster|info',
         'cluster|myid', 'cluster', 'config|get', 'config', 'time'))) AS others
@@ -23,7 +23,7 @@ sql: |
     GROUP BY r.node
     HAVING MAX(r.name GLOB 'cmd*')
   )
-  -- A replica that never gets in is listed nowhere, except in a cluster.
+  -- A master does not list a replica that fails to authenticate, so detect the replica by rejected REPLCONF commands.
   SELECT f.node AS node, 'replica' AS "case", IIF(f.wrong > 0, 'wrong_masterauth', 'no_masterauth') AS why
   FROM refused AS f
   WHERE f.handshakes > 0 AND f.without >= f.handshakes
@@ -31,7 +31,8 @@ sql: |
   UNION ALL
   SELECT f.node, NULL, IIF(f.wrong - f.handshakes / 2 >= 2, 'wrong_login', 'no_password')
   FROM refused AS f
-  -- Errors and commands are not read at the same moment, so both must show it.
+  -- Use the lower of the counts of NOAUTH errors and rejected commands, because the two counters are read at different
+  -- times.
   WHERE MAX(f.wrong - f.handshakes / 2, MIN(f.without, f.rejected) - f.others) >= 3 + f.handshakes / 4
 message: "A client cannot authenticate to {node:node}"
 cause: "{why}"
@@ -104,7 +105,8 @@ cases:
         WHERE l.reason = 'auth' AND l.age_seconds < 3600
           AND NOT EXISTS (SELECT 1 FROM locked_out AS o WHERE o.master = l.node AND o.host = l.client_host)
         GROUP BY l.node, l.client_host
-        -- A person mistypes a password a few times; a client with an old one fails at every connect.
+        -- Require many failures. A person mistypes a password only a few times, but an application with an old password
+        -- fails on every connection.
         HAVING SUM(l.count) >= CASE MAX(u.is_on) WHEN 0 THEN 10 ELSE 20 END
       )
       SELECT f.node AS node, f.client AS client, f.failures AS failures, f.user AS user,
@@ -154,7 +156,7 @@ cases:
     subjects: { node: node, client: client }
     optional: [traffic_pattern, flow, bus_node]
     sql: |
-      -- Clients that a node of the cluster lets in.
+      -- Find the clients whose password is accepted by at least one cluster node.
       WITH accepted AS MATERIALIZED (
         SELECT DISTINCT f.client_host AS client FROM flow AS f JOIN bus_node AS o ON o.node = f.server
         WHERE f.kind = 'resp' AND f.sent_password = 1 AND f.replies > f.errors + 1
@@ -177,7 +179,8 @@ cases:
           ) THEN 'no_user_name' ELSE 'none' END AS difference
       FROM traffic_login AS l
       WHERE l.is_replica = 0 AND l.outcome = 'wrong_password'
-        -- One or two are typos if the client also authenticates there; scans try the password of a locked-out replica.
+        -- Ignore one or two failures if the client also authenticated successfully, which suggests a typo. Also ignore
+        -- one or two failures if the node rejects a replica, because a scan may have tested the replica's password.
         AND (l.count >= 3 OR (l.client, l.node) NOT IN (SELECT i.client, i.node FROM logged_in AS i)
           AND l.node NOT IN (SELECT r.node FROM traffic_login AS r WHERE r.is_replica = 1 AND r.outcome = l.outcome))
     message: >-
@@ -202,7 +205,7 @@ cases:
     subjects: { node: node, client: client }
     optional: [flow, bus_node]
     sql: |
-      -- Clients that a node of the cluster serves without a password.
+      -- Find the clients that can run commands without a password on at least one cluster node.
       WITH served AS MATERIALIZED (
         SELECT DISTINCT f.client_host AS client FROM flow AS f JOIN bus_node AS o ON o.node = f.server
         WHERE f.kind = 'resp' AND f.sent_password = 0 AND f.replies > f.errors
@@ -217,7 +220,8 @@ cases:
           THEN 'required_only_here' ELSE 'none' END AS difference
       FROM traffic_login AS l
       WHERE l.is_replica = 0 AND l.outcome = 'no_password'
-        -- One connection whose start the capture lacks is one more of the replica on that host.
+        -- Skip a single connection from the host of a rejected replica.
+        -- The connection probably belongs to the replica, and the capture missed the replication handshake.
         AND NOT (l.count = 1 AND (l.client, l.node) IN (
           SELECT r.client, r.node FROM traffic_login AS r WHERE r.is_replica = 1
         ))

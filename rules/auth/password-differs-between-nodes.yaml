@@ -10,19 +10,20 @@ sql: |
   WITH required AS (
     SELECT MAX(n.auth_required) AS by_some, MIN(n.auth_required) AS by_all
     FROM node AS n
-    -- Sentinels have passwords of their own.
+    -- Compare only masters and replicas, because Sentinels have separate passwords.
     JOIN member AS m ON m.node = n.node
     WHERE n.state = 'answered'
   )
   SELECT m.node AS node, m.role AS role,
     IIF(n.state IN ('wrong_password', 'no_password'), 'refused', 'other_password') AS how,
     IIF(n.state IN ('wrong_password', 'no_password'), n.detail, NULL) AS answer,
-    -- Nothing in these files would ever send a client from one of them to another.
+    -- Only warn about config files that use neither cluster mode nor Sentinel, because clients are then never
+    -- redirected between the servers.
     IIF(n.origin = 'predicted' AND n.cluster_enabled = 0
       AND NOT EXISTS (SELECT 1 FROM sentinel_monitor AS s WHERE s.master IN (m.node, m.master)),
       'warning', NULL) AS severity,
     CASE WHEN 'no_password' IN (n.state, a.result) THEN 'only_here'
-      -- The node's file defines the default user, and that user lacks the password in requirepass.
+      -- Detect a "user default" line that overrides requirepass with a different password.
       WHEN EXISTS (
         SELECT 1 FROM secret AS w JOIN acl_password AS p ON p.node = w.node AND p.origin = w.origin
         WHERE w.node = m.node AND w.name = 'requirepass' AND p.user = 'default'
@@ -33,7 +34,8 @@ sql: |
   CROSS JOIN required AS o
   LEFT JOIN authentication AS a ON a.target = m.node AND a.purpose = 'client' AND a.variant = 'running'
   WHERE a.result IN ('no_password', 'wrong_password')
-    -- The node has rejected this scan. Groups that share only their Sentinels may have different passwords.
+    -- Also report a node that rejected the scan's credentials while other nodes accepted the same credentials.
+    -- Skip Sentinel deployments with several masters, because each master may have a different password.
     OR (n.state = 'wrong_password' AND o.by_some = 1 OR n.state = 'no_password' AND o.by_all = 0)
       AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master'
         WHERE g.cluster_enabled = 0) < 2

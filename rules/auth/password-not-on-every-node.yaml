@@ -8,7 +8,8 @@ subjects: [node, master]
 optional: [sentinel_monitor]
 sql: |
   SELECT m.node AS node, m.master AS master, m.role AS role,
-    -- A replica without a password replicates well, and nothing in these files would ever promote it.
+    -- Only warn about config files that use neither cluster mode nor Sentinel.
+    -- A replica without requirepass can still sync, and is never promoted automatically.
     IIF(n.origin = 'predicted' AND n.cluster_enabled = 0
       AND NOT EXISTS (SELECT 1 FROM sentinel_monitor AS s WHERE s.master IN (m.node, m.master)),
       'warning', NULL) AS severity

@@ -19,7 +19,8 @@ sql: |
   JOIN secret AS live ON live.node = d.node AND live.name = d.name AND live.origin IS NULL
   JOIN secret AS written ON written.node = d.node AND written.name = d.name AND written.origin = r.origin
   WHERE d.name IN ('requirepass', 'masterauth')
-    -- After a rotation with ACL SETUSER, the running requirepass is obsolete, and the file may be right.
+    -- Skip nodes that accept the password in the config file but not the running value of requirepass.
+    -- The running value is obsolete after a password rotation with ACL SETUSER.
     AND (d.name = 'requirepass' AND (d.node, written.value_no) IN accepted
       AND (d.node, live.value_no) NOT IN accepted) IS NOT TRUE
 message: "{name} is set on {node:node} but not in its config file, so the setting will be lost at the next restart"

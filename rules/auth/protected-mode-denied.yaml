@@ -7,7 +7,7 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT n.node AS node, COALESCE(m.role, 'node') AS role, COALESCE(m.master, MIN(w.master)) AS master,
-    -- Outside a cluster, a server that is neither a master nor a replica was found as a Sentinel.
+    -- Outside a cluster, assume that a discovered server is a Sentinel unless the server is a known master or replica.
     IIF(s.peer IS NOT NULL OR m.node IS NULL AND n.seed = 0
       AND EXISTS (SELECT 1 FROM node AS o WHERE o.cluster_enabled = 0), 'sentinel', NULL) AS "case",
     MIN(c.origin) AS refused,
@@ -17,9 +17,10 @@ sql: |
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN sentinel_peer AS s ON s.peer = n.node
   LEFT JOIN sentinel_master AS w ON w.node = s.node AND w.name = s.name
-  -- It may answer rcdoctor, which runs on its host, and refuse its replicas.
+  -- Check the replicas' connections too, because protected mode accepts a local scan but refuses remote replicas.
   LEFT JOIN broken_connection AS c ON c.target = n.node AND c.purpose = 'replication' AND c.result = 'protected'
-  -- If only the master is scanned: it keeps rejecting connections, with room for many more clients.
+  -- If the replicas were not scanned, infer protected mode from frequent rejected connections on a node that is far
+  -- below maxclients.
   LEFT JOIN config AS p ON p.node = n.node AND p.name = 'protected-mode' AND p.value = 'yes' AND p.origin = 'live'
   LEFT JOIN client_load AS l ON l.node = n.node AND l.connected * 2 < l.limit_clients
   LEFT JOIN activity AS i ON i.node = p.node AND i.node = l.node
@@ -94,7 +95,7 @@ cases:
       LEFT JOIN configured_address AS a ON a.server = f.node AND NOT is_loopback(a.address)
         AND NOT is_unspecified(a.address)
       WHERE f.remote_access IN ('protected', 'protected_since_7') AND f.deployment IS NOT NULL
-        -- A server without any network address may be meant for local clients only.
+        -- Skip servers that are known only by a loopback address, because remote access may not be intended.
         AND (a.node IS NOT NULL OR NOT is_loopback(f.host) OR f.remote_access = 'protected_since_7')
         AND f.node NOT IN (SELECT r.node FROM runs_from AS r)
       GROUP BY f.node

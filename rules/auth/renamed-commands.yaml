@@ -8,9 +8,10 @@ sql: |
   SELECT c.node AS node, c.collector AS what, c.detail AS detail
   FROM collection AS c
   LEFT JOIN node AS n ON n.node = c.node
-  -- A cloud service keeps some commands to itself, and nobody can change that.
+  -- Skip cloud services, because their customers cannot enable the commands that the provider has disabled.
   WHERE c.status = 'renamed' AND n.service IS NULL
-    -- Elsewhere it is a way to protect a server, and what can't be seen for it is said anyway.
+    -- Skip servers outside a cluster, where renaming commands is a valid security measure.
+    -- The report still lists the rules that could not be evaluated.
     AND n.cluster_enabled IS NOT 0
 message: "The command {what} is renamed or disabled on {node:node}"
 impact: >-

@@ -11,9 +11,11 @@ sql: |
     MIN(IIF(s.accepted, NULL, s.node)) AS old, MIN(IIF(s.accepted, s.node, NULL)) AS new,
     IIF(SUM(s.accepted) = 0, 'pending', NULL) AS "case"
   FROM pod_secret AS s
-  -- A Sentinel is given the password of its servers, and may have another one itself.
+  -- Skip Sentinels.
+  -- A Sentinel's Secret holds the password of the monitored servers, which may differ from the Sentinel's own password.
   JOIN member AS m ON m.node = s.node
-  -- A pod that is younger than the Secret did not get its other password from there.
+  -- Count a pod as outdated only if the Secret changed after the pod started.
+  -- Otherwise, the pod's password came from another source.
   WHERE s.accepted OR s.changed_seconds IS NOT NULL
   GROUP BY s.secret_name, s.secret_key
   HAVING outdated > 0

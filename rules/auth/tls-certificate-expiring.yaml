@@ -9,7 +9,7 @@ sql: |
     (SELECT f.value FROM config AS f
       WHERE f.name = 'tls-cert-file' AND f.node = c.node AND f.origin = 'live') AS cert_file
   FROM certificate AS c
-  -- A month is what it takes where certificates are ordered by hand; automatic renewal happens earlier.
+  -- Warn 30 days ahead, because a manual renewal can take a month. Automatic renewal normally happens earlier.
   WHERE c.days_left < 30
 message: "The TLS certificate of {node:node} {how} (valid until {valid_until})"
 impact: >-
@@ -47,7 +47,8 @@ cases:
       SELECT i.node AS node, k.setting AS setting, i.field AS field, i.value AS seconds, f.value AS cert_file,
         IIF(CAST(i.value AS INTEGER) <= 0, 'expired', 'expiring') AS how
       FROM kind AS k
-      -- INFO tls reports 0 seconds both for an expired certificate and for one that is not loaded.
+      -- Check that the certificate is configured and loaded, because INFO tls reports 0 seconds for both expired and
+      -- missing certificates.
       JOIN config AS f ON f.name = k.setting AND f.origin = 'live' AND f.value <> ''
       JOIN info AS i ON i.node = f.node AND i.field = 'tls_' || k.name || '_cert_expires_in_seconds'
       JOIN info AS s ON s.node = f.node AND s.field = 'tls_' || k.name || '_cert_serial' AND s.value <> 'none'

@@ -21,7 +21,8 @@ sql: |
   FROM held AS h
   JOIN counted AS c ON c.name = h.name AND c.place = 1
   WHERE h.value <> c.value
-    -- Since 7.2, a cluster replica connects to whichever port of its master fits its own setting.
+    -- Allow tls-replication to differ if all cluster nodes run 7.2 or later and have both a TLS port and a plain-text
+    -- port. Each replica then chooses the matching port of its master.
     AND NOT (h.name = 'tls-replication' AND (
       SELECT MIN(COALESCE(n.plain_port AND n.tls_port AND n.cluster_enabled AND n.version_num >= 70200, 0))
       FROM node AS n WHERE n.state = 'answered'
@@ -37,7 +38,7 @@ explain: |
   plain-text port, and clients with TLS can't connect. Nodes that differ in tls-cluster may swap each other's plain-text
   and TLS ports (Redis 8.8.0, Valkey 9.1.0). The certificates are not the cause.
 breaks: [connections]
-# Nodes that differ in tls-cluster mistake each other's plain-text port for the TLS port.
+# If tls-cluster differs between two nodes, a node can mistake its peer's plain-text port for the TLS port.
 explains:
   - auth/clients-fail-tls
   - traffic/bus-port-refused
@@ -68,7 +69,8 @@ cases:
         s.first_frame AS first_frame, s.stream AS stream
       FROM traffic_unparsed AS s
       WHERE s.bus = 1 AND s.kind = 'tls' AND s.count >= 3
-        -- Its own messages can't be read, but the others gossip about it.
+        -- Require the client's host to run a cluster node.
+        -- Encrypted bus messages cannot be read, so also look for the host in the gossip of other nodes.
         AND (EXISTS (SELECT 1 FROM bus_node AS b WHERE b.host = s.client)
           OR EXISTS (SELECT 1 FROM bus_gossip AS g WHERE g.subject LIKE s.client || ':%'))
     message: >-

@@ -11,12 +11,14 @@ sql: |
     IIF(c.result = 'tls_off', b.plain_port, b.tls_port) AS port,
     IIF(c.result = 'tls_off', 'without', 'with') AS option
   FROM broken_connection AS c
-  -- Only cluster nodes from 7.2 on list each other by the kind of port that the client uses.
+  -- A server with both a TLS port and a plain-text port may be listed with the wrong port for this scan.
+  -- Only clusters on 7.2 or later list the port that matches the client's connection.
   LEFT JOIN (
     SELECT * FROM node WHERE plain_port + tls_port IS NOT NULL AND (cluster_enabled = 0 OR version_num < 70200) LIMIT 1
   ) AS b ON c.result IN ('tls_off', 'tls_only')
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client' AND c.layer = 'tls'
-    -- That Sentinels don't speak TLS is a finding of its own.
+    -- Require another node that responded.
+    -- Don't compare a TLS-only server with plain-text Sentinels, because a separate rule reports Sentinels without TLS.
     AND EXISTS (SELECT 1 FROM node AS n WHERE n.state = 'answered'
       AND NOT (n.role IS 'sentinel' AND c.result = 'tls_only'))
     AND NOT EXISTS (SELECT 1 FROM broken_connection AS w WHERE w.purpose = 'watch' AND w.target = c.target)

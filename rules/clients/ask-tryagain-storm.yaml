@@ -50,7 +50,7 @@ cases:
       FROM rate AS r
       JOIN open_slot AS o ON o.node = r.node
       WHERE r.name = 'errorstat_TRYAGAIN' AND r.difference > 0
-        -- A few TRYAGAIN errors are normal while a tool is moving keys.
+        -- Report nothing while a tool is migrating keys, because a few TRYAGAIN errors are normal during a migration.
         AND NOT EXISTS (
           SELECT 1 FROM client AS c
           WHERE c.command IN ('migrate', 'restore-asking', 'cluster|setslot') AND c.idle_seconds < 2

@@ -43,7 +43,7 @@ cases:
         COUNT(*) AS times, MAX(s.bytes) AS size
       FROM slow_entry AS s
       WHERE s.bytes >= 8388608 AND s.age_seconds <= 86400
-        -- Whole scans of the key space are large without a large key.
+        -- Skip commands such as KEYS and EVAL, whose requests or replies can be large even if all keys are small.
         AND s.command NOT IN ('keys', 'scan', 'eval', 'evalsha', 'fcall', 'eval_ro', 'evalsha_ro', 'fcall_ro',
           'cluster|nodes', 'cluster|slots', 'cluster|shards', 'monitor')
       GROUP BY s.node, s.kind, s.command
@@ -54,7 +54,8 @@ cases:
       - { source: "{node:node} COMMANDLOG GET", text: "{command}: {times}, up to {size} bytes" }
   measured:
     sql: |
-      -- The plural is the name in INFO keysizes, so that both queries give one finding.
+      -- Use the plural type name, as INFO keysizes does, so that a key found by both MEMORY USAGE and INFO keysizes is
+      -- reported once.
       SELECT k.node AS node, k.kind || IIF(k.kind = 'hash', 'es', 's') AS what, k.kind AS kind, k.bytes AS bytes,
         k.searched AS searched
       FROM largest_key AS k

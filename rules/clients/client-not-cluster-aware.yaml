@@ -16,7 +16,7 @@ sql: |
   LEFT JOIN rate AS c ON c.node = e.node AND c.name = 'total_commands_processed'
   WHERE e.error = 'MOVED'
     AND CASE
-      -- Redirected requests do not count as processed commands.
+      -- The server does not count redirected requests in total_commands_processed.
       WHEN r.node IS NOT NULL THEN r.per_second > 5 AND r.difference * 20 > COALESCE(c.difference, 0)
       ELSE e.per_second > 10 AND e.count * 20 > a.commands
     END
@@ -70,11 +70,13 @@ cases:
       FROM redirect AS r
       WHERE r.kind = 'moved'
         AND NOT EXISTS (SELECT 1 FROM traffic_peer AS p WHERE p.client = r.client AND p.map_reads > 0)
-        -- That nobody asked can be told only if nothing of what this host sent is missing.
+        -- Skip clients whose traffic was captured incompletely, because the missing packets may contain a request for
+        -- the slot map.
         AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = r.client AND (f.holes > 0 OR f.one_sided = 1))
       GROUP BY r.client
       HAVING SUM(r.count) >= :minimum
-        -- In a short capture: the only request of the host got MOVED, and then it hung up.
+        -- Also report a client that sent a single request, received MOVED and disconnected.
+        -- A short capture may contain no other evidence.
         OR 1 = (SELECT SUM(c.calls) FROM traffic_command AS c WHERE c.client = r.client
             AND c.command NOT IN ('AUTH', 'HELLO', 'PING', 'QUIT', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS'))
           AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = r.client AND f.closed_by IS NULL)
@@ -108,7 +110,7 @@ cases:
       ) AS r
       JOIN traffic_peer AS p ON p.client = r.client AND p.node = r.node
       WHERE r.moved >= :minimum AND r.moved * 10 > p.commands
-        -- Missing bytes may hide further requests, of about 20 bytes each.
+        -- Estimate the number of requests that the capture missed, at about 20 bytes per request.
         + (SELECT TOTAL(f.hole_bytes) / 20 FROM flow AS f
           WHERE f.client_host = r.client AND f.server = r.node AND f.desyncs > 0)
     message: >-

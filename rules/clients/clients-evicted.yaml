@@ -16,7 +16,7 @@ sql: |
   LEFT JOIN rate AS r ON r.node = i.node AND r.name = 'evicted_clients'
   LEFT JOIN past_failure AS q ON (q.node, q.name) = (i.node, i.field)
   WHERE c.name = 'maxmemory-clients' AND c.origin = 'live' AND c.value <> '0'
-    -- Now, or more than one a minute since the start.
+    -- Report a node that evicted clients during the scan, or more than once a minute on average since startup.
     AND (r.difference > 0 OR CAST(i.value AS INTEGER) * 60 > n.uptime_seconds)
 message: "{node:node} has disconnected {evicted:plural(client)} because total client memory exceeded maxmemory-clients"
 impact: "Evicted clients lose their connection during a request, and may be evicted again after they reconnect."

@@ -16,21 +16,22 @@ sql: |
   WITH reported AS (
     SELECT l.node AS node, l.paused_actions AS actions, l.paused_ms / 1000 AS seconds, 0 AS waiting
     FROM client_load AS l
-    -- A failover pauses the old master for a moment, and says so.
+    -- Report only CLIENT PAUSE. A failover also pauses the old master briefly, but with a different paused_reason.
     WHERE l.paused_reason = 'client_pause'
   ),
-  -- A client that is blocked in a command that never blocks is one that waits for the end of a pause.
+  -- If a client is blocked in a command that normally never blocks, the client is waiting for a pause to end.
   blocked AS (
     SELECT c.node AS node, 'write' AS actions, NULL AS seconds, COUNT(*) AS waiting
     FROM client AS c
     WHERE c.flags GLOB '*b*' AND c.kind = 'normal' AND c.command IN (SELECT b.command FROM never_blocks AS b)
     GROUP BY c.node
   ),
-  -- Before any client writes, a probe shows it: PFCOUNT waits for the end of the pause, although it only reads.
+  -- The scan detects a write pause by sending PFCOUNT, a read command that CLIENT PAUSE WRITE also blocks.
   probed AS (
     SELECT p.node AS node, p.result AS actions, NULL AS seconds, 0 AS waiting FROM probe AS p WHERE p.kind = 'pause'
   ),
-  -- Nothing at all is answered, yet the bus is: the others would have missed a pong by now.
+  -- Infer CLIENT PAUSE ALL if a node responds on the cluster bus but not to clients.
+  -- The scan must have waited long enough for the other nodes to notice a missing PONG.
   silent AS (
     SELECT n.node AS node, 'all' AS actions, NULL AS seconds, 0 AS waiting
     FROM node AS n
@@ -46,7 +47,7 @@ sql: |
     SELECT * FROM reported UNION ALL SELECT * FROM blocked
     UNION ALL SELECT * FROM probed UNION ALL SELECT * FROM silent
   ) AS t
-  -- replication/shutdown-waits reports the pause of a shutdown.
+  -- Skip nodes that pause clients during a shutdown, which the rule replication/shutdown-waits reports.
   WHERE t.node NOT IN (SELECT i.node FROM info AS i WHERE i.field = 'shutdown_in_milliseconds')
   GROUP BY t.node
 message: "Clients of {node:node} are paused, so {effect}"

@@ -50,8 +50,8 @@ cases:
         MIN(e.first_frame) AS first_frame, MIN(e.first_at) AS first_at
       FROM traffic_error AS e
       WHERE e.code = 'CLUSTERDOWN' AND COALESCE(e.reason, '') <> 'Hash slot not served'
-        -- A node that was just started waits until it has heard the others: it refused connections before, and answers
-        -- after.
+        -- Ignore brief CLUSTERDOWN errors after a restart, because a node must first contact its peers.
+        -- Assume a restart if the node refused connections before the errors and served the client afterwards.
         AND NOT (
           e.seconds < :seconds
           AND EXISTS (SELECT 1 FROM connect_failure AS f

@@ -9,7 +9,8 @@ topics: ["{error}"]
 confirm: 2s
 optional: [command_stat, config_drift]
 tables:
-  # ran: the command was executed, not rejected. by_monitoring: this scan and other monitoring get the error, too.
+  # The column "ran" is 1 if the error occurs while the command runs, and 0 if the server rejects the command first.
+  # The column "by_monitoring" is 1 if rcdoctor and other monitoring tools can also cause the error.
   error_code:
     columns: [error, ran, by_monitoring]
     rows:
@@ -26,7 +27,7 @@ tables:
       - [NOREPLICAS, 0, 0]
       - [MASTERDOWN, 0, 0]
       - [OOM, 0, 0]
-  # What ERR means for a command: the matching row with the lowest rank.
+  # This table gives the likely meaning of ERR for each command. The matching row with the lowest rank is used.
   hint:
     columns: [rank, command, ran, role, meaning]
     rows:
@@ -52,7 +53,8 @@ tables:
     columns: [command]
     rows: [[cluster], [acl], [config], [client], [command], [commandlog], [slowlog], [latency], [memory], [module],
       [function], [time]]
-  # Errors in a capture that other rules or cases report. BUSYGROUP is expected at each start of a consumer.
+  # Ignore these error codes in a capture, because other rules or cases report the errors.
+  # BUSYGROUP is ignored because consumers routinely try to create an existing group at startup.
   other_code:
     columns: [code]
     rows: [["(null)"], [NOAUTH], [WRONGPASS], [NOPERM], [DENIED], [CLUSTERDOWN], [TRYAGAIN], [CROSSSLOT], [LOADING],
@@ -64,10 +66,11 @@ tables:
       [max number of clients + cluster connections reached], [invalid password],
       ["Client sent AUTH, but no password is set"], ["AUTH <password> called without any password configured"],
       [Protocol error]]
-# An error belongs to the command that fails about as often; without rates per command, the shares since startup are
-# used. A cluster client that fails at its first request is named even so, and gets only a notice where the server has
-# keys: some clients ask just to detect the mode.
-# Libraries try up to three optional commands on each new connection, such as CLIENT SETINFO, and ignore the errors.
+# The server does not report which command caused an error, so the query picks a command with a similar failure rate.
+# If the rates per command were not measured, the query estimates the rates from the totals since startup.
+# A failing CLUSTER SLOTS or CLUSTER SHARDS is named even at a low rate, because a cluster client stops at the first
+# error. The finding is only a notice if the server has keys, because some clients just test for cluster mode.
+# Three ERR replies per new connection are tolerated, because libraries try optional commands such as CLIENT SETINFO.
 sql: |
   WITH measured AS MATERIALIZED (
     SELECT r.node AS node, SUBSTR(r.name, INSTR(r.name, '_') + 1) AS command, r.name GLOB 'cmdfailed_*' AS ran,
@@ -191,7 +194,7 @@ cases:
         unit: errors
         meaning: minimum number of failures of a command; fewer may be typos or probes
     sql: |
-      -- Clients that hung up after a request with which libraries start, and were never served.
+      -- Find clients that gave up after a startup command such as CLUSTER SLOTS failed, and never accessed a key.
       WITH given_up AS MATERIALIZED (
         SELECT DISTINCT f.client_host AS client, f.last_refused AS command FROM flow AS f
         WHERE f.last_refused IN ('CLUSTER SLOTS', 'CLUSTER SHARDS', 'CLUSTER NODES', 'SELECT')
@@ -209,7 +212,8 @@ cases:
             'REPLCONF') AND e.optional IS NOT 1
         GROUP BY e.client, e.node, e.command, e.code
         HAVING SUM(e.count) >= :failures AND (SUM(e.count) * 2 >= c.calls
-          -- One bad connection of a pool.
+          -- Report these errors even if most calls succeed, because a single pooled connection may be stuck in
+          -- SUBSCRIBE or MULTI.
           OR e.reason IN ('Can''t execute', 'MULTI calls can not be nested'))
           OR (e.client, e.command) IN (SELECT g.client, g.command FROM given_up AS g)
       )
@@ -220,7 +224,7 @@ cases:
           WHEN f.text = 'wrong number of arguments' THEN 'arity' WHEN f.text = 'syntax error' THEN 'syntax'
           ELSE '' END AS lead_up
       FROM failed AS f
-      -- The command worked until another client wrote.
+      -- Look for another client that began to write just before the first error, because that write may be the cause.
       LEFT JOIN traffic_command AS w ON w.node = f.node AND w.client <> f.client AND w.writes = 1
         AND w.first_frame > f.first_call AND f.first_frame - w.first_frame BETWEEN 1 AND 100
       GROUP BY f.client, f.node, f.command, f.error
@@ -271,16 +275,16 @@ cases:
         CASE WHEN EXISTS (SELECT 1 FROM traffic_sentinel AS s WHERE s.sentinel = e.node)
             OR EXISTS (SELECT 1 FROM traffic_command AS s
               WHERE s.node = e.node AND s.command LIKE 'SENTINEL%' AND s.errors < s.replies) THEN 'sentinel'
-          -- Every version has these.
+          -- Every server version has these commands, so "unknown command" means that the command was disabled.
           WHEN MAX(e.reason = 'unknown command' AND e.command IN ('CONFIG', 'CONFIG GET', 'CONFIG SET', 'KEYS', 'SCAN',
             'FLUSHDB', 'FLUSHALL', 'INFO', 'EVAL', 'EVALSHA', 'DEL')) THEN 'disabled'
           ELSE '' END AS why
       FROM traffic_error AS e
       WHERE e.code = 'ERR' AND e.reason IN ('unknown command', 'unknown subcommand')
-        -- Clients try these at older servers and go on without them.
+        -- Skip optional commands that client libraries try on older servers, and HTTP or PROXY protocol headers.
         AND e.command NOT IN ('HELLO', 'COMMAND', 'COMMAND DOCS', 'CLIENT', 'CLIENT SETINFO', 'CLIENT NO-EVICT',
           'CLUSTER SHARDS', 'READONLY', 'POST', 'HOST:', 'PROXY')
-        -- Without the request, it may be one of those.
+        -- Skip errors whose request was not captured, because the request may have been an optional command.
         AND e.command <> '(unknown)' AND e.optional IS NOT 1
       GROUP BY e.client, e.node
       HAVING SUM(e.count) >= :minimum

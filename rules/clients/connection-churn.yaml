@@ -17,13 +17,14 @@ sql: |
   LEFT JOIN risen AS r ON r.node = a.node AND r.name = 'total_connections_received'
   LEFT JOIN risen AS c ON c.node = a.node AND c.name = 'total_commands_processed'
   WHERE CASE
-      -- This scan connects a few times itself; within milliseconds that would look like a storm.
+      -- Require 20 new connections, because the scan's own few connections give a high rate in a very short sample.
       WHEN r.node IS NOT NULL THEN r.difference >= 20 AND r.per_second > 20
-        -- Within a short window this scan itself sends most commands.
+        -- Also check the totals since startup, because most commands in a short sample come from the scan itself.
         AND (r.difference * 5 > c.difference OR a.connections * 5 > a.commands)
       ELSE n.uptime_seconds >= 60 AND a.connections > 20 * n.uptime_seconds AND a.connections * 5 > a.commands
     END
-    -- Rejected replicas reconnect at once; the reason for that is a finding of its own.
+    -- Skip masters with a disconnected replica, because a rejected replica reconnects constantly.
+    -- Other rules report the broken replication link.
     AND a.node NOT IN (SELECT l.master FROM replica_link AS l WHERE l.status = 'down')
 message: >-
   {node:node} accepts {per_second:plural(new connection)} per second, and each connection runs only a few commands
@@ -59,7 +60,8 @@ cases:
     parameters:
       minimum: { default: 30, unit: connections, meaning: minimum number of short-lived connections }
     sql: |
-      -- The client closed these while it was waiting: the reply came later (there is no idle time), or never.
+      -- Count the connections that the client closed while waiting for a reply.
+      -- If idle_seconds is NULL, the reply arrived after the client had closed the connection.
       WITH abandoned AS (
         SELECT f.client_host AS client, f.server AS node, COUNT(*) AS count FROM flow AS f
         WHERE f.closed_by = 'client' AND f.commands BETWEEN 1 AND 2 AND f.seconds >= 0.03

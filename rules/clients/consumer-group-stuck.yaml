@@ -14,12 +14,13 @@ sql: |
       WHEN g.deliveries >= 20 THEN 'poison'
       WHEN g.missed > 0 THEN 'trimmed'
       WHEN g.lag >= 1000 AND (g.consumers = 0 OR g.idle_seconds >= :seconds) THEN 'unread'
-      -- Lost entries can't always be counted. The group has been reading, yet nothing in the stream has been read.
+      -- The number of trimmed entries is not always known. If a group has been reading but every remaining entry is
+      -- unread, assume that entries are trimmed before the group can read them.
       WHEN g.lag = g.length AND g.length >= 50 AND (g.idle_seconds < 5 OR g.before_start = 1)
         AND EXISTS (SELECT 1 FROM command_stat AS c WHERE c.node = g.node AND c.command = 'xack')
         AND NOT EXISTS (SELECT 1 FROM command_stat AS c
           WHERE c.node = g.node AND c.command IN ('xdel', 'xdelex', 'xackdel', 'xtrim')) THEN 'full'
-      -- Further ahead, the ids are not times.
+      -- Ignore a last-delivered-id that is more than a year in the future, because the ID is then not a timestamp.
       WHEN g.position_seconds - (SELECT c.unix_seconds FROM clock AS c WHERE c.node = g.node)
         BETWEEN :seconds AND 31536000 AND g.pending = 0 AND g.length > 0 THEN 'ahead'
       WHEN g.pending_seconds >= :seconds THEN 'abandoned'
@@ -90,7 +91,8 @@ cases:
       JOIN node AS n ON n.node = r.node AND n.role = 'master'
       LEFT JOIN command_stat AS a ON a.node = r.node AND a.command IN ('xack', 'xackdel') AND a.calls > 0
       WHERE r.command = 'xreadgroup' AND r.calls >= 100 AND a.node IS NULL
-        -- Readers with NOACK, or of an empty stream, leave nothing pending.
+        -- Skip nodes that are known to have no pending entries.
+        -- Consumers need no XACK if they use NOACK or the stream is empty.
         AND (SELECT MAX(g.pending) FROM consumer_group AS g WHERE g.node = r.node AND n.keys <= 20000
           AND NOT EXISTS (SELECT 1 FROM keyspace AS k WHERE k.node = r.node AND k.database > 0)) IS NOT 0
     message: "Clients of {node:node} have called XREADGROUP {reads:plural(time)} but have never called XACK"

@@ -19,7 +19,8 @@ sql: |
     WHERE c.origin = 'live' AND c.name = 'io-threads' AND CAST(c.value AS INTEGER) > 1
   ),
   share AS (
-    -- Before 6.2 the main thread is not counted apart, and is all there is unless there are I/O threads.
+    -- Before 6.2, INFO does not report the CPU time of the main thread.
+    -- Use the CPU time of the process instead, unless I/O threads are enabled.
     SELECT u.node AS node, u.window_ms, COALESCE(u.main, CASE WHEN t.node IS NULL THEN u.whole END) AS used
     FROM used AS u
     LEFT JOIN threaded AS t ON t.node = u.node
@@ -33,7 +34,8 @@ sql: |
   LEFT JOIN activity AS a ON a.node = s.node
   LEFT JOIN rate AS r ON (r.node, r.name) = (s.node, 'total_commands_processed')
   LEFT JOIN load_share AS c ON c.node = s.node AND c.part = 'command' AND c.percent >= 50
-  -- Azure's limit for sustained load. A thread that is never idle can show less than 90% if it shares its core.
+  -- The threshold of 80% is Azure's recommended limit for sustained load.
+  -- A higher threshold would miss a saturated thread that shares a CPU with other processes.
   WHERE s.used > 0.8
   GROUP BY s.node
 message: >-
@@ -68,7 +70,7 @@ fix:
       - text: Measure which commands and clients use the CPU time.
         rcdoctor: why slow {node}
 cases:
-  # A rate over the scan's own fraction of a second is measured again; a longer one is proof by itself.
+  # If the CPU sample is shorter than 1.5 seconds, measure again to rule out a brief spike.
   brief:
     confirm: 2s
 tests:

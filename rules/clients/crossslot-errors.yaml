@@ -12,7 +12,7 @@ sql: |
   FROM error_stat AS e
   JOIN node AS n ON n.node = e.node
   LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_CROSSSLOT'
-  -- Ten and more, and one each minute or one just now.
+  -- Ignore occasional errors. Errors must occur during the scan, or more than once a minute on average since startup.
   WHERE e.error = 'CROSSSLOT' AND e.count >= 10 AND (e.count * 60 > n.uptime_seconds OR r.difference > 0)
 message: >-
   {node:node} has rejected {count:plural(command)} in {uptime_seconds:duration} for using keys from different slots

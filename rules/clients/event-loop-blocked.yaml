@@ -9,7 +9,7 @@ sql: |
     SELECT s.node AS node, 'command' AS kind, s.command AS what, s.duration_us / 1000 AS ms,
       s.age_seconds AS age_seconds
     FROM slow_entry AS s
-    -- Moves of big keys have a rule of their own.
+    -- Skip MIGRATE and RESTORE, because a separate rule reports the migration of big keys.
     WHERE s.command NOT IN ('migrate', 'restore', 'restore-asking')
     UNION ALL
     SELECT l.node, 'event', l.event, l.last_ms, l.age_seconds FROM latency_event AS l
@@ -18,7 +18,8 @@ sql: |
   SELECT s.node AS node, s.kind AS kind, s.what AS what, MAX(s.ms) AS longest_ms, n.node_timeout_ms AS node_timeout_ms,
     COUNT(*) AS times, s.age_seconds AS age_seconds, 'server' AS layer,
     MAX(15000, (MAX(s.ms) / 1000 + 1) * 3000) AS wanted_timeout_ms,
-    -- A script enters the slow log when it ends, so its entry appears only after the repair.
+    -- Only warn if all the slow commands were scripts that have been killed.
+    -- A script enters the slow log when the script ends, so the entry appears after the problem is solved.
     IIF(SUM(s.what GLOB 'eval*' OR s.what GLOB 'fcall*') = COUNT(*) AND COUNT(*) <= (
       SELECT TOTAL(k.calls - k.failed) FROM command_stat AS k
       WHERE k.node = s.node AND k.command IN ('script|kill', 'function|kill')
@@ -110,7 +111,7 @@ cases:
         SELECT e.subject AS subject, e.kind AS kind, e.node AS node, e.frame AS frame, e.seconds AS seconds, 2 AS delay
         FROM traffic_event AS e WHERE e.kind IN ('pfail', 'fail')
         UNION ALL
-        -- Sentinels that thought it down, and then named another master.
+        -- Detect a Sentinel failover: a Sentinel considered the master down, and later announced a different master.
         SELECT s.master, 'replaced', n.sentinel, n.first_frame, n.first_s, 30
         FROM traffic_sentinel AS s
         JOIN traffic_sentinel AS n ON n.sentinel = s.sentinel AND n.name = s.name AND n.master <> s.master
@@ -129,7 +130,8 @@ cases:
           ELSE 'suspected' END AS outcome
       FROM blocked AS b
       JOIN suspicion AS e ON e.subject = b.node
-        -- Gossip reports it up to a second later, Sentinel after its election.
+        -- Allow a delay after the slow command ends, because gossip can take a second and a Sentinel election takes
+        -- longer.
         AND e.seconds > b.began_s AND e.seconds < b.ended_s + e.delay
       WHERE b.place = 1
       GROUP BY b.node

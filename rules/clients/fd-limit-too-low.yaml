@@ -11,7 +11,7 @@ sql: |
   FROM host_process AS p
   JOIN config AS c ON c.node = p.node AND c.name = 'maxclients' AND c.origin = 'live'
   LEFT JOIN log_event AS e ON e.node = p.node AND e.kind = 'file-limit' AND e.since_start = 1
-  -- The server keeps 32 descriptors for itself, and lowers maxclients at the start if it must.
+  -- The server reserves 32 file descriptors, and lowers maxclients at startup if the open file limit is too low.
   WHERE p.file_limit < CAST(c.value AS INTEGER) + 32 OR e.kind IS NOT NULL OR p.open_files * 10 > p.file_limit * 9
 message: >-
   The open file limit of {node:node} is only {file_limit:number} ({open_files:number} in use), while maxclients is

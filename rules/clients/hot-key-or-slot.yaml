@@ -13,7 +13,8 @@ sql: |
     GROUP BY s.node
   ),
   total AS MATERIALIZED (
-    -- Unlike INFO commandstats, this counts the commands within EXEC and scripts once. It is read before the slots.
+    -- Take the total command time from eventloop_duration_cmd_sum, because INFO commandstats counts commands inside
+    -- EXEC and scripts twice. The slot statistics are read later, so their sum can exceed that total.
     SELECT t.node AS node, MAX(CAST(i.value AS INTEGER), CAST(t.slots_us AS INTEGER)) AS us
     FROM top AS t
     JOIN info AS i ON i.node = t.node AND i.field = 'eventloop_duration_cmd_sum'
@@ -22,7 +23,8 @@ sql: |
   FROM top AS s
   JOIN total AS t ON t.node = s.node
   JOIN node AS n ON n.node = s.node AND n.role = 'master'
-  -- Half of the time goes to one of many slots, and the node is really busy: a tenth of its uptime or more.
+  -- Skip nodes with few slots, where one slot naturally has a large share of the load.
+  -- Also skip mostly idle nodes, which spent at most 10% of their uptime on commands.
   WHERE s.cpu_us * 100 > t.us * :percent AND n.slots_owned >= 10 AND t.us > n.uptime_seconds * 100000
 message: "Slot {slot} ({keys:plural(key)}) accounts for {percent}% of the command time on {node:node}"
 impact: >-
@@ -69,7 +71,7 @@ cases:
       FROM traffic_slot AS s
       JOIN (SELECT SUM(reads + writes) AS total, COUNT(DISTINCT slot) AS slots FROM traffic_slot) AS t
       WHERE t.total >= :requests AND t.slots >= :slots
-        -- Outside of clusters there are no slots.
+        -- Require evidence of cluster mode in the capture, because standalone servers have no slots.
         AND (
           EXISTS (SELECT 1 FROM flow AS f WHERE f.kind = 'bus') OR EXISTS (SELECT 1 FROM redirect)
           OR EXISTS (SELECT 1 FROM traffic_command AS m WHERE m.command LIKE 'CLUSTER %' AND m.errors < m.replies)

@@ -4,7 +4,8 @@ applies: ">=7.2"
 key: [library]
 subjects: [node]
 tables:
-  # Versions from low to high, where at least this many connections come from one host to one node; December 2026.
+  # Each bug affects the library versions from "low" to "high". A bug is reported only if one host has at least the
+  # listed number of connections to one node. The list was last updated in December 2026.
   known_bug:
     columns: [library, low, high, connections, what, bug, fixed]
     rows:

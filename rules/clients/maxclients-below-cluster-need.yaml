@@ -9,10 +9,10 @@ sql: |
     COALESCE(p.replicas, 0) AS replicas,
     CAST(c.value AS INTEGER) - 2 * (n.known_nodes - 1) - COALESCE(p.replicas, 0) AS places
   FROM node AS n
-  -- CROSS: node by node, by the index of config; otherwise all nodes are read for each.
+  -- CROSS JOIN makes SQLite look up each node's setting by index, instead of reading all nodes for each setting.
   CROSS JOIN config AS c ON c.node = n.node AND c.origin = 'live' AND c.name = 'maxclients'
   LEFT JOIN replication AS p ON p.node = n.node
-  -- Three connections for new replicas, operators and this scan.
+  -- Reserve three connections for a new replica, an operator and rcdoctor.
   WHERE CAST(c.value AS INTEGER) < 2 * (n.known_nodes - 1) + COALESCE(p.replicas, 0) + 3
 message: >-
   maxclients on {node:node} is only {max_clients:number}. The cluster bus alone needs {bus_connections} connections, and

@@ -14,7 +14,7 @@ sql: |
     CASE WHEN h.program IS NOT NULL THEN 'program' WHEN COALESCE(h.client_host, k.host) IS NOT NULL THEN 'host'
       ELSE '' END AS holder,
     CASE WHEN e.node IS NOT NULL THEN 'file_limit'
-      -- Where nobody can connect, the open connections show the limit.
+      -- If the scan could not read maxclients, estimate the limit from the number of open connections.
       WHEN (SELECT MAX(CAST(o.value AS INTEGER)) FROM config AS o WHERE o.node <> n.node AND o.name = 'maxclients')
         > 4 * COALESCE(l.limit_clients, CAST(c.value AS INTEGER), h.total) THEN 'lower'
       ELSE '' END AS difference,
@@ -29,10 +29,10 @@ sql: |
   LEFT JOIN (SELECT i.node AS node, i.host AS host, COUNT(*) AS connections FROM client AS i GROUP BY 1, 2) AS k
     ON k.node = n.node AND k.connections * 2 > l.connected
   LEFT JOIN activity AS a ON a.node = n.node
-  -- Protected mode rejects clients, too, and counts them in the same place.
+  -- Count rejected_connections only on nodes near maxclients, because protected mode increments the same counter.
   WHERE n.state = 'max_clients'
     OR r.difference > 0 AND COALESCE(l.connected * 10 >= COALESCE(l.limit_clients, CAST(c.value AS INTEGER)) * 9, 1)
-    -- A few connections were closed, so this scan got in. Bus links count, too.
+    -- Also report earlier rejections if the node is still almost full. Cluster bus links count toward maxclients.
     OR a.rejected_connections > 0 AND (l.connected + COALESCE(l.bus_connections, 0)) * 100 >= l.limit_clients * 95
 message: "{node:node} has reached maxclients and {how}{difference}{holder}"
 impact: "Existing connections still work, but new clients, replicas and admin tools can't connect."

@@ -26,10 +26,10 @@ sql: |
   LEFT JOIN module AS m ON m.name = u.name AND m.node = a.node
   LEFT JOIN node AS n ON n.node = a.node
   LEFT JOIN node AS h ON h.node = u.holder
-  -- Servers of another version bring modules of their own, or do not; while an upgrade goes on that is not drift.
+  -- Compare only nodes with the same server version, because the bundled modules can differ during an upgrade.
   WHERE u.place = 1 AND n.version_num IS h.version_num AND (m.node IS NULL OR m.version IS NOT u.version)
     AND (n.state = 'answered' AND n.version_num IS NULL) IS NOT 1
-    -- Groups that share nothing but their Sentinels need not be alike.
+    -- Skip Sentinel deployments with several masters, because each master may need different modules.
     AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master'
       WHERE g.cluster_enabled = 0) < 2
   GROUP BY u.name

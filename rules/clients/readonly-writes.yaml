@@ -63,7 +63,7 @@ cases:
       LEFT JOIN sentinel_master AS s ON s.master = m.master
       LEFT JOIN log_event AS l ON l.node = e.node AND l.kind = 'told-to-lead' AND l.age_seconds < 3600
         AND s.node IS NOT NULL
-      -- What ended with a failover is over.
+      -- Require new READONLY errors during the scan, because older errors may come from a completed failover.
       WHERE e.error = 'READONLY' AND r.difference > 0
       GROUP BY e.node
     message: "{node:node}, a replica of {master:node}, has rejected {count:plural(write)} from clients"
@@ -100,7 +100,7 @@ cases:
         ), 'demoted', '') AS why
       FROM traffic_error AS e
       WHERE e.code = 'READONLY'
-        -- After a failover a client gets this once or twice, and goes to the new master.
+        -- Ignore brief READONLY errors if the client then wrote to another node, which is normal after a failover.
         AND NOT (
           e.seconds < :seconds
           AND EXISTS (

@@ -8,7 +8,7 @@ subjects: [node]
 topics: [NOPERM, EXECABORT, ERR]
 optional: [acl_user]
 tables:
-  # Some libraries need these to start; others only try them.
+  # Some client libraries cannot start without these commands, while other libraries ignore a NOPERM reply.
   preliminary:
     columns: [command]
     rows: [[COMMAND], [COMMAND INFO], [CLUSTER SHARDS], [CLUSTER INFO], [CLIENT SETNAME], [CLIENT ID], [CLIENT INFO],
@@ -18,21 +18,24 @@ sql: |
   WITH refused AS (
     SELECT l.node AS node, l.user AS user, l.reason AS reason, SUM(l.count) AS refusals,
       MIN(l.client_host) AS client_host, MIN(l.age_seconds) AS age_seconds,
-      -- The command that was refused most often.
+      -- Select the most frequently denied command. The zero-padded prefix makes MAX compare the counts.
       SUBSTR(MAX(PRINTF('%020d', l.count) || l.object), 21) AS command
     FROM acl_log AS l
-    -- Sentinels tolerate a denial of PUBLISH by their peers; sentinel/peer-refused reports what they need.
+    -- Skip Sentinels, because a denied PUBLISH between Sentinels is harmless.
+    -- The rule sentinel/peer-refused checks the permissions that Sentinels need.
     JOIN node AS n ON n.node = l.node AND n.role IS NOT 'sentinel'
     WHERE l.reason <> 'auth' AND l.age_seconds < 600 AND l.user IS NOT n.user
-      -- Replicas without permissions are replication-user-noperm. Libraries survive the refusal of the last two.
+      -- Skip replication commands, which the rule replication-user-noperm covers.
+      -- Also skip CLIENT SETINFO and CLIENT CAPA, which are optional for client libraries.
       AND COALESCE(l.object, '') NOT IN ('psync', 'sync', 'replconf', 'client|setinfo', 'client|capa')
-      -- The log keeps its entries after the command has been granted.
+      -- Skip commands that the user is now allowed to run, because ACL LOG keeps old entries.
       AND NOT EXISTS (SELECT 1 FROM acl_user AS u WHERE u.node = l.node AND u.user = l.user AND u.origin = 'live'
         AND l.reason = 'command' AND ' ' || u.commands LIKE '% +' || l.object)
     GROUP BY l.node, l.user, l.reason
-    -- A person tries a command a few times, an application at every request. Each key has an entry of its own.
+    -- Require 20 denials, which suggest an application rather than a person.
+    -- Add up the denials for keys and channels, because ACL LOG has a separate entry for each name.
     HAVING MAX(l.count) >= 20 OR l.reason <> 'command' AND SUM(l.count) >= 20
-      -- A cluster client asks once at each start.
+      -- Three denials of CLUSTER SLOTS or CLUSTER SHARDS are enough, because a client tries only once per start.
       OR n.cluster_enabled = 1
         AND MAX(l.count * (l.object IN ('cluster|slots', 'cluster|shards'))) >= MAX(3, MAX(l.count))
   )
@@ -118,16 +121,17 @@ cases:
       )
       SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame,
         GROUP_CONCAT(DISTINCT e.command) AS commands, e.user AS acl_user, COALESCE(e.user, 'NAME') AS user,
-        -- As ACL SETUSER takes it: +cluster|slots
+        -- Format the denied commands as rules for ACL SETUSER, such as +cluster|slots.
         GROUP_CONCAT(DISTINCT IIF(e.command = '(unknown)' OR e.denied IN ('key', 'channel', 'unknown')
           OR is_dangerous(e.command), NULL, '+' || REPLACE(LOWER(e.command), ' ', '|'))) AS grant,
         GROUP_CONCAT(DISTINCT IIF(is_dangerous(e.command), e.command, NULL)) AS dangerous
       FROM traffic_error AS e
       LEFT JOIN working AS w ON w.client = e.client AND w.last_frame > e.last_frame
       WHERE e.code = 'NOPERM' AND e.command NOT IN ('PSYNC', 'SYNC', 'REPLCONF') AND e.optional IS NOT 1
-        -- Without the request, the refusal of a replica's handshake would count twice.
+        -- Skip errors on a replica's host if the request was not captured.
+        -- The request was probably part of the replication handshake, which another rule reports.
         AND NOT (e.command = '(unknown)' AND e.client IN (SELECT l.client FROM traffic_login AS l WHERE l.is_replica))
-        -- The client has survived it.
+        -- Skip a denied startup command, such as CLIENT SETNAME, if the client continued to work afterwards.
         AND NOT (e.command IN (SELECT p.command FROM preliminary AS p) AND w.client IS NOT NULL
           AND (e.client, e.command) NOT IN (SELECT d.client, d.command FROM ended AS d))
       GROUP BY e.client, e.node, e.user

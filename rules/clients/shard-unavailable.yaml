@@ -11,7 +11,7 @@ sql: |
     IIF(c.master IS NULL, 'slots_down', NULL) AS client_effect
   FROM client_impact AS c
   JOIN run AS r ON r.kind = 'live'
-  -- topology/cluster-down also covers the nodes without slots.
+  -- Leave CLUSTERDOWN to the rule topology/cluster-down, which also covers nodes without slots.
   WHERE c.reason <> 'cluster_down'
 message: "{state}"
 impact: "Writes fail or block. Reads fail too if no master is running and responding."

@@ -26,7 +26,6 @@ sql: |
   FROM asked AS a
   JOIN node AS n ON n.node = a.node
   LEFT JOIN asking AS k ON k.node = a.node
-  -- Fifty a second since the start, or twenty clients that have just asked.
   WHERE a.calls > :rate * MAX(10, n.uptime_seconds) OR k.clients >= :clients
 message: "{node:node} has received {calls:number} requests for the slot map ({per_second} per second on average)"
 impact: "The node rebuilds the large reply each time, which leaves less CPU time for other requests."

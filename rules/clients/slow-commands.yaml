@@ -10,7 +10,7 @@ parameters:
 sql: |
   SELECT s.node AS node, s.command AS command, COUNT(*) AS times, MAX(s.duration_us) / 1000 AS longest_ms,
     MIN(s.age_seconds) AS age_seconds, IIF(s.command = 'save', 'save', NULL) AS "case",
-    -- An error while they block the node for a quarter of the time.
+    -- Report an error if the command blocked the node for at least a quarter of the last five seconds.
     CASE WHEN MIN(s.age_seconds) > 600 THEN 'notice'
       WHEN MIN(s.age_seconds) <= 2 AND SUM(s.duration_us * (s.age_seconds < 5)) >= 1250000 THEN 'error' END AS severity,
     IIF(s.command = 'publish' AND EXISTS (SELECT 1 FROM info AS i
@@ -20,18 +20,20 @@ sql: |
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
   WHERE s.age_seconds <= 3600 AND s.duration_us >= :milliseconds * 100
-    -- Longer ones are event-loop-blocked, moves of keys have their own rule, and each scan sends CLUSTER SLOT-STATS.
+    -- Skip stalls of half the node timeout or more, which clients/event-loop-blocked reports.
+    -- Also skip key migrations, which have a separate rule, and CLUSTER SLOT-STATS, which the scan itself sends.
     AND s.duration_us * 2 < COALESCE(n.node_timeout_ms, 15000) * 1000
     AND s.command NOT IN ('migrate', 'restore', 'restore-asking', 'cluster|slot-stats')
-    -- Under a small CPU limit, the commands of scans and probes wait for the next period.
+    -- Ignore monitoring commands that took under a second in a container with less than one CPU, because CPU throttling
+    -- delays even cheap commands.
     AND NOT (s.duration_us < 1000000 AND s.node IN (SELECT p.node FROM pod AS p WHERE p.processor_limit < 100)
       AND substr(s.command, 1, instr(s.command || '|', '|') - 1)
         IN ('auth', 'client', 'cluster', 'command', 'config', 'info', 'memory', 'ping'))
   GROUP BY s.node, s.command
   HAVING SUM(s.duration_us >= :milliseconds * 1000) >= 3 OR MAX(s.duration_us) >= :milliseconds * 10000
-    -- Shorter ones count if together they take a twentieth of the time.
+    -- Also report frequent calls below the threshold if the calls together take at least 5% of the elapsed time.
     OR COUNT(*) >= 10 AND SUM(s.duration_us) >= (MAX(s.age_seconds) + 1) * 50000
-  -- Only the master's log names the client of a replicated command.
+  -- List findings with a known client first. For a replicated command, only the master's slow log names the client.
   ORDER BY who DESC, s.node, SUM(s.duration_us) DESC
 message: >-
   The "{command}" command{who} took up to {longest_ms:number} ms on {node:node}
@@ -99,10 +101,10 @@ cases:
         MIN(s.stream) AS stream, LOWER(s.command) AS command_name
       FROM slow_request AS s
       WHERE s.ms >= :milliseconds AND s.unanswered IS NOT 1 AND s.cheap IS NOT 1
-        -- The handshake shows the delay of the network.
+        -- Skip requests that were delayed by the network (a slow TCP handshake) or by the client (a zero TCP window).
         AND NOT EXISTS (SELECT 1 FROM flow AS f
           WHERE f.stream = s.stream AND (f.handshake_ms * 2 > s.ms OR f.client_zero_windows > 0))
-        -- It only waited behind a slower request of another connection.
+        -- Skip requests that only waited for a slower request from another connection.
         AND NOT EXISTS (SELECT 1 FROM slow_request AS o
           WHERE o.node = s.node AND o.stream <> s.stream AND o.ms > s.ms
             AND o.began_s <= s.began_s AND o.ended_s + 0.01 >= s.ended_s)

@@ -16,7 +16,8 @@ sql: |
   cut AS (
     SELECT e.node AS node, e.times AS times, e.text AS text, e.pubsub AS pubsub FROM logged AS e
     UNION ALL
-    -- Without the log there is a counter. It includes replicas, each of which then syncs again.
+    -- If the log shows no disconnections, use the counter in INFO.
+    -- That counter includes replicas, so allow one disconnection for each resync.
     SELECT a.node, IIF(n.uptime_seconds < 600, a.output_limit_disconnections, CAST(r.difference AS INTEGER)), NULL,
       COALESCE(l.hard_bytes, 0) = 0
     FROM node AS n
@@ -34,7 +35,7 @@ sql: |
   FROM cut AS e
   LEFT JOIN past_failure AS q ON (q.node, q.name)
     = (e.node, IIF(e.text IS NULL, 'client_output_buffer_limit_disconnections', 'client-buffer-overflow'))
-  -- There is none by default.
+  -- Check whether normal clients have an output buffer limit. By default, their buffers are unlimited.
   LEFT JOIN output_limit AS l ON l.node = e.node AND l.kind = 'normal'
 message: "{node:node} has disconnected clients {times:plural(time)} in a 10-minute period"
 cause: "the clients read too slowly and exceeded client-output-buffer-limit"

@@ -9,7 +9,7 @@ sql: |
   SELECT p.node AS node, p.file AS file, p.line AS line, p.text AS text
   FROM config_problem AS p
   WHERE p.kind = 'bad-acl-line'
-    -- Valkey 9.1.0 writes such a rule for every user, and no older server reads the file.
+    -- Valkey 9.1.0 saves a database rule for every ACL user, and older servers reject an ACL file with database rules.
     OR p.kind = 'young-acl-rule' AND (
       EXISTS (SELECT 1 FROM node AS n WHERE n.flavour = 'redis' OR n.version_num < 90100)
         AND p.node NOT IN (SELECT n.node FROM node AS n WHERE n.version_num >= 90100)

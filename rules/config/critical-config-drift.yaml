@@ -18,21 +18,22 @@ sql: |
     JOIN config_drift AS e ON e.node = r.node AND e.name = 'maxmemory'
   ) AS p ON p.node = d.node AND p.value = d.value
   WHERE d.kind IN ('danger', 'capacity', 'persistence', 'format')
-    -- These have findings of their own.
+    -- Skip settings that other rules check.
     AND d.name NOT IN ('cluster-node-timeout', 'cluster-require-full-coverage', 'cluster-allow-reads-when-down',
       'cluster-allow-pubsubshard-when-down', 'cluster-replica-no-failover', 'cluster-preferred-endpoint-type',
       'replica-read-only', 'min-replicas-to-write', 'tls-cluster', 'tls-replication')
-    -- Since 7.0 these are aliases of the listpack settings.
+    -- Since 7.0, the ziplist settings are aliases of the listpack settings, so report only the listpack names.
     AND NOT (d.name LIKE '%ziplist%'
       AND EXISTS (SELECT 1 FROM config AS a WHERE a.node = d.node AND a.name = REPLACE(d.name, 'ziplist', 'listpack')))
     AND NOT (d.name = 'repl-backlog-size' AND CAST(d.value AS INTEGER) < 1048576)
     AND NOT (d.name = 'maxmemory' AND m.node IS NOT NULL)
-    -- A shard whose replicas have it as well is larger on purpose.
+    -- Assume that a master's different maxmemory is intended if one of its replicas has the same value.
     AND NOT (d.name = 'maxmemory' AND p.node IS NOT NULL)
-    -- Without a clear majority nobody can say which value is meant.
+    -- Require two thirds of the nodes to agree, because the intended value is otherwise unclear.
     AND d.nodes_usual * 3 >= d.nodes * 2 AND d.name <> 'notify-keyspace-events'
   UNION ALL
-  -- Applications set this on the masters of the day. A node without it is wrong, whatever the majority has.
+  -- Applications often set notify-keyspace-events only on the current masters.
+  -- Report the nodes where the setting is empty, even if these nodes are the majority.
   SELECT c.node, c.name, c.value, MAX(d.value, d.usual), CASE d.usual WHEN '' THEN COUNT(*) ELSE d.nodes_usual END,
     d.nodes, d.kind, '"'
   FROM config_drift AS d
@@ -67,7 +68,7 @@ fix:
         if: name = maxmemory maxmemory-policy
       - text: Change the setting on this node to match the other nodes. If this node has the correct value, change the
           other nodes instead.
-      # Pasting must not turn persistence off.
+      # Print no command for appendonly or save, because pasting the command could disable persistence.
       - if: not name = appendonly save
         set: "{name} {usual}"
 tests:

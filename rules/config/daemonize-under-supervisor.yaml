@@ -14,7 +14,7 @@ sql: |
   LEFT JOIN config AS v ON v.origin = f.file AND v.node = f.node AND v.name = 'supervised'
   WHERE s.type = 'forking' AND LOWER(COALESCE(s.daemonize, c.value, 'no')) <> 'yes'
     OR s.type IN ('simple', 'exec', 'notify') AND LOWER(COALESCE(s.daemonize, c.value, 'no')) = 'yes'
-      -- Under a supervisor that it knows, a server does not go into the background whatever daemonize says.
+      -- A server ignores "daemonize yes" when the "supervised" setting enables systemd supervision.
       AND NOT (s.type = 'notify' AND LOWER(COALESCE(s.supervised, v.value, 'no')) IN ('systemd', 'auto'))
 message: '{node:node} is configured with "daemonize {daemonize}", which conflicts with Type={type} in {source}'
 impact: >-

@@ -11,9 +11,10 @@ sql: |
   JOIN config_file AS g ON g.data_folder = f.data_folder AND g.host = f.host AND g.file > f.file
     AND g.deployment IS f.deployment
   WHERE f.cluster_enabled = 1 AND g.cluster_enabled = 1 AND f.folder_assumed IS NOT 1
-    -- With a nodes.conf for each they do start, and a shared RDB or AOF is another finding.
+    -- Require a shared nodes.conf, because nodes with separate files can start.
+    -- Another rule reports a shared RDB or AOF file.
     AND f.nodes_file IS g.nodes_file
-    -- Without dir the directory is that of the shell, and the files alone do not tell it.
+    -- Require an explicit "dir" setting. The default is the working directory, which config files do not show.
     AND EXISTS (SELECT 1 FROM config AS c WHERE c.origin IN (f.file, g.file) AND c.name = 'dir')
 message: "{file} and {other_file} both use {folder} as their data directory"
 impact: "The nodes overwrite each other's nodes.conf, RDB and AOF files if the file names are the same."

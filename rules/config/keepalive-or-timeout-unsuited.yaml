@@ -12,7 +12,7 @@ sql: |
   WHERE c.shadowed IS NULL
     AND (
       (c.name = 'tcp-keepalive' AND CAST(c.value AS INTEGER) = 0)
-      -- Connection pools keep spare connections for minutes.
+      -- A timeout below a minute is too short, because connection pools keep idle connections for several minutes.
       OR (c.name = 'timeout' AND CAST(c.value AS INTEGER) BETWEEN 1 AND 59)
     )
 message: "{name} is {value} on {node:node}, so connections from dead hosts stay open forever"

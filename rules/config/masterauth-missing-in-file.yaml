@@ -13,7 +13,8 @@ sql: |
   )
   SELECT f.node AS node, f.file AS file, has.name AS present, lacks.name AS absent,
     COALESCE(has.file || ':' || has.line, f.file) AS place,
-    -- A master needs masterauth only if the replicas in the other files are its own.
+    -- For a master outside a cluster, the finding assumes that the replicas in the other config files belong to this
+    -- master.
     IIF(f.cluster_enabled = 1 OR f.file IN (SELECT origin FROM replica), NULL, 'same_cluster') AS assumption
   FROM config_file AS f
   JOIN secret AS has ON has.origin = f.file AND has.is_set = 1
@@ -23,7 +24,7 @@ sql: |
     AND (a.result, has.name, lacks.name) IN (
       VALUES ('no_password', 'requirepass', 'masterauth'), ('no_password_wanted', 'masterauth', 'requirepass')
     )
-    -- A replication user does not have the password in requirepass.
+    -- Skip nodes that replicate as a separate ACL user, because requirepass applies only to the default user.
     AND a.user = 'default'
 message: "{file} sets {present} but not {absent}"
 impact: >-

@@ -13,7 +13,7 @@ sql: |
   LEFT JOIN log_event AS w
     ON w.node = e.node AND w.file = e.file AND w.kind = 'config-rewritten' AND w.last_at > e.last_at
   WHERE n.state = 'answered' AND n.role IS NOT 'sentinel'
-    -- In a container, the arguments take the place of the file.
+    -- Skip containers, which are commonly configured with command-line arguments instead of a config file.
     AND n.node NOT IN (SELECT p.node FROM pod AS p)
     AND (n.config_file = '' AND n.cluster_enabled = 1 OR e.kind IS NOT NULL AND w.kind IS NULL)
 message: "{node:node} can't persist its settings: it was started without a config file"

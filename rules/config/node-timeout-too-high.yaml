@@ -11,7 +11,7 @@ sql: |
   LEFT JOIN config_file AS f ON f.file = c.origin
   WHERE c.name = 'cluster-node-timeout' AND c.shadowed IS NULL
     AND n.known_nodes IS NOT 1 AND f.cluster_enabled IS NOT 0
-    -- The default is 15 s. Above a minute a dead master costs its slots for over two.
+    -- The default node timeout is 15 seconds. With a timeout above a minute, a failover can take over two minutes.
     AND CAST(c.value AS INTEGER) > 60000
   GROUP BY CAST(c.value AS INTEGER)
 message: cluster-node-timeout is {timeout_ms:number} ms on {nodes:plural(node)}, so failures are detected late

@@ -23,12 +23,14 @@ sql: |
     GROUP BY p.node
   )
   SELECT n.node AS node, n.node_timeout_ms AS timeout_ms, w.pause_ms AS pause_ms, w.what AS what, w.source AS source,
-    -- One value for all nodes, and none that config/node-timeout-too-high would report.
+    -- Suggest the same timeout for all nodes.
+    -- Suggest nothing above 60 seconds, which the rule config/node-timeout-too-high would report.
     (SELECT IIF(MAX(x.pause_ms) < 30000, (MAX(x.pause_ms) / 500 + 1) * 1000, NULL) FROM worst AS x) AS wanted_ms
   FROM node AS n
   JOIN worst AS w ON w.node = n.node
   WHERE n.state = 'answered'
-    -- Suspicion needs one timeout of silence; a pause of half of it leaves no room for the network and the next pause.
+    -- A node is marked PFAIL after one node timeout without a reply.
+    -- A pause of over half the timeout leaves too little margin for network delays or a second pause.
     AND w.pause_ms * 2 > n.node_timeout_ms
 message: '{node:node} stalled for {pause_ms:number} ms during "{what}", and cluster-node-timeout is only
   {timeout_ms:number} ms'

@@ -26,7 +26,8 @@ sql: |
   FROM mismatch AS m
   JOIN stopped AS s ON s.node = m.node
   LEFT JOIN secret AS p ON p.origin = s.file AND p.name = m.name
-  -- The wrong password is the one that fails with most other nodes. The table lists up to 16 such nodes.
+  -- Report a password that fails with more than half of the other nodes.
+  -- In a large cluster, 16 failures are enough, because the authentication table lists at most 16 nodes.
   WHERE m.targets * 2 > MIN(30, (SELECT COUNT(*) - 1 FROM stopped AS o WHERE o.part IS s.part))
   GROUP BY s.file
 message: The {name} of {node:node} does not match the password configured for {targets:plural(other node)} (see {place})

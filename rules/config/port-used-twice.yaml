@@ -6,7 +6,7 @@ subjects: [node]
 sql: |
   SELECT a.node AS node, a.port AS port, a.host AS host, a.file AS file, b.file AS other_file,
     a.source AS place, IIF(b.source = a.source, NULL, b.source) AS other_place,
-    -- One file that all include gives them all one port, and replaces the ports of their own.
+    -- Detect a port that is set in a shared include file, which can override the port in each server's own file.
     IIF(b.source = a.source, a.source, NULL) AS shared, a.overrides AS own_place,
     COUNT(DISTINCT b.file) + 1 AS files,
     CASE WHEN b.source = a.source AND a.overrides IS NOT NULL THEN 'overridden'
@@ -20,10 +20,10 @@ sql: |
   LEFT JOIN config AS d ON d.node = a.node AND d.name = 'bind' AND d.origin = a.file
   LEFT JOIN config AS e ON e.node = b.node AND e.name = 'bind' AND e.origin = b.file
   WHERE a.use <> 'bus'
-    -- Both run: each has the port on an address of its own.
+    -- Skip two servers that are both running, because the servers evidently listen on different addresses.
     AND NOT COALESCE(m.state = 'answered' AND n.state = 'answered' AND m.node <> n.node
       AND m.origin IS NOT 'predicted', 0)
-    -- Each listens on one address, and not on the same.
+    -- Two servers can use the same port if each server binds to a different single address.
     AND NOT COALESCE(d.value <> e.value AND d.value || e.value NOT GLOB '*[* ]*'
       AND NOT is_unspecified(d.value) AND NOT is_unspecified(e.value), 0)
   GROUP BY a.deployment, a.port, a.host
@@ -68,7 +68,7 @@ cases:
       SELECT c.deployment AS deployment, c.conflict AS claimed, c.conflict_kind AS kind, MAX(c.node) AS node,
         c.workload AS service, c.conflict_with AS other, c.conflict_at AS place
       FROM container AS c
-      -- Servers that have nothing to do with each other may be alternatives.
+      -- Report only containers that use replication or cluster mode. Unrelated services may never run at the same time.
       WHERE c.conflict IS NOT NULL AND c.replicated = 1
       GROUP BY c.deployment, c.conflict
     message: '{place}: the services "{service}" and "{other}" both use {kind} {claimed}'

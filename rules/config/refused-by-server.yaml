@@ -7,7 +7,7 @@ replaces: [config/unknown-directive, config/directive-newer-than-server]
 key: [node, origin, file, line]
 subjects: [node]
 tables:
-  # What the facts have in place of a word that may be a password.
+  # These codes replace the text of an invalid config line, because the text may contain a password.
   unnamed:
     columns: [code]
     rows: [[plain_text], [no_space], [invisible_character], [not_shown]]
@@ -16,7 +16,7 @@ sql: |
     p.assumption AS assumption
   FROM config_problem AS p
   WHERE p.kind IN ('bad-value', 'unbalanced-quotes', 'include-cycle', 'conflict', 'missing-path')
-    -- An include that is not there; the file itself has line 0.
+    -- Report an unreadable include file. Line 0 would mean that the main config file is unreadable.
     OR p.kind = 'unreadable' AND p.line > 0
   GROUP BY p.node, p.origin, p.file, p.line
 message: "The server rejects line {line} of {file}: {text}"
@@ -92,9 +92,9 @@ cases:
         LEFT JOIN data_file AS d ON d.node = f.node AND d.server_version IS NOT NULL
         LEFT JOIN log_event AS e ON e.node = f.node AND e.kind = 'started'
         WHERE NOT EXISTS (SELECT 1 FROM runs_from AS r WHERE r.origin = f.file)
-          -- The local binaries say nothing about a file from elsewhere.
+          -- Use the locally installed server version only for config files that belong to this host.
           AND f.is_local IS NOT 0 AND f.program IS NULL
-          -- Files that Valkey ran with are not meant for a Redis that happens to be installed here.
+          -- Ignore the installed redis-server if the log or the data files show that the node runs Valkey.
           AND NOT (t.name = 'redis-server' AND COALESCE(e.text, d.server_version, '') LIKE '%valkey%')
       )
       SELECT y.node AS node, y.origin AS origin, y.file AS file, y.line AS line, y.name AS name,

@@ -12,7 +12,8 @@ sql: |
     GROUP_CONCAT(d.name || ' ' || CASE d.written WHEN '' THEN '""' ELSE d.written END, ', ') AS written,
     GROUP_CONCAT(d.name, ', ') AS names,
     IIF(MIN(d.lost_on_restart) = 1, 'unsaved', 'unsaved_or_edited') AS why,
-    -- What the file never had was set while it ran; what it has otherwise may have been edited since.
+    -- Assume that a setting that is missing from the config file was changed at runtime.
+    -- A different value in the file may instead come from a later edit of the file.
     MIN(COALESCE(d.lost_on_restart, d.line IS NULL)) AS is_new
   FROM (SELECT * FROM config_difference AS c WHERE c.secret = 0 ORDER BY c.name) AS d
   JOIN runs_from AS r ON r.node = d.node

@@ -9,10 +9,11 @@ sql: |
     IIF(n.auth_required = 0 AND o.auth_required = 1, 'no_password', 'defaults') AS how
   FROM member AS m
   JOIN node AS n ON n.node = m.node AND n.state = 'answered' AND n.config_file = ''
-  -- A group that is started with options alone has no files on purpose.
+  -- Require the server's master or replica to have a config file.
+  -- If no server has a config file, the use of command-line options is probably intended.
   JOIN member AS r ON r.master = n.node OR r.node = m.master
   JOIN node AS o ON o.node = r.node AND o.config_file <> ''
-  -- A replica that syncs got its settings as arguments.
+  -- Skip a replica whose link is up, because the replica evidently got its settings from the command line.
   WHERE NOT EXISTS (SELECT 1 FROM replica_link AS l WHERE l.node = n.node AND l.status = 'up')
   GROUP BY n.node
 message: "{node:node} was started {uptime_seconds:duration} ago without a config file, unlike {other:node}. The server

@@ -76,7 +76,7 @@ tables:
       - [rdb-save-incremental-fsync, "no", fsync, one_large_write, "yes"]
       - [repl-disable-tcp-nodelay, "yes", replica_lag, delayed_writes, "no"]
 sql: |
-  -- Harm that counters show, though no rule reports it by itself.
+  -- Collect symptoms that show that a setting does harm, but that are too weak to report separately.
   WITH measured(node, harm) AS MATERIALIZED (
     SELECT a.node, 'sync_wait' FROM attached_replica AS a WHERE a.state = 'wait_bgsave'
     UNION SELECT a.node, 'full_syncs' FROM activity AS a WHERE a.partial_syncs_refused >= 3
@@ -106,7 +106,7 @@ sql: |
     SELECT d.node, d.name, d.value, 'memory', 'others_evict', d.usual FROM config_drift AS d
     WHERE d.name = 'maxmemory-policy' AND d.value = 'noeviction'
   )
-  -- Where the harm is measured or certain, the setting is more than a suspect.
+  -- If the harm of a setting is measured or certain, report the setting even without a related finding.
   SELECT f.node AS node, f.name AS name, f.value AS value, f.effect AS effect, f.wanted AS wanted,
     IIF(f.name IN ('io-threads', 'socket-mark-id'), NULL, f.node) AS settable,
     IIF(m.node IS NOT NULL OR f.harm = 'key_delay', NULL, f.harm) AS "case"

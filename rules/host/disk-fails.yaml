@@ -15,11 +15,12 @@ sql: |
   LEFT JOIN stopped_server AS s ON s.node = d.node
   LEFT JOIN kernel_trouble AS k ON k.machine = COALESCE(p.machine, s.machine) AND k.kind = 'disk'
     AND k.age_seconds < 86400 AND (d.device GLOB '*/' || k.device || '*' OR k.device GLOB 'dm-*')
-    -- If the server was started later on a writable disk, the disk has been repaired.
+    -- Ignore disk errors from before the server started, unless the disk is still read-only.
     AND (d.read_only = 1 OR k.age_seconds <= COALESCE(p.started_seconds, s.silent_seconds + 60, 86400))
-  -- ProtectSystem= and containers make a directory read-only for one service, whoever owns it.
+  -- Check the server's log too. A container or systemd's ProtectSystem= can make a directory read-only for a single
+  -- service, regardless of file permissions.
   LEFT JOIN log_event AS e ON e.node = d.node AND e.since_start = 1 AND e.text LIKE '%read-only file system%'
-    -- Config, ACL and log files may be elsewhere, as on a ConfigMap.
+    -- Count only errors about data files. Config, ACL and log files may be on another volume, such as a ConfigMap.
     AND (e.kind IN ('save-failed', 'aof-write-failed', 'aof-rewrite-failed', 'sync-failed', 'nodes-conf-unwritable')
       OR e.text LIKE '%append%only%')
     AND (s.node IS NOT NULL OR e.age_seconds < 86400)

@@ -7,14 +7,15 @@ sql: |
   SELECT d.node AS node, d.path AS path, d.free_bytes AS free_bytes, m.used_bytes AS used_bytes,
     d.total_bytes AS total_bytes, d.largest_file AS largest_file, d.largest_bytes AS largest_bytes,
     d.largest_holder AS holder,
-    -- Data is compressed, so a disk that is mostly free may well be large enough.
+    -- Only warn if over half of the disk is free, because a compressed RDB file may still fit.
     IIF(d.free_bytes * 2 > d.total_bytes, 'warning', NULL) AS severity,
     CASE WHEN d.largest_holder IS NOT NULL THEN 'deleted_file'
       WHEN d.largest_bytes * 2 > d.total_bytes THEN 'large_file' ELSE 'unknown' END AS used_by
   FROM disk AS d
   JOIN memory AS m ON m.node = d.node
   WHERE d.kind <> 'tmpfs'
-    -- A rewrite needs the new file beside the old one, at worst each as large as the data.
+    -- During a save or an AOF rewrite, the disk holds both the old and the new file.
+    -- Each file can be as large as the dataset.
     AND d.free_bytes < 2 * m.used_bytes AND (d.free_bytes < m.used_bytes OR d.free_bytes * 2 < d.total_bytes)
 message: "{node:node} holds {used_bytes:bytes} of data, but has only {free_bytes:bytes} of free disk space in
   {path}{used_by}"

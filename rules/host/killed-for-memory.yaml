@@ -11,7 +11,7 @@ sql: |
     IIF(k.text LIKE '%memory cgroup%', 'cgroup', 'machine') AS why
   FROM stopped_server AS s
   JOIN kernel_kill AS k ON k.node = s.node
-  -- A server that is killed logs no reason for its exit.
+  -- Skip servers that logged a reason for their exit, because the OOM killer gives a server no chance to log.
   WHERE NOT EXISTS (
     SELECT 1 FROM log_event AS e
     WHERE e.node = s.node AND e.since_start = 1 AND e.kind IN (

@@ -4,7 +4,7 @@ applies: ">=3.0"
 key: [node, resource]
 subjects: [node]
 tables:
-  # What scans, probes and exporters send.
+  # rcdoctor, health checks and exporters send these commands, so the commands do not count as application load.
   monitoring:
     columns: [command]
     rows: [[acl], [auth], [client], [cluster], [command], [commandlog], [config], [function], [hello], [info],
@@ -106,7 +106,7 @@ cases:
       WITH quota AS (
         SELECT n.node AS node, COALESCE(p.machine, c.pod) AS machine, n.uptime_seconds AS uptime_seconds,
           COALESCE(p.processor_limit, c.processor_limit) AS amount, p.throttled_percent AS throttled,
-          -- The CPU time spent for clients, nested commands once (7.2+); a request and its reply take about 25 µs.
+          -- Estimate the CPU time of client commands, plus 25 µs of I/O each. Nested commands count once since 7.2.
           (SELECT (MIN(TOTAL(s.duration_us), COALESCE(i.value + 0, 1e18)) + TOTAL(s.calls) * 25) / 1e6
             FROM command_stat AS s WHERE s.node = n.node
               AND NOT EXISTS (SELECT 1 FROM monitoring AS m WHERE s.command || '|' GLOB m.command || '|*')) AS seconds,
@@ -120,7 +120,7 @@ cases:
             UNION ALL
             SELECT l.node FROM client AS l
             WHERE l.own IS NOT 1 AND l.idle_seconds < 60
-              -- Replicas and Sentinels never stop sending these.
+              -- Ignore the commands that replicas and Sentinels send even when no application is active.
               AND l.command NOT IN ('ping', 'replconf', 'publish', 'subscribe')
               AND NOT EXISTS (SELECT 1 FROM monitoring AS m WHERE l.command || '|' GLOB m.command || '|*')) AS in_use
         FROM node AS n
@@ -131,10 +131,10 @@ cases:
       ),
       reached AS (
         SELECT q.node AS node, q.machine AS machine, q.amount AS amount, q.in_use AS in_use,
-          -- Loading data and answering scans are throttled, too: clients must have used a twentieth of the quota.
+          -- Require clients to have used 5% of the CPU quota, because startup and scans also cause throttling.
           IIF(q.throttled >= 10 AND q.seconds * 20 >= q.uptime_seconds * q.amount / 100.0, q.throttled, NULL)
             AS percent,
-          -- Probes may take part of the quota; the event loop (7.2+) then shows that it waits.
+          -- Health checks share the CPU quota, so lower the threshold if INFO (7.2+) shows that the event loop waits.
           IIF(q.in_use AND q.seconds > 0.1 AND q.used >= q.amount * IIF(q.busy > q.used + 25, 0.5, 0.85),
             MIN(100, CAST(q.used * 100 / q.amount AS INTEGER)), NULL) AS used
         FROM quota AS q
@@ -154,7 +154,8 @@ cases:
             if: not in container
           - text: Raise the CPU limit of the container to at least one CPU (cpus in Docker, limits.cpu in Kubernetes).
             if: in container
-  # The counters of a cgroup cover its whole life, and can't be read without a shell.
+  # This case measures the current CPU usage, because the throttling counters of a cgroup are cumulative and cannot be
+  # read without a shell.
   cpu_now:
     confirm: 2s
     evidence: *throttling
@@ -189,7 +190,7 @@ cases:
     sql: |
       WITH idle AS (SELECT l.host AS host, SUM(l.idle_seconds > 0) AS connections FROM client AS l GROUP BY l.host)
       SELECT c.origin AS node, h.machine AS machine, 'ports' AS resource, h.local_ports AS amount,
-        -- The default range has this many ports.
+        -- The default ip_local_port_range of Linux contains 28,232 ports.
         h.local_ports < 28232 AS narrow,
         c.source AS source, c.text AS text, IIF(k.connections * 2 > h.local_ports, 'ports_leaked', 'ports') AS "case"
       FROM broken_connection AS c

@@ -5,7 +5,8 @@ key: [node]
 subjects: [node]
 confirm: 2s
 tables:
-  # Which difference can cause which trouble, the likeliest first.
+  # This table maps each kind of host difference to the symptom that the difference can cause.
+  # The most likely causes come first.
   effect:
     columns: [place, kind, trouble]
     rows:
@@ -30,10 +31,10 @@ sql: |
     FROM node AS n JOIN host_process AS p ON p.node = n.node JOIN host AS h ON h.machine = p.machine
     WHERE n.state <> 'answered' AND n.host NOT GLOB '*[^0-9.]*'
       AND ' ' || h.addresses || ' ' NOT LIKE '% ' || n.host || ' %'
-      -- Behind NAT no host has the address of its node.
+      -- Rule out NAT: at least one node must have an address that is assigned to a host's network interface.
       AND EXISTS (SELECT 1 FROM node AS o JOIN host AS m ON INSTR(m.addresses, ' ' || o.host || ' '))
   ),
-  -- If many hosts differ in one respect, that is by design.
+  -- Assume that a kind of difference is intended if more than a third of the nodes are affected.
   odd AS (SELECT r.kind AS kind FROM rare AS r JOIN seen AS s GROUP BY 1 HAVING COUNT(DISTINCT r.node) * 3 <= s.nodes),
   lost AS (
     SELECT c.origin AS origin, c.target AS target, n.state AS state,
@@ -55,10 +56,10 @@ sql: |
   )
   SELECT r.node AS node, r.kind AS what, r.kind AS kind, r.text AS text, t.how AS how, MIN(e.place) AS place
   FROM rare AS r JOIN odd AS k ON k.kind = r.kind JOIN effect AS e ON e.kind = r.kind
-  -- Only another source address explains why the firewalls of the others drop its packets.
+  -- If other hosts' firewalls drop a node's packets, blame only SNAT rules, which change the source address.
   JOIN troubled AS t ON t.node = r.node AND CASE t.how WHEN 'filtered' THEN r.text LIKE '%SNAT%'
     WHEN 'dead' THEN e.trouble = 'dead' ELSE e.trouble IN (t.how, 'any') END
-  -- Its own firewall is the better explanation.
+  -- Skip nodes whose own firewall blocks connections, because the firewall is the more likely cause.
   WHERE r.node NOT IN (SELECT c.filter_node FROM broken_connection AS c WHERE c.filter_node IS NOT NULL)
   GROUP BY r.node
 message: "{node:node} {how}, probably because {what}"

@@ -11,7 +11,7 @@ sql: |
   JOIN host_process AS p ON p.machine = h.machine
   WHERE h.overcommit_memory <> 1
   GROUP BY h.machine, h.overcommit_memory, h.memory_available_bytes
-  -- The heuristic refuses a fork only if the process is larger than what could be had.
+  -- In the default overcommit mode, a fork is at risk only if the process is larger than the available memory.
   HAVING MAX(p.rss_bytes) > h.memory_available_bytes
 message: vm.overcommit_memory is {overcommit} on host "{machine}", so a fork may fail. The largest server uses
   {largest_bytes:bytes} of memory, and {available_bytes:bytes} is available

@@ -5,7 +5,7 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 tables:
-  # Kernel functions in which a process waits until somebody acts.
+  # A process that waits in one of these kernel functions usually stays blocked until an operator intervenes.
   wait:
     columns: [pattern, how]
     rows:
@@ -26,7 +26,7 @@ sql: |
   FROM host_process AS p
   LEFT JOIN node AS n ON n.node = p.node
   LEFT JOIN wait AS k ON p.waits_in GLOB k.pattern AND n.state = 'unresponsive'
-  -- A traced process stops at each system call, and still answers.
+  -- Skip a stopped process that still responds, because a tracer such as strace stops the process at each system call.
   WHERE p.stopped = 1 AND n.state IS NOT 'answered' OR p.frozen = 1 OR k.how IS NOT NULL
 message: "{node:node} is frozen"
 cause: process {pid} on host "{machine}" is {how}

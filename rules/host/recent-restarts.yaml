@@ -14,7 +14,7 @@ sql: |
   SELECT l.node AS node, l.seconds AS uptime_seconds, t.seconds AS typical_seconds
   FROM life AS l
   JOIN typical AS t
-  -- Many short uptimes mean a rolling restart or an upgrade.
+  -- Report nothing if over a quarter of the nodes restarted recently, which suggests a rolling restart or an upgrade.
   WHERE l.seconds < 3600 AND t.seconds > 86400
     AND (SELECT COUNT(*) FROM life AS o WHERE o.seconds < 3600) * 4 <= t.nodes
 message: "{node:node} started {uptime_seconds:duration} ago, while most other nodes have been up for

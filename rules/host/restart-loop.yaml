@@ -13,13 +13,14 @@ sql: |
   LEFT JOIN node AS n ON n.node = e.node
   LEFT JOIN maintenance AS p ON p.node = e.node
   LEFT JOIN log_event AS c ON c.node = e.node AND c.kind IN ('crash', 'last-word') AND c.recent_count > 0
-  -- Servers that share a log count each other's starts.
+  -- Skip servers that share a log file, because the startup messages cannot be attributed to one server.
   LEFT JOIN log_event AS o ON o.file = e.file AND o.first_at = e.first_at AND o.node <> e.node
   WHERE e.kind = 'started' AND e.recent_count - COALESCE(p.recent_restarts, 0) >= 4
     AND (
-      -- A server that exits by itself neither gets ready nor is told to stop.
+      -- Require signs that the server is stopped from outside: the server became ready, was asked to shut down, or is
+      -- loading data. A server that exits on a startup error shows none of these signs.
       e.age_seconds < 60 AND (y.recent_count >= 4 OR s.recent_count >= 3 OR n.state = 'loading')
-      -- Of a loop that is over, a few orderly restarts are an operator's.
+      -- If the server is running again, ignore a few clean restarts, which an operator probably performed.
       OR e.age_seconds < 3600 AND n.state = 'answered'
         AND (e.recent_count - COALESCE(s.recent_count, 0) >= 4 OR e.recent_count >= 8)
     )

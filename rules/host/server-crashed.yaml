@@ -6,7 +6,7 @@ key: [node]
 subjects: [node]
 optional: [log_event, persistence, disk]
 tables:
-  # Crash reports with a known cause; December 2026.
+  # These patterns match crash reports with a known cause. The list was last updated in December 2026.
   known:
     columns: [pattern, "case"]
     rows:
@@ -18,13 +18,14 @@ tables:
 sql: |
   SELECT n.node AS node, n.state AS state, c.file AS file, c.count AS times, k."case" AS "case",
     COALESCE(a.age_seconds, c.age_seconds) AS age_seconds, COALESCE(a.text, g.text, c.text) AS text,
-    -- The cause is removed if the server runs again, has room, and reports no failed write.
+    -- Only warn about a crash after a disk error if the server is running again, has free disk space, and reports no
+    -- failed write.
     IIF(k."case" = 'replica_disk' AND p.save_status = 'ok' AND p.aof_write_status = 'ok'
       AND d.free_bytes * 10 > d.total_bytes, 'warning', NULL) AS severity
   FROM node AS n
   JOIN log_event AS c ON c.node = n.node AND c.kind = 'crash'
   LEFT JOIN log_event AS a ON a.node = n.node AND a.kind IN ('assertion', 'crash-site', 'out-of-memory')
-    -- It must belong to the last crash.
+    -- Ignore error messages that were logged before the most recent crash.
     AND a.age_seconds <= c.age_seconds IS NOT 0
   LEFT JOIN log_event AS g ON g.node = n.node AND g.kind = 'signal'
   LEFT JOIN known AS k ON a.text GLOB k.pattern

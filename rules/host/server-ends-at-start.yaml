@@ -7,7 +7,7 @@ subjects: [node]
 optional: [stopped_server, server_log]
 sql: |
   WITH ready AS (SELECT y.node AS node FROM log_event AS y WHERE y.kind = 'ready' AND y.since_start = 1),
-  -- The last line that gives a reason, else the last line of all.
+  -- Select the last log line that gives a reason for the exit. If no line gives a reason, use the log's last line.
   logged AS (
     SELECT e.node AS node, e.file AS file, e.kind AS kind, e.text AS text, e.node IN (SELECT node FROM ready) AS ran,
       MAX((e.kind <> 'last-word') * 1000000000 + COALESCE(e.line, 0)) AS place
@@ -17,7 +17,7 @@ sql: |
           'module-error', 'nodes-conf-in-use', 'nodes-conf-unwritable', 'disk-full', 'acl-error',
           'rdb-version-too-new', 'last-word')
         OR e.kind IN ('rdb-corrupt', 'aof-corrupt') AND e.text LIKE '%permission denied%'
-        -- A crash after a successful start has a rule of its own.
+        -- Count only crashes during startup, because host/server-crashed reports later crashes.
         OR e.kind IN ('crash', 'out-of-memory') AND NOT ran)
     GROUP BY e.node
   ),
@@ -40,10 +40,10 @@ sql: |
   LEFT JOIN node AS n ON n.node = d.node
   LEFT JOIN collection AS r ON r.node = d.node AND r.collector = 'connect' AND r.status = 'not_asked'
   LEFT JOIN log_event AS a ON a.node = e.node AND a.since_start = 1 AND a.kind = 'assertion' AND e.kind = 'crash'
-  -- Where only its files were examined, these two have rules of their own.
+  -- If only files were scanned, skip an invalid port and an unwritable nodes.conf, which other rules report.
   WHERE s.node IS NOT NULL OR r.node IS NOT NULL AND e.kind NOT IN ('port-too-high', 'nodes-conf-unwritable')
     AND (NOT e.ran OR e.kind = 'last-word')
-    -- Pasted logs have the case `reported`, unless the reason has advice of its own.
+    -- Leave pasted logs to the case "reported", unless a more specific case has advice for the error.
     AND ("case" IS NOT NULL OR d.node NOT IN (SELECT l.node FROM server_log AS l, run WHERE run.kind = 'pasted'))
 message: '{node:node} is not running because it exits on startup. The last log message is "{text}"'
 impact: "The server will fail on every start until the cause is fixed."
@@ -145,7 +145,7 @@ cases:
               older server may be unable to read a file from a newer version.
           - text: Then start the server.
             server: start
-  # Since 6.2, a Sentinel prints the same error for a name that it does not look up and for one that does not resolve.
+  # Since 6.2, a Sentinel logs the same error whether resolve-hostnames is disabled or the DNS lookup fails.
   host_name:
     message: '{node:node} exited with the log message "{text}"'
     cause: "resolve-hostnames is not enabled, or the host name does not resolve"

@@ -16,7 +16,7 @@ sql: |
   LEFT JOIN absent_member AS a ON a.node = s.node
   LEFT JOIN log_event AS e ON e.node = s.node AND e.file = s.log_file AND e.kind = 'stopped' AND e.since_start = 1
   WHERE what <> 'killed'
-    -- A server that exits by itself logs why.
+    -- Assume that the server was killed only if the log gives no reason for the exit.
     OR s.silent_seconds IS NOT NULL AND s.node IN (SELECT l.node FROM log_event AS l) AND NOT EXISTS (
       SELECT 1 FROM log_event AS o WHERE o.node = s.node AND o.since_start IS NOT 0
         AND o.kind IN ('crash', 'signal', 'assertion', 'out-of-memory', 'config-file-error', 'acl-error',
@@ -33,7 +33,7 @@ words:
   what:
     booted: "the server has not been started since the host booted {seconds:duration} ago"
     shut_down: "the server was shut down {seconds:duration} ago"
-    # A server may log nothing for days, so the last line is not the time of its death.
+    # A server may log nothing for days, so the time of the last log entry is not the time of the kill.
     killed: "the process was probably killed (its last log entry was {seconds:duration} ago)"
 explain: |
   A server that shuts down cleanly logs "Redis is now ready to exit, bye bye". A server that is killed (kill -9, or the

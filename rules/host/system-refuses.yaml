@@ -21,7 +21,7 @@ tables:
       - ["%rewrite terminated by signal 9", child_killed]
       - ["%Disk quota exceeded%", quota]
 sql: |
-  -- The longest pattern is the most specific.
+  -- If several patterns match the log, use the longest pattern, which is the most specific.
   SELECT e.node AS node, e.file AS file, e.text AS text, k.cause AS why, MAX(LENGTH(k.pattern)) AS fit
   FROM log_event AS e
   JOIN known AS k ON e.text LIKE k.pattern

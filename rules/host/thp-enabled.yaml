@@ -7,7 +7,8 @@ subjects: [node]
 sql: |
   SELECT p.node AS node, p.machine AS machine, p.huge_bytes AS huge_bytes, p.rss_bytes AS rss_bytes
   FROM host_process AS p
-  -- Little memory forks quickly in any case, and some of jemalloc's own is always huge where the kernel may choose.
+  -- Ignore up to 256 MB of huge pages. A small process forks quickly anyway, and jemalloc always gets a few huge pages
+  -- when transparent huge pages are enabled.
   WHERE p.huge_bytes > 256 * 1024 * 1024
     AND p.huge_pages_off IS NOT 1
 message: '{node:node} on host "{machine}" has {huge_bytes:bytes} of memory in transparent huge pages'

@@ -11,7 +11,7 @@ sql: |
   JOIN placement AS l ON l.node = p.node
   WHERE h.nodes > h.cpus
   GROUP BY h.machine, h.nodes, h.cpus
-  -- A cluster on loopback is a test setup.
+  -- Skip hosts whose nodes all use loopback addresses, which indicates a test setup.
   HAVING MIN(l.loopback) = 0
 message: Host "{machine}" runs {nodes} servers on only {cpus:plural(CPU)}
 impact: >-

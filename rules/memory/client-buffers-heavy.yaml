@@ -7,7 +7,7 @@ topics: [OOM, EXECABORT]
 optional: [client]
 sql: |
   WITH held AS (
-    -- The other columns come from the client that holds most.
+    -- Because of MAX(), SQLite takes the non-aggregated columns from the client that uses the most memory.
     SELECT c.node AS node, SUM(c.output_bytes + COALESCE(c.query_bytes, 0)) AS bytes,
       MAX(MAX(c.output_bytes, COALESCE(c.memory_bytes, 0))) AS biggest, c.host AS host, c.client_id AS client_id,
       c.kind AS kind, c.flags AS flags, c.output_bytes AS output_bytes
@@ -21,11 +21,13 @@ sql: |
     CASE WHEN COALESCE(h.biggest, 0) * 2 < MAX(COALESCE(m.clients_bytes, 0), COALESCE(h.bytes, 0)) THEN 'many'
       WHEN h.output_bytes * 2 < h.biggest THEN IIF(h.flags GLOB '*x*', 'multi', 'input')
       ELSE h.kind END AS how,
-    -- As CONFIG SET takes it: a tenth of the memory for one client. It limits replies only.
+    -- Suggest a client-output-buffer-limit of about 10% of maxmemory, up to 64 MB.
+    -- Suggest no limit if the largest client mostly holds input, because the setting applies only to replies.
     CASE WHEN h.output_bytes * 2 < h.biggest THEN NULL WHEN h.kind = 'pubsub' THEN 'pubsub ' ELSE 'normal ' END
       || IIF(m.limit_bytes BETWEEN 1 AND 640000000, MAX(m.limit_bytes / 10485760, 2) || 'mb 1mb 60', '64mb 16mb 60')
       AS bound,
-    -- A replica counts the link to its master as a normal client.
+    -- A replica counts the connection to its master in mem_clients_normal, so check whether that connection uses most
+    -- of the client memory.
     EXISTS (SELECT 1 FROM client AS l WHERE l.node = m.node AND l.kind = 'master'
       AND COALESCE(l.memory_bytes, l.query_bytes) * 2 > m.clients_bytes) AS master_link
   FROM memory AS m

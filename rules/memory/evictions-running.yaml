@@ -8,7 +8,8 @@ topics: [OOM, EXECABORT, maxmemory, maxmemory-policy]
 confirm: 2s
 sql: |
   WITH need AS (SELECT y.*, MAX(y.used_bytes * 3 / 2, y.limit_bytes, 67108864) AS bytes FROM memory AS y),
-  -- A higher maxmemory must fit in 75% of each host and container of the shard, even if the other servers grow too.
+  -- Suggest a higher maxmemory only if the value fits in 75% of the memory of every host and container in the shard.
+  -- Leave room for the other servers on each host to grow as well.
   room AS (
     SELECT COALESCE(b.master, y.node) AS master, y.bytes AS bytes,
       MIN(y.host_bytes * 3 / 4 + y.bytes - SUM(y.bytes) OVER (PARTITION BY COALESCE(k.machine, l.machine, y.node)),
@@ -30,7 +31,8 @@ sql: |
     AND CAST(d.value AS INTEGER) < CAST(d.usual AS INTEGER)
   LEFT JOIN raised AS w ON w.node = m.node
   WHERE r.difference > 0
-    -- A cache may evict; it is too small if 10 keys go each second, and most reads miss or its peers have more memory.
+    -- Evictions are normal in a cache with an allkeys policy. Report a cache only at 10 or more evictions per second,
+    -- and only if most reads miss or the other nodes have a higher maxmemory.
     AND (m.policy NOT LIKE 'allkeys%' OR (r.per_second >= 10 AND (s.difference > h.difference OR d.node IS NOT NULL)))
 message: "{node:node} evicts {rate:plural(key)} per second under the policy {policy}{why}"
 impact: >-

@@ -9,7 +9,8 @@ sql: |
   FROM memory AS m
   WHERE m.used_bytes > 104857600 AND m.rss_bytes > 1.5 * m.used_bytes
     AND COALESCE(m.defragmenting, 0) = 0
-    -- After a mass delete the memory is still there, and will be used again.
+    -- Skip nodes that are far below their peak memory usage.
+    -- After a mass deletion, the allocator keeps the freed memory for reuse.
     AND m.peak_bytes < 1.3 * m.used_bytes
 message: "{node:node} occupies {rss_bytes:bytes} of RAM (RSS) for {used_bytes:bytes} of data"
 impact: "Fragmentation wastes {wasted_bytes:bytes}. The host may run out of memory before maxmemory is reached."

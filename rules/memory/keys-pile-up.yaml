@@ -10,7 +10,7 @@ sql: |
     CASE WHEN g.writer LIKE '%benchmark' THEN 'benchmark' WHEN g.writer IS NULL THEN 'ttl_missing' END AS "case"
   FROM key_group AS g
   WHERE g.percent >= 60 AND g.keys >= 200 AND g.expiring * 2 < g.keys AND (g.writer IS NOT NULL OR g.expiring >= 20)
-    -- A lower limit than on the others is the better explanation.
+    -- Skip nodes whose maxmemory settings differ from the other nodes, because the settings are the more likely cause.
     AND g.node NOT IN (SELECT d.node FROM config_drift AS d WHERE d.name LIKE 'maxmemory%')
 message: >-
   Keys with the same prefix make up {percent}% of the data on {node:node}. They are jobs or results that a queue library

@@ -5,7 +5,8 @@ key: [node]
 subjects: [node]
 sql: |
   WITH need AS (SELECT y.*, MAX(y.used_bytes * 3 / 2, y.limit_bytes, 67108864) AS bytes FROM memory AS y),
-  -- A higher maxmemory must fit in 75% of each host and container of the shard, even if the other servers grow too.
+  -- Suggest a higher maxmemory only if the value fits in 75% of the memory of every host and container in the shard.
+  -- Leave room for the other servers on each host to grow as well.
   room AS (
     SELECT COALESCE(b.master, y.node) AS master, y.bytes AS bytes,
       MIN(y.host_bytes * 3 / 4 + y.bytes - SUM(y.bytes) OVER (PARTITION BY COALESCE(k.machine, l.machine, y.node)),
@@ -23,9 +24,9 @@ sql: |
     FROM keyspace AS s GROUP BY s.node) AS k ON k.node = m.node
   LEFT JOIN raised AS w ON w.node = m.node
   WHERE m.limit_bytes > 0 AND (m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0)) * 10 > m.limit_bytes * 9
-    -- A cache that may evict anything is full by design.
+    -- Skip nodes with an allkeys eviction policy, because a cache is expected to be full.
     AND m.policy NOT LIKE 'allkeys%'
-    -- So is one in which nearly all keys have a TTL.
+    -- Also treat a node with a volatile eviction policy as a cache if over 90% of the keys have a TTL.
     AND NOT (m.policy LIKE 'volatile%' AND COALESCE(k.expires * 10 > k.keys * 9, 0))
 message: "{node:node} uses {percent}% of its maxmemory ({used_bytes:bytes} of {limit_bytes:bytes}, policy {policy})"
 impact: "At the limit, the node rejects writes with OOM or evicts keys that have a TTL."

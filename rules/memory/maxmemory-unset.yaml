@@ -15,7 +15,7 @@ sql: |
   SELECT m.node AS node, m.used_bytes AS used_bytes, h.nodes AS nodes, h.used_bytes AS together_bytes,
     MIN(COALESCE(p.cgroup_limit_bytes, h.host_bytes), h.host_bytes) AS memory_bytes,
     MIN(COALESCE(p.cgroup_limit_bytes, h.host_bytes), h.host_bytes) * 7 / 10 / h.nodes AS share_bytes,
-    -- The share must leave the data room to grow, and stay below the limit of a pod.
+    -- The suggested maxmemory must leave room for the dataset to grow, and must stay below the pod's memory limit.
     MIN(COALESCE(p.cgroup_limit_bytes, h.host_bytes), h.host_bytes) / h.nodes
       BETWEEN m.used_bytes * 1.6 AND COALESCE(k.memory_limit, h.host_bytes) AS share_fits
   FROM memory AS m
@@ -23,7 +23,7 @@ sql: |
   JOIN here AS h ON h.machine = l.machine
   LEFT JOIN host_process AS p ON p.node = m.node
   LEFT JOIN pod AS k ON k.node = m.node
-  -- Far from full, the limit is a matter of taste.
+  -- Report a missing maxmemory only once the servers use over 25% of the memory, because the risk is low until then.
   WHERE m.limit_bytes = 0 AND h.used_bytes * 4 > MIN(COALESCE(p.cgroup_limit_bytes, h.host_bytes), h.host_bytes)
 message: >-
   {node:node} has no maxmemory limit. On its host, {nodes:plural(node uses|nodes use)} {together_bytes:bytes} of the

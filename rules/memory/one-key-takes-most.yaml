@@ -5,7 +5,7 @@ key: [node]
 subjects: [node]
 topics: [OOM, EXECABORT, ERR]
 tables:
-  # Commands of a consumer.
+  # Consumers use these commands to read or remove the entries of a list or a stream.
   reader:
     columns: [kind, commands]
     rows:
@@ -26,7 +26,8 @@ sql: |
   FROM largest_key AS k
   JOIN memory AS m ON m.node = k.node
   LEFT JOIN consumed AS g ON g.node = k.node AND k.kind = 'stream'
-  -- By the last command of each client, somebody fills it and nobody reads it.
+  -- Assume that a queue has no consumer if CLIENT LIST shows commands that add entries but no commands that read
+  -- entries.
   LEFT JOIN reader AS t ON t.kind = k.kind AND g.node IS NULL
     AND k.node IN (SELECT f.node FROM client AS f WHERE f.command IN ('lpush', 'rpush', 'lpushx', 'rpushx', 'xadd'))
     AND NOT EXISTS (SELECT 1 FROM client AS c WHERE c.node = k.node AND INSTR(t.commands, ' ' || c.command || ' '))

@@ -9,7 +9,8 @@ topics: [OOM, EXECABORT, ERR]
 optional: [member]
 sql: |
   WITH need AS (SELECT y.*, MAX(y.used_bytes * 3 / 2, y.limit_bytes, 67108864) AS bytes FROM memory AS y),
-  -- A higher maxmemory must fit in 75% of each host and container of the shard, even if the other servers grow too.
+  -- Suggest a higher maxmemory only if the value fits in 75% of the memory of every host and container in the shard.
+  -- Leave room for the other servers on each host to grow as well.
   room AS (
     SELECT COALESCE(b.master, y.node) AS master, y.bytes AS bytes,
       MIN(y.host_bytes * 3 / 4 + y.bytes - SUM(y.bytes) OVER (PARTITION BY COALESCE(k.machine, l.machine, y.node)),
@@ -18,7 +19,7 @@ sql: |
     LEFT JOIN host_process AS p ON p.node = y.node LEFT JOIN pod AS k ON k.node = y.node
   ),
   raised AS (SELECT o.master AS node, MAX(o.bytes) AS bytes, MIN(o.most) AS most FROM room AS o GROUP BY o.master),
-  -- A master that was added but got no slots.
+  -- Look for a master without slots, which could take some of the full node's data.
   idle AS (
     SELECT MIN(o.node) AS node FROM member AS o JOIN node AS a ON a.node = o.node AND a.state = 'answered'
     WHERE o.role = 'master' AND o.slot_count = 0 AND o.observers > 1
@@ -41,7 +42,7 @@ sql: |
     AND (
       m.policy = 'noeviction'
       OR m.policy LIKE 'allkeys%' AND n.keys = 0 AND e.count > 0
-      -- A volatile policy with nothing to evict refuses as well.
+      -- A node with a volatile eviction policy also rejects writes if no key has a TTL.
       OR m.policy LIKE 'volatile%' AND (SELECT TOTAL(k.expires) FROM keyspace AS k WHERE k.node = m.node) = 0
     )
 message: >-
@@ -106,7 +107,7 @@ cases:
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
         MIN(e.first_frame) AS first_frame
       FROM traffic_error AS e
-      -- A script may return the code OOM too, but not with the server's text.
+      -- Match the server's exact error text, because a script can also return the error code OOM.
       WHERE e.code = 'OOM' AND e.reason = 'command not allowed when used memory'
       GROUP BY e.node
     message: >-

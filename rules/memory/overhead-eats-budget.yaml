@@ -12,12 +12,12 @@ sql: |
         WHEN m.bus_links_bytes * 2 > m.overhead_bytes THEN 'bus_links' ELSE 'overhead' END AS what
     FROM memory AS m
     UNION ALL
-    -- The server counts this table as data. An entry takes 100 bytes and more.
+    -- The server counts the client tracking table as part of the dataset. Each tracked key uses at least 100 bytes.
     SELECT l.node, CAST(i.value AS INTEGER) * 100, 'tracking'
     FROM client_load AS l CROSS JOIN info AS i ON i.node = l.node AND i.field = 'tracking_total_keys'
     WHERE l.tracking > 0
     UNION ALL
-    -- So are channels, at about 200 bytes each.
+    -- The server counts Pub/Sub channels as part of the dataset. Each channel uses about 200 bytes.
     SELECT a.node, a.channels * 200, 'channels' FROM activity AS a
   )
   SELECT m.node AS node, MAX(p.bytes) AS overhead_bytes, p.what AS what, m.limit_bytes AS limit_bytes,

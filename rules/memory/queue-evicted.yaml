@@ -8,7 +8,8 @@ subjects: [node]
 confirm: 2s
 sql: |
   WITH need AS (SELECT y.*, MAX(y.used_bytes * 3 / 2, y.limit_bytes, 67108864) AS bytes FROM memory AS y),
-  -- A higher maxmemory must fit in 75% of each host and container of the shard, even if the other servers grow too.
+  -- Suggest a higher maxmemory only if the value fits in 75% of the memory of every host and container in the shard.
+  -- Leave room for the other servers on each host to grow as well.
   room AS (
     SELECT COALESCE(b.master, y.node) AS master, y.bytes AS bytes,
       MIN(y.host_bytes * 3 / 4 + y.bytes - SUM(y.bytes) OVER (PARTITION BY COALESCE(k.machine, l.machine, y.node)),
@@ -23,7 +24,8 @@ sql: |
   FROM memory AS m
   JOIN activity AS a ON a.node = m.node
   JOIN rate AS r ON r.node = m.node AND r.name = 'evicted_keys' AND r.difference > 0
-  -- Workers take jobs with these; one that waits is counted only when it gets one.
+  -- Recognize a job queue by the commands that workers use to fetch jobs.
+  -- Blocking commands have a lower threshold, because a waiting worker makes few calls.
   JOIN command_stat AS c ON c.node = m.node
     AND (c.command IN ('blpop', 'brpop', 'brpoplpush', 'blmove', 'blmpop', 'bzpopmin', 'bzpopmax', 'bzmpop',
       'xreadgroup') AND c.calls >= 10

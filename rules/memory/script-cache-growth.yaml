@@ -7,7 +7,7 @@ subjects: [node]
 topics: ["{topic}"]
 sql: |
   SELECT m.node AS node, m.cached_scripts AS scripts, COALESCE(m.scripts_bytes, 0) AS bytes,
-    -- It explains a full memory only if it takes a good part of it.
+    -- Treat the script cache as a cause of OOM errors only if the scripts use over a quarter of maxmemory.
     IIF(m.scripts_bytes * 4 > m.limit_bytes, 'OOM', 'scripts') AS topic
   FROM memory AS m
   WHERE m.cached_scripts > 1000 OR (m.cached_scripts > 100 AND m.scripts_bytes > 104857600)

@@ -6,7 +6,7 @@ subjects: [node]
 sql: |
   SELECT p.node AS node, p.machine AS machine, p.swap_bytes AS swap_bytes, p.rss_bytes AS rss_bytes
   FROM host_process AS p
-  -- Pages that were used at the start and never again may stay in swap forever, and harm nobody.
+  -- Ignore small amounts of swap, because pages that were used only at startup can stay swapped out without harm.
   WHERE p.swap_bytes > 64 * 1024 * 1024 AND p.swap_bytes * 20 > p.rss_bytes
 message: '{node:node} has {swap_bytes:bytes} of memory swapped out on host "{machine}"'
 impact: "Each access to swapped memory stalls the server for milliseconds. A save reads all swapped pages, and may

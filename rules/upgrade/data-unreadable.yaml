@@ -7,9 +7,10 @@ sql: |
   SELECT IIF(n.flavour = 'valkey', 'Valkey ', 'Redis ') || n.version AS version, MIN(n.node) AS node,
     COUNT(*) AS nodes, n.rdb_version AS rdb, u.name AS target, u.rdb_version AS target_rdb
   FROM upgrade AS u JOIN node AS n ON n.role <> 'sentinel'
-  -- Versions 12 to 79 are those of Redis, which Valkey refuses.
+  -- RDB versions 12 to 79 are reserved for Redis, and Valkey refuses to load these versions.
   WHERE (n.rdb_version > u.rdb_version OR u.flavour = 'valkey' AND n.rdb_version BETWEEN 12 AND 79)
-    -- From Valkey 9.1 on, a master sends RDB version 11 to older replicas.
+    -- Skip Valkey 9.1 and later if the target reads RDB version 11, because these masters send that format to older
+    -- replicas.
     AND (n.rdb_version >= 80 AND n.version_num >= 90100 AND u.rdb_version = 11) IS NOT 1
   GROUP BY n.flavour, n.version
 message: "{target} cannot load the data of {nodes:plural(node)}, because {version} writes RDB format version {rdb}"

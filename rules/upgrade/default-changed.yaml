@@ -9,7 +9,8 @@ sql: |
   FROM upgrade AS u
   JOIN config AS c ON c.name = 'acl-pubsub-default' AND c.value = 'allchannels'
   JOIN node AS n ON n.node = c.node AND n.version_num < 70000
-  -- In a config file users are as somebody wrote them; an aclfile that was saved names their channels.
+  -- Include every user except "default", because ACL LIST does not show whether "&*" was granted explicitly.
+  -- ACL SAVE writes explicit channel rules, but a handwritten user line may rely on the default.
   JOIN acl_user AS a ON a.node = c.node AND a.user <> 'default'
   WHERE u.version_num >= 70000
     AND NOT EXISTS (
