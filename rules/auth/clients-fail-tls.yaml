@@ -99,7 +99,7 @@ cases:
             shell: openssl s_client -connect {node} -CAfile {CA_FILE} -cert {CERT_FILE} -key {KEY_FILE} < /dev/null
             where: local
             read_only: true
-          - text: "If the client has no certificate, give it one: tls-auth-clients requires that by default."
+          - text: "If the client has no certificate, issue one. By default, tls-auth-clients requires a certificate."
             if: who = server
   plain_to_tls:
     title: A client connects to a TLS port without TLS

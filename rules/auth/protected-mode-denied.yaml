@@ -55,8 +55,8 @@ fix:
       - shell: "{node.flavour}-cli -p {node.port} CONFIG SET requirepass {NEW_PASSWORD}"
       - shell: env REDISCLI_AUTH={NEW_PASSWORD} {node.flavour}-cli -p {node.port} CONFIG REWRITE
       - text: >-
-          Once all servers can be reached, save that password in a file (PASSWORD_FILE), and give it to the other
-          servers and to any Sentinels. The clients need it, too.
+          Once all servers can be reached, save that password in a file (PASSWORD_FILE), and set the password on
+          the other servers, any Sentinels and the clients.
         if: not in files
         rcdoctor: password {node} --new-password-file {PASSWORD_FILE}
       - text: Use one password (NEW_PASSWORD) for both settings on all servers, and give it to the clients.

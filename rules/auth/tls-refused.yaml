@@ -69,7 +69,7 @@ cases:
     impact: "The scan is incomplete. The server may be healthy."
     fix:
       - advice:
-          - text: Scan port {port} of {host} instead, {option}. The servers use that kind of port between themselves.
+          - text: Scan port {port} of {host} instead, {option}. The servers connect to each other in that mode.
 tests:
   - name: an expired certificate
     given:

@@ -80,8 +80,8 @@ cases:
         OR 1 = (SELECT SUM(c.calls) FROM traffic_command AS c WHERE c.client = r.client
             AND c.command NOT IN ('AUTH', 'HELLO', 'PING', 'QUIT', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS'))
           AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = r.client AND f.closed_by IS NULL)
-    message: "Client {client} received MOVED {count:plural(time)}, and the capture shows no request of this client for
-      the slot map"
+    message: "Client {client} received MOVED {count:plural(time)}, but did not request the slot map in the captured
+      traffic"
     evidence:
       - source: "{client} to {node:node}"
         text: "MOVED {count:plural(time)}: first in frame {first_frame}, tcp.stream eq {stream}"

@@ -65,7 +65,7 @@ fix:
       - text: Find the stream, set STREAM_KEY to its name, and inspect its consumer groups.
         run: SCAN 0 COUNT 20000 TYPE stream
       - run: XINFO GROUPS {STREAM_KEY}
-      - text: Make the consumers move entries with many deliveries to a dead-letter stream and acknowledge them.
+      - text: Make the consumers move repeatedly delivered entries to a dead-letter stream and acknowledge them.
         if: kind = poison
       - text: Start the group's consumers, or remove the group if it is no longer used.
         if: kind = unread

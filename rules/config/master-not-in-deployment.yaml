@@ -8,7 +8,7 @@ sql: |
     host_of(a.target) AS host, port_of(a.target) AS port
   FROM configured_address AS a
   WHERE a.purpose IN ('replicaof', 'monitor') AND a.is_dangling = 1
-message: "{node:node} {purpose} {address}, but these files assign that address to no server"
+message: "{node:node} {purpose} {address}, but no server in these files has that address"
 impact: "Unless a master runs at that address, replicas get no data and Sentinels cannot perform a failover."
 words:
   purpose:

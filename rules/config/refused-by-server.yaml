@@ -112,8 +112,8 @@ cases:
       - { source: "{name}", text: "supported since Valkey {valkey_since}" }
     fix:
       - advice:
-          - text: Use a server version that supports {name}, or the older name of the setting. Delete the line only if
-              you don't need the setting.
+          - text: Run a server version that supports {name}, or use the older name of the setting. Delete the line only
+              if you don't need the setting.
             shell: sed -n {line}p {file}
             read_only: true
     breaks: []

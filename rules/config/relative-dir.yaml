@@ -25,7 +25,7 @@ falsepositives:
 references: ["redis/redis#6391"]
 fix:
   - advice:
-      - text: Use an absolute path. Check that it is the directory that holds the node's nodes.conf and data files.
+      - text: Use an absolute path. Check that the directory holds the node's nodes.conf and data files.
         config: dir {DATA_FOLDER}
 tests:
   - name: a relative directory

@@ -37,7 +37,7 @@ fix:
       - text: Restore the previous config file. Package managers keep it next to the new one, as .dpkg-old or .rpmsave.
         shell: ls -l {changed}*
         read_only: true
-      - text: As root, make the drop-in {drop_in} name the node's own config file, or remove the drop-in. Then reload
+      - text: As root, point the drop-in {drop_in} at the node's own config file, or remove the drop-in. Then reload
           systemd.
         if: not in container
         shell: systemctl daemon-reload

@@ -65,14 +65,14 @@ cases:
   slot_stats:
     fix:
       - advice:
-          - text: Disable slot statistics until you have upgraded Valkey 8.0. A known bug in them crashes a promoted
-              replica.
+          - text: Disable slot statistics until you have upgraded Valkey 8.0. The feature has a bug that crashes a
+              promoted replica.
             on: all.servers
             set: cluster-slot-stats-enabled no
   acl_load:
     fix:
       - advice:
-          - text: Upgrade to Valkey 8.0.3 or later. Until then, avoid ACL LOAD on replicas, because it crashes them.
+          - text: Upgrade to Valkey 8.0.3 or later. Until then, avoid ACL LOAD on replicas, which causes a crash.
   replica_disk:
     fix:
       - advice:

@@ -70,8 +70,8 @@ fix:
         if: why = mount_point
       - text: Keep the data directory and its subdirectories on one file system.
         if: why = cross_device
-      - text: Rename the directory that has the name of the file. Docker creates such a directory if the source of a
-          mount is missing.
+      - text: A directory exists in place of the file, so rename that directory. Docker creates such a directory if the
+          source of a mount is missing.
         if: why = directory
         shell: ls -l {node.dir}
         read_only: true

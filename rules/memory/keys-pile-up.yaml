@@ -39,7 +39,7 @@ cases:
       benchmark
     fix:
       - advice:
-          - text: Find the prefix of the benchmark keys, and delete them if they are not needed.
+          - text: Find the prefix of the benchmark keys, and delete the keys if they are not needed.
             rcdoctor: keys {node}
   ttl_missing:
     message: >-

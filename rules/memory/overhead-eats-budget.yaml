@@ -77,7 +77,7 @@ fix:
       - text: Find the clients with the most subscriptions (sub), and make them unsubscribe from unused channels.
         if: what = channels
         run: CLIENT LIST TYPE pubsub
-      - text: Check which part of the overhead is largest. If it is the hash tables, combine small keys into hashes.
+      - text: Check which part of the overhead is largest. If hash tables use the most, combine small keys into hashes.
         if: what = overhead
         run: MEMORY STATS
 tests:

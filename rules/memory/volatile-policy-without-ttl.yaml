@@ -33,7 +33,7 @@ references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
   - advice:
-      - text: Find the key prefixes without a TTL, and make the application set one.
+      - text: Find the prefixes of keys that never expire, and make the application set TTLs.
         rcdoctor: keys {node}
       - text: If the data is only a cache, you can change maxmemory-policy to allkeys-lru on all servers instead. Any
           key may then be evicted.
