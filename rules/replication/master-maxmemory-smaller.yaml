@@ -38,7 +38,7 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "raise maxmemory on {master} to match its replica"
+  - title: "raise maxmemory on {master}"
     risk: safe
     on: master
     run: [CONFIG, SET, maxmemory, "{replica_limit_bytes}"]

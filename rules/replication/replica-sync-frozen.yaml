@@ -12,7 +12,7 @@ sql: |
     -- The threshold of 30 seconds is half of the default repl-timeout.
     AND r.sync_silent_seconds >= 30
 message: "The full sync from {master:node} to {replica:node} has made no progress for {silent_seconds:duration}"
-impact: "The replica has no data until the sync completes. The sync starts over after repl-timeout."
+impact: "The replica has no current data until the sync completes. The sync starts over after repl-timeout."
 explain: |
   The replica is in the middle of a full sync and has stopped receiving data. Either the master is frozen or writing to
   a slow disk, or the network delivers small packets but drops large ones (an MTU problem).

@@ -140,7 +140,7 @@ master-maxmemory-smaller:
   explain: "从节点忽略 maxmemory（5.0 起），所以过小的上限要到故障转移之后、从节点成为主节点时才显现。这很少是有意的：只在一个服务器上调高过，或者没有写入配置文件。手动查看：\
     两边的 CONFIG GET maxmemory，以及 INFO memory 中的 used_memory。"
   fix:
-    - 让 {master} 的上限与从节点相同
+    - 调高 {master} 的 maxmemory
     - 写盘，使 {master} 重启后仍然有效
     - 如果主机内存充足，把主节点的上限提高到 {wanted_bytes:bytes}。
 master-moved:
@@ -427,7 +427,7 @@ replica-refuses-stale-reads:
 replica-sync-frozen:
   title: 全量同步停住了
   message: "{replica:node} 从 {master:node} 的全量同步已停顿 {silent_seconds:duration}"
-  impact: 同步结束之前从节点没有数据；超过 repl-timeout 后会重新开始。
+  impact: 同步结束之前从节点没有最新的数据；超过 repl-timeout 后会重新开始。
   explain: "从节点正在全量同步，却不再收到数据。可能是主节点正在写慢速磁盘，或者已经僵住，也可能是两者之间的网络放行小包、丢弃大包（MTU）。手动查看：INFO replication 中的 \
     master_sync_last_io_seconds_ago 不断增加。"
   fix:
