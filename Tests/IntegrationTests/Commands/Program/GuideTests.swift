@@ -20,7 +20,9 @@ extension RealClusters {
             } catch {
                 Issue.record(error)
             }
-            try await shell.run(DocumentedCommand(text: "rcdoctor lab down"))
+            if commands.contains(where: { $0.text.contains("rcdoctor lab up") }) {
+                try await shell.run(DocumentedCommand(text: "rcdoctor lab down"))
+            }
         }
     }
 }
