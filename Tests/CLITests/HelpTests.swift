@@ -24,6 +24,13 @@ import Testing
         #expect(try await run(["--generate-completion-script", "bash"]).output.contains("--\(name)"))
     }
 
+    @Test("a negative flag has its own entry unless the positive flag exists")
+    func negativeFlags() async throws {
+        #expect(try await run(["help", "keys"]).output.contains("\n  --no-names "))
+        #expect(try await run(["help", "watch"]).output.contains("\n  --no-host "))
+        #expect(try await !run(["help", "scan"]).output.contains("\n  --no-host "))
+    }
+
     @Test("version is a command, too")
     func version() async throws {
         let expected = try await run(["--version"]).output

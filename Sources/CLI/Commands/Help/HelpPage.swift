@@ -106,10 +106,12 @@ struct HelpPage {
     }
 
     private var shownArguments: [HelpDump.Argument] {
-        (sheet.arguments ?? []).filter { argument in
-            argument.shouldDisplay && argument.names?.contains { ["help", "version"].contains($0.name) } != true
-                // The entry for `--host` also covers `--no-host`.
-                && argument.names?.contains { $0.name.hasPrefix("no-") && $0.name != "no-auth-warning" } != true
+        let arguments = sheet.arguments ?? []
+        // The entry for `--host` also covers `--no-host`.
+        let negations = arguments.flatMap { $0.names ?? [] }.map { "no-\($0.name)" }
+        let omitted = Set(negations + ["help", "version"])
+        return arguments.filter { argument in
+            argument.shouldDisplay && !(argument.names ?? []).contains { omitted.contains($0.name) }
         }
     }
 
