@@ -11,7 +11,7 @@ sql: |
     MIN(CASE WHEN f.handshake_ms > 900 THEN f.first_frame END) AS first_frame
   FROM flow AS f
   GROUP BY f.server
-  -- Require that busy connections had no retransmissions, to rule out packet loss as the cause of slow handshakes.
+  -- Packet loss also delays handshakes. It is ruled out if the busy connections had no retransmissions.
   HAVING late >= :minimum AND SUM(CASE WHEN f.replies >= 20 THEN f.retransmissions END) = 0
 message: >-
   {late} of {connections} new connections to {node:node} took a second or more to open, while existing connections

@@ -77,7 +77,7 @@ sql: |
   FROM traffic_action AS a
   JOIN effect AS f ON f.command = a.command AND (f.name IS NULL OR f.name = a.name)
   JOIN trouble AS t ON t.kind = f.kind AND t.at >= a.at AND (t.node = a.node OR f.kind IN ('CLUSTERDOWN', 'loop'))
-  -- Look up the address for the node ID in commands such as CLUSTER FORGET.
+  -- Commands such as CLUSTER FORGET name a node by its ID. The report shows the node's address instead.
   LEFT JOIN bus_node AS b ON b.id = a.subject_id
   WHERE a.by_sentinel IS NOT 1 AND a.refusal IS NULL AND a.name IS NOT 'no one'
     -- If a command was sent several times, report only the last call before the errors began.
@@ -157,8 +157,7 @@ cases:
         LEFT JOIN traffic_command AS c ON (c.client, c.node, c.command) = (a.client, a.node, a.command)
         WHERE a.refusal IS NULL AND t.at >= a.at AND (JULIANDAY(t.at) - JULIANDAY(a.at)) * 86400 <= CASE
           WHEN a.command = 'CLIENT PAUSE' THEN a.value / 1e3 WHEN a.command = 'DEBUG SLEEP' THEN a.value * 1.0
-          -- CONFIG SET stays in effect indefinitely. The remaining commands are in effect only until the
-          -- server replies.
+          -- Most commands can delay clients only while they run. The effect of CONFIG SET has no time limit.
           WHEN a.command <> 'CONFIG SET' AND c.replies = c.calls THEN c.max_us / 1e6 ELSE 1e9 END
         GROUP BY t.node, t.kind, t.frame
       )
@@ -215,7 +214,7 @@ cases:
       GROUP BY a.node, typed HAVING SUM(c.calls) >= 2
     fix:
       - advice:
-          - text: The keys are still on the node. Review the plan that moves them back to the owner of their slot.
+          - text: The keys are still on the node. Preview the repair, which moves them back to the owner of their slot.
             rcdoctor: fix {node}
 tests:
   - name: a master was made a replica

@@ -14,7 +14,7 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM traffic_command AS c WHERE c.node = r.node AND c.command = 'MIGRATE')
   GROUP BY r.node, r.slot, r.target
   HAVING MAX(r.seconds) >= :seconds
-    -- In a short capture, report ASK redirects that continue for at least two thirds of the capture.
+    -- The capture may be shorter than :seconds, so redirects that last for two thirds of the capture are also reported.
     OR MAX(r.seconds) >= 3 AND MAX(r.seconds) * 3 >= (SELECT MAX(c.last_s) FROM traffic_command AS c) * 2
 message: "Clients received ASK for slot {slot} for {seconds:duration}, and the capture shows no keys being migrated
   from {node:node} to {target:node}"
@@ -35,7 +35,7 @@ references:
   - "https://redis.io/docs/latest/commands/cluster-setslot/"
 fix:
   - advice:
-      - text: Review the plan that finishes the migration.
+      - text: Preview the steps to finish the migration.
         rcdoctor: fix {node}
 tests:
   - name: fourteen seconds of ASK

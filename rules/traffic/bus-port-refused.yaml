@@ -35,8 +35,8 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice:
-      - text: Check that the server is running and listens on port {server.port}. If its bus uses another port, correct
-          cluster-announce-bus-port.
+      - text: Check that the server is running and listens on port {server.port}. If the cluster bus listens on another
+          port, correct cluster-announce-bus-port.
         shell: ss -ltnp
         read_only: true
 tests:

@@ -11,8 +11,8 @@ sql: |
   GROUP BY e.node, e.subject
 message: >-
   A node had an outdated slot map and was notified that {subject:node} now owns some of the slots (config epoch {epoch})
-impact: "One such notification (UPDATE) is harmless. Repeated notifications mean that the outdated node is ignoring
-  them."
+impact: "A single UPDATE message is harmless. Repeated UPDATE messages mean that the node is not correcting its slot
+  map."
 explain: |
   UPDATE is sent to a node whose message claims slots that belong to another node with a higher config epoch. The
   recipient is usually a former master that rejoins after a failover. It then becomes a replica of the new master.

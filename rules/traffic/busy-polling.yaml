@@ -15,7 +15,7 @@ sql: |
     c.misses * 100 / c.calls AS percent, c.first_frame AS first_frame,
     CAST(c.calls / c.seconds AS INTEGER) AS per_second
   FROM timed AS c
-  -- SET is included because SET NX returns nil while a client polls for a lock that another client holds.
+  -- Clients poll for a lock with SET NX, which returns nil while the lock is taken.
   WHERE c.command IN ('LPOP', 'RPOP', 'LMPOP', 'LMOVE', 'RPOPLPUSH', 'SPOP', 'ZPOPMIN', 'ZPOPMAX', 'ZMPOP', 'XREAD',
     'XREADGROUP', 'SET')
     AND c.misses * 10 >= c.calls * 9 AND c.calls >= :rate * c.seconds

@@ -12,7 +12,7 @@ sql: |
   JOIN traffic_command AS s ON s.client = g.client AND s.node = g.node AND s.command IN ('SET', 'SETEX', 'PSETEX')
   WHERE g.command = 'GET' AND g.misses >= :minimum AND g.misses * 2 >= g.replies
   GROUP BY g.client, g.node
-  -- Require about one SET per miss (within 5%), because an application refills its cache after each miss.
+  -- An application refills its cache after each miss, so it sends about one SET per miss (within 5%).
   HAVING ABS(SUM(s.calls) - g.misses) * 20 <= g.misses
 message: "{percent}% of the reads from {client} on {node:node} are cache misses ({misses} of {reads:plural(read)}). The
   client sent about as many SET commands"

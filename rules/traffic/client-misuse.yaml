@@ -24,14 +24,14 @@ sql: |
     h.stream AS stream, h.access_pattern AS "case"
   FROM traffic_pattern AS h
   JOIN threshold AS k ON k.access_pattern = h.access_pattern
-  -- Ignore patterns that last less than 1.5 seconds, because an application closes all its connections at once during a
-  -- normal shutdown.
+  -- An application that shuts down drops all its connections at once, which can look like a bug. A real bug keeps
+  -- recurring, so it must be seen for at least 1.5 seconds.
   WHERE h.seconds >= 1.5
     -- Skip clients that received a nil reply to a blocking command, because their socket timeout is long enough.
     AND NOT (h.access_pattern = 'abandons_blocking' AND EXISTS (
       SELECT 1 FROM traffic_command AS c
       WHERE c.client = h.client AND c.misses > 0 AND (c.command GLOB 'B[LRZ]*' OR c.command GLOB 'XREAD*')))
-    -- Count only XREAD calls that returned entries, because a client has to pass $ until the first entry arrives.
+    -- Passing $ to XREAD is correct until the first entry arrives, so calls with an empty reply are not mistakes.
     AND (h.access_pattern <> 'reads_from_now' OR EXISTS (SELECT 1 FROM traffic_command AS c
       WHERE c.client = h.client AND c.node = h.node AND c.command = 'XREAD' AND h.count - c.misses >= k.minimum
         AND h.count * 10 >= c.calls * 9))

@@ -30,7 +30,7 @@ sql: |
   WHERE s.work = 0
     AND (s.refused > 0 AND s.client IN (SELECT g.client FROM given_up AS g)
       OR (s.refused >= 5 AND s.pings = 0 OR s.empty >= 5 AND s.empty = s.asked)
-        -- If only CLIENT commands failed, require ten short-lived connections, to rule out an idle connection pool.
+        -- Many libraries ignore a failed CLIENT command. Such a failure matters only if the client keeps reconnecting.
         AND (s.hellos > 0 OR s.empty > 0
           OR (SELECT TOTAL(p.short_lived) FROM traffic_peer AS p WHERE p.client = s.client) >= 10))
     -- Skip clients that failed to authenticate, because other rules report authentication failures.

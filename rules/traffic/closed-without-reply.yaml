@@ -7,7 +7,7 @@ subjects: { node: node, client: about }
 sql: |
   SELECT f.client_host AS client, f.server AS node, COUNT(*) AS connections, MIN(f.last_frame) AS frame,
     CASE WHEN MIN(f.client_bytes / MAX(f.commands, 1)) >= 1000000 THEN 'big_request'
-      -- The client sent its request after the server had already closed the idle connection.
+      -- If the server closed the connection before the request was sent, the cause is probably its idle timeout.
       WHEN COUNT(f.idle_seconds) = 0 AND MIN(f.seconds) >= 1 THEN 'idle_closed'
       WHEN MIN(f.was_reset) = 1 AND MIN(f.seconds - f.commands) >= 1 THEN 'idle_reset'
       WHEN MIN(f.was_reset) = 1 THEN 'reset'
@@ -17,15 +17,14 @@ sql: |
     AND (f.unanswered > 0 OR f.commands = 0 AND f.client_bytes >= 1000000)
     -- Skip clients whose TCP receive window was full, because the rule slow-reader reports these clients.
     AND COALESCE(f.client_zero_windows, 0) = 0
-    -- Require that the server stayed up and replied to other requests. Skip servers that received an admin command such
-    -- as CLIENT KILL, which may have closed the connections.
     AND f.server IN (SELECT o.server FROM flow AS o WHERE o.replies > 0)
+    -- Outages and admin commands such as CLIENT KILL also close connections. Other rules report those causes.
     AND f.server NOT IN (SELECT o.node FROM traffic_outage AS o UNION SELECT a.node FROM traffic_action AS a
       WHERE a.command <> 'CONFIG SET')
     AND f.server NOT IN (SELECT l.node FROM traffic_login AS l WHERE l.outcome IN ('too_many_clients', 'protected'))
   GROUP BY f.client_host, f.server
-  -- Rule out a restart, which closes all connections at once. The connections must have been closed at different times,
-  -- or while another connection kept working.
+  -- A restart closes all connections at once. It is ruled out if the connections were closed at different times, or if
+  -- another connection kept working.
   HAVING COUNT(*) >= 3 AND (MAX(f.first_frame) > MIN(f.last_frame) OR EXISTS (
     SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.closed_by IS NULL AND o.unanswered = 0 AND o.replies > 0
       AND f.last_frame BETWEEN o.first_frame AND o.last_frame))
@@ -59,8 +58,8 @@ fix:
       - text: Check the server's timeout, and make the client's pool close idle connections sooner than that.
         if: why = idle_closed
         run: CONFIG GET timeout
-      - text: Send keepalives more often, so that the firewall or NAT keeps idle connections. This applies to new
-          connections.
+      - text: Send keepalives more often, so that the firewall or NAT does not drop idle connections. The setting
+          affects only new connections.
         if: why = idle_reset
         set: tcp-keepalive 60
       - text: "Search the log for an exceeded buffer limit. Raise that limit, or make the client fetch less at once.

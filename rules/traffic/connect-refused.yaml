@@ -32,11 +32,10 @@ sql: |
     GROUP BY c.server
     HAVING SUM(c.count) >= :minimum
   ) AS r
-  -- Check whether the address belongs to a cluster member. A host that the nodes fail to connect to also counts,
-  -- because nodes keep reconnecting to a member that is down.
   LEFT JOIN (SELECT COUNT(*) AS nodes FROM bus_node) AS k ON k.nodes >= 2
   LEFT JOIN (SELECT b.node AS node FROM bus_node AS b UNION SELECT g.subject FROM bus_gossip AS g) AS member
     ON member.node = r.server
+  -- Nodes keep reconnecting to a member that is down. A host that they fail to reach is therefore probably a member.
   LEFT JOIN (
     SELECT DISTINCT m.server_host AS host FROM connect_failure AS m JOIN bus_node AS n ON n.host = m.client
   ) AS sought ON sought.host = host_of(r.server)

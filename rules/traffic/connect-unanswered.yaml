@@ -8,8 +8,7 @@ sql: |
   SELECT c.server AS server, MIN(c.client) AS client, COUNT(DISTINCT c.client) AS clients, SUM(c.count) AS count,
     MIN(c.first_frame) AS first_frame, MIN(c.stream) AS stream,
     CASE WHEN EXISTS (
-      -- Check whether the server responded to other clients after the failures began. Earlier replies do not count,
-      -- because the server may have stopped since then.
+      -- If the server kept responding to other clients during the failures, only this client's packets were dropped.
       SELECT 1 FROM flow AS o WHERE o.server = c.server AND o.client_host <> c.client AND (
         o.handshake = 'answered' AND o.first_frame > c.first_frame OR o.replies > 0 AND o.unanswered = 0
           AND o.last_frame > c.last_frame
@@ -20,19 +19,18 @@ sql: |
       WHEN k.nodes IS NOT NULL AND member.node IS NULL AND sought.host IS NULL THEN 'no_member'
       ELSE 'unreached' END AS others
   FROM connect_failure AS c
-  -- Check whether the address belongs to a cluster member. A host that the nodes fail to connect to also counts,
-  -- because nodes keep reconnecting to a member that is down.
   LEFT JOIN (SELECT COUNT(*) AS nodes FROM bus_node) AS k ON k.nodes >= 2
   LEFT JOIN (SELECT b.node AS node FROM bus_node AS b UNION SELECT g.subject FROM bus_gossip AS g) AS member
     ON member.node = c.server
+  -- Nodes keep reconnecting to a member that is down. A host that they fail to reach is therefore probably a member.
   LEFT JOIN (
     SELECT DISTINCT m.server_host AS host FROM connect_failure AS m JOIN bus_node AS n ON n.host = m.client
   ) AS sought ON sought.host = host_of(c.server)
   WHERE c.outcome = 'unanswered' AND c.bus = 0
     -- Require at least two SYN packets, because the capture may have ended before the reply to a single SYN.
     AND c.syns >= 2
-    -- Require that another connection of this client was captured in both directions, because the server's replies
-    -- might otherwise just be missing from the capture.
+    -- In a capture of only one direction, every attempt looks unanswered. The capture must therefore show traffic in
+    -- both directions on another connection of this client.
     AND EXISTS (SELECT 1 FROM flow AS f
       WHERE f.client_host = c.client AND (f.handshake = 'answered' OR f.server_bytes > 0) AND f.one_sided = 0)
   GROUP BY c.server

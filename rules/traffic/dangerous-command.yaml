@@ -7,14 +7,13 @@ subjects: { node: node, client: about }
 sql: |
   SELECT c.client AS client, c.node AS node, c.command AS command, c.calls AS calls, c.first_frame AS first_frame,
     c.first_at AS first_at, c.stream AS stream,
-    -- Do not blame delays on a command whose calls took less than 10 ms in total. The rule admin-command reports the
-    -- delays that follow CLIENT PAUSE.
+    -- Calls that took less than 10 ms in total did not keep the node busy, so they do not explain a stall.
     IIF(c.replies = c.calls AND c.calls * c.max_us < 10000 AND c.command <> 'MONITOR', 'quick', NULL) AS "case"
   FROM traffic_command AS c
   WHERE c.dangerous = 1
-    -- Skip commands that are usually harmless, because the rule admin-command reports any harm that they cause. Also
-    -- skip commands from Sentinel, which sends REPLICAOF in every failover.
+    -- These commands are usually harmless. If they do cause harm, the rule admin-command reports it.
     AND c.command NOT IN ('CONFIG SET', 'FAILOVER', 'SCRIPT FLUSH', 'FUNCTION FLUSH')
+    -- Sentinel sends REPLICAOF in every failover, so its commands are expected.
     AND NOT EXISTS (
       SELECT 1 FROM traffic_action AS a
       WHERE a.client = c.client AND a.node = c.node AND a.command = c.command AND a.by_sentinel = 1

@@ -15,19 +15,18 @@ sql: |
         AND n.first_frame > f.first_frame AND n.client_unheard_s < 1
     ), 'forgotten', 'unknown') AS why
   FROM flow AS f
-  -- In a capture of only one direction, all packets look unacknowledged. Require either two-way traffic for this server
-  -- or at least five retransmissions.
+  -- In a capture of only one direction, all packets look unacknowledged. In such a capture, only repeated
+  -- retransmissions show that the ACKs were really missing.
   WHERE (f.one_sided = 0 OR EXISTS (SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.one_sided = 0)
       OR f.retransmissions >= 5)
-    -- A slow process cannot explain missing ACKs, because the kernel acknowledges packets within half a second.
+    -- The kernel sends ACKs even if the process is slow. Missing ACKs therefore point to the host or the network.
     AND (f.unanswered_probes >= 2 OR f.client_unheard_s >= :seconds OR f.server_unheard_s >= :seconds)
     -- Skip connections with a full receive window, because TCP window probes look like unanswered keepalives. The rules
     -- slow-reader and server-not-reading report full windows.
     AND COALESCE(f.client_zero_windows, 0) + COALESCE(f.server_zero_windows, 0) = 0
     -- Skip cluster bus connections, because other rules check the cluster bus.
     AND f.kind <> 'bus'
-    -- Skip servers that do not respond to new connections either, because the rule connect-unanswered
-    -- reports this fault.
+    -- If new connections to the server get no response, the rule connect-unanswered reports the problem instead.
     AND NOT EXISTS (SELECT 1 FROM connect_failure AS c
       WHERE c.client = f.client_host AND c.server = f.server AND c.outcome = 'unanswered' AND c.syns >= 2)
   GROUP BY f.server, f.client_host
@@ -57,8 +56,8 @@ fix:
   - advice:
       - text: Check that both hosts are up, and that no firewall or NAT between them drops the packets.
         if: why = unknown
-      - text: Send keepalives more often, so that the firewall or NAT keeps idle connections. This applies to new
-          connections.
+      - text: Send keepalives more often, so that the firewall or NAT does not drop idle connections. The setting
+          affects only new connections.
         if: why = forgotten
         on: server
         set: tcp-keepalive 60

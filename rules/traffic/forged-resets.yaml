@@ -7,10 +7,10 @@ subjects: { node: node, client: about }
 sql: |
   SELECT h.client AS client, h.node AS node, h.count AS count, h.first_frame AS first_frame, h.stream AS stream
   FROM traffic_pattern AS h
-  -- Require a single capture file, because clock differences between hosts can reorder the packets of merged captures.
+  -- Forged resets are recognized by the order of packets, which is unreliable across several capture files.
   WHERE h.access_pattern = 'forged_reset' AND h.count >= 3 AND (SELECT COUNT(*) FROM capture_file) = 1
-message: "Connections between {client} and {node:node} were reset {count:plural(time)}, but the apparent sender of the
-  reset kept using them. A firewall or intrusion prevention system probably sent the resets"
+message: "Connections between {client} and {node:node} were reset {count:plural(time)}, probably by a firewall or
+  intrusion prevention system. The host that appeared to send the resets kept using the connections"
 impact: "Requests in flight fail. If the content of a request triggers the reset, every retry also fails."
 explain: |
   A kernel that has reset a connection sends nothing more on it. Here the apparent sender of the reset kept using the
@@ -26,8 +26,8 @@ references:
   - "https://www.rfc-editor.org/rfc/rfc3360"
 fix:
   - advice:
-      - text: Exempt the server's ports from reject rules and content inspection between these hosts. In Wireshark, the
-          last data of TCP stream {stream} often shows what triggered the reset.
+      - text: Make the firewalls between these hosts pass traffic on the server's ports without inspection. In
+          Wireshark, the last data of TCP stream {stream} often shows what triggered the reset.
 tests:
   - name: a packet filter dislikes a value
     given:

@@ -19,8 +19,8 @@ sql: |
       WHEN EXISTS (SELECT 1 FROM traffic_event AS e
         WHERE e.node = m.node AND e.kind = 'promoted' AND e.frame < m.first_frame) THEN 'failover'
       WHEN m.node IN (SELECT b.node FROM bus_node AS b WHERE b.role = 'replica') THEN 'replica'
-      -- Detect a client that spreads the same keys over independent masters. The same client must miss keys on at least
-      -- two writable servers, because unrelated servers can share key names by chance.
+      -- A client that spreads the same keys over independent masters misses keys on several of them. Misses on only one
+      -- master may just mean that unrelated servers use the same key names.
       WHEN (SELECT COUNT(*) FROM missed AS o WHERE o.client = m.client
           AND o.node IN (SELECT c.node FROM traffic_command AS c WHERE c.writes = 1 AND c.errors < c.replies)) > 1
         AND m.node NOT IN (SELECT f.node FROM traffic_pattern AS f WHERE f.access_pattern = 'refills'

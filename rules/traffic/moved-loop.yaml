@@ -11,7 +11,7 @@ sql: |
   JOIN redirect AS b ON b.client = a.client AND b.slot = a.slot AND b.kind = 'moved'
     AND b.node = a.target AND b.target = a.node
   WHERE a.count >= 2 AND b.count >= 2
-    -- Count a loop of ASK and MOVED only if the client sends ASKING, because the client is otherwise at fault.
+    -- A client that omits ASKING causes a loop of ASK and MOVED by itself. The rule ask-ignored reports that case.
     AND (a.kind = 'moved' AND a.node < b.node OR a.kind = 'ask' AND b.count * 2 > a.count AND EXISTS (
       SELECT 1 FROM traffic_command AS c WHERE c.client = a.client AND c.node = a.target AND c.command = 'ASKING'
     ))
@@ -39,8 +39,8 @@ falsepositives:
 references: ["https://redis.io/docs/latest/commands/cluster-setslot/"]
 fix:
   - advice:
-      - text: Do not reassign the slot by hand, because both nodes may hold some of its keys. Review the plan that gives
-          the slot and its keys to one node.
+      - text: Do not reassign the slot by hand, because both nodes may hold some of its keys. Preview the repair, which
+          gives the slot and its keys to one node.
         rcdoctor: fix {node}
 tests:
   - name: four rounds

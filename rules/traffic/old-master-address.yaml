@@ -8,11 +8,11 @@ sql: |
   SELECT c.server AS server, MIN(c.client) AS client, SUM(c.count) AS count, MIN(c.first_frame) AS first_frame,
     MIN(c.stream) AS stream, s.master AS master, MIN(s.name) AS name, MIN(s.sentinel) AS sentinel, 'down' AS state
   FROM connect_failure AS c
-  -- Match the old master to the new master by port, because a master and its replicas usually use the same port.
+  -- A master and its replicas usually share a port number. An unreachable server with the same port as the new master
+  -- is therefore probably the old master.
   JOIN traffic_sentinel AS s ON s.config_epoch > 0
     AND port_of(s.master) = port_of(c.server)
-  -- Ignore connection attempts from Sentinel hosts, because Sentinels keep reconnecting to the old master in order to
-  -- reconfigure the server as a replica.
+  -- Sentinels keep reconnecting to the old master by design, so attempts from their hosts are not reported.
   WHERE c.count >= 3
     AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o WHERE host_of(o.sentinel) = c.client)
     AND c.client <> c.server_host AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o WHERE o.master = c.server)
@@ -27,7 +27,7 @@ sql: |
     LEFT JOIN resync AS r ON r.master = s.master
       AND (r.replica || ':' || r.replica_port = e.node
         OR r.replica_port IS NULL AND host_of(e.node) = r.replica)
-    -- Require that the node that returns READONLY is a replica of the master that Sentinel promoted.
+    -- After a failover, the old master syncs from the new master and rejects writes with READONLY.
     WHERE e.code = 'READONLY' AND e.count >= 3 AND r.master IS NOT NULL
       -- Skip clients that later wrote to the new master, because these clients have noticed the failover.
       AND NOT EXISTS (SELECT 1 FROM traffic_command AS c WHERE c.client = e.client AND c.node = s.master

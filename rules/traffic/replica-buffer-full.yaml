@@ -18,7 +18,7 @@ sql: |
     MIN(c.frame) AS first_frame, MAX(c.frame) AS last_frame, MIN(c.stream) AS stream,
     MAX(1024, 4 * MAX(c.written) / 1048576) AS wanted_mb
   FROM copy AS c
-  -- Skip masters that return MISCONF, because a failed RDB save also aborts a full sync.
+  -- MISCONF shows that the master can't save to disk. A failed save aborts a full sync regardless of the buffer limit.
   LEFT JOIN traffic_error AS e ON e.node = c.master AND e.code = 'MISCONF'
   WHERE c.by_master = 1 AND c.finished IS NOT 1 AND c.written >= :bytes
     AND e.node IS NULL

@@ -10,7 +10,7 @@ sql: |
   WHERE r.kind = 'moved'
     AND NOT EXISTS (
       SELECT 1 FROM traffic_command AS c WHERE c.client = r.client AND c.node = r.node AND c.command = 'READONLY'
-        -- READONLY applies to a single connection, so expect at least one call per connection.
+        -- READONLY applies to a single connection, so a correct client sends it at least once per connection.
         AND c.calls >= (SELECT COUNT(*) FROM flow AS o WHERE o.client_host = r.client AND o.server = r.node)
     )
     -- Skip clients whose connections were not captured completely, because the capture may have missed READONLY.
@@ -20,7 +20,7 @@ sql: |
     )
   GROUP BY r.client, r.node
   HAVING (MAX(r.count) >= 2 OR SUM(r.count) >= 20)
-    -- Skip clients that also write to the replica, because these clients have mistaken the replica for a master.
+    -- A client that also writes to the replica has mistaken it for a master, and READONLY would not help.
     AND NOT EXISTS (SELECT 1 FROM traffic_command AS w WHERE w.client = r.client AND w.node = r.node AND w.writes = 1)
 message: "{client} reads from replica {node:node} without sending READONLY ({count:plural(MOVED redirect)})"
 impact: "The replica redirects every read to its master, which adds a round trip and takes no load off the master."

@@ -43,8 +43,8 @@ sql: |
   -- Ignore a single short restart, unless the node was marked as failed or clients were affected.
   HAVING COUNT(*) >= 2 OR MAX(o.ended_at IS NULL) = 1 OR MAX(o.seconds) >= :seconds * 10
     OR o.node IN (SELECT e.subject FROM traffic_event AS e WHERE e.kind = 'fail')
-    -- Allow one unanswered request per outage, because SHUTDOWN gets no reply. Ignore refused connections from the
-    -- node's own host, because restart scripts poll the port until the server is up.
+    -- A planned restart leaves one request unanswered (SHUTDOWN), and a local script may poll the port. Only further
+    -- unanswered requests, or refused connections from other hosts, show that clients were affected.
     OR MAX(c.node) IS NULL AND (SUM(o.requests) > COUNT(*) OR MAX(o.seconds) >= :seconds AND o.node IN (
       SELECT u.server FROM connect_failure AS u WHERE u.outcome = 'refused' AND u.client <> u.server_host))
 message: "{node:node} went down at {at:time}{cause}. {afterwards} ({outages})"

@@ -14,21 +14,20 @@ sql: |
   FROM slow_request AS s
   -- A late PONG on the cluster bus confirms a stall even if only one client connection was delayed.
   LEFT JOIN bus_lag AS b ON b.node = s.node AND b.max_ms >= 1000 AND ABS(b.ended_s - s.ended_s) < 0.2
-  -- A CLUSTERDOWN error during a delayed simple request also confirms a stall. This check helps when the capture has no
-  -- readable cluster bus messages.
+  -- A long stall can take the cluster down. A CLUSTERDOWN error during the delay therefore confirms the stall.
   LEFT JOIN traffic_error AS d ON d.code = 'CLUSTERDOWN' AND d.first_frame BETWEEN s.request_frame AND s.reply_frame
     AND s.command IN ('GET', 'SET', 'PING', '(unknown)')
   JOIN slow_request AS o ON o.node = s.node AND (o.stream <> s.stream OR b.node IS NOT NULL OR d.node IS NOT NULL)
     AND (
       o.ended_s - s.ended_s < 0.05 AND s.ended_s - o.ended_s < 0.05
-      -- Unanswered requests only need to overlap in time, because clients have different timeouts.
+      -- An unanswered request ends when its client gives up, so requests in the same stall may end at different times.
       OR s.unanswered + o.unanswered > 0 AND o.began_s < s.ended_s AND s.began_s < o.ended_s
     )
   WHERE s.ms >= :milliseconds AND o.ms >= :milliseconds
-    -- Skip PSYNC and SYNC, which normally wait for a background save. Skip PUBLISH, because a delayed Sentinel hello
-    -- message affects no client.
+    -- PSYNC and SYNC normally wait for a background save. PUBLISH may be only a Sentinel's hello message. Delays of
+    -- these commands therefore do not show that clients were affected.
     AND s.command NOT IN ('PSYNC', 'SYNC', 'PUBLISH') AND o.command NOT IN ('PSYNC', 'SYNC')
-    -- Skip unidentified commands unless the cluster went down, because they may be blocking commands such as BLPOP.
+    -- An unidentified command may block by design, as BLPOP does. Its delay counts only if the cluster went down.
     AND (s.command <> '(unknown)' AND o.command <> '(unknown)' OR d.node IS NOT NULL)
     -- Skip requests that got no TCP acknowledgment, because these requests never reached the server.
     AND s.stream NOT IN (SELECT f.stream FROM flow AS f WHERE f.client_unheard_s >= 1 AND f.server_zero_windows = 0)
@@ -74,11 +73,10 @@ cases:
       FROM slow_request AS s
       WHERE s.cheap = 1 AND s.unanswered = 0 AND s.ms >= :milliseconds * 2
         AND s.command NOT IN ('PSYNC', 'SYNC', 'REPLCONF', '(unknown)')
-        -- Skip connections on which the network or the client may have caused the delay. Also skip connections with
-        -- gaps in the capture, because the size of the reply is then unknown.
+        -- A slow handshake, lost packets or a full receive window can delay a reply although the node has not stalled.
         AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.stream = s.stream
           AND (f.handshake_ms * 2 > s.ms OR f.retransmissions + f.client_zero_windows > 0 OR f.holes > 0))
-        -- Skip delays that ended together with an expensive command, because the expensive command is reported instead.
+        -- If an expensive command finished at the same moment, the fast command was only waiting behind it.
         AND NOT EXISTS (SELECT 1 FROM slow_request AS o
           WHERE o.node = s.node AND o.cheap = 0 AND ABS(o.ended_s - s.ended_s) < 0.2)
       GROUP BY s.node

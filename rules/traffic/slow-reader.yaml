@@ -14,7 +14,7 @@ sql: |
     AND (f.was_reset = 0 OR f.client_zero_windows > 1)
     -- Ignore a single zero window if the client keeps up otherwise, because a large reply can briefly fill the window.
     AND NOT (f.client_zero_windows = 1 AND COALESCE(f.replies >= 20 AND f.unanswered <= 1, 0))
-    -- Allow up to five zero windows on a replication link, because a replica can pause briefly and still keep up.
+    -- A replica can pause briefly and still keep up, so up to five zero windows are normal on a replication link.
     AND (f.kind <> 'replication' OR f.client_zero_windows > 5)
   GROUP BY f.client_host, f.server
 message: >-

@@ -149,7 +149,7 @@ slot-open:
       run: CLUSTER NODES
   fix:
     - text: While a slot is migrating, clients must follow ASK and retry after TRYAGAIN. If no reshard is running,
-        review the plan that resolves the migration.
+        preview the repair of the unfinished migration.
       zh: 槽迁移期间，客户端必须跟随 ASK，并在 TRYAGAIN 后重试。如果没有正在进行的迁移，请查看关闭该槽的计划。
       rcdoctor: fix {seed}
   options: [redirects]
@@ -301,12 +301,12 @@ stale-map:
     - sql: |
         SELECT COUNT(*) AS nodes
         FROM member
-        -- Check only IP addresses and localhost, because any other host name may be an alias of a known node.
+        -- An unknown host name may be an alias of a known node, so only IP addresses and localhost are compared.
         WHERE :address IS NOT NULL AND :node IS NULL
           AND (:host = 'localhost' OR :host GLOB '*:*' OR :host NOT GLOB '*[^0-9.]*')
         HAVING COUNT(*) > 1
       source: CLUSTER NODES
-      text: the address in the error message ({address}) matches no member that the scan found
+      text: the address in the error message ({address}) matches no member that rcdoctor found
   check:
     - text: If restarting the application helps, enable topology refresh in its library, and do not hard-code the
         address of a master.
@@ -326,7 +326,7 @@ recent-failover:
         JOIN node AS n ON n.node = i.node AND n.role = 'master'
         WHERE i.votes_asked > 0
       source: "{node} CLUSTER INFO"
-      text: this master was a replica, and has sent {votes:plural(request)} for failover votes
+      text: this master sent {votes:plural(request)} for failover votes when it was a replica
   ruled_out_by:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
@@ -336,7 +336,7 @@ recent-failover:
           1 FROM info AS f WHERE f.node = n.node AND f.field = 'second_repl_offset' AND f.value = '-1')
           AND COALESCE(i.votes_asked, 0) + COALESCE(i.votes_given, 0) = 0, 0))
       source: CLUSTER INFO
-      text: no votes are counted, and the uptime exceeds an hour, on {nodes:plural(node)}
+      text: no failover votes in over an hour of uptime on {nodes:plural(node)}
   check:
     - text: Compare the time of the error with the failovers in the logs. Clients must keep retrying for longer than a
         failover takes.
@@ -401,7 +401,7 @@ back-before-timeout:
           * 1000)
       source: "{node} INFO, {replica} CLUSTER INFO"
       text: >-
-        the master started {uptime:duration} ago, and its replica reports no vote requests (cluster-node-timeout
+        the master started {uptime:duration} ago, and its replica has not attempted a failover (cluster-node-timeout
         {node_timeout_ms})
   suggested_by:
     - sql: |
@@ -413,7 +413,7 @@ back-before-timeout:
         WHERE n.uptime_seconds < 86400
       source: "{node} INFO, {replica} CLUSTER INFO"
       text: >-
-        the master started {uptime:duration} ago, and its replica reports no vote requests (cluster-node-timeout
+        the master started {uptime:duration} ago, and its replica has not attempted a failover (cluster-node-timeout
         {node_timeout_ms})
   ruled_out_by:
     - *no_cluster
@@ -516,7 +516,7 @@ no-majority:
     - sql: |
         SELECT MIN(votes) AS votes, MAX(votes_needed) AS needed FROM takeover HAVING MIN(votes >= votes_needed)
       source: CLUSTER NODES
-      text: "{votes} masters could vote, and {needed} are needed"
+      text: "{votes} masters can vote, and a failover needs {needed}"
   check:
     - text: Check that more than half of the masters with slots are up, as an election requires. A cluster therefore
         needs at least three masters on three hosts.
@@ -538,7 +538,7 @@ nothing-promotes:
       source: INFO cluster
       text: "cluster_enabled:1 on {nodes:plural(node)}"
   check:
-    - text: Replication alone never fails over. If there are Sentinels, use one of them as the target.
+    - text: Replication alone never fails over. If you use Sentinel, pass the address of a Sentinel to rcdoctor.
       zh: 仅靠复制不会发生故障转移。如果有 Sentinel，请把其中一个作为目标。
 
 node-timeout-long:
@@ -577,11 +577,12 @@ node-not-empty:
       zh: 确认该节点只认识自己，没有槽也没有键。如果这些节点已经组成集群，就不要再次创建。
       run: CLUSTER INFO
   remaining_check:
-    - text: Use the node from the message as the target. If the nodes already form a cluster, do not create it again.
+    - text: Run rcdoctor against the node that the error message names. If the nodes already form a cluster, do not
+        create it again.
       zh: 请把消息中的节点作为目标。原本就是集群的节点不需要再次创建。
   fix:
-    - text: If the cluster already exists, do not create it again. If it is only partly formed, review the plan that
-        completes it.
+    - text: If the cluster already exists, do not create it again. If it is only partly formed, preview the remaining
+        steps.
       zh: 如果集群已经存在，就不要再次创建。如果只建了一部分，请查看补全它的计划。
       rcdoctor: fix {seed}
     - text: To use the node in a new cluster, start it with an empty data directory of its own. Keep the old directory
@@ -594,8 +595,8 @@ tool-arguments:
     zh: 传给集群工具的参数无法使用
   confirmed_by: [slots/create-with-hostnames]
   check:
-    - text: Check that the arguments list enough nodes for at least three masters and their replicas. Node IDs must be
-        complete, and older servers accept only IP addresses.
+    - text: Check that your command lists enough nodes for at least three masters and their replicas. Do not abbreviate
+        node IDs. With older servers, use IP addresses instead of host names.
       zh: 确认参数中的节点足够组成至少三个主节点及其从节点。节点 ID 必须完整；旧版服务器只接受 IP 地址。
 
 trib-outdated:
@@ -618,7 +619,8 @@ cli-too-old:
     zh: 这个 redis-cli 太旧
   suggested_by: [operations/toolchain]
   check:
-    - text: Check that the client is at least as new as the servers. The --cluster option was added in Redis 5.
+    - text: Check that the command-line client is at least as new as the servers. The --cluster option was added in
+        Redis 5.
       zh: 确认客户端的版本不低于服务器。--cluster 选项从 Redis 5 起才有。
       shell: "{seed.flavour}-cli --version"
       where: local
@@ -643,7 +645,7 @@ tool-skips-dead-node:
       on: seed
       run: CLUSTER NODES
   fix:
-    - text: If {id} is the node to remove, and it is permanently lost, review the plan that removes it.
+    - text: If you meant node {id} and it is permanently lost, preview its removal from the cluster.
       zh: 如果要移除的节点是 {id}，并且它已永久丢失，请查看移除它的计划。
       rcdoctor: fix {seed} --gone {id}
 
@@ -654,8 +656,8 @@ key-on-both-nodes:
     en: The key exists on both the source and the target, usually because MIGRATE timed out
     zh: 两个节点都有该键，通常是 MIGRATE 超时造成的
   check: &duplicate_key
-    - text: Do not use --cluster-replace, which can overwrite the value that clients read with an outdated one. This
-        repair compares the two values, and keeps both if they differ.
+    - text: Do not use --cluster-replace, which can overwrite the key's current value with an outdated one. This repair
+        compares the key on the two nodes, and keeps both values if they differ.
       zh: 不要使用 --cluster-replace，它可能用过时的值覆盖客户端正在读取的值。下面的修复会比较两个值，不同时两个都保留。
       rcdoctor: fix {seed} --apply --keep-both
   fix: *duplicate_key
@@ -715,7 +717,7 @@ tryagain-retries:
     - text: Check whether a reshard was running at that time.
       zh: 检查当时是否正在迁移槽。
   fix:
-    - text: If no reshard is running, review the plan that finishes the migration.
+    - text: If no reshard is running, preview the steps to finish the migration.
       zh: 如果没有正在进行的迁移，请查看完成这次迁移的计划。
       rcdoctor: fix {seed}
 

@@ -44,7 +44,7 @@ command-renamed:
       text: the command {command} does not exist
   suggested_by: [auth/renamed-commands]
   check:
-    - text: Look for rename-command in the config file. Managed services disable CONFIG and a few others.
+    - text: Look for rename-command in the config file. Managed services disable some commands, such as CONFIG.
       zh: 在配置文件中查找 rename-command。托管服务会禁用 CONFIG 等命令。
   fix:
     - text: Remove the rename-command line for this command from the config file and restart the server, or disable the
@@ -167,12 +167,13 @@ command-refused:
       source: "{node} INFO commandstats"
       text: "{command}: rejected_calls={rejected}, failed_calls={failed}"
   check:
-    - text: See which command has rejected_calls or failed_calls. In a transaction, the first error comes before EXEC.
+    - text: See which command has rejected_calls or failed_calls. If EXEC failed, look for an earlier error in the
+        transaction.
       zh: 查看哪条命令有 rejected_calls 或 failed_calls。在事务中，第一个错误出现在 EXEC 之前。
       run: INFO commandstats
   remaining_check:
-    - text: Look for the server's reply in the log of the application. In a transaction, the first error comes before
-        EXEC.
+    - text: Look for the server's reply in the log of the application. If EXEC failed, look for an earlier error in the
+        transaction.
       zh: 在应用日志中查找服务器的应答。在事务中，第一个错误出现在 EXEC 之前。
 
 group-missing:

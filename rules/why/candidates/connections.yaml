@@ -95,7 +95,8 @@ seed-name:
       source: seed address
       text: "{node} is an IP address"
   check:
-    - text: Resolve the name where the application runs. Names of containers and pods resolve only inside their network.
+    - text: Check that the name resolves on the application's host or in its container. Names of containers and pods
+        resolve only inside their network.
       zh: 在应用所在的环境中解析该主机名。容器和 Pod 的名字只在各自的网络内有效。
       shell: getent hosts {host}
       where: local
@@ -203,7 +204,8 @@ announced-address:
       zh: 逐个尝试连接槽映射表中的地址。集群客户端只用种子节点读取这张表。
       run: CLUSTER SLOTS
   remaining_check: &scan_from_application
-    - text: The application must reach each host in the slot map. Run a scan from the application's host or container.
+    - text: The application must reach each host in the slot map. To test this, run rcdoctor on the application's host
+        or in its container.
       zh: 应用必须能访问槽映射表中的每个主机。请在应用所在的主机或容器中运行扫描。
       rcdoctor: scan {seed}
   fix:
@@ -237,7 +239,7 @@ announced-name:
       text: the slot map contains only IP addresses
     - *no_cluster
   check:
-    - text: Resolve each host name in the slot map where the application runs.
+    - text: Check that each host name in the slot map resolves on the application's host or in its container.
       zh: 在应用所在的环境中解析槽映射表中的每个主机名。
       run: CLUSTER SLOTS
   remaining_check: *scan_from_application
@@ -277,7 +279,7 @@ no-address:
       text: the slot map has an address for every node ({nodes:plural(node)})
     - *no_cluster
   check:
-    - text: Look for a host that is empty, or a question mark.
+    - text: Look in the slot map for a node whose host is empty or "?".
       zh: 查找为空或为问号的主机地址。
       run: CLUSTER SLOTS
 
@@ -316,10 +318,10 @@ application-network:
     - sql: |
         SELECT n.node AS node FROM node AS n WHERE n.node = :node AND n.state = 'answered' AND n.seed = 0
       source: error message
-      text: the error is about {node}, which is reachable from this host but is not the seed node
+      text: the error is about {node}, not the seed node, and rcdoctor can reach that address
   check:
-    - text: Run a scan from the application's host or container. A cluster client needs every address that the nodes
-        announce, but NAT, port forwarding and firewalls often expose only the seed.
+    - text: Run rcdoctor on the application's host or in its container. A cluster client must reach every node, but NAT,
+        port forwarding and firewalls often expose only the seed.
       zh: "在应用所在的主机或容器中运行扫描。集群客户端需要访问节点通告的每个地址，而 NAT、\
         端口转发和防火墙往往只放行种子地址。"
       rcdoctor: scan {seed}
@@ -333,12 +335,12 @@ other-servers:
     - sql: |
         SELECT COUNT(*) AS nodes
         FROM node
-        -- Check only IP addresses and localhost, because any other host name may be an alias of a known node.
+        -- An unknown host name may be an alias of a known node, so only IP addresses and localhost are compared.
         WHERE :address IS NOT NULL AND :node IS NULL
           AND (:host = 'localhost' OR :host GLOB '*:*' OR :host NOT GLOB '*[^0-9.]*')
         HAVING MAX(state = 'answered')
       source: error message
-      text: "{address} does not match the {nodes:plural(node)} in this scan"
+      text: "{address} does not match the {nodes:plural(node)} that rcdoctor found"
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -373,7 +375,8 @@ two-clusters:
       zh: 确认所有种子节点列出的节点都相同。
       run: CLUSTER NODES
   remaining_check:
-    - text: Set OTHER_SEED to each of the application's other seed nodes in turn, and scan it together with this one.
+    - text: Set OTHER_SEED to another seed node of the application, and scan both seeds together. Repeat this for each
+        seed.
       zh: 把该种子节点与应用的其他种子节点（OTHER_SEED）一起扫描。
       rcdoctor: scan {seed} {OTHER_SEED}
   fix:
@@ -564,8 +567,8 @@ idle-dropped:
       source: "{node} CONFIG GET"
       text: "tcp-keepalive {value}"
   check:
-    - text: If the error follows an idle period, set tcp-keepalive below the idle timeout of the network device.
-        A capture, run as root, shows which side closes the connection.
+    - text: If the error follows an idle period, set tcp-keepalive below the idle timeout of any firewall, NAT or load
+        balancer on the path. To see which side closes the connection, capture the traffic as root.
       zh: "如果错误出现在空闲之后，请把 tcp-keepalive 设得小于该设备的空闲超时。\
         以 root 身份抓包可以看出是哪一方断开了连接。"
       rcdoctor: scan {seed} --capture 60s
@@ -605,7 +608,7 @@ output-limit:
       source: INFO
       text: "client_output_buffer_limit_disconnections:0 on {nodes:plural(node)}"
   check:
-    - text: Check the limit, and search the server's log for clients that exceeded it.
+    - text: Check the output buffer limit, and search the server's log for clients that exceeded it.
       zh: 查看限额，并在服务器日志中查找超过限额的客户端。
       run: CONFIG GET client-output-buffer-limit
     - grep_log: overcoming of output buffer limits
@@ -702,15 +705,15 @@ sentinel-trouble:
       source: INFO cluster
       text: "cluster_enabled:1 on {nodes:plural(node)}"
   check:
-    - text: Set SENTINEL_ADDRESS to the address of a Sentinel. Check that it lists the master name that the application
-        uses, with an address that the application can reach. Sentinels have their own password.
+    - text: Set SENTINEL_ADDRESS to the address of a Sentinel, and list its masters. Check that the application uses a
+        listed master name and can reach that master. Sentinels have their own password.
       zh: "确认 Sentinel（SENTINEL_ADDRESS）列出的主节点名称与应用配置的一致，且地址是应用能访问的。\
         Sentinel 有自己的密码。"
       on: SENTINEL_ADDRESS
       run: SENTINEL MASTERS
   remaining_check:
-    - text: See which master name and which password the application uses for the Sentinels, and whether it reaches the
-        master's address.
+    - text: Check the master name and the Sentinel password in the application's settings. Also check that the
+        application can reach the master's address.
       zh: 查看应用访问哨兵时使用的主节点名称和密码，以及它能否访问主节点的地址。
 
 sentinel-full:

@@ -32,7 +32,8 @@ stalling-command:
       {command}{which_keys}{who}.
     zh: "{node} 在 {seconds} 秒内停顿 {stalls} 次，每次 {stall_ms} 毫秒：{command}{which_keys}{who}，占繁忙时间的 {percent}%。"
   check: &again
-    - text: Measure for longer while the problem occurs, as a user that may run CLIENT LIST and SLOWLOG and read keys.
+    - text: Measure for longer while the problem occurs. Use an ACL user that can read keys and run CLIENT LIST and
+        SLOWLOG.
       zh: 在问题发生时测量更长的时间；所用的用户需要能运行 CLIENT LIST、SLOWLOG 并读取键。
       rcdoctor: why {symptom} {seed} --for 60s
   fix:
@@ -181,8 +182,8 @@ cpu-limit:
         FROM ping_series AS p
         LEFT JOIN host_process AS h ON h.node = p.node
         LEFT JOIN pod AS c ON c.node = p.node
-        -- Require real client load, because health checks can exhaust the CPU quota of an idle server too. The server
-        -- must have used at least half a quota for each stall. The quota is `percent` ms per 100 ms.
+        -- Health checks can use up the CPU quota (`percent` ms per 100 ms) even if the server is idle. Client load
+        -- explains the stalls only if the server itself used at least half of that quota per stall.
         WHERE percent < 100 AND p.stalls >= 3 AND p.busy_ms * 2 >= p.stalls * percent
           AND p.busy_ms * 500 >= p.window_ms * percent AND p.commands > 100
         ORDER BY p.stalled_ms DESC
@@ -218,7 +219,7 @@ waiting-stalls:
     zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内等待占繁忙时间的 {percent}%，可能是在等 CPU、换页或网络。"
   check: *again
   fix:
-    - text: No command accounts for this time. Check the node's host for CPU limits, swapping and competing processes.
+    - text: No command explains the delay. Check the node's host for CPU limits, swapping and competing processes.
       zh: 这段时间不属于任何命令。请检查节点所在主机的 CPU 限额、换页情况和争用资源的进程。
     - if: not in container
       rcdoctor: scan {node} --ssh
@@ -232,7 +233,7 @@ large-replies:
         SELECT s.*, s.amount * 1000 / p.window_ms AS rate, COALESCE(s.command, 'reads') AS what
         FROM load_share AS s
         JOIN ping_series AS p ON p.node = s.node
-        -- Require at least 20 MB of output per second, and an average of at least 10 kB per command on the node.
+        -- The output is at least 20 MB per second, and at least 10 kB per command on average.
         WHERE s.resource = 'output' AND s.amount / p.window_ms >= 20000 AND s.amount / MAX(p.commands, 1) >= 10000
         ORDER BY s.amount DESC
       source: "{node} INFO stats"
@@ -344,8 +345,8 @@ buffers-take-memory:
     zh: "{node} 为一个客户端的缓冲区占用了 {amount:bytes}{who}：占内存的 {percent}%{time_left}。"
   check: *again
   fix:
-    - text: Make the client read faster, or subscribe to fewer channels. The settings client-output-buffer-limit and
-        maxmemory-clients disconnect such clients.
+    - text: Make the client read faster, or subscribe to fewer channels. To disconnect slow clients, set
+        client-output-buffer-limit or maxmemory-clients.
       zh: 让该客户端读得更快，或者少订阅一些。client-output-buffer-limit 和 maxmemory-clients 可以断开这类客户端。
 
 keys-take-memory:
@@ -378,7 +379,8 @@ keys-take-memory:
     zh: "{node} 的内存有 {percent}% 被约 {count:number} 个同一模式的键{which_keys}占用{who}；其中 {expiring_percent}% 有 TTL{time_left}。"
   check: *again
   fix:
-    - text: Set or shorten the TTL of these keys, trim them, or raise maxmemory. A scan of all keys gives exact figures.
+    - text: Give these keys a shorter TTL, trim them, or raise maxmemory. To get their exact memory usage, scan all
+        keys.
       zh: 给这些键设置或缩短 TTL、裁剪它们，或者提高 maxmemory。扫描全部键可以得到准确的数字。
       rcdoctor: keys {node}
     - *names
@@ -404,8 +406,8 @@ connections-leak:
     zh: "{node} 在 {seconds} 秒内增加了 {amount:number} 个连接{who}，总共允许 {maximum:number} 个{time_left}。"
   check: *again
   fix:
-    - text: Unless that client has just started, it probably leaks connections. Close them after use, and limit its
-        pool.
+    - text: Unless the client has just started, it probably leaks connections. Make the client close connections after
+        use, and limit its pool.
       zh: 除非该客户端刚刚启动，否则它很可能在泄漏连接。用完后关闭连接，并限制连接池的大小。
 
 connections-held:
@@ -537,14 +539,13 @@ group-unacknowledged:
   confirmed_by:
     - sql: |
         SELECT q.*, 1 AS has_keys FROM queue AS q
-        -- Allow five minutes if the consumer group has sent XACK before, because the group may
-        -- acknowledge entries in batches.
+        -- A group that has sent XACK before may acknowledge in batches, so it is reported only after five minutes.
         WHERE q.unacknowledged_seconds >= IIF(q.never_acknowledged, 10, 300)
         ORDER BY q.pending DESC
       source: &pending "{node} XPENDING, database {database}"
       text: &unacknowledged >-
-        a group{which_group} of a stream{which_keys} acknowledged nothing in {seconds} s; {pending:number} pending, the
-        oldest for at least {unacknowledged_seconds:duration}
+        a group{which_group} of a stream{which_keys} acknowledged nothing in {seconds} s; its oldest entry has been
+        pending for at least {unacknowledged_seconds:duration} ({pending:number} pending in total)
   suggested_by:
     - sql: |
         SELECT q.*, 1 AS has_keys FROM queue AS q WHERE q.unacknowledged_seconds IS NOT NULL ORDER BY q.pending DESC
@@ -572,8 +573,8 @@ consumer-dead:
     - sql: |
         SELECT q.*, 1 AS has_keys FROM queue AS q
         LEFT JOIN config AS c ON c.node = q.node AND c.name = 'timeout' AND c.origin = 'live'
-        -- Allow five minutes for a consumer that may be working on a long job. A missing connection shows that the
-        -- consumer has stopped only if the server never closes idle connections (timeout 0).
+        -- An idle consumer may be busy with a long job, so it is reported only after five minutes. Ten seconds are
+        -- enough if the consumer has disconnected and the server's idle timeout is off.
         WHERE q.held_seconds >= IIF(q.disconnected AND c.value = '0', 10, 300)
         ORDER BY q.held DESC
       source: *pending
@@ -619,7 +620,7 @@ subscriber-behind:
     zh: "{node} 积压了 {amount:bytes} 订阅者尚未读取的消息{who}，缓冲区还在增长。"
   check: *again
   fix:
-    - text: Make the client read faster, or subscribe to fewer channels. At client-output-buffer-limit the client is
-        disconnected and its unread messages are lost. A stream would keep them.
+    - text: Make the client read faster, or subscribe to fewer channels. A client that exceeds
+        client-output-buffer-limit is disconnected and loses its unread messages. To keep unread messages, use a stream.
       zh: "让该客户端读得更快，或者少订阅一些。达到 client-output-buffer-limit 时它会被断开，这些消息随之丢失；\
         改用流可以保留消息。"

@@ -131,7 +131,7 @@ user-missing:
       zh: 确认每个节点上都有该用户。用户不会被复制。
       run: ACL USERS
   remaining_check:
-    - text: Repeat this command with the option --as-user, followed by the application's user name.
+    - text: Run rcdoctor again, and name the application's user with --as-user.
       zh: 重新运行本命令，并用 --as-user 选项给出应用的用户名。
   fix:
     - text: Correct the user name in the application, or create and enable the user "{user}" on every node. Users are
@@ -187,8 +187,8 @@ no-password:
     - sql: |
         SELECT e.node AS node, e.count AS count
         FROM error_stat AS e
-        -- Discount the NOAUTH errors that rcdoctor itself caused. A scan without the password sends five commands,
-        -- including one TIME, so each rejected TIME stands for five errors.
+        -- When rcdoctor itself runs without the password, it causes five NOAUTH errors, one of them for TIME. Five
+        -- errors are therefore subtracted for each rejected TIME.
         LEFT JOIN command_stat AS own ON own.node = e.node AND own.command = 'time'
         WHERE e.error = 'NOAUTH' AND :symptom = 'no-auth' AND e.count > 5 * COALESCE(own.rejected, 0)
         ORDER BY e.count DESC
@@ -248,7 +248,7 @@ password-differs:
           AND l.node NOT IN (SELECT node FROM node WHERE role = 'sentinel')
           AND NOT EXISTS (SELECT 1 FROM acl_log AS o WHERE :user IS NULL AND o.reason = 'auth' AND o.age_seconds < 600
             AND o.user <> l.user)
-          -- Skip users that both nodes rejected, because the client's password is then wrong for both nodes.
+          -- If the other node also rejected the user, the difference between the nodes' passwords is not the cause.
           AND NOT EXISTS (SELECT 1 FROM acl_log AS o WHERE o.node = v.node AND o.user = l.user AND o.reason = 'auth'
             AND o.age_seconds < 600)
         GROUP BY l.node, l.user
@@ -263,13 +263,13 @@ password-differs:
         WHERE n.role IS NOT 'sentinel'
         HAVING MIN(a.result IS 'accepted')
       source: ACL LIST
-      text: "the same credentials of the default user are valid on {nodes:plural(node)}"
+      text: "the default user can authenticate with the same credentials on {nodes:plural(node)}"
   check:
     - text: Try to authenticate to each node with the application's password.
       zh: 用应用的密码逐个向各节点认证。
   fix:
-    - text: Set APP_PASSWORD to the application's password, and add it to the user "{user}" on the node that refused it.
-        Users are not replicated, so check the other nodes too.
+    - text: Set APP_PASSWORD to the application's password, and add it to the user "{user}" on the node where
+        authentication failed. Users are not replicated, so check the other nodes too.
       zh: 在拒绝认证的节点上，为用户 {user} 添加应用所用的密码（APP_PASSWORD）。用户不会被复制，因此也要检查其他节点。
       run: ACL SETUSER {user} >{APP_PASSWORD}
     - run: ACL SAVE
@@ -363,11 +363,11 @@ permission-missing:
       source: INFO errorstats
       text: no NOPERM is counted on {nodes:plural(node)}
   check:
-    - text: Check what was refused, or repeat this command with the options --as-user and --library.
+    - text: Check what the server refused, or run rcdoctor again with the options --as-user and --library.
       zh: 查看被拒绝的操作，或加上 --as-user 和 --library 选项重新运行本命令。
       run: ACL LOG
   remaining_check:
-    - text: Repeat this command with the options --as-user and --library, to name the application's user and library.
+    - text: Run rcdoctor again, and name the application's user with --as-user and its client library with --library.
       zh: 重新运行本命令，并用 --as-user 和 --library 选项给出应用的用户和客户端库。
   fix:
     - text: If the application needs this command, allow it on every node.
@@ -385,8 +385,8 @@ permission-missing:
     - on: all.servers
       run: ACL SAVE
     - text: >-
-        Find out why the client sends "{refused_command}". Granting that command would put the server at risk, so remove
-        it from the application, or use a separate user for administration.
+        Find out why the client sends "{refused_command}". Granting that command would put the server at risk. Remove
+        the command from the application, or use a separate user for administration.
       zh: 查明客户端为什么发送 {refused_command}。授权这类命令会给服务器带来风险，请从应用中去掉，或使用单独的管理用户。
       if: [refused_command, dangerous, not refused_command = cluster]
     - text: Set KEY_PATTERN to match the keys that the application needs, and allow them on every node.
@@ -445,7 +445,7 @@ protected-mode:
       zh: 在应用所在的主机上查看服务器是否返回 DENIED。
       run: PING
   fix:
-    - text: Save a password in a file (PASSWORD_FILE), set it from the server's own host, and give it to the
-        application. Do not turn protected mode off on a network that others can reach.
+    - text: Save a password in a file (PASSWORD_FILE), and run this command on the server's host. Then give the password
+        to the application. Do not turn protected mode off on a network that others can reach.
       zh: 把密码写入文件 PASSWORD_FILE，在服务器所在主机上设置它，并配置给应用。不要在他人可访问的网络中关闭保护模式。
       rcdoctor: password 127.0.0.1:{node.port} --new-password-file {PASSWORD_FILE}

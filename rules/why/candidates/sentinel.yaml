@@ -15,8 +15,9 @@ sentinel-majority:
       source: INFO cluster
       text: "cluster_enabled:1 on {nodes:plural(node)}"
   check:
-    - text: Set SENTINEL_ADDRESS to a Sentinel and MASTER_NAME to the master's name, and check whether a failover is
-        possible. A leader needs the quorum and a majority of all Sentinels ever seen, including those of former pods.
+    - text: Set SENTINEL_ADDRESS to a Sentinel's address and MASTER_NAME to the master's name, and check whether a
+        failover is possible. A failover needs both the quorum and a majority of all known Sentinels. Sentinels in
+        deleted pods still count as known.
       zh: "询问一个 Sentinel（SENTINEL_ADDRESS）能否对主节点（MASTER_NAME）执行故障转移。领导者需要达到 quorum，\
         并得到所有出现过的 Sentinel（包括以前的 Pod）中过半数的支持。"
       on: SENTINEL_ADDRESS
@@ -38,14 +39,15 @@ sentinel-no-replica:
   ruled_out_by:
     - *in_cluster
   check:
-    - text: Set SENTINEL_ADDRESS to a Sentinel and MASTER_NAME to the master's name, and list the replicas. A failover
-        needs a replica that is not s_down, has synced, and has a slave-priority above 0.
+    - text: Set SENTINEL_ADDRESS to a Sentinel's address and MASTER_NAME to the master's name, and list the replicas. A
+        failover needs a replica that has synced, has a slave-priority above 0, and is not s_down.
       zh: "向一个 Sentinel（SENTINEL_ADDRESS）查询主节点（MASTER_NAME）的从节点。故障转移需要一个不是 s_down、\
         已完成同步且 slave-priority 大于 0 的从节点。"
       on: SENTINEL_ADDRESS
       run: SENTINEL REPLICAS {MASTER_NAME}
   fix:
-    - text: A failover needs a replica that replies to the Sentinels. Scan the servers to find out why none does.
+    - text: A failover needs a replica that replies to the Sentinels. Scan the servers to find out why no replica
+        replies.
       zh: 故障转移需要一个能应答 Sentinel 的从节点。请扫描这些服务器，查明为什么没有从节点应答。
       rcdoctor: scan {seed}
 
@@ -82,8 +84,8 @@ sentinel-stalls:
   ruled_out_by:
     - *in_cluster
   check:
-    - text: Look for a host name that resolves slowly or no longer exists, then for a CPU limit, and then for a clock
-        jump.
+    - text: First check whether Sentinel uses a host name that resolves slowly or no longer exists. Then check for a CPU
+        limit or a clock jump.
       zh: 先找解析缓慢或已不存在的主机名，再看 CPU 限额，最后看时钟是否跳变。
 
 sentinel-impatient:
@@ -96,7 +98,7 @@ sentinel-impatient:
   ruled_out_by:
     - *in_cluster
   check:
-    - text: Set SENTINEL_ADDRESS to a Sentinel, and compare its down-after-milliseconds with the longest entry in the
+    - text: Set SENTINEL_ADDRESS to a Sentinel's address. Compare down-after-milliseconds with the longest entry in the
         master's slow log.
       zh: 把 Sentinel（SENTINEL_ADDRESS）上的 down-after-milliseconds 与主节点慢日志中最长的记录比较。
       on: SENTINEL_ADDRESS

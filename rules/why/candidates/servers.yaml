@@ -66,7 +66,7 @@ slow-command:
         WHERE kind = 'slow' AND age_seconds < 3600 AND duration_us >= 1000 * COALESCE(:timeout_ms, IIF(:symptom =
           'slow', 100, 1000))
         GROUP BY node, command
-        -- A single slow call can explain a recent timeout. Require several slow calls to explain general slowness.
+        -- One slow call can cause a timeout, but only repeated slow calls make a server slow in general.
         HAVING MIN(age_seconds) < 300 AND (:symptom <> 'slow' OR COUNT(*) > 1) OR COUNT(*) >= 3
         ORDER BY 3 DESC
       source: "{node} SLOWLOG"
@@ -98,7 +98,7 @@ slow-command:
       zh: 把慢日志中的记录与出错时间比较。
       run: SLOWLOG GET 20
   remaining_check: &measure
-    - text: Measure while the error occurs, to see which command and client are responsible.
+    - text: Measure the load while the error occurs, to see which command and client are responsible.
       zh: 在出错期间测量，查看是哪个命令和客户端占用了时间。
       rcdoctor: why slow {seed} --for 60s
   fix:
@@ -193,8 +193,8 @@ blocking-command:
       source: "{node} INFO commandstats"
       text: "{command}: {calls:plural(call)}"
   check:
-    - text: Check that the client's timeout is longer than that of BLPOP, XREAD BLOCK or WAIT. A subscriber should have
-        no timeout.
+    - text: Check that the client's socket timeout is longer than the timeout passed to BLPOP, XREAD BLOCK or WAIT. A
+        subscriber should have no timeout.
       zh: 客户端超时必须长于 BLPOP、XREAD BLOCK 或 WAIT 的超时；订阅连接不应设置超时。
   options: [timeout]
 
@@ -513,8 +513,8 @@ replica-started-from-aof:
       source: INFO persistence
       text: "aof_enabled:0 on {replicas:plural(replica)}"
   check:
-    - text: Check whether the full sync followed a restart of the replica. A server restores its replication ID and
-        offset only from an RDB file, so restart replicas with an AOF one at a time.
+    - text: Check whether the full sync followed a restart of the replica. A replica that starts from an AOF loses its
+        replication ID and offset, so it needs a full sync. Restart such replicas one at a time.
       zh: 确认全量同步是否发生在从节点重启之后。服务器只能从 RDB 文件恢复复制 ID 和偏移量，因此请逐个重启使用 AOF 的从节点。
 
 backlog-exceeded:
@@ -538,8 +538,8 @@ replication-id-lost:
   suggested_by:
     - *refused_resyncs
   check:
-    - text: Look for "Replication ID mismatch" in the master's log, and for "no cached" in the replica's log. One full
-        sync is normal in these cases.
+    - text: Look for "Replication ID mismatch" in the master's log, and for "no cached" in the replica's log. A single
+        full sync is normal after either message.
       zh: 在主节点的日志中查找 "Replication ID mismatch"，在从节点的日志中查找 "no cached"。这些情况下，一次全量同步是正常的。
 
 link-down:
@@ -638,7 +638,8 @@ flushed:
     - text: The counters do not show who flushed, or when. Search the applications, their tests and deployment scripts
         for a flush, such as clearing a cache.
       zh: 计数器不记录时间和来源。请在应用、测试和部署脚本中查找清库操作，例如清空缓存。
-    - text: If you deny FLUSHALL and FLUSHDB to the applications' users, ACL LOG names the next client that tries them.
+    - text: To identify the client, deny FLUSHALL and FLUSHDB to the application users. ACL LOG then records the next
+        attempt.
       zh: 对应用的用户禁用 FLUSHALL 和 FLUSHDB 后，ACL LOG 会记下下一个尝试的客户端。
 
 restarted-empty:
@@ -658,8 +659,8 @@ restarted-empty:
         JOIN node AS n ON n.known_nodes = 1 AND n.keys = 0 AND (g.new_id = n.id OR g.address IS NULL)
       source: "{node} INFO and CLUSTER NODES"
       text: >-
-        the node has a new node ID and no keys, while the old ID still owns {slots:plural(slot)} and has no running
-        replica
+        the node has a new node ID and no keys; its old ID still owns {slots:plural(slot)}, and no replica of that shard
+        is running
   suggested_by:
     - replication/master-restart-wipes-replicas
     - sql: |
@@ -669,7 +670,7 @@ restarted-empty:
         JOIN persistence AS p ON p.node = n.node AND p.aof_enabled = 0
         WHERE n.role = 'master' AND n.uptime_seconds < 86400
           AND (n.cluster_enabled IS NOT 1 OR n.slots_owned > 0)
-          -- Skip promoted replicas, because they received their data through replication rather than from a file.
+          -- A promoted replica received its data through replication, so it need not have loaded any keys at startup.
           AND n.node NOT IN (SELECT r.node FROM replication AS r WHERE r.replid2 GLOB '*[^0]*')
         ORDER BY n.uptime_seconds
       source: "{node} INFO"
@@ -720,8 +721,8 @@ keys-elsewhere:
       zh: 统计每个主节点上的键。KEYS、SCAN 和 DBSIZE 只涵盖收到命令的节点。
       run: INFO keyspace
   remaining_check:
-    - text: Compare the database and key prefix of writers and readers. Unlike KEYS, SCAN and DBSIZE, this command
-        covers all databases of all shards.
+    - text: Check that writers and readers use the same database and key prefix. Unlike KEYS, SCAN and DBSIZE, this
+        command covers all databases of all shards.
       zh: 比较写入方和读取方的数据库与键前缀。与 KEYS、SCAN 和 DBSIZE 不同，下面的命令涵盖所有分片的所有数据库。
       rcdoctor: keys {seed}
 
@@ -733,6 +734,6 @@ replica-names-other-master:
     zh: 从节点跟随着另一个主节点，或者它用主机名指代主节点而 Sentinel 用的是地址
   suggested_by: [sentinel/two-groups, sentinel/masters-differ]
   check:
-    - text: Compare the replica's master_host with the address at the end of the log line. Use the same form of the
-        address in replicaof and sentinel monitor.
+    - text: Compare the replica's master_host with the address at the end of the Sentinel's log line. Write the master's
+        address the same way in the replicaof and sentinel monitor settings.
       zh: 比较从节点的 master_host 与该行日志末尾的地址。replicaof 和 sentinel monitor 中的写法应当一致。

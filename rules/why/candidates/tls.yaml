@@ -61,8 +61,8 @@ ca-not-loaded:
   ruled_out_by:
     - *no_tls
   check:
-    - text: Set the path of the CA file again on each node, which reloads the file. The automatic reload of Valkey 9.1.0
-        misses a CA that is appended to the file.
+    - text: Reload the CA file on each node by setting tls-ca-cert-file to its current value. The automatic reload in
+        Valkey 9.1.0 does not detect a CA that was appended to the file.
       zh: 在每个节点上重新设置 CA 文件的路径，以重新加载该文件。Valkey 9.1.0 的自动重载不会发现追加到文件中的 CA。
       run: CONFIG SET tls-ca-cert-file {CA_FILE}
 
@@ -149,8 +149,8 @@ certificate-name:
       source: certificates
       text: valid for the addresses that clients use, on {nodes:plural(node)}
   check:
-    - text: Check that each certificate includes the host that its node announces in the slot map, and the host of the
-        seed.
+    - text: Check that each node's certificate is valid for both the seed's host and the node's own host in the slot
+        map.
       zh: 确认每张证书都包含该节点在槽映射表中通告的主机，以及种子节点的主机。
   fix:
     - text: Issue certificates that include {endpoint}, or connect with a name that they already include.
@@ -160,8 +160,8 @@ certificate-name:
         include.
       zh: 签发包含客户端所连主机的证书，或改用证书中已有的名字连接。
       if: not endpoint
-    - text: To announce such a name, set cluster-announce-hostname on each node, and then set
-        cluster-preferred-endpoint-type to hostname (7.0+).
+    - text: To make the nodes announce a name from their certificates, set cluster-announce-hostname on each node. Then
+        set cluster-preferred-endpoint-type to hostname (7.0+).
       zh: "要通告这样的名字，请在每个节点上设置 cluster-announce-hostname，\
         再把 cluster-preferred-endpoint-type 设为 hostname（7.0+）。"
       if: in cluster
@@ -202,8 +202,8 @@ certificate-expired:
       where: local
       read_only: true
   fix:
-    - text: Renew the certificate, set CERT_FILE to the new file, and load it without a restart. While the expired
-        certificate is in use, the client needs --insecure to connect.
+    - text: Renew the certificate, set CERT_FILE to the new file, and load it without a restart. Add --insecure to this
+        command if the server's current certificate has already expired.
       zh: 更新证书，并加载新的证书文件（CERT_FILE），无需重启。过期证书仍在使用时，客户端需要加 --insecure 才能连接。
       set: tls-cert-file {CERT_FILE}
 
