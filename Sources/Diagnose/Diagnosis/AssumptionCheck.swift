@@ -71,7 +71,7 @@ struct AssumptionCheck {
             return language.localized("Assumption: the version is 6.2 or later (specify it with --server). ")
         case .installedServer:
             return language.localized(
-                "Assumption: the installed server reads the file (specify another with --server). "
+                "Assumption: the installed server version will read this file (specify another with --server). "
             )
         }
     }

@@ -36,9 +36,11 @@ struct CollectedReplies {
         // Rules cover only some of what a reply can show, so the reply may still show the cause.
         let text =
             hasEvidence
-            ? language.localized("To see whether this coincides with the error, record when it begins and ends:")
+            ? language.localized(
+                "To see whether this problem coincides with the error, record when the problem begins and ends:"
+            )
             : language.localized(
-                "rcdoctor has read \(command), but could not confirm this cause. If the problem is intermittent, record it:"
+                "The output of \(command) did not confirm this cause. If the problem is intermittent, record it:"
             )
         return [AdviceStep(text, kind: .rcdoctor, arguments: ["watch", "{seed}"])]
     }

@@ -30,7 +30,7 @@ package struct CompletionStep {
         }
         let skipped = diagnosis.inputs.filter(\.isSkipped)
         guard !skipped.isEmpty else {
-            let text = language.localized("Resolve what kept the checks from running. This command lists the reasons:")
+            let text = language.localized("Some checks could not run. Resolve the causes that this command lists:")
             return NextStep(text, command: scan(adding: ["-v"]))
         }
         return step(for: skipped)
@@ -45,16 +45,16 @@ package struct CompletionStep {
         case .scanRunning:
             let text = language.localized(
                 """
-                Some settings are decided only at startup (\(files)). For a complete result, scan a running server. \
-                Replace HOST:PORT with its address:
+                Some settings in \(files) get their values only at startup. For a complete result, scan a running \
+                server. Replace HOST:PORT with its address:
                 """
             )
             return NextStep(text, command: Self.liveScan)
         case .addFile:
             let text = language.localized(
                 """
-                A file that belongs with \(files) is missing. Add that file and scan again, or scan a running server. \
-                Replace HOST:PORT with its address:
+                The scan of \(files) needs a related file that is missing. Add that file and scan again, or scan a \
+                running server. Replace HOST:PORT with the server's address:
                 """
             )
             return NextStep(text, command: Self.liveScan)

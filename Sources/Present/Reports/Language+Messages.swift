@@ -77,6 +77,6 @@ extension Language {
     }
 
     var capturesAreNotEvaluated: String {
-        localized("Captures are shown but not evaluated yet: see above.")
+        localized("The captures are shown above, but were not evaluated by any rule.")
     }
 }

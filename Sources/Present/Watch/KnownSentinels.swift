@@ -36,7 +36,7 @@ struct KnownSentinels {
             message: language.localized("No Sentinel responds: \(names)"),
             impact: language.localized("Without Sentinels there is no failover, and clients can't look up the master."),
             nodes: [],
-            remedy: language.localized("start the Sentinels, or restart the watch if they were removed on purpose"),
+            remedy: language.localized("start the Sentinels. If you removed them on purpose, restart rcdoctor watch"),
             opened: time
         )
         return [ProblemTracker.Detection(episode)]

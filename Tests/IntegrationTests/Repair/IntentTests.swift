@@ -187,7 +187,7 @@ extension RealClusters {
                 for index in [1, 0] { group[index].kill() }
                 for index in [0, 1] { try await group[index].start() }
                 let undo = try await group.shell("rcdoctor fix --undo --yes")
-                #expect(undo.exit == 3 && undo.errors.contains("was not created for the nodes"), "\(undo.text)")
+                #expect(undo.exit == 3 && undo.errors.contains("was created for different nodes"), "\(undo.text)")
             }
         }
 

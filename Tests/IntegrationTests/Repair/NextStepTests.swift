@@ -91,7 +91,10 @@ extension RealClusters {
                 try cluster[0].execute("CONFIG", "SET", "maxmemory", "1mb")
                 cluster[4].kill()
                 let run = try await scan(cluster.names[0], in: cluster, until: "Run the repair")
-                #expect(run.nextStep.contains("which makes writes fail. Follow its advice too."), "\(run.text)")
+                #expect(
+                    run.nextStep.contains("which makes writes fail. Follow the advice for that problem"),
+                    "\(run.text)"
+                )
             }
         }
 

@@ -34,7 +34,7 @@ extension RealClusters {
                 let command = try await printedCommand(group, from: [group.names[2]])
                 for (lost, expectedText) in [
                     (group.names[2], "it still responds"), ("127.0.0.1:1", "is not a member"),
-                    (group.names[0], "can't be reached either"),
+                    (group.names[0], "is not listed in --gone"),
                 ] {
                     let run = try await group.shell(
                         "rcdoctor fix \(group.names[2]) --no-host --gone \(lost) --apply --yes"

@@ -99,7 +99,7 @@ extension RealClusters {
                 let file = try group.file("old", holding: old)
                 let undoRotation = try rotation.undoCommand() + " --old-password-file \(file)"
                 let early = try await group.shell(undoRotation)
-                #expect(early.text.contains("undo that run first"), "\(early.text)")
+                #expect(early.text.contains("undo that removal first"), "\(early.text)")
 
                 try await group.succeed(try retirement.undoCommand().replacing("FILE", with: file))
                 #expect(try group.count(accepting: old) == 2)

@@ -366,8 +366,9 @@ extension BackupReview {
         let nodes = language.names(withLostWrites.map(\.node).withoutDuplicates)
         let text = language.localized(
             """
-            Some writes that \(nodes) had received are missing on the master, and have been backed up. This command \
-            restores the missing keys, including any that clients have deleted since, and replaces no current value:
+            Some writes that \(nodes) had received are missing on the master, but are in a backup. The following \
+            command restores the missing keys, and replaces no current value. It also brings back any keys that \
+            clients have deleted since:
             """
         )
         return NextStep(text, command: StepText.restoreCommand(for: withLostWrites, target: target))
@@ -379,8 +380,8 @@ extension BackupReview {
         let nodes = language.names(undecided.map(\.node).withoutDuplicates)
         let text = language.localized(
             """
-            rcdoctor can't prove that the master has all the data that \(nodes) \
-            had. Restore a backup only if you miss data, because a restore also brings back deleted keys. Backups:
+            rcdoctor can't prove that the master has all the data that \(nodes) had. Restore a backup only if you find \
+            that data is missing, because a restore also brings back deleted keys. Backups:
             """
         )
         return NextStep(text + undecided.map { "\n  \($0.location)" }.joined())

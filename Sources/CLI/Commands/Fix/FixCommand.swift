@@ -235,7 +235,7 @@ struct FixCommand: RepairCommand {
         if replace, prefix != nil { throw ValidationError("--replace and --prefix can't be combined") }
         if prefix?.isEmpty == true { throw ValidationError("--prefix needs a value, such as restored:") }
         guard targets.count <= (mode == .saved ? 0 : mode == .resume ? 1 : .max) else {
-            throw ValidationError("\(mode.rawValue) reads the targets from its file. Do not specify nodes.")
+            throw ValidationError("\(mode.rawValue) reads the node addresses from a file. Do not specify nodes.")
         }
     }
 

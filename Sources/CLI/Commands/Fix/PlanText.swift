@@ -162,8 +162,8 @@ struct PlanText {
         for pause in group.pauses {
             let text = style.localized(
                 """
-                Writes to \(labels[pause.node]) are paused for at most \(pause.limitText). The step fails if it takes \
-                longer.
+                Writes to \(labels[pause.node]) are paused for at most \(pause.limitText). The step fails if it does \
+                not finish within that time.
                 """
             )
             lines.append((style.localized("note\(hint: "label")"), text))

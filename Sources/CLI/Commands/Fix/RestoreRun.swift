@@ -55,7 +55,10 @@ struct RestoreRun {
         if file.origin == nil {
             Output.error(
                 language.localized(
-                    "rcdoctor: \(path) may be truncated. Backups from rcdoctor 1.0.0 have no end marker to verify."
+                    """
+                    rcdoctor: \(path) may be truncated. This can't be checked, because backups from rcdoctor 1.0.0 \
+                    have no end marker.
+                    """
                 )
             )
         }
@@ -89,7 +92,7 @@ struct RestoreRun {
         if planned.expiringSooner > 0 {
             Output.result(
                 language.localized(
-                    "The longer TTL of \(planned.expiringSooner, "key") will be restored from the backup.\n"
+                    "The backup has a longer TTL for \(planned.expiringSooner, "key"). That TTL will be restored.\n"
                 )
             )
         }

@@ -38,10 +38,12 @@ struct MCPCommand: AsyncParsableCommand, SourceFlags {
             throw ValidationError("specify what the assistant may examine: targets, --kubernetes or --docker")
         }
         guard !connection.askpass, !targets.contains("-") else {
-            throw ValidationError("standard input carries the protocol, so neither --askpass nor - can be used")
+            throw ValidationError(
+                "standard input carries the MCP protocol, so --askpass and the argument '-' can't read from it"
+            )
         }
         guard !privacy.anonymize else {
-            throw ValidationError("--anonymize applies to files. Specify a snapshot saved with scan --anonymize")
+            throw ValidationError("mcp does not support --anonymize. Specify a snapshot saved with scan --anonymize")
         }
     }
 

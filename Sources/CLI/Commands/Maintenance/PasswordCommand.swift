@@ -89,7 +89,9 @@ struct PasswordCommand: RepairCommand {
     func validate() throws {
         if undo, resume { throw ValidationError("--undo and --resume can't be combined") }
         if undo || resume, retire || changedUser != nil || targets.count > 1 {
-            throw ValidationError("--undo and --resume read the targets, --for and --retire from the journal")
+            throw ValidationError(
+                "--undo and --resume read the nodes, --for and --retire from the journal, so omit these arguments"
+            )
         }
         let makesChanges = apply || undo || resume
         if yes, !makesChanges { throw ValidationError("--yes needs --apply") }

@@ -78,8 +78,8 @@ struct UpgradeReport {
         guard let version = rejecting.first else { return copies }
         let warning = style.localized(
             """
-            \(version.description) may not start with files that \(plan.target) has rewritten (CONFIG REWRITE, ACL \
-            SAVE, Sentinel), so replacing the binary is not enough for a rollback.
+            \(version.description) may not start with files that \(plan.target) has rewritten, so replacing the binary \
+            is not enough for a rollback. CONFIG REWRITE, ACL SAVE and Sentinel all rewrite files.
             """
         )
         return style.language.sentences([copies, warning])
@@ -97,9 +97,9 @@ struct UpgradeReport {
         case .byReplication:
             return style.localized(
                 """
-                keeps all keys, but only while the upgraded masters are running, because \(old) can't read the data \
-                files of \(plan.target). A rollback is not possible while a new feature, such as hash field TTLs or \
-                the Lua object server, is in use. This command prints the steps:
+                keeps all keys, but only while the upgraded masters are running. \(old) must sync from those masters, \
+                because it can't read the data files of \(plan.target). A rollback is not possible while you use a new \
+                feature, such as hash field TTLs or the 'server' object in Lua. This command prints the steps:
                 """
             )
         case .backupOnly:
@@ -121,10 +121,10 @@ struct UpgradeReport {
             inContainers
             ? style.localized(
                 """
-                \(restarts, "restart"), \(failovers, "failover"). Upgrade the containers to \(plan.target) in this \
-                order, and wait for each to sync. A StatefulSet needs the update strategy OnDelete. Data that is not \
-                on a volume is lost. Addresses change, so generate this plan again before each failover, and run the \
-                failover on this host.
+                The upgrade takes \(restarts, "restart") and \(failovers, "failover"). Upgrade the containers to \
+                \(plan.target) in this order, and wait for each to sync. A StatefulSet needs the update strategy \
+                OnDelete. Data that is not on a volume is lost. Run each failover on this host. Generate this plan \
+                again before each failover, because a restart can change a container's address.
                 """
             )
             : style.localized(
@@ -138,8 +138,8 @@ struct UpgradeReport {
             text += line(
                 style.localized(
                     """
-                    Save this plan, because rcdoctor can't plan for a server that is down. A comment in each restart \
-                    shows where to continue in that case.
+                    Save this plan, because rcdoctor can't generate it again while a server is down. If a restart \
+                    leaves a server down, a comment in that step shows where to continue.
                     """
                 ),
                 indent: 2

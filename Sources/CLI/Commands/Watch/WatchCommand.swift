@@ -70,10 +70,15 @@ struct WatchCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard let capture else { return }
-        if noHistory { throw ValidationError("--capture stores packets with the history. Remove --no-history") }
+        if noHistory {
+            throw ValidationError("--capture needs the history, where it stores the packets. Remove --no-history")
+        }
         if capture.seconds < every.seconds {
             throw ValidationError(
-                "--capture must be at least as long as --every, or the beginning of a problem would be missing"
+                """
+                --capture must be at least as long as --every, or the saved packets would miss the beginning of a \
+                problem
+                """
             )
         }
     }

@@ -123,8 +123,8 @@ actor Tunnel {
         if text.contains("not found") {
             throw ContainerError(
                 """
-                the container image needs sh and either bash or nc to forward connections. Publish the port, and \
-                specify it as HOST:PORT.
+                rcdoctor can't connect through this container, because that needs sh and either bash or nc in the \
+                image. Publish the port, and specify it as HOST:PORT.
                 """
             )
         }

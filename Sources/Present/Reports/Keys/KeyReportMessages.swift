@@ -97,10 +97,14 @@ struct KeyReportMessages {
         case .interrupted:
             let expected = report.sources.compactMap(\.expectedKeys).reduce(0.0) { $0 + Double($1) }
             let all = expected > 0 ? KeyTables.number(Int(min(expected, 1e18))) : nil
-            return all.map { localized("Interrupted: the figures cover only the keys read so far, out of \($0).") }
+            return all.map {
+                localized("Interrupted: the figures cover only the keys read so far, not all \($0) keys.")
+            }
                 ?? localized("Interrupted: the figures cover only the keys read so far.")
         case .notRead(let reason):
-            return localized("\(name) was not read, so keys stored only there are missing (\(reason)).")
+            return localized(
+                "\(name) was not read (\(reason)), so the report omits the keys that are stored only there."
+            )
         case .stopped(let reason):
             var advice = reason.contains("NOPERM") ? Self.permissions(language) : ""
             if reason.contains("CLUSTERDOWN") {
@@ -113,8 +117,8 @@ struct KeyReportMessages {
             let time = KeyTables.number(microseconds / 1000)
             return localized(
                 """
-                \(name) spent up to \(time) ms in scripts that are not attributed to any slot. Only scripts that \
-                begin with #!lua and do not allow cross-slot keys are counted.
+                \(name) spent up to \(time) ms in scripts that are not attributed to any slot. The server attributes a \
+                script to a slot only if the script begins with #!lua and does not allow cross-slot keys.
                 """
             ) + (report.busySlots.isEmpty ? localized(" The busiest slot is therefore unknown.") : "")
         case .slotTrafficOvercounted(let countedBytes, let sentBytes):
@@ -122,8 +126,8 @@ struct KeyReportMessages {
             let sent = KeyTables.bytes(sentBytes)
             return localized(
                 """
-                \(name) reports \(counted) of output for its slots but sent only \(sent), so the traffic per slot is \
-                unknown. Replies within transactions and scripts are overcounted.
+                The traffic per slot on \(name) is unknown. The slot statistics add up to \(counted) of output, but \
+                the server sent only \(sent). These statistics overcount replies within transactions and scripts.
                 """
             )
         case .staleReplica:
@@ -159,15 +163,15 @@ struct KeyReportMessages {
         case .elementsOfLargestOnly:
             return localized(
                 """
-                \(name): elements were counted only for the largest collections. Without CLIENT NO-TOUCH (7.2), \
+                \(name): elements were counted only for the largest collections. Without CLIENT NO-TOUCH (Redis 7.2), \
                 counting resets the idle time of a key.
                 """
             )
         case .elementsNotCounted:
             return localized(
                 """
-                \(name): elements were not counted. Without CLIENT NO-TOUCH (7.2), counting would affect which keys \
-                are evicted. Analyze the RDB file to get the counts.
+                \(name): the elements of collections were not counted. Without CLIENT NO-TOUCH (Redis 7.2), counting \
+                would affect which keys are evicted. Analyze the RDB file to get the counts.
                 """
             )
         case .expiredKeys(let keys):

@@ -81,7 +81,7 @@ struct KeyTables {
 
     private var longestTitle: String {
         report.notes.contains { [.elementsOfLargestOnly, .elementsNotCounted].contains($0.note) }
-            ? localized("Most elements, among the keys that were counted")
+            ? localized("Keys with the most elements (not all keys were measured)")
             : ranking(localized("Keys with the most elements"))
     }
 

@@ -79,7 +79,7 @@ private struct OutageText {
         case .unresponsive: language.localized("the master \(master) does not respond")
         case .paused: language.localized("the master \(master) has paused writes")
         case .clusterDown: language.localized("their masters return CLUSTERDOWN")
-        case .notMaster: language.localized("\(master) is treated as the master, but is a replica")
+        case .notMaster: language.localized("the expected master \(master) reports that it is a replica")
         case .loading, .busy, .saveFailed, .tooFewReplicas, .outOfMemory:
             language.localized("the master \(master) returns \(outage.reason.errorCode ?? "")")
         }

@@ -24,7 +24,7 @@ extension PreflightError: CustomStringConvertible {
             let command = connection.command("fix", arguments: [name])
             return language.localized(
                 """
-                \(path) was not created for the nodes that now run at \(name). Create a new plan: \
+                \(path) was created for different nodes than those now running at \(name). Create a new plan: \
                 \(command). Nothing was changed.
                 """
             )

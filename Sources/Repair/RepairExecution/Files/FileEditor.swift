@@ -19,12 +19,12 @@ enum FileEditor {
         case .copySecret(let name, let from, let place):
             let sourceFile = ConfigFile(bytes: source)
             guard let secret = sourceFile.value(of: from)?.secret, !secret.isEmpty else {
-                throw JournalError("\(place) no longer has \(from). Nothing was changed in \(step.file).")
+                throw JournalError("\(place) no longer sets \(from). Nothing was changed in \(step.file).")
             }
             if from == "requirepass", defaultUser(in: source)?.accepts(secret) == false {
                 throw JournalError(
-                    "the 'user default' line in \(place) overrides requirepass with another password. Set \(name) in "
-                        + "\(step.file) to that password manually."
+                    "the 'user default' line in \(place) overrides requirepass with another password. Manually "
+                        + "set \(name) in \(step.file) to the password of the default user."
                 )
             }
             let base = name == "requirepass" ? withoutOpenDefaultUser(old) : old

@@ -20,8 +20,8 @@ struct NodesConfRebuild {
         let candidates = peer.nodes.filter { $0.port == port && !$0.isMyself }
         guard candidates.count == 1, let own = candidates.first else {
             throw JournalError(
-                "\(peerFile) lists \(candidates.count) nodes with port \(port), so rcdoctor can't identify the "
-                    + "node to rebuild the file for. Nothing was changed."
+                "\(peerFile) lists \(candidates.count) nodes with port \(port), so rcdoctor can't tell which "
+                    + "entry describes the node being repaired. Nothing was changed."
             )
         }
         let epoch = peer.currentEpoch ?? 0

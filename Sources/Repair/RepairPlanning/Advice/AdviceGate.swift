@@ -142,7 +142,7 @@ struct AdviceGate {
                 facts.language.localized(
                     """
                     Run CONFIG REWRITE only after INFO persistence shows that the AOF rewrite has succeeded. Otherwise \
-                    a crash starts the server empty.
+                    the server would restart empty after a crash.
                     """
                 )
             )
@@ -184,8 +184,8 @@ struct AdviceGate {
             let new = master.summary(gate.language)
             return gate.language.localized(
                 """
-                Back up \(node) (\(own)) before you fix this problem. The fix may let it sync from its master \
-                \(master.node) (\(new)), which would overwrite its data.
+                Back up \(node) (\(own)) before you fix this problem. After the fix, this replica may sync from its \
+                master \(master.node) (\(new)), which would overwrite the replica's data.
                 """
             )
         }
@@ -203,8 +203,8 @@ struct AdviceGate {
         return gate.language.localized(
             """
             \(replica) may still hold data that \(master) has lost, and a sync would overwrite that data. Before you \
-            resume the replica, deny PSYNC and SYNC to the replication user on the master (ACL SETUSER default -psync \
-            -sync). Afterwards, rcdoctor fix --apply backs up the replica.
+            resume the replica's process, block syncs on the master (ACL SETUSER default -psync -sync, if the \
+            replication user is \"default\"). Then run rcdoctor fix --apply, which backs up the replica.
             """
         )
     }

@@ -92,7 +92,9 @@ package struct Gate: Sendable {
                     language.localized("Keys may be lost, because \(source) has been flushed.")
                 case .lacking: language.localized("\(source) is missing some writes, which would be lost.")
                 case .presumed where copy.place == .aof || other.place == .aof:
-                    language.localized("An AOF has no replication offset, so rcdoctor can't prove which is newer.")
+                    language.localized(
+                        "An AOF has no replication offset, so rcdoctor can't prove which dataset is newer."
+                    )
                 case .presumed:
                     language.localized(
                         "No loss is expected, but rcdoctor can't verify that."

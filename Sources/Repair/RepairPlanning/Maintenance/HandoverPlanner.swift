@@ -246,7 +246,8 @@ struct HandoverPlanner {
                 language.localized(
                     """
                     The config file of \(replica) names no master. If the server's command line has --replicaof, \
-                    remove that option, or a restart will leave no master.
+                    remove that option. Otherwise the promoted server will restart as a replica, which leaves no \
+                    master.
                     """
                 )
             )
@@ -399,14 +400,20 @@ struct HandoverPlanner {
         if rewritten.contains(where: { hasUnreadFile($0) }) {
             notes.append(
                 language.localized(
-                    "Sentinel will overwrite any pending edits in the config files of the replicas. Add --ssh to keep such edits."
+                    """
+                    Sentinel makes the replicas rewrite their config files, which erases any edits that they have not \
+                    loaded. Add --ssh to keep such edits.
+                    """
                 )
             )
         }
         if !unverified.isEmpty, !examination.sample.commandLine.hasRemoteShell {
             notes.append(
                 language.localized(
-                    "The Sentinels will have to authenticate again. Add --ssh to verify their auth-pass beforehand."
+                    """
+                    The Sentinels will have to authenticate again after the failover. Add --ssh so that rcdoctor can \
+                    verify their auth-pass first.
+                    """
                 )
             )
         }

@@ -65,7 +65,9 @@ struct RestartCheck {
         checkLinks(of: Set(running.map(\.name)), with: authentication)
         guard !reasons.isEmpty else { return }
         notes.append(
-            language.localized("If the nodes will stay stopped, or the changes are intended, add --no-restart-check.")
+            language.localized(
+                "If the nodes will stay stopped, or you accept these effects of a restart, add --no-restart-check."
+            )
         )
     }
 
@@ -100,7 +102,7 @@ struct RestartCheck {
         } else {
             notes.append(
                 language.localized(
-                    "The role of \(node) has changed since its start. Make sure that the server restarts as a replica."
+                    "\(node) became a replica after it was started. Make sure that the server restarts as a replica."
                 )
             )
         }

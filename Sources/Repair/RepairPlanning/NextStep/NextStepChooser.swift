@@ -93,7 +93,10 @@ struct NextStepChooser {
         }
         return problem.map {
             language.localized(
-                "The repair has no step for \($0.rule.id), which makes writes fail. Follow its advice too."
+                """
+                The repair has no step for the problem \($0.rule.id), which makes writes fail. Follow the advice for \
+                that problem too.
+                """
             )
         }
     }
@@ -139,7 +142,10 @@ struct NextStepChooser {
         let identifiers = lost.map(\.name).joined(separator: ",")
         let sentences = [
             language.localized(
-                "A missing node may be running at \(language.names(addresses)), but rcdoctor sends no password to a guessed address."
+                """
+                A missing node may be running at \(language.names(addresses)). rcdoctor could not confirm this, \
+                because it sends no password to a guessed address.
+                """
             ),
             lost.isEmpty ? "" : language.localized("Use --gone \(identifiers) only if the node is permanently lost."),
             language.localized("Check that each address belongs to this deployment, then run:"),
@@ -262,8 +268,9 @@ extension Examination {
         guard let journal = unfinishedHandBack else { return nil }
         let text = language.localized(
             """
-            An unfinished repair has left the former master configured as a replica, which accepts no writes. Either \
-            point the clients at the current master, or resolve any error that the repair reported and resume it:
+            An unfinished repair has left the former master configured as a replica, which accepts no writes. Point \
+            the clients at the current master, or resume the repair. To resume, resolve any error that the repair \
+            reported, then run:
             """
         )
         // The last steps edit the config file of the former master.

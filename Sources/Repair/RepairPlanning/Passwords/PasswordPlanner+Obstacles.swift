@@ -85,11 +85,14 @@ extension PasswordPlanner {
         }
         let unread = (servers.map(\.name) + sentinels.map(\.node)).filter { saved($0) == nil }
         let general = language.localized(
-            "Make sure that no command line, start script or template of a config file still has the old password."
+            "Make sure that the old password is removed from all command lines, start scripts and config templates."
         )
         guard !unread.isEmpty else { return [general] }
         let files = language.localized(
-            "rcdoctor could not read the files of \(language.names(unread)). Check the files that they include, too."
+            """
+            rcdoctor could not read the config files of \(language.names(unread)). Check those files, and any included \
+            files, for the old password.
+            """
         )
         return [general, files]
     }

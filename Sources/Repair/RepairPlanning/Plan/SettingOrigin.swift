@@ -190,7 +190,7 @@ struct SettingOrigin {
                 inArguments(open)
             } else if writer != nil {
                 Instruction(
-                    language.localized("Set this in the source from which the file is generated:"),
+                    language.localized("Set this in the template or script that generates the file:"),
                     commands: directives(open)
                 )
             } else {
@@ -239,7 +239,7 @@ struct SettingOrigin {
         }
         guard let mount, let hostPath = mount.hostPath else {
             return Instruction(
-                language.localized("Set this in the source of \(path), in the image or the pod:"),
+                language.localized("Set this where the image or the pod defines \(path):"),
                 commands: lines
             )
         }

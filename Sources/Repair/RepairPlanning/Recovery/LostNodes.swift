@@ -83,8 +83,8 @@ enum LostNodes {
         )
         let returning = examination.language.localized(
             """
-            If you recover a lost node, back up its data files before starting it, because the new master will \
-            overwrite them.
+            If you recover a lost node, back up its data files before you start the node. A sync from the new master \
+            will overwrite those files.
             """
         )
         plan.advice.append(Recovery.advice(warning + (unlistedReplicasWarning(in: examination) ?? returning)))
@@ -119,8 +119,8 @@ enum LostNodes {
         let list = examination.servers.map(\.name).joined(separator: ", ")
         return examination.language.localized(
             """
-            rcdoctor has compared only \(list). Add any other replicas to the targets, because they may have newer \
-            data. If a lost node was itself a replica, add its master too.
+            rcdoctor has compared only the data of \(list). Any other replicas may have newer data, so pass their \
+            addresses to rcdoctor too. If a lost node was a replica, also pass the address of its master.
             """
         )
     }

@@ -156,8 +156,8 @@ struct Recovery {
         return datasets.first { copies.survival(of: $0, under: files) < .contained }.map { replica in
             language.localized(
                 """
-                Don't start \(master.name) manually unless its data files are up to date: it would overwrite the data \
-                of \(replica.node).
+                Don't start \(master.name) manually unless its data files are up to date. A sync from that master \
+                would overwrite the data of \(replica.node).
                 """
             )
         }

@@ -121,7 +121,10 @@ struct ReplicationRecovery {
         else { return nil }
         let list = language.names(copies.shard(of: master).map(\.node))
         return language.localized(
-            "rcdoctor has compared only \(list). If \(master) has other replicas, add them to the targets: they may have newer data."
+            """
+            rcdoctor has compared only the data of \(list). If \(master) has other replicas, they may have newer data. \
+            Pass their addresses to rcdoctor too.
+            """
         )
     }
 
@@ -221,7 +224,10 @@ struct ReplicationRecovery {
                 let list = language.names(sentinels.map(\.node))
                 advice.append(
                     language.localized(
-                        "Only \(list) will monitor the new master: add any other Sentinel to the targets."
+                        """
+                        Only \(list) will monitor the new master. If there are other Sentinels, pass their addresses \
+                        to rcdoctor too.
+                        """
                     )
                 )
             }
@@ -243,9 +249,9 @@ struct ReplicationRecovery {
         guard let sentinel = copies.sentinels.first(where: { $0.members.count > 1 }) else { return nil }
         return language.localized(
             """
-            The Sentinels keep listing the lost servers, so that any that return become replicas. After you have wiped \
-            those hosts and replaced any lost Sentinels, reset the master \"\(sentinel.group)\" with SENTINEL RESET on \
-            each Sentinel, 30 s apart.
+            The Sentinels still list the lost servers, and will turn any server that returns into a replica. To remove \
+            these entries, first wipe the lost hosts and replace any lost Sentinels. Then reset the master \
+            \"\(sentinel.group)\" with SENTINEL RESET on each Sentinel, 30 s apart.
             """
         )
     }

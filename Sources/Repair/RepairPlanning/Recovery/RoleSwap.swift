@@ -154,9 +154,9 @@ struct RoleSwap {
             return ProcedureResult(advice: [
                 language.localized(
                     """
-                    \(replica.name) and \(master) can't authenticate to each other as the user \"\(list)\". The next \
-                    sync will overwrite the replica's data, so back it up with fix --apply before you correct the \
-                    credentials.
+                    \(replica.name) and \(master) can't authenticate to each other as the user \"\(list)\". Once you \
+                    correct the credentials, a sync will overwrite the replica's data. Back up the replica with fix \
+                    --apply first.
                     """
                 )
             ])

@@ -19,7 +19,8 @@ package struct AuthenticationRefusal: Refusal, Equatable {
     package func text(in language: Language) -> String {
         let failure =
             switch purpose {
-            case .sentinelServer, .sentinelPeer: language.localized("\(target) would reject the Sentinel \(origin).")
+            case .sentinelServer, .sentinelPeer:
+                language.localized("\(target) would reject the Sentinel \(origin) when that Sentinel authenticates.")
             default: language.localized("As a replica, \(origin) would fail to authenticate to \(target).")
             }
         return language.sentences([failure, remedy(in: language)])
@@ -34,8 +35,9 @@ package struct AuthenticationRefusal: Refusal, Equatable {
             }
         return switch cause {
         case .wrongPassword(let user):
-            language.localized("Its \(setting) must be a password of the user \"\(user)\" on \(target).")
-        case .unexpectedPassword: language.localized("Its \(setting) is set, but \(target) has no password.")
+            language.localized("The \(setting) setting must be a password of the user \"\(user)\" on \(target).")
+        case .unexpectedPassword:
+            language.localized("The \(setting) setting must be empty, because \(target) has no password.")
         case .unavailableUser(let user):
             language.localized("The user \"\(user)\" must exist and be enabled on \(target).")
         case .missingPermissions(let user, let rules):

@@ -24,7 +24,10 @@ package enum ConsentChange: Refusal {
             error.text(in: language)
         case .outdatedStep(let step):
             language.localized(
-                "The step \(step.command.prefix(6).shown) on \(step.node) no longer matches the current state."
+                """
+                The step \(step.command.prefix(6).shown) on \(step.node) no longer applies, because the state of the \
+                nodes has changed.
+                """
             )
         }
     }

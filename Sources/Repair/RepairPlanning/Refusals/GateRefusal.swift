@@ -33,8 +33,8 @@ package enum GateRefusal: Refusal {
         case .loopbackAddress(let address, let receiver):
             language.localized(
                 """
-                \(receiver) is on another host, and can't reach \(address). In the targets, replace that loopback \
-                address with the address that the other servers use.
+                \(receiver) is on another host, and can't reach the loopback address \(address). Run rcdoctor with the \
+                address that the other servers use instead.
                 """
             )
         case .lostNodeResponds(let node):
@@ -53,13 +53,13 @@ package enum GateRefusal: Refusal {
                 """
             )
         case .startedAsMaster(let node):
-            language.localized("\(node) has been started as a master since the scan.")
+            language.localized("\(node) was started after the scan, and now runs as a master.")
         case .mayMergeClusters(let node):
             language.localized(
                 """
-                Adding \(node) could merge two clusters and delete keys, because its previous cluster may still list \
-                its node ID. If that cluster no longer needs the node, first run CLUSTER RESET HARD on the node to \
-                get a new ID.
+                Adding \(node) could merge two clusters and delete keys, because the node's previous cluster may still \
+                list it as a member. If that cluster no longer needs the node, first run CLUSTER RESET HARD on the \
+                node to get a new ID.
                 """
             )
         case .incompatibleFormat(let writer, let reader, let rdbVersion):

@@ -90,8 +90,8 @@ enum PromotionObstacle: Refusal {
         case .differentUser(let user, let master, let replica):
             language.localized(
                 """
-                The ACL user \"\(user)\" of \(master) is missing or different on \(replica), so its clients could be \
-                refused.
+                The ACL user \"\(user)\" of \(master) is missing or different on \(replica), so clients of that user \
+                could be refused after a failover.
                 """
             )
         case .drained(let replica):

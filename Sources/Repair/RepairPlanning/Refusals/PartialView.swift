@@ -12,15 +12,15 @@ package enum PartialView: Refusal, Equatable {
         case .unqueriedMembers(let names):
             language.localized(
                 """
-                rcdoctor could not query \(language.names(names)), and does not change roles while a server or \
-                Sentinel may be running unseen.
+                rcdoctor could not query \(language.names(names)). Changing roles is unsafe while an unexamined server \
+                or Sentinel may still be running.
                 """
             )
         case .unqueriedSentinels(let hosts):
             language.localized(
                 """
-                Sentinels on \(language.names(hosts)) monitor these servers, and rcdoctor could not query them. Add \
-                their addresses to the targets.
+                Sentinels on \(language.names(hosts)) monitor these servers, but could not be queried. Pass the \
+                Sentinels' addresses to rcdoctor too.
                 """
             )
         case .unqueriedMasters(let masters):

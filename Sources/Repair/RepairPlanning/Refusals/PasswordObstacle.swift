@@ -56,18 +56,20 @@ enum PasswordObstacle: Refusal {
         case .unfinishedRotation(let nodes, let file):
             language.localized(
                 """
-                The password in \(file) is not yet in use and saved on \(language.names(nodes)). Run the command \
+                The change to the password in \(file) is not yet complete on \(language.names(nodes)). Run the command \
                 without --retire first.
                 """
             )
         case .unknownOldPassword(let file):
-            language.localized("No server accepts the password in \(file), and the user has others. Check that file.")
+            language.localized(
+                "No server accepts the password in \(file): the user has different passwords. Check that file."
+            )
         case .undoneByRestart(let nodes):
             language.localized(
                 """
                 A restart would undo the change on \(language.names(nodes)), because the settings come from a command \
-                line, or from a read-only or generated file. Put the new password there. Once all applications use \
-                it, restart one node at a time.
+                line, or from a read-only or generated file. Put the new password in that startup configuration. Once \
+                all applications use the new password, restart one node at a time.
                 """
             )
         case .includedPassword(let node, let setting, let file):
@@ -82,15 +84,15 @@ enum PasswordObstacle: Refusal {
         case .oldPasswordRetired(let nodes):
             language.localized(
                 """
-                The old password is not valid on \(language.names(nodes)). If it has been retired, undo that run \
-                first.
+                The old password is not valid on \(language.names(nodes)). If you removed it with --retire, undo that \
+                removal first.
                 """
             )
         case .setByAnotherRun(let nodes):
             language.localized(
                 """
-                Another run has set the new password on \(language.names(nodes)), so the undo would break \
-                authentication. Undo that run first.
+                Another run of rcdoctor password has set the new password on \(language.names(nodes)), so undoing only \
+                this run would break authentication. Undo the other run first.
                 """
             )
         case .ambiguousOldPassword(let user, let count):
@@ -103,8 +105,8 @@ enum PasswordObstacle: Refusal {
         case .differentPassword(let file):
             language.localized(
                 """
-                The password in \(file) is not the one that this change has set. Use the file of the first run. If \
-                the servers have lost that password in a restart, begin a new change.
+                The password in \(file) is not the one that this change has set. Use the file with which you began the \
+                change. If a restart has removed the new password from the servers, begin a new change.
                 """
             )
         case .mayLoseData(let steps):

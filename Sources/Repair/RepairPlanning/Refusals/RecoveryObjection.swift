@@ -61,7 +61,10 @@ enum RecoveryObjection: Refusal, Equatable {
         case .alsoUnreachable(let nodes, let risk):
             let list = nodes.joined(separator: ",")
             return language.localized(
-                "\(list) can't be reached either, and \(risk.text(in: language)). Recover the node, or add it to --gone."
+                """
+                \(list) is unreachable but is not listed in --gone, and \(risk.text(in: language)). Recover the node, \
+                or add it to --gone.
+                """
             )
         case .partialView(let view):
             let remedy = language.localized("Make each of them accessible, or add it to --gone if it is lost.")
@@ -69,9 +72,9 @@ enum RecoveryObjection: Refusal, Equatable {
         case .unlistedBySentinels(let replica, let group, let address):
             return language.localized(
                 """
-                the Sentinels don't list the replica \(replica), and SENTINEL MONITOR would discard their script or \
-                user settings. Stop each Sentinel, add 'sentinel known-replica \(group) \(address.host) \
-                \(String(address.port))' to its config file, and start it again.
+                the Sentinels don't list the replica \(replica). Reconfiguring them with SENTINEL MONITOR would \
+                discard their script or user settings. Instead, stop each Sentinel, add 'sentinel known-replica \
+                \(group) \(address.host) \(String(address.port))' to its config file, and start the Sentinel again.
                 """
             )
         }

@@ -21,8 +21,8 @@ enum RequestObstacle: Refusal {
         case .unsafeUpgradeStep(let action, let node, let reason):
             language.localized(
                 """
-                The plan ends before \(action.argv.shown) on \(node). \(reason.text(in: language)) Then run rcdoctor \
-                upgrade again.
+                The plan ends before \(action.argv.shown) on \(node), because that step is unsafe. \
+                \(reason.text(in: language)) Once that is resolved, run rcdoctor upgrade again.
                 """
             )
         case .unsupportedACLRules(let node, let target):
@@ -35,8 +35,8 @@ enum RequestObstacle: Refusal {
         case .valkeyFunctions(let node, let libraries, let target):
             language.localized(
                 """
-                \(target) has no Lua object named server, which these function libraries on \(node) use: \
-                \(language.names(libraries)). Change server to redis in their code, load them with FUNCTION LOAD \
+                \(target) has no Lua object named 'server'. These function libraries on \(node) use that object: \
+                \(language.names(libraries)). Change 'server' to 'redis' in their code, load them with FUNCTION LOAD \
                 REPLACE, and run rcdoctor upgrade again.
                 """
             )

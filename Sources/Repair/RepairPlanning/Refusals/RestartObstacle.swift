@@ -41,7 +41,12 @@ enum RestartObstacle: Refusal {
             let consequence = language.localized("The node might then fail to start or to rejoin.")
             return language.sentences([change.text(in: language), consequence])
         case .needsSaving(let change, let isFileUnread, let advice):
-            let hint = language.localized("Add --ssh to check the file, which may have edits that saving would erase.")
+            let hint = language.localized(
+                """
+                Saving would erase any edits in the config file that the server has not loaded. Add --ssh to check for \
+                such edits.
+                """
+            )
             let commands = advice.flatMap(\.commands)
             let lead = commands.isEmpty ? [] : [language.localized("If the running values are correct, save them:")]
             let reason = [change.text(in: language), isFileUnread ? hint : ""]

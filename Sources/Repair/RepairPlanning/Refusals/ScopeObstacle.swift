@@ -13,16 +13,16 @@ enum ScopeObstacle: Refusal {
         case .severalGroups(let masters):
             language.localized(
                 """
-                The Sentinels monitor several masters (\(language.names(masters))). Add the one that you mean to the \
-                targets.
+                The Sentinels monitor several masters (\(language.names(masters))). Select one by passing its address \
+                to rcdoctor too.
                 """
             )
         case .unexaminedMembers(let nodes):
             language.localized(
                 """
-                The change needs every member, but rcdoctor could not examine \(language.names(nodes)). Start \
-                each stopped member, or supply its password with --sentinel-password-file or --node-password. If you \
-                have removed a member permanently, run rcdoctor scan first.
+                The change needs every member to respond, but rcdoctor could not examine \(language.names(nodes)). If \
+                a member is stopped, start it. If it requires another password, use --sentinel-password-file or \
+                --node-password. If you have removed it permanently, run rcdoctor scan to update the list of members.
                 """
             )
         case .unreadableCounters(let error):
@@ -30,8 +30,9 @@ enum ScopeObstacle: Refusal {
         case .unknownReplica(let master):
             language.localized(
                 """
-                An unknown replica fails to authenticate to \(master), and a sync could overwrite its data. Add that \
-                replica to the targets. ACL LOG shows its host.
+                An unknown replica fails to authenticate to \(master). If this change lets the replica sync, the \
+                replica's data could be overwritten. Find the replica's host in the master's ACL LOG, and pass its \
+                address to rcdoctor too.
                 """
             )
         }

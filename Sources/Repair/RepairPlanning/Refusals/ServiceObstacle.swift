@@ -91,7 +91,10 @@ enum ServiceObstacle: Refusal, Equatable {
             )
         case .unqueriedSentinels:
             language.localized(
-                "Sentinels monitor these servers, but rcdoctor could not query them. Use a Sentinel as the target."
+                """
+                Sentinels monitor these servers, but rcdoctor could not query the Sentinels. Pass the address of a \
+                Sentinel to rcdoctor.
+                """
             )
         case .unlistedReplica(let replica, let voter):
             language.localized("\(voter) does not list \(replica) as a working replica.")
@@ -102,8 +105,8 @@ enum ServiceObstacle: Refusal, Equatable {
         case .pendingEdits(let replica):
             language.localized(
                 """
-                A Sentinel failover would overwrite pending edits in the config file of \(replica). Restart that \
-                replica first, or revert the edits.
+                The config file of \(replica) has edits that the replica has not loaded, and a Sentinel failover would \
+                overwrite them. Restart that replica first, or revert the edits.
                 """
             )
         }

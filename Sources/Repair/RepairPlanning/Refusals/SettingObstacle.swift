@@ -70,8 +70,8 @@ enum SettingObstacle: Refusal, Equatable {
         case .failedSave(let node):
             language.localized(
                 """
-                \(node) may reject writes with save points, because its last RDB save failed. Make BGSAVE succeed \
-                first.
+                \(node) may reject writes once save points are set, because its last RDB save failed. Make BGSAVE \
+                succeed first.
                 """
             )
         case .unusableDirectory(let node, let path, let bytes):
@@ -98,8 +98,8 @@ enum SettingObstacle: Refusal, Equatable {
         case .shortNodeTimeout(let least):
             language.localized(
                 """
-                Ordinary stalls would cause failovers. Use a cluster-node-timeout of at least \(least) \
-                (milliseconds).
+                With such a short timeout, even a brief stall would cause a failover. Use a cluster-node-timeout of at \
+                least \(least) (milliseconds).
                 """
             )
         case .tooManyConnections(let node, let least):
@@ -121,7 +121,7 @@ enum SettingObstacle: Refusal, Equatable {
         case .wouldLoadOldAOF(let node):
             language.localized(
                 """
-                \(node) could load an outdated AOF after a restart, because rcdoctor can't persist appendonly there. \
+                rcdoctor can't persist the appendonly setting on \(node), so a restart could load an outdated AOF. \
                 Change the server's startup configuration instead.
                 """
             )

@@ -17,8 +17,8 @@ package enum SlotRefusal: Refusal, Equatable {
         case .keysOutsideDatabase0:
             language.localized(
                 """
-                This cluster has keys outside database 0. redis-cli does not move them with their slot, and the \
-                server then deletes them. Use rcdoctor fix, or valkey-cli --cluster of version 9.1 or later.
+                This cluster has keys outside database 0. When redis-cli migrates a slot, it leaves these keys behind, \
+                and the server then deletes them. Use rcdoctor fix, or valkey-cli --cluster of version 9.1 or later.
                 """
             )
         case .mayDropImportedSlot(let node, let version):

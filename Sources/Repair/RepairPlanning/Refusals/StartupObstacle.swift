@@ -28,24 +28,26 @@ enum StartupObstacle: Refusal, Equatable {
             language.localized(
                 """
                 \(node) probably ran with settings that are missing from \(file) (\(names.joined(separator: ", "))). \
-                Add them first.
+                Add those settings to the file before you start the server.
                 """
             )
         case .partialConfig(let node, let file):
             language.localized(
                 """
-                \(node) would start in the wrong role, and \(file) is only a part of its configuration. Correct its \
-                replicaof setting first.
+                \(node) would start in the wrong role. rcdoctor can't correct the role, because \(file) is only a part \
+                of the configuration. Correct the server's replicaof setting first.
                 """
             )
         case .duplicateTarget(let node, let other):
-            language.localized("\(node) appears to be the same server as \(other). Remove it from the targets.")
+            language.localized(
+                "\(node) appears to be the same server as \(other). Omit the first address from the rcdoctor command."
+            )
         case .secondMaster(let node, let rival, let file):
             language.localized(
                 """
-                \(node) could start as a second master, because \(rival) may have replaced it. If so, first back up \
-                the data files of \(node), and add a replicaof line to \(file). Only one of the two servers may run \
-                as a master.
+                \(node) could start as a second master, because \(rival) may have been promoted. If that promotion \
+                happened, first back up the data files of \(node), and add a replicaof line to \(file). Only one of \
+                the two servers may run as a master.
                 """
             )
         }

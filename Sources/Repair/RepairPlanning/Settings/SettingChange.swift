@@ -151,8 +151,8 @@ struct SettingChange {
         case .appendonly where disablesAOF:
             return language.localized(
                 """
-                a restart will load the last RDB file, so run BGSAVE. Make sure that no server's command line has \
-                --appendonly yes, or a restart will load the outdated AOF
+                with the AOF disabled, a restart will load the last RDB file, so run BGSAVE. Also remove --appendonly \
+                yes from any server's command line, because that option would load the outdated AOF
                 """
             )
         case .appendfsync where new == "always":
@@ -170,7 +170,7 @@ struct SettingChange {
                 ? language.localized("writes will be accepted with fewer replicas than before")
                 : language.localized("a master with too few replicas will reject writes, also after a failover")
         case .nodeTimeout where number < oldNumber:
-            return language.localized("shorter stalls will cause a failover")
+            return language.localized("a master that stalls will be failed over sooner")
         case .idleTimeout where Self.tightens(oldNumber, to: number),
             .replicationTimeout where number < oldNumber,
             .outputBufferLimit where tightensBufferLimit:

@@ -122,7 +122,7 @@ package struct UpgradePlanner {
                 language.localized(
                     """
                     \(target) may reject config and ACL files that the servers have rewritten. Start each container \
-                    with the files from before the upgrade, and with its current role.
+                    with the files from before the upgrade. Make sure that each server starts in its current role.
                     """
                 )
             )
@@ -302,8 +302,8 @@ package struct UpgradePlanner {
         plan.notes.append(
             language.localized(
                 """
-                \(node) pauses writes and exports its data as an AOF, which omits the pending entries of deleted \
-                stream messages. To avoid both, add a replica first.
+                \(node) will pause writes and export its data as an AOF. The export omits pending entries that refer \
+                to deleted stream messages. To avoid the pause and this loss, add a replica first.
                 """
             )
         )

@@ -31,7 +31,9 @@ struct PersistRuntimeConfig: Procedure {
             ConfigEdits(examination.store, language: language).mayHaveEditedConfig(node.name)
         else { return ProcedureResult(steps: [step]) }
         // The other password may be the first step of a rotation.
-        let title = language.localized("replace the password in the config file of \(node.name) with the running one")
+        let title = language.localized(
+            "replace the password in the config file of \(node.name) with the password that the server uses now"
+        )
         return ProcedureResult(options: [RepairOption(title: title, steps: [step])])
     }
 

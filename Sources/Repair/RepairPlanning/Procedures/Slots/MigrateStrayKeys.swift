@@ -44,7 +44,7 @@ struct MigrateStrayKeys: Procedure {
                 move: move
             )
             step.impact.warning = finding.rule.language.localized(
-                "if clients have deleted any of these keys on the slot's owner, those keys will reappear"
+                "moving these keys will bring back any that clients have deleted on the master that owns the slot"
             )
             // Hidden keys are looked for in all slots; the rescan shows whether any are left.
             if shared.count <= RebalanceSlots.stepSize {
