@@ -22,8 +22,8 @@ sql: |
   GROUP BY m.node
 message: '{node:node} runs as user "{user}", which has no permission to {permission} {path}'
 impact: >-
-  A server exits on startup if it can't open its log, data files or nodes.conf. A running node can't save, and exits at
-  the next cluster change.
+  A server exits on startup if it can't open its log, data files or nodes.conf. A running node can't save, and exits
+  when it next has to update nodes.conf.
 words:
   permission: { read: read, write: "write to" }
 explain: |

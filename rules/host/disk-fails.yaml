@@ -17,8 +17,8 @@ sql: |
     AND k.age_seconds < 86400 AND (d.device GLOB '*/' || k.device || '*' OR k.device GLOB 'dm-*')
     -- Ignore disk errors from before the server started, unless the disk is still read-only.
     AND (d.read_only = 1 OR k.age_seconds <= COALESCE(p.started_seconds, s.silent_seconds + 60, 86400))
-  -- Check the server's log too. A container or systemd's ProtectSystem= can make a directory read-only for a single
-  -- service, regardless of file permissions.
+  -- A container or systemd's ProtectSystem= can make a directory read-only for the server alone.
+  -- The disk then looks writable, but the server logs "Read-only file system".
   LEFT JOIN log_event AS e ON e.node = d.node AND e.since_start = 1 AND e.text LIKE '%read-only file system%'
     -- Count only errors about data files. Config, ACL and log files may be on another volume, such as a ConfigMap.
     AND (e.kind IN ('save-failed', 'aof-write-failed', 'aof-rewrite-failed', 'sync-failed', 'nodes-conf-unwritable')
@@ -27,8 +27,8 @@ sql: |
   WHERE d.unmounted IS NOT NULL OR d.read_only = 1 OR k.kind IS NOT NULL OR e.kind IS NOT NULL
   GROUP BY d.node
 impact: >-
-  The node can't save to that disk, and exits at the next cluster change if it can't write nodes.conf. A node that
-  started in an empty directory has lost its data and node ID.
+  The node can't save to that disk, and exits if it fails to update nodes.conf. If the node started in an empty
+  directory, it has lost its data and node ID.
 explain: |
   The kernel remounts a file system with errors as read-only to prevent further damage. A disk that is missing from
   /etc/fstab, or fails to mount at boot, leaves an empty directory in which the server starts as a new node.
@@ -67,8 +67,8 @@ cases:
             if: stopped
             shell: mount {mount_point}
             where: host
-          - text: Check that the server can be stopped safely, stop it, and only then mount {mount_point}. A running
-              server may overwrite the real data files.
+          - text: Check that the server can be stopped safely, and stop it before you mount {mount_point}. A running
+              server may overwrite the data files on the mounted disk.
             if: not stopped
             rcdoctor: ok-to-stop {all.seed} {node}
   read_only:
@@ -95,7 +95,7 @@ cases:
             read_only: true
           - text: Mount a writable volume at {path}.
             if: in container
-          - text: The newest data is only in memory, so check first that the server can be stopped.
+          - text: Before you restart the server, check that it can be stopped safely. Its newest data is only in memory.
             if: not stopped
             rcdoctor: ok-to-stop {all.seed} {node}
 tests:

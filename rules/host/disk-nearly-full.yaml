@@ -7,7 +7,7 @@ sql: |
   SELECT d.node AS node, d.path AS path, d.free_bytes AS free_bytes, m.used_bytes AS used_bytes,
     d.total_bytes AS total_bytes, d.largest_file AS largest_file, d.largest_bytes AS largest_bytes,
     d.largest_holder AS holder,
-    -- Only warn if over half of the disk is free, because a compressed RDB file may still fit.
+    -- If over half of the disk is free, a compressed RDB file may still fit, so the finding is only a warning.
     IIF(d.free_bytes * 2 > d.total_bytes, 'warning', NULL) AS severity,
     CASE WHEN d.largest_holder IS NOT NULL THEN 'deleted_file'
       WHEN d.largest_bytes * 2 > d.total_bytes THEN 'large_file' ELSE 'unknown' END AS used_by

@@ -54,7 +54,7 @@ fix:
         if: why = cgroup
       - text: Free or add memory on the host.
         if: why = machine
-      - text: Start the server with maxmemory above the dataset size, but at most 60% of the available memory.
+      - text: Start the server with a maxmemory that is larger than the dataset and at most 60% of the available memory.
         server: start
 cases:
   restarted:
@@ -74,7 +74,8 @@ cases:
             AND m.limit_bytes NOT BETWEEN 1 AND p.cgroup_limit_bytes * 6 / 10) AS new_maxmemory
       FROM process AS p
       LEFT JOIN host AS h ON h.machine = p.machine
-      -- The restart was probably unplanned if another server on the host has run for an hour longer.
+      -- A planned restart usually includes all servers on a host. If one server started over an hour later than
+      -- another, the OOM killer may have caused that restart.
       WHERE p.in_cgroup OR h.oom_kills > 0 AND p.oldest_seconds - p.started_seconds > 3600
     message: "{node:node} started {started_seconds:duration} ago, possibly after an OOM kill. The OOM killer has killed
       {kills:plural(process)} {place}"
@@ -93,7 +94,7 @@ cases:
             read_only: true
           - text: Set maxmemory to 60% of the current memory limit, which leaves room for buffers and saves.
             set: maxmemory {new_maxmemory}
-          - text: Give the server more memory, so that its dataset and maxmemory are at most 60% of the total.
+          - text: Give the server more memory. Neither the dataset nor maxmemory should exceed 60% of that memory.
             if: not new_maxmemory
     breaks: []
     explains: [host/recent-restarts, host/restart-loop]
@@ -119,8 +120,8 @@ cases:
     explains: [topology/failover-stuck, topology/master-majority-lost, host/restart-loop, host/recent-restarts]
     fix:
       - advice:
-          - text: Raise the container's memory limit if the dataset needs more than 60% of it. Keep maxmemory within
-              that share.
+          - text: Keep the dataset and maxmemory within 60% of the container's memory limit. Raise the limit if the
+              dataset needs more.
           - text: Set maxmemory to 60% of the current memory limit, which leaves room for buffers and saves.
             set: maxmemory {new_maxmemory}
 tests:

@@ -72,8 +72,8 @@ cases:
               server's systemd unit.
             if: not in container
             shell: prlimit --pid {pid} --nproc=65535:65535
-          - text: Raise the ulimit "nproc" in the container's settings or in the container runtime. Fail over before you
-              recreate a master, because its newest data is not on disk.
+          - text: Raise the ulimit "nproc" in the container's settings or in the container runtime. A master's newest
+              data is not on disk, so fail over before you recreate its container.
             if: in container
           - text: Then save the dataset to clear the failed-save status.
             run: BGSAVE
@@ -84,8 +84,8 @@ cases:
               server's systemd unit.
             if: not in container
             shell: prlimit --pid {pid} --fsize=unlimited:unlimited
-          - text: Raise the ulimit "fsize" in the container's settings or in the container runtime. Fail over before you
-              recreate a master, because its newest data is not on disk.
+          - text: Raise the ulimit "fsize" in the container's settings or in the container runtime. A master's newest
+              data is not on disk, so fail over before you recreate its container.
             if: in container
           - text: Then save the dataset to clear the failed-save status.
             run: BGSAVE
@@ -96,8 +96,8 @@ cases:
               server's systemd unit.
             if: not in container
             shell: prlimit --pid {pid} --as=unlimited:unlimited
-          - text: Raise the ulimit "as" in the container's settings or in the container runtime. Fail over before you
-              recreate a master, because its newest data is not on disk.
+          - text: Raise the ulimit "as" in the container's settings or in the container runtime. A master's newest data
+              is not on disk, so fail over before you recreate its container.
             if: in container
           - text: Then save the dataset to clear the failed-save status.
             run: BGSAVE
@@ -106,7 +106,7 @@ cases:
       WITH quota AS (
         SELECT n.node AS node, COALESCE(p.machine, c.pod) AS machine, n.uptime_seconds AS uptime_seconds,
           COALESCE(p.processor_limit, c.processor_limit) AS amount, p.throttled_percent AS throttled,
-          -- Estimate the CPU time of client commands, plus 25 µs of I/O each. Nested commands count once since 7.2.
+          -- Estimate the CPU time spent on clients: the duration of their commands, plus 25 µs of I/O per command.
           (SELECT (MIN(TOTAL(s.duration_us), COALESCE(i.value + 0, 1e18)) + TOTAL(s.calls) * 25) / 1e6
             FROM command_stat AS s WHERE s.node = n.node
               AND NOT EXISTS (SELECT 1 FROM monitoring AS m WHERE s.command || '|' GLOB m.command || '|*')) AS seconds,
@@ -131,10 +131,10 @@ cases:
       ),
       reached AS (
         SELECT q.node AS node, q.machine AS machine, q.amount AS amount, q.in_use AS in_use,
-          -- Require clients to have used 5% of the CPU quota, because startup and scans also cause throttling.
+          -- Startup alone can cause throttling, so ignore throttling if clients used under 5% of the CPU quota.
           IIF(q.throttled >= 10 AND q.seconds * 20 >= q.uptime_seconds * q.amount / 100.0, q.throttled, NULL)
             AS percent,
-          -- Health checks share the CPU quota, so lower the threshold if INFO (7.2+) shows that the event loop waits.
+          -- Health checks also use the CPU quota, so a server can be throttled while using only half of the quota.
           IIF(q.in_use AND q.seconds > 0.1 AND q.used >= q.amount * IIF(q.busy > q.used + 25, 0.5, 0.85),
             MIN(100, CAST(q.used * 100 / q.amount AS INTEGER)), NULL) AS used
         FROM quota AS q
@@ -163,7 +163,7 @@ cases:
   cpu_earlier:
     severity: warning
     message: "{node:node} is limited to {amount:number}% of one CPU and was throttled under earlier load"
-    impact: "Clients are not affected now, but the same load will delay requests again."
+    impact: "Clients are not affected now, but requests will be delayed when the load returns."
     breaks: [speed]
     explains: []
     evidence: *throttling

@@ -31,10 +31,10 @@ sql: |
     FROM node AS n JOIN host_process AS p ON p.node = n.node JOIN host AS h ON h.machine = p.machine
     WHERE n.state <> 'answered' AND n.host NOT GLOB '*[^0-9.]*'
       AND ' ' || h.addresses || ' ' NOT LIKE '% ' || n.host || ' %'
-      -- Rule out NAT: at least one node must have an address that is assigned to a host's network interface.
+      -- If no node's address is on any host's network interface, the nodes are probably behind NAT.
       AND EXISTS (SELECT 1 FROM node AS o JOIN host AS m ON INSTR(m.addresses, ' ' || o.host || ' '))
   ),
-  -- Assume that a kind of difference is intended if more than a third of the nodes are affected.
+  -- A host difference that more than a third of the nodes share is probably intentional.
   odd AS (SELECT r.kind AS kind FROM rare AS r JOIN seen AS s GROUP BY 1 HAVING COUNT(DISTINCT r.node) * 3 <= s.nodes),
   lost AS (
     SELECT c.origin AS origin, c.target AS target, n.state AS state,
@@ -56,7 +56,7 @@ sql: |
   )
   SELECT r.node AS node, r.kind AS what, r.kind AS kind, r.text AS text, t.how AS how, MIN(e.place) AS place
   FROM rare AS r JOIN odd AS k ON k.kind = r.kind JOIN effect AS e ON e.kind = r.kind
-  -- If other hosts' firewalls drop a node's packets, blame only SNAT rules, which change the source address.
+  -- An SNAT rule changes a node's source address, which can make the firewalls of other hosts drop the packets.
   JOIN troubled AS t ON t.node = r.node AND CASE t.how WHEN 'filtered' THEN r.text LIKE '%SNAT%'
     WHEN 'dead' THEN e.trouble = 'dead' ELSE e.trouble IN (t.how, 'any') END
   -- Skip nodes whose own firewall blocks connections, because the firewall is the more likely cause.

@@ -7,8 +7,8 @@ subjects: [node]
 confirm: 2s
 sql: |
   WITH loop AS (
-    -- Compute how long the main thread waited, as event loop time minus CPU time.
-    -- "now" covers the sample, and "ever" covers the uptime.
+    -- Event loop time minus CPU time is the time that the main thread spent waiting.
+    -- The column "now" is the wait during the scan, and the column "ever" is the wait since startup.
     SELECT n.node AS node, l.window_ms AS window_ms, l.difference / 1e6 - u.difference - s.difference AS now,
       CAST(i.value AS INTEGER) / 1e6 - a.main_cpu_user_seconds - a.main_cpu_system_seconds AS ever,
       n.uptime_seconds AS uptime_seconds
@@ -23,7 +23,8 @@ sql: |
   FROM loop AS l
   LEFT JOIN persistence AS p ON p.node = l.node
   LEFT JOIN config AS c ON c.node = l.node AND c.name = 'appendfsync' AND c.origin = 'live'
-  -- A sample of under a second is unreliable, so a high average wait since startup triggers a second, longer sample.
+  -- A measurement of under a second is unreliable. If the main thread has waited a lot since startup, return the node
+  -- anyway, so that rcdoctor repeats the measurement over a longer period.
   WHERE l.now > 0.15 AND l.now * 1000 > l.window_ms * 0.8
     OR COALESCE(l.window_ms, 0) < 1000 AND l.ever > 2 AND l.ever * 5 > l.uptime_seconds
 message: "The main thread of {node:node} spends most of its time waiting {what}"

@@ -17,8 +17,8 @@ sql: |
   LEFT JOIN log_event AS o ON o.file = e.file AND o.first_at = e.first_at AND o.node <> e.node
   WHERE e.kind = 'started' AND e.recent_count - COALESCE(p.recent_restarts, 0) >= 4
     AND (
-      -- Require signs that the server is stopped from outside: the server became ready, was asked to shut down, or is
-      -- loading data. A server that exits on a startup error shows none of these signs.
+      -- A server with a startup error exits by itself. A server that became ready, is loading data or received a
+      -- shutdown request is probably being restarted by another process.
       e.age_seconds < 60 AND (y.recent_count >= 4 OR s.recent_count >= 3 OR n.state = 'loading')
       -- If the server is running again, ignore a few clean restarts, which an operator probably performed.
       OR e.age_seconds < 3600 AND n.state = 'answered'

@@ -18,8 +18,8 @@ tables:
 sql: |
   SELECT n.node AS node, n.state AS state, c.file AS file, c.count AS times, k."case" AS "case",
     COALESCE(a.age_seconds, c.age_seconds) AS age_seconds, COALESCE(a.text, g.text, c.text) AS text,
-    -- Only warn about a crash after a disk error if the server is running again, has free disk space, and reports no
-    -- failed write.
+    -- If the server is running with free disk space and no failed writes, the disk error that caused the crash is over.
+    -- The finding is then only a warning.
     IIF(k."case" = 'replica_disk' AND p.save_status = 'ok' AND p.aof_write_status = 'ok'
       AND d.free_bytes * 10 > d.total_bytes, 'warning', NULL) AS severity
   FROM node AS n
@@ -97,7 +97,8 @@ cases:
   module_write:
     fix:
       - advice:
-          - text: Upgrade the module, or report to its authors that it writes while a failover pauses clients.
+          - text: The module writes data while a failover has paused writes. Upgrade the module, or report this bug to
+              its authors.
   reported:
     title: A server crashed
     sql: |

@@ -40,10 +40,10 @@ sql: |
   LEFT JOIN node AS n ON n.node = d.node
   LEFT JOIN collection AS r ON r.node = d.node AND r.collector = 'connect' AND r.status = 'not_asked'
   LEFT JOIN log_event AS a ON a.node = e.node AND a.since_start = 1 AND a.kind = 'assertion' AND e.kind = 'crash'
-  -- If only files were scanned, skip an invalid port and an unwritable nodes.conf, which other rules report.
+  -- When rcdoctor reads only files, other rules report an invalid port or an unwritable nodes.conf.
   WHERE s.node IS NOT NULL OR r.node IS NOT NULL AND e.kind NOT IN ('port-too-high', 'nodes-conf-unwritable')
     AND (NOT e.ran OR e.kind = 'last-word')
-    -- Leave pasted logs to the case "reported", unless a more specific case has advice for the error.
+    -- For a pasted log, return only errors that have specific advice. The case "reported" below covers the rest.
     AND ("case" IS NOT NULL OR d.node NOT IN (SELECT l.node FROM server_log AS l, run WHERE run.kind = 'pasted'))
 message: '{node:node} is not running because it exits on startup. The last log message is "{text}"'
 impact: "The server will fail on every start until the cause is fixed."
@@ -91,7 +91,7 @@ cases:
             where: host
           - text: Add {ports} to net.ipv4.ip_local_reserved_ports in the sysctls of the container or pod.
             if: in container
-          - text: Restart the process that holds the connection, then start the server.
+          - text: Restart the process whose connection occupies the server's port, then start the server.
             server: start
   address_missing:
     message: "{node:node} is not running"
@@ -141,8 +141,8 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Correct the error in the log message. If the error concerns a data file, back up that file first. An
-              older server may be unable to read a file from a newer version.
+          - text: Correct the error that the log reports. If the error concerns a data file, back up that file first.
+              The file may come from a newer version than this server can read.
           - text: Then start the server.
             server: start
   # Since 6.2, a Sentinel logs the same error whether resolve-hostnames is disabled or the DNS lookup fails.
@@ -154,8 +154,8 @@ cases:
       - advice:
           - text: Allow host names in the Sentinel's config file, or use an IP address.
             config: sentinel resolve-hostnames yes
-          - text: If the file already has this line, make sure that the name resolves before the Sentinel starts. The
-              name of a container or pod usually resolves only while it runs.
+          - text: If resolve-hostnames is already enabled, make sure that the host name resolves before the Sentinel
+              starts. The name of a stopped container or pod usually does not resolve.
   no_threads:
     message: "{node:node} exited because it could not create a thread"
     evidence: [{ source: "{node:node} log", text: "{text}" }]

@@ -70,8 +70,8 @@ fix:
         if: why = mount_point
       - text: Keep the data directory and its subdirectories on one file system.
         if: why = cross_device
-      - text: A directory exists in place of the file, so rename that directory. Docker creates such a directory if the
-          source of a mount is missing.
+      - text: Rename the directory that occupies the path of the data file. Docker creates such a directory when you
+          mount a file that does not exist.
         if: why = directory
         shell: ls -l {node.dir}
         read_only: true

@@ -22,12 +22,12 @@ sql: |
       WHEN h.output_bytes * 2 < h.biggest THEN IIF(h.flags GLOB '*x*', 'multi', 'input')
       ELSE h.kind END AS how,
     -- Suggest a client-output-buffer-limit of about 10% of maxmemory, up to 64 MB.
-    -- Suggest no limit if the largest client mostly holds input, because the setting applies only to replies.
+    -- That setting limits only replies, so it does not help if a client's memory is mostly unprocessed commands.
     CASE WHEN h.output_bytes * 2 < h.biggest THEN NULL WHEN h.kind = 'pubsub' THEN 'pubsub ' ELSE 'normal ' END
       || IIF(m.limit_bytes BETWEEN 1 AND 640000000, MAX(m.limit_bytes / 10485760, 2) || 'mb 1mb 60', '64mb 16mb 60')
       AS bound,
-    -- A replica counts the connection to its master in mem_clients_normal, so check whether that connection uses most
-    -- of the client memory.
+    -- On a replica, mem_clients_normal includes the connection to the master.
+    -- High client memory may therefore come from replication rather than from applications.
     EXISTS (SELECT 1 FROM client AS l WHERE l.node = m.node AND l.kind = 'master'
       AND COALESCE(l.memory_bytes, l.query_bytes) * 2 > m.clients_bytes) AS master_link
   FROM memory AS m

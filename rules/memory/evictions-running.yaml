@@ -8,8 +8,8 @@ topics: [OOM, EXECABORT, maxmemory, maxmemory-policy]
 confirm: 2s
 sql: |
   WITH need AS (SELECT y.*, MAX(y.used_bytes * 3 / 2, y.limit_bytes, 67108864) AS bytes FROM memory AS y),
-  -- Suggest a higher maxmemory only if the value fits in 75% of the memory of every host and container in the shard.
-  -- Leave room for the other servers on each host to grow as well.
+  -- Compute the highest maxmemory that is safe to suggest. The servers on a host or in a container should together use
+  -- at most 75% of the memory, even after all of them have grown.
   room AS (
     SELECT COALESCE(b.master, y.node) AS master, y.bytes AS bytes,
       MIN(y.host_bytes * 3 / 4 + y.bytes - SUM(y.bytes) OVER (PARTITION BY COALESCE(k.machine, l.machine, y.node)),
@@ -31,8 +31,8 @@ sql: |
     AND CAST(d.value AS INTEGER) < CAST(d.usual AS INTEGER)
   LEFT JOIN raised AS w ON w.node = m.node
   WHERE r.difference > 0
-    -- Evictions are normal in a cache with an allkeys policy. Report a cache only at 10 or more evictions per second,
-    -- and only if most reads miss or the other nodes have a higher maxmemory.
+    -- Evictions are normal in a cache with an allkeys policy. Frequent evictions are a problem only if most reads miss,
+    -- or if the node has a lower maxmemory than the other nodes.
     AND (m.policy NOT LIKE 'allkeys%' OR (r.per_second >= 10 AND (s.difference > h.difference OR d.node IS NOT NULL)))
 message: "{node:node} evicts {rate:plural(key)} per second under the policy {policy}{why}"
 impact: >-

@@ -46,8 +46,8 @@ cases:
       Keys with the same prefix make up {percent}% of the data on {node:node}. Some of them have a TTL, but most do not
     fix:
       - advice:
-          - text: Find the prefix, and make the application set a TTL on each write to those keys. A plain SET removes
-              an existing TTL.
+          - text: Find the key prefix, and make the application set a TTL whenever it writes a key with that prefix. A
+              plain SET removes an existing TTL.
             rcdoctor: keys {node}
     breaks: [memory]
     explains: []

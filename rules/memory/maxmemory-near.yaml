@@ -5,8 +5,8 @@ key: [node]
 subjects: [node]
 sql: |
   WITH need AS (SELECT y.*, MAX(y.used_bytes * 3 / 2, y.limit_bytes, 67108864) AS bytes FROM memory AS y),
-  -- Suggest a higher maxmemory only if the value fits in 75% of the memory of every host and container in the shard.
-  -- Leave room for the other servers on each host to grow as well.
+  -- Compute the highest maxmemory that is safe to suggest. The servers on a host or in a container should together use
+  -- at most 75% of the memory, even after all of them have grown.
   room AS (
     SELECT COALESCE(b.master, y.node) AS master, y.bytes AS bytes,
       MIN(y.host_bytes * 3 / 4 + y.bytes - SUM(y.bytes) OVER (PARTITION BY COALESCE(k.machine, l.machine, y.node)),
@@ -26,7 +26,7 @@ sql: |
   WHERE m.limit_bytes > 0 AND (m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0)) * 10 > m.limit_bytes * 9
     -- Skip nodes with an allkeys eviction policy, because a cache is expected to be full.
     AND m.policy NOT LIKE 'allkeys%'
-    -- Also treat a node with a volatile eviction policy as a cache if over 90% of the keys have a TTL.
+    -- If over 90% of the keys have a TTL, a volatile policy can evict almost any key, so a full node is normal.
     AND NOT (m.policy LIKE 'volatile%' AND COALESCE(k.expires * 10 > k.keys * 9, 0))
 message: "{node:node} uses {percent}% of its maxmemory ({used_bytes:bytes} of {limit_bytes:bytes}, policy {policy})"
 impact: "At the limit, the node rejects writes with OOM or evicts keys that have a TTL."

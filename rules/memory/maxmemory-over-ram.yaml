@@ -9,8 +9,8 @@ sql: |
   SELECT h.machine AS machine, h.memory_bytes AS memory_bytes, SUM(m.limit_bytes) AS sum_bytes, COUNT(*) AS nodes,
     MIN(p.node) AS node,
     GROUP_CONCAT(IIF(m.limit_bytes <= h.memory_bytes * 6 / 10 / h.nodes, NULL, p.node)) AS too_high,
-    -- Suggest dividing 60% of the host's memory equally among the servers.
-    -- Suggest no value if a server would then be nearly full or exceed its cgroup limit.
+    -- The suggested maxmemory is an equal share of 60% of the host's memory.
+    -- Omit the suggestion if that share is too small for a server's data or too large for a cgroup limit.
     IIF(h.memory_bytes / h.nodes BETWEEN MAX(m.used_bytes) * 2 AND COALESCE(MIN(p.cgroup_limit_bytes), h.memory_bytes),
       h.memory_bytes * 6 / 10 / h.nodes, NULL) AS new_maxmemory
   FROM host AS h
@@ -55,7 +55,7 @@ cases:
       FROM memory AS m
       LEFT JOIN pod AS k ON k.node = m.node
       LEFT JOIN host_process AS p ON p.node = m.node
-      -- Require a 10% margin above maxmemory for buffers, fragmentation and copy-on-write during saves.
+      -- A server needs at least 10% more memory than maxmemory for buffers, fragmentation and copy-on-write.
       WHERE COALESCE(p.cgroup_limit_bytes, k.memory_limit) < m.limit_bytes * 1.1
     message: >-
       {node:node} has a cgroup memory limit of {limit_bytes:bytes}, which is too low for its maxmemory of

@@ -9,8 +9,8 @@ topics: [OOM, EXECABORT, ERR]
 optional: [member]
 sql: |
   WITH need AS (SELECT y.*, MAX(y.used_bytes * 3 / 2, y.limit_bytes, 67108864) AS bytes FROM memory AS y),
-  -- Suggest a higher maxmemory only if the value fits in 75% of the memory of every host and container in the shard.
-  -- Leave room for the other servers on each host to grow as well.
+  -- Compute the highest maxmemory that is safe to suggest. The servers on a host or in a container should together use
+  -- at most 75% of the memory, even after all of them have grown.
   room AS (
     SELECT COALESCE(b.master, y.node) AS master, y.bytes AS bytes,
       MIN(y.host_bytes * 3 / 4 + y.bytes - SUM(y.bytes) OVER (PARTITION BY COALESCE(k.machine, l.machine, y.node)),

@@ -30,7 +30,8 @@ fix:
       - if: not in container
         shell: echo vm.swappiness=1 > /etc/sysctl.d/99-redis-swappiness.conf
         where: host
-      - text: A restart loads the dataset back into RAM. Check first that the server can be stopped.
+      - text: To move the dataset from swap back into RAM, restart the server. Check first that the server can be
+          stopped.
         rcdoctor: ok-to-stop {all.seed} {node}
 tests:
   - name: a gigabyte in swap

@@ -6,14 +6,14 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT p.node AS node, IIF(n.role = 'master' AND p.detail = 'master', 'masters', NULL) AS "case",
-    -- An address that leads to a master and its replicas may be meant for reads.
-    -- Report only a notice, unless a server has returned READONLY errors.
+    -- Balancing connections across a master and its replicas is harmless if clients only read.
+    -- The finding is therefore only a notice, unless READONLY errors show that clients also write.
     IIF(n.role = 'master' AND p.detail = 'master' OR EXISTS (SELECT 1 FROM error_stat AS e WHERE e.error = 'READONLY'),
       NULL, 'notice') AS severity
   FROM probe AS p
   JOIN node AS n ON n.node = p.node
-  -- Skip addresses that lead only to replicas, because replicas may share an address for reads.
-  -- Skip managed services, because a managed service has its own proxies.
+  -- Several servers may share an address on purpose: replicas that serve reads, or the servers behind the proxy of a
+  -- managed service.
   WHERE p.kind = 'same-server' AND p.ok = 0 AND 'master' IN (n.role, p.detail) AND n.service IS NULL
 message: Connections to {node:node} are load-balanced across a master and its replicas
 impact: "Writes fail with READONLY on connections that reach a replica."
@@ -57,8 +57,8 @@ cases:
     fix:
       - advice:
           - text: Give the clients a name that resolves to one master only.
-          - text: If the servers should have the same data, back up each master before you make it a replica, because
-              its dataset will be replaced.
+          - text: If the servers should have the same data, make all but one of them replicas. Back them up first,
+              because replication replaces their datasets.
 tests:
   - name: two masters behind one host name
     given:

@@ -7,7 +7,8 @@ key: [id]
 subjects: []
 confirm: 2s
 sql: |
-  -- Find nodes that still send cluster bus messages, although most peers can't connect to the announced address.
+  -- A node that still sends cluster bus messages is running. If most peers can't connect to that node, the node is
+  -- unreachable at the address that it announces.
   SELECT m.id AS id, m.node AS node, m.role AS role, m.slot_count AS slot_count, m.observers AS observers,
     m.node AS address,
     CASE WHEN e.node IS NOT NULL THEN 'bound_elsewhere'
@@ -60,22 +61,22 @@ fix:
         shell: ss -ltnp
         where: local
         read_only: true
-      - text: If the server was restarted without its nodes.conf, add its address to the targets of rcdoctor fix.
+      - text: If the server was restarted without its nodes.conf, also pass the server's address to rcdoctor fix.
         if: address = unknown_address
       - text: If the announced address is wrong, correct it. Set REAL_IP to the node's actual IP address, and REAL_NODE
-          to the host and port at which it responds.
+          to the host and port at which you can reach the node.
         on: REAL_NODE
         set: cluster-announce-ip {REAL_IP}
-      - text: If the other nodes don't find the node within a minute, introduce it again. Set REAL_PORT to its client
-          port.
+      - text: If the node has not rejoined the cluster within a minute, reconnect it with CLUSTER MEET. Set REAL_PORT to
+          the node's client port.
         on: all.seed
         run: CLUSTER MEET {REAL_IP} {REAL_PORT}
 cases:
   noaddr:
     confirm: 2s
     sql: |
-      -- The cluster flags a master as noaddr when a different node responds at the master's address.
-      -- Read the lost address from the replicas, which still report that address as master_host and master_port.
+      -- CLUSTER NODES shows no address for a master that is flagged noaddr.
+      -- The master's replicas still report the address as master_host and master_port.
       WITH announced AS (
         SELECT r.master_id AS id, MIN(p.master_host) AS host, MIN(p.master_port) AS port
         FROM member AS r
@@ -101,10 +102,10 @@ cases:
       LEFT JOIN cluster_info AS i ON i.slots_fail >= g.slot_count
       WHERE g.slot_count > 0
         AND (g.new_id IS NULL OR g.new_id IN (SELECT o.id FROM member AS o WHERE o.observers > 0))
-        -- Skip masters whose slots have failed, because the master is then not running at another address.
+        -- If the cluster reports the master's slots as failed, the master is down rather than at another address.
         AND i.node IS NULL
-        -- Skip the master if a node without peers runs at the master's address, because the master has probably lost
-        -- nodes.conf. If the address is unknown, any node without peers may be the master.
+        -- A master that loses nodes.conf restarts as a new node without peers.
+        -- If such a node may be this master, the fault is the lost file rather than a wrong address.
         AND NOT EXISTS (SELECT 1 FROM node AS n
           WHERE n.known_nodes = 1 AND (t.host IS NULL OR n.host = t.host AND n.port = t.port))
   duplicate_address:
@@ -117,13 +118,14 @@ cases:
             shell: ip -br address show to {twin_address}
             where: local
             read_only: true
-          - text: If the other nodes don't find the node within a minute after that, introduce it again.
+          - text: If the node has not rejoined the cluster a minute later, reconnect it with CLUSTER MEET.
             on: all.seed
             run: CLUSTER MEET {twin_address} {twin_port}
   forwarded:
     confirm: 2s
     sql: |
-      -- Find nodes that are healthy on the cluster bus, but whose client port leads to a node with a different ID.
+      -- If a node is healthy on the cluster bus but another node responds on its client port, the port is probably
+      -- forwarded to the wrong server.
       SELECT m.id AS id, m.node AS node, m.role AS role, m.slot_count AS slot_count, m.observers AS observers,
         m.node AS address, 'forwarded' AS how, a.node AS other
       FROM member AS m

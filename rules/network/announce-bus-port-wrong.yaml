@@ -10,7 +10,7 @@ sql: |
   SELECT n.node AS node, n.host AS host, CAST(a.value AS INTEGER) AS announced, p.result AS probe,
     m.disconnected_votes AS disconnected, m.observers AS observers,
     p.result = 'refused' AND m.disconnected_votes = m.observers AND n.uptime_seconds >= 60 AS lasting,
-    -- Calculate the bus port for snapshots from older rcdoctor versions, which lack listening_bus_port.
+    -- Older rcdoctor versions did not record listening_bus_port, so fall back to the node's port settings.
     COALESCE(n.listening_bus_port, NULLIF(CAST(c.value AS INTEGER), 0), n.port + 10000) AS listening
   FROM node AS n
   JOIN config AS a ON a.node = n.node AND a.origin = 'live' AND a.name = 'cluster-announce-bus-port' AND a.value <> '0'
@@ -18,19 +18,20 @@ sql: |
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN probe AS p ON p.kind = 'bus-port' AND p.node = n.node
   WHERE n.state = 'answered' AND announced <> listening
-    -- Behind NAT, a node announces a different bus port on purpose.
-    -- Report an unreachable port only if a peer is disconnected from the node, or if the node has no peers.
+    -- Behind NAT, the announced bus port may work for the peers even though rcdoctor can't reach it.
+    -- The port is therefore considered wrong only if a peer is disconnected too, or if the node has no peers.
     AND CASE WHEN p.result <> 'open' THEN m.disconnected_votes > 0 OR m.observers = 0
-      -- Accept an open port that is 10000 above either client port.
-      -- The node opened that bus port before tls-cluster was changed.
+      -- A node keeps its bus port when tls-cluster changes at runtime.
+      -- The correct bus port can therefore be 10000 above the TLS port or the plain-text port.
       WHEN announced - 10000 IN (n.plain_port, n.tls_port) THEN 0
-      -- An open port may be the node's client port or belong to another process, so check whether
-      -- peers fail to connect.
+      -- An announced port that is open may still not be the cluster bus, for example if another process uses the port.
+      -- Failed bus connections from peers reveal that mistake.
       WHEN p.result = 'open' THEN EXISTS (
         SELECT 1 FROM broken_connection AS b WHERE b.purpose = 'bus' AND b.target = n.node AND b.origin <> 'rcdoctor'
       ) END
 message: "{node:node} announces bus port {announced}, but listens on {listening}"
-impact: "The node stays in the cluster only through its outgoing connections. New nodes can't join through it."
+impact: "The node stays in the cluster only because it can still connect to its peers. New nodes can't join through this
+  node."
 explain: |
   cluster-announce-bus-port sets the port that other nodes use to connect to this node's cluster bus. It is meant for
   containers and NAT, where the external port differs. Here nothing listens on the announced port. Because the node can
@@ -109,8 +110,8 @@ cases:
     evidence: [{ node: node, config: cluster-announce-bus-port }, { node: node, config: tls-cluster }]
     fix:
       - advice:
-          - text: Edit the config file by hand, so that it has this line and no cluster-announce-bus-port. Don't let the
-              server rewrite the file, which would persist the old port.
+          - text: In the config file, remove cluster-announce-bus-port and add the following line by hand. Don't use
+              CONFIG REWRITE, which would persist the old port.
             config: tls-cluster {tls}
           - text: As root, open the new bus port to the other nodes.
             firewall: "{next_port}"

@@ -8,19 +8,18 @@ subjects: [node, claimed]
 sql: |
   SELECT n.node AS node, c.address AS claimed, a.name AS setting, a.value AS announced, c.result AS result,
     c.answers_id AS answers_id, c.id AS id, IIF(a.name = 'cluster-announce-port', 'port', NULL) AS "case",
-    -- Report only a warning if CLIENT LIST is unavailable, because rcdoctor then can't detect NAT or a tunnel.
-    -- The announced address may be valid inside the cluster's network.
+    -- If rcdoctor connects through NAT or a tunnel, even a correct address can be unreachable.
+    -- Without CLIENT LIST, rcdoctor can't rule that out, so the finding is only a warning.
     IIF(n.forwarded IS NULL, 'warning', NULL) AS severity, IIF(n.forwarded IS NULL, 'none', NULL) AS client_effect
   FROM address_claim AS c
   JOIN node AS n ON n.node = c.node AND n.state = 'answered'
   JOIN config AS a ON a.node = n.node AND a.origin = 'live'
     AND a.name IN ('cluster-announce-ip', 'cluster-announce-port') AND a.value NOT IN ('', '0')
-  -- Skip settings that match the address at which rcdoctor reached the node.
-  -- The setting is then correct, and the peers have an outdated address.
+  -- If rcdoctor reached the node at the configured IP address or port, that setting is correct.
   WHERE c.address <> c.node AND a.value IS NOT IIF(a.name = 'cluster-announce-ip', n.host, CAST(n.port AS TEXT))
     AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
-    -- Skip cluster-announce-port if rcdoctor connects through NAT or a tunnel. Only the cluster bus links can then show
-    -- that an address is wrong, and the cluster bus does not use the client port.
+    -- If rcdoctor connects through NAT or a tunnel, even a correct client port can be unreachable, so
+    -- cluster-announce-port can't be checked.
     AND (a.name = 'cluster-announce-ip' OR n.forwarded IS NOT 1)
 message: "{node:node} announces the address {claimed}, but rcdoctor can't reach the node there"
 impact: "Clients and replicas that can't reach that address can't connect to the node, even if cluster_state stays ok."
@@ -90,8 +89,9 @@ cases:
     fix:
       - advice:
           - text: If all clients run in the container network, remove cluster-announce-ip.
-          - text: Otherwise announce an address of the host that both clients and containers can reach. Publish the
-              client and bus ports, and set cluster-announce-port and cluster-announce-bus-port to the published ports.
+          - text: Otherwise announce the host's address, which must be reachable from both clients and containers.
+              Publish the client and bus ports, and set cluster-announce-port and cluster-announce-bus-port to the
+              published ports.
   capture:
     key: [node]
     subjects: [node]
@@ -109,14 +109,14 @@ cases:
         COALESCE(m.announced_ip <> m.host, 0) AS wrong_ip, IIF(MIN(c.bus), 'none', NULL) AS client_effect,
         IIF(m.host LIKE '%:%', '[' || m.host || ']', m.host) || ':' || IIF(m.announced_ip <> m.host, m.port, m.usual)
           AS real_node,
-        -- The real client port is an estimate, so show the port only if the capture contains a reply from that port.
+        -- rcdoctor only infers the node's real client port, so show that port only if a captured reply confirms it.
         COALESCE((
           SELECT a.address FROM answering AS a
           WHERE a.address = m.host || ':' || IIF(m.announced_ip IS NULL OR m.announced_ip = m.host, m.usual, m.port)
         ), m.host) AS real
       FROM sender AS m
-      -- Count only failed connections to this node's client port or bus port, because another server on the same host
-      -- may really be down.
+      -- Failed connections to other ports of the host may concern a different server, so match only the client port and
+      -- the bus port of this node.
       JOIN connect_failure AS c ON (c.server = m.node OR c.node = m.node) AND c.syns >= 3
       WHERE m.announced_ip <> m.host AND c.server_host = m.announced_ip
         OR c.server = m.node AND c.outcome = 'refused' AND m.last_frame > c.first_frame
@@ -166,8 +166,8 @@ cases:
       - { source: "connect to {claimed}", text: "{result}" }
     fix:
       - advice:
-          - text: If the clients can't reach that address either, change {setting}. Set NEW_VALUE to an address or port
-              that they can reach.
+          - text: If the announced address is also unreachable for clients, change {setting}. Set NEW_VALUE to an
+              address or port that the clients can reach.
             set: "{setting} {NEW_VALUE}"
 tests:
   - name: nothing answers there

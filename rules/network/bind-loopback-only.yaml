@@ -5,7 +5,8 @@ proved_by_files: true
 key: [node]
 subjects: [node]
 sql: |
-  -- Find nodes with a non-loopback address. Skip unreachable addresses, because the address itself may be wrong.
+  -- Binding only to loopback is a problem if the deployment also uses non-loopback addresses.
+  -- An unreachable address may simply be wrong, so it is not evidence of such a deployment.
   WITH elsewhere AS (
     SELECT MIN(p.node) AS node, MAX(p.node) AS last FROM placement AS p
     LEFT JOIN node AS n ON n.node = p.node
@@ -13,8 +14,8 @@ sql: |
   )
   SELECT c.node AS node, c.value AS value, COALESCE(c.file || ':' || c.line, 'CONFIG GET') AS source,
     IIF(e.node = c.node, e.last, e.node) AS other, NULL AS machine, NULL AS host_ip,
-    -- A config file does not name the server's host. Without a container definition or nodes.conf, the report must
-    -- state the assumption that the servers run on separate hosts.
+    -- Config files alone do not show which host each server runs on.
+    -- The report therefore states that rcdoctor assumes separate hosts.
     (SELECT 'separate_hosts' FROM config_file AS s JOIN node AS m ON m.node = e.node AND m.origin = 'predicted'
       WHERE s.node = c.node AND s.in_container = 0 AND s.cluster_enabled IS NOT 1) AS assumption,
     IIF(e.node = c.node AND e.last = c.node, 'alone', NULL) AS "case"
@@ -25,7 +26,8 @@ sql: |
       WHERE f.node = c.node AND f.deployment <> g.deployment)
   GROUP BY c.node
   UNION ALL
-  -- Also find nodes that refuse connections while the node's port is open on the loopback address of the same host.
+  -- A node that refuses connections can't report its bind setting, but the host's listening sockets show whether the
+  -- node's port is open only on loopback.
   SELECT n.node, l.address, 'sockets', (SELECT MIN(x.node) FROM node AS x WHERE x.node <> n.node), l.machine,
     n.host, NULL, NULL
   FROM node AS n
@@ -61,8 +63,8 @@ fix:
       - text: Make sure that a password or a firewall protects the server. Then add the host's network address at the
           start of the bind setting, and restart the server.
         config: bind {HOST_IP} 127.0.0.1
-      - text: If bind already lists that address with a leading "-", the host did not have the address yet at startup.
-          In that case, a restart is enough.
+      - text: If bind already lists the host's address with a leading "-" (optional), just restart the server. The
+          server skipped that address because it was not yet available at startup.
         if: source = sockets
 cases:
   alone:
@@ -93,7 +95,7 @@ cases:
     evidence: [{ source: "{source}", text: "bind {value}" }]
     fix:
       - advice:
-          - text: Set a password, and then replace the line at {source}.
+          - text: Set a password, and then replace the bind setting at {source}.
             config: bind 0.0.0.0
 tests:
   - name: the shipped value in a cluster over hosts

@@ -15,7 +15,7 @@ sql: |
     GROUP BY s.node
   )
   SELECT n.node AS node, n.host AS host, COALESCE(n.bus_port, n.port + 10000) AS bus_port, p.result AS probe,
-    -- A master without slots was probably replaced in a failover. Assume that the new master has no live replica.
+    -- A master without slots was probably replaced by its replica, so the new master probably has no live replica.
     CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN
       (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor,
     COALESCE(m.fail_votes + m.pfail_votes, 0) AS votes, COALESCE(m.observers, 0) AS observers,
@@ -30,7 +30,7 @@ sql: |
     WHERE x.purpose = 'bus' AND x.layer = 'packets' AND x.probed AND x.origin <> 'rcdoctor' GROUP BY x.target
   ) AS t ON t.node = n.node
   WHERE n.state = 'answered' AND (
-    -- Require unanswered pings from most peers. If only a few peers are affected, the port itself is not blocked.
+    -- A blocked bus port leaves the pings of most peers unanswered, whereas a broken link affects only a few peers.
     c.trusted * 2 > COALESCE(m.observers, 0)
       -- Skip nodes that accept bus connections but don't reply, because the likely cause is then TLS or the MTU.
       AND NOT EXISTS (
@@ -38,15 +38,15 @@ sql: |
       )
     OR p.result IN ('timed_out', 'refused')
       AND (c.observers > 0 OR m.disconnected_votes > 0 OR COALESCE(m.observers, 0) = 0
-        -- Ignore the failed probe if rcdoctor can't reach other running nodes either, because rcdoctor may be blocked.
+        -- If rcdoctor can't reach other running nodes either, the port may be blocked only for rcdoctor.
         AND NOT EXISTS (SELECT 1 FROM member AS o WHERE o.elsewhere = 1))
     OR t.tried * 2 > m.observers
     OR p.result IS NOT 'open' AND (m.fail_votes + m.pfail_votes) * 2 > m.observers
   )
 message: "{node:node} responds to clients, but the other nodes can't connect to it"
 cause: "cluster bus port {bus_port} is blocked"
-impact: "New nodes can't join through this node. If its outgoing connections also fail, it will be marked FAIL and may
-  be failed over."
+impact: "New nodes can't join through this node. If the node's outgoing connections also fail, the node will be marked
+  FAIL and may be failed over."
 words:
   itself:
     sending: "Outgoing traffic from the node still gets through"
@@ -107,12 +107,12 @@ cases:
       SELECT c.node AS node, c.server AS server, MIN(c.client) AS client, COUNT(DISTINCT c.client) AS hosts,
         SUM(c.count) AS count, MIN(c.first_frame) AS first_frame, IIF(c.sends, 'sending', 'silent') AS itself
       FROM failure AS c
-      -- Ignore connection attempts from a host that has stopped sending cluster bus messages.
-      -- An isolated host can't reach any node, even if the bus ports are open.
+      -- A host that has stopped sending cluster bus messages may be isolated.
+      -- Failed connections from that host therefore do not prove that a bus port is blocked.
       WHERE COALESCE(
           (SELECT MAX(m.last_frame) FROM bus_message AS m WHERE m.source = c.client) * 2 > c.first_frame + c.last_frame,
           1)
-        -- Skip nodes that send no bus messages and don't respond on the client port, because the host is probably down.
+        -- If a node is silent on both the cluster bus and the client port, its host is probably down, not firewalled.
         AND (c.sends OR NOT (
           EXISTS (
             SELECT 1 FROM connect_failure AS p WHERE p.server = c.node AND p.outcome = 'unanswered' AND p.syns >= 2

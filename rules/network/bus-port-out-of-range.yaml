@@ -12,7 +12,8 @@ sql: |
     AND (COALESCE(n.state, '') <> 'answered' OR n.uptime_seconds = 0)
 message: "{node:node} did not start"
 cause: "its cluster bus port (client port + 10000) is above 65535"
-impact: "The cluster has one node fewer than planned. A daemonized server reports this error only in its log."
+impact: "The node is missing from the cluster. The error is easy to miss, because a daemonized server reports it only in
+  the log."
 explain: |
   The cluster bus listens on the client port + 10000, and the highest port is 65535. So without cluster-port (7.0+) a
   client port above 55535 fails with "port number too high. Cluster communication port is 10,000 port numbers higher".

@@ -10,7 +10,7 @@ sql: |
     i.publish_sent * 100 / i.messages_sent AS percent, n.uptime_seconds AS uptime_seconds
   FROM cluster_info AS i
   JOIN node AS n ON n.node = i.node
-  -- Require an average of more than 100 PUBLISH messages per second, because a high share is harmless on a quiet bus.
+  -- Up to 100 PUBLISH messages per second are harmless, even if they make up most of the cluster bus traffic.
   WHERE i.publish_sent * 100 > i.messages_sent * :percent
     AND i.publish_sent > n.uptime_seconds * 100 AND i.publish_sent > 100000
 message: "{percent}% of the cluster bus messages sent by {node:node} are PUBLISH ({publish_sent:number} messages)"

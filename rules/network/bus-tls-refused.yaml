@@ -52,7 +52,8 @@ fix:
           certificates.
         shell: openssl verify -purpose sslclient -CAfile {PEER_CA} -untrusted {CERT_FILE} {CERT_FILE}
         read_only: true
-      - text: Replace the wrong files in place. Then set the certificate path again, which reloads all TLS files.
+      - text: Overwrite the incorrect TLS files with correct ones. Then set tls-cert-file to its current value, which
+          makes the server reload all TLS files.
         run: CONFIG SET tls-cert-file {CERT_FILE}
 tests:
   - name: one node does not know the new CA

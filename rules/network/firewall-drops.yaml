@@ -23,8 +23,8 @@ sql: |
       AND NOT EXISTS (SELECT 1 FROM broken_connection AS o WHERE o.target = c.target AND o.origin <> 'rcdoctor'))
   GROUP BY c.filter_node, c.filter
   UNION ALL
-  -- Also report connection limits and rate limits that have dropped packets.
-  -- A limit can block the clients of one host while rcdoctor still connects.
+  -- A firewall's connection limit or rate limit can block some clients while rcdoctor still connects.
+  -- The packet counter of the firewall rule reveals these drops.
   SELECT n.node, f.machine, f.text, 0, 'limit_clients', 'rule_counter', f.packets, NULL, 1
   FROM firewall_rule AS f
   JOIN host_process AS p ON p.machine = f.machine

@@ -20,8 +20,8 @@ sql: |
   JOIN best AS b
   JOIN node AS n ON n.node = l.node
   LEFT JOIN network_card AS k ON k.node = l.node
-  -- Report a node only if the node's fastest round trip takes over 20 times as long as the fastest round trip between
-  -- any two nodes. High latency between all nodes is not the fault of one node.
+  -- High latency between all nodes is not the fault of one node.
+  -- Report a node only if its latency is over 20 times that of the fastest pair of nodes.
   WHERE l.paths > 1 AND l.ms > :milliseconds AND l.ms > 20 * b.ms
 message: >-
   The round-trip time between {node:node} and the other nodes is {ms} ms, compared with less than {usual_ms} ms
@@ -72,7 +72,7 @@ cases:
       WHERE f.handshake = 'answered' AND f.handshake_ms IS NOT NULL AND f.kind IN ('resp', 'bus', 'replication', 'tls')
       GROUP BY f.server, f.client_host
       HAVING MIN(f.handshake_ms) >= :milliseconds AND (COUNT(*) >= 2
-        -- A single slow TCP handshake is enough evidence if the replies to commands are slow, too.
+        -- One slow TCP handshake may be chance, but slow replies to commands confirm that the latency is high.
         OR (SELECT MIN(c.p50_us) FROM traffic_command AS c
           WHERE c.node = f.server AND c.client = f.client_host AND c.timed >= 10) >= :milliseconds * 1000)
     message: >-

@@ -58,8 +58,8 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Look up the name where the server runs. Docker and Kubernetes remove the name of a stopped container,
-              so use a stable address there.
+          - text: Test the DNS lookup from the server's host or container. In Docker and Kubernetes, use a stable
+              address, because the name of a stopped container does not resolve.
             shell: getent hosts {name}
             read_only: true
           - text: For a Sentinel, also enable resolve-hostnames. Otherwise, the Sentinel accepts only IP addresses.

@@ -53,7 +53,8 @@ falsepositives:
 references: ["https://datatracker.ietf.org/doc/html/rfc2923", "https://www.rfc-editor.org/rfc/rfc2923"]
 fix:
   - advice:
-      - text: As root, give both hosts the MTU of the other hosts. Persist the value in their network configuration too.
+      - text: As root, set the MTU of these two hosts to the value that the other hosts use. Persist the value in the
+          network configuration too.
         if: why = interfaces
         shell: ip link set dev {device} mtu {usual_mtu}
         where: host
@@ -89,7 +90,7 @@ cases:
       WHERE f.handshake = 'answered' AND f.retransmissions >= 3
         AND (f.client_unheard_s >= 1 AND f.client_bytes BETWEEN 1000 AND 9000
           OR f.server_unheard_s >= 1 AND f.server_bytes BETWEEN 1000 AND 9000)
-        -- Require another successful TCP handshake during the stall, which shows that both hosts are still up.
+        -- A connection also stalls when a host goes down. A new TCP handshake during the stall rules that out.
         AND (f.unheard_frame IS NULL OR EXISTS (SELECT 1 FROM flow AS a
           WHERE a.client_host = f.client_host AND a.server = f.server AND a.handshake = 'answered'
             AND a.first_frame BETWEEN f.unheard_frame AND f.last_frame))

@@ -14,14 +14,14 @@ sql: |
     FROM bus_link AS l JOIN node AS p ON p.node = l.observer
     WHERE l.direction = 'to'
   ), side AS (
-    -- Count a bus link as reconnected if the link is less than a minute old and both nodes have run for over an hour.
+    -- Bus links normally stay open, so a new link between two long-running nodes must have been reconnected.
     SELECT k.node AS node, k.direction AS direction, SUM(k.age_ms < 60000 AND k.other_uptime > 3600) AS young,
       COUNT(*) AS links, MIN(k.age_ms) / 1000 AS youngest_seconds
     FROM link AS k JOIN node AS n ON n.node = k.node AND n.uptime_seconds > 3600
     GROUP BY k.node, k.direction
   )
-  -- Report a node if most of the outgoing links, or most of the incoming links, have reconnected.
-  -- A single incoming link is not enough evidence, because the peer may be at fault.
+  -- A node is the likely cause if most of its outgoing links, or most of its incoming links, have reconnected.
+  -- If only one incoming link is known, the peer at the other end could equally be the cause.
   SELECT s.node AS node, s.direction AS direction, MAX(s.young) AS young, s.links AS links,
     s.youngest_seconds AS youngest_seconds
   FROM side AS s

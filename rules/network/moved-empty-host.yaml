@@ -51,8 +51,8 @@ cases:
       SELECT r.node AS node, r.client AS client, SUM(r.count) AS count, MIN(r.first_frame) AS first_frame,
         MIN(r.port) AS port
       FROM sent AS r
-      -- Skip clients that go on to use another node, or whose requests succeed after reading the slot map.
-      -- The empty host does not harm these clients.
+      -- Some client libraries can handle an empty host. Skip a client that later reaches another node, or whose
+      -- requests succeed after it has read the slot map.
       WHERE NOT EXISTS (
         SELECT 1 FROM flow AS f
         WHERE f.client_host = r.client AND f.last_frame > r.first_frame
@@ -60,7 +60,7 @@ cases:
             OR r.is_map AND (f.served > 0 OR f.cut_packets > 0))
       )
       GROUP BY r.node, r.client
-      -- Require a sign that the client is failing: the client either retries or closes the connection.
+      -- A client that can't follow the redirect either repeats the request or closes the connection.
       HAVING SUM(r.count) >= 3 OR (r.client, r.node) IN (
         SELECT g.client_host, g.server FROM flow AS g WHERE g.closed_by = 'client'
       )

@@ -1,4 +1,4 @@
-title: A node lacks the TLS or plain-text port that clients use on other nodes
+title: A node lacks a TLS port or plain-text port that the other nodes have
 severity: critical
 client_effect: wrong_address
 applies: ">=7.0"
@@ -6,14 +6,14 @@ for: cluster
 key: [node]
 subjects: [node]
 sql: |
-  -- CLUSTER SHARDS lists the plain-text port and the TLS port.
-  -- Skip nodes with neither port, because a lost address is a different fault.
+  -- CLUSTER SLOTS shows port 0 for a node that lacks the kind of port (TLS or plain-text) that the client uses.
+  -- CLUSTER SHARDS lists both kinds, and so reveals which port is missing.
   SELECT COALESCE(s.node, s.endpoint || ':' || COALESCE(s.plain_port, s.tls_port)) AS node, z.endpoint AS host,
     MIN(z.observer) AS observer, IIF(s.tls_port IS NULL, 'tls-port', 'port') AS setting,
     IIF(s.tls_port IS NULL, 'tls', 'plain') AS clients
   FROM advertised_endpoint AS z
   JOIN advertised_endpoint AS s ON s.id = z.id AND (s.plain_port IS NULL) <> (s.tls_port IS NULL)
-  -- Skip masters that are flagged noaddr, because CLUSTER SLOTS then shows port 0 regardless of the TLS settings.
+  -- CLUSTER SLOTS also shows port 0 for a master that is flagged noaddr, which is unrelated to TLS.
   LEFT JOIN node_view AS v ON v.subject_id = z.id AND v.health = 'noaddr'
   WHERE z.port = 0 AND z.role = 'master' AND v.subject_id IS NULL
   GROUP BY z.id
@@ -34,15 +34,15 @@ fix:
   - advice:
       - text: Set tls-cert-file, tls-key-file and tls-ca-cert-file on {node}, as on the other nodes.
         if: setting = tls-port
-      - text: Set {setting} on {node} to a free port, at run time and in the config file. Until then, that node accepts
-          only the other kind of connection.
+      - text: Set {setting} on {node} to a free port, at run time and in the config file. Until then, that node can't
+          serve both TLS and plain-text clients.
 cases:
   no_tls_port:
     severity: warning
     client_effect: none
     sql: |
-      -- Find nodes that lack a TLS port although CLUSTER SLOTS shows no master with port 0.
-      -- This happens if rcdoctor connects without TLS, or if the node is a replica.
+      -- The main query misses a node without a TLS port if the node is a replica, or if rcdoctor connects without TLS.
+      -- This query finds those nodes in CLUSTER SHARDS.
       SELECT COALESCE(s.node, s.endpoint || ':' || s.plain_port) AS node, MIN(s.observer) AS observer,
         s.plain_port AS port, 'tls-port' AS setting
       FROM advertised_endpoint AS s

@@ -16,7 +16,7 @@ sql: |
   FROM config AS t
   CROSS JOIN hostname AS h ON h.node <> t.node AND h.name = ''
   WHERE t.origin = 'live' AND t.name = 'cluster-preferred-endpoint-type' AND t.value = 'hostname'
-    -- If at most half of the nodes announce a host name, report cluster-preferred-endpoint-type as the mistake.
+    -- If at most half of the nodes have a host name, redirecting clients by host name was probably not intended.
     AND (SELECT SUM(o.name <> '') * 2 <= COUNT(*) FROM hostname AS o)
   GROUP BY t.node
 message: >-
@@ -65,7 +65,7 @@ cases:
       FROM config AS t
       CROSS JOIN hostname AS h ON h.node <> t.node AND h.name = ''
       WHERE t.origin = 'live' AND t.name = 'cluster-preferred-endpoint-type' AND t.value = 'hostname'
-        -- If most nodes announce a host name, report the missing cluster-announce-hostname as the mistake.
+        -- If most nodes have a host name, cluster-announce-hostname was probably forgotten on the remaining nodes.
         AND (SELECT SUM(o.name <> '') * 2 > COUNT(*) FROM hostname AS o)
       GROUP BY h.node
     message: '{node:node} announces no host name, so {nodes:plural(node redirects|nodes redirect)} clients to the

@@ -8,7 +8,8 @@ sql: |
   SELECT n.node AS node, n.host AS host, r.port AS port
   FROM client_route AS r
   JOIN node AS n ON n.node = r.node
-  -- Match only an empty string as the host. The rule network/moved-empty-host reports a NULL host.
+  -- In CLUSTER SLOTS, an empty host means that the node does not know its own address.
+  -- A NULL host has a different cause, which the rule network/moved-empty-host reports.
   WHERE r.endpoint = '' AND n.known_nodes = 1 AND n.slots_owned = 16384
   GROUP BY n.node
 message: "{node:node} does not know its own address, and gives clients a slot map with an empty host"
@@ -26,8 +27,8 @@ references:
   - "https://redis.io/docs/latest/commands/cluster-slots/"
 fix:
   - advice:
-      - text: Make the node announce its address. If clients reach the node at an address other than {host}, put that
-          address in the command.
+      - text: Make the node announce its address. If clients use a different address to reach the node, replace {host}
+          in the command.
         set: cluster-announce-ip {host}
 tests:
   - name: one node with all slots

@@ -31,7 +31,7 @@ sql: |
     AND NOT is_loopback(n.host)
   LEFT JOIN measured AS m ON m.node = n.node
   LEFT JOIN network_card AS k ON k.node = n.node
-  -- The counters of a TCP connection include old losses, so also require retransmissions during the scan.
+  -- TCP counters include packets that were lost long ago. Retransmissions during the scan show that the loss continues.
   WHERE p.node IS NOT NULL OR m.node IS NOT NULL AND k.resent > 0
   GROUP BY n.node
 message: "The network path to or from {node:node} is losing packets"
@@ -94,7 +94,7 @@ cases:
         GROUP BY 1, 2
       ),
       path AS MATERIALIZED (SELECT p.*, p.count * 100 >= p.packets * :percent AS is_lossy FROM pair AS p),
-      -- Report a host if at least two paths to the host lose packets, unless another busy path to the host is healthy.
+      -- A host with a faulty link loses packets to several peers, and has no busy path that is free of loss.
       lossy_host AS MATERIALIZED (
         SELECT e.host AS host, SUM(e.count) AS count
         FROM (SELECT p.one AS host, p.* FROM path AS p UNION ALL SELECT p.other, p.* FROM path AS p) AS e

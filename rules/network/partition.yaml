@@ -12,7 +12,7 @@ sql: |
     MAX(CASE WHEN p.part = 1 THEN p.owners END) AS owners
   FROM partition AS p
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = p.node AND b.result IN ('refused', 'timed_out')
-  -- Report no partition if every isolated node has a closed bus port, because other rules report closed bus ports.
+  -- If all isolated nodes have closed bus ports, the fault is those ports, which other rules report.
   HAVING SUM(p.part > 1 AND b.node IS NULL) > 0
 message: The cluster has split into {parts} partitions. The main partition cannot reach {cut_off:plural(node)}
   ({nodes})
@@ -59,7 +59,7 @@ cases:
       JOIN bus_node AS m ON m.node = a.reporter AND m.role = 'master' AND m.slot_count > 0
       JOIN bus_node AS n ON n.node = b.reporter AND n.role = 'master' AND n.slot_count > 0
       WHERE a.state IN ('fail', 'fail?') AND a.reporter < b.reporter
-        -- Require the two masters to send gossip during the same period, which proves that both masters are running.
+        -- If both masters sent gossip during the same period, neither master was really down.
         AND a.first_frame < b.last_frame AND b.first_frame < a.last_frame
         -- Skip masters that recover repeatedly, because repeated recoveries suggest a stalling node, not a partition.
         AND (SELECT COUNT(*) FROM traffic_event AS k
@@ -67,7 +67,8 @@ cases:
       GROUP BY a.reporter, b.reporter
     message: "{node:node} and {other:node} are both running, but report each other as failed (first in frame
       {first_frame})"
-    impact: "A side with a majority of the masters can start a failover. Writes to a replaced master are then lost."
+    impact: "The partition that contains most of the masters can fail over a master in the other partition. Writes to
+      that master are then lost."
     evidence:
       - { source: "{node:node} and {other:node}",
           text: "each node reports the other as PFAIL or FAIL in gossip, first in frame {first_frame}" }

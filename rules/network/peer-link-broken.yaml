@@ -21,19 +21,19 @@ sql: |
       THEN 'same_shard' END AS "case",
     CASE WHEN l.layer = 'packets' THEN 'no_connection' WHEN l.holds = 'packets' THEN 'packets_lost'
       ELSE 'no_pong' END AS how,
-    -- Treat the failure as persistent only if the unanswered ping was sent after the target node started.
-    -- A restarted node needs a moment to reconnect.
+    -- A ping that was sent before the target node restarted gets no reply even on a working link.
+    -- Only a later unanswered ping shows that the link stays broken.
     s.lasting AND n.uptime_seconds * 1000 > s.ping_age_ms AS lasting
   FROM lost AS l
   JOIN node AS n ON n.node = l.target
   JOIN member AS m ON m.node = l.target
   LEFT JOIN bus_silence AS s ON (s.observer, s.node) = (l.origin, l.target)
-  -- Skip nodes whose links to or from most peers are broken, because the fault is then the node, not a single link.
+  -- If most links of a node are broken, the fault lies with that node rather than with a single link.
   WHERE l.losers * 2 <= m.observers AND l.losses * 2 <= m.observers
 message: "{observer:node} can't reach the cluster bus port of {node:node}, although most other nodes can"
 cause: "{how}"
-impact: "One broken link takes no slots down. If more links fail, healthy masters may be failed over and failover votes
-  may be lost."
+impact: "All slots stay available with one broken link. If more links fail, healthy masters may be failed over and
+  failover votes may be lost."
 words:
   how:
     no_connection: "connection attempts fail"
@@ -78,7 +78,7 @@ fix:
         on: observer
         shell: ping -c 3 -M do -s 1472 {host}
         read_only: true
-      - text: If the path works, close the stale bus connection as root. The node reconnects automatically.
+      - text: If the network tests succeed, close the stale bus connection as root. The node reconnects automatically.
         if: [not in container, not how = no_connection]
         on: observer
         shell: ss -K dst {host} dport = {bus_port}
@@ -96,7 +96,7 @@ cases:
       JOIN bus_message AS m ON m.sender = c.node AND m.source = c.server_host AND m.destination = c.client
         AND m.type = 'PING' AND m.last_frame > c.first_frame
       WHERE c.bus = 1 AND (c.count >= 5 OR c.outcome = 'unanswered' AND c.syns >= 3)
-        -- Require that some other host can reach the bus port. Other rules report a port that is closed to all hosts.
+        -- If another host can reach the bus port, only this link is broken. Other rules report a fully blocked port.
         AND EXISTS (
           SELECT 1 FROM flow AS o WHERE o.server = c.server AND o.kind = 'bus' AND o.last_frame > c.first_frame
             AND NOT EXISTS (SELECT 1 FROM connect_failure AS d WHERE d.server = o.server AND d.client = o.client_host)

@@ -1,4 +1,4 @@
-title: A node announces a Kubernetes Service that does not route to it
+title: A node announces a Kubernetes Service that does not route to the node
 severity: error
 client_effect: wrong_address
 applies: ">=3.0"
@@ -10,8 +10,8 @@ sql: |
   FROM pod_service AS s
   JOIN pod AS p ON p.node = s.node
   WHERE s.fault IN ('no_pod', 'other_pods', 'no_port')
-    -- Report a missing Service or an unready pod only if other nodes fail to connect.
-    -- The Service may be in another namespace, and every pod is briefly unready at startup.
+    -- A Service that seems to be missing may be in another namespace, and every pod is briefly unready at startup.
+    -- These two faults therefore matter only if other nodes fail to connect.
     OR s.fault IS NOT NULL
       AND s.node IN (SELECT c.target FROM broken_connection AS c WHERE c.origin <> 'rcdoctor' AND c.layer = 'packets')
   GROUP BY s.node
@@ -51,8 +51,8 @@ cases:
     cause: "no Service in its namespace has that address"
     fix:
       - advice:
-          - text: Recreate the Service with the announced address as its clusterIP. If the Service exists with a new
-              address, make the node announce that address.
+          - text: Recreate the Service with the announced address as its clusterIP. If the Service already exists with a
+              new address, make the node announce the new address instead.
             kubectl: get services
 tests:
   - name: a selector that matches nothing, and a Service that works

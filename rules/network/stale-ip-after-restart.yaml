@@ -16,7 +16,7 @@ sql: |
   JOIN node AS n ON n.node = c.node AND n.state = 'answered'
   WHERE c.own = 0
     AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
-    -- Skip nodes that listen only on loopback, because peers on other hosts have no new address for CLUSTER MEET.
+    -- A node that listens only on loopback is unreachable because of its bind setting, not because it has moved.
     AND NOT (NOT is_loopback(c.address) AND EXISTS (SELECT 1 FROM config AS b WHERE b.node = n.node
       AND b.name = 'bind' AND b.origin = 'live' AND binds_only_loopback(b.value)))
     -- Skip addresses from the cluster-announce-client-* settings, because the node announces these
@@ -24,18 +24,18 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM config AS a WHERE a.node = n.node AND a.origin = 'live'
       AND a.name LIKE 'cluster-announce-client-%'
       AND (c.address LIKE a.value || ':%' OR c.address LIKE '%:' || a.value))
-    -- Skip the address that cluster-announce-ip currently sets, because the "myself" line of
-    -- CLUSTER NODES may be outdated.
+    -- The address in cluster-announce-ip is the node's current address, even if the "myself" line of CLUSTER NODES
+    -- still shows a different one.
     AND NOT EXISTS (SELECT 1 FROM config AS a
       WHERE (a.node, a.origin, a.name, a.value || ':' || n.port) = (n.node, 'live', 'cluster-announce-ip', c.address))
     -- Skip the addresses of Kubernetes Services, because a Service keeps the same address when a pod restarts.
     AND c.address NOT IN (SELECT s.address FROM pod_service AS s)
-    -- Without CLIENT LIST, rcdoctor can't detect that the scan runs through a tunnel.
-    -- In that case, skip addresses to which all peers have a working bus link.
+    -- An address to which all peers are connected may be unreachable only because rcdoctor uses a tunnel.
+    -- Skip such an address if CLIENT LIST, which would reveal the tunnel, is unavailable.
     AND (n.forwarded IS NOT NULL OR c.address NOT IN (
       SELECT v.subject FROM node_view AS v GROUP BY v.subject HAVING MIN(v.health = 'ok' AND v.connected)))
-    -- Report nothing if rcdoctor reaches only one node of a running cluster.
-    -- The scan then probably uses a forwarded port, and the other addresses work only inside the cluster's network.
+    -- If rcdoctor reaches only one node of a running cluster, rcdoctor probably connects through a forwarded port.
+    -- An unreachable address is then not evidence that a node has moved.
     AND (EXISTS (SELECT 1 FROM node AS l WHERE l.state = 'answered' AND l.node <> n.node)
       OR NOT EXISTS (SELECT 1 FROM member AS m WHERE m.elsewhere = 1))
 message: "{node:node} has moved, but {observers:plural(node still uses|nodes still use)} its old address {claimed}"
@@ -62,12 +62,12 @@ fix:
     risk: safe
     procedure: meet-node
   - advice:
-      - text: Introduce the node at its new address. The other nodes learn the address by gossip.
+      - text: Run CLUSTER MEET with the node's new address. The other nodes learn the address by gossip.
         if: living
         on: living
         run: CLUSTER MEET {host} {port}
-      - text: If the other nodes have new addresses too, introduce each of them. Set PEER_IP and PEER_PORT to the new
-          address and client port of each node in turn.
+      - text: If the other nodes have new addresses too, run CLUSTER MEET once for each of them. Set PEER_IP and
+          PEER_PORT to that node's new address and client port.
         if: not living
         run: CLUSTER MEET {PEER_IP} {PEER_PORT}
       - text: Give the nodes stable addresses, so that they find each other after a restart.
@@ -83,19 +83,20 @@ cases:
         IIF(n.slots_owned > 0, NULL, 'none') AS client_effect
       FROM node_view AS v
       JOIN node AS n ON n.id = v.subject_id AND n.known_nodes > 1
-      -- Require the node to announce the correct address, because the peers would discard a wrong address again.
+      -- CLUSTER MEET clears the noaddr flag permanently only if the node announces its correct address.
       JOIN address_claim AS c ON c.own = 1 AND c.address = n.node
       WHERE v.health = 'noaddr'
         AND NOT EXISTS (SELECT 1 FROM address_claim AS o WHERE o.address = n.node AND o.id <> n.id)
       GROUP BY n.node
     message: '{observers:plural(node has|nodes have)} no address for {node:node} (flagged "noaddr" in CLUSTER NODES)'
-    impact: Clients are redirected to an empty address for any slots of the node. The node also can't exchange
-      failover votes.
+    impact: If the node owns slots, requests for those slots are redirected to an empty address. The node also can't
+      exchange failover votes.
     evidence: [{ source: "CLUSTER NODES of {observers:plural(other node)}", text: ":0@0 noaddr" }]
     fix:
       - { title: "reconnect {node} to the cluster", risk: safe, procedure: meet-node }
       - advice:
-          - text: Introduce the node again. This has no effect on nodes that already have its address.
+          - text: Reconnect the node with CLUSTER MEET. The command has no effect on peers that already know the node's
+              address.
             on: all.servers
             run: CLUSTER MEET {host} {port}
 tests:

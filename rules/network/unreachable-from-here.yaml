@@ -126,7 +126,7 @@ cases:
       FROM connect_failure AS c
       JOIN sent AS r ON r.client = c.client AND r.target = c.server
       WHERE c.last_frame > r.first_frame AND c.server NOT IN (SELECT d.node FROM down AS d)
-        -- Skip addresses that accept writes from other clients at the same time, because the address is then correct.
+        -- If other clients write to the address while this client fails to connect, the address itself is correct.
         AND NOT EXISTS (
           SELECT 1 FROM traffic_command AS o
           WHERE o.node = c.server AND o.client <> c.client AND o.writes = 1 AND o.replies > o.errors
@@ -158,8 +158,8 @@ cases:
     sql: |
       SELECT m.node AS node, m.client AS client, m.target AS target, MIN(m.first_frame) AS first_frame
       FROM traffic_slot_map AS m
-      -- A remote client that receives a loopback address connects to the client's own host.
-      -- A network capture can't show that connection, so the slot map is the only evidence.
+      -- A remote client that is sent to a loopback address connects to its own host, so the capture misses the failed
+      -- connection. The loopback address in the slot map is therefore enough evidence.
       WHERE is_loopback(m.target_host) AND NOT is_loopback(m.client)
         AND host_of(m.node) <> m.client
         -- Skip clients whose requests succeed, because some clients translate the addresses in the slot map.
@@ -172,8 +172,8 @@ cases:
       - { source: "{node:node} to {client}", text: "the slot map names {target}: frame {first_frame}" }
     fix:
       - advice:
-          - text: Make the node announce the address at which the client reached it. Repeat this on every other node,
-              with the address of that node.
+          - text: Make the node announce the address that the client connected to. Then make every other node announce
+              its own address too.
             set: cluster-announce-ip {node.host}
 tests:
   - name: a firewall before the client port

@@ -12,8 +12,8 @@ sql: |
   JOIN host_process AS p ON p.node = n.node
   WHERE n.state = 'answered' AND n.config_file <> ''
     AND NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node = n.node)
-    -- Treat the config file as deleted only if rcdoctor could read another config file on the same host, and got no
-    -- error such as "permission denied" for this file.
+    -- A config file may seem to be missing only because rcdoctor lacks access. Rule that out: rcdoctor must have read
+    -- another config file on the host, and must not have received an error such as "permission denied".
     AND EXISTS (SELECT 1 FROM config_file AS f JOIN host_process AS o ON o.node = f.node AND o.machine = p.machine)
     AND NOT EXISTS (
       SELECT 1 FROM collection AS c WHERE c.collector = 'config file' AND c.status <> 'ok' AND c.node = n.node
@@ -31,10 +31,12 @@ falsepositives:
 references: ["https://redis.io/docs/latest/commands/config-rewrite/"]
 fix:
   - advice:
-      - text: Before the server stops, create an empty file as the server's user and write the running settings to it.
+      - text: Recreate the config file while the server is still running. Create an empty file as the server's user,
+          then run CONFIG REWRITE.
         shell: touch {path}
       - run: CONFIG REWRITE
-      - text: Add any include and rename-command lines again, because the server does not restore them.
+      - text: If the deleted file had include or rename-command lines, add them by hand. CONFIG REWRITE does not restore
+          them.
 tests:
   - name: it was deleted
     given:

@@ -14,8 +14,8 @@ sql: |
   JOIN node AS n ON n.node = g.node
   LEFT JOIN memory AS m ON m.node = g.node
   WHERE g.seconds >= 60 AND g.seconds_left < :within
-    -- Ignore memory growth on masters that can evict most keys, because a cache is meant to fill up.
-    -- Also ignore memory growth on replicas, because a replica only grows with the master.
+    -- Memory growth matters only on a master that can't evict most of its keys.
+    -- A cache is meant to fill up, and a replica only mirrors the growth of its master.
     AND (g.resource = 'connections' OR n.role = 'master' AND m.policy NOT LIKE 'allkeys%' AND NOT (
       m.policy LIKE 'volatile%' AND (SELECT SUM(k.expires) * 2 > SUM(k.keys) FROM keyspace AS k WHERE k.node = g.node)))
 message: "{node:node} will reach maxmemory in {seconds_left:duration}: its memory usage is growing by {per_minute:bytes}
@@ -62,8 +62,8 @@ cases:
     fix:
       - advice:
           - text: Make the client read faster, or send it less data.
-          - text: If the peak is temporary and the host has free memory, check the current limits and raise the limit
-              for {kind} clients.
+          - text: If the traffic peak is temporary and the host has free memory, raise the output buffer limit for
+              {kind} clients. Check the current limits first.
             run: CONFIG GET client-output-buffer-limit
 tests:
   - name: memory without eviction, and connections of a replica

@@ -23,7 +23,7 @@ sql: |
     END
   HAVING COUNT(*) > 0
 message: "The cluster configuration was changed manually with {names} on {nodes:plural(node)}"
-impact: "Manual changes may be the reason why the cluster is inconsistent. More manual changes may follow."
+impact: "The manual changes may have made the cluster inconsistent, and someone may still be making more changes."
 explain: |
   The server counts calls by subcommand (7.0+). DELSLOTS, FLUSHSLOTS, FORGET, RESET and BUMPEPOCH change the
   configuration of one node only, and gossip does not reliably propagate the change. Each command must be sent to all
@@ -37,8 +37,8 @@ falsepositives:
 references: ["https://redis.io/docs/latest/commands/cluster-delslots/"]
 fix:
   - advice:
-      - text: Find out who ran the commands and whether that work is finished. Then review the repair plan for the
-          inconsistency.
+      - text: Find out who ran the commands and whether that work is finished. Then review how rcdoctor would repair the
+          cluster.
         rcdoctor: fix {node}
       - text: Deny administrative commands to the application. Set APP_USER to its ACL user, which must not be shared
           with replicas or operators.

@@ -10,7 +10,7 @@ sql: |
   WHERE e.kind = 'takeover' AND COALESCE(e.age_seconds, 0) < 2592000
 message: "{node:node} was promoted with CLUSTER FAILOVER TAKEOVER at {last_at}"
 impact: "Writes on the old master may have been lost, because TAKEOVER bypasses the election. If the old master returns,
-  it may claim the same config epoch."
+  its config epoch may collide with that of the new master."
 explain: |
   TAKEOVER makes a replica the owner of its master's slots unilaterally: it takes a new config epoch without an
   election. TAKEOVER is intended for use when the majority of masters is down. This finding shows when it was used, so

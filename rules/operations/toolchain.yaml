@@ -30,8 +30,7 @@ sql: |
     FROM tool AS t LEFT JOIN installer AS i ON i.name = t.name
     GROUP BY t.machine
   ),
-  -- Compare the tools with the installed server binaries only if no node is running.
-  -- The case too_old compares the tools with running nodes.
+  -- If no node is running, the installed server binaries show which version the tools must support.
   idle AS (
     SELECT p.*, s.oldest, s.newest FROM place AS p CROSS JOIN installed AS s
     WHERE (SELECT MAX(n.version_num) FROM node AS n) IS NULL

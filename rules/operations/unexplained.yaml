@@ -85,8 +85,7 @@ cases:
       FROM log_warning AS w
       LEFT JOIN node AS n ON n.node = w.node
       LEFT JOIN run AS r ON r.kind = 'pasted'
-      -- Report every warning in a pasted log. Otherwise, skip startup warnings and resolved warnings. If the server
-      -- responds, also skip old warnings and topics that rcdoctor checks directly, such as replication.
+      -- A user who pastes a log wants to see every warning. In other logs, only warnings that may still apply matter.
       WHERE r.kind IS NOT NULL OR NOT w.is_over AND w.kind NOT GLOB '*-warning' AND (
         n.state IS NOT 'answered' OR n.origin = 'predicted'
         OR w.age_seconds < MIN(600, COALESCE(n.uptime_seconds + 2, 600))
@@ -98,18 +97,19 @@ cases:
     evidence: [{ source: "{node:node}", text: "{text}" }]
     fix:
       - advice:
-          - text: Find out what changed just before the first of these lines. A warning may also come from a module or a
-              script.
+          - text: Find out what changed just before the warning was first logged. The warning may come from a module or
+              a script rather than from the server itself.
   past:
     title: A server had a problem earlier
     severity: notice
     key: [node, form]
     message: "{node:node} had an earlier problem, logged {times}: \"{text}\""
-    impact: "The end of the log shows no remaining impact."
+    impact: "The problem appears to be over by the end of the log."
     evidence: [{ source: "{node:node}", text: "{text}" }]
     fix:
       - advice:
-          - text: To examine that period, scan a copy of the log that ends with the last of these lines.
+          - text: To examine the earlier problem, copy the log up to the last occurrence of this message, and run
+              rcdoctor on the copy.
 tests:
   - name: a library works without the setting that it may not read
     given:

@@ -74,8 +74,8 @@ fix:
         if: [effect = no_start, live_master]
         shell: mv -n {aof_path} {aof_path}.damaged
       - rcdoctor: fix {all.seed} --apply
-      - text: If another node has been promoted and has the data, move the AOF aside and start this server as its
-          replica. Keep the other files in the data directory.
+      - text: If another node has been promoted and has the data, move the AOF aside and start this server as a replica
+          of that node. Keep the other files in the data directory.
         if: [effect = no_start, not live_master]
       - text: Otherwise, check the AOF. In the output, "diff" is the number of bytes that a repair would discard. If
           that is more than one command, or a file is missing, restore a backup.
@@ -98,8 +98,8 @@ cases:
     fix:
       - advice:
           - text: If a replica has the data, promote that replica.
-          - text: Otherwise, back up the AOF, because a repair discards everything after the damage. Set DATA_DIR to
-              the data directory, and check how much would be lost.
+          - text: Otherwise, back up the AOF, because repairing the file discards everything after the damaged part. Set
+              DATA_DIR to the data directory, and check how much a repair would discard.
             rcdoctor: scan {DATA_DIR}
 tests:
   - name: junk at the end, nothing running

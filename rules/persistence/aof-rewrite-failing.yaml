@@ -46,8 +46,8 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Provide disk space for a second AOF and memory for a fork, then rewrite the AOF. Signal 9 usually
-              means that memory ran out.
+          - text: Provide disk space for a second AOF and memory for a fork, then rewrite the AOF. If the last rewrite
+              was killed by signal 9, memory probably ran out.
             run: BGREWRITEAOF
 tests:
   - name: no room for two files

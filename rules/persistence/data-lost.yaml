@@ -20,7 +20,7 @@ sql: |
     FROM owner AS o
     JOIN owner AS m ON m.place = (m.owners + 1) / 2 AND o.density * 10 < m.density AND m.density * o.slots >= 100
     UNION ALL
-    -- An empty standalone master probably lost data if a replica has a longer uptime and once used far more memory.
+    -- An empty standalone master probably lost data in a restart if a longer-running replica once held data.
     SELECT n.node, NULL
     FROM node AS n
     JOIN member AS r ON r.master = n.node
@@ -31,7 +31,7 @@ sql: |
   oldest AS (SELECT MAX(o.uptime_seconds) AS seconds FROM node AS o)
   SELECT e.node AS node, n.keys AS keys, e.expected AS expected, n.uptime_seconds AS uptime_seconds,
     COALESCE(c.calls, 0) AS flushes, IIF(c.calls > 0 AND p.aof_enabled = 1, e.node, NULL) AS logged_on,
-    -- In a cluster, report FLUSHALL or FLUSHDB as the cause only if some other master was flushed less often.
+    -- A flush explains why this master has fewer keys than the others only if some master was flushed less often.
     CASE WHEN c.calls > 0 AND (e.expected IS NULL OR EXISTS (SELECT 1 FROM owner AS w WHERE w.node NOT IN (
         SELECT f.node FROM command_stat AS f WHERE f.command = c.command AND f.calls >= c.calls
         UNION SELECT t.node FROM collection AS t WHERE t.status = 'timed_out'))) THEN 'flushed'
@@ -45,7 +45,7 @@ sql: |
   LEFT JOIN persistence AS p ON p.node = e.node
   LEFT JOIN log_event AS g ON g.node = e.node AND g.kind = 'started'
   LEFT JOIN save_point AS v ON v.node = e.node
-  -- Require evidence of a flush or a restart, because the missing keys may also have expired or never existed.
+  -- Without a flush or a restart, a low key count does not prove data loss. The keys may simply have expired.
   WHERE how IS NOT NULL
   GROUP BY e.node
 message: "{node:node} has lost data and now holds {keys:plural(key)}"
@@ -129,10 +129,10 @@ cases:
       JOIN config AS c ON c.node = m.node AND c.origin = 'live' AND c.name = 'save' AND c.value = ''
       JOIN replica_link AS r ON r.master = m.node AND r.status = 'up'
       LEFT JOIN log_event AS e ON e.node = m.node AND e.kind = 'started' AND e.count > 1
-      -- The servers of a new deployment start within seconds of each other. Assume that the master restarted only if a
-      -- replica has run over 10 seconds longer, or if the master's log shows a restart.
+      -- A master with a shorter uptime than its replica has probably restarted. The servers of a new deployment also
+      -- start a few seconds apart, so ignore up to 10 seconds unless the log confirms a restart.
       JOIN node AS q ON q.node = r.node AND q.uptime_seconds > n.uptime_seconds + IIF(e.node IS NULL, 10, 0)
-      -- Skip masters that have been a replica since the restart, because the full sync restored the data.
+      -- If the server restarted as a replica and was promoted later, a full sync has restored its data.
       LEFT JOIN log_event AS s ON s.node = m.node AND s.kind = 'full-sync' AND s.since_start = 1
       WHERE m.role = 'master' AND s.node IS NULL
         AND NOT EXISTS (SELECT 1 FROM replication AS h WHERE h.node = m.node AND h.replid2 GLOB '*[^0]*' AND n.keys > 0)
@@ -156,8 +156,8 @@ cases:
               current master.
           - text: After the restore, enable the AOF on the master and its replicas, and keep their data directories on
               persistent storage.
-          - text: If the master must run without persistence, set RestartSec in its systemd unit well above the time
-              that a failover takes.
+          - text: If the master must run without persistence, delay its automatic restart so that a replica is promoted
+              first. Set RestartSec in the systemd unit well above the failover time.
             if: not in container
   # This case covers a master that restarts at the same address without data and without nodes.conf. Redis 7.2.11 and
   # 8.8.0 flag the master as noaddr but not as FAIL, so no election starts and the replica syncs from the empty server.
@@ -173,8 +173,8 @@ cases:
         FROM node AS n
         JOIN persistence AS p ON p.node = n.node AND COALESCE(p.loaded_keys, n.keys) = 0
         JOIN replication AS r ON r.node = n.node
-        -- Find nodes that have received more writes than the replication offset accounts for, which suggests that a
-        -- full sync replaced the dataset. Allow 2 bytes per second for the master's pings.
+        -- A full sync with a new master resets the replication offset, but not the counters of received bytes and
+        -- writes. Counters far above the offset therefore suggest that the dataset was replaced.
         WHERE r.received_bytes - r.offset > 1000 + 2 * n.uptime_seconds OR p.changes_since_save * 3 > r.offset
       ),
       lost AS (
@@ -186,25 +186,24 @@ cases:
         WHERE e.link_status = 'up'
           AND NOT EXISTS (SELECT 1 FROM copy AS o WHERE o.master = k.master AND o.in_master = 'lacking')
         UNION ALL
-        -- Also find emptied replicas that have since been promoted. Require far fewer keys than the slot count
-        -- suggests, because a replica that was only moved to another shard has a normal number of keys.
+        -- A replica that synced an empty dataset may since have been promoted.
+        -- That node is now a master with far fewer keys than its share of the slots suggests.
         SELECT e.node, e.node, s.slot_count
         FROM emptied AS e
         JOIN shard AS s ON s.master = e.node
-        -- Skip shards that are expected to hold 10 keys or fewer, because a small shard may be empty by chance.
-        -- The received bytes alone prove nothing, because failed AUTH attempts also increase that counter.
+        -- A shard that is expected to hold 10 keys or fewer may be empty by chance.
         WHERE e.replid2 GLOB '*[^0]*' AND MAX(2 * e.keys, 10) * 16384
           < s.slot_count * (SELECT TOTAL(o.keys) FROM node AS o WHERE o.role = 'master')
       )
       SELECT l.node AS node, l.replica AS replica, l.slots AS slots, e.keys AS keys, e.offset AS offset,
         e.received AS received, e.changes AS changes
       FROM lost AS l JOIN emptied AS e ON e.node = l.replica
-      -- Skip replicas whose log shows the empty sync. Another case reports these replicas with the time of the sync.
+      -- If a replica's log shows the sync with an empty master, another case of this rule reports the data loss.
       WHERE l.replica NOT IN (SELECT q.node FROM sequence AS q WHERE q.kind = 'empty-copy')
       GROUP BY l.node
     message: >-
       The data in {slots:plural(slot)} is lost: {replica:node} discarded its dataset in a full sync with an empty master
-    impact: "Earlier writes exist only in backups or in the former master's files. A failover will not restore them."
+    impact: "The lost data exists only in backups or in the former master's files. A failover will not restore it."
     evidence:
       - { source: "{replica:node} INFO", text: "{keys:plural(key)}, rdb_changes_since_last_save:{changes}" }
       - { source: "{replica:node} INFO", text: "total_net_repl_input_bytes:{received}, master_repl_offset:{offset}" }
@@ -223,8 +222,7 @@ cases:
     sql: |
       SELECT s.peer AS node, s.node AS replica, s.first_at AS at, s.first_frame AS frame, s.file AS file
       FROM sequence AS s
-      -- A scan describes the current state, so ignore syncs that are over a day old.
-      -- In a pasted log, report syncs of any age.
+      -- A sync from over a day ago is no longer relevant, unless the user pasted the log to have it explained.
       WHERE s.kind = 'empty-copy' AND (COALESCE(s.age_seconds, 0) < 86400 OR (SELECT kind FROM run) = 'pasted')
     message: "{replica:node} synced an empty dataset from {node:node} at {at:time}. That master had a new replication ID
       and no keys"

@@ -25,8 +25,8 @@ sql: |
     WHEN d.kind = 'rdb' THEN p.aof_enabled = 1 AND p.aof_base_bytes < 200
       -- Include the incremental files in the AOF size, because the base file may be empty after a normal restart.
       AND (SELECT TOTAL(a.bytes) FROM data_file AS a WHERE a.node = n.node AND a.kind IN ('aof', 'aof-incr'))
-        -- An RDB file can be larger than a complete AOF, because Valkey 9.1 adds about 20 bytes per non-empty slot.
-        -- If the AOF was started before the RDB file was saved, require only 14 bytes per key, as in the shortest MSET.
+        -- An AOF that is smaller than the RDB file usually lacks keys. However, an AOF that predates the RDB file may
+        -- hold all keys as compact MSET commands, which need as little as 14 bytes per key.
         < COALESCE((SELECT MIN(14 * d.keys, d.bytes) FROM data_file AS b
           WHERE b.node = n.node AND b.kind = 'aof-base' AND b.age_seconds >= d.created_seconds), d.bytes)
     -- An RDB file with another name or directory is often a backup.
@@ -67,10 +67,10 @@ fix:
   - advice:
       - text: Back up the file before it is overwritten.
         shell: cp -pn {path} {path}.keep
-      - text: Loading the file discards all writes since startup, so export the writes you need. Prevent a failover
-          during the restart, because a promoted replica would overwrite the restored data.
-      - text: If the AOF directory has files that are newer than the RDB, back them up and restore their manifest
-          instead of loading the RDB.
+      - text: Restoring this file discards all writes since the server started, so first export any that you need.
+          Prevent a failover while you restart the server, because a promoted replica would overwrite the restored data.
+      - text: If the AOF directory has files that are newer than the RDB, recover from those files instead. Back them
+          up, then restore the AOF manifest that lists them.
         if: why = aof_missing
       - text: Stop the server, move the AOF aside, and copy the backup over the RDB. Start the server with appendonly
           no, then enable the AOF at runtime.

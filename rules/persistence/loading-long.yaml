@@ -39,8 +39,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice:
-      - text: Wait until the dataset is loaded (loading_eta_seconds shows the remaining time). After a restart, loading
-          would start over.
+      - text: Wait until the dataset is loaded (loading_eta_seconds shows the remaining time). Restarting the server
+          only makes loading start over.
         run: INFO persistence
       - text: If you can't wait, promote a replica. Writes that the replica has not received are lost.
         if: sentinel
@@ -55,8 +55,8 @@ cases:
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
         CAST(MAX(e.seconds) AS INTEGER) AS seconds, MIN(e.first_frame) AS first_frame, NULL AS sentinel, NULL AS name
       FROM traffic_error AS e
-      -- Ignore LOADING replies to a replica's handshake (PING, PSYNC or SYNC), because another rule
-      -- reports rejected replicas.
+      -- A loading master also replies LOADING to the PING, PSYNC and SYNC of its replicas.
+      -- Another rule reports those errors, so count only the errors that clients receive.
       LEFT JOIN resync AS r ON r.replica = e.client AND r.master = e.node AND e.command = 'PING'
       WHERE e.code = 'LOADING' AND e.command NOT IN ('PSYNC', 'SYNC') AND r.replica IS NULL
       GROUP BY e.node

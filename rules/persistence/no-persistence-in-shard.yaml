@@ -33,12 +33,12 @@ sql: |
   FROM by_shard AS b
   JOIN node AS n ON n.node = b.master
   LEFT JOIN memory AS y ON y.node = b.master
-  -- Require the settings of every node in the shard, because an unreachable node may have persistence enabled.
+  -- A node whose settings are unknown may have persistence enabled, so skip shards that contain such a node.
   WHERE b.keeps = 0 AND b.known = b.replicas + 1
     AND (
       EXISTS (SELECT 1 FROM by_shard AS o WHERE o.keeps = 1)
-      -- If no shard has persistence, assume that the cluster is a cache.
-      -- Report only large shards that use noeviction and whose keys mostly have no TTL.
+      -- A cluster without any persistence is probably a cache.
+      -- However, a large shard with noeviction and few TTLs probably holds data that must not be lost.
       OR y.policy = 'noeviction' AND n.keys >= 100000 AND 2 * expires < n.keys
     )
 message: "RDB and AOF persistence are disabled on every node in the shard of {master:node} ({keys:plural(key)} in memory
@@ -61,7 +61,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "enable the same persistence as on other shards, or the AOF if they have none"
+  - title: "copy the persistence settings of the other shards, or enable the AOF if no shard has persistence"
     risk: safe
     procedure: save-like-others
   - advice:

@@ -36,7 +36,8 @@ cases:
     message: "{place}: {node:node} writes to {path}, but its persistent volume is mounted at {volume}"
     fix:
       - advice:
-          - text: Copy the files of the running servers to {volume} first, because recreating a container deletes them.
+          - text: Copy the files of the running servers to {volume} first, because the files are lost when a container
+              is recreated.
           - text: Then set dir to {volume}, or mount the volume so that it contains {path}.
 tests:
   - name: a claim beside the data directory, with the default save points

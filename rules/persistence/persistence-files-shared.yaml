@@ -25,7 +25,7 @@ sql: |
     -- Skip servers on different hosts, because the same path then refers to different files.
     AND (f.host IS NULL OR g.host IS NULL OR f.host = g.host OR f.in_container = 1)
     AND (f.deployment = g.deployment) IS NOT 0
-    -- Skip servers whose configuration is only partly known, because a value set at startup may change the file name.
+    -- If a server's configuration is only partly known, the server may use a different file name than it seems to.
     AND (f.deployment IS NULL OR MIN(f.complete, g.complete) IS NOT 0)
     AND (p.machine IS NULL OR q.machine IS NULL OR p.machine = q.machine)
   GROUP BY a.real_path
@@ -48,8 +48,9 @@ references:
 fix:
   - advice:
       - text: Give each server its own data directory (dir) or volume, and restart the servers one at a time.
-      - text: Fail over before you restart a master, because the shared file may hold the other server's data.
-      - text: Between stopping and starting each server, copy its nodes.conf to its new directory.
+      - text: Fail over before you restart a master, because the master may load the other server's data from the shared
+          file.
+      - text: While each server is stopped, copy its nodes.conf to the new data directory.
         if: in cluster
 cases:
   unsaved:

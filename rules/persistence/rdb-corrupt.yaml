@@ -62,8 +62,8 @@ fix:
         if: [effect = no_start, not live_master]
         shell: "{node.flavour}-check-rdb {path}"
         read_only: true
-      - text: If another node has been promoted and has the data, move the file aside and start this server as its
-          replica. Otherwise, restore a backup, because a master that starts empty also empties its replicas.
+      - text: If another node has been promoted and has the data, move the file aside and start this server as a replica
+          of that node. Otherwise, restore a backup, because a master that starts empty also empties its replicas.
         if: [effect = no_start, not live_master]
 cases:
   reported:

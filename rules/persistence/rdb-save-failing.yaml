@@ -29,7 +29,7 @@ sql: |
     LEFT JOIN log_event AS l ON l.node = p.node AND l.age_seconds < 3600 AND l.since_start IS NOT 0
       AND (l.kind IN ('disk-full', 'fork-failed')
         OR l.kind = 'save-failed' AND (l.text NOT LIKE 'Background saving %' OR l.text LIKE '%by signal 9'))
-    -- Treat a missing nodes.conf as evidence of a deleted directory, because the log may have been deleted, too.
+    -- Deleting the data directory may also delete the log. A missing nodes.conf still reveals the deletion.
     LEFT JOIN nodes_conf AS g ON g.node = p.node AND g.state = 'missing'
     WHERE p.save_status = 'err'
       -- Skip servers without save points, because the failed BGSAVE may be old and does not block writes.
@@ -153,16 +153,16 @@ cases:
             if: [not server_user, not in container]
           - text: As root, recreate the data directory.
             shell: mkdir -p {DATA_DIR}
-          - text: Download the dataset into the directory, because the running server can't write there. Rename the
-              files if the config file uses other names.
+          - text: The running server can't save to the recreated directory, so download the dataset into that directory.
+              Rename the downloaded files if the config file specifies other names.
             run: CONFIG SET repl-diskless-sync yes
           - shell: "{node.cli} --rdb {DATA_DIR}/dump.rdb"
           - if: in cluster
             shell: "{node.cli} CLUSTER NODES > {DATA_DIR}/nodes.conf"
           - if: not in container
             shell: chown -R {SERVER_USER} {DATA_DIR}
-          - text: Only after the download has succeeded, stop the server without saving and start it again. If it uses
-              an AOF, start it with appendonly no, then enable the AOF at runtime.
+          - text: Only after the download has succeeded, restart the server without saving. If the server uses an AOF,
+              start it with appendonly no, then enable the AOF at runtime.
   restart_replica:
     fix:
       - advice:

@@ -19,7 +19,7 @@ extension RealClusters {
                 #expect(report.problems.first?.rule == "network/announce-bus-port-wrong", "\(report.overview)")
                 #expect(report.findings(of: "network/bus-tls-refused").isEmpty)
                 let run = try await cluster.doctor(["fix", "--apply", "--yes"], tls: true)
-                #expect(run.exit == 0 && run.output.contains("Edit the config file by hand"), "\(run.text)")
+                #expect(run.exit == 0 && run.output.contains("In the config file, remove"), "\(run.text)")
                 try await wait(for: "the links to recover") {
                     try (0..<6).allSatisfy { try !cluster.ask($0, "CLUSTER", "NODES").contains("disconnected") }
                 }
