@@ -17,8 +17,8 @@ sql: |
   FROM (SELECT * FROM acl_difference AS a ORDER BY a.user, a.aspect) AS d
   LEFT JOIN config AS c ON c.node = d.node AND c.origin = 'live' AND c.name = 'aclfile' AND c.value <> ''
   LEFT JOIN config AS p ON p.node = d.node AND p.origin = 'live' AND p.name = 'acl-pubsub-default'
-  -- Ignore an "&*" that is missing from the file if acl-pubsub-default is allchannels (the default in 6.2), because the
-  -- server then adds "&*" to every user without channel rules.
+  -- With acl-pubsub-default allchannels, the server adds "&*" to every user without channel rules.
+  -- That "&*" is restored at startup, so the file does not need to contain it.
   WHERE NOT (d.aspect = 'channels' AND d.running IS '&*' AND COALESCE(d.written, '') = ''
     AND p.value IS 'allchannels')
   GROUP BY d.node
@@ -55,8 +55,8 @@ fix:
         if: [not is_new, with_file]
         run: ACL LOAD
         optional: true
-      - text: If the file is correct, it takes effect at the next restart. Users that exist only in memory are then
-          lost.
+      - text: If the file is correct, the node will load it at the next restart. Users that exist only in memory are
+          then lost.
         if: [not is_new, not with_file]
 tests:
   - name: a user that nobody saved, another with a new password

@@ -11,7 +11,7 @@ sql: |
     JOIN node AS n ON n.node = c.node AND n.state = 'answered' AND n.known_nodes > 1 AND n.role IS NOT 'sentinel'
     WHERE c.collector = 'ACL LIST' AND c.status = 'ok'
   ),
-  -- If a user does not exist on a node, rules_no is 0, so that a missing user counts as a difference.
+  -- rules_no identifies a user's set of ACL rules. The value 0 means that the user does not exist on the node.
   held AS (
     SELECT a.node AS node, w.user AS user, COALESCE(u.rules_no, 0) AS rules_no, u.passwords AS passwords,
       u.password_no AS password_no, u.is_on || u.commands || u.keys || COALESCE(u.databases, '') AS access,
@@ -108,7 +108,8 @@ cases:
               Save the correct password of the user "{user}" in a file (PASSWORD_FILE), and add it on every node. The
               old passwords stay valid.
             rcdoctor: password {node} --for {user} --new-password-file {PASSWORD_FILE}
-          - text: Once all clients use that password, repeat the command with --retire to remove the old one.
+          - text: Once all clients use the correct password, repeat the command with --retire to remove the old
+              password.
 tests:
   - name: one of three nodes has other rules
     given:

@@ -33,8 +33,8 @@ falsepositives: ["A proxy in front of the node presents its own certificate."]
 references: ["https://www.rfc-editor.org/rfc/rfc5280#section-4.2.1.12"]
 fix:
   - advice:
-      - text: Don't restart the node yet. Replace the certificate and key files with a pair that allows both serverAuth
-          and clientAuth, and then reload them.
+      - text: Don't restart the node yet. Install a certificate that allows both serverAuth and clientAuth, together
+          with its key. Then reload the two files.
         run: CONFIG SET tls-cert-file {CERT_FILE}
       - text: If your CA does not issue such certificates, configure a separate client certificate with
           tls-client-cert-file and tls-client-key-file.

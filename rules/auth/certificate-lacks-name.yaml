@@ -8,8 +8,7 @@ sql: |
   SELECT r.node AS node, r.endpoint AS endpoint, r.addresses AS addresses, r.observer AS observer, r.source AS source
   FROM client_route AS r
   WHERE r.source = 'CLUSTER SLOTS' AND r.certificate_fits = 0
-    -- Require a seed node whose certificate matches its address.
-    -- Otherwise, the clients evidently do not verify host names.
+    -- If even the seed addresses do not match their certificates, the clients probably do not verify host names.
     AND EXISTS (SELECT 1 FROM client_route AS s WHERE s.source = 'seed' AND s.certificate_fits = 1)
   GROUP BY r.node
 message: "Clients are redirected to {node:node} at {endpoint}, but its certificate is valid only for {addresses}"
@@ -30,8 +29,8 @@ references:
 fix:
   - advice:
       - text: Issue a certificate that has {endpoint} among its subject alternative names.
-      - text: From 7.0 on, you can instead give each node a cluster-announce-hostname that its certificate covers. Then
-          change cluster-preferred-endpoint-type to hostname on all nodes.
+      - text: In 7.0 and later, you can instead set each node's cluster-announce-hostname to a name in the node's
+          certificate. Then set cluster-preferred-endpoint-type to "hostname" on all nodes.
 tests:
   - name: the seed is a name, and the map has addresses
     given:

@@ -80,7 +80,7 @@ cases:
         MIN(IIF(f.tls_alert IS NULL, NULL, f.first_frame)) AS first_frame,
         IIF(MAX(f.tls_refused_by) = 'client', 'client', 'server') AS who
       FROM flow AS f
-      -- Don't count connections that were opened before the capture began, because their handshakes are unknown.
+      -- If a connection was opened before the capture began, the result of its TLS handshake is unknown.
       WHERE f.tls_alert IS NOT NULL OR f.handshake IS NOT 'missed'
       GROUP BY f.client_host, f.server
       HAVING COUNT(f.tls_alert) >= MIN(2, COUNT(*))
@@ -113,8 +113,8 @@ cases:
       WHERE f.kind = 'resp'
         AND (
           f.answered_tls = 1
-          -- Newer servers close a plain-text connection without a TLS alert.
-          -- In that case, require another connection that shows that the port uses TLS.
+          -- Newer servers close a plain-text connection to a TLS port without sending an alert.
+          -- A TLS reply on another connection then shows that the port requires TLS.
           OR f.commands > 0 AND f.server_bytes = 0 AND f.closed_by = 'server' AND f.one_sided = 0 AND f.holes = 0
             AND EXISTS (SELECT 1 FROM flow AS t WHERE t.server = f.server AND t.kind = 'tls' AND t.server_bytes > 0)
         )

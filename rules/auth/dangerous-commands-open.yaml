@@ -18,7 +18,7 @@ sql: |
     AND k.sentinel IS NULL
   WHERE u.origin = 'live' AND u.is_on = 1 AND u.dangerous = 1 AND u.user <> 'default'
   GROUP BY u.node, u.user
-  -- Require three connections, which suggest an application's pool. Fewer connections may belong to an operator.
+  -- An operator may need dangerous commands, but a user with three or more connections is probably an application.
   HAVING COUNT(*) >= 3
 message: "The {kind} \"{what}\" on {node:node} allows clients to run dangerous commands"
 impact: "A compromised or buggy client can crash the server, load code into it, or delete all data."

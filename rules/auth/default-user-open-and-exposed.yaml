@@ -12,10 +12,10 @@ sql: |
   FROM node AS n
   JOIN placement AS p ON p.node = n.node AND p.loopback = 0
   WHERE n.state = 'answered' AND n.auth_required = 0
-    -- Skip a server that is known only from its config file if bind or protected mode blocks remote clients.
+    -- A config file without a password does not expose the server if bind or protected mode blocks remote clients.
     AND NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node = n.node AND n.origin = 'predicted'
       AND f.remote_access IN ('loopback', 'protected', 'protected_since_7'))
-    -- Skip nodes whose default user has a password. A client certificate may have let the scan connect without AUTH.
+    -- A client certificate can replace AUTH, so a node may have a password even though rcdoctor did not need one.
     AND n.node NOT IN (SELECT p.node FROM acl_password AS p WHERE p.user = 'default' AND p.origin = 'live')
 message: "{node:node} accepts commands from the network without a password"
 impact: >-
@@ -42,7 +42,8 @@ fix:
           the path of that file.
         if: not in files
         rcdoctor: password {node} --new-password-file {PASSWORD_FILE}
-      - text: Use one password (NEW_PASSWORD) for both settings on all servers, and give it to the clients.
+      - text: Set masterauth and requirepass to the same password (NEW_PASSWORD) on all servers. Give that password to
+          the clients.
         if: [in files]
         on: all.servers
         set: masterauth {NEW_PASSWORD}
@@ -77,7 +78,8 @@ cases:
               the path of that file.
             if: not in files
             rcdoctor: password {node} --new-password-file {PASSWORD_FILE}
-          - text: Use one password (NEW_PASSWORD) for both settings on all servers, and give it to the clients.
+          - text: Set masterauth and requirepass to the same password (NEW_PASSWORD) on all servers. Give that password
+              to the clients.
             if: [in files]
             on: all.servers
             set: masterauth {NEW_PASSWORD}
@@ -103,7 +105,8 @@ cases:
       - advice:
           - text: If that address is not yours, an attacker has reconfigured the server. Close the port to untrusted
               hosts, and set a password.
-          - text: In that case, treat the host or container as compromised, and restore the data from a backup.
+          - text: If an attacker has reconfigured the server, treat the host or container as compromised, and restore
+              the data from a backup.
   in_files:
     optional: [runs_from]
     sql: |

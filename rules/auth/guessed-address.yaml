@@ -1,4 +1,4 @@
-title: A server at a guessed address was not examined
+title: A server that may belong to the deployment was not examined
 severity: notice
 applies: ">=3.0"
 key: [address]
@@ -7,8 +7,8 @@ sql: |
   SELECT g.address AS address, g.sought AS sought, IIF(g.requires_password = 1, 'locked', 'open') AS reply
   FROM guessed_address AS g
   WHERE g.sought IS NOT NULL
-message: "{address} may be {sought}, but rcdoctor sends no password to a guessed address"
-impact: "If the server belongs to this deployment, the report is incomplete, and repairs leave the server out."
+message: "{address} may be {sought}. rcdoctor only guessed this address, and therefore sent no password to it"
+impact: "If the server belongs to this deployment, the report is incomplete, and rcdoctor will not repair that server."
 words:
   sought:
     lost_member: a node whose address the cluster has lost
@@ -26,7 +26,7 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
   - advice:
-      - text: If {address} belongs to this deployment, add the address to the targets.
+      - text: If {address} belongs to this deployment, pass that address to rcdoctor too.
         rcdoctor: scan {all.seed} {address}
 tests:
   - name: a nearby port requires a password

@@ -14,7 +14,7 @@ sql: |
       TOTAL(r.difference * (r.name = 'errorstat_WRONGPASS')) AS wrong,
       TOTAL(r.difference * (r.name = 'cmdrejected_replconf')) AS handshakes,
       TOTAL(r.difference * (r.name GLOB 'cmdrejected_*')) AS rejected,
-      -- Count the commands that replicas, Sentinels and monitoring tools send, so that applications are not blamed.
+      -- These commands usually come from replicas, Sentinels or monitoring tools rather than from applications.
       TOTAL(r.difference * (r.name GLOB 'cmdrejected_*' AND SUBSTR(r.name, 13) IN (
         'ping', 'info', 'role', 'replconf', 'psync', 'sync', 'publish', 'subscribe', 'cluster|nodes', 'cluster|info',
         'cluster|myid', 'cluster', 'config|get', 'config', 'time'))) AS others
@@ -23,7 +23,7 @@ sql: |
     GROUP BY r.node
     HAVING MAX(r.name GLOB 'cmd*')
   )
-  -- A master does not list a replica that fails to authenticate, so detect the replica by rejected REPLCONF commands.
+  -- A replica that cannot authenticate is missing from its master's INFO, but its rejected REPLCONF calls are counted.
   SELECT f.node AS node, 'replica' AS "case", IIF(f.wrong > 0, 'wrong_masterauth', 'no_masterauth') AS why
   FROM refused AS f
   WHERE f.handshakes > 0 AND f.without >= f.handshakes
@@ -31,8 +31,8 @@ sql: |
   UNION ALL
   SELECT f.node, NULL, IIF(f.wrong - f.handshakes / 2 >= 2, 'wrong_login', 'no_password')
   FROM refused AS f
-  -- Use the lower of the counts of NOAUTH errors and rejected commands, because the two counters are read at different
-  -- times.
+  -- Each NOAUTH error also counts as a rejected command.
+  -- rcdoctor reads the two counters at different times, so only the lower count is certain.
   WHERE MAX(f.wrong - f.handshakes / 2, MIN(f.without, f.rejected) - f.others) >= 3 + f.handshakes / 4
 message: "A client cannot authenticate to {node:node}"
 cause: "{why}"
@@ -105,8 +105,7 @@ cases:
         WHERE l.reason = 'auth' AND l.age_seconds < 3600
           AND NOT EXISTS (SELECT 1 FROM locked_out AS o WHERE o.master = l.node AND o.host = l.client_host)
         GROUP BY l.node, l.client_host
-        -- Require many failures. A person mistypes a password only a few times, but an application with an old password
-        -- fails on every connection.
+        -- A person mistypes a password only a few times, so many failures suggest an application with an old password.
         HAVING SUM(l.count) >= CASE MAX(u.is_on) WHEN 0 THEN 10 ELSE 20 END
       )
       SELECT f.node AS node, f.client AS client, f.failures AS failures, f.user AS user,
@@ -136,8 +135,8 @@ cases:
           - text: If you don't recognize {client}, block it in the firewall, and skip the remaining steps.
             if: not is_member
           - text: >-
-              Recreate the user. Replace USER_PASSWORD with its password, and KEY_PATTERN with the pattern of its keys.
-              Adjust the command and channel permissions to those that the user had.
+              Recreate the user. Replace USER_PASSWORD with the user's password, and KEY_PATTERN with a pattern for the
+              user's keys. Grant the same commands and channels as the user had before.
             if: without
             run: ACL SETUSER {user} on >{USER_PASSWORD} ~{KEY_PATTERN} +@all -@dangerous
           - run: ACL SAVE
@@ -179,8 +178,8 @@ cases:
           ) THEN 'no_user_name' ELSE 'none' END AS difference
       FROM traffic_login AS l
       WHERE l.is_replica = 0 AND l.outcome = 'wrong_password'
-        -- Ignore one or two failures if the client also authenticated successfully, which suggests a typo. Also ignore
-        -- one or two failures if the node rejects a replica, because a scan may have tested the replica's password.
+        -- One or two wrong passwords may be harmless. A person may have mistyped the password, or rcdoctor itself may
+        -- have tested the password of a rejected replica.
         AND (l.count >= 3 OR (l.client, l.node) NOT IN (SELECT i.client, i.node FROM logged_in AS i)
           AND l.node NOT IN (SELECT r.node FROM traffic_login AS r WHERE r.is_replica = 1 AND r.outcome = l.outcome))
     message: >-
@@ -220,8 +219,8 @@ cases:
           THEN 'required_only_here' ELSE 'none' END AS difference
       FROM traffic_login AS l
       WHERE l.is_replica = 0 AND l.outcome = 'no_password'
-        -- Skip a single connection from the host of a rejected replica.
-        -- The connection probably belongs to the replica, and the capture missed the replication handshake.
+        -- A replica looks like an ordinary client if the capture missed its replication handshake.
+        -- A single rejected connection from a replica's host therefore probably belongs to the replica.
         AND NOT (l.count = 1 AND (l.client, l.node) IN (
           SELECT r.client, r.node FROM traffic_login AS r WHERE r.is_replica = 1
         ))

@@ -17,8 +17,8 @@ sql: |
   SELECT m.node AS node, m.role AS role,
     IIF(n.state IN ('wrong_password', 'no_password'), 'refused', 'other_password') AS how,
     IIF(n.state IN ('wrong_password', 'no_password'), n.detail, NULL) AS answer,
-    -- Only warn about config files that use neither cluster mode nor Sentinel, because clients are then never
-    -- redirected between the servers.
+    -- Without cluster mode or Sentinel, clients are never redirected to another server.
+    -- Different passwords in such config files are therefore a warning rather than an error.
     IIF(n.origin = 'predicted' AND n.cluster_enabled = 0
       AND NOT EXISTS (SELECT 1 FROM sentinel_monitor AS s WHERE s.master IN (m.node, m.master)),
       'warning', NULL) AS severity,
@@ -34,8 +34,8 @@ sql: |
   CROSS JOIN required AS o
   LEFT JOIN authentication AS a ON a.target = m.node AND a.purpose = 'client' AND a.variant = 'running'
   WHERE a.result IN ('no_password', 'wrong_password')
-    -- Also report a node that rejected the scan's credentials while other nodes accepted the same credentials.
-    -- Skip Sentinel deployments with several masters, because each master may have a different password.
+    -- If only some nodes reject rcdoctor's credentials, the nodes have different passwords.
+    -- That is normal if Sentinels monitor several independent masters.
     OR (n.state = 'wrong_password' AND o.by_some = 1 OR n.state = 'no_password' AND o.by_all = 0)
       AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master'
         WHERE g.cluster_enabled = 0) < 2
@@ -76,16 +76,16 @@ fix:
     procedure: align-passwords
   - advice:
       - text: >-
-          Until the password is fixed, don't repair the slots with another tool. That tool may consider the node lost
-          and reassign its slots, which loses their keys.
+          Until the password is fixed, don't repair the slots with another tool. A tool that cannot authenticate to the
+          node may reassign the node's slots, and the keys in those slots would be lost.
         if: [in cluster, how = refused]
       - text: >-
-          Save the password that this node accepts in a file, and plan the repair. Replace PASSWORD_FILE with the path
-          of that file.
+          Save this node's current password in a file, so that rcdoctor can connect and plan a repair. Replace
+          PASSWORD_FILE with the path of that file.
         if: how = refused
         rcdoctor: fix {all.seed} --node-password {node}={PASSWORD_FILE}
-      - text: If nobody knows that password, correct requirepass, masterauth and any "user default" line in the config
-          file, and restart the node. A node without persistence loses its data in a restart.
+      - text: If nobody knows the node's password, put the correct one in the config file (requirepass, masterauth and
+          any "user default" line). Then restart the node. A node without persistence loses its data in a restart.
         if: how = refused
       - text: Remove or correct the "user default" line, which overrides requirepass at startup.
         if: case = user_line
@@ -94,7 +94,8 @@ fix:
           the path of that file.
         if: [not in files, how = other_password]
         rcdoctor: password {node} --new-password-file {PASSWORD_FILE}
-      - text: Use one password (NEW_PASSWORD) for both settings on all servers, and give it to the clients.
+      - text: Set masterauth and requirepass to the same password (NEW_PASSWORD) on all servers. Give that password to
+          the clients.
         if: [in files, how = other_password]
         on: all.servers
         set: masterauth {NEW_PASSWORD}

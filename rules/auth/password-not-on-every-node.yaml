@@ -8,8 +8,8 @@ subjects: [node, master]
 optional: [sentinel_monitor]
 sql: |
   SELECT m.node AS node, m.master AS master, m.role AS role,
-    -- Only warn about config files that use neither cluster mode nor Sentinel.
-    -- A replica without requirepass can still sync, and is never promoted automatically.
+    -- Without cluster mode or Sentinel, a replica is never promoted automatically.
+    -- A missing requirepass in such config files is therefore a warning rather than an error.
     IIF(n.origin = 'predicted' AND n.cluster_enabled = 0
       AND NOT EXISTS (SELECT 1 FROM sentinel_monitor AS s WHERE s.master IN (m.node, m.master)),
       'warning', NULL) AS severity
@@ -19,8 +19,8 @@ sql: |
   WHERE a.result = 'no_password_wanted'
 message: "{node:node} accepts clients without a password, unlike the other nodes"
 impact: >-
-  The node is open to anyone, but returns an error to clients that send the password. Nodes that have masterauth set
-  cannot replicate from it.
+  Anyone can use the node without a password, and clients that do send a password get an error. Nodes that have
+  masterauth set cannot replicate from this node.
 explain: |
   CONFIG SET requirepass changes one node, not the cluster. If the password was set only on the masters, anyone who can
   reach the replicas can read the data and run commands. The missing password also breaks the next failover. A node

@@ -19,8 +19,8 @@ sql: |
   JOIN secret AS live ON live.node = d.node AND live.name = d.name AND live.origin IS NULL
   JOIN secret AS written ON written.node = d.node AND written.name = d.name AND written.origin = r.origin
   WHERE d.name IN ('requirepass', 'masterauth')
-    -- Skip nodes that accept the password in the config file but not the running value of requirepass.
-    -- The running value is obsolete after a password rotation with ACL SETUSER.
+    -- After ACL SETUSER changes the password, CONFIG GET requirepass still returns the old one.
+    -- That difference is harmless if the config file already has the new password.
     AND (d.name = 'requirepass' AND (d.node, written.value_no) IN accepted
       AND (d.node, live.value_no) NOT IN accepted) IS NOT TRUE
 message: "{name} is set on {node:node} but not in its config file, so the setting will be lost at the next restart"
@@ -51,13 +51,14 @@ fix:
         if: not case = only_in_file
         run: CONFIG REWRITE
         optional: true
-      - text: If the password is no longer wanted, remove the line at {place}. Otherwise set it on all running nodes,
-          masterauth before requirepass.
+      - text: If the password is no longer wanted, remove the line at {place}. Otherwise, set the password on all
+          running nodes. Set masterauth first, and then requirepass.
         if: case = only_in_file
 cases:
   only_in_file:
-    message: "{name} is not set on {node:node} but is in its config file, so the setting will take effect at the next
-      restart"
+    message: >-
+      {name} is set in the config file of {node:node} but not on the running server, so the setting will take effect at
+      the next restart
     evidence: [{ source: "{node:node} CONFIG GET {name}", text: "not set" }, { source: "{place}", text: "{name} set" }]
   different:
     message: "{name} on {node:node} differs from the value in its config file, so the setting will change at the next

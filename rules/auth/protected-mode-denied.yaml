@@ -7,7 +7,8 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT n.node AS node, COALESCE(m.role, 'node') AS role, COALESCE(m.master, MIN(w.master)) AS master,
-    -- Outside a cluster, assume that a discovered server is a Sentinel unless the server is a known master or replica.
+    -- A server in protected mode does not reveal its role.
+    -- If rcdoctor discovered the server outside a cluster, and not as a master or replica, it is probably a Sentinel.
     IIF(s.peer IS NOT NULL OR m.node IS NULL AND n.seed = 0
       AND EXISTS (SELECT 1 FROM node AS o WHERE o.cluster_enabled = 0), 'sentinel', NULL) AS "case",
     MIN(c.origin) AS refused,
@@ -17,10 +18,10 @@ sql: |
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN sentinel_peer AS s ON s.peer = n.node
   LEFT JOIN sentinel_master AS w ON w.node = s.node AND w.name = s.name
-  -- Check the replicas' connections too, because protected mode accepts a local scan but refuses remote replicas.
+  -- Protected mode accepts local connections, so a node may accept rcdoctor but still refuse its remote replicas.
   LEFT JOIN broken_connection AS c ON c.target = n.node AND c.purpose = 'replication' AND c.result = 'protected'
-  -- If the replicas were not scanned, infer protected mode from frequent rejected connections on a node that is far
-  -- below maxclients.
+  -- Both protected mode and maxclients increase rejected_connections.
+  -- If a node is far below maxclients, frequent rejections therefore point to protected mode.
   LEFT JOIN config AS p ON p.node = n.node AND p.name = 'protected-mode' AND p.value = 'yes' AND p.origin = 'live'
   LEFT JOIN client_load AS l ON l.node = n.node AND l.connected * 2 < l.limit_clients
   LEFT JOIN activity AS i ON i.node = p.node AND i.node = l.node
@@ -48,18 +49,19 @@ references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/secu
 fix:
   - advice:
       - text: >-
-          Set a password over the loopback interface, where the server still accepts commands. Replace NEW_PASSWORD with
-          the password of the other nodes, or with a new one if they have none.
+          Set a password from the server's own host, because the server still accepts local connections. Replace
+          NEW_PASSWORD with the password of the other nodes, or with a new one if they have none.
         if: not in files
         shell: "{node.flavour}-cli -p {node.port} CONFIG SET masterauth {NEW_PASSWORD}"
       - shell: "{node.flavour}-cli -p {node.port} CONFIG SET requirepass {NEW_PASSWORD}"
       - shell: env REDISCLI_AUTH={NEW_PASSWORD} {node.flavour}-cli -p {node.port} CONFIG REWRITE
       - text: >-
-          Once all servers can be reached, save that password in a file (PASSWORD_FILE), and set the password on
-          the other servers, any Sentinels and the clients.
+          Once all servers can be reached, save the password in a file (PASSWORD_FILE). Then set the password on the
+          other servers, any Sentinels and the clients.
         if: not in files
         rcdoctor: password {node} --new-password-file {PASSWORD_FILE}
-      - text: Use one password (NEW_PASSWORD) for both settings on all servers, and give it to the clients.
+      - text: Set masterauth and requirepass to the same password (NEW_PASSWORD) on all servers. Give that password to
+          the clients.
         if: [in files]
         on: all.servers
         set: masterauth {NEW_PASSWORD}
@@ -79,8 +81,8 @@ cases:
     breaks: [sentinel_quorum]
     fix:
       - advice:
-          - text: Stop one Sentinel at a time, add this line to its config file, and start it again. If untrusted hosts
-              can reach the port, give all Sentinels the same requirepass instead.
+          - text: Add this line to the config file of one Sentinel at a time, while that Sentinel is stopped. If
+              untrusted hosts can reach the port, give all Sentinels the same requirepass instead.
             config: protected-mode no
   in_files:
     title: Protected mode will refuse remote connections
@@ -108,8 +110,8 @@ cases:
     title: A server listens on a network address without a password
     message: "{node:node} listens on a network address, and has no password"
     impact: >-
-      Since Redis 7.0 and in Valkey, protected mode refuses all clients and replicas except those on loopback. In older
-      versions, anyone on the network can run commands.
+      In Valkey and in Redis 7.0 or later, protected mode refuses all remote clients and replicas. In older versions,
+      anyone on the network can run commands.
   capture:
     subjects: { node: node, client: about }
     sql: |

@@ -10,8 +10,7 @@ sql: |
   LEFT JOIN node AS n ON n.node = c.node
   -- Skip cloud services, because their customers cannot enable the commands that the provider has disabled.
   WHERE c.status = 'renamed' AND n.service IS NULL
-    -- Skip servers outside a cluster, where renaming commands is a valid security measure.
-    -- The report still lists the rules that could not be evaluated.
+    -- Renamed commands break cluster tools. Outside a cluster, renaming commands is a valid security measure.
     AND n.cluster_enabled IS NOT 0
 message: "The command {what} is renamed or disabled on {node:node}"
 impact: >-

@@ -14,8 +14,8 @@ sql: |
   -- Skip Sentinels.
   -- A Sentinel's Secret holds the password of the monitored servers, which may differ from the Sentinel's own password.
   JOIN member AS m ON m.node = s.node
-  -- Count a pod as outdated only if the Secret changed after the pod started.
-  -- Otherwise, the pod's password came from another source.
+  -- Pods read a Secret at startup.
+  -- A pod can have an outdated password only if the Secret changed after the pod started.
   WHERE s.accepted OR s.changed_seconds IS NOT NULL
   GROUP BY s.secret_name, s.secret_key
   HAVING outdated > 0
@@ -41,8 +41,8 @@ fix:
   - { title: set the same password on all nodes, risk: disruptive, procedure: align-passwords }
   - advice:
       - text: >-
-          If the change was not intended, restore the old value in the Secret "{secret}". The pods that have started
-          since then need the old password too.
+          If the change was not intended, restore the old value in the Secret "{secret}". Also restore the old password
+          on the pods that started after the change.
       - text: >-
           To keep the new password, save it in a file (PASSWORD_FILE) and add it to the running servers. Don't
           restart the pods first, because a restarted replica can't sync from a master with the old password.
@@ -53,7 +53,9 @@ cases:
     severity: warning
     message: "{old:node} does not accept the password in the Secret \"{secret}\""
     cause: "the Secret was changed {age_seconds:duration} ago, and no pod has restarted since"
-    impact: "Clients that read the Secret now are rejected. Replication will fail for the next pod that restarts."
+    impact: >-
+      The servers reject clients that use the Secret's new password. Replication will fail for the next pod that
+      restarts.
     fix:
       - advice:
           - text: If the change was not intended, restore the old value in the Secret "{secret}".

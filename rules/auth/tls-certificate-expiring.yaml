@@ -34,8 +34,8 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
   - advice:
-      - text: Replace the certificate and key files with the renewed ones. Then set the certificate path again to
-          reload the two files without a restart (6.2+).
+      - text: Replace the certificate and key files with the renewed ones. Then reload both files with this command,
+          which needs no restart (6.2+).
         run: CONFIG SET tls-cert-file {CERT_FILE}
 cases:
   loaded:
@@ -47,8 +47,8 @@ cases:
       SELECT i.node AS node, k.setting AS setting, i.field AS field, i.value AS seconds, f.value AS cert_file,
         IIF(CAST(i.value AS INTEGER) <= 0, 'expired', 'expiring') AS how
       FROM kind AS k
-      -- Check that the certificate is configured and loaded, because INFO tls reports 0 seconds for both expired and
-      -- missing certificates.
+      -- A missing certificate looks expired in INFO tls (0 seconds left).
+      -- Only a loaded certificate has a serial number.
       JOIN config AS f ON f.name = k.setting AND f.origin = 'live' AND f.value <> ''
       JOIN info AS i ON i.node = f.node AND i.field = 'tls_' || k.name || '_cert_expires_in_seconds'
       JOIN info AS s ON s.node = f.node AND s.field = 'tls_' || k.name || '_cert_serial' AND s.value <> 'none'
@@ -59,8 +59,8 @@ cases:
     evidence: [{ source: "{node} INFO tls", text: "{field}:{seconds}" }, { node: node, config: "{setting}" }]
     fix:
       - advice:
-          - text: Renew the certificate in {cert_file}, or remove it if it is no longer used. Then set the path again to
-              reload the file.
+          - text: Renew the certificate in {cert_file}, or remove the certificate if it is no longer used. Then reload
+              the file with this command.
             run: CONFIG SET {setting} {cert_file}
 tests:
   - name: certificates in INFO tls, where the handshake has shown only the server certificate of one node

@@ -21,14 +21,14 @@ sql: |
   FROM held AS h
   JOIN counted AS c ON c.name = h.name AND c.place = 1
   WHERE h.value <> c.value
-    -- Allow tls-replication to differ if all cluster nodes run 7.2 or later and have both a TLS port and a plain-text
-    -- port. Each replica then chooses the matching port of its master.
+    -- Since 7.2, a cluster replica can connect to either the TLS port or the plain-text port of its master.
+    -- Different values of tls-replication are therefore harmless if all nodes have both ports.
     AND NOT (h.name = 'tls-replication' AND (
       SELECT MIN(COALESCE(n.plain_port AND n.tls_port AND n.cluster_enabled AND n.version_num >= 70200, 0))
       FROM node AS n WHERE n.state = 'answered'
     ))
 message: "{name} is \"{value}\" on {node:node}, but \"{usual}\" on {nodes:plural(other node)}"
-impact: "The affected links between this node and the others will fail at the next reconnect, and will not recover."
+impact: "Once a replication or cluster bus link with mismatched TLS settings drops, the nodes cannot reconnect."
 explain: |
   tls-cluster controls whether the cluster bus uses TLS, and tls-replication controls whether replicas use TLS to
   connect to their masters.
@@ -56,8 +56,8 @@ fix:
       - text: Check that the node has a TLS port, a certificate, a key and a CA.
         if: usual = yes
       - text: >-
-          Give the node the value that most nodes have. If you are changing {name} to "{value}" everywhere, change the
-          remaining nodes instead.
+          Change this node to match the majority. If you intend to set {name} to "{value}" on all nodes, change the
+          other nodes instead.
         set: "{name} {usual}"
 cases:
   capture:
@@ -69,8 +69,7 @@ cases:
         s.first_frame AS first_frame, s.stream AS stream
       FROM traffic_unparsed AS s
       WHERE s.bus = 1 AND s.kind = 'tls' AND s.count >= 3
-        -- Require the client's host to run a cluster node.
-        -- Encrypted bus messages cannot be read, so also look for the host in the gossip of other nodes.
+        -- Any process can connect to a bus port. Report a connection only if it comes from the host of a cluster node.
         AND (EXISTS (SELECT 1 FROM bus_node AS b WHERE b.host = s.client)
           OR EXISTS (SELECT 1 FROM bus_gossip AS g WHERE g.subject LIKE s.client || ':%'))
     message: >-

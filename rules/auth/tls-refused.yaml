@@ -11,15 +11,15 @@ sql: |
     IIF(c.result = 'tls_off', b.plain_port, b.tls_port) AS port,
     IIF(c.result = 'tls_off', 'without', 'with') AS option
   FROM broken_connection AS c
-  -- A server with both a TLS port and a plain-text port may be listed with the wrong port for this scan.
-  -- Only clusters on 7.2 or later list the port that matches the client's connection.
+  -- A server can have both a TLS port and a plain-text port, and rcdoctor may have discovered the wrong one.
+  -- Only clusters on 7.2 or later announce TLS ports to TLS clients and plain-text ports to other clients.
   LEFT JOIN (
     SELECT * FROM node WHERE plain_port + tls_port IS NOT NULL AND (cluster_enabled = 0 OR version_num < 70200) LIMIT 1
   ) AS b ON c.result IN ('tls_off', 'tls_only')
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client' AND c.layer = 'tls'
-    -- Require another node that responded.
-    -- Don't compare a TLS-only server with plain-text Sentinels, because a separate rule reports Sentinels without TLS.
+    -- If no node responds, the fault may be in rcdoctor's own TLS options.
     AND EXISTS (SELECT 1 FROM node AS n WHERE n.state = 'answered'
+      -- Another rule reports plain-text Sentinels that monitor a TLS-only server.
       AND NOT (n.role IS 'sentinel' AND c.result = 'tls_only'))
     AND NOT EXISTS (SELECT 1 FROM broken_connection AS w WHERE w.purpose = 'watch' AND w.target = c.target)
 message: "rcdoctor cannot connect to {node:node}"
@@ -62,14 +62,15 @@ fix:
         if: not how = tls_only tls_off
 cases:
   other_port:
-    title: A server's listed port does not match the TLS mode of this scan
+    title: A server's port does not match the TLS mode that rcdoctor uses
     severity: warning
     client_effect: none
-    message: "{node:node} was not examined, because that port must be scanned {option}"
+    message: "{node:node} was not examined, because rcdoctor can connect to that port only {option}"
     impact: "The scan is incomplete. The server may be healthy."
     fix:
       - advice:
-          - text: Scan port {port} of {host} instead, {option}. The servers connect to each other in that mode.
+          - text: Scan port {port} of {host} instead, {option}. rcdoctor then uses the same TLS mode as the servers use
+              with each other.
 tests:
   - name: an expired certificate
     given:

@@ -21,7 +21,8 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice:
-      - text: As an administrator, apply the ACL line at the end of the report on every node, and persist the users.
+      - text: The report ends with an ACL SETUSER command. As an administrator, run that command on every node, and
+          persist the users.
 tests:
   - name: CONFIG GET is refused on two nodes
     given:

@@ -56,7 +56,9 @@ cases:
           WHERE c.command IN ('migrate', 'restore-asking', 'cluster|setslot') AND c.idle_seconds < 2
         )
       GROUP BY r.node
-    message: "{node:node} rejected {count:plural(request)} with TRYAGAIN during the scan, and slot {slot} is open"
+    message: >-
+      {node:node} rejected {count:plural(request)} with TRYAGAIN during the scan, probably because the migration of slot
+      {slot} is unfinished
     impact: "Commands whose keys are split between two nodes fail until the migration finishes."
   capture:
     severity: error

@@ -9,7 +9,7 @@ sql: |
   JOIN node AS n ON n.node = k.node AND n.role = 'master'
   WHERE k.keys > 0 AND ((k.unit = 'bytes' AND k.at_least >= 8388608) OR (k.unit = 'items' AND k.at_least >= 262144))
   GROUP BY k.node, k.kind, k.unit
-message: "{node:node} has {keys:plural(very large key)} among its {what}. The largest has at least {size:number} {unit}"
+message: "{node:node} has {keys:plural(very large key)} ({what}). The largest has at least {size:number} {unit}"
 impact: Reading, deleting, expiring or migrating a very large key blocks the node. A reshard can time out on such a key.
 words:
   unit: { items: elements, bytes: bytes }
@@ -54,8 +54,7 @@ cases:
       - { source: "{node:node} COMMANDLOG GET", text: "{command}: {times}, up to {size} bytes" }
   measured:
     sql: |
-      -- Use the plural type name, as INFO keysizes does, so that a key found by both MEMORY USAGE and INFO keysizes is
-      -- reported once.
+      -- INFO keysizes names types in the plural ("hashes"). Use the same names, so that no key is reported twice.
       SELECT k.node AS node, k.kind || IIF(k.kind = 'hash', 'es', 's') AS what, k.kind AS kind, k.bytes AS bytes,
         k.searched AS searched
       FROM largest_key AS k

@@ -75,8 +75,8 @@ cases:
         AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = r.client AND (f.holes > 0 OR f.one_sided = 1))
       GROUP BY r.client
       HAVING SUM(r.count) >= :minimum
-        -- Also report a client that sent a single request, received MOVED and disconnected.
-        -- A short capture may contain no other evidence.
+        -- A client without cluster support may disconnect after its first MOVED error.
+        -- One error is therefore enough evidence if the client sent no other request.
         OR 1 = (SELECT SUM(c.calls) FROM traffic_command AS c WHERE c.client = r.client
             AND c.command NOT IN ('AUTH', 'HELLO', 'PING', 'QUIT', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS'))
           AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = r.client AND f.closed_by IS NULL)

@@ -26,12 +26,12 @@ sql: |
     WHERE c.flags GLOB '*b*' AND c.kind = 'normal' AND c.command IN (SELECT b.command FROM never_blocks AS b)
     GROUP BY c.node
   ),
-  -- The scan detects a write pause by sending PFCOUNT, a read command that CLIENT PAUSE WRITE also blocks.
+  -- CLIENT PAUSE WRITE also blocks the read command PFCOUNT, so rcdoctor sends PFCOUNT to detect a write pause.
   probed AS (
     SELECT p.node AS node, p.result AS actions, NULL AS seconds, 0 AS waiting FROM probe AS p WHERE p.kind = 'pause'
   ),
-  -- Infer CLIENT PAUSE ALL if a node responds on the cluster bus but not to clients.
-  -- The scan must have waited long enough for the other nodes to notice a missing PONG.
+  -- CLIENT PAUSE ALL blocks clients but not the cluster bus.
+  -- A node that ignores rcdoctor but still responds to the other nodes is therefore probably paused.
   silent AS (
     SELECT n.node AS node, 'all' AS actions, NULL AS seconds, 0 AS waiting
     FROM node AS n
@@ -39,6 +39,7 @@ sql: |
     JOIN run AS r ON r.kind = 'live'
     WHERE n.state = 'unresponsive' AND m.fail_votes + m.pfail_votes + m.disconnected_votes = 0 AND m.observers > 0
       AND NOT EXISTS (SELECT 1 FROM bus_silence AS b WHERE b.node = n.node)
+      -- A hung node looks like a paused node until its peers miss a PONG, which can take half the node timeout.
       AND r.timeout_ms > (SELECT MAX(o.node_timeout_ms) FROM node AS o WHERE o.state = 'answered') / 2 + 1500
   )
   SELECT t.node AS node, t.actions AS actions, t.seconds AS seconds, SUM(t.waiting) AS waiting,
@@ -80,8 +81,8 @@ fix:
       - text: End the pause.
         if: effect = writes
         run: CLIENT UNPAUSE
-      - text: Stop the tool that pauses the node, and wait for the pause to expire. A pause of all commands can also
-          block the command that ends the pause.
+      - text: Stop the tool that pauses the node, and wait for the pause to expire. While all commands are paused, even
+          CLIENT UNPAUSE can be blocked.
         if: effect = all
 tests:
   - name: writes are paused, and nobody has tried one yet

@@ -50,8 +50,8 @@ cases:
         MIN(e.first_frame) AS first_frame, MIN(e.first_at) AS first_at
       FROM traffic_error AS e
       WHERE e.code = 'CLUSTERDOWN' AND COALESCE(e.reason, '') <> 'Hash slot not served'
-        -- Ignore brief CLUSTERDOWN errors after a restart, because a node must first contact its peers.
-        -- Assume a restart if the node refused connections before the errors and served the client afterwards.
+        -- A restarted node replies with CLUSTERDOWN until it has contacted its peers.
+        -- Brief errors are therefore normal if they follow a period in which the node refused connections.
         AND NOT (
           e.seconds < :seconds
           AND EXISTS (SELECT 1 FROM connect_failure AS f

@@ -212,8 +212,8 @@ cases:
             'REPLCONF') AND e.optional IS NOT 1
         GROUP BY e.client, e.node, e.command, e.code
         HAVING SUM(e.count) >= :failures AND (SUM(e.count) * 2 >= c.calls
-          -- Report these errors even if most calls succeed, because a single pooled connection may be stuck in
-          -- SUBSCRIBE or MULTI.
+          -- These errors indicate a connection that is stuck in SUBSCRIBE or MULTI.
+          -- That is a bug even if the client's other connections work.
           OR e.reason IN ('Can''t execute', 'MULTI calls can not be nested'))
           OR (e.client, e.command) IN (SELECT g.client, g.command FROM given_up AS g)
       )
@@ -224,7 +224,8 @@ cases:
           WHEN f.text = 'wrong number of arguments' THEN 'arity' WHEN f.text = 'syntax error' THEN 'syntax'
           ELSE '' END AS lead_up
       FROM failed AS f
-      -- Look for another client that began to write just before the first error, because that write may be the cause.
+      -- A write by one client can make the commands of another client fail.
+      -- A client that began to write just before the first error is therefore a possible cause.
       LEFT JOIN traffic_command AS w ON w.node = f.node AND w.client <> f.client AND w.writes = 1
         AND w.first_frame > f.first_call AND f.first_frame - w.first_frame BETWEEN 1 AND 100
       GROUP BY f.client, f.node, f.command, f.error
@@ -284,7 +285,8 @@ cases:
         -- Skip optional commands that client libraries try on older servers, and HTTP or PROXY protocol headers.
         AND e.command NOT IN ('HELLO', 'COMMAND', 'COMMAND DOCS', 'CLIENT', 'CLIENT SETINFO', 'CLIENT NO-EVICT',
           'CLUSTER SHARDS', 'READONLY', 'POST', 'HOST:', 'PROXY')
-        -- Skip errors whose request was not captured, because the request may have been an optional command.
+        -- Client libraries try optional commands, and expect some to fail.
+        -- An error therefore proves nothing unless the capture shows which command failed.
         AND e.command <> '(unknown)' AND e.optional IS NOT 1
       GROUP BY e.client, e.node
       HAVING SUM(e.count) >= :minimum

@@ -17,9 +17,10 @@ sql: |
   LEFT JOIN risen AS r ON r.node = a.node AND r.name = 'total_connections_received'
   LEFT JOIN risen AS c ON c.node = a.node AND c.name = 'total_commands_processed'
   WHERE CASE
-      -- Require 20 new connections, because the scan's own few connections give a high rate in a very short sample.
+      -- rcdoctor itself opens a few connections, so fewer than 20 new connections do not indicate churn.
       WHEN r.node IS NOT NULL THEN r.difference >= 20 AND r.per_second > 20
-        -- Also check the totals since startup, because most commands in a short sample come from the scan itself.
+        -- In a short sample, rcdoctor's own commands inflate the number of commands per connection.
+        -- The totals since startup are not distorted in this way.
         AND (r.difference * 5 > c.difference OR a.connections * 5 > a.commands)
       ELSE n.uptime_seconds >= 60 AND a.connections > 20 * n.uptime_seconds AND a.connections * 5 > a.commands
     END
@@ -60,8 +61,8 @@ cases:
     parameters:
       minimum: { default: 30, unit: connections, meaning: minimum number of short-lived connections }
     sql: |
-      -- Count the connections that the client closed while waiting for a reply.
-      -- If idle_seconds is NULL, the reply arrived after the client had closed the connection.
+      -- A client that closes its connection before the reply arrives has probably timed out.
+      -- idle_seconds is NULL if the reply arrived after the connection was closed.
       WITH abandoned AS (
         SELECT f.client_host AS client, f.server AS node, COUNT(*) AS count FROM flow AS f
         WHERE f.closed_by = 'client' AND f.commands BETWEEN 1 AND 2 AND f.seconds >= 0.03

@@ -14,8 +14,8 @@ sql: |
       WHEN g.deliveries >= 20 THEN 'poison'
       WHEN g.missed > 0 THEN 'trimmed'
       WHEN g.lag >= 1000 AND (g.consumers = 0 OR g.idle_seconds >= :seconds) THEN 'unread'
-      -- The number of trimmed entries is not always known. If a group has been reading but every remaining entry is
-      -- unread, assume that entries are trimmed before the group can read them.
+      -- If a group has been reading but all entries in the stream are unread, the producers probably trim the stream
+      -- faster than the group reads it.
       WHEN g.lag = g.length AND g.length >= 50 AND (g.idle_seconds < 5 OR g.before_start = 1)
         AND EXISTS (SELECT 1 FROM command_stat AS c WHERE c.node = g.node AND c.command = 'xack')
         AND NOT EXISTS (SELECT 1 FROM command_stat AS c
@@ -72,8 +72,8 @@ fix:
       - text: Raise MAXLEN in the producers, or add consumers.
         if: kind = trimmed full
       - text: >-
-          Check the clocks. If the group's position is beyond the stream's last-generated-id, move the position back.
-          Set GROUP_NAME to the name of the group, and LAST_ID to the ID of the last processed entry.
+          Check the servers' clocks. If the group's last-delivered-id is higher than the stream's last-generated-id,
+          rewind the group. Set GROUP_NAME to the name of the group, and LAST_ID to the ID of the last processed entry.
         if: kind = ahead
         run: XINFO STREAM {STREAM_KEY}
       - run: XGROUP SETID {STREAM_KEY} {GROUP_NAME} {LAST_ID}
@@ -91,8 +91,7 @@ cases:
       JOIN node AS n ON n.node = r.node AND n.role = 'master'
       LEFT JOIN command_stat AS a ON a.node = r.node AND a.command IN ('xack', 'xackdel') AND a.calls > 0
       WHERE r.command = 'xreadgroup' AND r.calls >= 100 AND a.node IS NULL
-        -- Skip nodes that are known to have no pending entries.
-        -- Consumers need no XACK if they use NOACK or the stream is empty.
+        -- Consumers that read with NOACK need no XACK. Missing XACK calls are harmless if no entries are pending.
         AND (SELECT MAX(g.pending) FROM consumer_group AS g WHERE g.node = r.node AND n.keys <= 20000
           AND NOT EXISTS (SELECT 1 FROM keyspace AS k WHERE k.node = r.node AND k.database > 0)) IS NOT 0
     message: "Clients of {node:node} have called XREADGROUP {reads:plural(time)} but have never called XACK"

@@ -34,8 +34,8 @@ sql: |
   LEFT JOIN activity AS a ON a.node = s.node
   LEFT JOIN rate AS r ON (r.node, r.name) = (s.node, 'total_commands_processed')
   LEFT JOIN load_share AS c ON c.node = s.node AND c.part = 'command' AND c.percent >= 50
-  -- The threshold of 80% is Azure's recommended limit for sustained load.
-  -- A higher threshold would miss a saturated thread that shares a CPU with other processes.
+  -- Azure recommends keeping the sustained load below 80%.
+  -- A thread that shares its CPU with other processes can be saturated well below 100%.
   WHERE s.used > 0.8
   GROUP BY s.node
 message: >-

@@ -18,8 +18,8 @@ sql: |
   SELECT s.node AS node, s.kind AS kind, s.what AS what, MAX(s.ms) AS longest_ms, n.node_timeout_ms AS node_timeout_ms,
     COUNT(*) AS times, s.age_seconds AS age_seconds, 'server' AS layer,
     MAX(15000, (MAX(s.ms) / 1000 + 1) * 3000) AS wanted_timeout_ms,
-    -- Only warn if all the slow commands were scripts that have been killed.
-    -- A script enters the slow log when the script ends, so the entry appears after the problem is solved.
+    -- A killed script remains in the slow log, but no longer blocks the node.
+    -- If all stalls came from killed scripts, lower the severity to a warning.
     IIF(SUM(s.what GLOB 'eval*' OR s.what GLOB 'fcall*') = COUNT(*) AND COUNT(*) <= (
       SELECT TOTAL(k.calls - k.failed) FROM command_stat AS k
       WHERE k.node = s.node AND k.command IN ('script|kill', 'function|kill')
@@ -130,8 +130,7 @@ cases:
           ELSE 'suspected' END AS outcome
       FROM blocked AS b
       JOIN suspicion AS e ON e.subject = b.node
-        -- Allow a delay after the slow command ends, because gossip can take a second and a Sentinel election takes
-        -- longer.
+        -- Gossip and Sentinel elections take time, so a node can be reported as down after its slow command has ended.
         AND e.seconds > b.began_s AND e.seconds < b.ended_s + e.delay
       WHERE b.place = 1
       GROUP BY b.node

@@ -33,7 +33,7 @@ fix:
       - text: As root, raise the open file limit of the running process.
         if: not in container
         shell: prlimit --pid {node.pid} --nofile={wanted_files}
-      - text: The server lowered maxclients at startup, so raise maxclients too.
+      - text: Raise maxclients too, because the server lowered it at startup to fit the old open file limit.
         if: [not in container, clients_lowered]
         run: CONFIG SET maxclients 10000
       - text: To keep the limit after a restart, set LimitNOFILE={wanted_files} in the systemd unit, or nofile in

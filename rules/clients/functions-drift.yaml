@@ -18,7 +18,7 @@ sql: |
     JOIN asked AS a ON a.node = f.node
     GROUP BY f.name, f.code_no
   ),
-  -- Use the most common version of each library as the reference. Break ties by the lowest code_no.
+  -- Assume that the most common version of each function library is the correct one.
   usual AS (
     SELECT c.name AS name, c.code_no AS code_no, c.holder AS holder, c.holders AS holders
     FROM code AS c

@@ -13,8 +13,8 @@ sql: |
     GROUP BY s.node
   ),
   total AS MATERIALIZED (
-    -- Take the total command time from eventloop_duration_cmd_sum, because INFO commandstats counts commands inside
-    -- EXEC and scripts twice. The slot statistics are read later, so their sum can exceed that total.
+    -- INFO commandstats counts the time of commands in transactions and scripts twice, so use
+    -- eventloop_duration_cmd_sum as the total command time.
     SELECT t.node AS node, MAX(CAST(i.value AS INTEGER), CAST(t.slots_us AS INTEGER)) AS us
     FROM top AS t
     JOIN info AS i ON i.node = t.node AND i.field = 'eventloop_duration_cmd_sum'
@@ -23,8 +23,7 @@ sql: |
   FROM top AS s
   JOIN total AS t ON t.node = s.node
   JOIN node AS n ON n.node = s.node AND n.role = 'master'
-  -- Skip nodes with few slots, where one slot naturally has a large share of the load.
-  -- Also skip mostly idle nodes, which spent at most 10% of their uptime on commands.
+  -- A slot with a large share of the load is harmless if the node has few slots or is mostly idle.
   WHERE s.cpu_us * 100 > t.us * :percent AND n.slots_owned >= 10 AND t.us > n.uptime_seconds * 100000
 message: "Slot {slot} ({keys:plural(key)}) accounts for {percent}% of the command time on {node:node}"
 impact: >-
@@ -71,7 +70,7 @@ cases:
       FROM traffic_slot AS s
       JOIN (SELECT SUM(reads + writes) AS total, COUNT(DISTINCT slot) AS slots FROM traffic_slot) AS t
       WHERE t.total >= :requests AND t.slots >= :slots
-        -- Require evidence of cluster mode in the capture, because standalone servers have no slots.
+        -- Standalone servers have no slots, so report a hot slot only if the capture contains cluster traffic.
         AND (
           EXISTS (SELECT 1 FROM flow AS f WHERE f.kind = 'bus') OR EXISTS (SELECT 1 FROM redirect)
           OR EXISTS (SELECT 1 FROM traffic_command AS m WHERE m.command LIKE 'CLUSTER %' AND m.errors < m.replies)

@@ -56,8 +56,8 @@ cases:
       JOIN (SELECT SUM(reads + writes) AS total, COUNT(DISTINCT node) AS nodes FROM traffic_slot) AS t
       WHERE t.nodes >= 3 AND t.total >= :requests AND n.requests * t.nodes >= t.total * 2
         AND n.requests >= :rate * COALESCE((SELECT MAX(c.last_s) FROM traffic_command AS c), 0)
-        -- Require 1.5 times the requests of the second-busiest node.
-        -- The average alone is misleading if the capture includes rarely used replicas or a former master.
+        -- Idle replicas lower the average load, which can make an ordinary node look hot.
+        -- A hot node must therefore also receive at least 1.5 times as many requests as any other node.
         AND NOT EXISTS (
           SELECT 1 FROM traffic_slot AS o
           WHERE o.node <> n.node GROUP BY o.node HAVING SUM(o.reads + o.writes) * 3 > n.requests * 2

@@ -9,7 +9,7 @@ sql: |
     COALESCE(p.replicas, 0) AS replicas,
     CAST(c.value AS INTEGER) - 2 * (n.known_nodes - 1) - COALESCE(p.replicas, 0) AS places
   FROM node AS n
-  -- CROSS JOIN makes SQLite look up each node's setting by index, instead of reading all nodes for each setting.
+  -- CROSS JOIN makes SQLite read the node table first, which is the faster join order.
   CROSS JOIN config AS c ON c.node = n.node AND c.origin = 'live' AND c.name = 'maxclients'
   LEFT JOIN replication AS p ON p.node = n.node
   -- Reserve three connections for a new replica, an operator and rcdoctor.
@@ -18,7 +18,8 @@ message: >-
   maxclients on {node:node} is only {max_clients:number}. The cluster bus alone needs {bus_connections} connections, and
   each replica needs one more
 impact: >-
-  After this node or its peers restart, clients, replicas and operators can be locked out of the node permanently.
+  After a restart of any node, the cluster bus may use all of this node's connections. Clients, replicas and operators
+  are then locked out permanently.
 explain: |
   Since 6.0, maxclients counts the links of the cluster bus as well: two for each other node. Existing connections are
   kept, so a value that is too small causes problems only later. When connections are reestablished, the bus links use

@@ -32,7 +32,7 @@ sql: |
   -- Count rejected_connections only on nodes near maxclients, because protected mode increments the same counter.
   WHERE n.state = 'max_clients'
     OR r.difference > 0 AND COALESCE(l.connected * 10 >= COALESCE(l.limit_clients, CAST(c.value AS INTEGER)) * 9, 1)
-    -- Also report earlier rejections if the node is still almost full. Cluster bus links count toward maxclients.
+    -- A node that has rejected connections and is still at 95% of maxclients will probably reject more.
     OR a.rejected_connections > 0 AND (l.connected + COALESCE(l.bus_connections, 0)) * 100 >= l.limit_clients * 95
 message: "{node:node} has reached maxclients and {how}{difference}{holder}"
 impact: "Existing connections still work, but new clients, replicas and admin tools can't connect."

@@ -11,7 +11,7 @@ sql: |
   SELECT w.node AS node, w.host AS host, 'database' AS kind
   FROM waiting AS w
   WHERE NOT EXISTS (SELECT 1 FROM keyspace AS k WHERE k.node = w.node AND k.database = w.database)
-    -- Require pushes to outnumber pops by 1,000 to 1, because workers that receive jobs would pop far more often.
+    -- A queue in normal use has about one pop per push. With over 1,000 pushes per pop, the workers get almost no jobs.
     AND (SELECT TOTAL(CASE WHEN s.command GLOB '[lr]push' THEN s.calls
         WHEN s.command GLOB '*pop*' OR s.command GLOB '*lmove' OR s.command = 'ltrim' THEN -1000 * s.calls END)
       FROM command_stat AS s WHERE s.node = w.node) > 100
@@ -45,8 +45,8 @@ cases:
       FROM client AS c
       WHERE c.command IN ('subscribe', 'ssubscribe')
       GROUP BY c.command
-      -- Report clients that use SUBSCRIBE while all messages are sent with SPUBLISH, or SSUBSCRIBE while all messages
-      -- are sent with PUBLISH. Report nothing if both subscribe commands are in use.
+      -- SPUBLISH reaches only SSUBSCRIBE clients, and PUBLISH does not reach them.
+      -- A subscriber therefore receives nothing if all publishers use the wrong command.
       HAVING (SELECT MAX(s.calls) >= 50 AND MAX(s.command LIKE '%publish') AND NOT MAX(s.command IN (
           REPLACE(c.command, 'subscribe', 'publish'), IIF(c.command = 'subscribe', 'ssubscribe', 'subscribe')))
         FROM command_stat AS s WHERE s.command IN ('publish', 'spublish', 'subscribe', 'ssubscribe'))

@@ -58,8 +58,8 @@ references:
 fix:
   - advice:
       - text: >-
-          On each affected node, install the version of "{module}" that {holder} uses. Add this line to the config file,
-          with the path of the module file in place of MODULE_PATH.
+          On each affected node, install the same version of "{module}" as on {holder}. Then add this line to the config
+          file. Replace MODULE_PATH with the path of the module file.
         config: loadmodule {MODULE_PATH}
       - text: Check that each affected node can be stopped, then restart it. Restart one node at a time, replicas first.
         rcdoctor: ok-to-stop {holder} {node}

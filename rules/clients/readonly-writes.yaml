@@ -80,8 +80,8 @@ cases:
               Make the clients ask the Sentinels for the address of the master "{name}" whenever they connect, and after
               a READONLY error.
           - text: >-
-              If {promoted} should be the master, give it the lowest replica-priority above 0 and fail over through the
-              Sentinels. Review the plan first.
+              If you want {promoted} to be the master, give it the lowest nonzero replica-priority. Then preview a
+              Sentinel failover with this command.
             rcdoctor: drain {asked} {master}
           - text: To find the clients that send the writes, check each connection's address, name and last command.
             run: CLIENT LIST TYPE normal

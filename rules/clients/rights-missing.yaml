@@ -18,7 +18,7 @@ sql: |
   WITH refused AS (
     SELECT l.node AS node, l.user AS user, l.reason AS reason, SUM(l.count) AS refusals,
       MIN(l.client_host) AS client_host, MIN(l.age_seconds) AS age_seconds,
-      -- Select the most frequently denied command. The zero-padded prefix makes MAX compare the counts.
+      -- Find the most frequently denied command. Each name gets its count as a prefix, so that MAX compares the counts.
       SUBSTR(MAX(PRINTF('%020d', l.count) || l.object), 21) AS command
     FROM acl_log AS l
     -- Skip Sentinels, because a denied PUBLISH between Sentinels is harmless.
@@ -32,10 +32,10 @@ sql: |
       AND NOT EXISTS (SELECT 1 FROM acl_user AS u WHERE u.node = l.node AND u.user = l.user AND u.origin = 'live'
         AND l.reason = 'command' AND ' ' || u.commands LIKE '% +' || l.object)
     GROUP BY l.node, l.user, l.reason
-    -- Require 20 denials, which suggest an application rather than a person.
-    -- Add up the denials for keys and channels, because ACL LOG has a separate entry for each name.
+    -- A person gives up after a few denied commands, so 20 denials suggest an application.
+    -- ACL LOG has a separate entry for each denied key or channel, so add up those entries.
     HAVING MAX(l.count) >= 20 OR l.reason <> 'command' AND SUM(l.count) >= 20
-      -- Three denials of CLUSTER SLOTS or CLUSTER SHARDS are enough, because a client tries only once per start.
+      -- A client gives up at startup if it is denied the slot map, so even three such denials indicate a problem.
       OR n.cluster_enabled = 1
         AND MAX(l.count * (l.object IN ('cluster|slots', 'cluster|shards'))) >= MAX(3, MAX(l.count))
   )
@@ -128,8 +128,8 @@ cases:
       FROM traffic_error AS e
       LEFT JOIN working AS w ON w.client = e.client AND w.last_frame > e.last_frame
       WHERE e.code = 'NOPERM' AND e.command NOT IN ('PSYNC', 'SYNC', 'REPLCONF') AND e.optional IS NOT 1
-        -- Skip errors on a replica's host if the request was not captured.
-        -- The request was probably part of the replication handshake, which another rule reports.
+        -- An unidentified command from a replica's host is probably part of the replication handshake.
+        -- Another rule reports replicas that lack permissions.
         AND NOT (e.command = '(unknown)' AND e.client IN (SELECT l.client FROM traffic_login AS l WHERE l.is_replica))
         -- Skip a denied startup command, such as CLIENT SETNAME, if the client continued to work afterwards.
         AND NOT (e.command IN (SELECT p.command FROM preliminary AS p) AND w.client IS NOT NULL

@@ -22,8 +22,8 @@ sql: |
   WHERE n.state = 'busy'
 message: "{node:node} is blocked by a script and rejects other commands with BUSY"
 impact: >-
-  The node serves no clients, and no failover starts. {kill_command} stops a script that has not written data.
-  Otherwise, let the script finish or run {last_resort}.
+  The node serves no clients, and no failover starts. {kill_command} stops a script that has not written data. If the
+  script has written data, let it finish or run {last_resort}.
 words:
   last_resort:
     failover: CLUSTER FAILOVER FORCE on a replica and then SHUTDOWN NOSAVE on the blocked node
@@ -98,7 +98,8 @@ cases:
       - { source: "{culprit} to {node:node}", text: "EVAL or FCALL with a late or missing reply" }
     fix:
       - advice:
-          - text: Check whether the script is still running, and review the plan that stops it.
+          - text: Check whether the script is still running. If so, this command shows how rcdoctor would stop the
+              script.
             rcdoctor: fix {node}
           - text: Once the script has ended, find it in the slow log and make it do less work per call.
             run: SLOWLOG GET 10
@@ -137,7 +138,8 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Check whether the script is still running, and review the plan that stops it.
+          - text: Check whether the script is still running. If so, this command shows how rcdoctor would stop the
+              script.
             rcdoctor: fix {node}
           - text: Once the script has ended, find it in the slow log and make it do less work per call.
             run: SLOWLOG GET 10

@@ -10,7 +10,7 @@ parameters:
 sql: |
   SELECT s.node AS node, s.command AS command, COUNT(*) AS times, MAX(s.duration_us) / 1000 AS longest_ms,
     MIN(s.age_seconds) AS age_seconds, IIF(s.command = 'save', 'save', NULL) AS "case",
-    -- Report an error if the command blocked the node for at least a quarter of the last five seconds.
+    -- Raise the severity to "error" if the command blocked the node for at least a quarter of the last five seconds.
     CASE WHEN MIN(s.age_seconds) > 600 THEN 'notice'
       WHEN MIN(s.age_seconds) <= 2 AND SUM(s.duration_us * (s.age_seconds < 5)) >= 1250000 THEN 'error' END AS severity,
     IIF(s.command = 'publish' AND EXISTS (SELECT 1 FROM info AS i
@@ -20,9 +20,9 @@ sql: |
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
   WHERE s.age_seconds <= 3600 AND s.duration_us >= :milliseconds * 100
-    -- Skip stalls of half the node timeout or more, which clients/event-loop-blocked reports.
-    -- Also skip key migrations, which have a separate rule, and CLUSTER SLOT-STATS, which the scan itself sends.
+    -- The rule clients/event-loop-blocked reports commands that take at least half the node timeout.
     AND s.duration_us * 2 < COALESCE(n.node_timeout_ms, 15000) * 1000
+    -- Another rule reports slow key migrations. CLUSTER SLOT-STATS comes from rcdoctor itself.
     AND s.command NOT IN ('migrate', 'restore', 'restore-asking', 'cluster|slot-stats')
     -- Ignore monitoring commands that took under a second in a container with less than one CPU, because CPU throttling
     -- delays even cheap commands.
@@ -31,9 +31,9 @@ sql: |
         IN ('auth', 'client', 'cluster', 'command', 'config', 'info', 'memory', 'ping'))
   GROUP BY s.node, s.command
   HAVING SUM(s.duration_us >= :milliseconds * 1000) >= 3 OR MAX(s.duration_us) >= :milliseconds * 10000
-    -- Also report frequent calls below the threshold if the calls together take at least 5% of the elapsed time.
+    -- Many moderately slow calls are a problem too, if together they block the node for at least 5% of the time.
     OR COUNT(*) >= 10 AND SUM(s.duration_us) >= (MAX(s.age_seconds) + 1) * 50000
-  -- List findings with a known client first. For a replicated command, only the master's slow log names the client.
+  -- A replica's slow log does not name the client of a replicated command. List the rows that name a client first.
   ORDER BY who DESC, s.node, SUM(s.duration_us) DESC
 message: >-
   The "{command}" command{who} took up to {longest_ms:number} ms on {node:node}
@@ -104,7 +104,7 @@ cases:
         -- Skip requests that were delayed by the network (a slow TCP handshake) or by the client (a zero TCP window).
         AND NOT EXISTS (SELECT 1 FROM flow AS f
           WHERE f.stream = s.stream AND (f.handshake_ms * 2 > s.ms OR f.client_zero_windows > 0))
-        -- Skip requests that only waited for a slower request from another connection.
+        -- A slow command delays the requests of all other connections. Report that command, not the delayed requests.
         AND NOT EXISTS (SELECT 1 FROM slow_request AS o
           WHERE o.node = s.node AND o.stream <> s.stream AND o.ms > s.ms
             AND o.began_s <= s.began_s AND o.ended_s + 0.01 >= s.ended_s)

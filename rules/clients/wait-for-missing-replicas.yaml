@@ -16,7 +16,7 @@ sql: |
 message: >-
   {clients:plural(client has|clients have)} been blocked in WAIT on {node:node} for up to {seconds:duration}. The node
   has {replicas:plural(replica)}
-impact: "WAIT blocks the connection until its timeout, or indefinitely if the timeout is 0."
+impact: "Each client stays blocked until its WAIT command times out. With a timeout of 0, the client can wait forever."
 explain: |
   WAIT blocks a client until the given number of replicas have acknowledged its writes, or until its timeout. If WAIT
   specifies more replicas than are connected, it returns only at the timeout, and never if the timeout is 0. That often

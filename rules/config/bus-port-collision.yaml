@@ -46,10 +46,10 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/", "src/cluster.c"]
 fix:
   - advice:
-      - text: Change the port at {place}. Choose client ports that are less than 10000 apart and not above 55535, such
-          as 7000 to 7005.
-      - text: In 7.0 and later, you can change only the bus port instead. Set FREE_PORT to an unused port. A node that
-          is already in a cluster must then be introduced again with its new bus port.
+      - text: Change the port at {place}. The default bus port is the client port + 10000, so choose adjacent client
+          ports no higher than 55535, such as 7000 to 7005.
+      - text: In 7.0 and later, you can change only the bus port instead. Set FREE_PORT to an unused port. If the node
+          is already in a cluster, run CLUSTER MEET with the new bus port afterwards.
         config: cluster-port {FREE_PORT}
 cases:
   too_high:

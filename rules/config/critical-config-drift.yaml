@@ -27,13 +27,13 @@ sql: |
       AND EXISTS (SELECT 1 FROM config AS a WHERE a.node = d.node AND a.name = REPLACE(d.name, 'ziplist', 'listpack')))
     AND NOT (d.name = 'repl-backlog-size' AND CAST(d.value AS INTEGER) < 1048576)
     AND NOT (d.name = 'maxmemory' AND m.node IS NOT NULL)
-    -- Assume that a master's different maxmemory is intended if one of its replicas has the same value.
+    -- If a master and its replica have the same unusual maxmemory, their shard was probably sized that way on purpose.
     AND NOT (d.name = 'maxmemory' AND p.node IS NOT NULL)
-    -- Require two thirds of the nodes to agree, because the intended value is otherwise unclear.
+    -- Assume that the most common value of a setting is correct only if at least two thirds of the nodes use it.
     AND d.nodes_usual * 3 >= d.nodes * 2 AND d.name <> 'notify-keyspace-events'
   UNION ALL
-  -- Applications often set notify-keyspace-events only on the current masters.
-  -- Report the nodes where the setting is empty, even if these nodes are the majority.
+  -- Applications often enable keyspace notifications only on the current masters.
+  -- The nodes without notifications are therefore the misconfigured ones, even if they are the majority.
   SELECT c.node, c.name, c.value, MAX(d.value, d.usual), CASE d.usual WHEN '' THEN COUNT(*) ELSE d.nodes_usual END,
     d.nodes, d.kind, '"'
   FROM config_drift AS d

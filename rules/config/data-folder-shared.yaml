@@ -11,10 +11,10 @@ sql: |
   JOIN config_file AS g ON g.data_folder = f.data_folder AND g.host = f.host AND g.file > f.file
     AND g.deployment IS f.deployment
   WHERE f.cluster_enabled = 1 AND g.cluster_enabled = 1 AND f.folder_assumed IS NOT 1
-    -- Require a shared nodes.conf, because nodes with separate files can start.
+    -- Two nodes can start in the same directory if their nodes.conf files have different names.
     -- Another rule reports a shared RDB or AOF file.
     AND f.nodes_file IS g.nodes_file
-    -- Require an explicit "dir" setting. The default is the working directory, which config files do not show.
+    -- Without a "dir" setting, each server uses its working directory, so the data directories may well differ.
     AND EXISTS (SELECT 1 FROM config AS c WHERE c.origin IN (f.file, g.file) AND c.name = 'dir')
 message: "{file} and {other_file} both use {folder} as their data directory"
 impact: "The nodes overwrite each other's nodes.conf, RDB and AOF files if the file names are the same."
@@ -33,7 +33,7 @@ falsepositives:
 references: ["redis/redis#8273"]
 fix:
   - advice:
-      - text: Set NEW_DIRECTORY to a separate data directory for the server that uses {other_file}. While that server is
+      - text: Give the server that uses {other_file} its own data directory (NEW_DIRECTORY). While that server is
           stopped, move its RDB, AOF and nodes.conf there. Leave the other node's files in place.
         on: other
         config: dir {NEW_DIRECTORY}

@@ -1,4 +1,4 @@
-title: A replica or Sentinel names a master that the deployment does not have
+title: A replica or Sentinel is configured with a master that is not in the deployment
 severity: warning
 applies: ">=3.0"
 key: [node, address]
@@ -26,7 +26,7 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"]
 fix:
   - advice:
-      - text: Correct the address at {place}. These files have a master at {host}:{port}.
+      - text: Correct the master's address at {place}. The examined files define a master at {host}:{port}.
 tests:
   - name: a service was renamed
     given:

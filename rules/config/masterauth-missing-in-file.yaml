@@ -13,8 +13,8 @@ sql: |
   )
   SELECT f.node AS node, f.file AS file, has.name AS present, lacks.name AS absent,
     COALESCE(has.file || ':' || has.line, f.file) AS place,
-    -- For a master outside a cluster, the finding assumes that the replicas in the other config files belong to this
-    -- master.
+    -- A master outside a cluster needs masterauth only if a failover can turn it into a replica.
+    -- Assume that the replicas in the other config files belong to this master.
     IIF(f.cluster_enabled = 1 OR f.file IN (SELECT origin FROM replica), NULL, 'same_cluster') AS assumption
   FROM config_file AS f
   JOIN secret AS has ON has.origin = f.file AND has.is_set = 1
@@ -24,7 +24,7 @@ sql: |
     AND (a.result, has.name, lacks.name) IN (
       VALUES ('no_password', 'requirepass', 'masterauth'), ('no_password_wanted', 'masterauth', 'requirepass')
     )
-    -- Skip nodes that replicate as a separate ACL user, because requirepass applies only to the default user.
+    -- requirepass is the default user's password. If masteruser names another user, masterauth is unrelated to it.
     AND a.user = 'default'
 message: "{file} sets {present} but not {absent}"
 impact: >-
@@ -51,8 +51,8 @@ fix:
     risk: safe
     procedure: complete-passwords
   - advice:
-      - text: Set SHARED_PASSWORD to the value of {present}, and add {absent} to the config file. If a "user default"
-          line or an aclfile overrides requirepass, use the password of that user instead.
+      - text: Add {absent} to the config file, with the same password (SHARED_PASSWORD) as {present}. If a "user
+          default" line or an aclfile overrides requirepass, use the default user's password instead.
         config: "{absent} {SHARED_PASSWORD}"
       - text: Set the password on the running server too.
         if: [node.pid, absent = masterauth]

@@ -19,7 +19,9 @@ sql: |
   -- Skip scripts that start a single node, because each node may have a separate script.
   HAVING COUNT(DISTINCT s.node) > 1
 message: "{start_file} starts {nodes:plural(node)}, but not {member:node}, which owns {slots:plural(slot)}"
-impact: "Unless something else starts that node, its slots are not served, and by default the whole cluster is down."
+impact: >-
+  Unless the omitted node is started some other way, its slots are not served. By default, the whole cluster is then
+  down.
 explain: |
   The nodes.conf files list a member on the same host that no examined file starts. The node was probably added to the
   cluster after the script was written. After a restart of all nodes, a replica that has not yet connected to its master
@@ -33,7 +35,7 @@ fix:
 cases:
   no_slots:
     message: "{start_file} starts {nodes:plural(node)}, but not the cluster member {member:node}"
-    impact: "Unless something else starts that node, it is not available for a failover."
+    impact: "Unless the omitted node is started some other way, it is not available for a failover."
 tests:
   - name: one member is left out, while others have moved, have no nodes.conf or run on another host
     given:

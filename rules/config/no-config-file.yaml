@@ -48,7 +48,7 @@ cases:
           - text: Then persist the running settings.
             if: not in container
             run: CONFIG REWRITE
-          - text: Make changes at the source of the mounted file, such as its ConfigMap, or start the server with a
+          - text: Edit the ConfigMap or other source of the mounted config file. Alternatively, start the server with a
               writable copy of the file.
             if: in container
 tests:

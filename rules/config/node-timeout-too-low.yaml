@@ -23,8 +23,7 @@ sql: |
     GROUP BY p.node
   )
   SELECT n.node AS node, n.node_timeout_ms AS timeout_ms, w.pause_ms AS pause_ms, w.what AS what, w.source AS source,
-    -- Suggest the same timeout for all nodes.
-    -- Suggest nothing above 60 seconds, which the rule config/node-timeout-too-high would report.
+    -- Recommend a node timeout of just over twice the longest pause, unless that timeout exceeds 60 seconds.
     (SELECT IIF(MAX(x.pause_ms) < 30000, (MAX(x.pause_ms) / 500 + 1) * 1000, NULL) FROM worst AS x) AS wanted_ms
   FROM node AS n
   JOIN worst AS w ON w.node = n.node
@@ -57,8 +56,8 @@ fix:
   - advice:
       - text: Find out what stalled the node.
         rcdoctor: why slow {node}
-      - text: If such pauses are normal here, raise the timeout on every node to more than twice the longest pause. A
-          failover then starts that much later.
+      - text: If such pauses are normal here, raise the timeout on every node to more than twice the longest pause.
+          Failovers will then take longer to start.
         on: all.servers
         set: cluster-node-timeout {wanted_ms}
 tests:

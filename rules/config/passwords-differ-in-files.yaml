@@ -26,13 +26,14 @@ sql: |
   FROM mismatch AS m
   JOIN stopped AS s ON s.node = m.node
   LEFT JOIN secret AS p ON p.origin = s.file AND p.name = m.name
-  -- Report a password that fails with more than half of the other nodes.
-  -- In a large cluster, 16 failures are enough, because the authentication table lists at most 16 nodes.
+  -- A node's password is probably the wrong one if it conflicts with more than half of the other nodes.
+  -- rcdoctor records at most 16 conflicts per node, so 16 are always enough.
   WHERE m.targets * 2 > MIN(30, (SELECT COUNT(*) - 1 FROM stopped AS o WHERE o.part IS s.part))
   GROUP BY s.file
 message: The {name} of {node:node} does not match the password configured for {targets:plural(other node)} (see {place})
-impact: "The nodes can't replicate from each other with these files. Replicas stay empty or stale, and failover does not
-  work."
+impact: >-
+  Nodes that start with these config files can't replicate from each other. Replicas stay empty or stale, and failover
+  does not work.
 explain: |
   masterauth is the password that a node sends to its master, and requirepass is the password that the master requires.
   In a cluster any node may become the replica of another, so all files need the same two lines. The cluster bus uses no

@@ -54,8 +54,8 @@ references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scal
 fix:
   - advice:
       - text: Remove the port from the included file at {shared}, and set a different port in each server's own file.
-      - text: Change the port at {place} or at {other_place}. In cluster mode, the new port + 10000 must be free as
-          well.
+      - text: Change the port at {place} or at {other_place}. In cluster mode, the bus port (the new port + 10000) must
+          be free as well.
       - text: To find a free port, list the ports in use.
         if: not in container
         shell: ss -ltn
@@ -68,7 +68,7 @@ cases:
       SELECT c.deployment AS deployment, c.conflict AS claimed, c.conflict_kind AS kind, MAX(c.node) AS node,
         c.workload AS service, c.conflict_with AS other, c.conflict_at AS place
       FROM container AS c
-      -- Report only containers that use replication or cluster mode. Unrelated services may never run at the same time.
+      -- A port or address conflict may be harmless for standalone servers, because they need not run at the same time.
       WHERE c.conflict IS NOT NULL AND c.replicated = 1
       GROUP BY c.deployment, c.conflict
     message: '{place}: the services "{service}" and "{other}" both use {kind} {claimed}'

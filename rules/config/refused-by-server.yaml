@@ -16,7 +16,7 @@ sql: |
     p.assumption AS assumption
   FROM config_problem AS p
   WHERE p.kind IN ('bad-value', 'unbalanced-quotes', 'include-cycle', 'conflict', 'missing-path')
-    -- Report an unreadable include file. Line 0 would mean that the main config file is unreadable.
+    -- An "unreadable" problem with a line number means that the file included on that line cannot be read.
     OR p.kind = 'unreadable' AND p.line > 0
   GROUP BY p.node, p.origin, p.file, p.line
 message: "The server rejects line {line} of {file}: {text}"
@@ -92,7 +92,7 @@ cases:
         LEFT JOIN data_file AS d ON d.node = f.node AND d.server_version IS NOT NULL
         LEFT JOIN log_event AS e ON e.node = f.node AND e.kind = 'started'
         WHERE NOT EXISTS (SELECT 1 FROM runs_from AS r WHERE r.origin = f.file)
-          -- Use the locally installed server version only for config files that belong to this host.
+          -- A config file from another host may be meant for a different server version than the one installed here.
           AND f.is_local IS NOT 0 AND f.program IS NULL
           -- Ignore the installed redis-server if the log or the data files show that the node runs Valkey.
           AND NOT (t.name = 'redis-server' AND COALESCE(e.text, d.server_version, '') LIKE '%valkey%')

@@ -22,7 +22,8 @@ sql: |
     AND (a.value = 'no' OR CAST(b.value AS INTEGER) >= d.replicas)
 message: "{master:node} has no replica while {donor:node} has {replicas} replicas. Automatic replica migration is
   disabled or blocked"
-impact: "No spare replica will move to {master:node}, so its slots will go down if it fails."
+impact: >-
+  If {master:node} fails, its slots will go down. The cluster will not give this master a spare replica automatically.
 explain: |
   A cluster can move a replica automatically to a master that lost its last replica. It does so only if
   cluster-allow-replica-migration is yes (6.2+) and the donor master keeps at least cluster-migration-barrier replicas.

@@ -38,10 +38,10 @@ falsepositives: ["Masters are always drained before they are stopped."]
 references: ["https://valkey.io/commands/shutdown/"]
 fix:
   - advice:
-      - text: Remove the option that prevents the failover.
+      - text: Remove "safe" and "now" from the setting, because these options can prevent the failover.
         if: not reason = timeout
         set: "{name} {wanted}"
-      - text: Give the replicas time to catch up.
+      - text: Raise shutdown-timeout, so that the replicas can catch up before the master exits.
         if: reason = timeout
         set: shutdown-timeout 10
 cases:
@@ -61,8 +61,8 @@ cases:
     evidence: [{ node: node, config: "{name}" }, { node: replica, config: cluster-replica-no-failover }]
     fix:
       - advice:
-          - text: Drain the master before each shutdown, or remove "failover" from {name}. This command shows the plan
-              of a drain.
+          - text: Fail over manually before each shutdown, or remove "failover" from {name}. This command previews the
+              manual failover.
             rcdoctor: drain {node} {node}
 tests:
   - name: options that prevent the failover

@@ -9,11 +9,11 @@ sql: |
     IIF(n.auth_required = 0 AND o.auth_required = 1, 'no_password', 'defaults') AS how
   FROM member AS m
   JOIN node AS n ON n.node = m.node AND n.state = 'answered' AND n.config_file = ''
-  -- Require the server's master or replica to have a config file.
-  -- If no server has a config file, the use of command-line options is probably intended.
+  -- Some deployments use only command-line options.
+  -- A missing config file is therefore suspicious only if the server's master or replica has one.
   JOIN member AS r ON r.master = n.node OR r.node = m.master
   JOIN node AS o ON o.node = r.node AND o.config_file <> ''
-  -- Skip a replica whose link is up, because the replica evidently got its settings from the command line.
+  -- A replica that syncs without a config file was probably configured on the command line on purpose.
   WHERE NOT EXISTS (SELECT 1 FROM replica_link AS l WHERE l.node = n.node AND l.status = 'up')
   GROUP BY n.node
 message: "{node:node} was started {uptime_seconds:duration} ago without a config file, unlike {other:node}. The server
@@ -41,12 +41,12 @@ fix:
   - advice:
       - text: Check whether the server has the dataset that you expect.
         run: INFO keyspace
-      - text: If the dataset is wrong, stop the server without saving, before replicas sync from it. This discards all
-          writes since it started.
+      - text: If the dataset is wrong, stop the server without saving, before the replicas copy that dataset. All writes
+          since the server started will be lost.
         run: SHUTDOWN NOSAVE
         optional: true
-      - text: Then start the server through its service, or with its config file as the first argument. For comparison,
-          {other} uses {path}.
+      - text: Then start the server through its service, or with its config file as the first argument. For reference,
+          the config file of {other} is {path}.
 tests:
   - name: the master was started by hand
     given:

@@ -1,4 +1,4 @@
-title: A node's config file now starts a different server
+title: A stopped node's config file now specifies a different port
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -13,7 +13,7 @@ sql: |
   WHERE s.config_port <> n.port
 message: '{node:node} is not running on host "{machine}" because {how}. {file} now starts a server on port
   {port}{mode}'
-impact: "The node stays missing from the cluster even if its service is restarted."
+impact: "Restarting the service will not bring the node back into the cluster."
 words:
   how:
     file: its config file was replaced or changed
@@ -37,8 +37,8 @@ fix:
       - text: Restore the previous config file. Package managers keep it next to the new one, as .dpkg-old or .rpmsave.
         shell: ls -l {changed}*
         read_only: true
-      - text: As root, point the drop-in {drop_in} at the node's own config file, or remove the drop-in. Then reload
-          systemd.
+      - text: As root, edit the systemd drop-in {drop_in} to use the node's own config file, or remove the drop-in. Then
+          reload systemd.
         if: not in container
         shell: systemctl daemon-reload
       - text: Restart the server with the correct config file.

@@ -10,7 +10,7 @@ sql: |
   WHERE c.ignored_variable IS NOT NULL
   GROUP BY c.deployment, c.workload
 message: '{place}: "{workload}" sets the environment variable {variable}, which the official image does not read'
-impact: "The server starts without the password or master address set in the variable."
+impact: "The password or master address in the variable has no effect on the server."
 explain: |
   Bitnami's images turn variables such as REDIS_PASSWORD into settings. The official images of Redis and Valkey do not:
   they take settings only from arguments and from a config file.
@@ -30,7 +30,9 @@ cases:
       FROM config_problem AS p
       WHERE p.kind = 'undefined-variable'
       GROUP BY p.file, p.line, p.text
-    message: "{place}: $({variable}) is not defined for this container, unless it is injected before the pod starts"
+    message: >-
+      {place}: $({variable}) is not defined for this container. The reference works only if another tool adds the
+      variable before the pod starts
     impact: "Kubernetes passes the unexpanded reference to the server as a literal value."
     evidence: [{ source: "{place}", text: "neither env nor envFrom has {variable}" }]
     fix:

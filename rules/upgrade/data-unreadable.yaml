@@ -9,8 +9,7 @@ sql: |
   FROM upgrade AS u JOIN node AS n ON n.role <> 'sentinel'
   -- RDB versions 12 to 79 are reserved for Redis, and Valkey refuses to load these versions.
   WHERE (n.rdb_version > u.rdb_version OR u.flavour = 'valkey' AND n.rdb_version BETWEEN 12 AND 79)
-    -- Skip Valkey 9.1 and later if the target reads RDB version 11, because these masters send that format to older
-    -- replicas.
+    -- Since 9.1, a Valkey master can send RDB version 11 to an older replica, so a rolling downgrade is possible.
     AND (n.rdb_version >= 80 AND n.version_num >= 90100 AND u.rdb_version = 11) IS NOT 1
   GROUP BY n.flavour, n.version
 message: "{target} cannot load the data of {nodes:plural(node)}, because {version} writes RDB format version {rdb}"
@@ -33,7 +32,8 @@ fix:
   - advice:
       - text: Set up separate servers with {target}. Migrate the data with a tool that reads and rewrites each key, or
           let the application write to both deployments for a while.
-      - text: Alternatively, load an AOF that was rewritten with aof-use-rdb-preamble no into the new servers.
+      - text: Alternatively, set aof-use-rdb-preamble to "no" and rewrite the AOF. Then load that AOF into the new
+          servers.
 cases:
   hash_field_ttls:
     key: [node]

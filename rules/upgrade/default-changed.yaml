@@ -9,8 +9,8 @@ sql: |
   FROM upgrade AS u
   JOIN config AS c ON c.name = 'acl-pubsub-default' AND c.value = 'allchannels'
   JOIN node AS n ON n.node = c.node AND n.version_num < 70000
-  -- Include every user except "default", because ACL LIST does not show whether "&*" was granted explicitly.
-  -- ACL SAVE writes explicit channel rules, but a handwritten user line may rely on the default.
+  -- ACL LIST shows "&*" (all channels) even if a user has that permission only through acl-pubsub-default.
+  -- Any user except "default" may therefore lose access to channels in the upgrade.
   JOIN acl_user AS a ON a.node = c.node AND a.user <> 'default'
   WHERE u.version_num >= 70000
     AND NOT EXISTS (
@@ -32,8 +32,8 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice:
-      - text: Keep the old default by adding this line to the config file of every node before its restart.
-          Alternatively, name the allowed channels in each user's ACL rules.
+      - text: To keep the old default, add this line to every node's config file before you restart the node.
+          Alternatively, list the allowed channels in each user's ACL rules.
         on: all.servers
         config: acl-pubsub-default allchannels
 tests:

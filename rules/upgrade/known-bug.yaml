@@ -17,9 +17,8 @@ tables:
       - [valkey, 90100, 90100, 999999, dual-channel-replication-enabled, "yes", "valkey-io/valkey#4103", hash_expiry,
         Valkey 9.1.1]
 sql: |
-  -- A bug applies if the target version is between "low" and "high", a node is older than "before", and that node has
-  -- the listed setting. The list was last updated in December 2026.
-  -- A target such as 9.1 means the newest patch release, and is compared as 9.1.99.
+  -- The table "known" was last updated in December 2026. Each bug affects upgrades to the versions from "low" to
+  -- "high". A target without a patch number means the newest patch release, so 9.1 is compared as 9.1.99.
   SELECT k.bug AS bug, k.what AS what, k.instead AS instead, u.name AS target, MIN(n.node) AS node,
     k.setting AS setting, c.value AS value
   FROM upgrade AS u

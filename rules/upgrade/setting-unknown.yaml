@@ -24,7 +24,8 @@ falsepositives:
 references: ["src/config.c"]
 fix:
   - advice:
-      - text: Review this line, and delete it before you start the new version. The running server is not affected.
+      - text: Review the line with the unsupported setting, and delete it before you start the new version. Editing the
+          file does not affect the running server.
         shell: sed -n {line}p {file}
         read_only: true
 cases:
@@ -63,8 +64,8 @@ cases:
     evidence: [{ source: "{source}", text: "{names}" }]
     fix:
       - advice:
-          - text: Redefine the user without these rules, both on the running server and in its file. Removing a database
-              rule gives the user access to all databases.
+          - text: Remove the unsupported rules from the user, both on the running server and in the config or ACL file.
+              Removing a database rule gives the user access to all databases.
 tests:
   - name: ACL rules in a file, and of a running user
     given:
