@@ -15,7 +15,8 @@ sql: |
   -- If the replica's replication ID matches neither master_replid nor master_replid2 of the master, the replica's data
   -- came from a different master.
   WHERE t.eligible = 1 AND r.replid <> w.replid AND r.replid <> w.replid2 AND COALESCE(r.syncing, 0) = 0
-    -- Skip masters that restarted when or after the link went down, because a restart also changes the replication ID.
+    -- A restart also changes the master's replication ID.
+    -- Different IDs therefore matter only if the master has been running since before the link went down.
     AND COALESCE(m.uptime_seconds > l.down_seconds + 5, 1)
 message: >-
   {replica:node} is a replica of {master:node}, but still holds {keys:plural(key)} from another master (the replication
@@ -36,8 +37,8 @@ references:
   - "redis/redis#15680"
 fix:
   - advice:
-      - text: Exclude the replica from elections while you repair the replication link. Change the setting back to no
-          after the first sync.
+      - text: Exclude the replica from elections while you repair the replication link. After the first sync, set
+          cluster-replica-no-failover back to "no".
         if: in cluster
         on: replica
         run: CONFIG SET cluster-replica-no-failover yes

@@ -13,8 +13,8 @@ sql: |
   LEFT JOIN log_event AS e ON e.node = r.node AND e.kind IN ('replica-link-lost', 'replica-buffer-overflow')
     AND e.since_start = 1
   LEFT JOIN maintenance AS p ON p.node = r.node
-  -- A few syncs per replica are normal after startup, restarts and failovers.
-  -- Require clearly more syncs, and an average of more than one sync per minute.
+  -- A few syncs per replica are normal after restarts and failovers.
+  -- A link is unstable only if there are many more, and more than one per minute on average.
   WHERE r.role = 'master' AND r.replicas > 0
     AND a.partial_syncs + a.full_syncs >= 8 + (2 + COALESCE(p.failovers, 0)) * r.replicas
     AND (a.partial_syncs + a.full_syncs) * 60 > n.uptime_seconds
@@ -62,11 +62,10 @@ cases:
         MIN(r.frame) AS first_frame, MAX(r.frame) AS last_frame, SUM(r.closed_by_master = 1) AS by_master,
         MAX(r.offset) - MIN(r.offset) AS moved,
         CASE WHEN SUM(r.closed_by_master = 1) > 0 THEN 'master'
-          -- Suspect repl-timeout if the replica closes an idle link.
-          -- On an idle link, the replication offset grows only by 14 bytes per PING.
+          -- An offset that barely grows (14 bytes per PING) shows an idle link.
+          -- A replica that closes an idle link has probably reached repl-timeout.
           WHEN SUM(r.closed_by_master = 0) >= 2 AND MAX(r.offset) - MIN(r.offset) < COUNT(*) * 100
-            -- Rule out repl-timeout if the replica reconnects more than once per second, because
-            -- the shortest timeout is one second.
+            -- repl-timeout is at least one second, so it cannot explain more than one reconnect per second.
             AND COUNT(*) <= COALESCE((SELECT q.seconds + 2 FROM capture_quality AS q), 1e9)
             THEN 'timeout'
           ELSE 'network' END AS why

@@ -17,8 +17,7 @@ sql: |
   JOIN replication AS p ON p.node = n.node AND p.role = 'master' AND p.replicas = 0
   JOIN node AS d ON d.port = n.port AND d.host <> n.host AND d.state IN ('timed_out', 'unreachable', 'refused')
   JOIN member AS m ON m.node = d.node AND m.elsewhere IS NOT 1
-  -- Assume that a master has moved only if the master is the most recently started server, and no
-  -- other server uses the new address.
+  -- A master gets a new address by restarting, so a moved master should be the most recently started server.
   WHERE n.uptime_seconds < (SELECT MIN(o.uptime_seconds) FROM node AS o WHERE o.node <> n.node)
     AND n.node NOT IN (SELECT r.master FROM member AS r WHERE r.master IS NOT NULL)
     AND NOT EXISTS (SELECT 1 FROM member AS k WHERE k.node = n.node AND k.observers > 0)

@@ -28,8 +28,8 @@ references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/secu
 fix:
   - advice:
       - text: >-
-          On versions before 7.2, first set tls-cluster to "{tls}" as well. Persist tls-replication, and restart the
-          replica so that it uses port {right_port}.
+          Persist tls-replication, and restart the replica so that it uses port {right_port}. On versions before 7.2,
+          set tls-cluster to "{tls}" before you do this.
         on: replica
         run: CONFIG REWRITE
       - on: replica

@@ -46,8 +46,8 @@ fix:
         set: appendonly yes
       - text: Keep the data directory on a volume that outlives the container.
         if: in container
-      - text: If the master must run without persistence, set RestartSec in its systemd unit well above
-          cluster-node-timeout instead.
+      - text: If the master must run without persistence, delay its restart so that a replica is promoted first. Set
+          RestartSec in the systemd unit well above cluster-node-timeout.
         if: [in cluster, not in container]
 tests:
   - name: only the replica saves

@@ -78,8 +78,8 @@ cases:
         CAST(l.seconds AS INTEGER) AS seconds, l.first_frame AS first_frame, l.first_at AS first_at, l.stream AS stream
       FROM traffic_login AS l
       WHERE l.is_replica = 1 AND l.outcome = 'wrong_password'
-        -- The replica's port is unknown if the capture missed the start of a connection.
-        -- Skip that connection if a replica on the same host is already reported, to avoid a duplicate.
+        -- If the capture missed the start of a connection, the replica's port is unknown.
+        -- Another reported replica on the same host is then probably the same server.
         AND (l.replica IS NOT NULL OR NOT EXISTS (
           SELECT 1 FROM traffic_login AS k
           WHERE k.client = l.client AND k.node = l.node AND k.outcome = l.outcome AND k.replica IS NOT NULL

@@ -56,7 +56,8 @@ fix:
       - text: To accept writes now, lower the requirement until enough replicas are in sync, and then restore it to
           {wanted}. A failover in the meantime may lose recent writes.
         run: CONFIG SET min-replicas-to-write {good}
-      - text: The shard has no further replicas. Unless you plan to add some, persist the lower value.
+      - text: All replicas of the shard are already in sync. Unless you plan to add more, persist the lower
+          min-replicas-to-write.
         if: [in cluster, all_in_sync]
         run: CONFIG REWRITE
 cases:
@@ -77,7 +78,7 @@ cases:
     evidence: [{ node: node, config: min-replicas-to-write }]
     fix:
       - advice:
-          - text: Unless more replicas are attached at run time, add replicas or lower the requirement.
+          - text: Add replicas or lower min-replicas-to-write, unless more replicas will connect after startup.
             config: min-replicas-to-write {replicas}
   capture:
     subjects: [node]

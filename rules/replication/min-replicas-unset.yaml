@@ -14,7 +14,8 @@ sql: |
   SELECT s.node AS node, (SELECT MAX(o.least) FROM setting AS o) AS usual,
     (SELECT COUNT(*) FROM setting AS o WHERE o.least > 0) AS masters_with, (SELECT COUNT(*) FROM setting) AS masters
   FROM setting AS s
-  -- The default "min-replicas-to-write 0" is a valid choice, so report 0 only if most masters have a higher value.
+  -- "min-replicas-to-write 0" is the default and a valid choice.
+  -- It looks like a mistake only if most masters have a higher value.
   WHERE s.least = 0 AND (SELECT COUNT(*) FROM setting AS o WHERE o.least > 0) * 2 > (SELECT COUNT(*) FROM setting)
 message: >-
   min-replicas-to-write is 0 on {node:node}, while {masters_with} of {masters} masters require at least
@@ -35,8 +36,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice:
-      - text: Give the master and its replicas the value that the other masters use. The master will refuse writes
-          whenever fewer replicas are in sync.
+      - text: On the master and its replicas, set min-replicas-to-write to match the other masters. The master will
+          refuse writes whenever too few replicas are in sync.
         on: node.shard
         set: min-replicas-to-write {usual}
 tests:

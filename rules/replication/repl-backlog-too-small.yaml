@@ -19,8 +19,8 @@ sql: |
     AND (
       -- Always report a backlog that is smaller than the default of 1 MB.
       r.backlog_bytes < 1048576
-      -- Report a larger backlog if partial resyncs have failed and the backlog holds less than a
-      -- minute of average writes.
+      -- A backlog of 1 MB or more is still too small if partial resyncs have failed and it holds
+      -- less than a minute of writes.
       OR (a.partial_syncs_refused > 2 AND (p.uptime_seconds >= 3600 OR e.recent_count > 2)
         AND r.offset / p.uptime_seconds * 60 > r.backlog_bytes)
     )

@@ -41,10 +41,10 @@ fix:
     check: { gone_within: 10s }
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
   - advice:
-      - text: Reset {name}, because a cluster uses {cluster_name} instead.
+      - text: Clear {name}, because a cluster uses {cluster_name} instead.
         if: name = replica-announce-ip
         set: replica-announce-ip ""
-      - text: Reset {name}, because a cluster uses {cluster_name} instead.
+      - text: Clear {name}, because a cluster uses {cluster_name} instead.
         if: name = replica-announce-port
         set: replica-announce-port 0
 tests:

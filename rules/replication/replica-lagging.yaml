@@ -13,7 +13,7 @@ sql: |
   FROM attached_replica AS a
   WHERE a.state = 'online' AND a.member = 1
     -- A healthy replica sends an ACK every second.
-    -- The default threshold is 64 MB, because a slow link needs several seconds to transfer that amount.
+    -- Even with regular ACKs, a replica that is 64 MB behind (the default threshold) may need seconds to catch up.
     AND (a.lag_seconds >= 10 OR a.lag_bytes > :bytes)
 message: "{replica:node} is {lag_bytes:bytes} behind its master {master:node} (last ACK {lag_seconds:duration} ago)"
 impact: "If the replica is promoted now, the writes that it has not received will be lost."
@@ -53,8 +53,8 @@ cases:
       FROM resync AS r
       JOIN flow AS f ON f.stream = r.stream AND f.one_sided = 0 AND f.holes = 0
       WHERE r.answer IN ('full', 'partial', 'sync', 'unknown') AND COALESCE(r.transfer_finished, 1) = 1
-        -- A healthy replica sends an ACK every second, so report replicas that sent less than a third of the expected
-        -- ACKs. If the capture includes the sync, exclude the time for transferring and loading the RDB file.
+        -- A healthy replica sends an ACK every second once it has loaded the RDB file.
+        -- A replica that sends less than a third of these ACKs is lagging.
         AND (
           CASE WHEN r.answer = 'unknown' THEN f.seconds ELSE r.ack_seconds END >= MAX(:seconds * 2, r.acks * 3 + 0.001)
           -- Also report replicas that stopped sending ACKs while the connection stayed open.

@@ -16,8 +16,8 @@ sql: |
   WHERE r.limit_bytes > 0 AND (w.limit_bytes = 0 OR w.limit_bytes > r.limit_bytes)
 message: maxmemory is {limit_bytes:bytes} on {replica:node}, but {master_limit_bytes:limit} on its master {master:node}
 impact: >-
-  Once promoted, the replica may immediately evict keys or reject writes. Before 5.0, or if replica-ignore-maxmemory is
-  disabled, it evicts keys even as a replica.
+  Once promoted, the replica may immediately evict keys or reject writes. On versions before 5.0, or with
+  replica-ignore-maxmemory disabled, the replica evicts keys even before a promotion.
 explain: |
   A replica ignores maxmemory (5.0+) so that it holds the same keys as its master. The limit applies as soon as the
   replica is promoted. If its limit is smaller than the data, the failover is followed by evictions, or by OOM errors.

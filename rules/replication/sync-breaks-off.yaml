@@ -65,7 +65,8 @@ cases:
     fix:
       - advice:
           - text: If the replica runs an older version than the master, upgrade the replica.
-          - text: On Valkey 9.1.0, disable dual-channel replication, which makes the replica request an old format.
+          - text: On Valkey 9.1.0, dual-channel replication makes the replica request an old RDB format. Disable that
+              feature.
             on: replica
             set: dual-channel-replication-enabled no
   replica_disk:

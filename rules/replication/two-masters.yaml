@@ -27,7 +27,7 @@ sql: |
       OR EXISTS (SELECT 1 FROM sentinel_replica AS r WHERE r.replica = a.node AND r.down = 1))
     WHERE b.role = 'master'
     UNION ALL
-    -- Also find masters that the Sentinels have replaced, and that hold writes which the new master lacks.
+    -- After a Sentinel failover, the old master may still run as a master and hold writes that the new master lacks.
     SELECT r.node, c.master, NULL
     FROM replication AS r
     LEFT JOIN copy AS c ON c.node = r.node
@@ -45,7 +45,7 @@ sql: |
   GROUP BY p.master, p.other
 message: "{other:node} was promoted to master, but its former master {master:node} still accepts writes{how}"
 impact: >-
-  Clients can write to both masters. The master that becomes a replica again will lose its own writes.
+  Clients can write to both masters. When one master is demoted, the writes that only it received will be lost.
 words:
   how:
     diverged: ". Their datasets have diverged"
@@ -167,8 +167,8 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Check whether {other} has keys that you need, and back them up. Only then make it a replica of
-              {master}, which replaces its dataset.
+          - text: Back up any keys that you need from {other}. Only then make that server a replica of {master}, because
+              the sync deletes those keys.
             on: other
             run: INFO keyspace
           - text: If the server always starts as a master, make its start script ask the Sentinels for the current

@@ -11,8 +11,8 @@ sql: |
   FROM replication AS r
   JOIN node AS n ON n.node = r.node
   JOIN pod AS p ON p.node = r.node
-  -- Pasted text may lack cluster_enabled.
-  -- In that case, skip masters that have replicas, because these masters are probably shards of a cluster.
+  -- The masters of a cluster are meant to be independent.
+  -- If pasted text lacks cluster_enabled, assume that a master with replicas belongs to a cluster.
   WHERE r.role = 'master' AND p.workload IS NOT NULL AND COALESCE(n.cluster_enabled, r.replicas, 0) = 0
   GROUP BY p.namespace, p.workload, p.container
   HAVING COUNT(DISTINCT p.pod) > 1

@@ -27,8 +27,8 @@ sql: |
     l.user AS user, l.permissions AS permissions, g.command AS command, g.commands AS commands,
     (SELECT GROUP_CONCAT(o.node, ' ') FROM lacking AS o
       WHERE o.user = l.user AND o.permissions = l.permissions) AS servers,
-    -- Report a renamed command only as a warning if the Sentinel's config file was not read, because the file may
-    -- contain "sentinel rename-command".
+    -- A Sentinel can learn the new name of a command from "sentinel rename-command" in its config file.
+    -- If rcdoctor has not read that file, a renamed command is only a warning.
     IIF(l.node IS NULL AND NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node IN (m.node, r.node)), 'warning',
       NULL) AS severity,
     CASE WHEN g.node IS NOT NULL THEN 'renamed' WHEN l.permissions = 'allchannels' THEN 'no_channels' END AS "case"

@@ -17,7 +17,7 @@ sql: |
       WHERE o.master = m.master AND o.answered = 1
       ORDER BY p.applied_offset DESC, o.node LIMIT 1) AS replica,
     REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes,
-    -- Check whether every replica rejects the Sentinels, because SENTINEL FAILOVER would then fail, too.
+    -- Even a manual SENTINEL FAILOVER fails if every replica rejects the Sentinels.
     (SELECT MIN(a.result = 'no_permission' OR a.failing) FROM authentication AS a
       WHERE a.purpose = 'sentinel_server' AND a.variant = 'running' AND a.name = m.name
         AND a.target <> m.master) AS rejected
@@ -89,7 +89,8 @@ cases:
         GROUP BY c.server
         HAVING MAX(c.seconds) >= :seconds
       ),
-      -- Assume that an unreachable server is a Sentinel if the server uses the Sentinel port or the master's host.
+      -- A failed connection does not show the server's role.
+      -- A server on the Sentinel port or on the master's host is probably another Sentinel.
       lost AS (
         SELECT s.master AS master, COUNT(DISTINCT c.server) AS count
         FROM traffic_sentinel AS s

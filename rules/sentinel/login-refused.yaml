@@ -22,8 +22,8 @@ sql: |
   )
   SELECT s.server AS server, s.name AS name, s.master AS master, s.role AS role, s.user AS user, s.result AS result,
     COUNT(DISTINCT s.node) AS sentinels, MIN(s.node) AS node,
-    -- Treat a password mismatch as persistent only if a Sentinel is already failing.
-    -- During a password change, open connections keep working.
+    -- Passwords differ briefly during a password change, while open connections keep working.
+    -- A mismatch therefore counts as persistent only if a Sentinel is already failing.
     MAX(s.failing AND s.result <> 'unknown') AS lasting,
     REPLACE(GROUP_CONCAT(DISTINCT s.node), ',', ' ') AS nodes, NULLIF(s.user, 'default') AS own_user,
     IIF(s.is_reference AND s.result NOT IN ('unknown_user', 'user_off'), s.server, NULL) AS teach,
@@ -31,8 +31,8 @@ sql: |
     CASE WHEN s.result = 'unknown_user' THEN 'no_user' WHEN s.result = 'user_off' THEN 'user_off'
       WHEN TOTAL(s.failing) = 0 THEN 'predicted' END AS "case"
   FROM refused AS s
-  -- Skip the replicas if the master also rejects the Sentinel, because a Sentinel uses the same
-  -- password for all of these servers.
+  -- A Sentinel uses one password for a master and its replicas.
+  -- If the master rejects that password, report only the master.
   WHERE s.role = 'master'
     OR NOT EXISTS (SELECT 1 FROM refused AS m WHERE m.node = s.node AND m.name = s.name AND m.role = 'master')
   GROUP BY s.server
@@ -66,8 +66,8 @@ fix:
     procedure: tell-sentinels
   - advice:
       - text: >-
-          Give the Sentinels the password of their user on {teach:node} (MASTER_PASSWORD in the command). If the default
-          user is disabled, set auth-user in the same way.
+          Set auth-pass on the Sentinels to the password that {teach:node} requires (MASTER_PASSWORD in the command). If
+          the default user is disabled, set auth-user in the same way.
         if: teach
         on: nodes
         run: SENTINEL SET {name} auth-pass {MASTER_PASSWORD}
@@ -79,7 +79,8 @@ fix:
         set: masterauth {MASTER_PASSWORD}
       - on: server
         set: requirepass {MASTER_PASSWORD}
-      - text: Add the Sentinels' password (AUTH_PASS in the command) to their user on the replica.
+      - text: On the replica, add the Sentinels' password (AUTH_PASS in the command) to the ACL user that the Sentinels
+          authenticate as.
         if: [not teach, own_user]
         on: server
         run: ACL SETUSER {user} >{AUTH_PASS}
@@ -124,8 +125,8 @@ cases:
   sentinels_unknown:
     confirm: 2s
     sql: |
-      -- A Sentinel that can't authenticate to any server can't be discovered. Recognize the Sentinel by rejected PING,
-      -- INFO, PUBLISH and SUBSCRIBE calls, because other clients rarely send all four commands.
+      -- Sentinels send PING, INFO, PUBLISH and SUBSCRIBE, whereas other clients rarely send all four.
+      -- A server that has rejected all four commands is therefore probably rejecting a Sentinel.
       WITH asked AS (
         SELECT c.node AS node
         FROM command_stat AS c

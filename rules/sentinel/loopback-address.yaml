@@ -8,10 +8,9 @@ sql: |
   SELECT m.node AS node, m.name AS name, m.host AS host, m.port AS port, m.master AS master, MIN(o.node) AS other,
     COALESCE(m.quorum, 2) AS quorum
   FROM sentinel_master AS m
-  -- Require a server that responds at a non-loopback address, because an unreachable address may itself be wrong.
+  -- Loopback is fine on a single host. A server that responds at another address suggests that there are more hosts.
   JOIN node AS o ON o.state IN ('answered', 'no_password', 'wrong_password', 'protected') AND NOT is_loopback(o.host)
-    -- Skip servers in the Sentinel's own container, where loopback works.
-    -- Clients can also use the loopback address if the container publishes the same port numbers.
+    -- A loopback address works inside the Sentinel's own container, so servers in that container are not affected.
     AND (o.origin IS NOT 'predicted' OR o.host <> host_of(m.node))
   WHERE is_loopback(m.host)
   GROUP BY m.node, m.name

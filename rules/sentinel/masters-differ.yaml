@@ -30,8 +30,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: Identify the real master, which is the one with the replicas. If these are two separate deployments, keep
-          both masters, rename one, and reset all Sentinels instead.
+      - text: Identify the real master, which is the one with the replicas. If the masters belong to separate
+          deployments, keep both. In that case, monitor them under different names and reset all Sentinels.
         if: not in files
         on: one
         run: ROLE
@@ -60,8 +60,8 @@ cases:
         SELECT r.node AS node, r.peer AS name, r.text AS master, NULL AS severity, 'SENTINEL' AS source
         FROM reported_fault AS r WHERE r.kind = 'masters-differ'
         UNION ALL
-        -- Also compare the "sentinel monitor" lines of pasted config files, which the sentinel_master table may lack.
-        -- Report only a warning, because the files may be outdated.
+        -- The "sentinel monitor" lines of pasted config files can also disagree about the master.
+        -- This is only a warning, because the files may be outdated.
         SELECT m.node, m.name, m.master, 'warning', 'sentinel monitor'
         FROM sentinel_monitor AS m, run WHERE run.kind = 'pasted' AND m.master LIKE '%:%'
       )

@@ -51,7 +51,7 @@ sql: |
   WHERE m.may_lack_replicas IS NOT 1
   GROUP BY m.name, m.master
   HAVING SUM(COALESCE(r.priority > 0 AND r.down = 0 AND r.stale = 0, 0)) = 0
-    -- Skip caches without replicas, which use Sentinel only for discovery. Other rules report replicas that are down.
+    -- A cache without replicas uses Sentinel only for discovery, so it needs no replica to promote.
     AND NOT (COUNT(r.replica) = 0
       AND COALESCE((SELECT y.policy FROM memory AS y WHERE y.node = m.master), '') LIKE 'allkeys%')
     AND COALESCE(MIN(r.down), 0) = 0
@@ -91,7 +91,7 @@ fix:
   - advice:
       - text: Add a replica on another host, using an empty server.
         if: why = none
-      - text: Let the master announce a replica to the Sentinels.
+      - text: Enable replica-announced, so that the Sentinels can discover a replica.
         if: why = unannounced
         on: master.shard
         set: replica-announced yes
@@ -111,8 +111,8 @@ fix:
         if: [stale, not obstacle = wrong_password no_password master_was_open]
         on: stale
         server: log
-      - text: Start the master if it has an AOF, because its data is newer than that of the replicas. Otherwise, review
-          the plan to promote a replica with stale data.
+      - text: If the master has an AOF, start the master, because the replicas have older data. Otherwise, review the
+          plan to promote a replica with stale data.
         if: [stale, master_down]
         rcdoctor: fix {node} --gone {master}
       - text: Check the state of each replica, and start those that are down.

@@ -14,7 +14,8 @@ sql: |
 message: >-
   The Sentinels take {seconds:duration} to detect a failure of the master "{name}" at {master:node}
   (down-after-milliseconds)
-impact: "If the master fails, clients cannot write for at least that long."
+impact: "If the master fails, clients cannot write until the Sentinels have detected the failure and promoted a
+  replica."
 explain: |
   down-after-milliseconds is the time without a reply after which a server is considered down. The default is 30
   seconds, and many deployments use 5 seconds.

@@ -12,7 +12,7 @@ sql: |
     LEFT JOIN host_process AS h ON h.node = n.node
     WHERE n.state IS NOT 'refused'
   ),
-  -- If hosts were scanned, skip servers whose process was not found, because the host of these servers is unknown.
+  -- If rcdoctor examined the hosts but did not find a server's process, the host of that server is unknown.
   place AS (SELECT s.node AS node, s.machine AS machine FROM seen AS s WHERE s.is_found = s.any_found)
   SELECT m.name AS name, m.master AS master, MAX(m.sentinels) AS sentinels, SUM(p.machine = q.machine) AS here,
     q.machine AS machine, MIN(m.node) AS node,
@@ -23,7 +23,7 @@ sql: |
   -- Skip deployments on a single host, because a test setup has no other host for the Sentinels.
   WHERE (SELECT COUNT(DISTINCT o.machine) FROM place AS o) > 1
   GROUP BY m.name, m.master
-  -- Require at least three Sentinels, because another rule reports deployments with too few Sentinels.
+  -- A deployment with fewer than three Sentinels is reported by another rule.
   HAVING MAX(m.sentinels) > 2 AND (MAX(m.sentinels) - SUM(p.machine = q.machine)) * 2 <= MAX(m.sentinels)
 message: "Host \"{machine}\" runs both the master \"{name}\" and {here} of its Sentinels"
 impact: "If that host fails, the remaining Sentinels have no majority and cannot promote a replica."

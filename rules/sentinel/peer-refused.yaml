@@ -59,8 +59,8 @@ fix:
         if: why = password
         on: observer_nodes
         run: SENTINEL CONFIG SET sentinel-pass {SENTINEL_PASSWORD}
-      - text: Give the other Sentinels a user that is enabled on all Sentinels, and its password (SENTINEL_USER and
-          SENTINEL_PASSWORD in the commands).
+      - text: Make the other Sentinels authenticate as a user that is enabled on every Sentinel. Replace SENTINEL_USER
+          and SENTINEL_PASSWORD with that user's name and password.
         if: why = user
         on: observer_nodes
         run: SENTINEL CONFIG SET sentinel-user {SENTINEL_USER}
@@ -122,7 +122,8 @@ cases:
     subjects: []
     optional: [authentication]
     sql: |
-      -- Detect rejected Sentinels from ACL LOG alone, because pasted text may lack the output of SENTINEL SENTINELS.
+      -- Pasted text may lack the output of SENTINEL SENTINELS, but ACL LOG alone shows that a
+      -- Sentinel rejects its peers.
       SELECT l.node AS node, l.user AS user, l.object AS command, MAX(l.count) AS count
       FROM acl_log AS l
       WHERE l.object = 'sentinel|is-master-down-by-addr' AND l.age_seconds < 60

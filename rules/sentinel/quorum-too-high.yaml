@@ -9,8 +9,8 @@ sql: |
   FROM sentinel_master AS m
   GROUP BY m.name, m.master
   HAVING MAX(m.quorum) > MAX(m.sentinels)
-    -- Skip a lone Sentinel if authentication to the master fails, because Sentinels discover each
-    -- other through the master.
+    -- Sentinels discover each other through the master.
+    -- A Sentinel that cannot authenticate to the master therefore counts only itself, even if other Sentinels exist.
     AND NOT (MAX(m.sentinels) = 1 AND EXISTS (
       SELECT 1 FROM broken_connection AS c WHERE c.purpose = 'watch' AND c.layer = 'login' AND c.target = m.master
     ))
@@ -41,7 +41,7 @@ cases:
       SELECT m.name AS name, m.master AS master, MAX(m.quorum) AS quorum, m.sentinels AS sentinels, m.node AS node,
         m.source AS place, IIF(m.all_known AND m.sentinels > 1, NULL, 'no_other_sentinels') AS assumption
       FROM sentinel_monitor AS m
-      -- Skip a single config file unless all Sentinels are known, because more Sentinels may run on other hosts.
+      -- One config file alone does not show how many Sentinels exist, because more may run on other hosts.
       WHERE m.quorum > m.sentinels AND (m.sentinels > 1 OR m.all_known)
       GROUP BY m.deployment, m.name
     message: >-

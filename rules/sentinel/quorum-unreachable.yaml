@@ -10,7 +10,7 @@ sql: |
     SELECT p.node AS node, p.name AS name, SUM(a.target IS NULL) AS down, COUNT(a.target) AS voting,
       GROUP_CONCAT(IIF(a.target IS NULL, p.peer, NULL), ', ') AS peers
     FROM sentinel_peer AS p
-    -- Count a Sentinel whose ACL denies only PING as usable, because the Sentinel still votes while flagged s_down.
+    -- A Sentinel whose ACL denies only PING is flagged s_down but still votes, so it counts toward the quorum.
     LEFT JOIN authentication AS a
       ON (a.origin, a.target, a.name, a.variant, a.missing) = (p.node, p.peer, p.name, 'running', '+ping')
     WHERE p.down = 1
@@ -131,7 +131,7 @@ cases:
               they monitor the master.
             run: SENTINEL SENTINELS {MASTER_NAME}
           - text: If those Sentinels are permanently lost and the master is still down, force a failover. Once a master
-              is up, reset the Sentinels 30 seconds apart, so that they forget the lost ones.
+              is up, reset the remaining Sentinels 30 seconds apart to remove the lost Sentinels from their lists.
             run: SENTINEL FAILOVER {MASTER_NAME}
 tests:
   - name: too few votes, even with a Sentinel that rejects only PING

@@ -12,7 +12,7 @@ sql: |
     UNION ALL
     SELECT p.node, p.name, p.peer, p.down, 0 FROM sentinel_peer AS p
   ),
-  -- Find running masters that have a replica but no Sentinel. The Sentinel may need to monitor one of these masters.
+  -- A running master with a replica but no Sentinel may be the monitored master at a new address.
   free AS (
     SELECT f.node AS node FROM member AS f
     WHERE f.role = 'master' AND f.answered = 1

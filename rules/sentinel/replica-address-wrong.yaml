@@ -20,8 +20,8 @@ sql: |
   WHERE r.down = 1 OR r.replica = m.master
   GROUP BY r.replica
   -- Sentinels discover only running replicas, so an address that has never replied is probably wrong.
-  -- Do not assume a wrong address after a failover, because the address may belong to the failed master.
   HAVING MAX(r.replica = m.master) OR MAX(a.replica) IS NOT NULL
+    -- After a failover (config epoch above 0), a silent address may just belong to the failed master.
     OR (MAX(COALESCE(r.heard, 1)) = 0 AND MAX(COALESCE(m.config_epoch, 0)) = 0)
 message: "A replica of {master:node} announces {address}, {how}"
 impact: "The replica is never promoted, and clients that read from replicas cannot find it."

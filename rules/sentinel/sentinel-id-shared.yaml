@@ -49,8 +49,8 @@ cases:
         MIN(s.sentinel) AS sentinel, REPLACE(GROUP_CONCAT(DISTINCT s.sentinel), ',', ', ') AS places,
         MIN(s.first_frame) AS frame
       FROM traffic_sentinel AS s
-      -- Require hello messages that alternate between two addresses, because a Sentinel that has only moved never uses
-      -- the old address again.
+      -- A Sentinel that has moved never uses its old address again.
+      -- Hello messages that alternate between two addresses therefore come from two Sentinels.
       WHERE s.twin IS NOT NULL
       GROUP BY s.run_id
       HAVING COUNT(DISTINCT s.sentinel) >= 2

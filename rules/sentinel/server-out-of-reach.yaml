@@ -9,8 +9,8 @@ optional: [authentication]
 sql: |
   SELECT c.target AS server, COUNT(DISTINCT c.origin) AS sentinels, MIN(c.origin) AS node, MIN(m.master) AS master,
     MIN(m.name) AS name,
-    -- If the unreachable server is a Sentinel, the monitored master is also affected, because Sentinels must reach each
-    -- other to fail over.
+    -- Sentinels must reach each other to fail over.
+    -- An unreachable Sentinel therefore also puts the monitored master at risk.
     CASE WHEN n.role = 'sentinel' THEN MIN(m.master) END AS watched,
     c.purpose AS purpose, c.layer AS layer, MAX(c.since_seconds) AS since_seconds, c.source AS source,
     CASE WHEN n.state = 'tls' THEN 'tls' WHEN t.node IS NOT NULL THEN 'tls_port'
@@ -62,8 +62,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: First move the clients away from the old master, and back up its dataset. The old master loses its
-          recent writes as soon as the Sentinels reconnect.
+      - text: First move the clients away from the old master, and back up its dataset. As soon as the Sentinels reach
+          the old master, they make it a replica, which discards its recent writes.
         if: deposed
         on: deposed
         cli: --rdb old-master.rdb

@@ -31,8 +31,8 @@ sql: |
   GROUP BY s.node
 message: "The Sentinel {node:node} is in TILT mode: it was blocked for at least two seconds, or its clock jumped"
 impact: >-
-  In TILT mode, the Sentinel neither starts a failover nor confirms that a master is down. With three Sentinels, another
-  failure may prevent a failover.
+  In TILT mode, the Sentinel neither starts a failover nor confirms that a master is down. If there are only three
+  Sentinels, losing a second one may prevent a failover.
 explain: |
   A Sentinel that measures more than two seconds, or a negative time, between two ticks of its timer enters TILT mode
   and stops acting for 30 seconds. A single occurrence is harmless. If it recurs, look for a clock that jumps, a host
@@ -47,8 +47,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: See how often the Sentinel enters TILT mode, and whether host names fail to resolve. A single occurrence
-          ends after 30 seconds and needs no action.
+      - text: Check the log for repeated TILT mode and for host names that fail to resolve. If TILT mode occurs only
+          once, it ends after 30 seconds and needs no action.
         grep_log: "[+]tilt|Failed to resolve"
       - text: If TILT mode recurs, check the host's CPU load and clock.
         shell: chronyc tracking

@@ -12,7 +12,7 @@ sql: |
     REPLACE(GROUP_CONCAT(DISTINCT b.node), ',', ' ') AS nodes
   FROM sentinel_replica AS r
   JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name AND m.master <> r.replica
-  -- Also compare a Sentinel with itself, because one Sentinel may monitor both masters under different names.
+  -- One Sentinel may monitor both masters under different names, so the two rows may come from the same Sentinel.
   JOIN sentinel_master AS b ON b.master = r.replica AND (b.node <> r.node OR b.name <> r.name)
   -- Skip Sentinels that know each other as peers, because peers disagree only briefly after a failover.
   WHERE NOT EXISTS (SELECT 1 FROM sentinel_peer AS p WHERE p.node = r.node AND p.name = r.name AND p.peer = b.node)
@@ -45,8 +45,8 @@ fix:
           If the group "{name}" has data of its own, stop its clients. Back up the RDB and AOF files of {server} and its
           replicas now, before a sync or save overwrites them.
       - text: >-
-          Then stop those servers, replicas first. While {old_master} is up, make the Sentinels of the group
-          "{old_name}" forget the stopped servers.
+          Then stop the servers that you backed up, replicas first. While {old_master} is up, reset the Sentinels of the
+          group "{old_name}" so that they no longer list these servers.
         on: old_nodes
         run: SENTINEL RESET {old_name}
       - text: Only then restore the backup on {server}, remove its replicaof line, and start the servers again.
@@ -78,8 +78,8 @@ cases:
       {replica:node} is listed as a replica of two masters, "{first_name}" and "{second_name}", so the Sentinels keep
       switching it between them
     impact: >-
-      Each switch replaces the replica's dataset in a full sync. If the replica is promoted, one group may get the other
-      group's data.
+      Each time the replica changes masters, a full sync replaces its dataset. If the replica is promoted, one group may
+      get the other group's data.
     evidence:
       - { source: "{first_node:node} SENTINEL REPLICAS {first_name}", text: "{replica}" }
       - { source: "{second_node:node} SENTINEL REPLICAS {second_name}", text: "{replica}" }
@@ -89,8 +89,8 @@ cases:
               Decide whether the replica belongs to the group "{first_name}" or "{second_name}". Stop the replica, and
               set replicaof in its config file to the master of that group.
           - text: >-
-              While both masters are up, make the Sentinels of the other group forget the replica. Replace WRONG_NAME
-              with that group's name. Then start the replica again.
+              While both masters are up, reset the Sentinels of the group that should not have the replica. Replace
+              WRONG_NAME with that group's name. Then start the replica again.
             on: all.sentinels
             run: SENTINEL RESET {WRONG_NAME}
     breaks: []

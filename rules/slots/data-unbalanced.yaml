@@ -10,8 +10,8 @@ sql: |
   FROM shard AS s
   JOIN node AS n ON n.node = s.master
   JOIN (SELECT SUM(o.keys) AS keys, COUNT(o.keys) AS owners FROM node AS o JOIN shard AS p ON p.master = o.node) AS t
-  -- Require a key count from every master, and at least 1000 keys in total, because a small dataset can
-  -- be uneven by chance.
+  -- A small or partly known dataset can look uneven by chance.
+  -- Every master must therefore report its key count, and the total must be at least 1000.
   WHERE t.owners = (SELECT COUNT(*) FROM shard) AND t.keys >= 1000
     -- Report a master whose share of the keys is at least twice its share of the slots. The master must also hold more
     -- keys than the average master.

@@ -13,12 +13,12 @@ sql: |
   FROM stray_keys AS k
   LEFT JOIN node AS w ON w.node = k.owner
   WHERE k.importing = 0 AND k.keys > 0
-    -- Skip a master that has dropped its own slots or is the likely owner of unassigned slots, because the keys belong
-    -- on this master. The rules slot-owner-dropped and slot-uncovered report these faults.
+    -- If a master has only lost the assignment of its slots, its keys are in the right place.
+    -- The rules slot-owner-dropped and slot-uncovered report that fault.
     AND NOT EXISTS (SELECT 1 FROM slot_disowned AS d WHERE d.node = k.node)
     AND NOT EXISTS (SELECT 1 FROM slot_gap AS g WHERE g.owner = k.node)
-    -- Some servers do not report which unowned slots contain keys. Skip these servers while a slot is marked as
-    -- migrating on the source only, because the keys may come from the unfinished migration.
+    -- Some servers do not report which slots the misplaced keys belong to.
+    -- While a migration is unfinished, these keys may be part of that migration.
     AND NOT (k.hidden IS 1
       AND EXISTS (SELECT 1 FROM open_slot AS o WHERE o.direction = 'migrating' AND o.partner_open IS NOT 1))
 message: "{node:node} holds {keys:plural(key)} outside its own slots (affected slots: {slots:slots})"

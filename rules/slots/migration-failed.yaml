@@ -14,7 +14,8 @@ sql: |
           WHERE l.node IN (m.node, p.node) AND l.reason <> 'auth' AND ABS(l.age_seconds - m.age_seconds) < 60
             AND l.user IN (SELECT a.user FROM authentication AS a WHERE a.purpose = 'migration')
         ) THEN 'right'
-        -- Redis authenticates a migration with an internal secret, which older versions reject as a wrong password.
+        -- Redis authenticates a migration with an internal secret.
+        -- Versions before 8.4 reject that secret as a wrong password, so the real cause is the version.
         WHEN m.cause = 'login' AND i.node IS NOT NULL THEN 'version'
         ELSE m.cause END AS cause,
       i.node AS importer,
@@ -22,16 +23,16 @@ sql: |
       CASE m.direction WHEN 'export' THEN COALESCE(p.node, m.peer_id) ELSE m.node END AS target
     FROM slot_migration AS m
     LEFT JOIN member AS p ON p.id = m.peer_id
-    -- Find the import task on a Redis target, because Redis retries a failed import until the task is cancelled.
+    -- A Redis target retries a failed import until the task is cancelled, so the advice must name that node.
     LEFT JOIN slot_migration AS i ON i.name = m.name AND i.direction = 'import' AND i.cause IS NOT 'cancelled'
       AND i.node IN (SELECT n.node FROM node AS n WHERE n.flavour = 'redis')
     WHERE m.cause <> 'cancelled' AND m.age_seconds < 86400
-      -- Skip migrations without a peer ID, because these entries are copies that a replica has from its master.
+      -- A replica lists copies of its master's migrations without a peer ID. Skip these duplicates.
       AND m.peer_id <> ''
       AND NOT EXISTS (
         SELECT 1 FROM slot_migration AS d
         WHERE d.result = 'done' AND d.slots = m.slots AND d.age_seconds <= m.age_seconds
-          -- Skip migrations that one node cancelled, because the other node reports the cancellation as a failure.
+          -- When one node cancels a migration, the other node reports a failure. Skip these failures.
           OR d.name = m.name AND d.cause = 'cancelled' AND m.cause IN ('disconnected', 'other')
             AND d.age_seconds >= m.age_seconds - 2
       )
@@ -98,14 +99,15 @@ fix:
         if: cause = right
         on: target
         run: ACL LOG 10
-      - text: Repair the cluster bus link between the two nodes. That link carries the cluster's internal secret.
+      - text: Repair the cluster bus link between the two nodes. They use that link to share the secret that
+          authenticates a migration.
         if: cause = secret
       - text: Upgrade the older node, or remove the rename-command line for CLUSTER from its config file.
         if: cause = command
       - text: Raise maxmemory on the node that ran out of memory, or move fewer slots.
         if: cause = memory
-      - text: Reduce writes to these slots during the migration, or set io-threads to 1 on the source. Valkey up to
-          9.1.1 corrupts the stream otherwise.
+      - text: Valkey up to 9.1.1 can corrupt the migration stream when it uses I/O threads. Set io-threads to 1 on the
+          source, or reduce writes to these slots during the migration.
         if: cause = stream
       - text: Look up the current owner of the slots, and use that node as the source.
         if: cause = ownership

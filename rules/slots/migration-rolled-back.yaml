@@ -9,8 +9,8 @@ subjects: [node]
 optional: [log_event]
 sql: |
   WITH restarted AS (
-    -- Find the nodes that loaded an RDB file at startup and have received no keys through replication or
-    -- slot migration since then.
+    -- A node that restarted from an RDB file lacks the keys that arrived after the last save, unless replication or a
+    -- slot migration has sent them again.
     SELECT p.node AS node FROM persistence AS p
     JOIN info AS i ON i.node = p.node AND i.field = 'total_net_repl_input_bytes' AND i.value = '0'
     WHERE p.aof_enabled = 0 AND p.loaded_keys > 0
@@ -36,7 +36,7 @@ sql: |
   FROM affected AS a GROUP BY a.node
 message: "Keys that were migrated from {node:node} may now exist only in its RDB file"
 cause: "{how}"
-impact: "Clients cannot read such keys, and the next save overwrites the file."
+impact: "Clients cannot read keys that exist only in the RDB file, and the next save overwrites that file."
 words:
   how:
     target_restarted: "{target:node} restarted from an RDB file during the migration"

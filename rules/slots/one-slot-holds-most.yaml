@@ -53,11 +53,11 @@ cases:
         ON filled.node = s.node
       WHERE t.total >= :requests OR filled.node IS NOT NULL
       GROUP BY s.slot
-      -- Require that keys with a hash tag get at least 90% of the slot's requests. These keys probably share one tag,
-      -- because different tags rarely hash to the same slot.
+      -- Different hash tags rarely map to the same slot.
+      -- If 90% of a slot's requests use a hash tag, they probably all use the same tag.
       HAVING SUM(s.tagged) * 100 >= t.total * :percent AND SUM(s.tagged) * 10 >= SUM(s.reads + s.writes) * 9
-        -- Ignore a slot with a low request rate, unless the node is out of memory or the slot gets at
-        -- least 80% of all requests.
+        -- A busy slot matters only if the node is out of memory, the slot gets 80% of all requests,
+        -- or the request rate is high.
         AND (MAX(filled.node) IS NOT NULL OR SUM(s.tagged) * 10 >= t.total * 8
           OR SUM(s.tagged) >= :rate * COALESCE((SELECT MAX(c.last_s) FROM traffic_command AS c), 0))
     message: "Keys with a hash tag in slot {slot} on {node:node} receive {percent}% of the captured key requests

@@ -30,8 +30,8 @@ fix:
     procedure: clear-foreign-node
   - advice:
       - text: If the node is a former master that lost its nodes.conf, promote its replica before you change the node.
-      - text: A node with keys can't be reset, so back up the keys that you need. Flushing the node permanently deletes
-          its keys, including those on its replicas.
+      - text: A node must be empty before it can be reset, so back up the keys that you need. Flushing the node
+          permanently deletes the keys on the node and on its replicas.
         if: keys
         rcdoctor: keys {node}
       - text: Once the node is empty, reset it to clear its slots.

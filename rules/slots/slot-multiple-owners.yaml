@@ -74,8 +74,8 @@ cases:
           text: "both claimed {slots} for {seconds:duration} at least: frame {frame}" }
     fix:
       - advice:
-          - text: Stop writes to these slots. Review the plan, which checks where the keys are before it chooses an
-              owner.
+          - text: Stop writes to these slots, and review the repair plan. rcdoctor checks which node holds the keys
+              before it chooses an owner.
             rcdoctor: fix {node}
 tests:
   - name: two claims

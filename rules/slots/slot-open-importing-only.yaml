@@ -14,8 +14,8 @@ sql: |
   JOIN node AS n ON n.node = o.node AND n.role = 'master'
   LEFT JOIN node AS w ON w.node = COALESCE(o.owner, o.peer)
   WHERE o.direction = 'importing' AND o.partner_open = 0 AND o.peer IS NOT NULL
-    -- Skip nodes that import 200 or more slots at once, because the likely cause is that the node loaded the data file
-    -- of another master. The rule wrong-data-file reports this fault.
+    -- A node that imports 200 or more slots at once has probably loaded another master's data file.
+    -- The rule wrong-data-file reports that fault.
     AND (SELECT COUNT(*) FROM (
       SELECT 1 FROM open_slot AS a WHERE a.node = o.node AND a.direction = 'importing' LIMIT 200
     )) < 200
@@ -55,8 +55,8 @@ fix:
       - text: The node holds no keys of the slot, so clear the importing state.
         if: keys_here = 0
         run: CLUSTER SETSLOT {slot} STABLE
-      - text: List the keys of the slot on the importing node. Do not clear the importing state before these keys have
-          moved to {owner}, or they stay unreachable.
+      - text: List the slot's keys on the importing node. Move them to {owner} before you clear the importing state.
+          Otherwise, clients cannot reach them.
         if: not keys_here = 0
         run: CLUSTER GETKEYSINSLOT {slot} 100
       - text: If a key exists on both nodes, review and confirm the repair that keeps both values.

@@ -47,8 +47,8 @@ fix:
       - text: The target holds no keys of the slot, so clear the migrating state.
         if: keys_there = 0
         run: CLUSTER SETSLOT {slot} STABLE
-      - text: Clearing the migrating state would hide any keys that are already on the target. Set the slot to importing
-          on the target, then review and confirm the repair that finishes the migration.
+      - text: Set the slot to importing on the target, then review and confirm the repair that finishes the migration.
+          Do not clear the migrating state, because clients would lose access to keys that have already moved.
         if: not keys_there = 0
         on: peer
         run: CLUSTER SETSLOT {slot} IMPORTING {node.id}

@@ -41,13 +41,13 @@ fix:
       - text: If {peer} still has its data, start it, and scan again to finish the migration.
         on: peer
         server: start
-      - text: If that node is permanently lost, review the plan that continues without it. Any keys that were stored
-          only there will be lost.
+      - text: If that node is permanently lost, review the repair plan. Any keys that were stored only on that node will
+          be lost.
         if: peer
         rcdoctor: fix {node} --gone {peer}
       - text: >-
-          The other node has left the cluster, so recover any keys of the slot from its data files first. Then clear the
-          migration state. Clients will see only the owner's keys.
+          The other node in the migration has left the cluster. Recover the slot's keys from that node's data files,
+          then clear the migration state. Clients will see only the keys on the slot's owner.
         if: not peer
         run: CLUSTER SETSLOT {slot} STABLE
         optional: true

@@ -51,7 +51,8 @@ fix:
     procedure: add-uncovered-slots
   - advice:
       - text: If the nodes.conf of a stopped master lists these slots, start that master and skip the other steps.
-      - text: Find the master that holds keys of the slots. Assigning a slot to any other master hides its keys.
+      - text: Find the master that holds the keys of these slots. If you assign the slots to another master, clients
+          cannot reach the keys.
         on: all.masters
         run: CLUSTER COUNTKEYSINSLOT {first_slot}
       - text: Set NEW_OWNER to the master that holds the keys, and assign the slot to it. If no master has keys, choose
@@ -85,8 +86,9 @@ cases:
     fix:
       - { title: "divide the slots among the nodes", risk: disruptive, procedure: divide-slots }
       - advice:
-          - text: Assign each master its previous slots, because any other assignment hides its keys. Set OLD_OWNER to
-              the master, and FIRST_SLOT and LAST_SLOT to its range. Before Redis 7.0, add the slots individually.
+          - text: Give each master the slots that it owned before, or clients will not find the existing keys. Set
+              OLD_OWNER to the master, and FIRST_SLOT and LAST_SLOT to its range. Before Redis 7.0, add the slots
+              individually.
             on: OLD_OWNER
             run: CLUSTER ADDSLOTSRANGE {FIRST_SLOT} {LAST_SLOT}
   capture:
@@ -95,8 +97,7 @@ cases:
     sql: |
       SELECT c.missing AS slots, c.missing_count AS slot_count, c.masters AS masters, c.frame AS frame
       FROM bus_coverage AS c
-      -- Require cluster bus messages from every known master, because a master that is missing from the capture may own
-      -- the remaining slots.
+      -- A slot is known to have no owner only if the capture includes cluster bus messages from every master.
       WHERE c.missing_count > 0 AND c.unheard = 0 AND c.masters > 0
     message: "{slot_count:plural(slot is|slots are)} not owned by any live master ({slots:slots}). This is based on
       messages from {masters:plural(master)} (frame {frame})"
@@ -115,10 +116,10 @@ cases:
         MIN(e.first_frame) AS first_frame
       FROM traffic_error AS e
       WHERE e.code = 'CLUSTERDOWN' AND e.reason = 'Hash slot not served'
-        -- Skip errors that were followed by CLUSTER ADDSLOTS, because the cluster was still being created. A bare
-        -- CLUSTER command also counts, because the capture may have truncated the subcommand.
+        -- Errors before CLUSTER ADDSLOTS are normal, because the cluster was still being created.
         AND NOT EXISTS (
           SELECT 1 FROM traffic_command AS c
+          -- A truncated packet may show only CLUSTER, without the subcommand.
           WHERE c.node = e.node AND c.command IN ('CLUSTER', 'CLUSTER ADDSLOTS', 'CLUSTER ADDSLOTSRANGE')
             AND c.last_frame > e.last_frame
         )
@@ -167,8 +168,8 @@ cases:
       SELECT m.node AS node, m.client AS client, 16384 - m.covered_slots AS slot_count, MAX(m.last_frame) AS frame
       FROM traffic_slot_map AS m
       GROUP BY m.node
-      -- Check only the last slot map that each node sent. Skip a map that was followed by CLUSTER ADDSLOTS, because the
-      -- cluster was still being created.
+      -- An incomplete slot map is normal while a cluster is being created, so ignore maps that were sent before the
+      -- last CLUSTER ADDSLOTS.
       HAVING m.covered_slots < 16384 AND MAX(m.last_frame) > (
         SELECT COALESCE(MAX(c.last_frame), 0) FROM traffic_command AS c WHERE c.command LIKE 'CLUSTER ADDSLOTS%')
     message: "{node:node} sent the client {client} a slot map in which {slot_count:plural(slot has|slots have)} no owner

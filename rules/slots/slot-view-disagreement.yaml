@@ -40,8 +40,8 @@ fix:
       - text: Give the owner a new config epoch, so that all nodes accept its claim.
         on: owner
         run: CLUSTER BUMPEPOCH
-      - text: If {observer} is a master and still disagrees after a few seconds, correct the owner on that node, one
-          slot at a time.
+      - text: If {observer} is a master and still lists the wrong owner after a few seconds, run this command for each
+          affected slot.
         on: observer
         run: CLUSTER SETSLOT {first_slot} NODE {owner.id}
 cases:
@@ -57,7 +57,7 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: After a change of slots, the nodes agree again within seconds. Check whether a node still disagrees.
+          - text: Nodes normally agree within seconds after a slot changes owner. Check whether a node still disagrees.
             rcdoctor: scan {node}
 tests:
   - name: an old owner in one view

@@ -76,7 +76,8 @@ cases:
       - { node: target, info: errorstat_NOPERM }
     fix:
       - advice:
-          - text: Finish the migration as a user that may run RESTORE on the target. Review the plan first.
+          - text: Review the plan that finishes the migration. Apply it as a user with permission to run RESTORE on the
+              target.
             rcdoctor: fix {source}
   busy_key:
     title: A slot migration is stuck because keys already exist on the target
@@ -95,8 +96,8 @@ cases:
       - { source: "{target:node} INFO errorstats", text: "errorstat_BUSYKEY {count}" }
     fix:
       - advice:
-          - text: Finish the migration with --keep-both, which keeps both values of each key that differs. Do not
-              overwrite the keys on the target, because they may be newer.
+          - text: Finish the migration with --keep-both. If a key differs between the nodes, this option keeps both
+              values. Do not overwrite the keys on the target, because they may be newer.
             rcdoctor: fix {target} --apply --keep-both
   capture:
     title: A slot migration is stuck because MIGRATE fails

@@ -16,15 +16,14 @@ sql: |
     UNION ALL
     SELECT k.node, k.owner, k.slot_count, k.keys FROM stray_keys AS k
     WHERE k.importing = 0 AND k.owner IS NOT NULL
-      -- Skip a node that has more misplaced keys than the total number of keys loaded at startup, because the data file
-      -- cannot explain the misplaced keys.
+      -- The data file cannot be the cause if the node has more misplaced keys than it loaded at startup.
       AND NOT EXISTS (SELECT 1 FROM persistence AS p WHERE p.node = k.node AND p.loaded_keys < k.keys)
   )
   SELECT a.node AS node, a.owner AS other, MAX(a.slots) AS slots,
     IIF(MAX(b.slots) >= 200, 'swapped', 'foreign') AS how
   FROM half AS a
   LEFT JOIN half AS b ON b.node = a.owner AND b.owner = a.node
-  -- Require at least 200 affected slots to rule out a reshard, which migrates one slot at a time.
+  -- A reshard migrates one slot at a time, so it cannot explain misplaced keys in 200 or more slots.
   WHERE a.slots >= 200 AND (b.slots IS NULL OR b.slots < 200 OR b.node > a.node)
   GROUP BY a.node, a.owner
   UNION ALL

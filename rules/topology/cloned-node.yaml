@@ -7,7 +7,7 @@ proved_by_files: true
 key: [node, clone]
 subjects: [node, clone]
 sql: |
-  -- Sort the two addresses, so that the result does not depend on which server the scan reached first.
+  -- Sort the two addresses, so that the result does not depend on which server rcdoctor reached first.
   SELECT MIN(c.target, p.target) AS node, MAX(c.target, p.target) AS clone, p.detail AS id,
     c.layer AS layer
   FROM broken_connection AS c
@@ -53,16 +53,15 @@ cases:
   logged:
     optional: [log_event]
     sql: |
-      -- Detect a cloned node that the scan did not reach. When two servers share a node ID, the other nodes constantly
-      -- log address changes for this ID.
+      -- When two servers share a node ID, the other nodes keep logging address changes for that ID.
+      -- These messages reveal a clone even if rcdoctor did not reach it.
       SELECT n.node AS node, NULL AS clone, n.id AS id, 'address' AS layer, e.file AS file, e.text AS text,
         MAX(e.recent_count) AS times
       FROM node AS n
       JOIN log_event AS e ON e.subject_id = n.id AND e.kind = 'address-changed'
       WHERE e.recent_count >= 10 AND e.age_seconds < 30
         AND NOT EXISTS (SELECT 1 FROM probe AS p WHERE p.result = 'clone' AND p.detail = n.id)
-        -- Skip a node whose address is also announced by another node, because an address collision causes the same log
-        -- messages as a cloned node.
+        -- Two nodes that announce the same address cause the same log messages as a cloned node, so skip such nodes.
         AND NOT EXISTS (SELECT 1 FROM address_claim AS a WHERE a.address = n.node AND a.own = 1 AND a.id <> n.id)
       GROUP BY n.node
     message: "{node:node} and another server have the same node ID: one server was cloned from the other, including its

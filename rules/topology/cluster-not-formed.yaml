@@ -64,7 +64,7 @@ cases:
   alone:
     message: >-
       The scanned node runs in cluster mode, but has not joined a cluster and owns no slots. If the node used to be in a
-      cluster, add another node of that cluster to the scan
+      cluster, also pass the address of another node of that cluster to rcdoctor
 tests:
   - name: six fresh nodes
     given:

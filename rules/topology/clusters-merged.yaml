@@ -7,12 +7,12 @@ key: []
 subjects: []
 sql: |
   WITH creator AS MATERIALIZED (
-    -- Identify the original masters of a cluster by their successful CLUSTER ADDSLOTS calls. Skip nodes that have also
-    -- run CLUSTER RESET, because a reset node has left its old cluster properly.
+    -- When a cluster is created, each master runs CLUSTER ADDSLOTS. These calls identify the original masters.
     SELECT c.node AS node FROM command_stat AS c
     WHERE c.command IN ('cluster|addslots', 'cluster|addslotsrange', 'cluster|reset')
       AND c.calls > COALESCE(c.rejected, 0) + COALESCE(c.failed, 0)
     GROUP BY c.node
+    -- A node that ran CLUSTER RESET has left its old cluster, so it does not indicate a merge.
     HAVING SUM(c.command = 'cluster|reset') = 0
   ),
   pair AS MATERIALIZED (
@@ -22,7 +22,7 @@ sql: |
     JOIN creator AS b ON b.node = m.master
     GROUP BY m.master
   ),
-  -- Ignore slot conflicts with a node that lists no other nodes, because an isolated node has not merged.
+  -- A node that lists no other nodes has not joined any cluster, so its slot conflicts do not indicate a merge.
   conflict AS MATERIALIZED (
     SELECT c.slot_count AS slot_count FROM slot_conflict AS c
     WHERE NOT EXISTS (SELECT 1 FROM node AS n WHERE n.node IN (c.node, c.other) AND n.known_nodes = 1)
@@ -39,8 +39,8 @@ sql: |
       (SELECT MIN(l.node) FROM lost AS l)) AS one,
     COALESCE((SELECT d.master FROM pair AS d ORDER BY d.other LIMIT 1),
       (SELECT c.other FROM slot_conflict AS c ORDER BY c.node LIMIT 1), (SELECT MIN(s.master) FROM shard AS s)) AS two
-  -- After two clusters merge, the original masters of one cluster replicate from the original masters of the other. A
-  -- single shard can look like this for other reasons, so require this pattern in most shards.
+  -- After a merge, the masters of one cluster become replicas of the other cluster's masters.
+  -- One such replica can have other causes, so most shards must have one.
   WHERE ((SELECT COUNT(*) FROM pair) >= 2 AND (SELECT COUNT(*) FROM pair) * 2 > (SELECT COUNT(*) FROM shard))
     OR ((SELECT COUNT(*) FROM conflict) >= 2 AND (SELECT SUM(c.slot_count) FROM conflict AS c) >= 1000)
     OR (SELECT COUNT(*) FROM lost) >= 2
@@ -79,12 +79,13 @@ fix:
   - advice:
       - text: Stop all writes now. Before anything else, back up the data directory of every node, since the RDB and AOF
           files may still contain the lost keys.
-      - text: List the members and identify the nodes of the cluster that lost its slots.
+      - text: One of the two clusters lost its slots in the merge. Identify that cluster's nodes in the node list.
         on: all.seed
         run: CLUSTER NODES
       - text: Hard-reset those nodes, which deletes their data. Then remove their old node IDs from all remaining nodes
           (CLUSTER FORGET) within one minute.
-      - text: Recreate that cluster on a separate network or on other ports, and restore its data from the backup.
+      - text: Recreate the cluster that lost its slots, using a separate network or other ports. Then restore its data
+          from the backup.
 cases:
   capture:
     sql: |
@@ -94,12 +95,12 @@ cases:
       JOIN bus_node AS a ON a.node = e.node
       JOIN bus_node AS b ON b.node = e.subject
       WHERE e.kind = 'clusters_joined'
-        -- Skip a joining cluster that owns no slots, because its nodes cannot take slots away from any master.
+        -- A cluster without slots can join harmlessly, because its nodes cannot take slots from any master.
         AND EXISTS (SELECT 1 FROM bus_node AS o WHERE o.cluster = a.cluster AND o.role = 'master' AND o.slot_count > 0)
       GROUP BY e.node, e.subject
       UNION ALL
-      -- Detect a merge when the capture covers only one of the two clusters. After CLUSTER MEET, a master becomes a
-      -- replica of the new node, although no client sent a command to change slots or roles.
+      -- The capture may cover only one of the two clusters. A merge then shows as a master that turns into a replica
+      -- after CLUSTER MEET, without any command to change slots or roles.
       SELECT m.node, m.target, MIN(m.frame), MIN(m.at), MIN(m.stream), 0, b.slot_count
       FROM bus_node AS b
       JOIN traffic_event AS e ON e.kind = 'demoted' AND e.subject = b.node

@@ -60,7 +60,7 @@ cases:
       -- Compare the nodes.conf files only if neither master responds. The file of a running node may be outdated, so
       -- running nodes are checked with CLUSTER NODES instead.
       LEFT JOIN node AS n ON n.state = 'answered' AND (n.id = a.id OR n.id = b.id)
-      -- Require that the first master's nodes.conf lists the second master, so that both are in the same cluster.
+      -- Config epochs collide only within one cluster, so one master's nodes.conf must list the other master.
       WHERE n.node IS NULL AND EXISTS (SELECT 1 FROM nodes_conf_member AS k WHERE k.file = a.file AND k.id = b.id)
     message: "{node:node} and {other:node} both have config epoch {epoch} in their nodes.conf"
     impact: "If both masters claim the same slot at startup, their node IDs decide the conflict, so the wrong master may

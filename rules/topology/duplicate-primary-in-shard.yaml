@@ -19,8 +19,8 @@ sql: |
   WHERE a.source = 'CLUSTER SHARDS' AND a.role = 'master' AND a.health = 'online'
     -- Skip masters without slots, because they accept no writes. CLUSTER RESET leaves a replica in this state.
     AND NOT EXISTS (SELECT 1 FROM node AS n WHERE n.node IN (a.node, b.node) AND n.slots_owned = 0)
-    -- Skip an unreachable master without slots, because a master that was just replaced in a failover is listed as
-    -- online until the cluster marks the node as failed.
+    -- Just after a failover, CLUSTER SHARDS may still list the old master as online.
+    -- An unreachable master without slots therefore does not count as a second master.
     AND NOT EXISTS (SELECT 1 FROM member AS x WHERE x.id IN (a.id, b.id) AND x.answered = 0 AND x.slot_count = 0)
   GROUP BY a.id, b.id
 message: "{node:node} and {other:node} are both masters of the same shard"

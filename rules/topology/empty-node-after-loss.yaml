@@ -14,8 +14,8 @@ sql: |
   JOIN member AS m ON m.node = s.node
   JOIN node AS g ON g.node = m.node AND g.state IN ('refused', 'timed_out', 'unreachable')
   WHERE n.known_nodes = 1 AND n.slots_owned = 0
-    -- Skip an empty node that is known to have replaced an old node ID, for example in the same pod. The rule
-    -- node-identity-lost reports this case.
+    -- If the node's previous ID is known, for example from its pod, the rule node-identity-lost
+    -- reports the node instead.
     AND COALESCE(n.id, '') NOT IN (SELECT COALESCE(o.new_id, o.id) FROM ghost_member AS o)
   GROUP BY n.node
 message: "{node:node} started as an empty node after {gone:node} stopped responding. It is probably the same server,

@@ -12,8 +12,8 @@ sql: |
   JOIN address_claim AS b ON b.address = a.address AND b.id > a.id
   JOIN node AS n ON n.id = a.id AND n.state = 'answered'
   JOIN node AS o ON o.id = b.id AND o.state = 'answered'
-  -- Ignore a shared loopback address unless the scan also reached the node over loopback. A node that tries to reach a
-  -- peer at a loopback address connects to itself, and then adopts the loopback address.
+  -- A node can pick up a loopback address by accidentally connecting to itself.
+  -- A shared loopback address is therefore a collision only if rcdoctor also reached the node over loopback.
   WHERE (NOT is_loopback(a.address) OR is_loopback(n.host))
     -- Skip nodes that set cluster-announce-client-*, because an address for clients does not affect the cluster bus.
     -- The rule network/announce-ip-wrong checks these settings.

@@ -34,8 +34,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice:
-      - text: Start the master only if its data files are current, because its replicas will copy whatever data it
-          loads.
+      - text: Start the master only if its data files are current, because the replicas will copy the master's dataset.
       - text: If the master's data is lost or outdated, keep the master stopped and review the plan for promoting a
           replica. Writes that were not replicated will be lost.
         rcdoctor: fix {all.seed} --gone {master}

@@ -76,11 +76,12 @@ fix:
         if: why = disabled
         on: replica
         set: cluster-slave-no-failover no
-      - text: Start the master with its own data files, because no replica has synced its dataset.
+      - text: No replica has a copy of the data, so start the master with its own data files.
         if: why = no_data
         on: master
         server: start
-      - text: Start the master only if its data files are current, because any replica that reconnects copies its data.
+      - text: Start the master only if its data files are current, because any replica that reconnects will copy the
+          master's dataset.
         if: not why = disabled no_data
       - text: If the master's data is lost or outdated, keep the master stopped and review the plan for promoting a
           replica. Writes that were not replicated will be lost.
@@ -112,7 +113,7 @@ cases:
             AND e.seconds - f.seconds <= :seconds + 60
             AND (e.kind <> 'back' OR e.node = f.subject)
         )
-        -- Require that the capture continues long enough after the FAIL message for an election to have started.
+        -- An election starts some time after the FAIL message, so a capture that ends too early proves nothing.
         AND (SELECT MAX(n.last_s) FROM bus_node AS n) - f.seconds >= :seconds
       GROUP BY f.subject
     message: "The master {master:node} ({slot_count:plural(slot)}) was marked as failed in frame {frame}, but the
@@ -124,8 +125,8 @@ cases:
       - { source: "{replica:node}", text: "a live replica, with no captured vote request" }
     fix:
       - advice:
-          - text: Start the master only if its data files are current, because any replica that reconnects copies its
-              data.
+          - text: Start the master only if its data files are current, because any replica that reconnects will copy the
+              master's dataset.
           - text: If the master's data is lost or outdated, keep the master stopped and review the plan for promoting a
               replica. Writes that were not replicated will be lost.
             rcdoctor: fix {successor} --gone {master}
@@ -143,8 +144,8 @@ cases:
           - text: Scan the cluster to see what blocks the election. If votes are missing, make a majority of the masters
               reachable on their cluster bus ports.
             rcdoctor: scan {node}
-          - text: If the replica was disconnected for too long, its data is outdated. Start the master with its own data
-              files instead of forcing a failover.
+          - text: A replica that was disconnected for too long has outdated data. In that case, start the master with
+              its original data files instead of forcing a failover.
 tests:
   - name: its replica is forbidden to
     given:

@@ -12,8 +12,8 @@ sql: |
     SELECT b.peer AS node, MAX(b.age_ms) FILTER (WHERE b.direction = 'to') / 1000 AS seconds,
       MAX(b.age_ms) / 1000 AS oldest_seconds
     FROM bus_link AS b
-    -- Use only the links of nodes that ran CLUSTER FORGET, because the other nodes never closed their
-    -- links to the removed node.
+    -- CLUSTER FORGET closes the link to the removed node.
+    -- On a node that ran the command, the age of the link therefore shows when the removed node rejoined.
     WHERE b.observer IN (SELECT f.node FROM forgot AS f)
     GROUP BY b.peer
   )
@@ -23,14 +23,15 @@ sql: |
   JOIN node AS n ON n.node = m.node AND n.state = 'answered'
   JOIN link AS l ON l.node = m.node
   WHERE m.slot_count = 0
-    -- INFO commandstats does not show which node CLUSTER FORGET removed. Look for a node that did not run the command
-    -- although most nodes did, and to which the other nodes connected long after startup.
+    -- CLUSTER FORGET is run on every node except the removed one.
+    -- A node that did not run the command, although most nodes did, is therefore probably the removed node.
     AND m.node NOT IN (SELECT f.node FROM forgot AS f)
     AND (SELECT COUNT(*) FROM forgot AS f) * 2 > m.observers
+    -- Links that were opened long after startup show that the node has rejoined.
     AND l.seconds + 60 < n.uptime_seconds
     AND l.seconds + 60 < (SELECT MIN(o.uptime_seconds) FROM node AS o WHERE o.node IN (SELECT f.node FROM forgot AS f))
-    -- A removed node keeps its outgoing cluster bus links, so these links are older than its incoming links. A node
-    -- that was added on purpose with CLUSTER MEET has links of the same age in both directions.
+    -- A removed node keeps its outgoing cluster bus links, so they are older than its incoming links.
+    -- After a deliberate CLUSTER MEET, both directions have the same age.
     AND l.oldest_seconds > l.seconds + 30
     AND m.observers > 0
 message: "{node:node} rejoined the cluster {back_seconds:duration} ago, after CLUSTER FORGET had been run on
@@ -80,7 +81,7 @@ cases:
     message: "{node:node} still sends cluster bus messages {seconds:duration} after it was removed with CLUSTER FORGET
       on {forgetter:node} (frame
       {frame})"
-    impact: "The removed node may rejoin the cluster when the one-minute ban of CLUSTER FORGET expires on any node."
+    impact: "CLUSTER FORGET bans a node for only one minute. After that, the removed node may rejoin the cluster."
     evidence:
       - { source: "{forgetter:node}", text: "CLUSTER FORGET propagated: frame {frame}" }
       - { source: "{node:node}", text: "its last message: frame {last_frame}" }

@@ -11,7 +11,8 @@ sql: |
     SELECT MIN(o.node) AS node FROM node AS o WHERE o.state = 'answered' AND o.known_nodes > 1 AND o.slots_owned > 0
   )
   SELECT n.node AS node, n.keys AS keys, f.node AS living, IIF(m.id IS NULL, 'never_met', 'reset') AS how,
-    -- Find the former master of a reset replica. The other nodes still list the replica with its master's config epoch.
+    -- After a replica is reset, the other nodes still list it with the config epoch of its former master.
+    -- That epoch identifies the master.
     (SELECT MIN(s.master) FROM shard AS s JOIN member AS o ON o.id = s.master_id
       WHERE s.live_replicas = 0 AND o.config_epoch = m.config_epoch) AS former
   FROM node AS n

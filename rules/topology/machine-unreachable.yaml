@@ -14,12 +14,12 @@ sql: |
     IIF(c.target IN (SELECT p.node FROM host_process AS p), 'running', 'unknown') AS alive,
     IIF(EXISTS (SELECT 1 FROM pod AS p WHERE p.platform IS NOT NULL)
       AND c.target NOT IN (SELECT p.node FROM pod AS p WHERE p.state = 'running'), 'no_container', NULL) AS "case",
-    -- Look for an unresponsive pod at an address that the cluster does not list. A recreated pod gets a new address,
-    -- which the cluster learns only after the server in the pod has started.
+    -- The cluster learns the new address of a recreated pod only after the server starts.
+    -- An unresponsive pod at an unlisted address may therefore be the missing node.
     (SELECT MIN(p.node) FROM pod AS p JOIN node AS o ON o.node = p.node AND o.state <> 'answered'
       WHERE p.node NOT IN (SELECT k.node FROM member AS k)) AS pod_node,
-    -- A master without slots was probably replaced in a failover. Assume that the new master is a master
-    -- that has no live replica.
+    -- A master without slots was probably replaced in a failover.
+    -- The promoted node then often has no live replica, so a master without one is the likely successor.
     CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN
       (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor
   FROM broken_connection AS c
@@ -81,7 +81,7 @@ cases:
           c.first_at AS first_at, c.first_frame AS first_frame, c.stream AS stream
         FROM connect_failure AS c WHERE c.outcome = 'unanswered' AND c.syns >= 2
         UNION ALL
-        -- Also count unacknowledged data, because a client with an open connection sends no new SYN packets.
+        -- A client with an open connection sends no SYN packets, so an outage shows as unacknowledged data instead.
         SELECT NULL, f.server, NULL, f.client_host, 0, NULL, f.unheard_frame, NULL
         FROM flow AS f WHERE f.client_unheard_s >= 1
       )
@@ -90,12 +90,13 @@ cases:
           MIN(c.client) AS client, SUM(c.syns) AS count, COUNT(DISTINCT c.server) AS ports, MIN(c.first_at) AS at,
           MIN(c.first_frame) AS first_frame, MIN(c.stream) AS stream
         FROM silent AS c
-        -- Require that the client still gets replies on other connections, which shows that the client's network works
-        -- and that the capture includes replies.
+        -- Replies on the client's other connections show that the client's network works and that
+        -- the capture includes both directions.
         WHERE EXISTS (SELECT 1 FROM flow AS f
           WHERE f.client_host = c.client AND f.server_bytes > 0 AND f.one_sided = 0 AND f.last_frame > c.first_frame)
         GROUP BY COALESCE(c.node, c.server)
-        -- Require that both the client port and the cluster bus port are silent, to rule out a single blocked port.
+        -- One silent port may just be blocked.
+        -- An unreachable host is silent on both the client port and the cluster bus port.
         HAVING COUNT(DISTINCT c.server) >= 2
       ) AS t
       WHERE NOT EXISTS (SELECT 1 FROM flow AS f
@@ -124,8 +125,8 @@ cases:
         SELECT c.server AS node, c.client AS client, c.first_frame AS first_frame, c.last_frame AS confirmed_frame
         FROM connect_failure AS c WHERE c.outcome = 'unanswered' AND c.syns >= 2
         UNION ALL
-        -- Unacknowledged data confirms an outage only if CLUSTERDOWN errors follow, because a firewall may have dropped
-        -- just one connection.
+        -- Unacknowledged data may only mean that a firewall dropped one connection.
+        -- Later CLUSTERDOWN errors confirm an outage.
         SELECT f.server, f.client_host, f.unheard_frame, (SELECT MIN(e.first_frame) FROM traffic_error AS e
           WHERE e.code = 'CLUSTERDOWN' AND e.first_frame > f.unheard_frame)
         FROM flow AS f WHERE f.client_unheard_s >= 1
@@ -138,7 +139,7 @@ cases:
       SELECT o.node AS node, o.host AS host, o.client AS client, o.first_frame AS first_frame
       FROM outage AS o
       WHERE o.last_frame IS NOT NULL
-        -- Require that the host responded before the outage, and that the client's other connections still work.
+        -- Earlier replies from the host and later replies on other connections show that the client is not at fault.
         AND EXISTS (SELECT 1 FROM flow AS f
           WHERE host_of(f.server) = o.host AND f.server_bytes > 0 AND f.first_frame < o.first_frame)
         AND EXISTS (SELECT 1 FROM flow AS f
@@ -149,8 +150,8 @@ cases:
           WHERE o.host IN (host_of(f.server), f.client_host) AND f.first_frame < o.last_frame
             AND f.last_frame > o.first_frame AND f.client_unheard_s + f.server_unheard_s + f.unanswered = 0
             AND COALESCE(f.idle_seconds, 0) < 1)
-        -- Skip hosts whose cluster bus traffic was captured. The "capture" query above checks these hosts, and can
-        -- distinguish a blocked port from an unreachable host.
+        -- If the capture includes a host's cluster bus traffic, the "capture" query above checks
+        -- that host more precisely.
         AND o.host NOT IN (SELECT host_of(f.server) FROM flow AS f WHERE f.kind = 'bus')
     message: "The host of {node:node} stopped responding to the client {client} in frame {first_frame}, while other
       hosts still responded"

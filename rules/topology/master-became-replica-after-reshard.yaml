@@ -16,7 +16,7 @@ sql: |
   JOIN mover AS g ON g.node = m.node AND g.gave > 0
   JOIN mover AS t ON t.node = m.master AND t.took > 0
   JOIN shard AS s ON s.master = m.master AND s.replicas >= 2
-  -- Count the failed CLUSTER SETSLOT calls, because a master that has become a replica rejects this command.
+  -- A replica rejects CLUSTER SETSLOT. Failed calls therefore suggest that the node became a replica during a reshard.
   LEFT JOIN command_stat AS f ON f.node = m.node AND f.command = 'cluster|setslot'
   LEFT JOIN config AS c ON c.node = m.node AND c.origin = 'live' AND c.name = 'cluster-allow-replica-migration'
   WHERE COALESCE(c.value, 'yes') = 'yes'
@@ -43,9 +43,10 @@ references:
 fix:
   - advice:
       - text: >-
-          Only if you need the node as an empty master again, reset it and add it back to the cluster. The reset deletes
-          its dataset.
-      - text: In future, turn off cluster-allow-replica-migration on a master before you move its last slot.
+          If you need the node as an empty master again, reset the node and add it back to the cluster. The reset
+          deletes its dataset.
+      - text: To prevent this next time, turn off cluster-allow-replica-migration on a master before you move its last
+          slot.
 tests:
   - name: emptied by a reshard
     given:

@@ -87,7 +87,7 @@ cases:
           -- Skip a master that was replaced in a failover, because a former master no longer votes.
           AND NOT EXISTS (SELECT 1 FROM bus_node AS o
             WHERE o.slots = b.slots AND o.config_epoch > b.config_epoch AND o.cluster IS b.cluster)
-          -- Require that a surviving node reports the cluster as down in its cluster bus messages.
+          -- The surviving nodes report the cluster as down once they lose the majority, which confirms the outage.
           AND EXISTS (SELECT 1 FROM bus_node AS n
             WHERE n.cluster_down = 1 AND e.s - n.last_s < :seconds AND n.cluster IS b.cluster)
       )

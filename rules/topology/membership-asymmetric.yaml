@@ -25,8 +25,8 @@ sql: |
   WHERE NOT EXISTS (SELECT 1 FROM ghost_member AS g WHERE g.id = u.id)
   GROUP BY u.id
 message: "{node:node} is missing from CLUSTER NODES on {lacking:plural(node)} (for example, on {observer:node}){effect}"
-impact: "Failovers, redirects and slot migrations that involve this node fail on the nodes that do not list it, although
-  cluster_state stays ok."
+impact: "Nodes that do not list this node cannot redirect clients to it, migrate slots to it or take part in its
+  failover. cluster_state still shows ok."
 words:
   effect:
     slots_unserved: ". Its slots appear unassigned there. An accidental CLUSTER FORGET is a possible cause"
@@ -67,9 +67,9 @@ fix:
         on: unaware
         run: CLUSTER MEET {node.host} {node.port} {node.bus_port}
       - text: If the node should stay in the cluster, bring it back and scan again. Start a master only if its data
-          files are current, because its replicas copy whatever it loads.
+          files are current, because the replicas will copy the master's dataset.
         if: not answered
-      - text: If the master is permanently lost, promote the replica with the most recent data. Skip the election,
+      - text: If the master is permanently lost, promote the replica with the most recent data. TAKEOVER is needed
           because nodes that no longer list the master do not vote. Writes that were not replicated will be lost.
         if: successor
         on: successor

@@ -21,8 +21,8 @@ sql: |
   FROM owner AS o
   HAVING COUNT(*) >= 3 AND SUM(o.silent) * 2 >= COUNT(*) AND SUM(o.dead) * 2 < COUNT(*)
 message: "{silent} of {owners} masters are unreachable from rcdoctor and from the remaining nodes. {why}"
-impact: "The reachable nodes serve no requests until connectivity is restored. CLUSTER FAILOVER TAKEOVER on this side
-  would create two masters for the same slots."
+impact: "The reachable nodes serve no requests until connectivity is restored. Running CLUSTER FAILOVER TAKEOVER on
+  these nodes would create two masters for the same slots."
 words:
   why:
     new_addresses: "No cluster bus message has arrived since the restart, so the node addresses have probably changed,
@@ -52,8 +52,8 @@ fix:
           of all nodes, and review the repair plan.
         if: why = new_addresses
         rcdoctor: fix {NODE_ADDRESSES:words}
-      - text: Scan the unreachable masters from a host on their network. If they are running, repair the network, and
-          the nodes on this side rejoin automatically.
+      - text: Scan the unreachable masters from a host on their network. If they are running, repair the network. The
+          cluster then reconnects automatically.
         rcdoctor: scan {nodes:words}
 cases:
   pasted:
@@ -61,7 +61,8 @@ cases:
     message: "The node that produced this output cannot reach {silent} of {owners} masters. They are down, are cut off
       by the network or a firewall, or have new addresses after a
       restart"
-    impact: "The node replies with CLUSTERDOWN. CLUSTER FAILOVER TAKEOVER could create two masters for the same slots."
+    impact: "The node replies with CLUSTERDOWN. Forcing a failover with CLUSTER FAILOVER TAKEOVER could create two
+      masters for the same slots."
     evidence: [{ source: CLUSTER NODES, text: "fail or fail? for {nodes}" }]
     fix:
       - advice:

@@ -17,8 +17,8 @@ sql: |
     WHERE e.kind = 'node-failing' AND e.recent_count - COALESCE(p.recent_restarts, 0) >= 3 AND e.age_seconds < 600
     GROUP BY m.node
     UNION ALL
-    -- Also find the nodes to which most peers reconnected in the last three seconds, while the links in the opposite
-    -- direction stayed open. A peer reconnects when its pings get no reply.
+    -- A peer reconnects when its pings get no reply.
+    -- If most peers reconnected to a node in the last three seconds, that node has probably just stalled.
     SELECT t.peer, NULL, MAX(t.age_ms) / 1000 + 1, MIN(t.observer), NULL, NULL, NULL
     FROM bus_link AS t
     JOIN bus_link AS f ON f.observer = t.observer AND f.peer = t.peer AND f.direction = 'from' AND f.age_ms > 10000
@@ -30,8 +30,8 @@ sql: |
     MIN(l.file) AS log, MIN(l.text) AS text, n.uptime_seconds AS uptime_seconds,
     IIF(n.uptime_seconds < 60 AND n.uptime_seconds < MIN(l.age_seconds) + 5, 'restarts', 'stalls') AS how
   FROM loss AS l
-  -- If a node does not respond now, require repeated failures in the logs. New cluster bus links do not prove that the
-  -- node ever came back, because its peers keep reconnecting during an outage.
+  -- Peers keep reconnecting to a node that stays down, so new links do not prove that the node came back.
+  -- An unresponsive node is therefore reported only if the logs show repeated failures.
   JOIN node AS n ON n.node = l.node
     AND (n.state = 'answered' OR n.state IN ('unresponsive', 'timed_out', 'unreachable') AND l.times IS NOT NULL)
   GROUP BY l.node
@@ -75,8 +75,7 @@ fix:
 cases:
   capture:
     sql: |
-      -- Count the outages separately for each reporting node and use the highest count, because several nodes report
-      -- the same outage at different times.
+      -- Several nodes report the same outage, so a sum would be too high. Use the highest count from any single node.
       SELECT w.node AS node, MAX(w.times) AS times, w.first_frame AS first_frame, w.last_frame AS last_frame,
         CAST(w.seconds AS INTEGER) AS seconds
       FROM (
@@ -85,8 +84,8 @@ cases:
         FROM traffic_event AS e
         WHERE e.kind IN ('back', 'pfail_withdrawn')
         GROUP BY e.kind, e.node, e.subject
-        -- Require that a PFAIL flag was cleared three times, because a late FAIL message can make a node clear the flag
-        -- twice for one outage.
+        -- A late FAIL message can make a node clear a PFAIL flag twice for one outage.
+        -- Only the third time shows that the outage recurred.
         HAVING COUNT(*) >= IIF(e.kind = 'back', 2, 3)
       ) AS w
       WHERE w.seconds >= 2.0

@@ -15,15 +15,15 @@ sql: |
     IIF(m.slot_count > 0, 'critical', NULL) AS severity, b.lasting AS lasting,
     (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
     (SELECT s.live_replicas FROM shard AS s WHERE s.master = m.node) AS live_replicas,
-    -- A master without slots was probably replaced in a failover. Assume that the new master is a master
-    -- that has no live replica.
+    -- A master without slots was probably replaced in a failover.
+    -- The promoted node then often has no live replica, so a master without one is the likely successor.
     CASE WHEN m.slot_count = 0 THEN (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor
   FROM member AS m
   JOIN node AS n ON n.node = m.node
   LEFT JOIN absent_member AS b ON b.id = m.id
   LEFT JOIN collection AS s ON s.node = m.node AND s.collector = 'host' AND s.detail LIKE '%Connection refused%'
-    -- Ignore a refused SSH connection if another node on the same host responds, because the host is then up and merely
-    -- has no SSH server.
+    -- If another node on the same host responds, the host is up.
+    -- A refused SSH connection then only means that the host has no SSH server.
     AND NOT EXISTS (SELECT 1 FROM node AS o WHERE o.host = n.host AND o.state = 'answered')
   WHERE m.role = 'master'
     -- Skip masters that are running at another address, and masters that time out and may be behind a network
@@ -65,8 +65,8 @@ fix:
     risk: disruptive
     procedure: recover-nodes
   - advice:
-      - text: Do not start the master before a replica has been promoted, because replicas copy whatever it loads, even
-          an empty dataset. If there is still no failover after cluster-node-timeout, find out why.
+      - text: Do not start the master before a replica has been promoted. The replicas would copy the master's dataset,
+          even an empty one. If there is still no failover after cluster-node-timeout, find out why.
         if: not live_replicas = 0
         rcdoctor: why "no failover" {all.seed}
       - text: No replica can be promoted, so start the master with the directory that contains its nodes.conf and data
@@ -122,8 +122,8 @@ cases:
           - text: Scan the node to see whether it is stopped, frozen or unreachable at this address.
             rcdoctor: scan {node}
           - text: >-
-              If a stopped master has a replica, start the master only after the failover, because the replica copies
-              whatever the master loads. Use the original nodes.conf and data files.
+              If a stopped master has a replica, wait for the failover, so that a restart cannot overwrite the replica's
+              data. Then start the old master with its original nodes.conf and data files.
   suspected:
     title: A node may be down
     severity: warning
@@ -152,13 +152,13 @@ cases:
     breaks: []
     symptom_of: []
     explains: [slots/slot-uncovered]
-    message: "{node:node} is unreachable for redis-cli --cluster, and the reachable nodes do not own all slots"
+    message: "redis-cli --cluster cannot reach {node:node}, and the reachable nodes do not own all slots"
     impact: "Clients that can't reach the node can't use any slots that it owns."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
           - text: Scan the cluster to see whether the node is stopped or has a new address. Don't assign the missing
-              slots to other masters, because that would hide their keys.
+              slots to other masters, because clients would lose access to the existing keys.
             rcdoctor: scan {reporter}
 tests:
   - name: killed, the failover has not happened yet

@@ -18,23 +18,22 @@ sql: |
   LEFT JOIN member AS m ON m.id = g.id
   LEFT JOIN unknown_member AS u ON u.observer = n.node AND u.answered = 1
   WHERE n.state = 'answered' AND n.cluster_enabled = 1
-    -- Allow the new node to own slots, because a master that lost nodes.conf but kept its data claims the slots of its
-    -- keys at startup.
+    -- A master that lost nodes.conf but kept its data claims the slots of its keys at startup.
+    -- A node with a new ID may therefore own slots.
     AND (n.known_nodes = 1 AND n.slots_owned <= g.slot_count OR g.new_id = n.id AND n.known_nodes > 2)
-    -- Match the node with the old node ID that had the same address. If no old ID had this address, use an old ID that
-    -- is flagged noaddr.
+    -- If the cluster lists several old node IDs, prefer the ID that had this node's address.
     AND NOT EXISTS (SELECT 1 FROM ghost_member AS w WHERE w.new_id = n.id AND g.new_id IS NOT n.id)
     AND NOT EXISTS (SELECT 1 FROM ghost_member AS w WHERE w.new_id IS g.new_id AND w.address IS g.address
       AND (w.slot_count > g.slot_count OR (w.slot_count = g.slot_count AND w.id < g.id)))
   GROUP BY n.node, g.id
   HAVING n.known_nodes = 1 OR COUNT(u.id) >= (SELECT COUNT(*) FROM node AS o WHERE o.state = 'answered') - 1
   UNION ALL
-  -- Also report an old node ID whose replacement the scan did not find. Require failed slots, to rule out a running
-  -- master that only announces a wrong address.
+  -- A master may have lost its node ID even if rcdoctor did not find the server with the new ID.
   SELECT m.node, NULL, NULL, NULL, g.id, g.role, g.slot_count, m.node,
     (SELECT l.node FROM living AS l), NULL, 'displaced', 'slots'
   FROM ghost_member AS g
   JOIN member AS m ON m.id = g.id
+  -- Failed slots show that the master is really down and does not just announce a wrong address.
   JOIN cluster_info AS i ON i.slots_fail >= g.slot_count
   WHERE g.address IS NULL AND g.slot_count > 0
     AND NOT EXISTS (SELECT 1 FROM node AS n

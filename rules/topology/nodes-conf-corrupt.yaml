@@ -18,8 +18,8 @@ sql: |
     AND (r.node IS NULL OR COALESCE(n.age_seconds, 2) >= 2)
 message: "The cluster state file {file} of {node:node} is corrupt ({problem})"
 impact: >-
-  The server cannot start with this file. Emptying or deleting the file drops the node from the cluster. The slots of a
-  master without a replica are then not served.
+  The server cannot start with this file. Emptying or deleting the file drops the node from the cluster. If the node is
+  a master without a replica, its slots then stay down.
 explain: |
   The server writes nodes.conf itself. The file contains the node ID, the other nodes, the slot assignments and, in the
   final vars line, the epochs. It is the only cluster state that persists across restarts. A full disk, a host crash or
@@ -45,8 +45,8 @@ fix:
   - advice:
       - text: Back up the damaged file. Do not delete or empty it while the node owns slots.
         shell: cp -pn {file} {file}.damaged
-      - text: Check on another node whether this node owns slots. If it owns none, move the file away, start the server
-          and add it as a new replica.
+      - text: Use another node's CLUSTER NODES to see whether the damaged node owns slots. If it owns none, move the
+          file away, start the server and add it as a new replica.
       - if: node.peer
         on: node.peer
         run: CLUSTER NODES

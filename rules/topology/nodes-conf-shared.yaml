@@ -12,8 +12,7 @@ sql: |
   JOIN config_file AS f ON f.file = a.origin
   JOIN config_file AS g ON g.file = b.origin AND g.deployment IS f.deployment
     AND (g.host = f.host OR f.in_container = 1)
-  -- Skip deployments with settings that are resolved only at startup, because these settings may give each node a
-  -- separate nodes.conf.
+  -- Settings that are resolved only at startup may give each node its own nodes.conf, so skip such deployments.
   WHERE f.deployment IS NULL OR MIN(f.complete, g.complete) IS NOT 0
 message: "{origin} and {other_origin} both use {real_path} as their cluster-config-file"
 impact: "The second node to start exits because the file is locked. If locking does not work, the two nodes overwrite
@@ -39,17 +38,17 @@ references:
   - "src/cluster.c"
 fix:
   - advice:
-      - text: If the nodes have run before, check the node ID in the "myself" line of {real_path}. Only that node may
-          keep the file.
-      - text: Stop the other node, and set dir in its config file ({origin} or {other_origin}) to a separate directory.
-          Use a relative path for cluster-config-file.
+      - text: If the nodes have run before, the "myself" line of {real_path} shows which node the file belongs to. Only
+          that node may keep the file.
+      - text: Stop the node that does not own the file. In its config file ({origin} or {other_origin}), set dir to a
+          separate directory and use a relative path for cluster-config-file.
 cases:
   volume:
     message: "{node:node} and {other:node} both use {real_path} as their cluster-config-file"
     fix:
       - advice:
-          - text: If the nodes have run before, check the node ID in the "myself" line of {real_path}. Only that node
-              may keep the file.
+          - text: If the nodes have run before, the "myself" line of {real_path} shows which node the file belongs to.
+              Only that node may keep the file.
           - text: Stop the containers, then give each its own volume or mounted directory for {file}.
 tests:
   - name: one data directory for two

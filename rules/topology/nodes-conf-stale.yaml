@@ -34,8 +34,8 @@ sql: |
     OR f.state = 'ok' AND COALESCE(f.age_seconds, 60) > 5 AND (w.role <> b.role
       OR w.slots <> b.slots AND NOT EXISTS (SELECT 1 FROM open_slot AS o)
       OR COALESCE(w.master_id, '') <> COALESCE(b.master_id, '')
-      -- Allow up to half of the members to be missing from nodes.conf. A server saves members learned through gossip
-      -- only with the next configuration change, and rediscovers missing members after a restart.
+      -- A server does not save nodes.conf each time it discovers a node through gossip.
+      -- The file therefore counts as stale only if more than half of the nodes are missing.
       OR f.known_nodes * 2 < n.known_nodes)
 message: "{file} does not match the running state of {node:node}: {what}"
 impact: "After its next restart, the node will have a different node ID or an outdated cluster configuration."

@@ -43,7 +43,7 @@ fix:
   - advice:
       - text: Bring back the master's failed replicas. They rejoin and sync automatically.
         if: replicas
-      - text: Move a spare replica from {donor} to this master. The replica replaces its dataset in a full sync.
+      - text: Move a spare replica from {donor} to this master. A full sync replaces the replica's dataset.
         if: [not replicas, donor.replica]
         on: donor.replica
         run: CLUSTER REPLICATE {master_id}

@@ -6,8 +6,7 @@ for: cluster
 key: [node]
 subjects: [node]
 sql: |
-  -- rcdoctor records a garbled host as not-an-address.invalid. Find the nodes with this host, whether or not the scan
-  -- reached them at another address.
+  -- When a node list contains a garbled address, rcdoctor records the host as not-an-address.invalid.
   WITH misread AS (
     SELECT p.node AS node FROM probe AS p WHERE p.target GLOB 'not-an-address.invalid:*'
     UNION

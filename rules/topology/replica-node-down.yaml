@@ -22,8 +22,8 @@ sql: |
   -- Skip replicas that the other nodes can still reach. These replicas are running, but announce a wrong address or are
   -- unreachable only from rcdoctor.
   WHERE m.role = 'replica' AND m.elsewhere IS NOT 1
-    -- Count a timeout only outside cluster mode, because the rule machine-unreachable reports cluster
-    -- nodes that time out.
+    -- In a cluster, the rule machine-unreachable reports nodes that time out.
+    -- Outside a cluster, this rule reports them.
     AND (n.state = 'refused' OR IIF(c.clustered, n.state = 'not_redis',
       n.state IN ('timed_out', 'unreachable', 'unresolvable') AND m.fail_votes * 2 > m.observers))
   GROUP BY m.node, m.id

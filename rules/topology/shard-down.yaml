@@ -74,8 +74,8 @@ fix:
         on: master
         run: DBSIZE
       - text: >-
-          Look for missing data on nodes that have a new node ID. Only if the data is permanently lost, review the plan
-          for reassigning the slots. The reassigned slots will be empty.
+          Check whether a node with a new node ID still has the missing data. Only if the data is permanently lost,
+          review the plan for reassigning the slots. The reassigned slots will be empty.
         rcdoctor: fix {all.seed} --gone {members}
 cases:
   reported:

@@ -10,7 +10,7 @@ sql: |
     d.live_replicas AS donor_replicas
   FROM shard AS s
   JOIN shard AS d ON d.master = (SELECT o.master FROM shard AS o ORDER BY o.live_replicas DESC, o.master LIMIT 1)
-  -- Require a difference of at least two replicas, because moving a replica would otherwise only reverse the imbalance.
+  -- If two masters differ by only one replica, moving a replica just reverses the imbalance.
   -- The rule orphaned-master reports masters that have no replica.
   WHERE s.master_alive = 1 AND s.live_replicas > 0 AND d.live_replicas >= s.live_replicas + 2
 message: "The master {master:node} has only {replicas:plural(replica)}, while the master {donor:node} has
@@ -30,8 +30,8 @@ fix:
     risk: disruptive
     procedure: add-replica
   - advice:
-      - text: Check that {donor} is healthy, then move one of its replicas to {master}. The replica replaces its dataset
-          in a full sync.
+      - text: Check that {donor} is healthy, then move one of its replicas to {master}. A full sync replaces the
+          replica's dataset.
       - if: donor.replica
         on: donor.replica
         run: CLUSTER REPLICATE {master_id}

@@ -15,7 +15,6 @@ sql: |
   JOIN log_event AS e ON e.kind = 'vote-denied' AND e.subject_id = r.id AND e.age_seconds < 300
   WHERE s.master_alive = 0
   GROUP BY s.master
-  -- Require at least two denied votes, either from different masters or from the same master.
   HAVING SUM(e.recent_count) >= 2
 message: "The replica {replica:node} cannot replace its failed master {master:node}: {voters:plural(master)} refused to
   vote for the
@@ -45,7 +44,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice:
-      - text: Start the master only if its data files are current, because its replicas copy whatever it loads.
+      - text: Start the master only if its data files are current, because the replicas will copy the master's dataset.
       - text: If the master's data is lost or outdated, keep the master stopped and review the plan for promoting a
           replica. Writes that were not replicated will be lost.
         rcdoctor: fix {all.seed} --gone {master}
@@ -74,16 +73,16 @@ cases:
       GROUP BY e.node
       HAVING MIN(e.seconds) + :seconds <= (SELECT MAX(n.last_s) FROM bus_node AS n)
     message: "The replica {replica:node} started {elections:plural(failover election)}, but the capture shows no
-      promotion (latest epoch {epoch}, first request in frame {first_frame}). {votes:plural(vote)} passed the capture
-      point, and others may have been cast"
+      promotion (latest epoch {epoch}, first request in frame {first_frame}). The capture contains {votes:plural(vote)},
+      but may have missed some"
     impact: "If the master has failed, its slots are not served until a replica is promoted."
     evidence:
       - { source: "{replica:node}",
           text: "FAILOVER_AUTH_REQUEST: frame {first_frame}; {masters:plural(master)} with slots seen" }
     fix:
       - advice:
-          - text: Make sure that a majority of the masters is running and reachable on the cluster bus. Check what
-              blocks the election now.
+          - text: Make sure that a majority of the masters is running and reachable on the cluster bus. Then check
+              whether anything still blocks the election.
             rcdoctor: why "no failover" {replica}
   reported:
     severity: warning
@@ -97,8 +96,8 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: The log message ends with the reason. An old epoch means that the replica has missed changes, so check
-              its cluster bus links to all masters.
+          - text: Read the reason at the end of the log message. If the reason is an old epoch, check the replica's
+              cluster bus links to all masters.
             rcdoctor: scan {node}
 tests:
   - name: an old epoch
