@@ -86,8 +86,8 @@ cases:
     message: The data disk of {node:node} ({path} on host "{machine}") is read-only inside the sandbox of its service
     fix:
       - advice:
-          - text: Add ReadWritePaths={path} to the [Service] section of the server's systemd unit, reload systemd, and
-              restart the server.
+          - text: Add ReadWritePaths={path} to the [Service] section of the server's systemd unit, and reload systemd.
+              The change takes effect at the next restart.
             if: not in container
           - if: unit
             shell: systemctl --no-pager cat {unit}

@@ -376,7 +376,7 @@ disk-fails:
     sandboxed:
       message: "存放 {node:node} 数据的磁盘（{machine} 上的 {path}）只对它的服务是只读的"
       fix:
-        - 在服务器的 systemd 单元的 [Service] 部分加入 ReadWritePaths={path}，重新加载 systemd，然后重启服务器。
+        - 在服务器的 systemd 单元的 [Service] 部分加入 ReadWritePaths={path}，并重新加载 systemd。这项修改在下次重启时生效。
         - 在 {path} 挂载一个可写的卷。
         - 最新的数据只在内存中，因此请先检查现在能否停止服务器。
 kernel-complains:

@@ -92,7 +92,7 @@ struct AddUncoveredSlots: Procedure {
         let shares = gaps.filter { $0.slots.count * 2 * masters >= HashSlot.count && !$0.ownerHasKeys }
         let advice = shares.map { gap in
             "Slots \(SlotSet(range: gap.slots)) may belong to a master that was removed from the cluster. If "
-                + "that master is still running, add its address to the targets, because reassigning the slots would "
+                + "that master is still running, pass its address to rcdoctor, because reassigning the slots would "
                 + "make it delete their keys. If it is permanently lost, run CLUSTER ADDSLOTSRANGE on another master."
         }
         let slots = SlotSet(gaps.map(\.slots)).subtracting(SlotSet(shares.map(\.slots)))
