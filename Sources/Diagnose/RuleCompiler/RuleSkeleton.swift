@@ -5,31 +5,31 @@ package enum RuleSkeleton {
         guard id.wholeMatch(of: #/[a-z0-9]+(-[a-z0-9]+)*/[a-z0-9]+(-[a-z0-9]+)*/#) != nil else { return nil }
         return """
             # What is wrong, in one line without a full stop.
-            title: A node answers slowly
-            # critical: being lost now; error: broken; warning: a foreseeable event breaks it; notice: worth improving.
+            title: A node responds slowly
+            # One of critical, error, warning and notice.
             severity: warning
             applies: ">=3.0"
-            # Columns that tell one finding from another, in this scan and the next.
+            # The columns that identify a finding across scans.
             key: [node]
-            # What the columns hold: node, shard (its master), slots, from and to (a link), about (named only).
+            # The columns that name what the finding is about, each with its kind, such as node, shard or slots.
             subjects: { node: node }
             parameters:
-              limit_ms: { default: 100, unit: milliseconds, meaning: Slowest answer that is fine. }
-            # A row is a finding. NULL means unknown; rcdoctor facts lists the tables.
+              limit_ms: { default: 100, unit: milliseconds, meaning: The longest acceptable response time. }
+            # Each row is a finding. NULL means unknown; rcdoctor facts lists the tables.
             sql: |
               SELECT n.node AS node, CAST(n.reply_ms AS INTEGER) AS reply_ms
               FROM node AS n
               WHERE n.reply_ms > :limit_ms
-            message: "{node:node} took {reply_ms:number} ms for its answers"
-            impact: "every client waits as long"
+            message: "{node:node} took {reply_ms:number} ms to respond"
+            impact: "The requests of clients are probably delayed too."
             explain: |
               Why this happens, how to check it by hand, and what usually causes it.
-            # Rules whose findings follow from this one.
+            # The rules whose findings are consequences of this finding.
             explains: []
             evidence:
-              - { source: "rcdoctor", text: "{reply_ms} ms from the queries to the last answer" }
+              - { source: "rcdoctor", text: "{reply_ms} ms from the first command to the last reply" }
             falsepositives:
-              - "What looks the same and is healthy: each has a silent test below."
+              - "A healthy state that looks similar. Add a test for each such state."
             references:
               - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
             fix:
@@ -41,7 +41,7 @@ package enum RuleSkeleton {
                 given:
                   node: [{ node: "h:9001", reply_ms: 250.0 }]
                 expect: [{ node: "h:9001", reply_ms: 250 }]
-              - name: a quick one, and one that was not asked
+              - name: a fast node, and a node that was not queried
                 given:
                   node: [{ node: "h:9001", reply_ms: 2.0 }, { node: "h:9002" }]
                 expect: []
