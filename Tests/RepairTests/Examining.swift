@@ -22,9 +22,11 @@ struct Examining {
         fixes: [RuleFix] = [],
         kind: FixKind = .repair,
         severity: Severity = .error,
-        states: [Int: NodeState] = [:]
+        states: [Int: NodeState] = [:],
+        scopeOptions: [String] = []
     ) throws {
         var sample = LiveSample(nodes: cluster.samples, slotKeys: slotKeys)
+        sample.commandLine.scopeOptions = scopeOptions
         for (index, node) in sample.nodes.enumerated() {
             sample.nodes[index].state = states[node.endpoint.port] ?? node.state
         }

@@ -57,6 +57,14 @@ import Testing
         #expect(!summary.available && summary.risk == .manual && summary.advice.text == "start 127.0.0.1:9001 again")
     }
 
+    @Test("the command for an optional repair loads the same rules as the scan")
+    func choiceOfCustomRule() throws {
+        let fixes = [command(["CONFIG", "SET", "maxclients", "1"])]
+        let made = try Examining(SampleCluster(), fixes: fixes, kind: .choice, scopeOptions: ["--rules", "ours"])
+        let advice = try #require(RepairPlanner.plan(made.examination).advice.first)
+        #expect(advice.text.hasSuffix("--only a/b --apply --rules ours"))
+    }
+
     @Test(
         "an optional repair and any change of access run only when their rule is named",
         arguments: [(FixKind.choice, "maxclients"), (.repair, "tls-auth-clients")]

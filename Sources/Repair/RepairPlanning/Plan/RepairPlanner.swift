@@ -552,10 +552,7 @@ extension ProcedureResult {
         let language = finding.rule.language
         let steps = offers(for: finding).map { option in
             let plan = RepairPlan(selection: Selection(rule: finding.rule.id, value: option.value))
-            let command = plan.applyCommand(
-                for: examination.targets,
-                options: option.arguments + examination.sample.commandLine.allOptions
-            )
+            let command = examination.command(applying: plan, adding: option.arguments)
             return Instruction(language.localized("To \(option.title ?? ""):"), commands: [command])
         }
         let lead = language.localized("This repair is optional.")
