@@ -17,8 +17,7 @@ sql: |
   FROM (SELECT * FROM acl_difference AS a ORDER BY a.user, a.aspect) AS d
   LEFT JOIN config AS c ON c.node = d.node AND c.origin = 'live' AND c.name = 'aclfile' AND c.value <> ''
   LEFT JOIN config AS p ON p.node = d.node AND p.origin = 'live' AND p.name = 'acl-pubsub-default'
-  -- With acl-pubsub-default allchannels, the server adds "&*" to every user without channel rules.
-  -- That "&*" is restored at startup, so the file does not need to contain it.
+  -- With acl-pubsub-default allchannels, users get "&*" automatically, so the file does not need that rule.
   WHERE NOT (d.aspect = 'channels' AND d.running IS '&*' AND COALESCE(d.written, '') = ''
     AND p.value IS 'allchannels')
   GROUP BY d.node

@@ -31,7 +31,7 @@ sql: |
     SELECT h.node AS node, h.user AS user, c.nodes AS nodes, c.example AS example, h.passwords > c.passwords AS more,
       h.passwords = c.passwords AND h.password_no <> c.password_no AS other_password,
       CASE WHEN h.rules_no = 0 THEN 'missing' WHEN c.rules_no = 0 THEN 'extra'
-        -- If a user has the same permissions but more passwords on some nodes, assume a password rotation.
+        -- A user with an extra password on some nodes is probably in the middle of a password rotation.
         WHEN h.permissions = c.permissions AND h.passwords * c.passwords > 0 AND h.passwords <> c.passwords
         THEN 'rotating' ELSE 'different' END AS how
     FROM held AS h JOIN counted AS c ON c.user = h.user AND c.place = 1

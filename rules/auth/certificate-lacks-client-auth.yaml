@@ -14,7 +14,7 @@ sql: |
   WHERE c.client_auth = 0 AND NOT EXISTS (
     SELECT 1 FROM config AS o
     WHERE o.node = c.node AND o.origin = 'live' AND (o.name = 'tls-client-cert-file' AND o.value <> ''
-      -- "tls-auth-clients no" helps only replication. The cluster bus always verifies client certificates.
+      -- With "tls-auth-clients no", replication needs no client certificate, but the cluster bus still requires one.
       OR o.name = 'tls-auth-clients' AND o.value = 'no' AND s.name = 'tls-replication')
   )
   GROUP BY c.node

@@ -8,7 +8,7 @@ sql: |
   SELECT r.node AS node, r.endpoint AS endpoint, r.addresses AS addresses, r.observer AS observer, r.source AS source
   FROM client_route AS r
   WHERE r.source = 'CLUSTER SLOTS' AND r.certificate_fits = 0
-    -- If even the seed addresses do not match their certificates, the clients probably do not verify host names.
+    -- If no seed node has a certificate for its own address, the clients probably do not verify host names.
     AND EXISTS (SELECT 1 FROM client_route AS s WHERE s.source = 'seed' AND s.certificate_fits = 1)
   GROUP BY r.node
 message: "Clients are redirected to {node:node} at {endpoint}, but its certificate is valid only for {addresses}"

@@ -18,7 +18,8 @@ sql: |
     AND k.sentinel IS NULL
   WHERE u.origin = 'live' AND u.is_on = 1 AND u.dangerous = 1 AND u.user <> 'default'
   GROUP BY u.node, u.user
-  -- An operator may need dangerous commands, but a user with three or more connections is probably an application.
+  -- Operators may need dangerous commands, but applications should not have them.
+  -- A user with three or more connections is probably an application.
   HAVING COUNT(*) >= 3
 message: "The {kind} \"{what}\" on {node:node} allows clients to run dangerous commands"
 impact: "A compromised or buggy client can crash the server, load code into it, or delete all data."
@@ -39,8 +40,8 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice:
-      - text: Check that the user needs no @dangerous command, such as INFO, KEYS, SORT or the replication commands.
-          Then revoke that category.
+      - text: Revoke the @dangerous category, unless the user needs one of its commands, such as INFO, KEYS, SORT or the
+          replication commands.
         if: kind = user
         on: holders
         run: ACL SETUSER {what} -@dangerous

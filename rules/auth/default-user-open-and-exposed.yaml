@@ -15,7 +15,7 @@ sql: |
     -- A config file without a password does not expose the server if bind or protected mode blocks remote clients.
     AND NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node = n.node AND n.origin = 'predicted'
       AND f.remote_access IN ('loopback', 'protected', 'protected_since_7'))
-    -- A client certificate can replace AUTH, so a node may have a password even though rcdoctor did not need one.
+    -- Skip nodes that do have a password. Such a node may have accepted rcdoctor's client certificate instead of AUTH.
     AND n.node NOT IN (SELECT p.node FROM acl_password AS p WHERE p.user = 'default' AND p.origin = 'live')
 message: "{node:node} accepts commands from the network without a password"
 impact: >-

@@ -23,7 +23,7 @@ sql: |
     GROUP BY r.node
     HAVING MAX(r.name GLOB 'cmd*')
   )
-  -- A replica that cannot authenticate is missing from its master's INFO, but its rejected REPLCONF calls are counted.
+  -- Replicas send REPLCONF when they connect, so rejected REPLCONF calls reveal a replica that cannot authenticate.
   SELECT f.node AS node, 'replica' AS "case", IIF(f.wrong > 0, 'wrong_masterauth', 'no_masterauth') AS why
   FROM refused AS f
   WHERE f.handshakes > 0 AND f.without >= f.handshakes
@@ -31,8 +31,7 @@ sql: |
   UNION ALL
   SELECT f.node, NULL, IIF(f.wrong - f.handshakes / 2 >= 2, 'wrong_login', 'no_password')
   FROM refused AS f
-  -- Each NOAUTH error also counts as a rejected command.
-  -- rcdoctor reads the two counters at different times, so only the lower count is certain.
+  -- The NOAUTH counter and the rejected-command counter are read at different times, so trust the lower one.
   WHERE MAX(f.wrong - f.handshakes / 2, MIN(f.without, f.rejected) - f.others) >= 3 + f.handshakes / 4
 message: "A client cannot authenticate to {node:node}"
 cause: "{why}"
@@ -155,7 +154,7 @@ cases:
     subjects: { node: node, client: client }
     optional: [traffic_pattern, flow, bus_node]
     sql: |
-      -- Find the clients whose password is accepted by at least one cluster node.
+      -- If another node accepts the same client's password, the nodes probably have different passwords.
       WITH accepted AS MATERIALIZED (
         SELECT DISTINCT f.client_host AS client FROM flow AS f JOIN bus_node AS o ON o.node = f.server
         WHERE f.kind = 'resp' AND f.sent_password = 1 AND f.replies > f.errors + 1
@@ -178,8 +177,7 @@ cases:
           ) THEN 'no_user_name' ELSE 'none' END AS difference
       FROM traffic_login AS l
       WHERE l.is_replica = 0 AND l.outcome = 'wrong_password'
-        -- One or two wrong passwords may be harmless. A person may have mistyped the password, or rcdoctor itself may
-        -- have tested the password of a rejected replica.
+        -- One or two wrong passwords may be typos, or may come from rcdoctor's own test of a replica's password.
         AND (l.count >= 3 OR (l.client, l.node) NOT IN (SELECT i.client, i.node FROM logged_in AS i)
           AND l.node NOT IN (SELECT r.node FROM traffic_login AS r WHERE r.is_replica = 1 AND r.outcome = l.outcome))
     message: >-
@@ -204,7 +202,7 @@ cases:
     subjects: { node: node, client: client }
     optional: [flow, bus_node]
     sql: |
-      -- Find the clients that can run commands without a password on at least one cluster node.
+      -- If another node serves the same client without a password, the nodes are configured differently.
       WITH served AS MATERIALIZED (
         SELECT DISTINCT f.client_host AS client FROM flow AS f JOIN bus_node AS o ON o.node = f.server
         WHERE f.kind = 'resp' AND f.sent_password = 0 AND f.replies > f.errors
@@ -219,8 +217,7 @@ cases:
           THEN 'required_only_here' ELSE 'none' END AS difference
       FROM traffic_login AS l
       WHERE l.is_replica = 0 AND l.outcome = 'no_password'
-        -- A replica looks like an ordinary client if the capture missed its replication handshake.
-        -- A single rejected connection from a replica's host therefore probably belongs to the replica.
+        -- A replica can look like an ordinary client, so ignore a single rejected connection from a replica's host.
         AND NOT (l.count = 1 AND (l.client, l.node) IN (
           SELECT r.client, r.node FROM traffic_login AS r WHERE r.is_replica = 1
         ))

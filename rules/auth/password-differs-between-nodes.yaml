@@ -34,8 +34,7 @@ sql: |
   CROSS JOIN required AS o
   LEFT JOIN authentication AS a ON a.target = m.node AND a.purpose = 'client' AND a.variant = 'running'
   WHERE a.result IN ('no_password', 'wrong_password')
-    -- If only some nodes reject rcdoctor's credentials, the nodes have different passwords.
-    -- That is normal if Sentinels monitor several independent masters.
+    -- Independent masters may have different passwords on purpose, so skip deployments with several such masters.
     OR (n.state = 'wrong_password' AND o.by_some = 1 OR n.state = 'no_password' AND o.by_all = 0)
       AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master'
         WHERE g.cluster_enabled = 0) < 2
@@ -76,8 +75,8 @@ fix:
     procedure: align-passwords
   - advice:
       - text: >-
-          Until the password is fixed, don't repair the slots with another tool. A tool that cannot authenticate to the
-          node may reassign the node's slots, and the keys in those slots would be lost.
+          Until the password is fixed, don't repair the slots with another tool. A tool that cannot authenticate may
+          assign this node's slots to other nodes, which loses the keys in those slots.
         if: [in cluster, how = refused]
       - text: >-
           Save this node's current password in a file, so that rcdoctor can connect and plan a repair. Replace

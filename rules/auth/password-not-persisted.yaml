@@ -19,8 +19,8 @@ sql: |
   JOIN secret AS live ON live.node = d.node AND live.name = d.name AND live.origin IS NULL
   JOIN secret AS written ON written.node = d.node AND written.name = d.name AND written.origin = r.origin
   WHERE d.name IN ('requirepass', 'masterauth')
-    -- After ACL SETUSER changes the password, CONFIG GET requirepass still returns the old one.
-    -- That difference is harmless if the config file already has the new password.
+    -- CONFIG GET requirepass returns an outdated password after ACL SETUSER changes the default user's password.
+    -- The config file is therefore correct if it has the password that the server really accepts.
     AND (d.name = 'requirepass' AND (d.node, written.value_no) IN accepted
       AND (d.node, live.value_no) NOT IN accepted) IS NOT TRUE
 message: "{name} is set on {node:node} but not in its config file, so the setting will be lost at the next restart"

@@ -8,7 +8,7 @@ subjects: [node]
 sql: |
   SELECT n.node AS node, COALESCE(m.role, 'node') AS role, COALESCE(m.master, MIN(w.master)) AS master,
     -- A server in protected mode does not reveal its role.
-    -- If rcdoctor discovered the server outside a cluster, and not as a master or replica, it is probably a Sentinel.
+    -- Outside a cluster, a discovered server that is not a known master or replica is probably a Sentinel.
     IIF(s.peer IS NOT NULL OR m.node IS NULL AND n.seed = 0
       AND EXISTS (SELECT 1 FROM node AS o WHERE o.cluster_enabled = 0), 'sentinel', NULL) AS "case",
     MIN(c.origin) AS refused,
@@ -81,8 +81,8 @@ cases:
     breaks: [sentinel_quorum]
     fix:
       - advice:
-          - text: Add this line to the config file of one Sentinel at a time, while that Sentinel is stopped. If
-              untrusted hosts can reach the port, give all Sentinels the same requirepass instead.
+          - text: For each Sentinel in turn, stop it, add this line to its config file, and start it again. If untrusted
+              hosts can reach the port, give all Sentinels the same requirepass instead.
             config: protected-mode no
   in_files:
     title: Protected mode will refuse remote connections

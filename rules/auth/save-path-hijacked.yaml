@@ -22,8 +22,8 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
   - advice:
-      - text: Close the port to untrusted hosts, restore dir and dbfilename, and change all passwords. Don't fix failing
-          saves by making the directory writable, because the attack would then succeed.
+      - text: Close the port to untrusted hosts, restore dir and dbfilename, and change all passwords. If saves are
+          failing, don't make the directory writable, because that would let the attack succeed.
       - text: Check whether the file exists. If it does, treat the host as compromised.
         shell: ls -l -- {path}
         read_only: true
@@ -39,8 +39,8 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Close the port to untrusted hosts, restore dir and dbfilename, and change all passwords. Don't fix
-              failing saves by making the directory writable, because the attack would then succeed.
+          - text: Close the port to untrusted hosts, restore dir and dbfilename, and change all passwords. If saves are
+              failing, don't make the directory writable, because that would let the attack succeed.
 tests:
   - name: a crontab
     given:

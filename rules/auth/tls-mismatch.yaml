@@ -69,7 +69,7 @@ cases:
         s.first_frame AS first_frame, s.stream AS stream
       FROM traffic_unparsed AS s
       WHERE s.bus = 1 AND s.kind = 'tls' AND s.count >= 3
-        -- Any process can connect to a bus port. Report a connection only if it comes from the host of a cluster node.
+        -- Any process can connect to a bus port, so ignore connections from hosts that run no cluster node.
         AND (EXISTS (SELECT 1 FROM bus_node AS b WHERE b.host = s.client)
           OR EXISTS (SELECT 1 FROM bus_gossip AS g WHERE g.subject LIKE s.client || ':%'))
     message: >-

@@ -11,8 +11,8 @@ sql: |
     IIF(c.result = 'tls_off', b.plain_port, b.tls_port) AS port,
     IIF(c.result = 'tls_off', 'without', 'with') AS option
   FROM broken_connection AS c
-  -- A server can have both a TLS port and a plain-text port, and rcdoctor may have discovered the wrong one.
-  -- Only clusters on 7.2 or later announce TLS ports to TLS clients and plain-text ports to other clients.
+  -- A server can have both a TLS port and a plain-text port. Before 7.2 or outside a cluster, only one of the ports is
+  -- announced, so rcdoctor may have connected to the wrong port.
   LEFT JOIN (
     SELECT * FROM node WHERE plain_port + tls_port IS NOT NULL AND (cluster_enabled = 0 OR version_num < 70200) LIMIT 1
   ) AS b ON c.result IN ('tls_off', 'tls_only')
@@ -57,8 +57,8 @@ fix:
         shell: openssl s_client -connect {node} -showcerts < /dev/null
         where: local
         read_only: true
-      - text: To reload all TLS files, set tls-cert-file again from a client that can still connect. If no client can
-          connect, restart the server.
+      - text: Run CONFIG SET tls-cert-file with the current path, which reloads all TLS files. If no client can connect,
+          restart the server instead.
         if: not how = tls_only tls_off
 cases:
   other_port:
@@ -69,8 +69,7 @@ cases:
     impact: "The scan is incomplete. The server may be healthy."
     fix:
       - advice:
-          - text: Scan port {port} of {host} instead, {option}. rcdoctor then uses the same TLS mode as the servers use
-              with each other.
+          - text: Scan port {port} of {host} instead, {option}. The servers connect to each other in the same way.
 tests:
   - name: an expired certificate
     given:

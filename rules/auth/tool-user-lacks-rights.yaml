@@ -21,8 +21,8 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice:
-      - text: The report ends with an ACL SETUSER command. As an administrator, run that command on every node, and
-          persist the users.
+      - text: As an administrator, run the ACL SETUSER command from the end of this report on every node. Then persist
+          the ACL users.
 tests:
   - name: CONFIG GET is refused on two nodes
     given:

@@ -54,7 +54,7 @@ cases:
       - { source: "{node:node} COMMANDLOG GET", text: "{command}: {times}, up to {size} bytes" }
   measured:
     sql: |
-      -- INFO keysizes names types in the plural ("hashes"). Use the same names, so that no key is reported twice.
+      -- Use the type names of INFO keysizes, such as "hashes", so that a key also listed there is reported only once.
       SELECT k.node AS node, k.kind || IIF(k.kind = 'hash', 'es', 's') AS what, k.kind AS kind, k.bytes AS bytes,
         k.searched AS searched
       FROM largest_key AS k

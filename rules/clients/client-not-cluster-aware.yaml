@@ -75,8 +75,8 @@ cases:
         AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = r.client AND (f.holes > 0 OR f.one_sided = 1))
       GROUP BY r.client
       HAVING SUM(r.count) >= :minimum
-        -- A client without cluster support may disconnect after its first MOVED error.
-        -- One error is therefore enough evidence if the client sent no other request.
+        -- A client without cluster support may give up after its first MOVED error.
+        -- Report such a client too, if it sent only one request and then disconnected.
         OR 1 = (SELECT SUM(c.calls) FROM traffic_command AS c WHERE c.client = r.client
             AND c.command NOT IN ('AUTH', 'HELLO', 'PING', 'QUIT', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS'))
           AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = r.client AND f.closed_by IS NULL)

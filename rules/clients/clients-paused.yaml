@@ -39,7 +39,7 @@ sql: |
     JOIN run AS r ON r.kind = 'live'
     WHERE n.state = 'unresponsive' AND m.fail_votes + m.pfail_votes + m.disconnected_votes = 0 AND m.observers > 0
       AND NOT EXISTS (SELECT 1 FROM bus_silence AS b WHERE b.node = n.node)
-      -- A hung node looks like a paused node until its peers miss a PONG, which can take half the node timeout.
+      -- Other nodes can take half the node timeout to notice a hung node. Until then, a hang looks like a pause.
       AND r.timeout_ms > (SELECT MAX(o.node_timeout_ms) FROM node AS o WHERE o.state = 'answered') / 2 + 1500
   )
   SELECT t.node AS node, t.actions AS actions, t.seconds AS seconds, SUM(t.waiting) AS waiting,

@@ -194,7 +194,7 @@ cases:
         unit: errors
         meaning: minimum number of failures of a command; fewer may be typos or probes
     sql: |
-      -- Find clients that gave up after a startup command such as CLUSTER SLOTS failed, and never accessed a key.
+      -- A client may give up after a single failure of a startup command such as CLUSTER SLOTS.
       WITH given_up AS MATERIALIZED (
         SELECT DISTINCT f.client_host AS client, f.last_refused AS command FROM flow AS f
         WHERE f.last_refused IN ('CLUSTER SLOTS', 'CLUSTER SHARDS', 'CLUSTER NODES', 'SELECT')
@@ -285,8 +285,7 @@ cases:
         -- Skip optional commands that client libraries try on older servers, and HTTP or PROXY protocol headers.
         AND e.command NOT IN ('HELLO', 'COMMAND', 'COMMAND DOCS', 'CLIENT', 'CLIENT SETINFO', 'CLIENT NO-EVICT',
           'CLUSTER SHARDS', 'READONLY', 'POST', 'HOST:', 'PROXY')
-        -- Client libraries try optional commands, and expect some to fail.
-        -- An error therefore proves nothing unless the capture shows which command failed.
+        -- Client libraries expect some optional commands to fail. An unidentified command may be one of those.
         AND e.command <> '(unknown)' AND e.optional IS NOT 1
       GROUP BY e.client, e.node
       HAVING SUM(e.count) >= :minimum

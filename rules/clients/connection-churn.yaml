@@ -19,13 +19,12 @@ sql: |
   WHERE CASE
       -- rcdoctor itself opens a few connections, so fewer than 20 new connections do not indicate churn.
       WHEN r.node IS NOT NULL THEN r.difference >= 20 AND r.per_second > 20
-        -- In a short sample, rcdoctor's own commands inflate the number of commands per connection.
-        -- The totals since startup are not distorted in this way.
+        -- rcdoctor's own commands can hide connection churn during a short scan, so also check the totals since
+        -- startup.
         AND (r.difference * 5 > c.difference OR a.connections * 5 > a.commands)
       ELSE n.uptime_seconds >= 60 AND a.connections > 20 * n.uptime_seconds AND a.connections * 5 > a.commands
     END
-    -- Skip masters with a disconnected replica, because a rejected replica reconnects constantly.
-    -- Other rules report the broken replication link.
+    -- A replica with a broken link reconnects constantly, which looks like connection churn on its master.
     AND a.node NOT IN (SELECT l.master FROM replica_link AS l WHERE l.status = 'down')
 message: >-
   {node:node} accepts {per_second:plural(new connection)} per second, and each connection runs only a few commands
@@ -62,10 +61,10 @@ cases:
       minimum: { default: 30, unit: connections, meaning: minimum number of short-lived connections }
     sql: |
       -- A client that closes its connection before the reply arrives has probably timed out.
-      -- idle_seconds is NULL if the reply arrived after the connection was closed.
       WITH abandoned AS (
         SELECT f.client_host AS client, f.server AS node, COUNT(*) AS count FROM flow AS f
         WHERE f.closed_by = 'client' AND f.commands BETWEEN 1 AND 2 AND f.seconds >= 0.03
+          -- idle_seconds is NULL if the reply arrived after the connection was closed.
           AND (f.idle_seconds IS NULL OR f.unanswered > 0) AND f.said_quit IS NOT 1
         GROUP BY f.client_host, f.server
       )

@@ -14,8 +14,7 @@ sql: |
       WHEN g.deliveries >= 20 THEN 'poison'
       WHEN g.missed > 0 THEN 'trimmed'
       WHEN g.lag >= 1000 AND (g.consumers = 0 OR g.idle_seconds >= :seconds) THEN 'unread'
-      -- If a group has been reading but all entries in the stream are unread, the producers probably trim the stream
-      -- faster than the group reads it.
+      -- If an active group lags by the whole length of the stream, entries are probably trimmed before they are read.
       WHEN g.lag = g.length AND g.length >= 50 AND (g.idle_seconds < 5 OR g.before_start = 1)
         AND EXISTS (SELECT 1 FROM command_stat AS c WHERE c.node = g.node AND c.command = 'xack')
         AND NOT EXISTS (SELECT 1 FROM command_stat AS c

@@ -10,7 +10,7 @@ sql: |
   JOIN slow_entry AS s ON s.node = c.node AND s.age_seconds <= 3600 AND s.duration_us >= 100000
   WHERE c.origin = 'live' AND c.name = 'latency-monitor-threshold' AND CAST(c.value AS INTEGER) = 0
   GROUP BY c.node
-  -- The latency monitor is disabled by default, so report only nodes that repeatedly run slow commands.
+  -- A disabled latency monitor is the default, and matters only on a node that repeatedly runs slow commands.
   HAVING COUNT(*) >= 5
 message: >-
   {node:node} ran {times:plural(command)} slower than 100 ms in the last hour, and its latency monitor is disabled

@@ -18,7 +18,7 @@ message: >-
   maxclients on {node:node} is only {max_clients:number}. The cluster bus alone needs {bus_connections} connections, and
   each replica needs one more
 impact: >-
-  After a restart of any node, the cluster bus may use all of this node's connections. Clients, replicas and operators
+  After a restart of any node, the cluster bus may use up this node's connection limit. Clients, replicas and operators
   are then locked out permanently.
 explain: |
   Since 6.0, maxclients counts the links of the cluster bus as well: two for each other node. Existing connections are

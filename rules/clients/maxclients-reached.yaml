@@ -14,7 +14,7 @@ sql: |
     CASE WHEN h.program IS NOT NULL THEN 'program' WHEN COALESCE(h.client_host, k.host) IS NOT NULL THEN 'host'
       ELSE '' END AS holder,
     CASE WHEN e.node IS NOT NULL THEN 'file_limit'
-      -- If the scan could not read maxclients, estimate the limit from the number of open connections.
+      -- If rcdoctor could not read maxclients, the number of open connections serves as an estimate.
       WHEN (SELECT MAX(CAST(o.value AS INTEGER)) FROM config AS o WHERE o.node <> n.node AND o.name = 'maxclients')
         > 4 * COALESCE(l.limit_clients, CAST(c.value AS INTEGER), h.total) THEN 'lower'
       ELSE '' END AS difference,
@@ -29,7 +29,7 @@ sql: |
   LEFT JOIN (SELECT i.node AS node, i.host AS host, COUNT(*) AS connections FROM client AS i GROUP BY 1, 2) AS k
     ON k.node = n.node AND k.connections * 2 > l.connected
   LEFT JOIN activity AS a ON a.node = n.node
-  -- Count rejected_connections only on nodes near maxclients, because protected mode increments the same counter.
+  -- Protected mode also rejects connections, so maxclients is the likely cause only if the node is near that limit.
   WHERE n.state = 'max_clients'
     OR r.difference > 0 AND COALESCE(l.connected * 10 >= COALESCE(l.limit_clients, CAST(c.value AS INTEGER)) * 9, 1)
     -- A node that has rejected connections and is still at 95% of maxclients will probably reject more.
@@ -79,8 +79,8 @@ fix:
           -c | sort -rn | head
         read_only: true
       - text: >-
-          If the connections are needed, raise the limit. You need a free connection to run the command, and the open
-          file limit must allow the new value.
+          If the connections are needed, raise maxclients, but not beyond the open file limit. You can run this command
+          only when the node has a free connection.
         if: not difference = file_limit
         set: maxclients {wanted_clients}
       - text: As root, raise the open file limit of the process, and then maxclients. Also set LimitNOFILE in the

@@ -63,7 +63,7 @@ cases:
       LEFT JOIN sentinel_master AS s ON s.master = m.master
       LEFT JOIN log_event AS l ON l.node = e.node AND l.kind = 'told-to-lead' AND l.age_seconds < 3600
         AND s.node IS NOT NULL
-      -- Require new READONLY errors during the scan, because older errors may come from a completed failover.
+      -- Old READONLY errors may come from a completed failover, so only errors during the scan are reported.
       WHERE e.error = 'READONLY' AND r.difference > 0
       GROUP BY e.node
     message: "{node:node}, a replica of {master:node}, has rejected {count:plural(write)} from clients"

@@ -12,7 +12,7 @@ sql: |
       WHERE c.node = a.node AND c.name = 'client-query-buffer-limit' AND c.origin = 'live') AS limit_lowered
   FROM activity AS a JOIN node AS n ON n.node = a.node
   LEFT JOIN past_failure AS q ON (q.node, q.name) = (a.node, 'client_query_buffer_limit_disconnections')
-  -- Ignore rare disconnections. Require an average of more than one disconnection per ten minutes since startup.
+  -- Ignore disconnections that occur less than once every ten minutes on average.
   WHERE a.query_limit_disconnections >= 2 AND a.query_limit_disconnections * 600 > n.uptime_seconds
 message: >-
   {node:node} has disconnected clients {times:plural(time)} because a request exceeded client-query-buffer-limit

@@ -18,7 +18,7 @@ sql: |
   WITH refused AS (
     SELECT l.node AS node, l.user AS user, l.reason AS reason, SUM(l.count) AS refusals,
       MIN(l.client_host) AS client_host, MIN(l.age_seconds) AS age_seconds,
-      -- Find the most frequently denied command. Each name gets its count as a prefix, so that MAX compares the counts.
+      -- Prefix each command with its number of denials, so that MAX picks the most frequently denied command.
       SUBSTR(MAX(PRINTF('%020d', l.count) || l.object), 21) AS command
     FROM acl_log AS l
     -- Skip Sentinels, because a denied PUBLISH between Sentinels is harmless.
@@ -35,7 +35,7 @@ sql: |
     -- A person gives up after a few denied commands, so 20 denials suggest an application.
     -- ACL LOG has a separate entry for each denied key or channel, so add up those entries.
     HAVING MAX(l.count) >= 20 OR l.reason <> 'command' AND SUM(l.count) >= 20
-      -- A client gives up at startup if it is denied the slot map, so even three such denials indicate a problem.
+      -- A cluster client cannot start without the slot map, so even three denied requests for the map are a problem.
       OR n.cluster_enabled = 1
         AND MAX(l.count * (l.object IN ('cluster|slots', 'cluster|shards'))) >= MAX(3, MAX(l.count))
   )

@@ -98,8 +98,7 @@ cases:
       - { source: "{culprit} to {node:node}", text: "EVAL or FCALL with a late or missing reply" }
     fix:
       - advice:
-          - text: Check whether the script is still running. If so, this command shows how rcdoctor would stop the
-              script.
+          - text: If the script is still running, preview how rcdoctor would stop it.
             rcdoctor: fix {node}
           - text: Once the script has ended, find it in the slow log and make it do less work per call.
             run: SLOWLOG GET 10
@@ -138,8 +137,7 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Check whether the script is still running. If so, this command shows how rcdoctor would stop the
-              script.
+          - text: If the script is still running, preview how rcdoctor would stop it.
             rcdoctor: fix {node}
           - text: Once the script has ended, find it in the slow log and make it do less work per call.
             run: SLOWLOG GET 10

@@ -20,9 +20,9 @@ sql: |
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
   WHERE s.age_seconds <= 3600 AND s.duration_us >= :milliseconds * 100
-    -- The rule clients/event-loop-blocked reports commands that take at least half the node timeout.
+    -- Skip commands that took half the node timeout or more, because clients/event-loop-blocked reports them.
     AND s.duration_us * 2 < COALESCE(n.node_timeout_ms, 15000) * 1000
-    -- Another rule reports slow key migrations. CLUSTER SLOT-STATS comes from rcdoctor itself.
+    -- Skip key migrations, which another rule reports, and CLUSTER SLOT-STATS, which rcdoctor itself sends.
     AND s.command NOT IN ('migrate', 'restore', 'restore-asking', 'cluster|slot-stats')
     -- Ignore monitoring commands that took under a second in a container with less than one CPU, because CPU throttling
     -- delays even cheap commands.
@@ -33,7 +33,7 @@ sql: |
   HAVING SUM(s.duration_us >= :milliseconds * 1000) >= 3 OR MAX(s.duration_us) >= :milliseconds * 10000
     -- Many moderately slow calls are a problem too, if together they block the node for at least 5% of the time.
     OR COUNT(*) >= 10 AND SUM(s.duration_us) >= (MAX(s.age_seconds) + 1) * 50000
-  -- A replica's slow log does not name the client of a replicated command. List the rows that name a client first.
+  -- List the findings that name a client first. A replica's slow log names no client for replicated commands.
   ORDER BY who DESC, s.node, SUM(s.duration_us) DESC
 message: >-
   The "{command}" command{who} took up to {longest_ms:number} ms on {node:node}

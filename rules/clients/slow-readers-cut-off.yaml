@@ -16,7 +16,7 @@ sql: |
   cut AS (
     SELECT e.node AS node, e.times AS times, e.text AS text, e.pubsub AS pubsub FROM logged AS e
     UNION ALL
-    -- INFO also counts the clients that were disconnected for exceeding the output buffer limit.
+    -- If the log shows no disconnections, use the disconnection counter in INFO instead.
     SELECT a.node, IIF(n.uptime_seconds < 600, a.output_limit_disconnections, CAST(r.difference AS INTEGER)), NULL,
       COALESCE(l.hard_bytes, 0) = 0
     FROM node AS n
@@ -24,7 +24,7 @@ sql: |
     LEFT JOIN replication AS p ON p.node = n.node
     LEFT JOIN output_limit AS l ON l.node = n.node AND l.kind = 'normal'
     LEFT JOIN rate AS r ON r.node = n.node AND r.name = 'client_output_buffer_limit_disconnections'
-    -- INFO counts disconnected replicas along with clients, so each resync can explain one disconnection.
+    -- The disconnection counter includes replicas, so allow one disconnection for each time that a replica resynced.
     WHERE a.output_limit_disconnections > 1 + MAX(0, a.full_syncs + a.partial_syncs - p.replicas)
       AND (n.uptime_seconds < 600 OR r.difference > 0) AND n.node NOT IN (SELECT e.node FROM logged AS e)
   )
@@ -103,8 +103,8 @@ cases:
           - text: Make the application on {client} read faster or fetch less at once.
             if: who = client
           - text: >-
-              Check the disk and CPU load of the replica. Raise the master's output buffer limit for replicas with this
-              command, unless the current limit is higher.
+              Check the disk and CPU load of the replica. Then raise the master's output buffer limit for replicas, if
+              it is lower than the value in this command.
             if: who = replica
             on: server
             set: client-output-buffer-limit "replica 1gb 512mb 300"

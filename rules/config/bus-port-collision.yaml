@@ -48,8 +48,8 @@ fix:
   - advice:
       - text: Change the port at {place}. The default bus port is the client port + 10000, so choose adjacent client
           ports no higher than 55535, such as 7000 to 7005.
-      - text: In 7.0 and later, you can change only the bus port instead. Set FREE_PORT to an unused port. If the node
-          is already in a cluster, run CLUSTER MEET with the new bus port afterwards.
+      - text: Alternatively, move just the bus port to an unused port (FREE_PORT), which requires 7.0 or later. If the
+          node is already in a cluster, run CLUSTER MEET with the new bus port afterwards.
         config: cluster-port {FREE_PORT}
 cases:
   too_high:

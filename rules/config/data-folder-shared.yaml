@@ -17,7 +17,8 @@ sql: |
     -- Without a "dir" setting, each server uses its working directory, so the data directories may well differ.
     AND EXISTS (SELECT 1 FROM config AS c WHERE c.origin IN (f.file, g.file) AND c.name = 'dir')
 message: "{file} and {other_file} both use {folder} as their data directory"
-impact: "The nodes overwrite each other's nodes.conf, RDB and AOF files if the file names are the same."
+impact: "Both nodes are configured to use the same cluster config file (nodes.conf), so only one can run at a time. They
+  may also overwrite each other's RDB and AOF files."
 explain: |
   A node keeps nodes.conf, its RDB and its AOF in the directory set by dir, by default its working directory. Two nodes
   in one directory can coexist only if all of these settings differ: cluster-config-file, dbfilename, appendfilename

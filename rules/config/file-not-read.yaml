@@ -21,8 +21,8 @@ falsepositives: ["The file is meant for another process in the container."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
   - advice:
-      - text: First check whether {path} changes dir or enables appendonly. In either case, the server would no longer
-          load its existing RDB file at startup.
+      - text: First check whether {path} changes dir or enables appendonly. If so, the server will not load its existing
+          RDB file when it starts with this config file.
       - text: Make {path} the first argument of the server, in command or args.
 tests:
   - name: two pods of one workload

@@ -13,8 +13,8 @@ sql: |
   )
   SELECT f.node AS node, f.file AS file, has.name AS present, lacks.name AS absent,
     COALESCE(has.file || ':' || has.line, f.file) AS place,
-    -- A master outside a cluster needs masterauth only if a failover can turn it into a replica.
-    -- Assume that the replicas in the other config files belong to this master.
+    -- A standalone master needs masterauth only if it can fail over to a replica.
+    -- The finding therefore assumes that the replicas in the other config files belong to this master.
     IIF(f.cluster_enabled = 1 OR f.file IN (SELECT origin FROM replica), NULL, 'same_cluster') AS assumption
   FROM config_file AS f
   JOIN secret AS has ON has.origin = f.file AND has.is_set = 1
@@ -51,8 +51,8 @@ fix:
     risk: safe
     procedure: complete-passwords
   - advice:
-      - text: Add {absent} to the config file, with the same password (SHARED_PASSWORD) as {present}. If a "user
-          default" line or an aclfile overrides requirepass, use the default user's password instead.
+      - text: In the config file, set {absent} to the same password as {present} (SHARED_PASSWORD). If the default user
+          gets its password from an ACL rule, use that password instead.
         config: "{absent} {SHARED_PASSWORD}"
       - text: Set the password on the running server too.
         if: [node.pid, absent = masterauth]

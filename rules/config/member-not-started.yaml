@@ -16,7 +16,7 @@ sql: |
   CROSS JOIN nodes_conf_member AS m ON m.node = s.node AND host_of(m.address) = s.host
   WHERE NOT EXISTS (SELECT 1 FROM started AS o WHERE o.id = m.id OR port_of(o.node) = port_of(m.address))
   GROUP BY s.start_file, m.address
-  -- Skip scripts that start a single node, because each node may have a separate script.
+  -- Each node may have its own start script, so a script that starts only one node is not a mistake.
   HAVING COUNT(DISTINCT s.node) > 1
 message: "{start_file} starts {nodes:plural(node)}, but not {member:node}, which owns {slots:plural(slot)}"
 impact: >-

@@ -41,7 +41,7 @@ cases:
     fix:
       - advice:
           - text: Make the config file and its directory writable for the server's user. If the file is read-only on
-              purpose, make changes at its source instead.
+              purpose, edit the source that it is deployed from instead.
             if: not in container
             shell: namei -l {file}
             read_only: true

@@ -23,7 +23,7 @@ sql: |
     GROUP BY p.node
   )
   SELECT n.node AS node, n.node_timeout_ms AS timeout_ms, w.pause_ms AS pause_ms, w.what AS what, w.source AS source,
-    -- Recommend a node timeout of just over twice the longest pause, unless that timeout exceeds 60 seconds.
+    -- Recommend a node timeout of just over twice the longest pause, but never one above 60 seconds.
     (SELECT IIF(MAX(x.pause_ms) < 30000, (MAX(x.pause_ms) / 500 + 1) * 1000, NULL) FROM worst AS x) AS wanted_ms
   FROM node AS n
   JOIN worst AS w ON w.node = n.node

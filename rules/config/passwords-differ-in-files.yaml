@@ -26,8 +26,8 @@ sql: |
   FROM mismatch AS m
   JOIN stopped AS s ON s.node = m.node
   LEFT JOIN secret AS p ON p.origin = s.file AND p.name = m.name
-  -- A node's password is probably the wrong one if it conflicts with more than half of the other nodes.
-  -- rcdoctor records at most 16 conflicts per node, so 16 are always enough.
+  -- A password that conflicts with most of the other nodes is probably the wrong one.
+  -- rcdoctor stops counting at 16 conflicts, so 16 counts as a majority even in a large cluster.
   WHERE m.targets * 2 > MIN(30, (SELECT COUNT(*) - 1 FROM stopped AS o WHERE o.part IS s.part))
   GROUP BY s.file
 message: The {name} of {node:node} does not match the password configured for {targets:plural(other node)} (see {place})

@@ -16,7 +16,7 @@ sql: |
     p.assumption AS assumption
   FROM config_problem AS p
   WHERE p.kind IN ('bad-value', 'unbalanced-quotes', 'include-cycle', 'conflict', 'missing-path')
-    -- An "unreadable" problem with a line number means that the file included on that line cannot be read.
+    -- The server also refuses to start if an "include" line names an unreadable file.
     OR p.kind = 'unreadable' AND p.line > 0
   GROUP BY p.node, p.origin, p.file, p.line
 message: "The server rejects line {line} of {file}: {text}"
@@ -94,7 +94,7 @@ cases:
         WHERE NOT EXISTS (SELECT 1 FROM runs_from AS r WHERE r.origin = f.file)
           -- A config file from another host may be meant for a different server version than the one installed here.
           AND f.is_local IS NOT 0 AND f.program IS NULL
-          -- Ignore the installed redis-server if the log or the data files show that the node runs Valkey.
+          -- If the node runs Valkey, the version of the installed redis-server is irrelevant.
           AND NOT (t.name = 'redis-server' AND COALESCE(e.text, d.server_version, '') LIKE '%valkey%')
       )
       SELECT y.node AS node, y.origin AS origin, y.file AS file, y.line AS line, y.name AS name,

@@ -1,4 +1,4 @@
-title: A shard has no replica, and none can migrate to it
+title: A shard has no replica, and automatic replica migration cannot provide one
 severity: notice
 applies: ">=3.0"
 for: cluster

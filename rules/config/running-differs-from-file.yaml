@@ -12,8 +12,7 @@ sql: |
     GROUP_CONCAT(d.name || ' ' || CASE d.written WHEN '' THEN '""' ELSE d.written END, ', ') AS written,
     GROUP_CONCAT(d.name, ', ') AS names,
     IIF(MIN(d.lost_on_restart) = 1, 'unsaved', 'unsaved_or_edited') AS why,
-    -- If the config file lacks a setting, the running value probably comes from CONFIG SET.
-    -- If the file has a different value, it is unknown which of the two values is newer.
+    -- A running setting that is missing from the config file was probably added with CONFIG SET after startup.
     MIN(COALESCE(d.lost_on_restart, d.line IS NULL)) AS is_new
   FROM (SELECT * FROM config_difference AS c WHERE c.secret = 0 ORDER BY c.name) AS d
   JOIN runs_from AS r ON r.node = d.node

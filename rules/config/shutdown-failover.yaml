@@ -56,7 +56,8 @@ cases:
       WHERE c.name IN ('shutdown-on-sigterm', 'shutdown-on-sigint') AND c.shadowed IS NULL
         AND c.value LIKE '%failover%' AND r.value = 'yes'
       GROUP BY c.node, m.node
-    message: "At shutdown, {node:node} may promote {replica:node}, which has cluster-replica-no-failover yes"
+    message: "At shutdown, {node:node} may promote {replica:node}, although that replica has cluster-replica-no-failover
+      yes"
     impact: "A replica that was excluded from failovers may become the master."
     evidence: [{ node: node, config: "{name}" }, { node: replica, config: cluster-replica-no-failover }]
     fix:

@@ -13,13 +13,13 @@ sql: |
   -- A missing config file is therefore suspicious only if the server's master or replica has one.
   JOIN member AS r ON r.master = n.node OR r.node = m.master
   JOIN node AS o ON o.node = r.node AND o.config_file <> ''
-  -- A replica that syncs without a config file was probably configured on the command line on purpose.
+  -- If a replica has no config file but replication works, the replica was probably set up that way on purpose.
   WHERE NOT EXISTS (SELECT 1 FROM replica_link AS l WHERE l.node = n.node AND l.status = 'up')
   GROUP BY n.node
 message: "{node:node} was started {uptime_seconds:duration} ago without a config file, unlike {other:node}. The server
   {how}"
-impact: "The server's passwords, limits and data directory differ from those of the other nodes. Its replicas may sync
-  an empty dataset."
+impact: "The server's passwords, limits and data directory may differ from those of the other nodes. If the server
+  started without its data, any replicas may sync an empty dataset."
 words:
   how:
     no_password: has no password and uses default settings
@@ -41,8 +41,8 @@ fix:
   - advice:
       - text: Check whether the server has the dataset that you expect.
         run: INFO keyspace
-      - text: If the dataset is wrong, stop the server without saving, before the replicas copy that dataset. All writes
-          since the server started will be lost.
+      - text: If the dataset is wrong, stop the server without saving, so that the replicas do not copy the wrong data.
+          All writes since the server started will be lost.
         run: SHUTDOWN NOSAVE
         optional: true
       - text: Then start the server through its service, or with its config file as the first argument. For reference,

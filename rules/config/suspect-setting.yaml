@@ -76,7 +76,7 @@ tables:
       - [rdb-save-incremental-fsync, "no", fsync, one_large_write, "yes"]
       - [repl-disable-tcp-nodelay, "yes", replica_lag, delayed_writes, "no"]
 sql: |
-  -- These symptoms are too weak to be problems by themselves, but they confirm that a suspicious setting does harm.
+  -- An unusual setting may be intended. The symptoms below show that such a setting is doing harm.
   WITH measured(node, harm) AS MATERIALIZED (
     SELECT a.node, 'sync_wait' FROM attached_replica AS a WHERE a.state = 'wait_bgsave'
     UNION SELECT a.node, 'full_syncs' FROM activity AS a WHERE a.partial_syncs_refused >= 3
@@ -106,7 +106,7 @@ sql: |
     SELECT d.node, d.name, d.value, 'memory', 'others_evict', d.usual FROM config_drift AS d
     WHERE d.name = 'maxmemory-policy' AND d.value = 'noeviction'
   )
-  -- A row with a "case" is only a suspicion. It is reported only if another rule finds a matching problem.
+  -- A setting without a measured symptom is reported only if another rule finds a problem that the setting can cause.
   SELECT f.node AS node, f.name AS name, f.value AS value, f.effect AS effect, f.wanted AS wanted,
     IIF(f.name IN ('io-threads', 'socket-mark-id'), NULL, f.node) AS settable,
     IIF(m.node IS NOT NULL OR f.harm = 'key_delay', NULL, f.harm) AS "case"
@@ -166,8 +166,8 @@ falsepositives: ["A coincidence: the setting predates the problem."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
   - advice:
-      - text: If the node must keep all its keys, skip the next step. That step lets the server delete keys by eviction
-          or expiry.
+      - text: The next step lets the server delete keys by eviction or expiry. Skip that step if the node must keep all
+          its keys.
         if: effect = others_evict keys_stay
       - text: Unless the current value of {name} is intended, change it, and check whether the problem ends.
         if: settable

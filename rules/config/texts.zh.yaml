@@ -80,7 +80,7 @@ daemonize-under-supervisor:
 data-folder-shared:
   title: 两个节点将使用同一个数据目录
   message: "{file} 和 {other_file} 都把 {folder} 设为自己节点的目录"
-  impact: 两者中同名的文件会互相覆盖：nodes.conf、RDB、AOF 目录。
+  impact: 两个节点配置了同一个集群配置文件（nodes.conf），因此无法同时运行。它们还可能互相覆盖 RDB 和 AOF 文件。
   explain: "节点把 nodes.conf、RDB 和 AOF 放在自己的目录中：由 dir 指定，否则就是启动时所在的目录。两个节点要共用一个目\
     录，以下名称必须全部不同：cluster-config-file、dbfilename、appendfilename，以及 7.0 起的 appenddirname；漏掉一个就\
     会丢失数据。像教程那样每个节点用一个目录，就没有这种隐患。"
@@ -325,7 +325,7 @@ wrong-unit:
 started-without-file:
   title: 服务器启动时没有使用它的配置文件
   message: "{node:node} 在 {uptime_seconds:duration}前启动时没有配置文件，与 {other:node} 不同：{how}"
-  impact: 它的密码、上限和数据目录与同组的其他服务器不同；从节点可能会复制空的数据。
+  impact: 该服务器的密码、上限和数据目录可能与其他节点不同。如果它启动时没有加载数据，其从节点可能会同步到空数据集。
   words:
     how:
       no_password: 它没有密码，只有默认设置

@@ -47,7 +47,7 @@ cases:
       WHERE p.kind = 'unexpanded-variable'
       GROUP BY p.file, p.line
     message: "{place}: {directive} refers to a variable, but the server does not expand variables in a config file"
-    impact: "The server uses the name of the variable as the value, or refuses to start."
+    impact: "The server takes the variable reference literally, or refuses to start."
     evidence: [{ source: "{place}", text: "{directive}" }]
     fix:
       - advice:

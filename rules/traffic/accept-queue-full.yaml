@@ -11,7 +11,7 @@ sql: |
     MIN(CASE WHEN f.handshake_ms > 900 THEN f.first_frame END) AS first_frame
   FROM flow AS f
   GROUP BY f.server
-  -- Packet loss also delays handshakes. It is ruled out if the busy connections had no retransmissions.
+  -- Packet loss also delays new connections, so skip servers whose busy connections had retransmissions.
   HAVING late >= :minimum AND SUM(CASE WHEN f.replies >= 20 THEN f.retransmissions END) = 0
 message: >-
   {late} of {connections} new connections to {node:node} took a second or more to open, while existing connections

@@ -80,7 +80,7 @@ sql: |
   -- Commands such as CLUSTER FORGET name a node by its ID. The report shows the node's address instead.
   LEFT JOIN bus_node AS b ON b.id = a.subject_id
   WHERE a.by_sentinel IS NOT 1 AND a.refusal IS NULL AND a.name IS NOT 'no one'
-    -- If a command was sent several times, report only the last call before the errors began.
+    -- If an admin command was sent several times before the errors began, the last call is the most likely cause.
     AND NOT EXISTS (
       SELECT 1 FROM traffic_action AS l
       WHERE l.node = a.node AND l.command = a.command AND l.name IS a.name AND l.refusal IS NULL
@@ -157,7 +157,7 @@ cases:
         LEFT JOIN traffic_command AS c ON (c.client, c.node, c.command) = (a.client, a.node, a.command)
         WHERE a.refusal IS NULL AND t.at >= a.at AND (JULIANDAY(t.at) - JULIANDAY(a.at)) * 86400 <= CASE
           WHEN a.command = 'CLIENT PAUSE' THEN a.value / 1e3 WHEN a.command = 'DEBUG SLEEP' THEN a.value * 1.0
-          -- Most commands can delay clients only while they run. The effect of CONFIG SET has no time limit.
+          -- Most commands delay clients only while they run, but CONFIG SET can cause delays at any later time.
           WHEN a.command <> 'CONFIG SET' AND c.replies = c.calls THEN c.max_us / 1e6 ELSE 1e9 END
         GROUP BY t.node, t.kind, t.frame
       )
@@ -173,7 +173,7 @@ cases:
       FROM traffic_action AS a
       WHERE a.command IN ('FLUSHALL', 'FLUSHDB', 'SWAPDB', 'REPLICAOF', 'SLAVEOF')
         AND a.by_sentinel IS NOT 1 AND a.refusal IS NULL AND a.name IS NOT 'no one'
-        -- Assume that the command deleted keys if the miss rate of reads rose from under 25% to at least 50%.
+        -- If reads miss far more often after one of these commands, the command probably removed the keys.
         AND MIN(a.reads_before, a.reads_after) >= 10
         AND a.misses_before * 4 < a.reads_before AND a.misses_after * 2 >= a.reads_after
       GROUP BY a.node, typed
@@ -214,7 +214,8 @@ cases:
       GROUP BY a.node, typed HAVING SUM(c.calls) >= 2
     fix:
       - advice:
-          - text: The keys are still on the node. Preview the repair, which moves them back to the owner of their slot.
+          - text: The keys are still on the node. Preview the repair, which moves the keys back to the node that owns
+              their slot.
             rcdoctor: fix {node}
 tests:
   - name: a master was made a replica

@@ -14,10 +14,10 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM traffic_command AS c WHERE c.node = r.node AND c.command = 'MIGRATE')
   GROUP BY r.node, r.slot, r.target
   HAVING MAX(r.seconds) >= :seconds
-    -- The capture may be shorter than :seconds, so redirects that last for two thirds of the capture are also reported.
+    -- In a short capture, a migration counts as stuck if the ASK redirects last for two thirds of the capture.
     OR MAX(r.seconds) >= 3 AND MAX(r.seconds) * 3 >= (SELECT MAX(c.last_s) FROM traffic_command AS c) * 2
-message: "Clients received ASK for slot {slot} for {seconds:duration}, and the capture shows no keys being migrated
-  from {node:node} to {target:node}"
+message: "Clients received ASK for slot {slot} for {seconds:duration}, but the capture shows no keys being migrated from
+  {node:node} to {target:node}"
 impact: "Requests for migrated keys need two extra round trips, and multi-key commands may fail with TRYAGAIN."
 explain: |
   During a slot migration, the source node serves the keys that it still has and returns ASK for the rest. Keys are

@@ -15,7 +15,7 @@ sql: |
   -- An application refills its cache after each miss, so it sends about one SET per miss (within 5%).
   HAVING ABS(SUM(s.calls) - g.misses) * 20 <= g.misses
 message: "{percent}% of the reads from {client} on {node:node} are cache misses ({misses} of {reads:plural(read)}). The
-  client sent about as many SET commands"
+  client sent about one SET per miss, probably to refill the cache"
 impact: "If the client fetches the missing values from a database, each miss adds load there."
 explain: |
   Keys disappear before they are read again. They may be evicted because maxmemory is too small for the working set, or

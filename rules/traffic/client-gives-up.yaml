@@ -14,7 +14,7 @@ sql: |
     -- Skip clients that disconnect within 30 ms, because these clients were not waiting for a reply.
     AND COALESCE(f.idle_seconds, f.seconds) >= 0.03
   WHERE c.command <> '(unknown)' AND (c.calls - c.replies) * 2 > c.calls
-    -- Missing replies can also mean a stopped server or a one-way capture. Replies to other commands rule out both.
+    -- Replies to other commands show that the server was still running and that its replies were being captured.
     AND EXISTS (SELECT 1 FROM traffic_command AS o
       WHERE o.node = c.node AND o.command <> c.command AND o.replies >= :times AND o.last_s > c.last_s - 5)
   GROUP BY c.client, c.node, c.command

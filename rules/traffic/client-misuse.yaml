@@ -27,7 +27,7 @@ sql: |
   -- An application that shuts down drops all its connections at once, which can look like a bug. A real bug keeps
   -- recurring, so it must be seen for at least 1.5 seconds.
   WHERE h.seconds >= 1.5
-    -- Skip clients that received a nil reply to a blocking command, because their socket timeout is long enough.
+    -- A blocking command returns nil when it times out. A client that received nil has therefore waited long enough.
     AND NOT (h.access_pattern = 'abandons_blocking' AND EXISTS (
       SELECT 1 FROM traffic_command AS c
       WHERE c.client = h.client AND c.misses > 0 AND (c.command GLOB 'B[LRZ]*' OR c.command GLOB 'XREAD*')))

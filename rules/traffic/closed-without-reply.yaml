@@ -23,8 +23,8 @@ sql: |
       WHERE a.command <> 'CONFIG SET')
     AND f.server NOT IN (SELECT l.node FROM traffic_login AS l WHERE l.outcome IN ('too_many_clients', 'protected'))
   GROUP BY f.client_host, f.server
-  -- A restart closes all connections at once. It is ruled out if the connections were closed at different times, or if
-  -- another connection kept working.
+  -- A restart also closes connections, but all at once. The server did not simply restart if the connections were
+  -- closed at different times, or if another connection kept working.
   HAVING COUNT(*) >= 3 AND (MAX(f.first_frame) > MIN(f.last_frame) OR EXISTS (
     SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.closed_by IS NULL AND o.unanswered = 0 AND o.replies > 0
       AND f.last_frame BETWEEN o.first_frame AND o.last_frame))

@@ -17,8 +17,7 @@ sql: |
     AND (SELECT MAX(n.last_s) FROM bus_node AS n) - d.seconds >= :seconds
   HAVING COUNT(*) > 0
 message: "The cluster was down according to {node:node} (reported by {nodes:plural(node)} in total)"
-impact: "These nodes reject requests for keys with CLUSTERDOWN. Cluster bus messages do not show whether any client
-  received that error."
+impact: "These nodes reject requests for keys with CLUSTERDOWN. Whether any client was affected is unknown."
 explain: |
   Each message on the bus carries the state of the cluster as its sender sees it. A node reports the cluster as down
   when it can't reach the majority of the masters, or when a slot has no live master and cluster-require-full-coverage

@@ -35,7 +35,7 @@ sql: |
   LEFT JOIN (SELECT COUNT(*) AS nodes FROM bus_node) AS k ON k.nodes >= 2
   LEFT JOIN (SELECT b.node AS node FROM bus_node AS b UNION SELECT g.subject FROM bus_gossip AS g) AS member
     ON member.node = r.server
-  -- Nodes keep reconnecting to a member that is down. A host that they fail to reach is therefore probably a member.
+  -- If cluster nodes try and fail to connect to a host, that host probably belongs to the cluster.
   LEFT JOIN (
     SELECT DISTINCT m.server_host AS host FROM connect_failure AS m JOIN bus_node AS n ON n.host = m.client
   ) AS sought ON sought.host = host_of(r.server)

@@ -22,15 +22,15 @@ sql: |
   LEFT JOIN (SELECT COUNT(*) AS nodes FROM bus_node) AS k ON k.nodes >= 2
   LEFT JOIN (SELECT b.node AS node FROM bus_node AS b UNION SELECT g.subject FROM bus_gossip AS g) AS member
     ON member.node = c.server
-  -- Nodes keep reconnecting to a member that is down. A host that they fail to reach is therefore probably a member.
+  -- If cluster nodes try and fail to connect to a host, that host probably belongs to the cluster.
   LEFT JOIN (
     SELECT DISTINCT m.server_host AS host FROM connect_failure AS m JOIN bus_node AS n ON n.host = m.client
   ) AS sought ON sought.host = host_of(c.server)
   WHERE c.outcome = 'unanswered' AND c.bus = 0
-    -- Require at least two SYN packets, because the capture may have ended before the reply to a single SYN.
+    -- A single unanswered SYN proves nothing, because the capture may have ended before the reply arrived.
     AND c.syns >= 2
-    -- In a capture of only one direction, every attempt looks unanswered. The capture must therefore show traffic in
-    -- both directions on another connection of this client.
+    -- If only one direction was captured, every connection attempt looks unanswered.
+    -- Skip the client unless the capture shows a response on at least one of its connections.
     AND EXISTS (SELECT 1 FROM flow AS f
       WHERE f.client_host = c.client AND (f.handshake = 'answered' OR f.server_bytes > 0) AND f.one_sided = 0)
   GROUP BY c.server

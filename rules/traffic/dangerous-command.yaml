@@ -38,8 +38,8 @@ fix:
       - text: Use BGSAVE instead of SAVE.
         if: command = SAVE
       - text: >-
-          If the client on {client} has its own ACL user, set APP_USER to that user and revoke the dangerous
-          commands. This also revokes INFO and SORT.
+          If the application on {client} has its own ACL user (APP_USER), revoke that user's dangerous commands. These
+          include INFO and SORT.
         run: ACL SETUSER {APP_USER} -@dangerous
       - run: ACL SAVE
 cases:

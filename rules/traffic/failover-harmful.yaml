@@ -10,7 +10,7 @@ sql: |
     CASE WHEN s.node IS NOT NULL THEN 'timed_out' WHEN r.master IS NULL THEN 'repeated' ELSE 'writes_lost' END AS how,
     r.asked_offset - r.offset AS lost_bytes, IIF(COALESCE(s.node, r.master) IS NULL, 'repeated', NULL) AS "case"
   FROM traffic_action AS a
-  -- The old master sends its offset in PSYNC when it rejoins. If it is ahead of the new master, writes were lost.
+  -- If the old master rejoins with a higher replication offset than the new master, the failover lost writes.
   LEFT JOIN resync AS r ON a.name IN ('force', 'takeover') AND r.master = a.node AND r.frame > a.frame
     AND r.asked_offset > r.offset + 100
   LEFT JOIN slow_request AS s ON a.name IS NULL AND s.began_s - a.seconds BETWEEN 0 AND 1 AND s.ms > 4000

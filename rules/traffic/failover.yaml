@@ -12,7 +12,7 @@ sql: |
         WHERE m.kind = 'manual_failover' AND m.node = p.node AND m.epoch = p.epoch)
         OR EXISTS (SELECT 1 FROM traffic_action AS a
           WHERE a.command = 'CLUSTER FAILOVER' AND a.name = 'force' AND a.node = p.node AND a.refusal IS NULL
-            -- The promotion must follow CLUSTER FAILOVER within five seconds, the default timeout of a manual failover.
+            -- A manual failover times out after five seconds by default, so a later promotion has another cause.
             AND p.seconds - a.seconds BETWEEN 0 AND 5)
         THEN 'manual'
       WHEN EXISTS (SELECT 1 FROM traffic_action AS a

@@ -7,10 +7,10 @@ subjects: { node: node, client: about }
 sql: |
   SELECT h.client AS client, h.node AS node, h.count AS count, h.first_frame AS first_frame, h.stream AS stream
   FROM traffic_pattern AS h
-  -- Forged resets are recognized by the order of packets, which is unreliable across several capture files.
+  -- The packet order is unreliable across several capture files, so a real reset could look like a forged one.
   WHERE h.access_pattern = 'forged_reset' AND h.count >= 3 AND (SELECT COUNT(*) FROM capture_file) = 1
 message: "Connections between {client} and {node:node} were reset {count:plural(time)}, probably by a firewall or
-  intrusion prevention system. The host that appeared to send the resets kept using the connections"
+  intrusion prevention system. The resets look forged, because their apparent sender kept using the connections"
 impact: "Requests in flight fail. If the content of a request triggers the reset, every retry also fails."
 explain: |
   A kernel that has reset a connection sends nothing more on it. Here the apparent sender of the reset kept using the

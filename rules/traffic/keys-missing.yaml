@@ -19,8 +19,8 @@ sql: |
       WHEN EXISTS (SELECT 1 FROM traffic_event AS e
         WHERE e.node = m.node AND e.kind = 'promoted' AND e.frame < m.first_frame) THEN 'failover'
       WHEN m.node IN (SELECT b.node FROM bus_node AS b WHERE b.role = 'replica') THEN 'replica'
-      -- A client that spreads the same keys over independent masters misses keys on several of them. Misses on only one
-      -- master may just mean that unrelated servers use the same key names.
+      -- If a client misses existing keys on several masters, it probably spreads its requests over independent masters
+      -- that do not share data.
       WHEN (SELECT COUNT(*) FROM missed AS o WHERE o.client = m.client
           AND o.node IN (SELECT c.node FROM traffic_command AS c WHERE c.writes = 1 AND c.errors < c.replies)) > 1
         AND m.node NOT IN (SELECT f.node FROM traffic_pattern AS f WHERE f.access_pattern = 'refills'
@@ -56,8 +56,8 @@ cases:
     fix:
       - advice:
           - text: >-
-              Restore the keys from a backup, because the old owner of the slot deletes them. In future, migrate all
-              keys of a slot before you reassign the slot.
+              Restore the keys from a backup, because a node deletes its keys in a slot when it loses that slot. In
+              future, migrate all keys of a slot before you reassign the slot.
   failover:
     fix:
       - advice:

@@ -12,7 +12,8 @@ sql: |
       SELECT 1 FROM bus_gossip AS o
       WHERE o.subject = g.subject AND o.reporter <> g.reporter AND o.state IN ('fail?', 'fail')
     )
-    -- The capture may have missed other PFAIL reports, unless it has later messages from at least two other nodes.
+    -- A short capture may miss the PFAIL reports of other nodes.
+    -- Skip the finding unless the capture has later messages from at least two other nodes.
     AND (SELECT COUNT(*) FROM bus_node AS b
       WHERE b.last_frame > g.last_frame AND b.node <> g.reporter AND b.node <> g.subject) >= 2
   GROUP BY g.reporter

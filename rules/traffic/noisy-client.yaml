@@ -16,7 +16,7 @@ sql: |
   FROM sent AS s
   JOIN traffic_command AS v ON v.node = s.node AND v.client <> s.client AND v.timed >= 10
     AND v.max_frame > s.first_frame AND v.max_us >= 100000
-  -- A client that floods a node also delays most of its own requests. A brief stall delays only a few of them.
+  -- A client that floods a node delays its own requests too, so its median latency is high.
   WHERE s.calls >= 20000 AND s.calls * 10 >= s.total * 9 AND s.p50_us >= 50000
   GROUP BY s.node, s.client
 message: "{client} floods {node:node} with {command} commands ({percent}% of the node's captured requests). The client

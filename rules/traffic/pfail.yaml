@@ -8,8 +8,7 @@ sql: |
     SUM(g.count) AS count, CAST(MAX(g.seconds) AS INTEGER) AS seconds, MIN(g.first_frame) AS first_frame
   FROM bus_gossip AS g
   WHERE g.state = 'fail?'
-    -- Require PFAIL reports from at least two nodes. If only one node reports PFAIL, the reporting node is more likely
-    -- to be at fault.
+    -- A single node that reports PFAIL may itself be at fault, so at least two nodes must agree.
     AND (SELECT COUNT(DISTINCT o.reporter) FROM bus_gossip AS o WHERE o.subject = g.subject AND o.state = 'fail?') >= 2
   GROUP BY g.subject
 message: "{subject:node} was flagged as PFAIL by {reporters:plural(node)}, including {reporter:node}"

@@ -18,8 +18,8 @@ sql: |
   SELECT r.node AS node, a.balancer AS balancer, r.connections AS connections, r.first_frame AS first_frame,
     r.stream AS stream, 'refused' AS effect
   FROM refused AS r LEFT JOIN announced AS a ON a.node = r.node
-  -- The load balancer forwards the server's error, so the error appears at both addresses. If the PROXY header was
-  -- captured, its destination identifies the real server.
+  -- A load balancer forwards the server's errors, so it looks like a second failing server.
+  -- Prefer the address that received the PROXY header, because that is the real server.
   WHERE a.node IS NOT NULL OR NOT EXISTS (SELECT 1 FROM announced)
   UNION ALL
   SELECT a.node, a.balancer, a.connections, a.first_frame, a.stream, 'silent'

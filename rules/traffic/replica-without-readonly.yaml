@@ -20,7 +20,7 @@ sql: |
     )
   GROUP BY r.client, r.node
   HAVING (MAX(r.count) >= 2 OR SUM(r.count) >= 20)
-    -- A client that also writes to the replica has mistaken it for a master, and READONLY would not help.
+    -- A client that writes to a replica has mistaken it for a master. Sending READONLY would not fix that client.
     AND NOT EXISTS (SELECT 1 FROM traffic_command AS w WHERE w.client = r.client AND w.node = r.node AND w.writes = 1)
 message: "{client} reads from replica {node:node} without sending READONLY ({count:plural(MOVED redirect)})"
 impact: "The replica redirects every read to its master, which adds a round trip and takes no load off the master."

@@ -20,7 +20,7 @@ sql: |
     SELECT u.node AS node, MAX(u.last_at) AS last_at, MAX(u.seconds) AS seconds
     FROM connect_failure AS u WHERE u.bus = 1 GROUP BY u.node
   ),
-  -- Find the write commands that never got a reply from a node, because these commands may have crashed the node.
+  -- A write command that never got a reply may have crashed the node.
   unanswered AS (
     SELECT t.node AS node, t.command AS command, t.client AS client, MIN(t.last_s) AS last_s FROM traffic_command AS t
     WHERE t.replies = 0 AND t.writes = 1 AND t.command NOT LIKE 'B%' AND t.command <> 'XREADGROUP' GROUP BY t.node
@@ -43,9 +43,9 @@ sql: |
   -- Ignore a single short restart, unless the node was marked as failed or clients were affected.
   HAVING COUNT(*) >= 2 OR MAX(o.ended_at IS NULL) = 1 OR MAX(o.seconds) >= :seconds * 10
     OR o.node IN (SELECT e.subject FROM traffic_event AS e WHERE e.kind = 'fail')
-    -- A planned restart leaves one request unanswered (SHUTDOWN), and a local script may poll the port. Only further
-    -- unanswered requests, or refused connections from other hosts, show that clients were affected.
+    -- Even a planned restart leaves one request unanswered (SHUTDOWN), so that request shows no harm to clients.
     OR MAX(c.node) IS NULL AND (SUM(o.requests) > COUNT(*) OR MAX(o.seconds) >= :seconds AND o.node IN (
+      -- Ignore refused connections from the server's own host, because a restart script may poll the port.
       SELECT u.server FROM connect_failure AS u WHERE u.outcome = 'refused' AND u.client <> u.server_host))
 message: "{node:node} went down at {at:time}{cause}. {afterwards} ({outages})"
 impact: "A node that is down can't serve clients or replicas."

@@ -14,20 +14,21 @@ sql: |
   FROM slow_request AS s
   -- A late PONG on the cluster bus confirms a stall even if only one client connection was delayed.
   LEFT JOIN bus_lag AS b ON b.node = s.node AND b.max_ms >= 1000 AND ABS(b.ended_s - s.ended_s) < 0.2
-  -- A long stall can take the cluster down. A CLUSTERDOWN error during the delay therefore confirms the stall.
+  -- A long stall can take the cluster down, so a CLUSTERDOWN error during a slow request is evidence of a stall.
   LEFT JOIN traffic_error AS d ON d.code = 'CLUSTERDOWN' AND d.first_frame BETWEEN s.request_frame AND s.reply_frame
     AND s.command IN ('GET', 'SET', 'PING', '(unknown)')
   JOIN slow_request AS o ON o.node = s.node AND (o.stream <> s.stream OR b.node IS NOT NULL OR d.node IS NOT NULL)
     AND (
       o.ended_s - s.ended_s < 0.05 AND s.ended_s - o.ended_s < 0.05
-      -- An unanswered request ends when its client gives up, so requests in the same stall may end at different times.
+      -- A client may give up before a stall ends. An unanswered request therefore belongs to the same stall as any slow
+      -- request that overlaps it in time.
       OR s.unanswered + o.unanswered > 0 AND o.began_s < s.ended_s AND s.began_s < o.ended_s
     )
   WHERE s.ms >= :milliseconds AND o.ms >= :milliseconds
-    -- PSYNC and SYNC normally wait for a background save. PUBLISH may be only a Sentinel's hello message. Delays of
-    -- these commands therefore do not show that clients were affected.
+    -- A slow PSYNC or SYNC is normal, because these commands wait for a background save.
+    -- A slow PUBLISH may affect no application, because Sentinels also send that command.
     AND s.command NOT IN ('PSYNC', 'SYNC', 'PUBLISH') AND o.command NOT IN ('PSYNC', 'SYNC')
-    -- An unidentified command may block by design, as BLPOP does. Its delay counts only if the cluster went down.
+    -- An unidentified command may block by design, like BLPOP. Ignore its delay unless the cluster also went down.
     AND (s.command <> '(unknown)' AND o.command <> '(unknown)' OR d.node IS NOT NULL)
     -- Skip requests that got no TCP acknowledgment, because these requests never reached the server.
     AND s.stream NOT IN (SELECT f.stream FROM flow AS f WHERE f.client_unheard_s >= 1 AND f.server_zero_windows = 0)
@@ -76,7 +77,7 @@ cases:
         -- A slow handshake, lost packets or a full receive window can delay a reply although the node has not stalled.
         AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.stream = s.stream
           AND (f.handshake_ms * 2 > s.ms OR f.retransmissions + f.client_zero_windows > 0 OR f.holes > 0))
-        -- If an expensive command finished at the same moment, the fast command was only waiting behind it.
+        -- A fast command also gets a late reply if it waits behind an expensive command. That is not a stall.
         AND NOT EXISTS (SELECT 1 FROM slow_request AS o
           WHERE o.node = s.node AND o.cheap = 0 AND ABS(o.ended_s - s.ended_s) < 0.2)
       GROUP BY s.node

@@ -10,7 +10,7 @@ sql: |
   WHERE f.client_zero_windows > 0
     AND (f.kind IN ('resp', 'replication') OR f.kind = 'unknown'
       AND EXISTS (SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.kind = 'resp'))
-    -- Ignore a single zero window on a connection that was reset, because a RST packet also advertises a zero window.
+    -- A RST packet advertises a zero TCP window, so one zero window on a reset connection is normal.
     AND (f.was_reset = 0 OR f.client_zero_windows > 1)
     -- Ignore a single zero window if the client keeps up otherwise, because a large reply can briefly fill the window.
     AND NOT (f.client_zero_windows = 1 AND COALESCE(f.replies >= 20 AND f.unanswered <= 1, 0))

@@ -9,8 +9,8 @@ sql: |
   FROM upgrade AS u
   JOIN config AS c ON c.name = 'acl-pubsub-default' AND c.value = 'allchannels'
   JOIN node AS n ON n.node = c.node AND n.version_num < 70000
-  -- ACL LIST shows "&*" (all channels) even if a user has that permission only through acl-pubsub-default.
-  -- Any user except "default" may therefore lose access to channels in the upgrade.
+  -- ACL LIST does not show whether a user's channel access is explicit or comes from acl-pubsub-default.
+  -- Any user except "default" may therefore lose that access in the upgrade.
   JOIN acl_user AS a ON a.node = c.node AND a.user <> 'default'
   WHERE u.version_num >= 70000
     AND NOT EXISTS (

@@ -17,11 +17,11 @@ tables:
       - [valkey, 90100, 90100, 999999, dual-channel-replication-enabled, "yes", "valkey-io/valkey#4103", hash_expiry,
         Valkey 9.1.1]
 sql: |
-  -- The table "known" was last updated in December 2026. Each bug affects upgrades to the versions from "low" to
-  -- "high". A target without a patch number means the newest patch release, so 9.1 is compared as 9.1.99.
+  -- The table "known" was last updated in December 2026.
   SELECT k.bug AS bug, k.what AS what, k.instead AS instead, u.name AS target, MIN(n.node) AS node,
     k.setting AS setting, c.value AS value
   FROM upgrade AS u
+  -- A target version such as 9.1 means the newest patch release, so it is compared as 9.1.99.
   JOIN known AS k ON k.flavour = u.flavour AND u.version_num BETWEEN k.low AND k.high
   JOIN node AS n ON n.version_num < k.before
   JOIN config AS c ON c.name = k.setting AND c.node = n.node AND c.value GLOB k.pattern
