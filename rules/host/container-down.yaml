@@ -10,7 +10,7 @@ sql: |
       WHEN p.waiting <> 'CrashLoopBackOff' AND p.detail IS NOT NULL THEN 'not_started'
       WHEN p.exit_code IS NULL THEN 'starting' WHEN p.state = 'waiting' THEN 'keeps_ending' END AS "case"
   FROM pod AS p
-  -- A container may start just after rcdoctor lists the containers, so a server that responded is not down.
+  -- The container's state may be out of date. If the server responded, its container is running.
   LEFT JOIN node AS n ON n.node = p.node AND n.state = 'answered'
   WHERE p.state <> 'running' AND n.node IS NULL
 message: The container "{pod}" exited with code {exit_code} and is not being restarted

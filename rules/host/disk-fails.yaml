@@ -20,7 +20,7 @@ sql: |
   -- A container or systemd's ProtectSystem= can make a directory read-only for the server alone.
   -- The disk then looks writable, but the server logs "Read-only file system".
   LEFT JOIN log_event AS e ON e.node = d.node AND e.since_start = 1 AND e.text LIKE '%read-only file system%'
-    -- Count only errors about data files. Config, ACL and log files may be on another volume, such as a ConfigMap.
+    -- Only errors about data files show that the data disk is read-only. Other files may be on another volume.
     AND (e.kind IN ('save-failed', 'aof-write-failed', 'aof-rewrite-failed', 'sync-failed', 'nodes-conf-unwritable')
       OR e.text LIKE '%append%only%')
     AND (s.node IS NOT NULL OR e.age_seconds < 86400)

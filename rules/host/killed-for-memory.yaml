@@ -74,8 +74,8 @@ cases:
             AND m.limit_bytes NOT BETWEEN 1 AND p.cgroup_limit_bytes * 6 / 10) AS new_maxmemory
       FROM process AS p
       LEFT JOIN host AS h ON h.machine = p.machine
-      -- A planned restart usually includes all servers on a host. If one server started over an hour later than
-      -- another, the OOM killer may have caused that restart.
+      -- The host's count of OOM kills does not show which process was killed.
+      -- A likely victim is a server that started over an hour later than another server on the host.
       WHERE p.in_cgroup OR h.oom_kills > 0 AND p.oldest_seconds - p.started_seconds > 3600
     message: "{node:node} started {started_seconds:duration} ago, possibly after an OOM kill. The OOM killer has killed
       {kills:plural(process)} {place}"

@@ -72,8 +72,8 @@ cases:
               server's systemd unit.
             if: not in container
             shell: prlimit --pid {pid} --nproc=65535:65535
-          - text: Raise the ulimit "nproc" in the container's settings or in the container runtime. A master's newest
-              data is not on disk, so fail over before you recreate its container.
+          - text: Raise the ulimit "nproc" in the container's settings or in the container runtime. If the server is a
+              master, fail over before you recreate the container, because the newest data is not on disk.
             if: in container
           - text: Then save the dataset to clear the failed-save status.
             run: BGSAVE
@@ -84,8 +84,8 @@ cases:
               server's systemd unit.
             if: not in container
             shell: prlimit --pid {pid} --fsize=unlimited:unlimited
-          - text: Raise the ulimit "fsize" in the container's settings or in the container runtime. A master's newest
-              data is not on disk, so fail over before you recreate its container.
+          - text: Raise the ulimit "fsize" in the container's settings or in the container runtime. If the server is a
+              master, fail over before you recreate the container, because the newest data is not on disk.
             if: in container
           - text: Then save the dataset to clear the failed-save status.
             run: BGSAVE
@@ -96,8 +96,8 @@ cases:
               server's systemd unit.
             if: not in container
             shell: prlimit --pid {pid} --as=unlimited:unlimited
-          - text: Raise the ulimit "as" in the container's settings or in the container runtime. A master's newest data
-              is not on disk, so fail over before you recreate its container.
+          - text: Raise the ulimit "as" in the container's settings or in the container runtime. If the server is a
+              master, fail over before you recreate the container, because the newest data is not on disk.
             if: in container
           - text: Then save the dataset to clear the failed-save status.
             run: BGSAVE
@@ -134,7 +134,8 @@ cases:
           -- Startup alone can cause throttling, so ignore throttling if clients used under 5% of the CPU quota.
           IIF(q.throttled >= 10 AND q.seconds * 20 >= q.uptime_seconds * q.amount / 100.0, q.throttled, NULL)
             AS percent,
-          -- Health checks also use the CPU quota, so a server can be throttled while using only half of the quota.
+          -- Health checks share the server's CPU quota, so a server can be throttled while it uses only half of the
+          -- quota.
           IIF(q.in_use AND q.seconds > 0.1 AND q.used >= q.amount * IIF(q.busy > q.used + 25, 0.5, 0.85),
             MIN(100, CAST(q.used * 100 / q.amount AS INTEGER)), NULL) AS used
         FROM quota AS q

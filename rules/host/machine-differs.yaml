@@ -34,7 +34,7 @@ sql: |
       -- If no node's address is on any host's network interface, the nodes are probably behind NAT.
       AND EXISTS (SELECT 1 FROM node AS o JOIN host AS m ON INSTR(m.addresses, ' ' || o.host || ' '))
   ),
-  -- A host difference that more than a third of the nodes share is probably intentional.
+  -- Ignore an unusual host property if over a third of the nodes share it, because it is probably intentional.
   odd AS (SELECT r.kind AS kind FROM rare AS r JOIN seen AS s GROUP BY 1 HAVING COUNT(DISTINCT r.node) * 3 <= s.nodes),
   lost AS (
     SELECT c.origin AS origin, c.target AS target, n.state AS state,

@@ -23,8 +23,8 @@ sql: |
   FROM loop AS l
   LEFT JOIN persistence AS p ON p.node = l.node
   LEFT JOIN config AS c ON c.node = l.node AND c.name = 'appendfsync' AND c.origin = 'live'
-  -- A measurement of under a second is unreliable. If the main thread has waited a lot since startup, return the node
-  -- anyway, so that rcdoctor repeats the measurement over a longer period.
+  -- A sample of under a second is unreliable, so use the waiting time since startup instead.
+  -- rcdoctor then confirms the finding with a longer sample.
   WHERE l.now > 0.15 AND l.now * 1000 > l.window_ms * 0.8
     OR COALESCE(l.window_ms, 0) < 1000 AND l.ever > 2 AND l.ever * 5 > l.uptime_seconds
 message: "The main thread of {node:node} spends most of its time waiting {what}"

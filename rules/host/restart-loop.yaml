@@ -17,10 +17,10 @@ sql: |
   LEFT JOIN log_event AS o ON o.file = e.file AND o.first_at = e.first_at AND o.node <> e.node
   WHERE e.kind = 'started' AND e.recent_count - COALESCE(p.recent_restarts, 0) >= 4
     AND (
-      -- A server with a startup error exits by itself. A server that became ready, is loading data or received a
-      -- shutdown request is probably being restarted by another process.
+      -- If the server gets as far as loading its data, or is told to shut down, a startup error is unlikely.
+      -- Another process is probably restarting the server.
       e.age_seconds < 60 AND (y.recent_count >= 4 OR s.recent_count >= 3 OR n.state = 'loading')
-      -- If the server is running again, ignore a few clean restarts, which an operator probably performed.
+      -- A few clean restarts are probably maintenance. Report only repeated unclean restarts, or 8 or more of any kind.
       OR e.age_seconds < 3600 AND n.state = 'answered'
         AND (e.recent_count - COALESCE(s.recent_count, 0) >= 4 OR e.recent_count >= 8)
     )

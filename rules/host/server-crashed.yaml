@@ -18,8 +18,7 @@ tables:
 sql: |
   SELECT n.node AS node, n.state AS state, c.file AS file, c.count AS times, k."case" AS "case",
     COALESCE(a.age_seconds, c.age_seconds) AS age_seconds, COALESCE(a.text, g.text, c.text) AS text,
-    -- If the server is running with free disk space and no failed writes, the disk error that caused the crash is over.
-    -- The finding is then only a warning.
+    -- A crash that was caused by a disk error is only a warning if the disk now has free space and writes succeed.
     IIF(k."case" = 'replica_disk' AND p.save_status = 'ok' AND p.aof_write_status = 'ok'
       AND d.free_bytes * 10 > d.total_bytes, 'warning', NULL) AS severity
   FROM node AS n
@@ -65,7 +64,7 @@ cases:
   slot_stats:
     fix:
       - advice:
-          - text: Disable slot statistics until you have upgraded Valkey 8.0. The feature has a bug that crashes a
+          - text: Disable slot statistics until you have upgraded. In Valkey 8.0, the feature has a bug that crashes a
               promoted replica.
             on: all.servers
             set: cluster-slot-stats-enabled no
@@ -76,8 +75,8 @@ cases:
   replica_disk:
     fix:
       - advice:
-          - text: Repair the disk or data directory, because a replica that can't write to disk exits on purpose. The
-              log names the error before the crash report.
+          - text: Repair the disk or data directory. A replica exits on purpose when it can't write to disk. The disk
+              error is in the log, just above the crash report.
           - if: not in container
             shell: grep -B 10 'BUG REPORT START' {file}
             read_only: true

@@ -40,10 +40,10 @@ sql: |
   LEFT JOIN node AS n ON n.node = d.node
   LEFT JOIN collection AS r ON r.node = d.node AND r.collector = 'connect' AND r.status = 'not_asked'
   LEFT JOIN log_event AS a ON a.node = e.node AND a.since_start = 1 AND a.kind = 'assertion' AND e.kind = 'crash'
-  -- When rcdoctor reads only files, other rules report an invalid port or an unwritable nodes.conf.
+  -- Skip an invalid port or an unwritable nodes.conf in an offline scan, because other rules report those errors.
   WHERE s.node IS NOT NULL OR r.node IS NOT NULL AND e.kind NOT IN ('port-too-high', 'nodes-conf-unwritable')
     AND (NOT e.ran OR e.kind = 'last-word')
-    -- For a pasted log, return only errors that have specific advice. The case "reported" below covers the rest.
+    -- Skip unrecognized errors in a pasted log, because a separate query below reports them.
     AND ("case" IS NOT NULL OR d.node NOT IN (SELECT l.node FROM server_log AS l, run WHERE run.kind = 'pasted'))
 message: '{node:node} is not running because it exits on startup. The last log message is "{text}"'
 impact: "The server will fail on every start until the cause is fixed."
@@ -91,7 +91,7 @@ cases:
             where: host
           - text: Add {ports} to net.ipv4.ip_local_reserved_ports in the sysctls of the container or pod.
             if: in container
-          - text: Restart the process whose connection occupies the server's port, then start the server.
+          - text: Restart the process that uses the server's port for an outgoing connection, then start the server.
             server: start
   address_missing:
     message: "{node:node} is not running"

@@ -64,8 +64,8 @@ fix:
         on: node.shard
         set: maxmemory {new_maxmemory}
       - text: >-
-          If the hosts of the master and its replicas have no memory to spare, add memory. Then raise maxmemory,
-          replacing NEW_MAXMEMORY with a value above the used memory.
+          Make sure that the hosts of the master and its replicas have memory to spare. Then raise maxmemory, replacing
+          NEW_MAXMEMORY with a value above the used memory.
         if: not new_maxmemory
         on: node.shard
         set: maxmemory {NEW_MAXMEMORY}

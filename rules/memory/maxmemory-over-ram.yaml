@@ -38,8 +38,8 @@ fix:
           fit in the new limit.
         on: too_high
         set: maxmemory {new_maxmemory}
-      - text: Add memory or lower maxmemory until the limits total about 60% of the host's memory. A limit below a
-          server's used memory causes evictions or OOM errors.
+      - text: Add memory or lower maxmemory, so that the servers together can use about 60% of the host's memory.
+          Setting maxmemory below a server's used memory causes evictions or OOM errors.
         if: not new_maxmemory
 cases:
   container:

@@ -102,10 +102,10 @@ cases:
       LEFT JOIN cluster_info AS i ON i.slots_fail >= g.slot_count
       WHERE g.slot_count > 0
         AND (g.new_id IS NULL OR g.new_id IN (SELECT o.id FROM member AS o WHERE o.observers > 0))
-        -- If the cluster reports the master's slots as failed, the master is down rather than at another address.
+        -- Skip a master whose slots are marked as failed, because that master is probably down.
         AND i.node IS NULL
-        -- A master that loses nodes.conf restarts as a new node without peers.
-        -- If such a node may be this master, the fault is the lost file rather than a wrong address.
+        -- A master that has lost its nodes.conf restarts as a new node without peers.
+        -- Skip that case, because the master's address is not the problem.
         AND NOT EXISTS (SELECT 1 FROM node AS n
           WHERE n.known_nodes = 1 AND (t.host IS NULL OR n.host = t.host AND n.port = t.port))
   duplicate_address:

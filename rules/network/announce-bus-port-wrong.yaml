@@ -18,20 +18,19 @@ sql: |
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN probe AS p ON p.kind = 'bus-port' AND p.node = n.node
   WHERE n.state = 'answered' AND announced <> listening
-    -- Behind NAT, the announced bus port may work for the peers even though rcdoctor can't reach it.
-    -- The port is therefore considered wrong only if a peer is disconnected too, or if the node has no peers.
+    -- Behind NAT, peers may reach a bus port that rcdoctor can't reach.
+    -- Report an unreachable port only if a peer is disconnected too, or if there are no peers.
     AND CASE WHEN p.result <> 'open' THEN m.disconnected_votes > 0 OR m.observers = 0
-      -- A node keeps its bus port when tls-cluster changes at runtime.
-      -- The correct bus port can therefore be 10000 above the TLS port or the plain-text port.
+      -- If tls-cluster was changed at runtime, the node keeps its previous bus port.
+      -- Both "port" + 10000 and "tls-port" + 10000 can therefore be correct.
       WHEN announced - 10000 IN (n.plain_port, n.tls_port) THEN 0
-      -- An announced port that is open may still not be the cluster bus, for example if another process uses the port.
-      -- Failed bus connections from peers reveal that mistake.
+      -- An open port may belong to another process, so report the port if peers fail to connect to the cluster bus.
       WHEN p.result = 'open' THEN EXISTS (
         SELECT 1 FROM broken_connection AS b WHERE b.purpose = 'bus' AND b.target = n.node AND b.origin <> 'rcdoctor'
       ) END
 message: "{node:node} announces bus port {announced}, but listens on {listening}"
-impact: "The node stays in the cluster only because it can still connect to its peers. New nodes can't join through this
-  node."
+impact: "New nodes can't join through this node. The node stays in the cluster only because its outgoing connections
+  still work."
 explain: |
   cluster-announce-bus-port sets the port that other nodes use to connect to this node's cluster bus. It is meant for
   containers and NAT, where the external port differs. Here nothing listens on the announced port. Because the node can

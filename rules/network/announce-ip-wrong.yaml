@@ -8,8 +8,8 @@ subjects: [node, claimed]
 sql: |
   SELECT n.node AS node, c.address AS claimed, a.name AS setting, a.value AS announced, c.result AS result,
     c.answers_id AS answers_id, c.id AS id, IIF(a.name = 'cluster-announce-port', 'port', NULL) AS "case",
-    -- If rcdoctor connects through NAT or a tunnel, even a correct address can be unreachable.
-    -- Without CLIENT LIST, rcdoctor can't rule that out, so the finding is only a warning.
+    -- NAT or a tunnel can keep rcdoctor from reaching a correct address.
+    -- If it is unknown whether rcdoctor connects directly, the finding is only a warning.
     IIF(n.forwarded IS NULL, 'warning', NULL) AS severity, IIF(n.forwarded IS NULL, 'none', NULL) AS client_effect
   FROM address_claim AS c
   JOIN node AS n ON n.node = c.node AND n.state = 'answered'
@@ -18,8 +18,8 @@ sql: |
   -- If rcdoctor reached the node at the configured IP address or port, that setting is correct.
   WHERE c.address <> c.node AND a.value IS NOT IIF(a.name = 'cluster-announce-ip', n.host, CAST(n.port AS TEXT))
     AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
-    -- If rcdoctor connects through NAT or a tunnel, even a correct client port can be unreachable, so
-    -- cluster-announce-port can't be checked.
+    -- Skip cluster-announce-port if rcdoctor connects through NAT or a tunnel, where even a correct port can be
+    -- unreachable.
     AND (a.name = 'cluster-announce-ip' OR n.forwarded IS NOT 1)
 message: "{node:node} announces the address {claimed}, but rcdoctor can't reach the node there"
 impact: "Clients and replicas that can't reach that address can't connect to the node, even if cluster_state stays ok."
@@ -109,7 +109,7 @@ cases:
         COALESCE(m.announced_ip <> m.host, 0) AS wrong_ip, IIF(MIN(c.bus), 'none', NULL) AS client_effect,
         IIF(m.host LIKE '%:%', '[' || m.host || ']', m.host) || ':' || IIF(m.announced_ip <> m.host, m.port, m.usual)
           AS real_node,
-        -- rcdoctor only infers the node's real client port, so show that port only if a captured reply confirms it.
+        -- The node's real client port is a guess. Show the port only if the capture contains a reply from that port.
         COALESCE((
           SELECT a.address FROM answering AS a
           WHERE a.address = m.host || ':' || IIF(m.announced_ip IS NULL OR m.announced_ip = m.host, m.usual, m.port)

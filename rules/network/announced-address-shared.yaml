@@ -14,8 +14,7 @@ sql: |
   SELECT b.node AS node, MIN(a.node) AS other, a.address AS address, b.source AS place, a.source AS other_place
   FROM announcement AS a
   JOIN announcement AS b ON b.address = a.address AND b.node > a.node
-  -- Servers whose startup files are in the same directory often belong to one cluster, so these servers must announce
-  -- different addresses too.
+  -- Assume that servers belong to the same deployment if their startup files are in the same directory.
   WHERE b.deployment = a.deployment OR b.start_directory = a.start_directory AND b.source <> a.source
   GROUP BY b.node
 message: "Two servers announce the same address, {address} (see {place} and {other_place})"

@@ -5,8 +5,8 @@ proved_by_files: true
 key: [node]
 subjects: [node]
 sql: |
-  -- Binding only to loopback is a problem if the deployment also uses non-loopback addresses.
-  -- An unreachable address may simply be wrong, so it is not evidence of such a deployment.
+  -- Binding to loopback is fine if all nodes use loopback, so look for a node with a network address.
+  -- Ignore unreachable addresses, which may simply be wrong.
   WITH elsewhere AS (
     SELECT MIN(p.node) AS node, MAX(p.node) AS last FROM placement AS p
     LEFT JOIN node AS n ON n.node = p.node
@@ -63,8 +63,8 @@ fix:
       - text: Make sure that a password or a firewall protects the server. Then add the host's network address at the
           start of the bind setting, and restart the server.
         config: bind {HOST_IP} 127.0.0.1
-      - text: If bind already lists the host's address with a leading "-" (optional), just restart the server. The
-          server skipped that address because it was not yet available at startup.
+      - text: If bind already lists the host's address with the prefix "-", just restart the server. The prefix let the
+          server start before that address was available.
         if: source = sockets
 cases:
   alone:

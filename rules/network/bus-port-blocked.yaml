@@ -15,7 +15,7 @@ sql: |
     GROUP BY s.node
   )
   SELECT n.node AS node, n.host AS host, COALESCE(n.bus_port, n.port + 10000) AS bus_port, p.result AS probe,
-    -- A master without slots was probably replaced by its replica, so the new master probably has no live replica.
+    -- If this node lost its slots in a failover, the new master is probably the one that has no live replica.
     CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN
       (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor,
     COALESCE(m.fail_votes + m.pfail_votes, 0) AS votes, COALESCE(m.observers, 0) AS observers,

@@ -8,7 +8,7 @@ sql: |
   FROM container AS c
   WHERE c.announces = 'outside' AND c.bus_published = 0 AND c.cluster_enabled = 1
 message: "{place}: {node:node} publishes port {port}, but not its bus port {bus_port}"
-impact: "If the node announces the address of the container's host, the other nodes can't reach its bus port and the
+impact: "If the announced address belongs to the container's host, the other nodes can't reach the bus port and the
   cluster does not form."
 explain: |
   Nodes connect to each other at the address that they announce, on the bus port: the client port + 10000, or

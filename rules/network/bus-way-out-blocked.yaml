@@ -17,8 +17,8 @@ sql: |
 message: "{node:node} can't open cluster bus connections to {peers:plural(other node)}, although its incoming bus
   connections work"
 impact: >-
-  The node hears from its peers only over the connections that they open. If one of those connections fails, a healthy
-  node will be considered down.
+  The node depends on incoming connections from its peers. If one of those connections fails, a healthy node will be
+  considered down.
 explain: |
   Each node opens a bus connection to every other node. The incoming connections of this node work, so all nodes appear
   healthy, but its outgoing connections get no response. They are blocked by an egress filter or a security group

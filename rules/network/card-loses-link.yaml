@@ -20,8 +20,8 @@ sql: |
   JOIN host_process AS p ON p.node = c.node
   LEFT JOIN host AS h ON h.machine = p.machine
   LEFT JOIN kernel_trouble AS k ON k.machine = p.machine AND k.kind = 'link-down' AND k.age_seconds < 3600
-  -- A network link normally goes down a few times while a host is set up. The link's down counter therefore matters
-  -- only if it averages more than one per hour, or if the node recently lost contact with other nodes.
+  -- A network link normally goes down a few times while a host is set up.
+  -- That is harmless unless it happens more than once per hour, or the node recently lost contact with other nodes.
   WHERE k.kind IS NOT NULL
     OR c.link_losses >= 3 AND (c.link_losses * 3600 > h.uptime_seconds OR c.node IN (SELECT t.node FROM trouble AS t))
 message: "Host \"{machine}\" keeps losing its network link: {device} went down {times:plural(time)}"

@@ -87,7 +87,7 @@ cases:
             shell: mtr -rwc 20 {server.host}
             where: local
             read_only: true
-          - text: If the distance is the cause, move the client to the zone of the server, or pipeline its requests.
+          - text: If the client is far from the server, move the client to the server's zone, or use pipelining.
     breaks: [speed]
     explains: []
 tests:

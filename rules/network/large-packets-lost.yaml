@@ -86,7 +86,7 @@ cases:
         COUNT(*) AS connections, PRINTF('%.1f', MAX(f.client_unheard_s + f.server_unheard_s)) AS seconds,
         MIN(f.stream) AS stream, MIN(f.first_frame) AS frame
       FROM flow AS f
-      -- Find connections where the TCP handshake succeeded, but the first full-size segment was never acknowledged.
+      -- If the path drops large packets, the TCP handshake succeeds, but the first large segment is never acknowledged.
       WHERE f.handshake = 'answered' AND f.retransmissions >= 3
         AND (f.client_unheard_s >= 1 AND f.client_bytes BETWEEN 1000 AND 9000
           OR f.server_unheard_s >= 1 AND f.server_bytes BETWEEN 1000 AND 9000)

@@ -20,8 +20,7 @@ sql: |
     FROM link AS k JOIN node AS n ON n.node = k.node AND n.uptime_seconds > 3600
     GROUP BY k.node, k.direction
   )
-  -- A node is the likely cause if most of its outgoing links, or most of its incoming links, have reconnected.
-  -- If only one incoming link is known, the peer at the other end could equally be the cause.
+  -- If most links to or from one node have reconnected, the cause is probably that node rather than its peers.
   SELECT s.node AS node, s.direction AS direction, MAX(s.young) AS young, s.links AS links,
     s.youngest_seconds AS youngest_seconds
   FROM side AS s

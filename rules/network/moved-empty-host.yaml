@@ -51,8 +51,7 @@ cases:
       SELECT r.node AS node, r.client AS client, SUM(r.count) AS count, MIN(r.first_frame) AS first_frame,
         MIN(r.port) AS port
       FROM sent AS r
-      -- Some client libraries can handle an empty host. Skip a client that later reaches another node, or whose
-      -- requests succeed after it has read the slot map.
+      -- Some client libraries can handle an empty host, so skip clients that keep working after they receive one.
       WHERE NOT EXISTS (
         SELECT 1 FROM flow AS f
         WHERE f.client_host = r.client AND f.last_frame > r.first_frame

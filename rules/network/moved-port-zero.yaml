@@ -41,8 +41,7 @@ cases:
     severity: warning
     client_effect: none
     sql: |
-      -- The main query misses a node without a TLS port if the node is a replica, or if rcdoctor connects without TLS.
-      -- This query finds those nodes in CLUSTER SHARDS.
+      -- Unlike CLUSTER SLOTS, CLUSTER SHARDS reveals a missing TLS port even if rcdoctor connects without TLS.
       SELECT COALESCE(s.node, s.endpoint || ':' || s.plain_port) AS node, MIN(s.observer) AS observer,
         s.plain_port AS port, 'tls-port' AS setting
       FROM advertised_endpoint AS s

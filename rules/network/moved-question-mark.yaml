@@ -71,7 +71,8 @@ cases:
     message: '{node:node} announces no host name, so {nodes:plural(node redirects|nodes redirect)} clients to the
       invalid host "?" instead'
     impact: >-
-      Requests to other nodes for keys on {node:node} get a MOVED redirect to "?" and fail.
+      Requests for keys on {node:node} fail when another node redirects them, because the MOVED reply names the host
+      "?".
     evidence:
       - { node: node, config: cluster-announce-hostname }
       - { node: other, config: cluster-preferred-endpoint-type }

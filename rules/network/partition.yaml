@@ -12,7 +12,7 @@ sql: |
     MAX(CASE WHEN p.part = 1 THEN p.owners END) AS owners
   FROM partition AS p
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = p.node AND b.result IN ('refused', 'timed_out')
-  -- If all isolated nodes have closed bus ports, the fault is those ports, which other rules report.
+  -- A node with a blocked bus port also looks isolated. Report a partition only if blocked ports do not explain it.
   HAVING SUM(p.part > 1 AND b.node IS NULL) > 0
 message: The cluster has split into {parts} partitions. The main partition cannot reach {cut_off:plural(node)}
   ({nodes})
@@ -59,7 +59,7 @@ cases:
       JOIN bus_node AS m ON m.node = a.reporter AND m.role = 'master' AND m.slot_count > 0
       JOIN bus_node AS n ON n.node = b.reporter AND n.role = 'master' AND n.slot_count > 0
       WHERE a.state IN ('fail', 'fail?') AND a.reporter < b.reporter
-        -- If both masters sent gossip during the same period, neither master was really down.
+        -- Two masters that report each other as failed at the same time are both running, so the network is at fault.
         AND a.first_frame < b.last_frame AND b.first_frame < a.last_frame
         -- Skip masters that recover repeatedly, because repeated recoveries suggest a stalling node, not a partition.
         AND (SELECT COUNT(*) FROM traffic_event AS k
@@ -67,8 +67,7 @@ cases:
       GROUP BY a.reporter, b.reporter
     message: "{node:node} and {other:node} are both running, but report each other as failed (first in frame
       {first_frame})"
-    impact: "The partition that contains most of the masters can fail over a master in the other partition. Writes to
-      that master are then lost."
+    impact: "A master in the minority partition may be replaced by its replica. Writes to the old master are then lost."
     evidence:
       - { source: "{node:node} and {other:node}",
           text: "each node reports the other as PFAIL or FAIL in gossip, first in frame {first_frame}" }

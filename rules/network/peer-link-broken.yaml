@@ -21,8 +21,8 @@ sql: |
       THEN 'same_shard' END AS "case",
     CASE WHEN l.layer = 'packets' THEN 'no_connection' WHEN l.holds = 'packets' THEN 'packets_lost'
       ELSE 'no_pong' END AS how,
-    -- A ping that was sent before the target node restarted gets no reply even on a working link.
-    -- Only a later unanswered ping shows that the link stays broken.
+    -- A restart of the target node leaves earlier pings unanswered, even on a working link.
+    -- Only a ping that was sent after the restart can show that the link is broken.
     s.lasting AND n.uptime_seconds * 1000 > s.ping_age_ms AS lasting
   FROM lost AS l
   JOIN node AS n ON n.node = l.target
@@ -84,7 +84,7 @@ fix:
         shell: ss -K dst {host} dport = {bus_port}
 cases:
   same_shard:
-    impact: "The two nodes are a master and its replica, and the replica receives no data."
+    impact: "The replica receives no data, because the broken link is the one to its master."
   capture:
     title: The cluster bus between two nodes works in one direction only
     key: [node, host]
@@ -96,7 +96,7 @@ cases:
       JOIN bus_message AS m ON m.sender = c.node AND m.source = c.server_host AND m.destination = c.client
         AND m.type = 'PING' AND m.last_frame > c.first_frame
       WHERE c.bus = 1 AND (c.count >= 5 OR c.outcome = 'unanswered' AND c.syns >= 3)
-        -- If another host can reach the bus port, only this link is broken. Other rules report a fully blocked port.
+        -- If another host can reach the same bus port, the port is open and only this link is broken.
         AND EXISTS (
           SELECT 1 FROM flow AS o WHERE o.server = c.server AND o.kind = 'bus' AND o.last_frame > c.first_frame
             AND NOT EXISTS (SELECT 1 FROM connect_failure AS d WHERE d.server = o.server AND d.client = o.client_host)

@@ -28,7 +28,7 @@ sql: |
   -- An unusual route may be intentional, so report the route only if a connection between the two nodes is broken.
   JOIN broken_connection AS c ON c.layer IN ('packets', 'data')
     AND (c.origin = w.node AND c.target = w.peer OR c.origin = w.peer AND c.target = w.node)
-  -- A peer with a local route that refuses connections is probably a stopped node on this host, not a routing error.
+  -- If a node on this same host refuses connections, the node has probably stopped and the route is correct.
   JOIN node AS n ON n.node = w.peer AND NOT (n.state = 'refused' AND COALESCE(w.route, '') LIKE 'local %')
   LEFT JOIN host_process AS h ON h.node = w.node
   GROUP BY w.node

@@ -10,8 +10,8 @@ sql: |
   FROM pod_service AS s
   JOIN pod AS p ON p.node = s.node
   WHERE s.fault IN ('no_pod', 'other_pods', 'no_port')
-    -- A Service that seems to be missing may be in another namespace, and every pod is briefly unready at startup.
-    -- These two faults therefore matter only if other nodes fail to connect.
+    -- A Service can look broken just because it is in another namespace or its pod is still starting.
+    -- Report such a Service only if other nodes fail to connect to the pod.
     OR s.fault IS NOT NULL
       AND s.node IN (SELECT c.target FROM broken_connection AS c WHERE c.origin <> 'rcdoctor' AND c.layer = 'packets')
   GROUP BY s.node

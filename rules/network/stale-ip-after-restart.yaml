@@ -24,18 +24,16 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM config AS a WHERE a.node = n.node AND a.origin = 'live'
       AND a.name LIKE 'cluster-announce-client-%'
       AND (c.address LIKE a.value || ':%' OR c.address LIKE '%:' || a.value))
-    -- The address in cluster-announce-ip is the node's current address, even if the "myself" line of CLUSTER NODES
-    -- still shows a different one.
+    -- An address that is set in cluster-announce-ip is announced on purpose, so it is not reported as an old address.
     AND NOT EXISTS (SELECT 1 FROM config AS a
       WHERE (a.node, a.origin, a.name, a.value || ':' || n.port) = (n.node, 'live', 'cluster-announce-ip', c.address))
     -- Skip the addresses of Kubernetes Services, because a Service keeps the same address when a pod restarts.
     AND c.address NOT IN (SELECT s.address FROM pod_service AS s)
-    -- An address to which all peers are connected may be unreachable only because rcdoctor uses a tunnel.
-    -- Skip such an address if CLIENT LIST, which would reveal the tunnel, is unavailable.
+    -- If rcdoctor may be connected through a tunnel, trust the peers: an address that all of them reach is correct.
     AND (n.forwarded IS NOT NULL OR c.address NOT IN (
       SELECT v.subject FROM node_view AS v GROUP BY v.subject HAVING MIN(v.health = 'ok' AND v.connected)))
-    -- If rcdoctor reaches only one node of a running cluster, rcdoctor probably connects through a forwarded port.
-    -- An unreachable address is then not evidence that a node has moved.
+    -- Through a forwarded port, rcdoctor reaches only one node, and all announced addresses look unreachable.
+    -- Skip that case, because it does not show that a node has moved.
     AND (EXISTS (SELECT 1 FROM node AS l WHERE l.state = 'answered' AND l.node <> n.node)
       OR NOT EXISTS (SELECT 1 FROM member AS m WHERE m.elsewhere = 1))
 message: "{node:node} has moved, but {observers:plural(node still uses|nodes still use)} its old address {claimed}"
@@ -90,7 +88,7 @@ cases:
       GROUP BY n.node
     message: '{observers:plural(node has|nodes have)} no address for {node:node} (flagged "noaddr" in CLUSTER NODES)'
     impact: If the node owns slots, requests for those slots are redirected to an empty address. The node also can't
-      exchange failover votes.
+      send or receive failover votes.
     evidence: [{ source: "CLUSTER NODES of {observers:plural(other node)}", text: ":0@0 noaddr" }]
     fix:
       - { title: "reconnect {node} to the cluster", risk: safe, procedure: meet-node }

@@ -158,8 +158,8 @@ cases:
     sql: |
       SELECT m.node AS node, m.client AS client, m.target AS target, MIN(m.first_frame) AS first_frame
       FROM traffic_slot_map AS m
-      -- A remote client that is sent to a loopback address connects to its own host, so the capture misses the failed
-      -- connection. The loopback address in the slot map is therefore enough evidence.
+      -- A client on another host can never reach the node at a loopback address.
+      -- Report the address even if the capture shows no failed connection.
       WHERE is_loopback(m.target_host) AND NOT is_loopback(m.client)
         AND host_of(m.node) <> m.client
         -- Skip clients whose requests succeed, because some clients translate the addresses in the slot map.
@@ -172,8 +172,8 @@ cases:
       - { source: "{node:node} to {client}", text: "the slot map names {target}: frame {first_frame}" }
     fix:
       - advice:
-          - text: Make the node announce the address that the client connected to. Then make every other node announce
-              its own address too.
+          - text: Make the node announce the IP address at which the client reached it. Then do the same on every other
+              node, with that node's address.
             set: cluster-announce-ip {node.host}
 tests:
   - name: a firewall before the client port

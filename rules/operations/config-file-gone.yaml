@@ -12,8 +12,8 @@ sql: |
   JOIN host_process AS p ON p.node = n.node
   WHERE n.state = 'answered' AND n.config_file <> ''
     AND NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node = n.node)
-    -- A config file may seem to be missing only because rcdoctor lacks access. Rule that out: rcdoctor must have read
-    -- another config file on the host, and must not have received an error such as "permission denied".
+    -- A config file also looks deleted if rcdoctor can't access the host's files.
+    -- Another readable config file on the same host shows that rcdoctor has access.
     AND EXISTS (SELECT 1 FROM config_file AS f JOIN host_process AS o ON o.node = f.node AND o.machine = p.machine)
     AND NOT EXISTS (
       SELECT 1 FROM collection AS c WHERE c.collector = 'config file' AND c.status <> 'ok' AND c.node = n.node

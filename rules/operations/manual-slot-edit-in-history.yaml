@@ -40,8 +40,8 @@ fix:
       - text: Find out who ran the commands and whether that work is finished. Then review how rcdoctor would repair the
           cluster.
         rcdoctor: fix {node}
-      - text: Deny administrative commands to the application. Set APP_USER to its ACL user, which must not be shared
-          with replicas or operators.
+      - text: Deny administrative commands to the application. Set APP_USER to the application's ACL user. Replicas and
+          operators must have a different user.
         on: all.servers
         run: ACL SETUSER {APP_USER} -@admin
       - on: all.servers

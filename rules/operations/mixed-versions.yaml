@@ -61,8 +61,8 @@ cases:
         MIN(IIF(b.extensions = 0, b.node, NULL)) AS node, MIN(b.last_frame) AS frame
       FROM bus_node AS b
       WHERE b.bus_version = 1
+        -- Skip nodes whose ID changed during the capture.
         -- A node that was just reset sends no ping extensions, and so looks like an older version.
-        -- Two node IDs at the same address reveal such a reset.
         AND NOT (b.extensions = 0 AND EXISTS (SELECT 1 FROM bus_node AS o WHERE o.node = b.node AND o.id <> b.id))
       HAVING SUM(b.extensions = 1) > 0 AND SUM(b.extensions = 0) > 0
     message: "The nodes appear to run different versions: {with_extensions:plural(node sends|nodes send)} cluster bus

@@ -16,8 +16,7 @@ sql: |
   FROM anomaly AS o
   LEFT JOIN replication AS p ON p.node = o.node
   LEFT JOIN node AS s ON s.node = p.master_host || ':' || p.master_port
-  -- Ignore master_link_status:down during a sync, or if the master does not respond, because the
-  -- status is then expected.
+  -- The status master_link_status:down is expected during a sync, and while the master does not respond.
   WHERE NOT (o.name = 'master_link_status' AND (
     COALESCE(p.syncing, 0) = 1 OR p.master_host IS NOT NULL AND COALESCE(s.state, '') <> 'answered'
     OR EXISTS (
@@ -85,7 +84,7 @@ cases:
       FROM log_warning AS w
       LEFT JOIN node AS n ON n.node = w.node
       LEFT JOIN run AS r ON r.kind = 'pasted'
-      -- A user who pastes a log wants to see every warning. In other logs, only warnings that may still apply matter.
+      -- If the user pasted the log, report every warning. Otherwise, report only warnings that may still apply.
       WHERE r.kind IS NOT NULL OR NOT w.is_over AND w.kind NOT GLOB '*-warning' AND (
         n.state IS NOT 'answered' OR n.origin = 'predicted'
         OR w.age_seconds < MIN(600, COALESCE(n.uptime_seconds + 2, 600))
@@ -108,8 +107,8 @@ cases:
     evidence: [{ source: "{node:node}", text: "{text}" }]
     fix:
       - advice:
-          - text: To examine the earlier problem, copy the log up to the last occurrence of this message, and run
-              rcdoctor on the copy.
+          - text: To examine the earlier problem, run rcdoctor on a copy of the log that ends at the last occurrence of
+              this message.
 tests:
   - name: a library works without the setting that it may not read
     given:

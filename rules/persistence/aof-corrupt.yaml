@@ -77,8 +77,8 @@ fix:
       - text: If another node has been promoted and has the data, move the AOF aside and start this server as a replica
           of that node. Keep the other files in the data directory.
         if: [effect = no_start, not live_master]
-      - text: Otherwise, check the AOF. In the output, "diff" is the number of bytes that a repair would discard. If
-          that is more than one command, or a file is missing, restore a backup.
+      - text: Otherwise, check the AOF. In the output, "diff" is the number of bytes that a repair would discard.
+          Restore a backup if more than one command would be lost, or if a file is missing.
         if: [effect = no_start, not live_master]
       - if: check_path
         shell: "{node.flavour}-check-aof {check_path}"

@@ -20,7 +20,7 @@ sql: |
     FROM owner AS o
     JOIN owner AS m ON m.place = (m.owners + 1) / 2 AND o.density * 10 < m.density AND m.density * o.slots >= 100
     UNION ALL
-    -- An empty standalone master probably lost data in a restart if a longer-running replica once held data.
+    -- A restarted master without keys has probably lost data if its replica used to need far more memory.
     SELECT n.node, NULL
     FROM node AS n
     JOIN member AS r ON r.master = n.node
@@ -31,7 +31,7 @@ sql: |
   oldest AS (SELECT MAX(o.uptime_seconds) AS seconds FROM node AS o)
   SELECT e.node AS node, n.keys AS keys, e.expected AS expected, n.uptime_seconds AS uptime_seconds,
     COALESCE(c.calls, 0) AS flushes, IIF(c.calls > 0 AND p.aof_enabled = 1, e.node, NULL) AS logged_on,
-    -- A flush explains why this master has fewer keys than the others only if some master was flushed less often.
+    -- If all masters were flushed equally often, a flush can't explain why this master has fewer keys.
     CASE WHEN c.calls > 0 AND (e.expected IS NULL OR EXISTS (SELECT 1 FROM owner AS w WHERE w.node NOT IN (
         SELECT f.node FROM command_stat AS f WHERE f.command = c.command AND f.calls >= c.calls
         UNION SELECT t.node FROM collection AS t WHERE t.status = 'timed_out'))) THEN 'flushed'
@@ -173,8 +173,8 @@ cases:
         FROM node AS n
         JOIN persistence AS p ON p.node = n.node AND COALESCE(p.loaded_keys, n.keys) = 0
         JOIN replication AS r ON r.node = n.node
-        -- A full sync with a new master resets the replication offset, but not the counters of received bytes and
-        -- writes. Counters far above the offset therefore suggest that the dataset was replaced.
+        -- A full sync with a new master resets the replication offset. A replica that has received far more data than
+        -- its offset shows has therefore probably had its dataset replaced.
         WHERE r.received_bytes - r.offset > 1000 + 2 * n.uptime_seconds OR p.changes_since_save * 3 > r.offset
       ),
       lost AS (
@@ -186,8 +186,7 @@ cases:
         WHERE e.link_status = 'up'
           AND NOT EXISTS (SELECT 1 FROM copy AS o WHERE o.master = k.master AND o.in_master = 'lacking')
         UNION ALL
-        -- A replica that synced an empty dataset may since have been promoted.
-        -- That node is now a master with far fewer keys than its share of the slots suggests.
+        -- An emptied replica may have been promoted since, so also look for masters with unusually few keys per slot.
         SELECT e.node, e.node, s.slot_count
         FROM emptied AS e
         JOIN shard AS s ON s.master = e.node
@@ -198,7 +197,7 @@ cases:
       SELECT l.node AS node, l.replica AS replica, l.slots AS slots, e.keys AS keys, e.offset AS offset,
         e.received AS received, e.changes AS changes
       FROM lost AS l JOIN emptied AS e ON e.node = l.replica
-      -- If a replica's log shows the sync with an empty master, another case of this rule reports the data loss.
+      -- Skip syncs that are known to have sent an empty dataset, because this rule reports them separately.
       WHERE l.replica NOT IN (SELECT q.node FROM sequence AS q WHERE q.kind = 'empty-copy')
       GROUP BY l.node
     message: >-

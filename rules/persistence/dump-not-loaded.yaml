@@ -25,12 +25,12 @@ sql: |
     WHEN d.kind = 'rdb' THEN p.aof_enabled = 1 AND p.aof_base_bytes < 200
       -- Include the incremental files in the AOF size, because the base file may be empty after a normal restart.
       AND (SELECT TOTAL(a.bytes) FROM data_file AS a WHERE a.node = n.node AND a.kind IN ('aof', 'aof-incr'))
-        -- An AOF that is smaller than the RDB file usually lacks keys. However, an AOF that predates the RDB file may
-        -- hold all keys as compact MSET commands, which need as little as 14 bytes per key.
+        -- An AOF that is smaller than the RDB file probably lacks keys. If the AOF is the older file, it must also have
+        -- under 14 bytes per key, which is the least that a key needs in an MSET command.
         < COALESCE((SELECT MIN(14 * d.keys, d.bytes) FROM data_file AS b
           WHERE b.node = n.node AND b.kind = 'aof-base' AND b.age_seconds >= d.created_seconds), d.bytes)
-    -- An RDB file with another name or directory is often a backup.
-    -- Report the file only if the server loaded no keys and no other node uses the file.
+    -- An RDB file outside the configured path is often just a backup.
+    -- Report the file only if the server started empty and no other node uses the file.
     WHEN d.kind = 'other-rdb' THEN COALESCE(p.loaded_keys, CASE r.state WHEN 'missing' THEN 0 END) = 0
       AND (p.aof_enabled = 0 OR p.aof_base_bytes < 200)
       AND NOT EXISTS (SELECT 1 FROM data_file AS u WHERE u.path = d.path AND u.kind = 'rdb')
@@ -67,8 +67,9 @@ fix:
   - advice:
       - text: Back up the file before it is overwritten.
         shell: cp -pn {path} {path}.keep
-      - text: Restoring this file discards all writes since the server started, so first export any that you need.
-          Prevent a failover while you restart the server, because a promoted replica would overwrite the restored data.
+      - text: Export any writes that you need from the running server, because restoring this file discards all writes
+          since startup. Prevent a failover during the restart, because a promoted replica would overwrite the restored
+          data.
       - text: If the AOF directory has files that are newer than the RDB, recover from those files instead. Back them
           up, then restore the AOF manifest that lists them.
         if: why = aof_missing
@@ -90,7 +91,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'aof-created'
-    message: "{node:node} had data, but restarted with a new, empty AOF. The RDB file is not loaded when the AOF is
+    message: "{node:node} had data, but restarted with a new, empty AOF. The server ignores its RDB file when the AOF is
       enabled"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:

@@ -25,7 +25,7 @@ sql: |
     -- Skip servers on different hosts, because the same path then refers to different files.
     AND (f.host IS NULL OR g.host IS NULL OR f.host = g.host OR f.in_container = 1)
     AND (f.deployment = g.deployment) IS NOT 0
-    -- If a server's configuration is only partly known, the server may use a different file name than it seems to.
+    -- Skip servers whose configuration is only partly known, because an unknown setting may change the file name.
     AND (f.deployment IS NULL OR MIN(f.complete, g.complete) IS NOT 0)
     AND (p.machine IS NULL OR q.machine IS NULL OR p.machine = q.machine)
   GROUP BY a.real_path

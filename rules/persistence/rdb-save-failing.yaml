@@ -29,10 +29,10 @@ sql: |
     LEFT JOIN log_event AS l ON l.node = p.node AND l.age_seconds < 3600 AND l.since_start IS NOT 0
       AND (l.kind IN ('disk-full', 'fork-failed')
         OR l.kind = 'save-failed' AND (l.text NOT LIKE 'Background saving %' OR l.text LIKE '%by signal 9'))
-    -- Deleting the data directory may also delete the log. A missing nodes.conf still reveals the deletion.
+    -- A missing nodes.conf suggests that the data directory was deleted, even if no log is left to confirm that.
     LEFT JOIN nodes_conf AS g ON g.node = p.node AND g.state = 'missing'
     WHERE p.save_status = 'err'
-      -- Skip servers without save points, because the failed BGSAVE may be old and does not block writes.
+      -- Without save points, a failed BGSAVE does not block writes and is never retried, so the error is ignored.
       AND (p.node IN (SELECT e.node FROM save_point AS e)
         OR NOT EXISTS (SELECT 1 FROM config AS c WHERE c.node = p.node AND c.origin = 'live' AND c.name = 'save'))
     GROUP BY p.node
@@ -153,16 +153,16 @@ cases:
             if: [not server_user, not in container]
           - text: As root, recreate the data directory.
             shell: mkdir -p {DATA_DIR}
-          - text: The running server can't save to the recreated directory, so download the dataset into that directory.
-              Rename the downloaded files if the config file specifies other names.
+          - text: Download the dataset into the recreated directory, because the running server can't save there. Rename
+              the downloaded files if the config file specifies other names.
             run: CONFIG SET repl-diskless-sync yes
           - shell: "{node.cli} --rdb {DATA_DIR}/dump.rdb"
           - if: in cluster
             shell: "{node.cli} CLUSTER NODES > {DATA_DIR}/nodes.conf"
           - if: not in container
             shell: chown -R {SERVER_USER} {DATA_DIR}
-          - text: Only after the download has succeeded, restart the server without saving. If the server uses an AOF,
-              start it with appendonly no, then enable the AOF at runtime.
+          - text: Wait until the download has succeeded, then restart the server without saving. If the server uses an
+              AOF, start it with appendonly no, then enable the AOF at runtime.
   restart_replica:
     fix:
       - advice:
