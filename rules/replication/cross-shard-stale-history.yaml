@@ -15,8 +15,7 @@ sql: |
   -- If the replica's replication ID matches neither master_replid nor master_replid2 of the master, the replica's data
   -- came from a different master.
   WHERE t.eligible = 1 AND r.replid <> w.replid AND r.replid <> w.replid2 AND COALESCE(r.syncing, 0) = 0
-    -- A restart also changes the master's replication ID.
-    -- Different IDs therefore matter only if the master has been running since before the link went down.
+    -- Skip masters that restarted after the link went down, because a restart also changes the replication ID.
     AND COALESCE(m.uptime_seconds > l.down_seconds + 5, 1)
 message: >-
   {replica:node} is a replica of {master:node}, but still holds {keys:plural(key)} from another master (the replication

@@ -17,8 +17,8 @@ sql: |
     MAX(COALESCE(m.dataset_bytes, 0) * 2, 1073741824) AS wanted,
     MAX(COALESCE(m.dataset_bytes, 0), 536870912) AS wanted_soft,
     MAX(COALESCE(r.backlog_bytes, 0), 67108864) AS wanted_backlog,
-    -- A larger output buffer helps only if the buffer overflowed. Before Redis 7.4, INFO does not count overflows, so
-    -- assume an overflow if the limit is below the default of 256 MB.
+    -- Suggest a larger output buffer only if the buffer overflowed.
+    -- Redis before 7.4 does not count overflows, so a limit below the default of 256 MB is taken as evidence.
     CASE WHEN e.node IS NULL AND d.origin IS NULL AND (c.result IS NOT NULL
       OR COALESCE(a.output_limit_disconnections > 0, o.hard_bytes BETWEEN 1 AND 268435455))
       THEN l.master END AS tunable
@@ -35,9 +35,8 @@ sql: |
   LEFT JOIN node AS n ON n.node = l.node
   LEFT JOIN node AS w ON w.node = l.master
   LEFT JOIN maintenance AS q ON q.node = l.master
-  -- A replica that the master has just disconnected must start its sync again.
   WHERE l.status = 'down' AND (c.result IS NOT NULL
-    -- Five or more full syncs also indicate a loop if they average more than one per ten minutes.
+    -- Full syncs are normally rare. Five or more, on average less than ten minutes apart, indicate a sync loop.
     OR (a.full_syncs - COALESCE(q.failovers, 0) >= 5 AND a.full_syncs * 600 > p.uptime_seconds
     -- Skip replicas that are too old for the master's RDB version, because a larger buffer would not help.
     -- Since Valkey 9.1, a master sends an RDB version that the replica can read.

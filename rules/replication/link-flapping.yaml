@@ -13,8 +13,8 @@ sql: |
   LEFT JOIN log_event AS e ON e.node = r.node AND e.kind IN ('replica-link-lost', 'replica-buffer-overflow')
     AND e.since_start = 1
   LEFT JOIN maintenance AS p ON p.node = r.node
-  -- A few syncs per replica are normal after restarts and failovers.
-  -- A link is unstable only if there are many more, and more than one per minute on average.
+  -- Restarts and failovers cause a few syncs per replica.
+  -- An unstable link causes many more: on average, over one sync per minute of uptime.
   WHERE r.role = 'master' AND r.replicas > 0
     AND a.partial_syncs + a.full_syncs >= 8 + (2 + COALESCE(p.failovers, 0)) * r.replicas
     AND (a.partial_syncs + a.full_syncs) * 60 > n.uptime_seconds
@@ -62,8 +62,8 @@ cases:
         MIN(r.frame) AS first_frame, MAX(r.frame) AS last_frame, SUM(r.closed_by_master = 1) AS by_master,
         MAX(r.offset) - MIN(r.offset) AS moved,
         CASE WHEN SUM(r.closed_by_master = 1) > 0 THEN 'master'
-          -- An offset that barely grows (14 bytes per PING) shows an idle link.
-          -- A replica that closes an idle link has probably reached repl-timeout.
+          -- If the replication offset barely grows, the master is sending only pings.
+          -- When a replica closes such an idle link, the likely cause is repl-timeout.
           WHEN SUM(r.closed_by_master = 0) >= 2 AND MAX(r.offset) - MIN(r.offset) < COUNT(*) * 100
             -- repl-timeout is at least one second, so it cannot explain more than one reconnect per second.
             AND COUNT(*) <= COALESCE((SELECT q.seconds + 2 FROM capture_quality AS q), 1e9)

@@ -87,8 +87,8 @@ fix:
           the datasets of its replicas.
         if: [how = down silent, replicas]
       - text: >-
-          If the master has no AOF or is permanently lost, review the plan to replace it. Pass the addresses of all its
-          replicas to rcdoctor. Writes that were not yet replicated will be lost.
+          If the master has no AOF or is permanently lost, preview how rcdoctor would replace it. List all its replicas
+          in the command. Writes that were not yet replicated will be lost.
         if: [replica, not how = never_answered]
         rcdoctor: fix {all.servers:words} --gone {node}
 cases:

@@ -28,8 +28,8 @@ references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/secu
 fix:
   - advice:
       - text: >-
-          Persist tls-replication, and restart the replica so that it uses port {right_port}. On versions before 7.2,
-          set tls-cluster to "{tls}" before you do this.
+          On versions before 7.2, first set tls-cluster to "{tls}". On all versions, save the configuration and restart
+          the replica, so that it connects to port {right_port}.
         on: replica
         run: CONFIG REWRITE
       - on: replica
@@ -39,8 +39,8 @@ cases:
     fix:
       - advice:
           - text: >-
-              Point the replica at port {right_port}. Any Sentinels must also monitor that port, with tls-replication
-              set to "{tls}".
+              Point the replica at port {right_port}. If you use Sentinels, point them at that port too, and set their
+              tls-replication to "{tls}".
             on: replica
             run: REPLICAOF {host} {right_port}
           - on: replica

@@ -78,8 +78,8 @@ cases:
         CAST(l.seconds AS INTEGER) AS seconds, l.first_frame AS first_frame, l.first_at AS first_at, l.stream AS stream
       FROM traffic_login AS l
       WHERE l.is_replica = 1 AND l.outcome = 'wrong_password'
-        -- If the capture missed the start of a connection, the replica's port is unknown.
-        -- Another reported replica on the same host is then probably the same server.
+        -- A replica's port is unknown on connections that began before the capture.
+        -- To avoid reporting a replica twice, prefer connections from the same host whose port is known.
         AND (l.replica IS NOT NULL OR NOT EXISTS (
           SELECT 1 FROM traffic_login AS k
           WHERE k.client = l.client AND k.node = l.node AND k.outcome = l.outcome AND k.replica IS NOT NULL

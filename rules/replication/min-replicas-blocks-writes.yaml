@@ -53,11 +53,13 @@ fix:
         if: gone
         on: gone
         server: start
-      - text: To accept writes now, lower the requirement until enough replicas are in sync, and then restore it to
-          {wanted}. A failover in the meantime may lose recent writes.
+      - text: >-
+          To accept writes now, lower min-replicas-to-write. Set it back to {wanted} once enough replicas are in sync. A
+          failover in the meantime may lose recent writes.
         run: CONFIG SET min-replicas-to-write {good}
-      - text: All replicas of the shard are already in sync. Unless you plan to add more, persist the lower
-          min-replicas-to-write.
+      - text: >-
+          The shard has too few replicas for the old min-replicas-to-write, although all are in sync. Unless you plan to
+          add replicas, persist the lower value.
         if: [in cluster, all_in_sync]
         run: CONFIG REWRITE
 cases:
@@ -105,8 +107,9 @@ cases:
       - advice:
           - text: See which replicas are connected, and start the missing ones.
             run: INFO replication
-          - text: To accept writes now, disable the requirement until the replicas are back. A failover in the meantime
-              may lose recent writes.
+          - text: >-
+              To accept writes now, disable min-replicas-to-write until the replicas are back. A failover in the
+              meantime may lose recent writes.
             run: CONFIG SET min-replicas-to-write 0
 tests:
   - name: one is required, none is in sync

@@ -12,8 +12,7 @@ sql: |
   SELECT a.replica AS replica, a.node AS master, a.lag_seconds AS lag_seconds, a.lag_bytes AS lag_bytes
   FROM attached_replica AS a
   WHERE a.state = 'online' AND a.member = 1
-    -- A healthy replica sends an ACK every second.
-    -- Even with regular ACKs, a replica that is 64 MB behind (the default threshold) may need seconds to catch up.
+    -- A healthy replica sends an ACK every second, but can still fall behind under a heavy write load.
     AND (a.lag_seconds >= 10 OR a.lag_bytes > :bytes)
 message: "{replica:node} is {lag_bytes:bytes} behind its master {master:node} (last ACK {lag_seconds:duration} ago)"
 impact: "If the replica is promoted now, the writes that it has not received will be lost."
@@ -57,7 +56,7 @@ cases:
         -- A replica that sends less than a third of these ACKs is lagging.
         AND (
           CASE WHEN r.answer = 'unknown' THEN f.seconds ELSE r.ack_seconds END >= MAX(:seconds * 2, r.acks * 3 + 0.001)
-          -- Also report replicas that stopped sending ACKs while the connection stayed open.
+          -- A replica that stops sending ACKs on an open connection has stalled.
           OR r.silent_seconds >= :seconds AND f.closed_by IS NULL
         )
     message: >-

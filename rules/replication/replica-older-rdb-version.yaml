@@ -11,8 +11,8 @@ sql: |
       e.text AS text, e.file AS log,
       -- Valkey can't read RDB versions 12 to 79, which are reserved for Redis.
       (m.rdb_version > r.rdb_version OR r.flavour = 'valkey' AND m.rdb_version BETWEEN 12 AND 79)
-        -- Since Valkey 9.1, a master falls back to an RDB version that the replica can read.
-        -- Hash field TTLs prevent this fallback, and a version error in the replica's log shows that it failed.
+        -- Since Valkey 9.1, a master sends an RDB version that the replica can read, unless hash fields have TTLs.
+        -- A version error in the replica's log proves that the RDB file was unreadable anyway.
         AND (m.flavour = 'redis' OR m.version_num < 90100 OR e.kind IS NOT NULL OR k.node IS NOT NULL) AS unreadable,
       CASE WHEN m.version_num / 100 > r.version_num / 100
         OR m.flavour <> r.flavour THEN NULLIF(a.replication_errors, 0) END AS rejected,

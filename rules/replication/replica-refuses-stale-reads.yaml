@@ -50,8 +50,7 @@ cases:
         AND r.transfer_finished = 1
         AND r.frame <= e.last_frame AND e.seconds < :seconds
       WHERE e.code = 'MASTERDOWN' AND r.replica IS NULL
-        -- Brief MASTERDOWN errors are normal during a full sync.
-        -- Truncated packets can hide a full sync, so ignore brief errors in such a capture.
+        -- Truncated packets can hide a full sync, during which brief MASTERDOWN errors are normal.
         AND (e.seconds >= :seconds
           OR host_of(e.node) NOT IN (SELECT f.client_host FROM flow AS f WHERE f.cut_packets > 0))
       GROUP BY e.node

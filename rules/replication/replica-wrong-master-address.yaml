@@ -17,7 +17,7 @@ sql: |
   JOIN replication AS v ON v.node = l.node AND (v.master_host <> n.host OR v.master_port <> n.port)
   -- Skip masters whose Kubernetes Service is broken, because reconfiguring the replica would not restore the link.
   WHERE n.node NOT IN (SELECT s.node FROM pod_service AS s WHERE s.fault IS NOT NULL)
-    -- A master can listen on both a plain-text port and a TLS port. Neither port is a wrong address.
+    -- A master can listen on both a plain-text port and a TLS port, and its replicas may use either port.
     AND (v.master_host, v.master_port, n.port) IS NOT (n.host, n.plain_port, n.tls_port)
     AND (v.master_host, v.master_port, n.port) IS NOT (n.host, n.tls_port, n.plain_port)
     AND l.status = 'down' AND l.syncing = 0 AND l.attached IS NOT 1

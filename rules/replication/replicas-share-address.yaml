@@ -15,8 +15,7 @@ sql: |
   HAVING COUNT(*) > 1
 message: >-
   {count} replicas of {master:node} announce the same address, {address}, so Sentinels and clients see only one of them
-impact: "The Sentinels cannot promote a replica that they do not see. Requests meant for that replica go to another
-  one."
+impact: "The Sentinels cannot promote the hidden replicas. All requests to the shared address reach the same server."
 explain: |
   replica-announce-ip and replica-announce-port replace the address under which a master lists a replica. If the
   configuration file was copied from another host, these settings still point to that host.
@@ -34,8 +33,8 @@ fix:
         on: master
         run: CLIENT LIST TYPE slave
       - text: >-
-          Find the replica that announces {address} but runs elsewhere, and clear its announced address. Replace
-          WRONG_REPLICA with that replica's real address. The change takes effect when the replica reconnects.
+          Clear the announced address on the replica that wrongly announces {address}. Replace WRONG_REPLICA with that
+          replica's real address. The change takes effect when the replica reconnects.
         on: WRONG_REPLICA
         set: replica-announce-ip ""
       - on: WRONG_REPLICA

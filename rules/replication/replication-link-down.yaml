@@ -34,8 +34,8 @@ sql: |
       WHEN c.text LIKE '% only on a loopback address' THEN 'loopback'
       WHEN c.text LIKE '% listens on port %' THEN 'wrong_port' ELSE c.text END AS obstacle,
     c.text AS logged, c.count AS attempts,
-    -- A replica needs a moment to connect to a new or restarted master.
-    -- In other cases, a link that has been down for a minute is a persistent failure.
+    -- A link that has been down for a minute is unlikely to recover by itself.
+    -- The exception is a new or restarted master, to which the replica may still be connecting.
     c.since_seconds >= 60 AND r.never_connected = 0 AND m.uptime_seconds > c.since_seconds AS lasting,
     COALESCE((SELECT 'predicted' FROM node AS n WHERE n.node = c.origin AND n.origin = 'predicted'),
       (SELECT 'logged' FROM server_log AS l WHERE l.file = c.source)) AS "case"
@@ -44,7 +44,7 @@ sql: |
   LEFT JOIN node AS m ON m.node = c.target
   WHERE c.purpose = 'replication' AND c.layer NOT IN ('login', 'permissions')
     AND (c.since_seconds >= 10 OR c.since_seconds IS NULL
-      -- A link that is down for a known reason is reported after 4 seconds instead of the usual 10.
+      -- A link with a specific error is unlikely to recover by itself, so report it after only 4 seconds.
       OR c.result NOT IN ('down', 'unresponsive') AND c.since_seconds >= 4
       -- Report TLS errors and rejected handshake commands immediately, because retrying does not resolve these errors.
       OR c.result = 'refused_step' OR c.layer = 'tls')

@@ -11,8 +11,7 @@ sql: |
   FROM attached_replica AS a
   WHERE a.member = 0 AND a.state = 'online' AND a.port IS NOT 0
     AND EXISTS (SELECT 1 FROM member AS m WHERE m.observers > 0)
-    -- With port forwarding, rcdoctor and the cluster know a node by different addresses.
-    -- Any address in CLUSTER NODES therefore counts as a member.
+    -- A replica listed in CLUSTER NODES is a member, even if rcdoctor reaches it at another (forwarded) address.
     AND a.replica NOT IN (SELECT c.address FROM address_claim AS c)
 message: "{replica} replicates from {node:node}, but is not a member of the cluster"
 impact: "A server outside the cluster receives all data of this shard. It also counts toward min-replicas-to-write."

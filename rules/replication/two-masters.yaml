@@ -18,7 +18,7 @@ sql: |
         AND (SELECT (x.uptime_seconds, x.node) < (y.uptime_seconds, y.node) FROM node AS x JOIN node AS y
           ON y.node = b.node WHERE x.node = a.node AND x.cluster_enabled = 0)
         AND NOT EXISTS (SELECT 1 FROM recorded_link AS k WHERE k.node = a.node AND k.master = b.node)
-      -- If the replication IDs are unrelated, check whether an earlier scan saw replication between the two servers.
+      -- A restart can erase the shared replication ID, but rcdoctor remembers each replica's master from earlier runs.
       OR a.replid2 IS NOT b.replid
         AND EXISTS (SELECT 1 FROM recorded_link AS k WHERE k.node = b.node AND k.master = a.node)
     )
@@ -104,7 +104,8 @@ cases:
         SELECT a.node AS node, r.master AS other, a.at AS at, a.seconds AS seconds, a.frame AS frame,
           'by_hand' AS reason
         FROM traffic_action AS a
-        -- Match the replica by host alone if replication began before the capture, because the port is then unknown.
+        -- A replica announces its port only when it connects.
+        -- If the capture began later, only the host identifies the replica.
         LEFT JOIN resync AS r ON r.master <> a.node AND (
           r.replica || ':' || r.replica_port = a.node
             OR r.replica_port IS NULL AND host_of(a.node) = r.replica

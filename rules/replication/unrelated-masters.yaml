@@ -11,8 +11,8 @@ sql: |
   FROM replication AS r
   JOIN node AS n ON n.node = r.node
   JOIN pod AS p ON p.node = r.node
-  -- The masters of a cluster are meant to be independent.
-  -- If pasted text lacks cluster_enabled, assume that a master with replicas belongs to a cluster.
+  -- Skip clusters, where several masters are normal.
+  -- If cluster_enabled is unknown, skip masters with replicas, because they may belong to a cluster.
   WHERE r.role = 'master' AND p.workload IS NOT NULL AND COALESCE(n.cluster_enabled, r.replicas, 0) = 0
   GROUP BY p.namespace, p.workload, p.container
   HAVING COUNT(DISTINCT p.pod) > 1

@@ -11,7 +11,7 @@ sql: |
   JOIN node AS n ON n.node = m.master
     AND n.state IN ('refused', 'timed_out', 'unreachable', 'unresolvable', 'unresponsive', 'not_redis')
   JOIN node AS s ON s.node = m.node
-  -- If the master has never replied, last-ok-ping-reply is about equal to the uptime of the Sentinel.
+  -- A Sentinel that never got a reply from the master counts last-ok-ping-reply from its own startup.
   WHERE m.down = 1 AND m.replicas = 0 AND m.ok_reply_age_ms + 5000 > s.uptime_seconds * 1000
 message: >-
   The Sentinel {node:node} monitors the master "{name}" at {master:node}, but has had no response from that address

@@ -15,7 +15,7 @@ sql: |
     GROUP BY c.node
   ),
   login AS (SELECT DISTINCT c.node AS node FROM client AS c WHERE c.sentinel IS NOT NULL),
-  -- Use the longest list of missing ACL permissions, because different Sentinel versions need different permissions.
+  -- Sentinels of different versions may lack different ACL permissions. Report the longest of these lists.
   lacking AS (
     SELECT a.target AS node, a.user AS user, a.missing AS permissions, MAX(LENGTH(a.missing)) AS length
     FROM authentication AS a
@@ -83,8 +83,7 @@ cases:
           - text: If the master is down, also remove the replicaof line of exactly one replica, so that it starts as the
               master.
           - text: >-
-              To keep a command renamed instead, tell the Sentinels its new name (NEW_NAME in the command). Repeat this
-              for each renamed command.
+              Alternatively, tell the Sentinels the new name of each renamed command. Replace NEW_NAME with that name.
             on: all.sentinels
             run: SENTINEL SET {name} rename-command {command} {NEW_NAME}
 tests:

@@ -71,7 +71,7 @@ fix:
         if: impatient
         on: nodes
         run: SENTINEL SET {name} failover-timeout 60000
-      - text: If the Sentinels still can't replace the master, review the plan to promote a replica.
+      - text: If the Sentinels still can't replace the master, preview how rcdoctor would promote a replica.
         if: [replica, not rejected]
         rcdoctor: fix {node} --gone {master}
 cases:
@@ -89,8 +89,8 @@ cases:
         GROUP BY c.server
         HAVING MAX(c.seconds) >= :seconds
       ),
-      -- A failed connection does not show the server's role.
-      -- A server on the Sentinel port or on the master's host is probably another Sentinel.
+      -- A capture does not show whether an unreachable server is a Sentinel.
+      -- Assume that it is one if it uses the Sentinels' port, or another port on the master's host.
       lost AS (
         SELECT s.master AS master, COUNT(DISTINCT c.server) AS count
         FROM traffic_sentinel AS s
@@ -130,7 +130,7 @@ cases:
       - { source: "{master:node}, {at}", text: "{attempts:plural(attempt)} to connect failed: first in frame {frame}" }
     fix:
       - advice:
-          - text: Start any Sentinels that are down, and check that they can reach the quorum.
+          - text: Start any Sentinels that are down. Then check that enough Sentinels are available for a failover.
             on: sentinel
             run: SENTINEL CKQUORUM {name}
           - text: >-
@@ -139,7 +139,7 @@ cases:
             if: reason = election
             on: sentinel
             run: SENTINEL SLAVES {name}
-          - text: If the master is still down, review the plan to recover or replace it.
+          - text: If the master is still down, preview how rcdoctor would recover or replace it.
             rcdoctor: fix {sentinel}
   reported:
     key: [node]

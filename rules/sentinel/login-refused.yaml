@@ -10,8 +10,8 @@ sql: |
   WITH refused AS (
     SELECT a.origin AS node, a.name AS name, a.target AS server, m.master AS master, a.user AS user,
       a.result AS result, a.failing AS failing, IIF(a.target = m.master, 'master', 'replica') AS role,
-      -- The Sentinels normally need the master's password.
-      -- While the master is down, the Sentinels need the password of the replica that will be promoted.
+      -- The Sentinels should use the master's password.
+      -- If the master is down, they need a replica's password instead, in order to promote that replica.
       a.target = m.master OR m.down IS 1 AS is_reference
     FROM authentication AS a
     JOIN sentinel_master AS m ON m.node = a.origin AND m.name = a.name
@@ -22,8 +22,8 @@ sql: |
   )
   SELECT s.server AS server, s.name AS name, s.master AS master, s.role AS role, s.user AS user, s.result AS result,
     COUNT(DISTINCT s.node) AS sentinels, MIN(s.node) AS node,
-    -- Passwords differ briefly during a password change, while open connections keep working.
-    -- A mismatch therefore counts as persistent only if a Sentinel is already failing.
+    -- Passwords differ briefly during a password change, but open connections keep working.
+    -- The mismatch may therefore be temporary, unless a Sentinel has already lost access.
     MAX(s.failing AND s.result <> 'unknown') AS lasting,
     REPLACE(GROUP_CONCAT(DISTINCT s.node), ',', ' ') AS nodes, NULLIF(s.user, 'default') AS own_user,
     IIF(s.is_reference AND s.result NOT IN ('unknown_user', 'user_off'), s.server, NULL) AS teach,

@@ -8,9 +8,9 @@ sql: |
   SELECT m.node AS node, m.name AS name, m.host AS host, m.port AS port, m.master AS master, MIN(o.node) AS other,
     COALESCE(m.quorum, 2) AS quorum
   FROM sentinel_master AS m
-  -- Loopback is fine on a single host. A server that responds at another address suggests that there are more hosts.
+  -- A loopback address fails only across hosts. A server with a non-loopback address suggests a second host.
   JOIN node AS o ON o.state IN ('answered', 'no_password', 'wrong_password', 'protected') AND NOT is_loopback(o.host)
-    -- A loopback address works inside the Sentinel's own container, so servers in that container are not affected.
+    -- Servers in the Sentinel's own container can reach its loopback address.
     AND (o.origin IS NOT 'predicted' OR o.host <> host_of(m.node))
   WHERE is_loopback(m.host)
   GROUP BY m.node, m.name

@@ -30,8 +30,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: Identify the real master, which is the one with the replicas. If the masters belong to separate
-          deployments, keep both. In that case, monitor them under different names and reset all Sentinels.
+      - text: >-
+          Find out which master has the replicas: that is the real master. If the masters belong to separate
+          deployments, monitor them under different names instead, and reset all Sentinels.
         if: not in files
         on: one
         run: ROLE

@@ -18,7 +18,8 @@ sql: |
   WITH candidate AS (
     SELECT r.node AS node, r.name AS name, r.replica AS replica, r.priority AS priority, r.down AS down,
       r.offset AS offset,
-      -- Sentinel never promotes a replica that disconnected over 10 * down-after-milliseconds before the master failed.
+      -- Sentinel never promotes a replica whose link broke long before the master failed.
+      -- The limit is ten times down-after-milliseconds.
       r.link_status IS NOT 'ok' AND COALESCE(r.link_down_ms, 0) > m.down_after_ms * 10 + COALESCE(m.down_ms, 0) AS stale
     FROM sentinel_replica AS r
     JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name
@@ -111,8 +112,9 @@ fix:
         if: [stale, not obstacle = wrong_password no_password master_was_open]
         on: stale
         server: log
-      - text: If the master has an AOF, start the master, because the replicas have older data. Otherwise, review the
-          plan to promote a replica with stale data.
+      - text: >-
+          The replicas have stale data, so start the master if it has an AOF. Otherwise, preview how rcdoctor would
+          promote a stale replica.
         if: [stale, master_down]
         rcdoctor: fix {node} --gone {master}
       - text: Check the state of each replica, and start those that are down.

@@ -12,7 +12,7 @@ sql: |
     LEFT JOIN host_process AS h ON h.node = n.node
     WHERE n.state IS NOT 'refused'
   ),
-  -- If rcdoctor examined the hosts but did not find a server's process, the host of that server is unknown.
+  -- A server's process shows which host it runs on. If rcdoctor found only some processes, skip the other servers.
   place AS (SELECT s.node AS node, s.machine AS machine FROM seen AS s WHERE s.is_found = s.any_found)
   SELECT m.name AS name, m.master AS master, MAX(m.sentinels) AS sentinels, SUM(p.machine = q.machine) AS here,
     q.machine AS machine, MIN(m.node) AS node,

@@ -54,8 +54,8 @@ fix:
         if: why = blocked
         firewall: "{blocked}"
       - text: >-
-          Use the same requirepass on all Sentinels. On 6.2 and later, also set that password for the connections
-          between them (SENTINEL_PASSWORD in the command).
+          Use the same requirepass on all Sentinels. On 6.2 and later, also set sentinel-pass, replacing
+          SENTINEL_PASSWORD with that password.
         if: why = password
         on: observer_nodes
         run: SENTINEL CONFIG SET sentinel-pass {SENTINEL_PASSWORD}
@@ -122,8 +122,8 @@ cases:
     subjects: []
     optional: [authentication]
     sql: |
-      -- Pasted text may lack the output of SENTINEL SENTINELS, but ACL LOG alone shows that a
-      -- Sentinel rejects its peers.
+      -- Sentinels ask each other for votes with SENTINEL IS-MASTER-DOWN-BY-ADDR.
+      -- An ACL LOG entry for this command therefore shows that one Sentinel rejected another.
       SELECT l.node AS node, l.user AS user, l.object AS command, MAX(l.count) AS count
       FROM acl_log AS l
       WHERE l.object = 'sentinel|is-master-down-by-addr' AND l.age_seconds < 60

@@ -84,8 +84,9 @@ fix:
       - text: Run at least three Sentinels, and check that they use the same master name and can authenticate to the
           master.
         if: [missing = none, not why = quorum]
-      - text: If the master is permanently lost, review the plan to replace it without a majority. Writes that were not
-          yet replicated will be lost.
+      - text: >-
+          If the master is permanently lost, preview how rcdoctor would replace it without a vote of the Sentinels.
+          Writes that were not yet replicated will be lost.
         if: [replica, not why = quorum]
         rcdoctor: fix {node} --gone {master}
       - text: >-
@@ -130,8 +131,9 @@ cases:
               List the Sentinels, and start those that are flagged s_down. Replace MASTER_NAME with the name under which
               they monitor the master.
             run: SENTINEL SENTINELS {MASTER_NAME}
-          - text: If those Sentinels are permanently lost and the master is still down, force a failover. Once a master
-              is up, reset the remaining Sentinels 30 seconds apart to remove the lost Sentinels from their lists.
+          - text: >-
+              If those Sentinels are permanently lost and the master is still down, force a failover. Once a master is
+              up, reset each remaining Sentinel so that it forgets the lost ones. Wait 30 seconds between resets.
             run: SENTINEL FAILOVER {MASTER_NAME}
 tests:
   - name: too few votes, even with a Sentinel that rejects only PING

@@ -12,7 +12,7 @@ sql: |
     UNION ALL
     SELECT p.node, p.name, p.peer, p.down, 0 FROM sentinel_peer AS p
   ),
-  -- A running master with a replica but no Sentinel may be the monitored master at a new address.
+  -- The master may have moved. Any unmonitored master that has a replica could be that server at its new address.
   free AS (
     SELECT f.node AS node FROM member AS f
     WHERE f.role = 'master' AND f.answered = 1

@@ -21,7 +21,7 @@ sql: |
   GROUP BY r.replica
   -- Sentinels discover only running replicas, so an address that has never replied is probably wrong.
   HAVING MAX(r.replica = m.master) OR MAX(a.replica) IS NOT NULL
-    -- After a failover (config epoch above 0), a silent address may just belong to the failed master.
+    -- After a failover (config epoch above 0), a replica that never replied may just be the failed master.
     OR (MAX(COALESCE(r.heard, 1)) = 0 AND MAX(COALESCE(m.config_epoch, 0)) = 0)
 message: "A replica of {master:node} announces {address}, {how}"
 impact: "The replica is never promoted, and clients that read from replicas cannot find it."
@@ -54,16 +54,17 @@ fix:
         set: replica-announce-ip {REPLICA_HOST}
       - on: REAL_ADDRESS
         set: replica-announce-port {REPLICA_PORT}
-      - text: Reconnect the replica so that the master learns the new address, and make the Sentinels forget the wrong
-          one.
+      - text: >-
+          Reconnect the replica so that the master learns the new address. Then make the Sentinels forget the old
+          address.
         if: reset_on
         on: REAL_ADDRESS
         run: CLIENT KILL TYPE master
       - on: nodes
         run: SENTINEL RESET {name}
       - text: >-
-          The Sentinels learn the new address only from the master, which is down. If the master has an AOF, start the
-          master. Otherwise, promote the replica.
+          While the master is down, the Sentinels cannot learn the replica's new address. If the master has an AOF,
+          start the master. Otherwise, promote the replica.
         if: not reset_on
 cases:
   in_files:
@@ -79,8 +80,9 @@ cases:
     evidence: [{ source: "{place}", text: "replica-announce-ip and replica-announce-port: {address}" }]
     fix:
       - advice:
-          - text: Remove replica-announce-ip and replica-announce-port, or announce the host's address together with the
-              published port. A published port does not work with a container's own address.
+          - text: >-
+              Remove replica-announce-ip and replica-announce-port, or set them to the host's address and the published
+              port. A published port exists only on the host, not at the container's address.
 tests:
   - name: the configuration file of the master was copied, with its replica-announce-ip
     given:

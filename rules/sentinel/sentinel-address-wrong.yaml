@@ -11,7 +11,7 @@ sql: |
   JOIN sentinel_master AS m ON m.node = p.node AND m.name = p.name
   GROUP BY s.node, p.peer
 message: "The Sentinel {node:node} announces {address}, which the other Sentinels cannot reach"
-impact: "The Sentinel cannot vote, so one vote fewer is available for a failover."
+impact: "The Sentinel cannot vote in a failover."
 explain: |
   Sentinels discover each other through hello messages, which each Sentinel publishes on the master every two seconds. A
   message contains the address set by sentinel announce-ip and announce-port, or else the local address. Inside a
@@ -28,8 +28,8 @@ references:
 fix:
   - advice:
       - text: >-
-          Make the Sentinel announce an address that the other Sentinels can reach, and restart it after the edit.
-          Behind NAT, use the external host and port instead of the values shown.
+          Configure an address at which the other Sentinels can reach this Sentinel. Behind NAT, use the external host
+          and port instead of the values shown. Then restart the Sentinel.
         config: sentinel announce-ip {node.host}
       - config: sentinel announce-port {node.port}
 cases:

@@ -51,7 +51,7 @@ cases:
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'sentinel-down'
     message: "The Sentinel {node:node} does not respond to another Sentinel"
-    impact: "One vote fewer is available for a failover."
+    impact: "The Sentinel cannot vote in a failover."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

@@ -12,9 +12,9 @@ sql: |
     REPLACE(GROUP_CONCAT(DISTINCT b.node), ',', ' ') AS nodes
   FROM sentinel_replica AS r
   JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name AND m.master <> r.replica
-  -- One Sentinel may monitor both masters under different names, so the two rows may come from the same Sentinel.
+  -- A single Sentinel can monitor both groups, under different master names.
   JOIN sentinel_master AS b ON b.master = r.replica AND (b.node <> r.node OR b.name <> r.name)
-  -- Skip Sentinels that know each other as peers, because peers disagree only briefly after a failover.
+  -- Sentinels that know each other belong to one group, and will soon agree on the master.
   WHERE NOT EXISTS (SELECT 1 FROM sentinel_peer AS p WHERE p.node = r.node AND p.name = r.name AND p.peer = b.node)
     AND r.node NOT IN (SELECT t.node FROM collection AS t WHERE t.status = 'timed_out')
   GROUP BY r.replica
@@ -89,8 +89,8 @@ cases:
               Decide whether the replica belongs to the group "{first_name}" or "{second_name}". Stop the replica, and
               set replicaof in its config file to the master of that group.
           - text: >-
-              While both masters are up, reset the Sentinels of the group that should not have the replica. Replace
-              WRONG_NAME with that group's name. Then start the replica again.
+              While both masters are up, make the Sentinels of the other group forget the replica. Replace WRONG_NAME
+              with that group's name. Then start the replica again.
             on: all.sentinels
             run: SENTINEL RESET {WRONG_NAME}
     breaks: []

@@ -18,8 +18,8 @@ sql: |
   JOIN member AS r ON r.node = m.master AND r.role = 'replica' AND r.answered = 1
   LEFT JOIN node AS n ON n.node = r.master
   LEFT JOIN node AS s ON s.node = m.node
-  -- REPLICAOF is the cause only if it ran after the Sentinel started.
-  -- Otherwise, the address in sentinel.conf was already wrong at startup.
+  -- A REPLICAOF in the server's log shows that the master was demoted.
+  -- If that happened before the Sentinel started, the real fault is an outdated address in sentinel.conf.
   LEFT JOIN log_event AS l ON l.node = m.master AND l.kind = 'told-to-follow'
     AND l.age_seconds < MIN(900, COALESCE(s.uptime_seconds, 900))
   WHERE m.role_reported = 'slave'

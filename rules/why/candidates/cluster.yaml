@@ -209,7 +209,7 @@ readonly-per-connection:
         WHERE (s.command GLOB '*get*' OR s.command GLOB '*range*' OR s.command IN ('exists', 'smembers', 'ttl'))
         GROUP BY n.node
       source: "{node} INFO commandstats"
-      text: this replica received READONLY {calls:plural(time)}, and rejected {rejected:plural(read)}
+      text: clients sent READONLY {calls:plural(time)}, but this replica still rejected {rejected:plural(read)}
   ruled_out_by:
     - *no_cluster
     - sql: |
@@ -219,7 +219,7 @@ readonly-per-connection:
         HAVING MIN(n.state = 'answered' AND COALESCE(s.node IS NULL, 0))
           AND MIN(n.node IN (SELECT o.node FROM command_stat AS o))
       source: INFO commandstats
-      text: no READONLY is counted on {nodes:plural(node)}
+      text: no READONLY calls on {nodes:plural(node)}
   check:
     - text: On the replica, check that the application's connections have the flag r, which allows reads.
       zh: 在从节点上确认应用的连接带有允许读取的 r 标志。
@@ -257,7 +257,7 @@ replica-redirects:
         HAVING MIN(n.state = 'answered' AND COALESCE((n.role = 'master' OR n.version_num >= 60200 AND e.node IS NULL),
           0))
       source: INFO errorstats
-      text: no MOVED is counted on any replica ({nodes:plural(node)} checked)
+      text: no MOVED errors on any replica ({nodes:plural(node)} checked)
   check:
     - text: Check whether the node is a replica. A replica redirects all writes, and all reads unless the connection has
         sent READONLY.
@@ -301,7 +301,7 @@ stale-map:
     - sql: |
         SELECT COUNT(*) AS nodes
         FROM member
-        -- An unknown host name may be an alias of a known node, so only IP addresses and localhost are compared.
+        -- A host name may be an alias of a known node. Only an IP address or localhost can indicate an unknown server.
         WHERE :address IS NOT NULL AND :node IS NULL
           AND (:host = 'localhost' OR :host GLOB '*:*' OR :host NOT GLOB '*[^0-9.]*')
         HAVING COUNT(*) > 1
@@ -336,7 +336,7 @@ recent-failover:
           1 FROM info AS f WHERE f.node = n.node AND f.field = 'second_repl_offset' AND f.value = '-1')
           AND COALESCE(i.votes_asked, 0) + COALESCE(i.votes_given, 0) = 0, 0))
       source: CLUSTER INFO
-      text: no failover votes in over an hour of uptime on {nodes:plural(node)}
+      text: no failover votes on {nodes:plural(node)} since startup, over an hour ago
   check:
     - text: Compare the time of the error with the failovers in the logs. Clients must keep retrying for longer than a
         failover takes.
@@ -645,7 +645,7 @@ tool-skips-dead-node:
       on: seed
       run: CLUSTER NODES
   fix:
-    - text: If you meant node {id} and it is permanently lost, preview its removal from the cluster.
+    - text: Check that node {id} is the one you want to remove. If it is permanently lost, preview the removal.
       zh: 如果要移除的节点是 {id}，并且它已永久丢失，请查看移除它的计划。
       rcdoctor: fix {seed} --gone {id}
 
@@ -656,8 +656,9 @@ key-on-both-nodes:
     en: The key exists on both the source and the target, usually because MIGRATE timed out
     zh: 两个节点都有该键，通常是 MIGRATE 超时造成的
   check: &duplicate_key
-    - text: Do not use --cluster-replace, which can overwrite the key's current value with an outdated one. This repair
-        compares the key on the two nodes, and keeps both values if they differ.
+    - text: >-
+        Run this repair, which compares the key on the two nodes and keeps both values if they differ. Do not use
+        --cluster-replace, which can overwrite the key's current value with an outdated one.
       zh: 不要使用 --cluster-replace，它可能用过时的值覆盖客户端正在读取的值。下面的修复会比较两个值，不同时两个都保留。
       rcdoctor: fix {seed} --apply --keep-both
   fix: *duplicate_key
@@ -712,7 +713,7 @@ tryagain-retries:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'TRYAGAIN'
         HAVING MIN(n.state = 'answered' AND n.version_num >= 60200 AND e.node IS NULL)
       source: INFO errorstats
-      text: no TRYAGAIN is counted on {nodes:plural(node)}
+      text: no TRYAGAIN errors on {nodes:plural(node)}
   check:
     - text: Check whether a reshard was running at that time.
       zh: 检查当时是否正在迁移槽。

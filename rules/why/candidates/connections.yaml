@@ -318,7 +318,7 @@ application-network:
     - sql: |
         SELECT n.node AS node FROM node AS n WHERE n.node = :node AND n.state = 'answered' AND n.seed = 0
       source: error message
-      text: the error is about {node}, not the seed node, and rcdoctor can reach that address
+      text: rcdoctor can reach {node}, which is named in the error and is not the seed node
   check:
     - text: Run rcdoctor on the application's host or in its container. A cluster client must reach every node, but NAT,
         port forwarding and firewalls often expose only the seed.
@@ -335,7 +335,7 @@ other-servers:
     - sql: |
         SELECT COUNT(*) AS nodes
         FROM node
-        -- An unknown host name may be an alias of a known node, so only IP addresses and localhost are compared.
+        -- A host name may be an alias of a known node. Only an IP address or localhost can indicate an unknown server.
         WHERE :address IS NOT NULL AND :node IS NULL
           AND (:host = 'localhost' OR :host GLOB '*:*' OR :host NOT GLOB '*[^0-9.]*')
         HAVING MAX(state = 'answered')
@@ -348,7 +348,7 @@ other-servers:
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NOT NULL,
           0))
       source: INFO errorstats
-      text: no {error} is counted on {nodes:plural(node)}
+      text: no {error} errors on {nodes:plural(node)}
   check:
     - text: Print the host and port that the running application uses. If no address is configured, most libraries
         fall back to localhost:6379.
@@ -613,7 +613,9 @@ output-limit:
       run: CONFIG GET client-output-buffer-limit
     - grep_log: overcoming of output buffer limits
   remaining_check:
-    - text: Check whether the application reconnected at the time of the error, and what kept it from reading.
+    - text: >-
+        Check whether the application reconnected at the time of the error. If so, find out why it was slow to read from
+        the connection.
       zh: 查看应用在出错时是否重新连接过，以及是什么妨碍了它读取。
 
 request-too-large:

@@ -182,8 +182,8 @@ cpu-limit:
         FROM ping_series AS p
         LEFT JOIN host_process AS h ON h.node = p.node
         LEFT JOIN pod AS c ON c.node = p.node
-        -- Health checks can use up the CPU quota (`percent` ms per 100 ms) even if the server is idle. Client load
-        -- explains the stalls only if the server itself used at least half of that quota per stall.
+        -- Other processes in the container, such as health checks, can also use up the CPU quota.
+        -- Clients are the likely cause of the stalls only if the server itself used a large part of the quota.
         WHERE percent < 100 AND p.stalls >= 3 AND p.busy_ms * 2 >= p.stalls * percent
           AND p.busy_ms * 500 >= p.window_ms * percent AND p.commands > 100
         ORDER BY p.stalled_ms DESC
@@ -233,7 +233,7 @@ large-replies:
         SELECT s.*, s.amount * 1000 / p.window_ms AS rate, COALESCE(s.command, 'reads') AS what
         FROM load_share AS s
         JOIN ping_series AS p ON p.node = s.node
-        -- The output is at least 20 MB per second, and at least 10 kB per command on average.
+        -- Large replies (10 kB on average) matter only if the server sends at least 20 MB per second.
         WHERE s.resource = 'output' AND s.amount / p.window_ms >= 20000 AND s.amount / MAX(p.commands, 1) >= 10000
         ORDER BY s.amount DESC
       source: "{node} INFO stats"
@@ -512,7 +512,8 @@ group-unread:
         WHERE q.consumed = 0 AND q.kind = 'stream' AND q.growth > 0
         ORDER BY q.growth DESC
       source: &groups "{node} XINFO GROUPS, database {database}"
-      text: &unread "a group{which_group} of a stream{which_keys} has unread entries, and read none in {seconds} s"
+      text: &unread >-
+        a group{which_group} of a stream{which_keys} has unread entries, but its consumers read none in {seconds} s
   suggested_by:
     - clients/consumer-group-stuck
     - sql: |
@@ -539,7 +540,7 @@ group-unacknowledged:
   confirmed_by:
     - sql: |
         SELECT q.*, 1 AS has_keys FROM queue AS q
-        -- A group that has sent XACK before may acknowledge in batches, so it is reported only after five minutes.
+        -- Consumers that do send XACK may send it in batches, so allow them five minutes.
         WHERE q.unacknowledged_seconds >= IIF(q.never_acknowledged, 10, 300)
         ORDER BY q.pending DESC
       source: &pending "{node} XPENDING, database {database}"
@@ -573,8 +574,8 @@ consumer-dead:
     - sql: |
         SELECT q.*, 1 AS has_keys FROM queue AS q
         LEFT JOIN config AS c ON c.node = q.node AND c.name = 'timeout' AND c.origin = 'live'
-        -- An idle consumer may be busy with a long job, so it is reported only after five minutes. Ten seconds are
-        -- enough if the consumer has disconnected and the server's idle timeout is off.
+        -- An idle consumer may be busy with a long job, so allow it five minutes.
+        -- A disconnected consumer has probably exited, unless the server closes idle connections.
         WHERE q.held_seconds >= IIF(q.disconnected AND c.value = '0', 10, 300)
         ORDER BY q.held DESC
       source: *pending

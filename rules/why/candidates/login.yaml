@@ -56,7 +56,7 @@ wrong-password:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'WRONGPASS'
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NULL, 0))
       source: INFO errorstats
-      text: no WRONGPASS is counted on {nodes:plural(node)}
+      text: no WRONGPASS errors on {nodes:plural(node)}
   check:
     - text: "Set APP_USER to the application's user name, and try to authenticate with its password. In a URI,
         characters such as @, : and # must be percent-encoded."
@@ -125,7 +125,7 @@ user-missing:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'WRONGPASS'
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NULL, 0))
       source: INFO errorstats
-      text: no WRONGPASS is counted on {nodes:plural(node)}
+      text: no WRONGPASS errors on {nodes:plural(node)}
   check:
     - text: Check that the user exists on every node. Users are not replicated.
       zh: 确认每个节点上都有该用户。用户不会被复制。
@@ -153,7 +153,8 @@ password-as-user:
             AND o.user <> l.user)
         ORDER BY l.age_seconds
       source: "{node} ACL LOG"
-      text: reason=auth, a password as user name, from {client}, {count:plural(time)}, most recently {ago:duration} ago
+      text: >-
+        reason=auth, {client} sent a password as the user name {count:plural(time)}, most recently {ago:duration} ago
   suggested_by:
     - sql: |
         SELECT l.node AS node, l.client_host AS client, l.count AS count, CAST(l.age_seconds AS INTEGER) AS ago
@@ -161,7 +162,8 @@ password-as-user:
         WHERE l.reason = 'auth' AND l.age_seconds < 600 AND l.user = '<secret>'
         ORDER BY l.age_seconds
       source: "{node} ACL LOG"
-      text: reason=auth, a password as user name, from {client}, {count:plural(time)}, most recently {ago:duration} ago
+      text: >-
+        reason=auth, {client} sent a password as the user name {count:plural(time)}, most recently {ago:duration} ago
   unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
@@ -169,7 +171,7 @@ password-as-user:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'WRONGPASS'
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NULL, 0))
       source: INFO errorstats
-      text: no WRONGPASS is counted on {nodes:plural(node)}
+      text: no WRONGPASS errors on {nodes:plural(node)}
   check:
     - text: Check the application's URI. In redis://PASSWORD@HOST, many libraries treat the password as a user name.
       zh: 查看应用的 URI：写成 redis://PASSWORD@HOST 时，很多客户端库会把密码当作用户名。
@@ -187,8 +189,8 @@ no-password:
     - sql: |
         SELECT e.node AS node, e.count AS count
         FROM error_stat AS e
-        -- When rcdoctor itself runs without the password, it causes five NOAUTH errors, one of them for TIME. Five
-        -- errors are therefore subtracted for each rejected TIME.
+        -- Discount the NOAUTH errors that rcdoctor itself caused.
+        -- Each run without a password causes five errors, and can be recognized by one rejected TIME command.
         LEFT JOIN command_stat AS own ON own.node = e.node AND own.command = 'time'
         WHERE e.error = 'NOAUTH' AND :symptom = 'no-auth' AND e.count > 5 * COALESCE(own.rejected, 0)
         ORDER BY e.count DESC
@@ -220,7 +222,7 @@ no-password:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'NOAUTH'
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NULL, 0))
       source: INFO errorstats
-      text: no NOAUTH is counted on {nodes:plural(node)}
+      text: no NOAUTH errors on {nodes:plural(node)}
   check:
     - text: Check whether the password is set for all nodes of the client, not only in the URI of the seed.
       zh: 确认密码对客户端连接的所有节点都生效，而不只是写在种子节点的 URI 中。
@@ -248,7 +250,7 @@ password-differs:
           AND l.node NOT IN (SELECT node FROM node WHERE role = 'sentinel')
           AND NOT EXISTS (SELECT 1 FROM acl_log AS o WHERE :user IS NULL AND o.reason = 'auth' AND o.age_seconds < 600
             AND o.user <> l.user)
-          -- If the other node also rejected the user, the difference between the nodes' passwords is not the cause.
+          -- If both nodes reject the client, its password is simply wrong, whether or not the nodes' passwords match.
           AND NOT EXISTS (SELECT 1 FROM acl_log AS o WHERE o.node = v.node AND o.user = l.user AND o.reason = 'auth'
             AND o.age_seconds < 600)
         GROUP BY l.node, l.user
@@ -304,7 +306,7 @@ password-not-set:
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND COALESCE(s.failed, 0) = 0, 0))
           AND MIN(n.node IN (SELECT o.node FROM command_stat AS o))
       source: INFO commandstats
-      text: "no failed AUTH is counted on {nodes:plural(node)}"
+      text: "no failed AUTH calls on {nodes:plural(node)}"
   check:
     - text: Check whether the application has a password, even an empty one, in its settings.
       zh: 查看应用的配置中是否有密码（空密码也算）。
@@ -361,7 +363,7 @@ permission-missing:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'NOPERM'
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NULL, 0))
       source: INFO errorstats
-      text: no NOPERM is counted on {nodes:plural(node)}
+      text: no NOPERM errors on {nodes:plural(node)}
   check:
     - text: Check what the server refused, or run rcdoctor again with the options --as-user and --library.
       zh: 查看被拒绝的操作，或加上 --as-user 和 --library 选项重新运行本命令。

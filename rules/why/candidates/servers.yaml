@@ -670,7 +670,7 @@ restarted-empty:
         JOIN persistence AS p ON p.node = n.node AND p.aof_enabled = 0
         WHERE n.role = 'master' AND n.uptime_seconds < 86400
           AND (n.cluster_enabled IS NOT 1 OR n.slots_owned > 0)
-          -- A promoted replica received its data through replication, so it need not have loaded any keys at startup.
+          -- Skip promoted replicas. Even if they started empty, they have since received the data through replication.
           AND n.node NOT IN (SELECT r.node FROM replication AS r WHERE r.replid2 GLOB '*[^0]*')
         ORDER BY n.uptime_seconds
       source: "{node} INFO"
