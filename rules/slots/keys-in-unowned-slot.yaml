@@ -13,12 +13,12 @@ sql: |
   FROM stray_keys AS k
   LEFT JOIN node AS w ON w.node = k.owner
   WHERE k.importing = 0 AND k.keys > 0
-    -- If a master has only lost the assignment of its slots, its keys are in the right place.
+    -- Keys only appear to be misplaced when a master has accidentally stopped claiming their slots.
     -- The rules slot-owner-dropped and slot-uncovered report that fault.
     AND NOT EXISTS (SELECT 1 FROM slot_disowned AS d WHERE d.node = k.node)
     AND NOT EXISTS (SELECT 1 FROM slot_gap AS g WHERE g.owner = k.node)
-    -- Some servers do not report which slots the misplaced keys belong to.
-    -- While a migration is unfinished, these keys may be part of that migration.
+    -- An unfinished migration can leave keys on a node that does not own their slot.
+    -- If the server does not report which slots the keys are in, assume that they belong to the migration.
     AND NOT (k.hidden IS 1
       AND EXISTS (SELECT 1 FROM open_slot AS o WHERE o.direction = 'migrating' AND o.partner_open IS NOT 1))
 message: "{node:node} holds {keys:plural(key)} outside its own slots (affected slots: {slots:slots})"
@@ -43,8 +43,8 @@ fix:
       - text: List the keys in each affected slot (the command shows the first slot). Before you move or delete any,
           check whether the slot's owner has newer keys with the same names.
         run: CLUSTER GETKEYSINSLOT {first_slot} 100
-      - text: Migrate each key (KEY_NAME) that is missing on the slot's owner. Then clear the slot's migration
-          state. If the owner requires a password, add the AUTH option.
+      - text: Migrate each key (KEY_NAME) to the slot's owner, unless the owner already has that key. Then clear the
+          slot's migration state. If the owner requires a password, add the AUTH option.
         if: owner
         run: CLUSTER SETSLOT {first_slot} IMPORTING {owner.id}
       - run: MIGRATE {owner_host} {owner_port} {KEY_NAME} 0 5000

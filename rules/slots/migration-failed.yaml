@@ -14,8 +14,8 @@ sql: |
           WHERE l.node IN (m.node, p.node) AND l.reason <> 'auth' AND ABS(l.age_seconds - m.age_seconds) < 60
             AND l.user IN (SELECT a.user FROM authentication AS a WHERE a.purpose = 'migration')
         ) THEN 'right'
-        -- Redis authenticates a migration with an internal secret.
-        -- Versions before 8.4 reject that secret as a wrong password, so the real cause is the version.
+        -- Redis before 8.4 rejects an atomic slot migration with a wrong-password error.
+        -- The cause is then the server version rather than the password.
         WHEN m.cause = 'login' AND i.node IS NOT NULL THEN 'version'
         ELSE m.cause END AS cause,
       i.node AS importer,
@@ -23,11 +23,11 @@ sql: |
       CASE m.direction WHEN 'export' THEN COALESCE(p.node, m.peer_id) ELSE m.node END AS target
     FROM slot_migration AS m
     LEFT JOIN member AS p ON p.id = m.peer_id
-    -- A Redis target retries a failed import until the task is cancelled, so the advice must name that node.
+    -- A Redis target keeps retrying a failed import. Find the target, so that the operator can cancel the import there.
     LEFT JOIN slot_migration AS i ON i.name = m.name AND i.direction = 'import' AND i.cause IS NOT 'cancelled'
       AND i.node IN (SELECT n.node FROM node AS n WHERE n.flavour = 'redis')
     WHERE m.cause <> 'cancelled' AND m.age_seconds < 86400
-      -- A replica lists copies of its master's migrations without a peer ID. Skip these duplicates.
+      -- A replica also lists its master's slot migrations. Skip these duplicates, which have an empty peer ID.
       AND m.peer_id <> ''
       AND NOT EXISTS (
         SELECT 1 FROM slot_migration AS d

@@ -9,9 +9,9 @@ subjects: [node]
 optional: [log_event]
 sql: |
   WITH restarted AS (
-    -- A node that restarted from an RDB file lacks the keys that arrived after the last save, unless replication or a
-    -- slot migration has sent them again.
+    -- A node that restarts from an RDB file loses the keys that it received after the last save.
     SELECT p.node AS node FROM persistence AS p
+    -- Replication or a slot migration can restore lost keys, so skip nodes that used either since the restart.
     JOIN info AS i ON i.node = p.node AND i.field = 'total_net_repl_input_bytes' AND i.value = '0'
     WHERE p.aof_enabled = 0 AND p.loaded_keys > 0
       AND p.node NOT IN (SELECT c.node FROM command_stat AS c WHERE c.command IN ('cluster|setslot', 'restore-asking'))
@@ -60,8 +60,8 @@ fix:
   - advice:
       - text: Copy the RDB file of {node} to another directory now, before the next save overwrites it.
         run: CONFIG GET dir dbfilename
-      - text: Load the copied file into a separate server without cluster mode. Then restore the missing keys of the
-          migrated slots with DUMP and RESTORE, unless clients have deleted them on purpose.
+      - text: Load the copied RDB file into a separate standalone server. Then copy the missing keys of the migrated
+          slots back to the cluster with DUMP and RESTORE. Skip keys that clients deleted on purpose.
 tests:
   - name: source and target lost power
     given:

@@ -56,8 +56,8 @@ cases:
       -- Different hash tags rarely map to the same slot.
       -- If 90% of a slot's requests use a hash tag, they probably all use the same tag.
       HAVING SUM(s.tagged) * 100 >= t.total * :percent AND SUM(s.tagged) * 10 >= SUM(s.reads + s.writes) * 9
-        -- A busy slot matters only if the node is out of memory, the slot gets 80% of all requests,
-        -- or the request rate is high.
+        -- Report a busy slot only if it gets at least 80% of all requests, its request rate is high,
+        -- or its node is out of memory.
         AND (MAX(filled.node) IS NOT NULL OR SUM(s.tagged) * 10 >= t.total * 8
           OR SUM(s.tagged) >= :rate * COALESCE((SELECT MAX(c.last_s) FROM traffic_command AS c), 0))
     message: "Keys with a hash tag in slot {slot} on {node:node} receive {percent}% of the captured key requests

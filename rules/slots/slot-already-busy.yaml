@@ -29,7 +29,7 @@ fix:
     risk: disruptive
     procedure: clear-foreign-node
   - advice:
-      - text: If the node is a former master that lost its nodes.conf, promote its replica before you change the node.
+      - text: If the node was a master until it lost its nodes.conf, first promote its former replica.
       - text: A node must be empty before it can be reset, so back up the keys that you need. Flushing the node
           permanently deletes the keys on the node and on its replicas.
         if: keys

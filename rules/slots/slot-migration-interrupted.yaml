@@ -9,8 +9,8 @@ confirm: 2s
 sql: |
   SELECT o.node AS node, MIN(o.slot) AS slot, GROUP_CONCAT(o.slot) AS slots, COUNT(*) AS slot_count,
     o.peer AS peer, o.peer_id AS peer_id, SUM(o.keys_here) AS keys_here,
-    -- Redirected clients (ASKING) create keys on the target even during a stalled migration.
-    -- The target's key count then does not show progress.
+    -- Clients that follow ASK redirects can create keys on the target.
+    -- A growing key count on the target therefore does not prove that the migration is running.
     IIF(a.calls > 0, NULL, SUM(o.keys_there)) AS keys_there, SUM(o.keys_there) AS target_keys,
     s.id AS node_id, p.host AS peer_host, p.port AS peer_port, IIF(o.fails_requests, 'error', NULL) AS severity,
     CASE WHEN c.node IS NOT NULL THEN 'migrate_disabled' WHEN COUNT(*) > 1 THEN 'many' END AS "case"
@@ -51,8 +51,9 @@ fix:
         if: case = migrate_disabled
       - text: If a key exists on both nodes, review and confirm the repair that keeps both values.
         rcdoctor: fix {node} --apply --keep-both
-      - text: If no key exists on both nodes, migrate each remaining key (KEY_NAME) manually, then repeat the repair.
-          Your user needs permission to run MIGRATE. If the target requires a password, add the AUTH2 option.
+      - text: If the source and the target have no keys in common, migrate each remaining key (KEY_NAME) manually, then
+          repeat the repair. Your user needs permission to run MIGRATE. If the target requires a password, add the AUTH2
+          option.
         if: not case = migrate_disabled
         run: CLUSTER GETKEYSINSLOT {slot} 100
       - run: MIGRATE {peer.host} {peer.port} {KEY_NAME} 0 5000

@@ -39,7 +39,7 @@ references:
   - "redis/redis#1799"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "assign the slots to the master with the higher config epoch, unless only the other master holds keys"
+  - title: "assign the slots to the master that holds their keys (if both or neither do, the higher config epoch wins)"
     risk: disruptive
     procedure: settle-owners
   - advice:

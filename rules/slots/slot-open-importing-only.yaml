@@ -55,8 +55,8 @@ fix:
       - text: The node holds no keys of the slot, so clear the importing state.
         if: keys_here = 0
         run: CLUSTER SETSLOT {slot} STABLE
-      - text: List the slot's keys on the importing node. Move them to {owner} before you clear the importing state.
-          Otherwise, clients cannot reach them.
+      - text: List the slot's keys on the importing node. Move them to {owner} before you clear the importing state, or
+          clients will not find them.
         if: not keys_here = 0
         run: CLUSTER GETKEYSINSLOT {slot} 100
       - text: If a key exists on both nodes, review and confirm the repair that keeps both values.

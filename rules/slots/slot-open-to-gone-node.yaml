@@ -46,8 +46,9 @@ fix:
         if: peer
         rcdoctor: fix {node} --gone {peer}
       - text: >-
-          The other node in the migration has left the cluster. Recover the slot's keys from that node's data files,
-          then clear the migration state. Clients will see only the keys on the slot's owner.
+          One of the two nodes in the migration has left the cluster. Recover the slot's keys from that node's data
+          files, then clear the migration state. After that, clients can reach only the keys that the slot's owner
+          holds.
         if: not peer
         run: CLUSTER SETSLOT {slot} STABLE
         optional: true

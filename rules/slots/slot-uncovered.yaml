@@ -119,7 +119,7 @@ cases:
         -- Errors before CLUSTER ADDSLOTS are normal, because the cluster was still being created.
         AND NOT EXISTS (
           SELECT 1 FROM traffic_command AS c
-          -- A truncated packet may show only CLUSTER, without the subcommand.
+          -- In a truncated packet, CLUSTER ADDSLOTS may appear as just CLUSTER.
           WHERE c.node = e.node AND c.command IN ('CLUSTER', 'CLUSTER ADDSLOTS', 'CLUSTER ADDSLOTSRANGE')
             AND c.last_frame > e.last_frame
         )
@@ -145,8 +145,8 @@ cases:
     fix:
       - advice:
           - text: >-
-              Check whether the slots have an owner before you assign them to another master. The owner may just be down
-              or rejecting the password.
+              Check whether the slots have an owner before you assign them to another master. Slots can appear
+              unassigned when their owner is down or rejects the password.
             rcdoctor: scan {node}
   unlisted:
     severity: warning

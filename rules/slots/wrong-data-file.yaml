@@ -58,8 +58,8 @@ fix:
       - if: other
         on: other
         run: CONFIG GET dir
-      - text: After the backup, use NOSAVE to stop each server that has the wrong dataset. The writes
-          that it accepted since startup are lost.
+      - text: After the backup, stop each server that has the wrong dataset with SHUTDOWN NOSAVE. The writes that the
+          server accepted since startup will be lost.
         run: SHUTDOWN NOSAVE
         optional: true
       - if: how = swapped

@@ -47,8 +47,8 @@ fix:
       - if: clone
         on: clone
         run: INFO server
-      - text: Stop the server that is the clone. To reuse it, move its nodes.conf, AOF and RDB files out of its
-          directory, start it and add it as a new node.
+      - text: Find out which server is the clone, and stop it. To reuse that server, move its nodes.conf, AOF and RDB
+          files to another directory. Then start the server and add it as a new node.
 cases:
   logged:
     optional: [log_event]

@@ -7,12 +7,12 @@ key: []
 subjects: []
 sql: |
   WITH creator AS MATERIALIZED (
-    -- When a cluster is created, each master runs CLUSTER ADDSLOTS. These calls identify the original masters.
+    -- A node that ran CLUSTER ADDSLOTS was probably one of the masters when its cluster was created.
     SELECT c.node AS node FROM command_stat AS c
     WHERE c.command IN ('cluster|addslots', 'cluster|addslotsrange', 'cluster|reset')
       AND c.calls > COALESCE(c.rejected, 0) + COALESCE(c.failed, 0)
     GROUP BY c.node
-    -- A node that ran CLUSTER RESET has left its old cluster, so it does not indicate a merge.
+    -- After CLUSTER RESET, a node can join another cluster without merging the two clusters.
     HAVING SUM(c.command = 'cluster|reset') = 0
   ),
   pair AS MATERIALIZED (
@@ -22,7 +22,7 @@ sql: |
     JOIN creator AS b ON b.node = m.master
     GROUP BY m.master
   ),
-  -- A node that lists no other nodes has not joined any cluster, so its slot conflicts do not indicate a merge.
+  -- Slot conflicts suggest that two clusters have merged, but only if both masters have joined a cluster.
   conflict AS MATERIALIZED (
     SELECT c.slot_count AS slot_count FROM slot_conflict AS c
     WHERE NOT EXISTS (SELECT 1 FROM node AS n WHERE n.node IN (c.node, c.other) AND n.known_nodes = 1)
@@ -39,8 +39,8 @@ sql: |
       (SELECT MIN(l.node) FROM lost AS l)) AS one,
     COALESCE((SELECT d.master FROM pair AS d ORDER BY d.other LIMIT 1),
       (SELECT c.other FROM slot_conflict AS c ORDER BY c.node LIMIT 1), (SELECT MIN(s.master) FROM shard AS s)) AS two
-  -- After a merge, the masters of one cluster become replicas of the other cluster's masters.
-  -- One such replica can have other causes, so most shards must have one.
+  -- When two clusters merge, the masters of one cluster become replicas of the other cluster's masters.
+  -- An operator can also turn a master into a replica, so report a merge only if this happened in most shards.
   WHERE ((SELECT COUNT(*) FROM pair) >= 2 AND (SELECT COUNT(*) FROM pair) * 2 > (SELECT COUNT(*) FROM shard))
     OR ((SELECT COUNT(*) FROM conflict) >= 2 AND (SELECT SUM(c.slot_count) FROM conflict AS c) >= 1000)
     OR (SELECT COUNT(*) FROM lost) >= 2
@@ -84,8 +84,8 @@ fix:
         run: CLUSTER NODES
       - text: Hard-reset those nodes, which deletes their data. Then remove their old node IDs from all remaining nodes
           (CLUSTER FORGET) within one minute.
-      - text: Recreate the cluster that lost its slots, using a separate network or other ports. Then restore its data
-          from the backup.
+      - text: Recreate the cluster that lost its slots in the merge, and restore its data from the backup. Use a
+          separate network or different ports for the new cluster.
 cases:
   capture:
     sql: |
@@ -99,8 +99,8 @@ cases:
         AND EXISTS (SELECT 1 FROM bus_node AS o WHERE o.cluster = a.cluster AND o.role = 'master' AND o.slot_count > 0)
       GROUP BY e.node, e.subject
       UNION ALL
-      -- The capture may cover only one of the two clusters. A merge then shows as a master that turns into a replica
-      -- after CLUSTER MEET, without any command to change slots or roles.
+      -- If a master becomes a replica after CLUSTER MEET, and no command requested that change,
+      -- the master has probably lost its slots to another cluster.
       SELECT m.node, m.target, MIN(m.frame), MIN(m.at), MIN(m.stream), 0, b.slot_count
       FROM bus_node AS b
       JOIN traffic_event AS e ON e.kind = 'demoted' AND e.subject = b.node

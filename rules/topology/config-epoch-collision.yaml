@@ -57,8 +57,7 @@ cases:
       SELECT a.node AS node, b.node AS other, a.epoch AS epoch, a.file AS file, b.file AS other_file
       FROM own AS a
       JOIN own AS b ON b.epoch = a.epoch AND b.id > a.id
-      -- Compare the nodes.conf files only if neither master responds. The file of a running node may be outdated, so
-      -- running nodes are checked with CLUSTER NODES instead.
+      -- The nodes.conf of a running node may be outdated, so compare the files only if neither master responds.
       LEFT JOIN node AS n ON n.state = 'answered' AND (n.id = a.id OR n.id = b.id)
       -- Config epochs collide only within one cluster, so one master's nodes.conf must list the other master.
       WHERE n.node IS NULL AND EXISTS (SELECT 1 FROM nodes_conf_member AS k WHERE k.file = a.file AND k.id = b.id)

@@ -19,8 +19,8 @@ sql: |
   WHERE a.source = 'CLUSTER SHARDS' AND a.role = 'master' AND a.health = 'online'
     -- Skip masters without slots, because they accept no writes. CLUSTER RESET leaves a replica in this state.
     AND NOT EXISTS (SELECT 1 FROM node AS n WHERE n.node IN (a.node, b.node) AND n.slots_owned = 0)
-    -- Just after a failover, CLUSTER SHARDS may still list the old master as online.
-    -- An unreachable master without slots therefore does not count as a second master.
+    -- Just after a failover, CLUSTER SHARDS may list both the old and the new master as online.
+    -- This is harmless if the old master is unreachable and owns no slots.
     AND NOT EXISTS (SELECT 1 FROM member AS x WHERE x.id IN (a.id, b.id) AND x.answered = 0 AND x.slot_count = 0)
   GROUP BY a.id, b.id
 message: "{node:node} and {other:node} are both masters of the same shard"
@@ -41,13 +41,13 @@ references:
   - "valkey-io/valkey#2279"
 fix:
   - advice:
-      - text: Compare the slots and config epochs that the two masters report. If their slots do not overlap, only the
-          shard ID is duplicated, and both must remain masters.
+      - text: Compare the slots and config epochs that the two masters report. If their slots do not overlap, keep both
+          as masters. They are separate shards with the same shard ID.
         run: CLUSTER NODES
       - on: other
         run: CLUSTER NODES
-      - text: If the slots overlap, {older} has the lower epoch and will lose its dataset. Save the dataset, and copy
-          the RDB file elsewhere when the save has finished.
+      - text: If the slots overlap, {older} will lose its dataset because it has the lower config epoch. Save the
+          dataset, and copy the RDB file elsewhere when the save has finished.
         on: older
         run: BGSAVE
       - text: Then restore the cluster bus connection between the two masters. {older} becomes a replica once it learns

@@ -31,7 +31,7 @@ references:
   - "redis/redis#3043"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
-  - title: "make the empty master a replica of a shard that needs one, or else migrate slots to it"
+  - title: "make the empty master a replica, or migrate slots to it if no shard needs a replica"
     risk: disruptive
     procedure: use-empty-master
   - advice:

@@ -42,7 +42,7 @@ fix:
   - advice:
       - text: Look for the old nodes.conf and data files, for example on an unmounted volume. If they exist, stop the
           server, restore the files and start the server again.
-      - text: If the old data is permanently lost, review the plan for replacing the old member.
+      - text: If the old data is permanently lost, review the plan for replacing the unreachable node.
         rcdoctor: fix {living} {node} --gone {gone}
       - text: Keep the data directory on persistent storage from now on.
 tests:

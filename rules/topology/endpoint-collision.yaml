@@ -12,8 +12,8 @@ sql: |
   JOIN address_claim AS b ON b.address = a.address AND b.id > a.id
   JOIN node AS n ON n.id = a.id AND n.state = 'answered'
   JOIN node AS o ON o.id = b.id AND o.state = 'answered'
-  -- A node can pick up a loopback address by accidentally connecting to itself.
-  -- A shared loopback address is therefore a collision only if rcdoctor also reached the node over loopback.
+  -- Nodes on different hosts can list the same loopback address without a conflict.
+  -- Report a shared loopback address only if rcdoctor itself connected over loopback.
   WHERE (NOT is_loopback(a.address) OR is_loopback(n.host))
     -- Skip nodes that set cluster-announce-client-*, because an address for clients does not affect the cluster bus.
     -- The rule network/announce-ip-wrong checks these settings.
@@ -43,8 +43,8 @@ fix:
     risk: safe
     procedure: reset-announced-address
   - advice:
-      - text: Check that clients and the other nodes can use the address at which rcdoctor reached the node. Then make
-          the node announce that address.
+      - text: Make the node announce the address that rcdoctor connected to, provided that clients and the other nodes
+          can reach that address.
         if: wrong
         on: wrong
         set: cluster-announce-ip {wrong.host}

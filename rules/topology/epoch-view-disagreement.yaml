@@ -68,7 +68,7 @@ cases:
       - { source: "{node:node}", text: "current epoch {epoch} in its last message, frame {frame}" }
     fix:
       - advice:
-          - text: Check that the node is in the same cluster as {other} and that its links are connected.
+          - text: Check that the node is in the same cluster as {other}, and that no cluster bus link is disconnected.
             run: CLUSTER NODES
 tests:
   - name: two nodes are behind

@@ -21,8 +21,8 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM bus_silence AS s WHERE s.node = m.node)
 message: "{node:node} responds and is connected to all nodes, but is still marked as failed by
   {fail_votes:plural(node)}"
-impact: "Nodes with the stale FAIL flag do not count the node as a replica or direct reads to it, and may start an
-  unnecessary failover."
+impact: "Nodes that still mark this node as failed do not count it as a replica and do not direct reads to it. They may
+  also start an unnecessary failover."
 explain: |
   The FAIL flag is normally cleared as soon as the node replies to a ping. Here the flag remains, although the node
   responds, its bus port is open and all its links work. This happens with old versions, or when the flag arrives by
@@ -46,7 +46,7 @@ fix:
     risk: safe
     procedure: meet-again
   - advice:
-      - text: On {observer}, remove the node and add it again.
+      - text: Make {observer} remove the node that is wrongly marked as failed, then add that node again.
         on: observer
         run: CLUSTER FORGET {id}
       - on: observer

@@ -144,8 +144,8 @@ cases:
           - text: Scan the cluster to see what blocks the election. If votes are missing, make a majority of the masters
               reachable on their cluster bus ports.
             rcdoctor: scan {node}
-          - text: A replica that was disconnected for too long has outdated data. In that case, start the master with
-              its original data files instead of forcing a failover.
+          - text: If the replica was disconnected for too long, its data is outdated. In that case, start the master
+              with its original data files instead of forcing a failover.
 tests:
   - name: its replica is forbidden to
     given:

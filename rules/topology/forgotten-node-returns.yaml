@@ -12,8 +12,8 @@ sql: |
     SELECT b.peer AS node, MAX(b.age_ms) FILTER (WHERE b.direction = 'to') / 1000 AS seconds,
       MAX(b.age_ms) / 1000 AS oldest_seconds
     FROM bus_link AS b
-    -- CLUSTER FORGET closes the link to the removed node.
-    -- On a node that ran the command, the age of the link therefore shows when the removed node rejoined.
+    -- CLUSTER FORGET closes the cluster bus link to the removed node, and a new link opens when that node rejoins.
+    -- The age of the new link is therefore the time since the node rejoined.
     WHERE b.observer IN (SELECT f.node FROM forgot AS f)
     GROUP BY b.peer
   )
@@ -23,15 +23,15 @@ sql: |
   JOIN node AS n ON n.node = m.node AND n.state = 'answered'
   JOIN link AS l ON l.node = m.node
   WHERE m.slot_count = 0
-    -- CLUSTER FORGET is run on every node except the removed one.
-    -- A node that did not run the command, although most nodes did, is therefore probably the removed node.
+    -- To remove a node, an operator runs CLUSTER FORGET on all the other nodes.
+    -- The removed node is therefore probably the one that never ran the command.
     AND m.node NOT IN (SELECT f.node FROM forgot AS f)
     AND (SELECT COUNT(*) FROM forgot AS f) * 2 > m.observers
-    -- Links that were opened long after startup show that the node has rejoined.
+    -- Nodes normally open their cluster bus links at startup. A much newer link suggests that a node rejoined.
     AND l.seconds + 60 < n.uptime_seconds
     AND l.seconds + 60 < (SELECT MIN(o.uptime_seconds) FROM node AS o WHERE o.node IN (SELECT f.node FROM forgot AS f))
-    -- A removed node keeps its outgoing cluster bus links, so they are older than its incoming links.
-    -- After a deliberate CLUSTER MEET, both directions have the same age.
+    -- A node that rejoined by accident still has cluster bus links from before its removal.
+    -- A node that was added again on purpose has only new links.
     AND l.oldest_seconds > l.seconds + 30
     AND m.observers > 0
 message: "{node:node} rejoined the cluster {back_seconds:duration} ago, after CLUSTER FORGET had been run on

@@ -85,8 +85,7 @@ cases:
       JOIN bus_node AS b ON b.node = m.node
       JOIN connect_failure AS c ON c.client = b.host AND c.bus = 0 AND c.count >= 5 AND c.first_frame > m.first_frame
       WHERE m.command = 'CLUSTER MEET'
-        -- Ignore failed connections to a known client port, because they come from an application on the node's host
-        -- rather than from CLUSTER MEET.
+        -- CLUSTER MEET connects to a cluster bus port, so failed connections to a client port have another cause.
         AND NOT EXISTS (SELECT 1 FROM bus_node AS o WHERE o.node = c.server)
         AND NOT EXISTS (SELECT 1 FROM traffic_peer AS p WHERE p.node = c.server)
     message: "After CLUSTER MEET, {node:node} cannot connect to the cluster bus port {server:node}.

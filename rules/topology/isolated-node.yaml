@@ -46,13 +46,13 @@ references:
   - "redis/redis#13268"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
-  - title: "add the node to the cluster, as a replica if the shards have replicas"
+  - title: "add the node to the cluster (as a replica if the cluster uses replicas)"
     risk: disruptive
     procedure: meet-node
   - advice:
       - text: >-
-          If the node is meant to be a replica, add it to the cluster. If the command hangs, check the cluster bus ports
-          in both directions.
+          If the node is meant to be a replica, add it to the cluster. If the command hangs, check that the nodes can
+          reach each other's cluster bus port.
         if: not keys
         cli: --cluster add-node {node} {living} --cluster-slave
       - text: Only an empty node can be added. Back up any keys that you need, empty the node and scan again.

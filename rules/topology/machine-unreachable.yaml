@@ -14,12 +14,12 @@ sql: |
     IIF(c.target IN (SELECT p.node FROM host_process AS p), 'running', 'unknown') AS alive,
     IIF(EXISTS (SELECT 1 FROM pod AS p WHERE p.platform IS NOT NULL)
       AND c.target NOT IN (SELECT p.node FROM pod AS p WHERE p.state = 'running'), 'no_container', NULL) AS "case",
-    -- The cluster learns the new address of a recreated pod only after the server starts.
-    -- An unresponsive pod at an unlisted address may therefore be the missing node.
+    -- A recreated pod gets a new address, which the cluster learns only after the server starts.
+    -- A pod that does not respond and is unknown to the cluster may therefore be the unreachable node.
     (SELECT MIN(p.node) FROM pod AS p JOIN node AS o ON o.node = p.node AND o.state <> 'answered'
       WHERE p.node NOT IN (SELECT k.node FROM member AS k)) AS pod_node,
-    -- A master without slots was probably replaced in a failover.
-    -- The promoted node then often has no live replica, so a master without one is the likely successor.
+    -- A failover often leaves the new master without a live replica.
+    -- A master that has no live replica is therefore the best guess for the node that was promoted.
     CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN
       (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor
   FROM broken_connection AS c
@@ -139,9 +139,10 @@ cases:
       SELECT o.node AS node, o.host AS host, o.client AS client, o.first_frame AS first_frame
       FROM outage AS o
       WHERE o.last_frame IS NOT NULL
-        -- Earlier replies from the host and later replies on other connections show that the client is not at fault.
+        -- A host can only have stopped responding if it replied earlier in the capture.
         AND EXISTS (SELECT 1 FROM flow AS f
           WHERE host_of(f.server) = o.host AND f.server_bytes > 0 AND f.first_frame < o.first_frame)
+        -- If the client still gets replies on other connections, the client's own network works.
         AND EXISTS (SELECT 1 FROM flow AS f
           WHERE f.client_host = o.client AND f.server_bytes > 0 AND f.last_frame > o.first_frame
             AND f.client_unheard_s = 0)

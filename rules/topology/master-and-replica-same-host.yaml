@@ -39,9 +39,8 @@ fix:
       - text: Start an empty node on another host, set NEW_NODE to its address, and add it as a replica.
         on: master
         cli: --cluster add-node {NEW_NODE} {master} --cluster-slave --cluster-master-id {master.id}
-      - text: To avoid adding a node, swap replicas with a shard on another host. Move one replica at a time, and wait
-          until it
-          has synced.
+      - text: If you do not want to add a node, swap this shard's replica with another shard's replica that runs on a
+          different host. Move one replica at a time, and wait until it has synced.
 tests:
   - name: both on one of two hosts
     given:

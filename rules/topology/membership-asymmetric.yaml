@@ -25,8 +25,8 @@ sql: |
   WHERE NOT EXISTS (SELECT 1 FROM ghost_member AS g WHERE g.id = u.id)
   GROUP BY u.id
 message: "{node:node} is missing from CLUSTER NODES on {lacking:plural(node)} (for example, on {observer:node}){effect}"
-impact: "Nodes that do not list this node cannot redirect clients to it, migrate slots to it or take part in its
-  failover. cluster_state still shows ok."
+impact: "Some nodes cannot redirect clients to the missing node, migrate slots to it or take part in its failover. The
+  cluster still reports cluster_state:ok."
 words:
   effect:
     slots_unserved: ". Its slots appear unassigned there. An accidental CLUSTER FORGET is a possible cause"
@@ -69,8 +69,9 @@ fix:
       - text: If the node should stay in the cluster, bring it back and scan again. Start a master only if its data
           files are current, because the replicas will copy the master's dataset.
         if: not answered
-      - text: If the master is permanently lost, promote the replica with the most recent data. TAKEOVER is needed
-          because nodes that no longer list the master do not vote. Writes that were not replicated will be lost.
+      - text: If the master is permanently lost, promote the replica with the most recent data. Use TAKEOVER, because
+          some nodes no longer list the master and will not vote for its replica. Writes that were not replicated will
+          be lost.
         if: successor
         on: successor
         run: CLUSTER FAILOVER TAKEOVER

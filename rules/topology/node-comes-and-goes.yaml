@@ -30,8 +30,8 @@ sql: |
     MIN(l.file) AS log, MIN(l.text) AS text, n.uptime_seconds AS uptime_seconds,
     IIF(n.uptime_seconds < 60 AND n.uptime_seconds < MIN(l.age_seconds) + 5, 'restarts', 'stalls') AS how
   FROM loss AS l
-  -- Peers keep reconnecting to a node that stays down, so new links do not prove that the node came back.
-  -- An unresponsive node is therefore reported only if the logs show repeated failures.
+  -- A node that does not respond may simply be down.
+  -- Report the node as unstable only if the logs show that it failed several times.
   JOIN node AS n ON n.node = l.node
     AND (n.state = 'answered' OR n.state IN ('unresponsive', 'timed_out', 'unreachable') AND l.times IS NOT NULL)
   GROUP BY l.node
@@ -84,8 +84,8 @@ cases:
         FROM traffic_event AS e
         WHERE e.kind IN ('back', 'pfail_withdrawn')
         GROUP BY e.kind, e.node, e.subject
-        -- A late FAIL message can make a node clear a PFAIL flag twice for one outage.
-        -- Only the third time shows that the outage recurred.
+        -- During a single outage, a node's PFAIL flag can be set and cleared twice if a FAIL message arrives late.
+        -- The flag must therefore be cleared at least three times to show repeated outages.
         HAVING COUNT(*) >= IIF(e.kind = 'back', 2, 3)
       ) AS w
       WHERE w.seconds >= 2.0

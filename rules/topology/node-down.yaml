@@ -15,8 +15,8 @@ sql: |
     IIF(m.slot_count > 0, 'critical', NULL) AS severity, b.lasting AS lasting,
     (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
     (SELECT s.live_replicas FROM shard AS s WHERE s.master = m.node) AS live_replicas,
-    -- A master without slots was probably replaced in a failover.
-    -- The promoted node then often has no live replica, so a master without one is the likely successor.
+    -- A failover often leaves the new master without a live replica.
+    -- A master that has no live replica is therefore the best guess for the node that was promoted.
     CASE WHEN m.slot_count = 0 THEN (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor
   FROM member AS m
   JOIN node AS n ON n.node = m.node
@@ -122,8 +122,9 @@ cases:
           - text: Scan the node to see whether it is stopped, frozen or unreachable at this address.
             rcdoctor: scan {node}
           - text: >-
-              If a stopped master has a replica, wait for the failover, so that a restart cannot overwrite the replica's
-              data. Then start the old master with its original nodes.conf and data files.
+              If the node is a stopped master with a replica, wait for the failover. Starting the master earlier could
+              overwrite the replica's data. After the failover, start the old master with its original nodes.conf and
+              data files.
   suspected:
     title: A node may be down
     severity: warning

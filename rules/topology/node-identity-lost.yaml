@@ -28,12 +28,12 @@ sql: |
   GROUP BY n.node, g.id
   HAVING n.known_nodes = 1 OR COUNT(u.id) >= (SELECT COUNT(*) FROM node AS o WHERE o.state = 'answered') - 1
   UNION ALL
-  -- A master may have lost its node ID even if rcdoctor did not find the server with the new ID.
+  -- Report a master that lost its node ID even if rcdoctor cannot find out the new ID.
   SELECT m.node, NULL, NULL, NULL, g.id, g.role, g.slot_count, m.node,
     (SELECT l.node FROM living AS l), NULL, 'displaced', 'slots'
   FROM ghost_member AS g
   JOIN member AS m ON m.id = g.id
-  -- Failed slots show that the master is really down and does not just announce a wrong address.
+  -- A master that only announces a wrong address may look lost, so check that the cluster also reports failed slots.
   JOIN cluster_info AS i ON i.slots_fail >= g.slot_count
   WHERE g.address IS NULL AND g.slot_count > 0
     AND NOT EXISTS (SELECT 1 FROM node AS n
@@ -103,13 +103,14 @@ cases:
         n.last_frame AS frame, n.bus_port AS bus_port, host_of(n.node) AS ip,
         CAST(port_of(n.node) AS TEXT) AS port,
         (SELECT MIN(m.node) FROM bus_node AS m WHERE m.node <> n.node AND m.cluster = o.cluster) AS other,
-        -- The slots of the old node ID are not served unless a replica was promoted.
+        -- A master that returns with a new node ID no longer serves its slots.
+        -- The slots stay down unless a replica was promoted.
         IIF(o.slot_count > 0 AND NOT EXISTS (
           SELECT 1 FROM traffic_event AS e WHERE e.kind = 'promoted' AND e.subject = o.node
         ), 'slots_lost', 'capture') AS "case"
       FROM bus_node AS n
       JOIN bus_node AS o ON o.node = n.node AND o.last_s < n.epoch_s
-      -- A current epoch of 0 shows that the node with the new ID started without any cluster state.
+      -- A node that starts without its nodes.conf has a current epoch of 0.
       WHERE n.current_epoch = 0 AND o.current_epoch > 0
     message: "{node:node} has had a new node ID since {at:time}, but the cluster still lists the old ID. The node lost
       its nodes.conf or was reset, or another server now has its
@@ -119,8 +120,8 @@ cases:
       - { source: "the bus", text: "{node}: {old_id}, {role}, then {new_id}, frame {frame}" }
     fix:
       - advice:
-          - text: If the new server belongs to another cluster, leave it unchanged and remove its address from the
-              clients.
+          - text: If the server now at this address belongs to another cluster, leave the server unchanged and remove
+              the address from your clients' configuration.
           - text: Look for the old nodes.conf and data files, for example on an unmounted volume. If they exist, stop
               the server, restore the files and start the server again.
           - text: Otherwise, review the plan for adding the node again. Do not run CLUSTER FORGET for the old node ID

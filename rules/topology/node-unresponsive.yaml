@@ -7,8 +7,8 @@ subjects: { node: node, master: about, successor: shard }
 sql: |
   SELECT n.node AS node, n.port AS port, m.role AS role, m.master AS master, m.slot_count AS slot_count,
     COALESCE(m.fail_votes, 0) AS fail_votes, COALESCE(m.observers, 0) AS observers,
-    -- A master without slots was probably replaced in a failover.
-    -- The promoted node then often has no live replica, so a master without one is the likely successor.
+    -- A failover often leaves the new master without a live replica.
+    -- A master that has no live replica is therefore the best guess for the node that was promoted.
     CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN MIN(s.master) END AS successor,
     -- A frozen process also stops replying to cluster bus pings, whereas a node under CLIENT PAUSE still replies.
     IIF(m.fail_votes > 0 OR b.node IS NOT NULL, 'frozen', 'frozen_or_paused') AS why

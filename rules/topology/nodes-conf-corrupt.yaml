@@ -13,8 +13,8 @@ sql: |
   LEFT JOIN config_file AS f ON f.file = n.origin
   LEFT JOIN node AS r ON r.node = n.node AND r.state = 'answered' AND r.uptime_seconds > 0
   WHERE n.state = 'corrupt'
-    -- Skip a nodes.conf that a running node wrote in the last two seconds. Older servers rewrite the file in place, so
-    -- the scan may have read a partly written file.
+    -- Older servers rewrite nodes.conf in place, so the file can look corrupt during a write.
+    -- Skip a file that a running node changed in the last two seconds.
     AND (r.node IS NULL OR COALESCE(n.age_seconds, 2) >= 2)
 message: "The cluster state file {file} of {node:node} is corrupt ({problem})"
 impact: >-
@@ -45,13 +45,13 @@ fix:
   - advice:
       - text: Back up the damaged file. Do not delete or empty it while the node owns slots.
         shell: cp -pn {file} {file}.damaged
-      - text: Use another node's CLUSTER NODES to see whether the damaged node owns slots. If it owns none, move the
-          file away, start the server and add it as a new replica.
+      - text: Run CLUSTER NODES on another node to see whether the damaged node owns slots. If the damaged node owns
+          none, move its nodes.conf away, start the server and add it as a new replica.
       - if: node.peer
         on: node.peer
         run: CLUSTER NODES
-      - text: If the node owns slots, replace the file with another node's nodes.conf while the server is stopped. In
-          the new file, move the "myself," flag to this node's line.
+      - text: If the node owns slots, stop the server and replace the damaged file with a copy of another node's
+          nodes.conf. In the copy, move the "myself," flag to the line of the node that you are repairing.
 cases:
   reported:
     key: [node]

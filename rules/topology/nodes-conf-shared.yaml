@@ -12,7 +12,7 @@ sql: |
   JOIN config_file AS f ON f.file = a.origin
   JOIN config_file AS g ON g.file = b.origin AND g.deployment IS f.deployment
     AND (g.host = f.host OR f.in_container = 1)
-  -- Settings that are resolved only at startup may give each node its own nodes.conf, so skip such deployments.
+  -- Some deployments compute settings at startup, so each node may still get its own nodes.conf.
   WHERE f.deployment IS NULL OR MIN(f.complete, g.complete) IS NOT 0
 message: "{origin} and {other_origin} both use {real_path} as their cluster-config-file"
 impact: "The second node to start exits because the file is locked. If locking does not work, the two nodes overwrite

@@ -18,7 +18,8 @@ sql: |
   JOIN node AS v ON v.flavour = 'valkey'
   GROUP BY m.node
 message: "Valkey nodes misread the address of {who}, because Redis 8 and Valkey use incompatible cluster bus extensions"
-impact: "Clients that a Valkey node redirects to the Redis node cannot connect, although cluster_state is ok."
+impact: "Valkey nodes redirect clients to a wrong address for the Redis node. These clients cannot connect, although
+  cluster_state is ok."
 words:
   who:
     unknown: "a Redis node"
@@ -38,8 +39,8 @@ references:
   - "src/cluster_legacy.h"
 fix:
   - advice:
-      - text: Use either Redis or Valkey on all nodes. If the Redis nodes or the Valkey nodes own no slots, stop them
-          and remove them from the cluster.
+      - text: Use either Redis or Valkey on all nodes. If the Redis nodes own all slots, stop the Valkey nodes and
+          remove them from the cluster, or vice versa.
       - text: >-
           If Redis nodes and Valkey nodes both own slots, copy the keys to a separate cluster with a client and switch
           the applications to that cluster. Replication fails if the RDB formats are incompatible.

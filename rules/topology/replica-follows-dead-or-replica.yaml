@@ -9,7 +9,7 @@ confirm: 2s
 sql: |
   SELECT r.node AS node, r.id AS id, m.node AS master, m.role AS master_role, m.answered AS master_answered,
     m.master AS upstream,
-    -- A master without a live replica needs this replica most, so the advice suggests that master.
+    -- Suggest attaching the replica to a master that has no live replica.
     (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) AS lacking
   FROM member AS r
   JOIN member AS m ON m.id = r.master_id

@@ -16,8 +16,8 @@ sql: |
   LEFT JOIN absent_member AS b ON b.id = m.id
   JOIN (SELECT COALESCE(MAX(o.cluster_enabled), 1) AS clustered FROM node AS o) AS c
   LEFT JOIN sentinel_replica AS s ON s.replica = m.node
-  -- Use only Sentinels whose master is up, because a Sentinel needs the master to rediscover the replicas after
-  -- SENTINEL RESET.
+  -- After SENTINEL RESET, a Sentinel asks the master for the list of replicas.
+  -- A reset is therefore advised only while the master is up.
   LEFT JOIN sentinel_master AS w ON w.node = s.node AND w.name = s.name AND w.down = 0
   -- Skip replicas that the other nodes can still reach. These replicas are running, but announce a wrong address or are
   -- unreachable only from rcdoctor.

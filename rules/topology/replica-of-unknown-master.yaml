@@ -13,7 +13,8 @@ sql: |
   -- Read the master ID from the replica's own CLUSTER NODES, because other nodes may still list the previous master.
   JOIN node_view AS b ON b.subject_id = m.id AND b.own = 1 AND b.master_id IS NOT NULL
   WHERE m.observers > 0
-    -- A replica always lists its own master, so one node that lists the ID does not prove that the master exists.
+    -- A replica lists its master's ID even if that master no longer exists.
+    -- Assume that the master exists only if it responds or at least two nodes list it.
     AND b.master_id NOT IN (SELECT o.id FROM member AS o WHERE o.answered = 1 OR o.observers > 1)
     -- Skip a replica whose missing master still owns slots, because the replica may hold the only
     -- remaining data of these slots.

@@ -68,14 +68,14 @@ fix:
         server: start
       - on: master
         server: log
-      - text: Check that the master has its keys before you start the replicas, because they replace their data with the
-          master's.
+      - text: Check that the master has its keys before you start the replicas, because the replicas will replace their
+          data with a copy of the master's dataset.
         if: replicas
         on: master
         run: DBSIZE
       - text: >-
-          Check whether a node with a new node ID still has the missing data. Only if the data is permanently lost,
-          review the plan for reassigning the slots. The reassigned slots will be empty.
+          Check whether a server has restarted with a new node ID and still has the missing data. Review the plan for
+          reassigning the slots only if the data is permanently lost. The reassigned slots will be empty.
         rcdoctor: fix {all.seed} --gone {members}
 cases:
   reported:

@@ -22,8 +22,7 @@ sql: |
       OR d.server_version GLOB '[Rr]edis 8*'
     ), 0)
     AND NOT COALESCE(n.state = 'answered' AND n.version_num IS NULL, 0)
-    -- Use IS NOT NULL and IS NOT instead of <> for speed, so that SQLite drops lines without a shard ID
-    -- before the join.
+    -- This condition is faster than a plain <>, because SQLite can drop the rows without a shard ID before the join.
     AND r.shard_id IS NOT NULL AND m.shard_id IS NOT NULL AND r.shard_id IS NOT m.shard_id
 message: "{file} lists different shard IDs for the replica {replica:node} and its master {master:node}"
 impact: "Before Redis 7.4.3 and Valkey 8.1.3, a restart of {node:node} may fail with \"Unrecoverable error: corrupted

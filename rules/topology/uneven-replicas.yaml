@@ -10,8 +10,7 @@ sql: |
     d.live_replicas AS donor_replicas
   FROM shard AS s
   JOIN shard AS d ON d.master = (SELECT o.master FROM shard AS o ORDER BY o.live_replicas DESC, o.master LIMIT 1)
-  -- If two masters differ by only one replica, moving a replica just reverses the imbalance.
-  -- The rule orphaned-master reports masters that have no replica.
+  -- Moving a replica improves the balance only if one master has at least two more replicas than another.
   WHERE s.master_alive = 1 AND s.live_replicas > 0 AND d.live_replicas >= s.live_replicas + 2
 message: "The master {master:node} has only {replicas:plural(replica)}, while the master {donor:node} has
   {donor_replicas:plural(replica)}"
