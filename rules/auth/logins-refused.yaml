@@ -217,7 +217,7 @@ cases:
           THEN 'required_only_here' ELSE 'none' END AS difference
       FROM traffic_login AS l
       WHERE l.is_replica = 0 AND l.outcome = 'no_password'
-        -- A replica can look like an ordinary client, so ignore a single rejected connection from a replica's host.
+        -- A single rejected connection from a replica's host is probably the replica, not an application.
         AND NOT (l.count = 1 AND (l.client, l.node) IN (
           SELECT r.client, r.node FROM traffic_login AS r WHERE r.is_replica = 1
         ))

@@ -8,8 +8,8 @@ subjects: [node, master]
 optional: [sentinel_monitor]
 sql: |
   SELECT m.node AS node, m.master AS master, m.role AS role,
-    -- Without cluster mode or Sentinel, clients are never sent to another server automatically.
-    -- A config file without requirepass is then only a warning.
+    -- Different password settings break clients that are redirected between servers. Plain replication
+    -- redirects no clients, so a difference between its config files is only a warning.
     IIF(n.origin = 'predicted' AND n.cluster_enabled = 0
       AND NOT EXISTS (SELECT 1 FROM sentinel_monitor AS s WHERE s.master IN (m.node, m.master)),
       'warning', NULL) AS severity

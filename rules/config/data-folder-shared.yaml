@@ -35,7 +35,7 @@ references: ["redis/redis#8273"]
 fix:
   - advice:
       - text: Give the server that uses {other_file} its own data directory (NEW_DIRECTORY). While that server is
-          stopped, move its RDB, AOF and nodes.conf there. Leave the other node's files in place.
+          stopped, move only the files that it has written. The shared nodes.conf belongs to the node that ran last.
         on: other
         config: dir {NEW_DIRECTORY}
 tests:

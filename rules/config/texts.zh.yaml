@@ -85,8 +85,8 @@ data-folder-shared:
     录，以下名称必须全部不同：cluster-config-file、dbfilename、appendfilename，以及 7.0 起的 appenddirname；漏掉一个就\
     会丢失数据。像教程那样每个节点用一个目录，就没有这种隐患。"
   fix:
-    - "在 {other_file} 对应的服务器停止期间，为它指定单独的目录 NEW_DIRECTORY。把它的 RDB、AOF 和 nodes.conf 移过去，但\
-      不要移动属于另一个节点的文件。"
+    - "在 {other_file} 对应的服务器停止期间，为它指定单独的目录 NEW_DIRECTORY。只移动它自己写入的文件。\
+      共用的 nodes.conf 属于最后运行的那个节点。"
 keepalive-or-timeout-unsuited:
   title: 失效的客户端连接不会被发现，或者仍在用的连接会被切断
   message: "{node:node} 的 {name} 为 {value}：已消失的主机的连接会一直保留"

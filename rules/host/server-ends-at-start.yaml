@@ -40,7 +40,7 @@ sql: |
   LEFT JOIN node AS n ON n.node = d.node
   LEFT JOIN collection AS r ON r.node = d.node AND r.collector = 'connect' AND r.status = 'not_asked'
   LEFT JOIN log_event AS a ON a.node = e.node AND a.since_start = 1 AND a.kind = 'assertion' AND e.kind = 'crash'
-  -- Skip an invalid port or an unwritable nodes.conf in an offline scan, because other rules report those errors.
+  -- In an offline scan, other rules already report an invalid port and an unwritable nodes.conf.
   WHERE s.node IS NOT NULL OR r.node IS NOT NULL AND e.kind NOT IN ('port-too-high', 'nodes-conf-unwritable')
     AND (NOT e.ran OR e.kind = 'last-word')
     -- Skip unrecognized errors in a pasted log, because a separate query below reports them.

@@ -109,7 +109,7 @@ cases:
         COALESCE(m.announced_ip <> m.host, 0) AS wrong_ip, IIF(MIN(c.bus), 'none', NULL) AS client_effect,
         IIF(m.host LIKE '%:%', '[' || m.host || ']', m.host) || ':' || IIF(m.announced_ip <> m.host, m.port, m.usual)
           AS real_node,
-        -- The node's real client port is a guess. Show the port only if the capture contains a reply from that port.
+        -- The announced port may be wrong too. Show a port only if the capture contains a reply from that port.
         COALESCE((
           SELECT a.address FROM answering AS a
           WHERE a.address = m.host || ':' || IIF(m.announced_ip IS NULL OR m.announced_ip = m.host, m.usual, m.port)

@@ -30,7 +30,7 @@ sql: |
     FROM tool AS t LEFT JOIN installer AS i ON i.name = t.name
     GROUP BY t.machine
   ),
-  -- If no node is running, the installed server binaries show which version the tools must support.
+  -- If no node is running, take the server version from the installed binaries.
   idle AS (
     SELECT p.*, s.oldest, s.newest FROM place AS p CROSS JOIN installed AS s
     WHERE (SELECT MAX(n.version_num) FROM node AS n) IS NULL

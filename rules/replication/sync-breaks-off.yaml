@@ -74,7 +74,7 @@ cases:
     cause: "the replica's disk is full"
     fix:
       - advice:
-          - text: Free space on the replica's disk.
+          - text: Free up space on the replica's disk.
             on: replica
             shell: df -h {replica.dir}
             read_only: true

@@ -23,7 +23,7 @@ sql: |
       CASE m.direction WHEN 'export' THEN COALESCE(p.node, m.peer_id) ELSE m.node END AS target
     FROM slot_migration AS m
     LEFT JOIN member AS p ON p.id = m.peer_id
-    -- A Redis target keeps retrying a failed import. Find the target, so that the operator can cancel the import there.
+    -- In Redis, the importing node retries a failed slot migration, so the operator must cancel it on that node.
     LEFT JOIN slot_migration AS i ON i.name = m.name AND i.direction = 'import' AND i.cause IS NOT 'cancelled'
       AND i.node IN (SELECT n.node FROM node AS n WHERE n.flavour = 'redis')
     WHERE m.cause <> 'cancelled' AND m.age_seconds < 86400

@@ -17,7 +17,7 @@ sql: |
   LEFT JOIN member AS m ON m.id = a.id
   LEFT JOIN member AS o ON o.id = b.id
   WHERE a.source = 'CLUSTER SHARDS' AND a.role = 'master' AND a.health = 'online'
-    -- Skip masters without slots, because they accept no writes. CLUSTER RESET leaves a replica in this state.
+    -- CLUSTER RESET turns a replica into a master without slots, which is harmless because it accepts no writes.
     AND NOT EXISTS (SELECT 1 FROM node AS n WHERE n.node IN (a.node, b.node) AND n.slots_owned = 0)
     -- Just after a failover, CLUSTER SHARDS may list both the old and the new master as online.
     -- This is harmless if the old master is unreachable and owns no slots.

@@ -292,7 +292,7 @@ typed-at-prompt:
     en: A shell command was typed at the redis-cli prompt
     zh: 在 redis-cli 的提示符下输入了 shell 命令
   check:
-    - text: Check whether the prompt ends with a port number and ">", as in redis-cli.
+    - text: Check whether you typed the command into redis-cli, whose prompt ends with a port number and ">".
       zh: 查看提示符是否像 redis-cli 那样以端口号和 ">" 结尾。
   fix:
     - text: Press Ctrl-D to leave redis-cli, and enter the command in the shell.
