@@ -103,6 +103,18 @@ extension RealClusters {
             }
         }
 
+        @Test("two servers that join in one repair become replicas of different masters")
+        func twoNewNodes() async throws {
+            try await TestCluster.with { cluster in
+                try await TestCluster.with(nodes: 2, formed: false) { spares in
+                    let targets = [cluster.members[0].name] + spares.members.map(\.name)
+                    let fix = try await cluster.doctor(["fix", "--apply", "--yes"] + targets)
+                    let masters = try spares.members.compactMap { try spares.view(of: $0).myself?.masterID }
+                    #expect(Set(masters).count == 2, "\(fix.text)")
+                }
+            }
+        }
+
         @Test("a master without a replica gets a spare one; undo moves it back", .tags(.quick))
         func orphan() async throws {
             let settings = ["cluster-allow-replica-migration no"]

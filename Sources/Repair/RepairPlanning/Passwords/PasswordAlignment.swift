@@ -33,7 +33,7 @@ struct PasswordAlignment {
 
     // MARK: - Choosing the password
 
-    private var slotOwners: [NodeSample] { examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false } }
+    private var slotOwners: [NodeSample] { examination.mastersWithSlots }
 
     /// The password that every master requires, or empty text if no server requires one; nil if the masters differ.
     private var agreedPassword: CommandWord? {

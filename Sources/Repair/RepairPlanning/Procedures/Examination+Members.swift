@@ -146,8 +146,11 @@ extension Examination {
 
     /// The master of the shard to which a node belonged before it was reset.
     func formerMaster(of node: NodeSample) -> NodeSample? {
-        masters.first { $0.nodes?.myself?.slots.isEmpty == false && $0.sharesReplicationID(with: node) }
+        mastersWithSlots.first { $0.sharesReplicationID(with: node) }
     }
+
+    /// The responding masters that own slots, according to their own views.
+    var mastersWithSlots: [NodeSample] { masters.filter { $0.nodes?.myself?.slots.isEmpty == false } }
 
     /// All masters with slots, as the first live node sees them.
     var slotOwners: [ClusterNode] {

@@ -72,14 +72,14 @@ struct MeetNode: Procedure {
         let introduction = meet(finding, node: node, id: id, from: [living], isNewcomer: true, in: examination)
         guard !introduction.steps.isEmpty else { return introduction }
         result.steps += introduction.steps
-        if let former = examination.formerMaster(of: node) {
+        if let former = formerMaster(of: node, for: finding, in: examination) {
             result.steps += Replicate(examination).stepsForNewNode(
                 finding,
                 node: node,
                 master: former,
                 why: "its previous master"
             )
-        } else if let master = master(for: finding, in: examination) {
+        } else if let master = masterWithFewestReplicas(for: node, in: examination) {
             result.steps += Replicate(examination).stepsForNewNode(
                 finding,
                 node: node,
@@ -180,15 +180,37 @@ struct MeetNode: Procedure {
         return result
     }
 
-    /// The node's former master if it is still a master; else the owner with the fewest replicas, if replicas exist.
-    private func master(for finding: Finding, in examination: Examination) -> NodeSample? {
-        let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
-        if let old = finding.row["master"]?.nodeName, let master = owners.first(where: { $0.name == old }) {
-            return master
+    /// The node's former master, if that master still owns slots.
+    private func formerMaster(of node: NodeSample, for finding: Finding, in examination: Examination) -> NodeSample? {
+        examination.formerMaster(of: node)
+            ?? examination.mastersWithSlots.first { $0.name == finding.row["master"]?.nodeName }
+    }
+
+    /// Counts the other nodes that join in the same plan as replicas too; nil if the cluster has no replicas.
+    private func masterWithFewestReplicas(for node: NodeSample, in examination: Examination) -> NodeSample? {
+        var counts: [NodeName: Int] = [:]
+        for owner in examination.mastersWithSlots {
+            counts[owner.name] = owner.id.map { examination.liveReplicas(of: $0).count } ?? 0
         }
-        let counted = owners.map { owner in (owner, owner.id.map { examination.liveReplicas(of: $0).count } ?? 0) }
-        guard counted.contains(where: { $0.1 > 0 }) else { return nil }
-        return counted.min { ($0.1, $0.0.name) < ($1.1, $1.0.name) }?.0
+        guard counts.values.contains(where: { $0 > 0 }) else { return nil }
+        var unassigned: [NodeName] = []
+        for finding in examination.diagnosis.findings
+        where !finding.isMuted && finding.usesProcedure(named: [Self.name]) {
+            guard let joining = examination.member(finding.row["node"]?.nodeName), joining.nodes?.nodes.count == 1,
+                joining.info?.databases.isEmpty == true
+            else { continue }
+            if let former = formerMaster(of: joining, for: finding, in: examination) {
+                counts[former.name, default: 0] += 1
+            } else {
+                unassigned.append(joining.name)
+            }
+        }
+        func nextMaster() -> NodeName? { counts.min { ($0.value, $0.key) < ($1.value, $1.key) }?.key }
+        // Nodes join in the order of their findings, so a rescan between the steps chooses the same masters.
+        for _ in unassigned.withoutDuplicates.prefix(while: { $0 != node.name }) {
+            if let master = nextMaster() { counts[master, default: 0] += 1 }
+        }
+        return examination.member(nextMaster())
     }
 }
 

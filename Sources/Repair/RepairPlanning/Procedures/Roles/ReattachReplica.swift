@@ -16,7 +16,7 @@ struct ReattachReplica: Procedure {
         guard let node = examination.member(finding.row["node"]?.nodeName), node.nodes?.myself?.isReplica == true else {
             return ProcedureResult()
         }
-        let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
+        let owners = examination.mastersWithSlots
         // In a chain, use the upstream node's master; otherwise the master with the fewest replicas.
         let upstream = finding.row["upstream"]?.nodeName.flatMap { name in owners.first { $0.name == name } }
         let masterWithFewestReplicas = owners.min {

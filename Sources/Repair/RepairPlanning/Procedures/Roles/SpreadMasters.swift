@@ -16,7 +16,7 @@ struct SpreadMasters: Procedure {
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let named = examination.member(finding.row["node"]?.nodeName) else { return ProcedureResult() }
         let host = examination.host(of: named)
-        let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
+        let owners = examination.mastersWithSlots
         let expectedOwners = finding.row["owners"]?.integer ?? 0
         // The count of masters would be wrong, and a failover needs their votes.
         guard owners.count >= expectedOwners else {

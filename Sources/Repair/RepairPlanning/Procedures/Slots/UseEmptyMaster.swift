@@ -14,7 +14,7 @@ struct UseEmptyMaster: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.nodeName) else { return ProcedureResult() }
-        let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
+        let owners = examination.mastersWithSlots
         let isEmpty = node.info?.entries(in: "keyspace").isEmpty == true
         let replicatedCount = owners.count { owner in
             owner.id.map { !examination.liveReplicas(of: $0).isEmpty } ?? false
