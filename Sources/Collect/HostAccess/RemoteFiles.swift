@@ -17,9 +17,15 @@ package final class RemoteFiles: FileSource {
         var answers: [ShellQuery: ShellReply] = [:]
         var pending: [ShellQuery] = []
         var requested: Set<ShellQuery> = []
+        var wasDenied = false
     }
 
     package init(_ host: String) { self.host = host }
+
+    /// Whether the shell's user lacked permission for a file outside `/proc` and `/sys`.
+    package var wasDenied: Bool { state.withLock { $0.wasDenied } }
+
+    private static func isKernelFile(_ path: String) -> Bool { path.hasPrefix("/proc/") || path.hasPrefix("/sys/") }
 
     private func ask(_ query: ShellQuery) -> ShellReply? {
         state.withLock { state in
@@ -56,6 +62,7 @@ package final class RemoteFiles: FileSource {
         )
         failure.isMissing = reason?.hasPrefix("No") == true
         failure.isDenied = reason != nil && !failure.isMissing
+        if failure.isDenied, !Self.isKernelFile(path) { state.withLock { $0.wasDenied = true } }
         throw failure
     }
 
@@ -87,12 +94,13 @@ package final class RemoteFiles: FileSource {
 
     func read(_ path: String, part: FilePart) throws(FileError) -> [UInt8] {
         // Callers usually need a file's size and age too: this saves a round trip.
-        if !path.hasPrefix("/proc/"), !path.hasPrefix("/sys/") { _ = ask(.status(path)) }
+        if !Self.isKernelFile(path) { _ = ask(.status(path)) }
         return try bytes(.read(path, part: part), path: path)
     }
 
     func entries(in directory: String) -> [FileEntry] {
-        (text(.list(directory)) ?? "").split(separator: "\n").compactMap { name in
+        let listing = (try? bytes(.list(directory), path: directory)) ?? []
+        return String(decoding: listing, as: UTF8.self).split(separator: "\n").compactMap { name in
             let isDirectory = name.hasSuffix("/")
             let name = isDirectory ? name.dropLast() : name
             return name == "." || name == ".." ? nil : FileEntry(name: String(name), isDirectory: isDirectory)

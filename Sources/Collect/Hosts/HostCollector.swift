@@ -117,6 +117,8 @@ package struct HostSample: Sendable {
     var cachedFiles = FileSample()
     /// Nodes on remote hosts that were examined.
     var remoteNodes: Set<NodeName> = []
+    /// Nodes on remote hosts where the user lacked permission for a file or directory.
+    package internal(set) var nodesWithDeniedFiles: Set<NodeName> = []
     /// The names of the nodes on this host.
     package var localNodes: Set<NodeName> = []
     /// The containers of nodes, by the names of the nodes.
@@ -248,6 +250,7 @@ package struct HostSample: Sendable {
         cachedFiles.add(other.files)
         cachedFiles.add(other.cachedFiles)
         remoteNodes.formUnion(other.remoteNodes)
+        nodesWithDeniedFiles.formUnion(other.nodesWithDeniedFiles)
     }
 
     /// Adds the data from Kubernetes or Docker; a log file in a container takes precedence over its output.

@@ -32,13 +32,14 @@ struct RemoteHostScan: Sendable {
             return try await ShellSession.with(command, within: timeout * 4, silence: timeout) {
                 session throws(ShellError) in
                 for _ in 0..<Self.maxRounds {
-                    let sample = await scan(FileTree(files), known: known)
+                    var sample = await scan(FileTree(files), known: known)
+                    if files.wasDenied { sample.nodesWithDeniedFiles = sample.remoteNodes }
                     seen = sample.system
                     let queries = files.drainPendingQueries()
                     if queries.isEmpty { return (name, sample) }
                     files.record(queries, answers: try await session.ask(queries))
                 }
-                throw ShellError("too many levels of references between its files")
+                throw ShellError("the includes of the config files are nested too deeply")
             }
         } catch {
             var sample = HostSample()

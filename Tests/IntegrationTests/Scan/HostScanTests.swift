@@ -116,6 +116,21 @@ extension RealClusters {
             }
         }
 
+        @Test(
+            "if the user may not read the files of a stopped server, the next step adds --sudo",
+            arguments: ["/etc/redis", "/etc/redis/redis.conf"]
+        )
+        func deniedFiles(path: String) async throws {
+            try await PracticeHosts.with(6) { hosts in
+                try await hosts.inject("host-not-started", on: 6)
+                _ = try await hosts.run(["chmod", "o=", path], on: 6)
+                let via = "ssh -F \(hosts.sshConfig) {host} setpriv --reuid 65534 --regid 65534 --clear-groups"
+                let plan = try await hosts.doctor(["fix", hosts.node(1), "--via", via, "--timeout", "30"])
+                #expect(plan.output.hasSuffix(" --sudo\n"), "\(plan.text)")
+                #expect(!plan.output.contains("--gone"), "\(plan.text)")
+            }
+        }
+
         @Test("all hosts capture at the same time, and one that can't is named")
         func capture() async throws {
             try await PracticeHosts.with(3) { hosts in
@@ -156,7 +171,9 @@ struct PracticeHosts: Sendable {
 
     private let directory: TemporaryDirectory
     private let network: String
-    let ssh: [String]
+
+    var sshConfig: String { directory.file("lab/ssh/config") }
+    var ssh: [String] { ["--ssh", "--ssh-config", sshConfig, "--timeout", "30"] }
 
     static func with(_ count: Int, body: (PracticeHosts) async throws -> Void) async throws {
         let directory = try TemporaryDirectory("hosts")
@@ -165,8 +182,7 @@ struct PracticeHosts: Sendable {
         let up = try await doctor(["lab", "up", "--hosts", "\(count)", "--dir", lab], in: directory)
         #expect(up.exit == 0, "\(up.text)")
         let node = try #require(up.output.firstMatch(of: /10\.79\.\d+\.1:7000/)).output
-        let ssh = ["--ssh", "--ssh-config", lab + "/ssh/config", "--timeout", "30"]
-        let hosts = PracticeHosts(directory: directory, network: String(node.dropLast("1:7000".count)), ssh: ssh)
+        let hosts = PracticeHosts(directory: directory, network: String(node.dropLast("1:7000".count)))
         let result: Result<Void, any Error>
         do {
             result = .success(try await body(hosts))

@@ -47,6 +47,7 @@ struct OperatorRequests {
     var all: [Request] {
         guard recovery.elections.isEmpty else { return [request(wait, for: recovery.absent)] }
         var remote = [Member]()
+        var denied = [Member]()
         var lost = [Member]()
         var manual = [Member]()
         let unqueried = down.compactMap(requestUnqueried)
@@ -55,6 +56,7 @@ struct OperatorRequests {
             switch recovery.startups[member.name] {
             case .needsShell: remote.append(member)
             case .blocked(let finding): requests.append(request(remove(finding, from: member), for: [member]))
+            case .manual(.unknownConfigFile, _) where needsSudo(member): denied.append(member)
             case .manual: manual.append(member)
             case .ready: if !recovery.replicas(of: member).contains(where: pending.contains) { manual.append(member) }
             case nil:
@@ -66,6 +68,7 @@ struct OperatorRequests {
             }
         }
         if !remote.isEmpty { requests.insert(request(useShell(for: remote), for: remote), at: 0) }
+        if !denied.isEmpty { requests.insert(request(useSudo(for: denied), for: denied), at: 0) }
         if !unqueried.isEmpty { return requests + unqueried }
         // Name only the lost members if that is enough, because the others just need to be started.
         if !lost.isEmpty, let offer = LostNodes.offer(for: lost, in: examination) {
@@ -119,6 +122,21 @@ struct OperatorRequests {
         return NextStep(
             language.sentences(members.compactMap(wipeWarning) + [text]),
             command: examination.command(adding: ["--ssh"])
+        )
+    }
+
+    private func needsSudo(_ member: Member) -> Bool {
+        examination.hosts.nodesWithDeniedFiles.contains(member.name)
+            && !examination.sample.commandLine.hostOptions.contains("--sudo")
+    }
+
+    private func useSudo(for members: [Member]) -> NextStep {
+        let text = language.localized(
+            "The remote user lacks permission to read the files of \(names(members)). Connect as another user, or use sudo:"
+        )
+        return NextStep(
+            language.sentences(members.compactMap(wipeWarning) + [text]),
+            command: examination.command(adding: ["--sudo"])
         )
     }
 

@@ -38,7 +38,7 @@ struct SentinelQuorum: Equatable {
     func text(in language: Language) -> String {
         language.localized(
             """
-            \(votes, "Sentinel") would be left to monitor the master \"\(group)\", but a failover needs \
+            \(votes, "Sentinel") would be left to monitor the master \"\(group)\", and a failover needs \
             \(needed).
             """
         )
