@@ -134,8 +134,7 @@ cases:
           -- Startup alone can cause throttling, so ignore throttling if clients used under 5% of the CPU quota.
           IIF(q.throttled >= 10 AND q.seconds * 20 >= q.uptime_seconds * q.amount / 100.0, q.throttled, NULL)
             AS percent,
-          -- Health checks share the server's CPU quota, so a server can be throttled while it uses only half of the
-          -- quota.
+          -- Health checks share the CPU quota, so a server that uses only half of the quota can be throttled.
           IIF(q.in_use AND q.seconds > 0.1 AND q.used >= q.amount * IIF(q.busy > q.used + 25, 0.5, 0.85),
             MIN(100, CAST(q.used * 100 / q.amount AS INTEGER)), NULL) AS used
         FROM quota AS q

@@ -89,8 +89,7 @@ cases:
         GROUP BY c.server
         HAVING MAX(c.seconds) >= :seconds
       ),
-      -- A capture does not show whether an unreachable server is a Sentinel.
-      -- Assume that it is one if it uses the Sentinels' port, or another port on the master's host.
+      -- An unreachable address is probably a Sentinel if it has the Sentinels' port or is on the master's host.
       lost AS (
         SELECT s.master AS master, COUNT(DISTINCT c.server) AS count
         FROM traffic_sentinel AS s

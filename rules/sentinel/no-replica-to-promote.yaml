@@ -18,8 +18,7 @@ sql: |
   WITH candidate AS (
     SELECT r.node AS node, r.name AS name, r.replica AS replica, r.priority AS priority, r.down AS down,
       r.offset AS offset,
-      -- Sentinel never promotes a replica whose link broke long before the master failed.
-      -- The limit is ten times down-after-milliseconds.
+      -- Sentinel never promotes a replica that was disconnected for over ten times down-after-milliseconds.
       r.link_status IS NOT 'ok' AND COALESCE(r.link_down_ms, 0) > m.down_after_ms * 10 + COALESCE(m.down_ms, 0) AS stale
     FROM sentinel_replica AS r
     JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name

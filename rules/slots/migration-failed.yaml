@@ -14,8 +14,7 @@ sql: |
           WHERE l.node IN (m.node, p.node) AND l.reason <> 'auth' AND ABS(l.age_seconds - m.age_seconds) < 60
             AND l.user IN (SELECT a.user FROM authentication AS a WHERE a.purpose = 'migration')
         ) THEN 'right'
-        -- Redis before 8.4 rejects an atomic slot migration with a wrong-password error.
-        -- The cause is then the server version rather than the password.
+        -- Redis before 8.4 does not support atomic slot migration, and reports a wrong password instead.
         WHEN m.cause = 'login' AND i.node IS NOT NULL THEN 'version'
         ELSE m.cause END AS cause,
       i.node AS importer,
