@@ -33,7 +33,7 @@ explain: |
 breaks: [startup, disk]
 explains: [topology/failover-stuck, config/no-config-file, persistence/dump-not-loaded]
 evidence:
-  - { source: "{path}", text: "{user} has no {permission} permission" }
+  - { source: "{path}", text: "{user} may not {permission} this path" }
   - { source: "{path}", text: "owned by {owner}" }
 falsepositives:
   - "File system ACLs may grant access that the owner, group and mode do not."

@@ -18,6 +18,7 @@ sql: |
     AND NOT EXISTS (
       SELECT 1 FROM collection AS c WHERE c.collector = 'config file' AND c.status <> 'ok' AND c.node = n.node
     )
+    AND NOT EXISTS (SELECT 1 FROM runs_from AS r WHERE r.node = n.node AND r.reason LIKE '%Permission denied%')
 message: "{node:node} was started with the config file {path}, which no longer exists"
 impact: "The node keeps running, but it cannot be restarted, and CONFIG REWRITE has no file to update."
 explain: |
@@ -51,3 +52,14 @@ tests:
       node: [{ node: "h:1", state: answered, config_file: /etc/a.conf }]
       host_process: [{ node: "h:1", machine: m }]
     expect: []
+  - name: one file was deleted, and another is only unreadable
+    given:
+      node:
+        - { node: "h:1", state: answered, config_file: /etc/1.conf }
+        - { node: "h:2", state: answered, config_file: /etc/2.conf }
+      host_process: [{ node: "h:1", machine: h }, { node: "h:2", machine: h }, { node: "h:3", machine: h }]
+      config_file: [{ node: "h:3" }]
+      runs_from:
+        - { node: "h:1", reason: "cannot read /etc/1.conf: No such file or directory" }
+        - { node: "h:2", reason: "cannot read /etc/2.conf: Permission denied" }
+    expect: [{ node: "h:1" }]
