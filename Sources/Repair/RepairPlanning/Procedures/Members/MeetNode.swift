@@ -77,7 +77,7 @@ struct MeetNode: Procedure {
                 finding,
                 node: node,
                 master: former,
-                why: "its previous master"
+                why: former.sharesReplicationID(with: node) ? "its previous master" : "which has lost a replica"
             )
         } else if let master = masterWithFewestReplicas(for: node, in: examination) {
             result.steps += Replicate(examination).stepsForNewNode(
