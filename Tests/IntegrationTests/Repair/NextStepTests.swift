@@ -129,6 +129,26 @@ extension RealClusters {
             }
         }
 
+        @Test("if the master with the newest data can't start, the next step removes the obstacle and loses nothing")
+        func blockedMaster() async throws {
+            try await withCluster { cluster in
+                try cluster[3].execute("SAVE")
+                cluster[3].kill()
+                try cluster[0].execute("SET", tags[0] + "late", "1")
+                try cluster[0].execute("SAVE")
+                cluster[0].kill()
+                let path = cluster[0].path + "/redis.conf"
+                let config = try String(contentsOfFile: path, encoding: .utf8)
+                try (config + "\nmaxmemory plenty\n").write(toFile: path, atomically: true, encoding: .utf8)
+                let blocked = try await scan(cluster.names[1], in: cluster, until: "After fixing the cause")
+                #expect(!blocked.output.contains("--allow destructive"), "\(blocked.text)")
+
+                try config.write(toFile: path, atomically: true, encoding: .utf8)
+                let fix = try await follow(blocked, in: cluster)
+                #expect(try cluster[0].keyCount() == 21, "\(fix.text)")
+            }
+        }
+
         @Test("after a power failure, each shard starts from its newest files, without an earlier scan")
         func powerFailure() async throws {
             try await withCluster(nodeTimeout: 15_000) { cluster in

@@ -256,8 +256,20 @@ struct Recovery {
             case .wait, .reassignSlots, .hold: return false
             }
         }
-        for index in risky where hasUnreadData(outages[index].master) { outages[index].remedy = .hold }
+        for index in risky {
+            let master = outages[index].master
+            if hasUnreadData(master) || needsOperatorToLoadNewestData(master) { outages[index].remedy = .hold }
+        }
         if !unrestored.isEmpty, isCluster { for index in risky { outages[index].remedy = .hold } }
+    }
+
+    /// Whether a master's files hold the newest data of its shard, but the operator must act before it can start.
+    private func needsOperatorToLoadNewestData(_ master: Member) -> Bool {
+        switch startups[master.name] {
+        case .blocked, .manual:
+            copies[master.name].place != .unknown && copies.best(in: master.name)?.node == master.name
+        case .ready, .needsShell, nil: false
+        }
     }
 
     /// Whether a member of the shard may have data that the operator must either recover or declare lost.
