@@ -62,6 +62,7 @@ tests:
         - { id: c, observer: "h:11", endpoint: h, role: replica, port: 0 }
         - { id: c, observer: "h:11", endpoint: h, role: replica, port: 3, plain_port: 3 }
         - { id: without-address, observer: "h:11", endpoint: "", role: master, port: 0 }
+      node_view: [{ subject_id: b, health: ok }, { subject_id: without-address, health: noaddr }]
     expect: [{ node: "h:2", setting: tls-port, clients: tls }, { node: "h:3", case: no_tls_port }]
   - name: a scan without TLS, where one master has only a TLS port, and one has none
     given:
