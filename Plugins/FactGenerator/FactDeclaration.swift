@@ -171,8 +171,22 @@ extension FactDeclaration.Column {
         // A number that is not finite is stored as NULL.
         let canBeUnknown = type.hasSuffix("?") || type == "Double"
         return "FactColumn(name: \(name.literal), type: .\(kind), meaning: \(meaning.literal)"
+            + contentArgument
             + (type.hasPrefix("UserText") ? ", sensitivity: .userData" : "")
             + (canBeUnknown ? ", canBeUnknown: true)" : ")")
+    }
+
+    /// The aliases of `String` that declare a `TextContent`.
+    private static let contents: [Substring: String] = [
+        "PublicText": "public", "AddressText": "address", "PathText": "path", "UserNameText": "userName",
+        "PatternText": "pattern", "ValueText": "value", "MessageText": "message",
+    ]
+
+    private var contentArgument: String {
+        let name = type.prefix { $0 != "?" }
+        guard kind == "text", name != "String", name != "UserText" else { return "" }
+        let content = Self.contents[name] ?? "of(\(name).self)"
+        return ", content: .\(content)"
     }
 
     private var kind: String {

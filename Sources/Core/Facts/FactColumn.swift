@@ -18,6 +18,7 @@ package struct FactColumn: Sendable {
     package let name: String
     package let type: FactType
     package let meaning: String
+    var content = TextContent.opaque
     package var sensitivity = Sensitivity.open
     /// Whether it may be NULL; this is also enforced when a snapshot is read.
     package var canBeUnknown = false

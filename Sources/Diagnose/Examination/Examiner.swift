@@ -174,11 +174,26 @@ package struct Examiner: Sendable {
         _ examination: Examination,
         with pseudonyms: Pseudonyms
     ) async throws -> (examination: Examination, pseudonyms: Pseudonyms) {
-        let (store, scrub, pseudonyms) = try examination.store.anonymized(pseudonyms)
-        let findings = examination.diagnosis.findings.map { finding in
-            Fingerprint.of(finding.rule, row: finding.row.mapTexts(scrub))
-        }
+        // Any word that a built-in query looks for in a message has to remain. Custom rules may contain real names.
+        let publicTexts = rules.filter { !$0.isCustom }.flatMap { [$0.explain] + $0.queries.map(\.statement) }
+        let (store, replacements, pseudonyms) = try examination.store.anonymized(
+            pseudonyms,
+            keepingWordsOf: publicTexts
+        )
+        let findings = examination.diagnosis.findings.flatMap { possibleIDs(of: $0, replacements: replacements) }
         let sources = Sources(Snapshot(store: store, findings: Set(findings), rules: Set(rules.map(\.id))))
         return (try await examine(sources), pseudonyms)
+    }
+
+    /// The ids that a finding may have after the texts of its key have been replaced.
+    private func possibleIDs(of finding: Finding, replacements: (String) -> Set<String>) -> [String] {
+        var rows = [finding.row]
+        for keyColumn in finding.rule.applying(finding.row).key {
+            guard let original = finding.row[keyColumn]?.text else { continue }
+            rows = replacements(original).flatMap { replacement in
+                rows.map { $0.mapTexts { column, text in column == keyColumn ? replacement : text } }
+            }
+        }
+        return rows.map { Fingerprint.of(finding.rule, row: $0) }
     }
 }

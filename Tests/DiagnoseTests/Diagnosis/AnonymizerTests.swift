@@ -137,4 +137,19 @@ import Testing
         let (earlier, later) = (try names(before.examination.store), try names(after.examination.store))
         #expect(earlier.count == 6 && later.count == 7 && earlier.isSubset(of: later))
     }
+
+    @Suite(.integration) struct Integration {
+        @Test("a recorded case has the same findings with pseudonyms", arguments: RecordedCase.names)
+        func recordedCase(_ name: String) async throws {
+            func kinds(in examination: Examination) -> [String] {
+                examination.diagnosis.findings.map { finding in
+                    "\(finding.severity) \(finding.rule.id) \(finding.row[Rule.caseColumn]?.text ?? "")"
+                }.sorted()
+            }
+            let plain = try await #require(RecordedCase.all[name]).value.examination
+            let examiner = Examiner(rules: StockRules.all, toolVersion: "test")
+            let hidden = try await examiner.anonymize(plain, with: Pseudonyms()).examination
+            #expect(kinds(in: hidden) == kinds(in: plain))
+        }
+    }
 }

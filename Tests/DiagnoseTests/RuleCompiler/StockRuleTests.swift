@@ -133,10 +133,10 @@ import Testing
                 !test.expect.isEmpty && test.parameters.isEmpty
                     && test.given.allSatisfy { collected.contains($0.table) }
             }
-            // This one is about nothing but the name of a file.
-            guard let firing, file.rule.id != "auth/save-path-hijacked" else { continue }
+            guard let firing else { continue }
             try bench.with(firing.given) {
-                let hidden = try bench.store.anonymized(Pseudonyms()).store
+                let queries = file.rule.queries.map(\.statement)
+                let hidden = try bench.store.anonymized(Pseudonyms(), keepingWordsOf: queries).store
                 let before = try bench.rows(firing, of: file.rule)
                 let after = try RuleConnection(hidden).rows(of: file.rule, budget: .user)
                 #expect(!before.isEmpty && before.count == after.count, "\(file.rule.id): \(before) is now \(after)")

@@ -43,6 +43,9 @@ enum LogPatterns {
             || summaries.contains(where: message.containsBytes)
     }
 
+    /// The known parts of messages.
+    static var wordings: [String] { list.flatMap(\.1) + parts.map(\.0) }
+
     private static let summaries = [
         "Fatal: can't update cluster config", "Cluster config updated even", "Error downloading RDB",
         "Error reading sync metadata", "RDB download failure", " did not re", "save the DB, can't exit",

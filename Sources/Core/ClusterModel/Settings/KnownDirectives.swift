@@ -16,7 +16,7 @@ package enum KnownDirectives {
     }
 
     /// Includes old and new spellings, so that slave-priorty is corrected to slave-priority, which 4.0 accepts.
-    private static let names: Set<String> = Set(
+    static let names: Set<String> = Set(
         (text[...].utf8.split { $0 <= UInt8(ascii: " ") }.map(\.text) + DirectiveAge.names)
             .flatMap { [$0, ConfigName.canonical($0)] }
     )

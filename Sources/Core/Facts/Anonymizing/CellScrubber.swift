@@ -1,25 +1,9 @@
 import ClusterModel
 
-/// Knows what each column holds, so that names are replaced but states and kinds are kept.
+/// Anonymizes each cell according to the `TextContent` that its column declares.
 struct CellScrubber {
     var scrubber: Scrubber
 
-    private static let addresses: Set<String> = [
-        "node", "host", "observer", "subject", "peer", "target", "endpoint", "hostname", "client_host", "address",
-        "replica", "master", "machine", "targets", "nodes", "client", "server", "sender", "reporter", "other_node",
-        "destination", "announced_ip", "server_host", "target_host", "other", "pod", "namespace", "sentinel", "twin",
-        "gateway", "addresses", "proxy_host", "workload", "closed_address", "secret_name", "service_name",
-    ]
-    private static let ids: Set<String> = [
-        "id", "subject_id", "peer_id", "master_id", "my_id", "shard_id", "answers_id", "new_id",
-        "sender_id", "reporter_id", "other_id", "node_id",
-    ]
-    private static let paths: Set<String> = [
-        "file", "path", "real_path", "config", "folder", "data_folder", "nodes_file", "config_file", "working_folder",
-        "executable", "notification_script", "reconfiguration_script", "log_file", "start_folder", "largest_file",
-        "unmounted", "drop_in", "deployment", "data_path", "nodes_path", "unused_volume", "unread_config",
-        "start_file",
-    ]
     /// Settings and INFO fields that hold hosts.
     private static let hostFields: Set<String> = [
         "bind", "bind-source-addr", "cluster-announce-ip", "cluster-announce-hostname", "replica-announce-ip",
@@ -27,77 +11,78 @@ struct CellScrubber {
         "cluster-announce-client-ipv6", "slave-announce-ip", "replicaof", "slaveof",
     ]
 
-    /// Settings with user-chosen values: relative file names, and names for other software.
-    private static let freeTextFields: Set<String> = [
-        "aclfile", "appenddirname", "appendfilename", "availability-zone", "availability_zone", "cluster-config-file",
-        "dbfilename", "dir", "include", "logfile", "pidfile", "proc-title-template", "syslog-ident", "tls-ca-cert-dir",
-        "tls-ca-cert-file", "tls-cert-file", "tls-client-cert-file", "tls-client-key-file", "tls-dh-params-file",
-        "tls-key-file", "unixsocket", "unixsocketgroup",
+    /// Settings and INFO fields that hold paths, or names for other software.
+    private static let pathFields: Set<String> = [
+        "aclfile", "appenddirname", "appendfilename", "cluster-config-file", "config_file", "dbfilename", "dir",
+        "executable", "include", "logfile", "pidfile", "tls-ca-cert-dir", "tls-ca-cert-file", "tls-cert-file",
+        "tls-client-cert-file", "tls-client-key-file", "tls-dh-params-file", "tls-key-file", "unixsocket",
+        "availability-zone", "availability_zone", "syslog-ident", "unixsocketgroup",
     ]
 
-    /// Records a row's hosts and files, which other texts may mention.
-    mutating func learn(_ row: [String: String]) {
-        for (column, text) in row where Self.addresses.contains(column) {
-            for word in text.split(separator: " ") where !word.hasPrefix("/") {
-                scrubber.learn(Endpoint(word)?.host ?? String(word))
-            }
-        }
-        if let value = row["value"], let name = row["name"] ?? row["field"], Self.hostFields.contains(name) {
-            for word in value.split(separator: " ") where UInt16(word) == nil { scrubber.learn(String(word)) }
-        }
-        if let value = row["value"], let name = row["name"] ?? row["field"], Self.freeTextFields.contains(name) {
-            _ = scrubber.paths(value)
+    /// Settings and INFO fields whose values are neither ordinary words nor names.
+    private static let publicFields: Set<String> = [
+        "notify-keyspace-events", "tls-protocols", "mem_allocator", "multiplexing_api", "state", "status",
+    ]
+
+    /// Assigns pseudonyms to the names that a cell is declared to hold.
+    mutating func learn(_ text: String, as content: TextContent, row: [String: String]) {
+        let field = row["name"] ?? row["field"] ?? ""
+        let isKnownField = Self.hostFields.contains(field) || Self.pathFields.contains(field)
+        let holdsNames = content == .value ? isKnownField : content != .message
+        if holdsNames { _ = scrub(text, as: content, row: row) }
+    }
+
+    /// - Parameter row: the texts of the cell's row, by column.
+    mutating func scrub(_ text: String, as content: TextContent, row: [String: String] = [:]) -> String {
+        switch content {
+        case .public: return text
+        case .address: return scrubber.addresses(text)
+        case .path: return scrubber.path(text)
+        case .userName: return scrubber.user(text)
+        case .pattern: return scrubber.patterns(text)
+        case .value: return value(text, named: row["name"] ?? row["field"] ?? "")
+        case .message: return scrubber.text(text)
+        case .opaque:
+            // ACL LOG has one field for the key, channel or command that was denied.
+            let isDeniedCommand = row["reason"] == "command" && row["object"] == text
+            return isDeniedCommand ? text : scrubber.name(text)
         }
     }
 
-    mutating func scrub(_ text: String, column: String, of table: String, row: [String: String]) -> String {
-        switch column {
-        case "source" where table == "bus_message": return scrubber.addresses(text)
-        case "replid", "asked_replid": return text.count == 40 ? scrubber.id(text) : text
-        case "key" where ["traffic_key", "slow_request"].contains(table): return scrubber.name(text)
-        case "origin", "source":
-            return text.hasPrefix("/") || Endpoint(text) != nil ? scrubber.addresses(text) : scrubber.text(text)
-        case "user": return table == "host_process" ? text : scrubber.user(text)
-        case "common_name": return scrubber.user(text)
-        case "name": return ["client", "function_library"].contains(table) ? scrubber.name(text) : text
-        // The kernel log names a disk without /dev.
-        case "device" where text.wholeMatch(of: /\/dev\/[a-z0-9-]+/) != nil: return text
-        case "secret_key": return scrubber.name(text)
-        case "object": return row["reason"] == "command" ? text : scrubber.name(text)
-        case "keys", "channels": return scrubber.patterns(text)
-        case "value": return value(text, named: row["name"] ?? row["field"] ?? "")
-        case let column where Self.addresses.contains(column): return scrubber.addresses(text)
-        case let column where Self.ids.contains(column): return scrubber.addresses(text)
-        case let column where Self.paths.contains(column): return scrubber.path(text)
-        // Any other column may mention an address or a path, too.
-        default: return scrubber.text(text)
+    /// What a cell of a rule's result may have become; the columns of a result declare no content.
+    func possibleReplacements(of text: String) -> Set<String> {
+        let replacements = TextContent.allCases.compactMap { content -> String? in
+            var trial = self
+            let replacement = trial.scrub(text, as: content)
+            let needsNewPseudonym = trial.scrubber.pseudonyms.count > scrubber.pseudonyms.count
+            return needsNewPseudonym ? nil : replacement
         }
-    }
-
-    /// A cell of a rule's result, whose columns may be called anything.
-    mutating func scrubResult(_ text: String, column: String) -> String {
-        let isKnown = [Self.addresses, Self.ids, Self.paths].contains { $0.contains(column) }
-        if isKnown || NodeName(text).shortID != nil {
-            return scrub(text, column: isKnown ? column : "node", of: "", row: [:])
-        }
-        return scrubber.text(text)
+        return Set(replacements)
     }
 
     private mutating func value(_ value: String, named name: String) -> String {
         if name == "masteruser" { return scrubber.user(value) }
-        if Self.paths.contains(name) { return scrubber.path(value) }
+        if Self.publicFields.contains(name) { return value }
+        if Self.pathFields.contains(name) { return scrubber.path(value) }
         if Self.hostFields.contains(name) { return scrubber.addresses(value) }
-        if Self.freeTextFields.contains(name) { return scrubber.paths(value) }
-        // INFO lists replicas, and the masters of a Sentinel, as pairs.
-        guard value.contains("ip=") || value.contains("address=") else { return scrubber.text(value) }
-        return value.split(separator: ",", omittingEmptySubsequences: false).map { pair in
-            guard let key = ["ip=", "address="].first(where: { pair.hasPrefix($0) }) else {
-                return scrubber.text(String(pair))
-            }
-            let address = String(pair.dropFirst(key.count))
+        guard value.contains("="), !KnownDirectives.contains(name) else { return scrubber.text(value) }
+        return value.split(separator: ",", omittingEmptySubsequences: false)
+            .map { infoPair($0, of: name) }.joined(separator: ",")
+    }
+
+    /// INFO lists statistics, replicas and the masters of a Sentinel as `key=value`.
+    private mutating func infoPair(_ pair: Substring, of field: String) -> String {
+        guard let sign = pair.firstIndex(of: "=") else { return scrubber.text(String(pair)) }
+        let key = String(pair[..<sign])
+        let value = String(pair[sign...].dropFirst())
+        let replacement =
+            switch key {
+            case "ip": scrubber.addresses(value)
             // A Sentinel appends the port to an IPv6 address without brackets.
-            let isBare = key == "address=" && Endpoint(address) == nil
-            return key + (isBare ? scrubber.text(address) : scrubber.addresses(address))
-        }.joined(separator: ",")
+            case "address" where Endpoint(value) != nil: scrubber.addresses(value)
+            case "name" where field.hasPrefix("master"): scrubber.name(value)
+            default: Self.publicFields.contains(key) ? value : scrubber.text(value)
+            }
+        return "\(key)=\(replacement)"
     }
 }

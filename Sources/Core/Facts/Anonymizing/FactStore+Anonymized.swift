@@ -1,19 +1,29 @@
+import ClusterModel
 import GRDB
 
 extension FactStore {
     /// Makes an anonymized copy of the collected facts.
     ///
-    /// - Returns: The copy, a function that applies the same pseudonyms to other text, and the updated pseudonyms.
+    /// - Parameter publicTexts: texts whose words may remain in messages.
+    /// - Returns: The copy, a function that lists what a text may have become, and the updated pseudonyms.
     package func anonymized(
-        _ pseudonyms: Pseudonyms
-    ) throws -> (store: FactStore, scrub: @Sendable (_ column: String, _ text: String) -> String, Pseudonyms) {
-        var scrubber = CellScrubber(scrubber: Scrubber(pseudonyms))
+        _ pseudonyms: Pseudonyms,
+        keepingWordsOf publicTexts: [String]
+    ) throws -> (store: FactStore, replacements: @Sendable (String) -> Set<String>, Pseudonyms) {
+        var scrubber = CellScrubber(scrubber: Scrubber(pseudonyms, vocabulary: Vocabulary(adding: publicTexts)))
         let target = try FactStore()
         try read { source in
             let empty = try FactCatalogue.emptyTables(in: source)
             let tables = FactCatalogue.collected.filter { !empty.contains($0.name) }
+            // Names get their pseudonyms first, so that messages and values use the same ones.
             for table in tables {
-                try Self.rows(of: table, in: source) { values in scrubber.learn(Self.texts(values, table: table)) }
+                try Self.rows(of: table, in: source) { values in
+                    let row = Self.texts(values, table: table)
+                    for column in table.columns {
+                        guard let text = row[column.name] else { continue }
+                        scrubber.learn(text, as: column.content, row: row)
+                    }
+                }
             }
             try target.database.write { target in
                 for table in tables {
@@ -22,7 +32,7 @@ extension FactStore {
                         let row = Self.texts(values, table: table)
                         let scrubbed = zip(table.columns, values).map { column, value -> DatabaseValue in
                             guard let text = row[column.name] else { return value }
-                            return scrubber.scrub(text, column: column.name, of: table.name, row: row).databaseValue
+                            return scrubber.scrub(text, as: column.content, row: row).databaseValue
                         }
                         try insert.execute(arguments: StatementArguments(scrubbed))
                     }
@@ -30,11 +40,7 @@ extension FactStore {
             }
         }
         let learned = scrubber
-        let scrub: @Sendable (String, String) -> String = { column, text in
-            var copy = learned
-            return copy.scrubResult(text, column: column)
-        }
-        return (target, scrub, learned.scrubber.pseudonyms)
+        return (target, { learned.possibleReplacements(of: $0) }, learned.scrubber.pseudonyms)
     }
 
     private static func rows(

@@ -19,6 +19,8 @@ package struct Pseudonyms: Sendable, Codable {
         return Self.text(number, kind: kind)
     }
 
+    var count: Int { numbers.values.reduce(0) { $0 + $1.count } }
+
     func known(_ kind: Kind) -> [String: Int] { numbers[kind.rawValue] ?? [:] }
 
     private static func text(_ number: Int, kind: Kind) -> String {

@@ -6,17 +6,11 @@ import ClusterModel
 /// host.
 struct Scrubber {
     private(set) var pseudonyms: Pseudonyms
-    /// Host names and IPv6 addresses found in address columns; other texts are searched for them.
-    private var hosts: Set<String> = []
+    private let vocabulary: Vocabulary
 
-    init(_ pseudonyms: Pseudonyms) {
+    init(_ pseudonyms: Pseudonyms, vocabulary: Vocabulary = Vocabulary()) {
         self.pseudonyms = pseudonyms
-    }
-
-    /// Records a host before any text is scrubbed.
-    mutating func learn(_ host: String) {
-        guard !Self.isNonIdentifying(host), !Self.isIPv4(host) else { return }
-        hosts.insert(host)
+        self.vocabulary = vocabulary
     }
 
     mutating func host(_ host: String) -> String {
@@ -30,7 +24,8 @@ struct Scrubber {
         if let short = Self.shortID(in: text) { return "node \(id(prefix: short))" }
         return text.split(separator: " ", omittingEmptySubsequences: false).map { word in
             if word.hasPrefix("/") { return path(String(word)) }
-            if UInt16(word) != nil { return String(word) }
+            // A redirect may have a port without a host.
+            if UInt16(word.trimmingPrefix(":")) != nil { return String(word) }
             if let endpoint = Endpoint(word) {
                 return Endpoint(host: host(endpoint.host), port: endpoint.port).description
             }
@@ -44,31 +39,34 @@ struct Scrubber {
     }
 
     mutating func user(_ user: String) -> String {
-        user.isEmpty || user == "default" ? user : pseudonyms.pseudonym(of: user, kind: .user)
+        Self.usualUsers.contains(user) ? user : pseudonyms.pseudonym(of: user, kind: .user)
     }
 
-    mutating func name(_ name: String) -> String { name.isEmpty ? name : pseudonyms.pseudonym(of: name, kind: .name) }
+    mutating func name(_ name: String) -> String {
+        name.isEmpty || name == StatedFault.unnamedMaster ? name : pseudonyms.pseudonym(of: name, kind: .name)
+    }
 
-    /// Replaces every non-standard path component; equal components stay equal, and extensions are kept.
+    /// Replaces every non-standard path component; equal components stay equal, and standard extensions are kept.
     mutating func path(_ path: String) -> String {
-        path.split(separator: "/", omittingEmptySubsequences: false).map { part in
-            if Self.usualParts.contains(String(part)) || part.allSatisfy(\.isNumber) { return String(part) }
-            if Self.isIPv4(String(part)) { return host(String(part)) }
-            // A file on another host is written as HOST:/PATH.
-            if part.hasSuffix(":") { return addresses(String(part.dropLast())) + ":" }
-            let dot = part.lastIndex(of: ".") ?? part.endIndex
-            let stem = part[..<dot]
-            let ending = part[dot...]
-            if stem.isEmpty { return String(part) }
-            let isUsual = Self.usualParts.contains(String(stem)) || stem.allSatisfy { $0.isNumber || $0 == "." }
-            return (isUsual ? String(stem) : pseudonyms.pseudonym(of: String(stem), kind: .path)) + ending
-        }.joined(separator: "/")
+        path.split(separator: "/", omittingEmptySubsequences: false)
+            .map { pathComponent(String($0)) }.joined(separator: "/")
     }
 
-    /// Space-separated names; `{placeholders}` stay.
-    mutating func paths(_ text: String) -> String {
-        text.split(separator: " ", omittingEmptySubsequences: false)
-            .map { $0.hasPrefix("{") ? String($0) : path(String($0)) }.joined(separator: " ")
+    private mutating func pathComponent(_ component: String) -> String {
+        // A file on another host is written as HOST:/PATH.
+        if component.hasSuffix(":") { return addresses(String(component.dropLast())) + ":" }
+        if let colon = component.lastIndex(of: ":"), UInt(component[colon...].dropFirst()) != nil {
+            let name = String(component[..<colon])
+            return (isKnown(name, as: .host) ? host(name) : fileName(name)) + component[colon...]
+        }
+        return fileName(component)
+    }
+
+    private mutating func fileName(_ name: String) -> String {
+        if Self.isIPv4(name) { return host(name) }
+        if Self.isUsualFileName(name) { return name }
+        let ending = Self.usualExtensions.first(where: name.hasSuffix) ?? ""
+        return pseudonyms.pseudonym(of: String(name.dropLast(ending.count)), kind: .path) + ending
     }
 
     /// Patterns of keys or channels in ACL rules, `~app:* %R~x:*`: those that identify nobody are kept.
@@ -81,8 +79,9 @@ struct Scrubber {
         }.joined(separator: " ")
     }
 
-    /// Anything else: IDs, addresses, known hosts, and paths wherever they appear.
+    /// Prose, of which only punctuation, numbers and the words of the vocabulary remain.
     mutating func text(_ text: String) -> String {
+        let isSentinelEvent = text.hasPrefix("+") || text.hasPrefix("-")
         var result = ""
         var rest = text[...]
         while let first = rest.first {
@@ -99,27 +98,35 @@ struct Scrubber {
                 result.append(first)
                 rest = rest.dropFirst()
             } else {
-                result += self.word(String(word), before: rest[word.endIndex...])
                 rest = rest[word.endIndex...]
+                let stop = word.hasSuffix(".") ? "." : ""
+                let bare = String(word.dropLast(stop.count))
+                let isQuoted = result.last == rest.first && (rest.first == "'" || rest.first == "\"")
+                result += self.word(bare, before: rest, mayBeName: isSentinelEvent || isQuoted) + stop
             }
-        }
-        for host in hosts where host.contains(":") && result.contains(host) {
-            result = result.replacing(host, with: self.host(host))
         }
         return result
     }
 
-    private mutating func word(_ word: String, before rest: Substring) -> String {
+    /// - Parameter mayBeName: whether a known name is replaced even if the name is also an ordinary word.
+    private mutating func word(_ word: String, before rest: Substring, mayBeName: Bool) -> String {
         if Self.isID(word) { return id(word) }
-        let stop = word.hasSuffix(".") ? "." : ""
-        let bare = String(word.dropLast(stop.count))
-        if Self.isIPv4(bare) { return host(bare) + stop }
-        if let dot = bare.lastIndex(of: "."), pseudonyms.known(.path)[String(bare[..<dot])] != nil {
-            return path(bare) + stop
+        if Self.isIPv4(word) { return host(word) }
+        if Self.isQuantity(word) || Self.isNonIdentifying(word) { return word }
+        if Self.usualExtensions.contains(where: word.hasSuffix), !isKnown(word, as: .host) { return fileName(word) }
+        if Self.startsWithPort(rest) { return host(word) }
+        if vocabulary.contains(word), !mayBeName { return word }
+
+        let kinds: [Pseudonyms.Kind] = [.host, .name, .user, .path]
+        if let kind = kinds.first(where: { isKnown(word, as: $0) }) {
+            return pseudonyms.pseudonym(of: word, kind: kind)
         }
-        // A host name can be an ordinary word: treat it as a host if a port follows, or if it can't be a word.
-        let isHostReference = bare.contains { $0 == "." || $0 == "-" || $0.isNumber } || rest.hasPrefix(":")
-        return hosts.contains(bare) && isHostReference ? host(bare) + stop : word
+        let isOrdinary = word.split { $0 == "-" || $0 == "_" }.allSatisfy { vocabulary.contains($0) }
+        return isOrdinary || Self.isDevice(word) ? word : name(word)
+    }
+
+    private func isKnown(_ name: some StringProtocol, as kind: Pseudonyms.Kind) -> Bool {
+        pseudonyms.known(kind)[String(name)] != nil
     }
 
     private mutating func id(prefix: String) -> String {
@@ -134,8 +141,45 @@ struct Scrubber {
         "log",
         "logs", "data", "mnt", "dev", "null", "conf", "config", "redis", "valkey", "redis-server", "valkey-server",
         "redis-cluster", "nodes", "dump", "appendonly", "appendonlydir", "users", "redis-check-rdb", "kernel", "mm",
-        "transparent_hugepage", "sys", "proc",
+        "transparent_hugepage", "sys", "proc", "sentinel", "base", "incr", "live", "dmesg", "spool", "cron",
+        "d", "crontab", "ssh", "authorized_keys", "lo",
     ]
+    private static let usualExtensions = [
+        ".conf", ".rdb", ".aof", ".manifest", ".acl", ".log", ".pid", ".sock", ".crt", ".key", ".pem", ".yaml", ".yml",
+        ".sh", ".service", ".txt", ".pcap", ".pcapng", ".so", ".php",
+    ]
+    private static let usualUsers: Set<String> = ["", "default", "root", "redis", "valkey", "<secret>"]
+    private static let units: Set<String> = ["", "b", "k", "kb", "m", "mb", "g", "gb", "t", "s", "ms", "us"]
+
+    private static func isUsualFileName(_ name: String) -> Bool {
+        let parts = name.split(separator: ".").map(String.init)
+        let words = parts.filter { !$0.allSatisfy(\.isNumber) }
+        let mayContainAddress = parts.count - words.count >= 4
+        let hasOnlyUsualWords = words.allSatisfy { usualParts.contains($0) || usualExtensions.contains(".\($0)") }
+        return hasOnlyUsualWords && !mayContainAddress || isDevice(name)
+    }
+
+    /// A name that the kernel assigns; rules compare the names of disks with those of their partitions.
+    private static func isDevice(_ name: String) -> Bool {
+        // The prefixes spare most names the much slower regular expression.
+        guard ["sd", "vd", "xvd", "nvme", "dm-", "md", "loop", "eth"].contains(where: name.hasPrefix) else {
+            return false
+        }
+        return name.wholeMatch(of: /(sd|vd|xvd)[a-z]\d*|nvme[\dnp]+|(dm-|md|loop|eth)\d+/) != nil
+    }
+
+    /// A number with an optional unit, a range, a version, or a part of a timestamp.
+    private static func isQuantity(_ word: String) -> Bool {
+        let number = word.prefix { $0.isNumber || ".-TZ".contains($0) }
+        let mayContainAddress = number.split { $0 == "." || $0 == "-" }.count >= 4
+        return !number.isEmpty && !mayContainAddress && units.contains(word[number.endIndex...].lowercased())
+    }
+
+    private static func startsWithPort(_ text: Substring) -> Bool {
+        guard text.first == ":" else { return false }
+        let digits = text.dropFirst().prefix { $0.isLetter || $0.isNumber }
+        return digits.count >= 4 && UInt16(digits) != nil
+    }
 
     private static func isNonIdentifying(_ host: String) -> Bool {
         ["?", "-", "live", "-::*", "-::1", Endpoint.misreadHost].contains(host)
@@ -160,7 +204,7 @@ struct Scrubber {
         if run.prefix(while: { $0 != ":" }).contains(".") { return nil }
         guard run.contains("::") || run.count(where: { $0 == ":" }) >= 5 else { return nil }
         let host = run[..<(run.lastIndex(of: ":") ?? run.endIndex)]
-        return hosts.contains(String(host)) && !hosts.contains(String(run)) ? host : run
+        return isKnown(host, as: .ipv6) && !isKnown(run, as: .ipv6) ? host : run
     }
 
     private static func isIPv4(_ text: String) -> Bool {

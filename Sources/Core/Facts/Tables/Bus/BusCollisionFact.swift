@@ -4,29 +4,29 @@ package struct BusCollisionFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
 
     /// slots, config_epoch or node_id.
-    package var kind: String
+    package var kind: PublicText
     /// Address of the first node.
-    package var node: String
+    package var node: AddressText
     /// Its node ID, the lower of the two.
-    package var id: String
+    package var id: AddressText
     /// Address of the second node.
-    package var otherNode: String
+    package var otherNode: AddressText
     /// Its ID.
-    package var otherID: String
+    package var otherID: AddressText
     /// Slots that both claimed at any point.
-    package var slots: String?
+    package var slots: PublicText?
     /// Slot count.
     package var slotCount: Int?
     /// The config epoch.
     package var epoch: Int?
     /// Start time, RFC 3339 in UTC.
-    package var sinceAt: String
+    package var sinceAt: PublicText
     /// Frame in which the second claim was seen.
     package var sinceFrame: Int
     /// The capture.
-    package var file: String
+    package var file: PathText
     /// End time; NULL if ongoing at the end of the capture.
-    package var untilAt: String?
+    package var untilAt: PublicText?
     /// Its frame number.
     package var untilFrame: Int?
     /// Duration, seconds.

@@ -3,7 +3,7 @@ package struct BusCoverageFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
 
     /// Slots not claimed by any master, ignoring masters marked as failed.
-    package var missing: String
+    package var missing: PublicText
     /// Slot count.
     package var missingCount: Int
     /// Slot-owning masters seen sending.

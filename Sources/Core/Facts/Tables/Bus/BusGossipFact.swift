@@ -3,21 +3,21 @@ package struct BusGossipFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
 
     /// Client address of the reporting member.
-    package var reporter: String
+    package var reporter: AddressText
     /// Its node ID.
-    package var reporterID: String
+    package var reporterID: AddressText
     /// Client address of the unhealthy member, or a prefix of its node ID.
-    package var subject: String
+    package var subject: AddressText
     /// Its node ID.
-    package var subjectID: String
+    package var subjectID: AddressText
     /// Flags as CLUSTER NODES writes them: fail?, fail, handshake, noaddr.
-    package var state: String
+    package var state: PublicText
     /// Occurrences.
     package var count: Int
     /// Time first seen, RFC 3339 in UTC.
-    package var firstAt: String
+    package var firstAt: PublicText
     /// Time last seen.
-    package var lastAt: String
+    package var lastAt: PublicText
     /// Frame number of the first, as in Wireshark.
     package var firstFrame: Int
     /// Frame number of the last.

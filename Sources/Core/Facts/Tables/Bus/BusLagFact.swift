@@ -10,9 +10,9 @@ package struct BusLagFact: Fact {
     ]
 
     /// Client address of the member.
-    package var node: String
+    package var node: AddressText
     /// Its node ID.
-    package var id: String
+    package var id: AddressText
     /// Pongs that were seen together with their pings.
     package var pongs: Int
     /// Mean wait, milliseconds.

@@ -7,24 +7,24 @@ package struct BusMessageFact: Fact {
     ]
 
     /// Client address of the sender, or its host.
-    package var sender: String
+    package var sender: AddressText
     /// Its node ID; NULL for light headers until a full header identifies the sender.
-    package var senderID: String?
+    package var senderID: AddressText?
     /// Host that it came from.
-    package var from: String
+    package var from: AddressText
     /// Host that it went to.
-    package var to: String
+    package var to: AddressText
     /// PING, PONG, MEET, FAIL, PUBLISH, FAILOVER_AUTH_REQUEST, FAILOVER_AUTH_ACK, UPDATE, MFSTART, MODULE or
     /// PUBLISHSHARD.
-    package var type: String
+    package var type: PublicText
     /// Bytes.
     package var bytes: Int
     /// Occurrences.
     package var count: Int
     /// Time first seen, RFC 3339 in UTC.
-    package var firstAt: String
+    package var firstAt: PublicText
     /// Time last seen.
-    package var lastAt: String
+    package var lastAt: PublicText
     /// Frame number of the first, as in Wireshark.
     package var firstFrame: Int
     /// Frame number of the last.

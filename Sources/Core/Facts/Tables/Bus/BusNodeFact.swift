@@ -12,13 +12,13 @@ package struct BusNodeFact: Fact {
     ]
 
     /// Its client address.
-    package var node: String
+    package var node: AddressText
     /// Its node ID.
-    package var id: String
+    package var id: AddressText
     /// cluster-announce-ip, if it is set.
-    package var announcedIP: String?
+    package var announcedIP: AddressText?
     /// cluster-announce-hostname, if it is set.
-    package var hostname: String?
+    package var hostname: AddressText?
     /// Its bus port (4.0+).
     package var busPort: Int?
     /// 0 for 3.0 and 3.2, 1 for all later ones.
@@ -26,7 +26,7 @@ package struct BusNodeFact: Fact {
     /// master or replica.
     package var role: Role?
     /// Node ID of its master.
-    package var masterID: String?
+    package var masterID: AddressText?
     /// Its current epoch.
     package var currentEpoch: Int
     /// Its config epoch; a replica reports its master's.
@@ -36,11 +36,11 @@ package struct BusNodeFact: Fact {
     /// 1 if the cluster is down in its view.
     package var isClusterDown: Bool?
     /// Slots that it claims; none for a replica.
-    package var slots: String
+    package var slots: PublicText
     /// Slot count.
     package var slotCount: Int
     /// Its shard (7.2+).
-    package var shardID: String?
+    package var shardID: AddressText?
     /// 1 if its pings carry extensions.
     package var sendsExtensions: Bool
     /// 1 if the others consider it failed at the end.
@@ -50,13 +50,13 @@ package struct BusNodeFact: Fact {
     /// Their size, bytes.
     package var bytes: Int
     /// Time first seen, RFC 3339 in UTC.
-    package var firstAt: String
+    package var firstAt: PublicText
     /// Time last seen.
-    package var lastAt: String
+    package var lastAt: PublicText
     /// Frame last seen.
     package var lastFrame: Int
     /// Host that its messages come from.
-    package var host: String
+    package var host: AddressText
     /// Number of its cluster: members that talk to or gossip about each other.
     package var cluster: Int
     /// Seconds from the start of the capture to the last change of its current epoch.

@@ -9,11 +9,11 @@ package struct BusSlotClaimFact: Fact {
     ]
 
     /// Client address of one master.
-    package var first: String
+    package var first: AddressText
     /// Client address of the other.
-    package var second: String
+    package var second: AddressText
     /// Slots that both claim.
-    package var slots: String
+    package var slots: PublicText
     /// Slot count.
     package var slotCount: Int
     /// Config epoch of the first.

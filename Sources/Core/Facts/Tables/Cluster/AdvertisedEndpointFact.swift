@@ -5,13 +5,13 @@ package struct AdvertisedEndpointFact: Fact {
     static let filledBy: [CollectorName] = [.clusterSlots, .clusterShards]
 
     /// CLUSTER SLOTS or CLUSTER SHARDS.
-    package var source: String
+    package var source: PublicText
     /// Node ID of the endpoint; NULL in Redis 3.0.
-    package var id: String?
+    package var id: AddressText?
     /// Address of that node as used elsewhere.
     package var node: NodeName?
     /// Host advertised to clients; empty for 'the host you asked', '?' or NULL for unknown.
-    package var endpoint: String?
+    package var endpoint: AddressText?
     /// Port advertised to clients that connect as rcdoctor did, with or without TLS; 0 for none.
     package var port: Int?
     /// Plain-text port (SHARDS).
@@ -19,11 +19,11 @@ package struct AdvertisedEndpointFact: Fact {
     /// TLS port (SHARDS).
     package var tlsPort: Int?
     /// Host name besides the endpoint.
-    package var hostname: String?
+    package var hostname: AddressText?
     /// master or replica.
     package var role: Role?
     /// online, loading or fail (SHARDS).
-    package var health: String?
+    package var health: PublicText?
     /// Replication offset as gossiped (SHARDS).
     package var replicationOffset: Int?
     /// Number of the shard within that reply (SHARDS).

@@ -5,7 +5,7 @@ package struct AliasFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
 
     /// The address.
-    package var address: String
+    package var address: AddressText
     /// Address that identifies the node in all other tables.
     package var node: NodeName
 }

@@ -8,11 +8,11 @@ package struct BusLinkFact: Fact {
     /// Address of the node that shows it.
     package var observer: NodeName
     /// Node ID of the other end.
-    package var peerID: String
+    package var peerID: AddressText
     /// Address of the other end; NULL if the node ID is unknown.
     package var peer: NodeName?
     /// to (made by the observer) or from (accepted by it).
-    package var direction: String
+    package var direction: PublicText
     /// 1 once established, 0 while the observer waits for a response to its SYN.
     package var made: Bool?
     /// Age of the connection, milliseconds.

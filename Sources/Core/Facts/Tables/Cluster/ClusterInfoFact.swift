@@ -7,7 +7,7 @@ package struct ClusterInfoFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// ok or fail.
-    package var state: String
+    package var state: PublicText
     /// Slots that have an owner in its view.
     package var slotsAssigned: Int
     /// Slots whose owner is healthy in its view.

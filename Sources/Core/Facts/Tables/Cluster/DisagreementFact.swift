@@ -9,7 +9,7 @@ package struct DisagreementFact: Fact {
     /// Address of the node with the differing view.
     package var observer: NodeName
     /// Node ID that it refers to.
-    package var subjectID: String
+    package var subjectID: AddressText
     /// Number of the node view.
     package var nodeView: Int
 }

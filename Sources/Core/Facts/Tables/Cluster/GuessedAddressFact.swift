@@ -3,12 +3,12 @@ package struct GuessedAddressFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
 
     /// The address.
-    package var address: String
+    package var address: AddressText
     /// What rcdoctor was looking for: lost_member (the cluster has no address for it), moved_member (it is not at its
     /// announced address), sentinel, or other_port (a member is listed only by its TLS port, or only by its plain one).
     ///
     /// NULL if the server was examined as a node, which is possible only where no passwords are in use.
-    package var sought: String?
+    package var sought: PublicText?
     /// 1 if the server requires a password.
     package var requiresPassword: Bool
 }

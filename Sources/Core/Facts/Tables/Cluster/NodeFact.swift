@@ -13,17 +13,17 @@ package struct NodeFact: Fact {
     /// Address that rcdoctor used, host:port: the name of the node in every table.
     package var node: NodeName
     /// Host part of the address.
-    package var host: String
+    package var host: AddressText
     /// Client port.
     package var port: Int
     /// Node ID as reported by the node, or else by its peers; outside a cluster, the run ID.
-    package var id: String?
+    package var id: AddressText?
     /// answered; or why not: refused, timed_out (no TCP), unresponsive (TCP accepts, nothing responds), no_password,
     /// wrong_password, no_permission, protected, max_clients, busy, loading, not_cluster, tls, closed, not_redis,
     /// unsupported (a proxy, or Kvrocks), unresolvable, unreachable.
-    package var state: String
+    package var state: PublicText
     /// The verbatim server or system error.
-    package var detail: String?
+    package var detail: MessageText?
     /// 1 if it was given as a target, 0 if it was found through another node.
     package var seed: Bool
     /// Time to connect, milliseconds.
@@ -31,9 +31,9 @@ package struct NodeFact: Fact {
     /// Time from sending the commands to the last reply, milliseconds.
     package var replyMilliseconds: Double?
     /// redis or valkey.
-    package var flavour: String?
+    package var flavour: PublicText?
     /// Version, for example 7.0.15.
-    package var version: String?
+    package var version: PublicText?
     /// Version as a sortable number: 7.0.15 is 70015.
     package var versionNumber: Int?
     /// Version of the RDB files that it writes, which is the newest that it reads.
@@ -53,7 +53,7 @@ package struct NodeFact: Fact {
     /// Seconds since the process started.
     package var uptimeSeconds: Int?
     /// Path of its config file, empty if it runs without one.
-    package var configFile: String?
+    package var configFile: PathText?
     /// Announced cluster bus port.
     package var busPort: Int?
     /// Port on which its cluster bus listens; NULL if its settings could not be read.
@@ -65,13 +65,13 @@ package struct NodeFact: Fact {
     /// cluster-node-timeout, milliseconds.
     package var nodeTimeoutMilliseconds: Int?
     /// ACL user of this scan (6.0+).
-    package var user: String?
+    package var user: UserNameText?
     /// ID of its shard (7.2+).
-    package var shardID: String?
+    package var shardID: AddressText?
     /// Commands that it knows.
     package var commandCount: Int?
     /// The cloud service that manages it, if any: settings are changed there.
-    package var service: String?
+    package var service: PublicText?
     /// Why, if state is tls: tls_expired, tls_untrusted, tls_wrong_name, tls_distrusts (it rejects the client
     /// certificate), tls_only (the scan used no TLS), tls_off (the port does not use TLS), or tls for any other reason.
     package var tlsFailure: ConnectionResult?

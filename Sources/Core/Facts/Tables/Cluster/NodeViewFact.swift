@@ -7,21 +7,21 @@ package struct NodeViewFact: Fact {
     /// Number of the node view.
     package var nodeView: Int
     /// Node ID that it refers to.
-    package var subjectID: String
+    package var subjectID: AddressText
     /// Address of that node.
-    package var subject: String
+    package var subject: AddressText
     /// master or replica.
     package var role: Role
     /// ok, pfail (fail?), fail, handshake or noaddr.
-    package var health: String
+    package var health: PublicText
     /// 1 if the bus link is up.
     package var connected: Bool
     /// ID of its master, for a replica.
-    package var masterID: String?
+    package var masterID: AddressText?
     /// Config epoch.
     package var configEpoch: Int64
     /// Slots it owns, as ranges; empty for none.
-    package var slots: String
+    package var slots: PublicText
     /// How many nodes hold this node view.
     package var observers: Int
     /// 1 for the node view that most other nodes share.

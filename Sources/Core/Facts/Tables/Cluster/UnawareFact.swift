@@ -9,5 +9,5 @@ package struct UnawareFact: Fact {
     /// Address of the node that does not list the ID.
     package var observer: NodeName
     /// The node ID.
-    package var subjectID: String
+    package var subjectID: AddressText
 }

@@ -13,5 +13,5 @@ package struct CollectionFact: Fact {
     /// Time it took, in milliseconds.
     package var milliseconds: Double?
     /// The verbatim server or system error.
-    package var detail: String?
+    package var detail: MessageText?
 }

@@ -1,16 +1,16 @@
 /// The detected type of each input file.
 package struct InputFact: Fact {
     /// Path as shown to the user.
-    package var path: String
+    package var path: PathText
     /// snapshot, capture, archive, rdb, aof, config, sentinel_config, nodes_conf, acl, log, paste, compose, manifest,
     /// script, unit, template, spare, text (lines of pasted text that were not read), other (a file that mentions a
     /// server but is not needed) or unknown.
-    package var kind: String
+    package var kind: PublicText
     /// A summary of its contents, or why it was not recognized.
-    package var detail: String?
+    package var detail: MessageText?
     /// Why the file, or settings that it refers to, could not be examined; equal to detail if the entire file was
     /// skipped.
-    package var skipped: String?
+    package var skipped: MessageText?
     /// What would supply the skipped part: name_file, name_config, whole_file, render, add_file or scan_running.
     package var remedy: InputRemedy?
 }

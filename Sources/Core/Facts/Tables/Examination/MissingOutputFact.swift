@@ -1,5 +1,5 @@
 /// A command whose output would supply what the pasted text lacks.
 package struct MissingOutputFact: Fact {
     /// The command, for a shell.
-    package var command: String
+    package var command: MessageText
 }

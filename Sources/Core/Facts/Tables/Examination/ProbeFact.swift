@@ -17,7 +17,7 @@ package struct ProbeFact: Fact {
     /// Node that was tried.
     package var node: NodeName
     /// Address and port that were tried.
-    package var target: String
+    package var target: AddressText
     /// 1 if it worked.
     package var ok: Bool
     /// open, refused, timed_out, unreachable, unresolvable, or a value specific to the probe.
@@ -29,7 +29,7 @@ package struct ProbeFact: Fact {
     /// or large_lost. For a pause: write. For key events: off.
     package var result: ProbeResult
     /// The verbatim server or system response.
-    package var detail: String?
+    package var detail: MessageText?
     /// Time it took, milliseconds.
     package var milliseconds: Double?
 }

@@ -10,17 +10,17 @@ package struct ReportedFaultFact: Fact {
     /// follows-replica, follows-internet, saves-to-system, cluster-mode-off, owner-without-address, slots-open,
     /// slots-uncovered, slots-unlisted, slots-failed, views-differ, not-empty, join-hangs, masters-differ (whose
     /// peer is the name of the master).
-    package var kind: String
+    package var kind: PublicText
     /// The other side: the master of a replica, the target of a slot, a former node ID, or the reporting node.
-    package var peer: String?
+    package var peer: AddressText?
     /// The slots that it refers to, as ranges.
-    package var slots: String?
+    package var slots: PublicText?
     /// How many slots.
     package var slotCount: Int?
     /// How often it is stated or was tried; for no-majority, the votes.
     package var count: Int
     /// The input that states it.
-    package var source: String
+    package var source: PathText
     /// The original text, without secrets.
-    package var text: String
+    package var text: MessageText
 }

@@ -3,13 +3,13 @@ package struct RunFact: Fact {
     static let columnNames: ColumnNames = [\.timeoutMilliseconds: "timeout_ms"]
 
     /// Start of the scan, RFC 3339 in UTC.
-    package var started: String
+    package var started: PublicText
     /// live, files, pasted (replies or logs), snapshot or capture.
-    package var kind: String
+    package var kind: PublicText
     /// Targets as given, separated by spaces.
-    package var targets: String
+    package var targets: AddressText
     /// Version of rcdoctor.
-    package var toolVersion: String
+    package var toolVersion: PublicText
     /// Timeout per node, in milliseconds.
     package var timeoutMilliseconds: Int
 }

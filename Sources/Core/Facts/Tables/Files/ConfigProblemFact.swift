@@ -7,19 +7,19 @@ package struct ConfigProblemFact: Fact {
     /// Address that the node would have.
     package var node: NodeName
     /// Path of the file that the server is started with.
-    package var origin: String
+    package var origin: PathText
     /// File with the line: that one or one that it includes.
-    package var file: String
+    package var file: PathText
     /// Line, counted from 1; 0 for the file as a whole.
     package var line: Int
     /// unknown-directive, unlisted-directive (a newer server may know it), bad-value, unbalanced-quotes, not-utf8,
     /// unreadable, include-cycle, include-depth, conflict (lines exclude each other), missing-path, undefined-variable,
     /// unexpanded-variable, bad-acl-line or young-acl-rule.
-    package var kind: String
+    package var kind: PublicText
     /// The offending text, as far as it can be shown: never a value.
-    package var text: String
+    package var text: MessageText
     /// For an unknown directive: the known one that was probably meant.
-    package var nearest: String?
+    package var nearest: PublicText?
     /// What has to be true for this to be a problem, if the files do not show it: paths or recent_version.
-    package var assumption: String?
+    package var assumption: PublicText?
 }

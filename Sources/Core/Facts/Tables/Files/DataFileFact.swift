@@ -8,11 +8,11 @@ package struct DataFileFact: Fact {
     package var node: NodeName
     /// rdb, aof, aof-manifest, aof-base, aof-incr, temp, or other-rdb: one that the node does not use, in its directory
     /// or where its config file points.
-    package var kind: String
+    package var kind: PublicText
     /// Path of the file.
-    package var path: String
+    package var path: PathText
     /// Path without symbolic links: equal for the same file.
-    package var realPath: String?
+    package var realPath: PathText?
     /// Size.
     package var bytes: Int?
     /// Seconds since it was written.
@@ -20,15 +20,15 @@ package struct DataFileFact: Fact {
     /// Version in the header of an RDB.
     package var rdbVersion: Int?
     /// Version of the server that wrote it, if the file says so.
-    package var serverVersion: String?
+    package var serverVersion: PublicText?
     /// ok, missing, empty, truncated (an AOF whose last command is cut off), corrupt or unreadable.
-    package var state: String
+    package var state: PublicText
     /// What is wrong with it.
-    package var problem: String?
+    package var problem: MessageText?
     /// Seconds since an RDB was created, by its header; copying the file does not change that.
     package var createdSeconds: Int?
     /// Replication ID in the header of an RDB.
-    package var replid: String?
+    package var replid: AddressText?
     /// Replication offset in the header of an RDB, bytes.
     package var offset: Int?
     /// 1 if an RDB holds a key.

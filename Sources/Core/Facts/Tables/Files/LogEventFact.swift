@@ -7,17 +7,17 @@ package struct LogEventFact: Fact {
     /// Address of the node.
     package var node: NodeName?
     /// Path of the log.
-    package var file: String
+    package var file: PathText
     /// Event type: \(LogEventKind.glossary).
-    package var kind: String
+    package var kind: PublicText
     /// debug, verbose, notice or warning.
-    package var level: String?
+    package var level: PublicText?
     /// Occurrences.
     package var count: Int
     /// Time first seen, RFC 3339 as far as the log allows; the zone is the server's.
-    package var firstAt: String?
+    package var firstAt: PublicText?
     /// Time last seen.
-    package var lastAt: String?
+    package var lastAt: PublicText?
     /// How long ago the last was, if the log gives the year.
     package var ageSeconds: Int?
     /// How many in the last ten minutes of the log.
@@ -25,9 +25,9 @@ package struct LogEventFact: Fact {
     /// 1 if the last one came after the last start of the server that the log shows, NULL if it shows none.
     package var sinceStart: Bool?
     /// Node ID that the last one mentions.
-    package var subjectID: String?
+    package var subjectID: AddressText?
     /// The last one, truncated to 200 characters, secrets and key names removed.
-    package var text: String
+    package var text: MessageText
     /// Line number of the last one; NULL where only the end of the log was read.
     package var line: Int?
     /// How many of the recent ones are requested failovers, or clean shutdowns of a replica or Sentinel; rules read

@@ -7,23 +7,23 @@ package struct LogWarningFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// Path of the log.
-    package var file: String
+    package var file: PathText
     /// See log_event; other if the wording is not known.
-    package var kind: String
+    package var kind: PublicText
     /// What the server failed at, such as sync or start; NULL if the wording is not known.
-    package var topic: String?
+    package var topic: PublicText?
     /// The message with # for each number and ID.
-    package var form: String
+    package var form: MessageText
     /// Occurrences.
     package var count: Int
     /// Time first seen, RFC 3339 as far as the log allows; the zone is the server's.
-    package var firstAt: String?
+    package var firstAt: PublicText?
     /// Time last seen.
-    package var lastAt: String?
+    package var lastAt: PublicText?
     /// How long ago the last was, or how long before the end of a log that was pasted.
     package var ageSeconds: Int?
     /// 1 if a later line shows that it was resolved, or if it occurred long before the end of the log.
     package var isOver: Bool
     /// The last one, truncated to 200 characters, secrets and key names removed.
-    package var text: String
+    package var text: MessageText
 }

@@ -7,21 +7,21 @@ package struct NodesConfFact: Fact {
     /// Address that the node would have.
     package var node: NodeName
     /// Path of the config file that names it.
-    package var origin: String
+    package var origin: PathText
     /// Path as the server would open it.
-    package var file: String
+    package var file: PathText
     /// Path without symbolic links: equal for the same file.
-    package var realPath: String
+    package var realPath: PathText
     /// ok, missing (never started), empty (a new node), corrupt (the server refuses to start) or unreadable.
-    package var state: String
+    package var state: PublicText
     /// The first thing wrong with it, with its line.
-    package var problem: String?
+    package var problem: MessageText?
     /// How many things are wrong with it.
     package var problems: Int?
     /// Node ID of the node that wrote it.
-    package var myID: String?
+    package var myID: AddressText?
     /// Slots of that node, as ranges.
-    package var slots: String?
+    package var slots: PublicText?
     /// Nodes that it knows, itself included.
     package var knownNodes: Int?
     /// Highest epoch that it knew.

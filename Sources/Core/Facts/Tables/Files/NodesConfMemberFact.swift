@@ -7,25 +7,25 @@ package struct NodesConfMemberFact: Fact {
     /// Address that the file's owner would have.
     package var node: NodeName
     /// Path of the file.
-    package var file: String
+    package var file: PathText
     /// Node ID.
-    package var id: String
+    package var id: AddressText
     /// Address in the file, host:port.
-    package var address: String?
+    package var address: AddressText?
     /// 1 for the owner's own line.
     package var isSelf: Bool
     /// master or replica.
     package var role: Role
     /// ID of its master, for a replica.
-    package var masterID: String?
+    package var masterID: AddressText?
     /// Flags as written.
-    package var flags: String
+    package var flags: PublicText
     /// Its slots, as ranges.
-    package var slots: String?
+    package var slots: PublicText?
     /// Slot count.
     package var slotCount: Int
     /// Config epoch.
     package var configEpoch: Int?
     /// Shard ID (7.2+).
-    package var shardID: String?
+    package var shardID: AddressText?
 }

@@ -5,13 +5,13 @@ package struct SentinelMonitorFact: Fact {
     /// Address that the Sentinel would have.
     package var node: NodeName
     /// The deployment, see config_file.
-    package var deployment: String
+    package var deployment: PathText
     /// Name under which it monitors the master; unnamed-master if the content of its config file is unknown.
     package var name: String
     /// Address of the master: that of a server of the deployment, else as written.
-    package var master: String
+    package var master: AddressText
     /// File:line of the monitor directive.
-    package var source: String
+    package var source: PathText
     /// How many Sentinels must agree that the master is down.
     package var quorum: Int?
     /// Sentinels known to monitor it: those of the deployment, or this one and its known-sentinel lines.
@@ -23,17 +23,17 @@ package struct SentinelMonitorFact: Fact {
     /// 1 if its config file is mounted as a single file, which can't be replaced.
     package var fileMountedAlone: Bool?
     /// File:line that publishes its port, if the master is a container that announces no other address.
-    package var publishedAt: String?
+    package var publishedAt: PathText?
     /// Why it can't connect to the master.
-    package var obstacle: String?
+    package var obstacle: MessageText?
     /// The address that it announces, if announce-ip is set.
-    package var address: String?
+    package var address: AddressText?
     /// 1 if that address leads to another container, or to a port on which the Sentinel does not listen.
     package var isAddressClosed: Bool?
     /// The value of sentinel myid.
-    package var myID: String?
+    package var myID: AddressText?
     /// 1 if it accepts commands from other hosts without a password.
     package var admitsAll: Bool?
     /// Identifies the config file across containers, if the Sentinel rewrites that file.
-    package var realPath: String?
+    package var realPath: PathText?
 }

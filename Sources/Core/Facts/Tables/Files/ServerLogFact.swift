@@ -7,7 +7,7 @@ package struct ServerLogFact: Fact {
     /// Address of the node.
     package var node: NodeName?
     /// Path of the log.
-    package var file: String
+    package var file: PathText
     /// Size.
     package var bytes: Int?
     /// How much of it was read: the end, if it is long.
@@ -17,9 +17,9 @@ package struct ServerLogFact: Fact {
     /// Lines in no known format.
     package var unparsed: Int?
     /// plain, plain-without-year, logfmt or iso.
-    package var format: String?
+    package var format: PublicText?
     /// Why it could not be read.
-    package var problem: String?
+    package var problem: MessageText?
     /// The time since the log was read, if the second check of a scan has reused it.
     package var secondsSinceRead: Int?
 }

@@ -3,10 +3,10 @@
 /// Servers are related if they have rows with the same relation and source. Any other relation is an assumption.
 package struct ServerRelationFact: Fact {
     /// The server, as in config_file.
-    package var file: String
+    package var file: PathText
     /// same_cluster (also a master with its replicas and Sentinels); same_host (at the same time); or address, for an
     /// address that other files use and that is only assumed to be this server's.
-    package var relation: String
+    package var relation: PublicText
     /// A file that states the relation, or the assumed address.
-    package var source: String
+    package var source: PathText
 }

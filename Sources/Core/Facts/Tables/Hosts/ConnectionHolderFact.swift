@@ -12,9 +12,9 @@ package struct ConnectionHolderFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// Host from which most connections come.
-    package var clientHost: String
+    package var clientHost: AddressText
     /// Name of the process that holds them; NULL if it runs on another host or is not visible.
-    package var executable: String?
+    package var executable: PathText?
     /// How many connections it holds.
     package var connections: Int
     /// Total connections.

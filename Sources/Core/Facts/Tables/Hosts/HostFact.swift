@@ -4,11 +4,11 @@ package struct HostFact: Fact {
     static let columnNames: ColumnNames = [\.host: "machine"]
 
     /// Its host name.
-    package var host: String
+    package var host: AddressText
     /// Nodes of the cluster that run on it.
     package var nodes: Int
     /// Kernel release.
-    package var kernel: String?
+    package var kernel: MessageText?
     /// CPUs that are online.
     package var cpus: Int?
     /// Memory.
@@ -22,17 +22,17 @@ package struct HostFact: Fact {
     /// vm.overcommit_memory: 0 heuristic, 1 always, 2 never.
     package var overcommitMemory: Int?
     /// always, madvise or never.
-    package var transparentHugepage: String?
+    package var transparentHugepage: PublicText?
     /// net.core.somaxconn: the longest backlog that listen() gets.
     package var somaxconn: Int?
     /// Clock source in use.
-    package var clocksource: String?
+    package var clocksource: PublicText?
     /// Available clock sources, separated by spaces.
-    package var clocksources: String?
+    package var clocksources: PublicText?
     /// Processes OOM-killed by the kernel since boot.
     package var oomKills: Int?
     /// docker, podman, kubernetes, lxc …; NULL outside a container.
-    package var container: String?
+    package var container: PublicText?
     /// Connections that its firewall keeps track of.
     package var trackedConnections: Int?
     /// Connection tracking limit; packets of further connections are dropped.
@@ -42,5 +42,5 @@ package struct HostFact: Fact {
     /// Seconds since the host started.
     package var uptimeSeconds: Int?
     /// Its addresses, separated by spaces; only for other hosts.
-    package var addresses: String?
+    package var addresses: AddressText?
 }

@@ -13,13 +13,13 @@ package struct HostProcessFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// Name of the host.
-    package var host: String
+    package var host: AddressText
     /// Process ID.
     package var pid: Int
     /// Path of the executable.
-    package var executable: String?
+    package var executable: PathText?
     /// User that it runs as.
-    package var user: String?
+    package var user: UserNameText?
     /// Resident memory.
     package var rssBytes: Int?
     /// Its swapped-out memory.
@@ -45,7 +45,7 @@ package struct HostProcessFact: Fact {
     /// Seconds since it started.
     package var startedSeconds: Int?
     /// Its working directory.
-    package var workingDirectory: String?
+    package var workingDirectory: PathText?
     /// 1 if it is stopped (SIGSTOP or a debugger).
     package var stopped: Bool?
     /// 1 if its cgroup is frozen, as by docker pause.
@@ -65,7 +65,7 @@ package struct HostProcessFact: Fact {
     /// Percentage of periods in which its cgroup was throttled, without those that probes and exec shells account for.
     package var throttledPercent: Int?
     /// The kernel function in which its main thread sleeps (wchan).
-    package var waitsIn: String?
+    package var waitsIn: PublicText?
     /// CPUs that it may run on.
     package var cpus: Int?
 }

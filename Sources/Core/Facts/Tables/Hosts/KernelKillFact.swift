@@ -9,17 +9,17 @@ package struct KernelKillFact: Fact {
     ]
 
     /// Name of the host.
-    package var host: String
+    package var host: AddressText
     /// Process ID.
     package var pid: Int
     /// Name of the process.
-    package var executable: String
+    package var executable: PathText
     /// Address of the killed node; NULL for another process, or if unknown.
     package var node: NodeName?
     /// How long ago, if the line has a timestamp.
     package var ageSeconds: Int?
     /// Source of the line: dmesg or a file.
-    package var source: String
+    package var source: PathText
     /// The kernel message.
-    package var text: String
+    package var text: MessageText
 }

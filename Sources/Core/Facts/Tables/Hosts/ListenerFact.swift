@@ -9,15 +9,15 @@ package struct ListenerFact: Fact {
     ]
 
     /// Name of the host.
-    package var host: String
+    package var host: AddressText
     /// Address that it is bound to; 0.0.0.0 or :: for all.
-    package var address: String
+    package var address: AddressText
     /// Port.
     package var port: Int
     /// Process ID; NULL if not visible.
     package var pid: Int?
     /// Name of the process.
-    package var executable: String?
+    package var executable: PathText?
     /// Address of the node whose process it is; NULL for other processes.
     package var node: NodeName?
     /// Longest queue of connections that are not accepted yet.

@@ -7,11 +7,11 @@ package struct MissingPermissionFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// User that the server runs as.
-    package var user: String
+    package var user: UserNameText
     /// Path of the file or directory.
-    package var path: String
+    package var path: PathText
     /// read or write.
-    package var permission: String
+    package var permission: PublicText
     /// Its owner.
-    package var owner: String
+    package var owner: UserNameText
 }

@@ -7,5 +7,5 @@ package struct PackageFixFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// The vulnerability, for example CVE-2026-21863.
-    package var cve: String
+    package var cve: PublicText
 }

@@ -8,7 +8,7 @@ package struct PodSecretFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// Name of the Secret.
-    package var secretName: String
+    package var secretName: AddressText
     /// Key of the password in it.
     package var secretKey: String
     /// 1 if the server accepts the value that the Secret has now.

@@ -7,23 +7,23 @@ package struct SupervisorFact: Fact {
     ]
 
     /// Name of the host.
-    package var host: String
+    package var host: AddressText
     /// Path of the unit.
-    package var source: String
+    package var source: PathText
     /// Path of the config file in its ExecStart.
-    package var config: String
+    package var config: PathText
     /// Executable in its ExecStart.
-    package var executable: String?
+    package var executable: PathText?
     /// Its Type; simple if it names none.
-    package var type: String
+    package var type: PublicText
     /// Value of --daemonize in ExecStart, NULL if it is not there.
-    package var daemonize: String?
+    package var daemonize: PublicText?
     /// Value of --supervised in ExecStart, NULL if it is not there.
-    package var supervised: String?
+    package var supervised: PublicText?
     /// Its User; NULL for root.
-    package var user: String?
+    package var user: UserNameText?
     /// Config file that the unit itself names, where a drop-in makes it start with another one.
-    package var ownConfig: String?
+    package var ownConfig: PathText?
     /// Path of that drop-in.
-    package var dropIn: String?
+    package var dropIn: PathText?
 }

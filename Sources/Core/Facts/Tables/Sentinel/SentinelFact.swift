@@ -7,7 +7,7 @@ package struct SentinelFact: Fact {
     /// Address of the Sentinel.
     package var node: NodeName
     /// ID by which the other Sentinels know it.
-    package var id: String?
+    package var id: AddressText?
     /// How many masters it monitors.
     package var masters: Int
     /// 1 while it only monitors (TILT mode), because its clock jumped or it was not running for a while.

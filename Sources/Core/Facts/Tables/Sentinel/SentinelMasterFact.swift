@@ -18,17 +18,17 @@ package struct SentinelMasterFact: Fact {
     /// Address of the master, as used in other tables.
     package var master: NodeName
     /// Host as the Sentinel has it.
-    package var host: String
+    package var host: AddressText
     /// Port as the Sentinel has it.
     package var port: Int
     /// All flags, for example `master,s_down`.
-    package var flags: String
+    package var flags: PublicText
     /// 1 if this Sentinel reports that it is down.
     package var down: Bool
     /// 1 if a quorum of Sentinels agrees that it is down.
     package var agreedDown: Bool
     /// master or slave, as the server last reported.
-    package var roleReported: String?
+    package var roleReported: PublicText?
     /// How many Sentinels must agree that it is down.
     package var quorum: Int?
     /// Sentinels that this one knows for it, itself included; NULL if the Sentinel is predicted from its file.
@@ -38,7 +38,7 @@ package struct SentinelMasterFact: Fact {
     /// 1 if a failover could be agreed upon now.
     package var hasQuorum: Bool?
     /// The reply to SENTINEL CKQUORUM.
-    package var quorumWord: String?
+    package var quorumWord: MessageText?
     /// Milliseconds without a reply before it is considered down.
     package var downAfterMilliseconds: Int?
     /// failover-timeout, milliseconds.
@@ -48,7 +48,7 @@ package struct SentinelMasterFact: Fact {
     /// Epoch of the last failover.
     package var configEpoch: Int?
     /// State of the failover in progress.
-    package var failoverState: String?
+    package var failoverState: PublicText?
     /// Time since the last reply to a PING, including errors, milliseconds.
     package var replyAgeMilliseconds: Int?
     /// Time since the last valid reply, milliseconds: if reply_age_ms is lower, the server is rejecting this Sentinel.
@@ -56,9 +56,9 @@ package struct SentinelMasterFact: Fact {
     /// How long this Sentinel has marked it down, milliseconds; NULL if it is up.
     package var downMilliseconds: Int?
     /// Script that is called for events.
-    package var notificationScript: String?
+    package var notificationScript: PathText?
     /// Script that is called for a new master.
-    package var reconfigurationScript: String?
+    package var reconfigurationScript: PathText?
     /// 1 if the Sentinel is predicted from files that may not describe all replicas.
     package var mayLackReplicas: Bool?
 }

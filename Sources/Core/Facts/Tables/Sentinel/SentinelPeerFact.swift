@@ -12,7 +12,7 @@ package struct SentinelPeerFact: Fact {
     /// Address of the other one, as used in other tables.
     package var peer: NodeName
     /// Its ID.
-    package var peerID: String?
+    package var peerID: AddressText?
     /// 1 if this Sentinel reports that the other one is down.
     package var down: Bool
     /// Time since its last hello, milliseconds.

@@ -20,7 +20,7 @@ package struct SentinelReplicaFact: Fact {
     /// 1 if this Sentinel reports that the replica is down.
     package var down: Bool
     /// ok or err: the replica's link to its master.
-    package var linkStatus: String?
+    package var linkStatus: PublicText?
     /// replica-priority; 0 is never promoted.
     package var priority: Int?
     /// Replication offset, bytes.

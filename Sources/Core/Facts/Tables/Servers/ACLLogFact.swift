@@ -7,15 +7,15 @@ package struct ACLLogFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// auth, command, key or channel.
-    package var reason: String
+    package var reason: PublicText
     /// toplevel, multi, lua or module.
-    package var context: String?
+    package var context: PublicText?
     /// The command that was refused; for keys and channels only with --include-user-data.
     package var object: UserText?
     /// User name that was used; <secret> if it contains one of the passwords of the nodes.
-    package var user: String?
+    package var user: UserNameText?
     /// Host of the client.
-    package var clientHost: String?
+    package var clientHost: AddressText?
     /// Occurrences.
     package var count: Int?
     /// How long ago the last one was, seconds.

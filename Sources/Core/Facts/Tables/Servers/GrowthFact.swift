@@ -9,7 +9,7 @@ package struct GrowthFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// memory, connections or buffer (the largest output buffer of one connection).
-    package var resource: String
+    package var resource: PublicText
     /// Bytes or connections now.
     package var amount: Int
     /// maxmemory or maxclients; NULL if there is none.
@@ -21,7 +21,7 @@ package struct GrowthFact: Fact {
     /// For how long it was observed, seconds.
     package var seconds: Int
     /// For a buffer: the host of its client.
-    package var clientHost: String?
+    package var clientHost: AddressText?
     /// For a buffer: the kind of its client, as in `client`.
-    package var clientKind: String?
+    package var clientKind: PublicText?
 }

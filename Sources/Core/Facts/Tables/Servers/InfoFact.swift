@@ -7,9 +7,9 @@ package struct InfoFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// Section title, lower case, for example replication.
-    package var section: String
+    package var section: PublicText
     /// Field name.
-    package var field: String
+    package var field: PublicText
     /// Verbatim value.
-    package var value: String
+    package var value: ValueText
 }

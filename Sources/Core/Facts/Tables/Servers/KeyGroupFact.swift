@@ -9,7 +9,7 @@ package struct KeyGroupFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// The application or library that is known to use this prefix.
-    package var writer: String?
+    package var writer: PublicText?
     /// Sampled keys of the group.
     package var keys: Int
     /// Those of them that have a TTL.

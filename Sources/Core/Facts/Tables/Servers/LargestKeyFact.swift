@@ -11,7 +11,7 @@ package struct LargestKeyFact: Fact {
     /// Number of the database.
     package var database: Int
     /// string, list, set, zset, hash or stream.
-    package var kind: String
+    package var kind: PublicText
     /// Its size according to MEMORY USAGE.
     package var bytes: Int
     /// How many keys were sampled.

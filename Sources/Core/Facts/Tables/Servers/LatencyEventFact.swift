@@ -11,7 +11,7 @@ package struct LatencyEventFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// command, fast-command, fork, aof-write, expire-cycle and so on.
-    package var event: String
+    package var event: PublicText
     /// How long ago the last one was, by the node's clock.
     package var ageSeconds: Int?
     /// Duration of the last one, milliseconds.

@@ -10,15 +10,15 @@ package struct LoadShareFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// time (of the main thread), memory, output (bytes sent), commands (calls), connections or opened (new ones).
-    package var resource: String
+    package var resource: PublicText
     /// The part of that resource.
     ///
     /// Of time: command, replicated (a write from the master), expiry, eviction, fork, fsync, network, waiting, rest,
     /// or unaccounted (a script and a command that it may or may not contain). Of memory: keys, buffers or rest.
     /// Of connections: clients (who holds most) or growth (who has gained them). Otherwise clients.
-    package var part: String
+    package var part: PublicText
     /// Name of the command, in capitals; for unaccounted time, both names.
-    package var command: String?
+    package var command: PublicText?
     /// Milliseconds, bytes, calls or connections.
     package var amount: Int
     /// Its share of the node's total for this resource.
@@ -28,17 +28,17 @@ package struct LoadShareFact: Fact {
     /// The longest of these calls in the slow log, milliseconds.
     package var longestMilliseconds: Int?
     /// Host of the client responsible for most of it; NULL if it can't be identified.
-    package var clientHost: String?
+    package var clientHost: AddressText?
     /// Its pod or container.
-    package var pod: String?
+    package var pod: AddressText?
     /// Name that the client gave itself; only with --include-user-data.
     package var clientName: UserText?
     /// Its library.
-    package var library: String?
+    package var library: PublicText?
     /// Its ACL user.
-    package var user: String?
+    package var user: UserNameText?
     /// How the client is known: counted (logs and counters of the server) or sampled (CLIENT LIST).
-    package var basis: String?
+    package var basis: PublicText?
     /// 1 if keys are known for it, whether or not they are shown.
     package var hasKeys: Bool?
     /// Their pattern; only with --include-user-data.

@@ -9,5 +9,5 @@ package struct MeasurementGapFact: Fact {
     /// no_answer, skipped (too many nodes), reset (its counters fell in each attempt), refused or too_many_clients.
     package var reason: MeasurementGap
     /// The command that was refused, in capitals.
-    package var command: String?
+    package var command: PublicText?
 }

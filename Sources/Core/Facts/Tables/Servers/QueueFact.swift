@@ -13,7 +13,7 @@ package struct QueueFact: Fact {
     /// Name of the key; only with --include-user-data.
     package var keys: UserText?
     /// list or stream.
-    package var kind: String
+    package var kind: PublicText
     /// Entries at the end of the measurement.
     package var length: Int
     /// Increase during it; for a stream the entries added, even if others were trimmed (7.0+).
@@ -24,7 +24,7 @@ package struct QueueFact: Fact {
     /// Length of the measurement, seconds.
     package var seconds: Int
     /// Calls on the node that may have taken entries from this list, such as "40 LPOP, 2 LREM".
-    package var unaccounted: String?
+    package var unaccounted: PublicText?
     /// Name of the group; only with --include-user-data.
     package var groupName: UserText?
     /// Entries that the group has read and not acknowledged.

@@ -12,7 +12,7 @@ package struct RateFact: Fact {
     /// cmdrejected_get are the failed_calls and rejected_calls of GET.
     ///
     /// total_commands_processed excludes monitoring.
-    package var name: String
+    package var name: PublicText
     /// Increase between the two samples, including the scan's own commands.
     package var difference: Double
     /// The same per second; for CPU time the share of one CPU.

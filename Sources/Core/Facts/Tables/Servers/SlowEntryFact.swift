@@ -8,7 +8,7 @@ package struct SlowEntryFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// slow, large-request or large-reply.
-    package var kind: String
+    package var kind: PublicText
     /// Number of the entry.
     package var entryID: Int?
     /// How long ago, by the node's clock.
@@ -19,9 +19,9 @@ package struct SlowEntryFact: Fact {
     /// unknown.
     package var bytes: Int?
     /// Name of the command, lower case, with the subcommand where it has one; never an argument.
-    package var command: String
+    package var command: PublicText
     /// Number of arguments, including the command name.
     package var arguments: Int
     /// Host of the client (4.0+); NULL for a command that the node replicated from its master.
-    package var clientHost: String?
+    package var clientHost: AddressText?
 }

@@ -9,9 +9,9 @@ package struct ACLPasswordFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// live, or the path of the aclfile or config file.
-    package var origin: String
+    package var origin: PathText
     /// Name of the user.
-    package var user: String
+    package var user: UserNameText
     /// Number of the password, as in the table secret; NULL if the password can't be compared.
     package var valueNo: Int?
 }

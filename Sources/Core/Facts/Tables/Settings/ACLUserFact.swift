@@ -9,11 +9,11 @@ package struct ACLUserFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// live, or the path of the aclfile or config file.
-    package var origin: String
+    package var origin: PathText
     /// Line in that file, NULL for live.
     package var line: Int?
     /// Name of the user.
-    package var user: String
+    package var user: UserNameText
     /// 1 if the user is enabled.
     package var isOn: Bool?
     /// 1 if any password is accepted.
@@ -25,13 +25,13 @@ package struct ACLUserFact: Fact {
     /// NULL if it has none.
     package var passwordNo: Int?
     /// Its command rules, in the order in which they apply.
-    package var commands: String?
+    package var commands: PatternText?
     /// Its key patterns and their permissions.
-    package var keys: String?
+    package var keys: PatternText?
     /// Its channel patterns.
-    package var channels: String?
+    package var channels: PatternText?
     /// Its database rule, such as db=0,2 (Valkey 9.1+); NULL if all databases are allowed.
-    package var databases: String?
+    package var databases: PublicText?
     /// Number of additional selectors (7.0+).
     package var selectors: Int?
     /// Number that identifies its full rule set within this run, passwords included: equal numbers are equal users.

@@ -10,13 +10,13 @@ package struct ConfigFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// Directive, under its modern name (replica-*, not slave-*).
-    package var name: String
+    package var name: PublicText
     /// Value as CONFIG GET gives it.
-    package var value: String
+    package var value: ValueText
     /// live, or the path of the config file that the node starts with.
-    package var origin: String
+    package var origin: PathText
     /// File that sets it: that one or one that it includes; NULL for live.
-    package var file: String?
+    package var file: PathText?
     /// Line in that file, NULL for live.
     package var line: Int?
     /// 1 for a config file line of a running node: the runtime value takes precedence.

@@ -9,7 +9,7 @@ package struct FunctionLibraryFact: Fact {
     /// Name of the library.
     package var name: String
     /// Engine, for example LUA.
-    package var engine: String?
+    package var engine: PublicText?
     /// How many functions it has.
     package var functions: Int?
     /// Number of the distinct code within this run: equal numbers are equal code.

@@ -9,5 +9,5 @@ package struct MissingCommandFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// The command, in lower case.
-    package var command: String
+    package var command: PublicText
 }

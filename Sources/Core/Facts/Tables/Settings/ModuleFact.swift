@@ -7,7 +7,7 @@ package struct ModuleFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// Name of the module.
-    package var name: String
+    package var name: PublicText
     /// Its version number.
     package var version: Int?
 }

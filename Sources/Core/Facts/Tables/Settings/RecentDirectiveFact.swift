@@ -7,13 +7,13 @@ package struct RecentDirectiveFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// Path of the file that the server is started with.
-    package var origin: String
+    package var origin: PathText
     /// File with the line: that one or one that it includes.
-    package var file: String
+    package var file: PathText
     /// Line in it.
     package var line: Int
     /// The directive as written.
-    package var name: String
+    package var name: PublicText
     /// First Redis that accepts it, as a number: 70000 is 7.0.
     ///
     /// NULL if none does.

@@ -10,7 +10,7 @@ package struct SecretFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// requirepass, masterauth, tls-key-file-pass and the like.
-    package var name: String
+    package var name: PublicText
     /// 1 if it has a value.
     package var isSet: Bool
     /// Number of the distinct value within this run: equal numbers are equal passwords.
@@ -18,9 +18,9 @@ package struct SecretFact: Fact {
     /// NULL if not set.
     package var valueNumber: Int?
     /// Path of the config file that the node starts with, NULL for live.
-    package var origin: String?
+    package var origin: PathText?
     /// File that sets it; NULL for live and if no file sets it.
-    package var file: String?
+    package var file: PathText?
     /// Line in that file; NULL for live and if no file sets it.
     package var line: Int?
 }

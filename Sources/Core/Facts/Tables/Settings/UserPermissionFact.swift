@@ -7,11 +7,11 @@ package struct UserPermissionFact: Fact {
     /// Address of the node.
     package var node: NodeName
     /// Name of the user.
-    package var user: String
+    package var user: UserNameText
     /// The command as in ACL rules: cluster|slots.
-    package var command: String
+    package var command: PublicText
     /// 1 if the user may run it.
     package var allowed: Bool
     /// The library that needs it; NULL if none was named.
-    package var library: String?
+    package var library: PublicText?
 }

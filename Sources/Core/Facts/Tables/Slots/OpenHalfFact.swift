@@ -9,7 +9,7 @@ package struct OpenHalfFact: Fact {
     /// The slot.
     package var slot: Int
     /// migrating (leaves this node) or importing (comes to it).
-    package var direction: String
+    package var direction: PublicText
     /// ID of the other side.
-    package var peerID: String
+    package var peerID: AddressText
 }

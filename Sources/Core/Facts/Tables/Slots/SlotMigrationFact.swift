@@ -9,19 +9,19 @@ package struct SlotMigrationFact: Fact {
     /// Name of the migration, the same at both ends.
     package var name: String
     /// export or import.
-    package var direction: String
+    package var direction: PublicText
     /// Slots as ranges.
-    package var slots: String
+    package var slots: PublicText
     /// Node ID of the other end.
-    package var peerID: String?
+    package var peerID: AddressText?
     /// running, done or failed.
-    package var result: String
+    package var result: PublicText
     /// Its state as the server reports it.
-    package var state: String
+    package var state: PublicText
     /// Why it failed: \(MigrationFailure.glossary).
-    package var cause: String?
+    package var cause: PublicText?
     /// The server's error message.
-    package var text: String?
+    package var text: MessageText?
     /// How long ago it last changed.
     package var ageSeconds: Int?
 }

@@ -4,7 +4,7 @@ package struct CaptureFileFact: Fact {
     static let columnNames: ColumnNames = [\.clockShift: "clock_shift_s"]
 
     /// Path, or standard input.
-    package var file: String
+    package var file: PathText
     /// Frames.
     package var frames: Int
     /// Uncompressed file size, bytes.
@@ -18,7 +18,7 @@ package struct CaptureFileFact: Fact {
     /// Packets that could not be used.
     package var unusable: Int
     /// Why it could not be read to its end; NULL if it could.
-    package var problem: String?
+    package var problem: MessageText?
     /// Captures that were concatenated in it; 1 for an ordinary file.
     package var parts: Int?
     /// Seconds that were added to its times to match the other clocks; the largest, if its parts differ.

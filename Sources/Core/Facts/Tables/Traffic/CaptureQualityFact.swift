@@ -11,9 +11,9 @@ package struct CaptureQualityFact: Fact {
     /// Captured bytes.
     package var bytes: Int
     /// Time of the first frame, RFC 3339 in UTC.
-    package var firstAt: String?
+    package var firstAt: PublicText?
     /// Time of the last frame.
-    package var lastAt: String?
+    package var lastAt: PublicText?
     /// Seconds between them.
     package var seconds: Double
     /// Frames truncated by the snap length.
@@ -83,7 +83,7 @@ package struct CaptureQualityFact: Fact {
     /// Frames that were not understood: fragments, damaged headers, connections that show no protocol.
     package var unknownFrames: Int?
     /// Tunnels that were decoded, such as VXLAN, separated by commas; NULL for none.
-    package var tunnels: String?
+    package var tunnels: PublicText?
     /// 1 if frames are numbered in time order across several captures, as after mergecap.
     package var isRenumbered: Bool?
     /// Connections of rcdoctor itself, which only the counts of frames and captured bytes include.

@@ -4,17 +4,17 @@ package struct ClearPasswordFact: Fact {
     static let columnNames: ColumnNames = [\.isLoopback: "loopback"]
 
     /// Host of the client.
-    package var client: String
+    package var client: AddressText
     /// Address of the node.
-    package var node: String
+    package var node: AddressText
     /// Command that held it.
-    package var command: String
+    package var command: PublicText
     /// Occurrences.
     package var count: Int
     /// Time first seen, RFC 3339 in UTC.
-    package var firstAt: String
+    package var firstAt: PublicText
     /// Time last seen.
-    package var lastAt: String
+    package var lastAt: PublicText
     /// Frame number of the first, as in Wireshark.
     package var firstFrame: Int
     /// Frame number of the last.

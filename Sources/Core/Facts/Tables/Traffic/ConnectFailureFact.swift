@@ -4,19 +4,19 @@ package struct ConnectFailureFact: Fact {
     static let columnNames: ColumnNames = [\.isBus: "bus"]
 
     /// Host that tried.
-    package var client: String
+    package var client: AddressText
     /// Address that was tried.
-    package var server: String
+    package var server: AddressText
     /// refused, or unanswered.
-    package var outcome: String
+    package var outcome: PublicText
     /// Occurrences.
     package var count: Int
     /// Total SYN packets: more than one each where there was no response for a second or more.
     package var syns: Int
     /// Time first seen, RFC 3339 in UTC.
-    package var firstAt: String
+    package var firstAt: PublicText
     /// Time last seen.
-    package var lastAt: String
+    package var lastAt: PublicText
     /// Frame number of the first, as in Wireshark.
     package var firstFrame: Int
     /// Frame number of the last.
@@ -28,9 +28,9 @@ package struct ConnectFailureFact: Fact {
     /// Rate per second; NULL if seen only once.
     package var perSecond: Double?
     /// Host of the address that was tried.
-    package var serverHost: String
+    package var serverHost: AddressText
     /// 1 if it is the bus port of a member that is known.
     package var isBus: Bool
     /// Client address of that member.
-    package var node: String?
+    package var node: AddressText?
 }

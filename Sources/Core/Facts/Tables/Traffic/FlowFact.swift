@@ -13,19 +13,19 @@ package struct FlowFact: Fact {
     /// Number of the connection: tcp.stream in Wireshark, if the capture is one file without a filter.
     package var stream: Int
     /// The capture that it starts in.
-    package var file: String
+    package var file: PathText
     /// resp, bus, replication, tls, or unknown: no identifying data was sent.
-    package var kind: String
+    package var kind: PublicText
     /// The end that opened it, or sends requests: host:port.
-    package var client: String
+    package var client: AddressText
     /// The client's host.
-    package var clientHost: String
+    package var clientHost: AddressText
     /// The other end: host:port.
-    package var server: String
+    package var server: AddressText
     /// Time of its first packet, RFC 3339 in UTC.
-    package var firstAt: String
+    package var firstAt: PublicText
     /// Time of its last packet.
-    package var lastAt: String
+    package var lastAt: PublicText
     /// Seconds between them.
     package var seconds: Double
     /// Frame number of its first packet.
@@ -53,11 +53,11 @@ package struct FlowFact: Fact {
     /// 2 or 3; NULL where there is no RESP.
     package var protocolVersion: Int?
     /// answered, requested (no response), refused, or missed: its start is not in the capture.
-    package var handshake: String
+    package var handshake: PublicText
     /// SYN to SYN-ACK, milliseconds.
     package var handshakeMilliseconds: Double?
     /// client or server; NULL if it was open at the end.
-    package var closedBy: String?
+    package var closedBy: PublicText?
     /// 1 if a RST ended it.
     package var wasReset: Bool
     /// 1 if one direction is missing altogether.
@@ -99,13 +99,13 @@ package struct FlowFact: Fact {
     /// The same for the server.
     package var serverUnheard: Double
     /// Why the TLS handshake was refused, if it was.
-    package var tlsAlert: String?
+    package var tlsAlert: PublicText?
     /// Who refused it: client or server.
-    package var tlsRefusedBy: String?
+    package var tlsRefusedBy: PublicText?
     /// Requests for keys that succeeded.
     package var served: Int?
     /// The command that got the last reply, if that reply was an error.
-    package var lastRefused: String?
+    package var lastRefused: PublicText?
     /// Longest time that the server's window stayed zero, seconds.
     package var serverZeroWindow: Double?
     /// Frame at which the longest run of retransmissions began; NULL without one.
@@ -113,5 +113,5 @@ package struct FlowFact: Fact {
     /// 1 or 2 if it began with a PROXY protocol header; client is then the one that the header names.
     package var proxyVersion: Int?
     /// Host that sent that header.
-    package var proxyHost: String?
+    package var proxyHost: AddressText?
 }

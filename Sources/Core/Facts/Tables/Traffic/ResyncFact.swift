@@ -10,27 +10,27 @@ package struct ResyncFact: Fact {
     ]
 
     /// Host of the replica.
-    package var replica: String
+    package var replica: AddressText
     /// Client port that it announced.
     package var replicaPort: Int?
     /// Address of the master.
-    package var master: String
+    package var master: AddressText
     /// full, partial, refused, sync, second_channel (the RDB file comes on a connection of its own, which has a row
     /// with full), slots (a slot migration, requested with CLUSTER SYNCSLOTS), or unknown if the start is not in the
     /// capture.
-    package var answer: String
+    package var answer: PublicText
     /// Code of the error.
-    package var refusal: String?
+    package var refusal: PublicText?
     /// Replication ID that the replica had; a question mark for none.
-    package var askedReplicationID: String?
+    package var askedReplicationID: AddressText?
     /// Offset that it asked for.
     package var askedOffset: Int?
     /// Replication ID of the master.
-    package var replicationID: String?
+    package var replicationID: AddressText?
     /// Offset at the start.
     package var offset: Int?
     /// Time, RFC 3339 in UTC.
-    package var at: String
+    package var at: PublicText
     /// Frame of the reply.
     package var frame: Int
     /// The connection.
@@ -64,5 +64,5 @@ package struct ResyncFact: Fact {
     /// 1 if the master closed it, 0 if the replica did, NULL if it was open at the end.
     package var closedByMaster: Bool?
     /// Format of the RDB file that the master sent, for example REDIS0012.
-    package var rdbFormat: String?
+    package var rdbFormat: PublicText?
 }

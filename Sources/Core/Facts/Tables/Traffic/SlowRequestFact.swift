@@ -9,11 +9,11 @@ package struct SlowRequestFact: Fact {
     ]
 
     /// Host of the client.
-    package var client: String
+    package var client: AddressText
     /// Address of the node.
-    package var node: String
+    package var node: AddressText
     /// The command.
-    package var command: String
+    package var command: PublicText
     /// Slot of its first key.
     package var slot: Int?
     /// Name of its first key; NULL without --include-user-data.
@@ -21,7 +21,7 @@ package struct SlowRequestFact: Fact {
     /// Milliseconds from the last byte of the request to the first of the reply, or to the end.
     package var milliseconds: Double
     /// Time of the reply or of the end, RFC 3339 in UTC.
-    package var at: String
+    package var at: PublicText
     /// Frame of the request.
     package var requestFrame: Int
     /// Frame of the reply; without one, the last of its connection.
@@ -35,7 +35,7 @@ package struct SlowRequestFact: Fact {
     /// Seconds from the start of the capture to the reply.
     package var ended: Double
     /// Time of the request, RFC 3339 in UTC.
-    package var beganAt: String
+    package var beganAt: PublicText
     /// 1 if the connection or the capture ended before a reply came.
     package var unanswered: Bool
     /// 1 if this command, with a request and a reply of this size, can't cost that much time: it waited for something

@@ -4,27 +4,27 @@ package struct TrafficActionFact: Fact {
     static let columnNames: ColumnNames = [\.isSentinel: "by_sentinel"]
 
     /// Host that it came from.
-    package var client: String
+    package var client: AddressText
     /// Address of the node.
-    package var node: String
+    package var node: AddressText
     /// Command, with its subcommand.
-    package var command: String
+    package var command: PublicText
     /// Setting that CONFIG SET changes, or the command's option, in lower case: force, hard, write, node, no one.
-    package var name: String?
+    package var name: PublicText?
     /// New value of the setting, unless it is a secret; milliseconds of a pause, a slot.
-    package var value: String?
+    package var value: ValueText?
     /// Address that it names.
-    package var target: String?
+    package var target: AddressText?
     /// Node ID that it names.
-    package var subjectID: String?
+    package var subjectID: AddressText?
     /// ACL user that it changes.
-    package var user: String?
+    package var user: UserNameText?
     /// 1 if a Sentinel sent it.
     package var isSentinel: Bool
     /// Error code of the reply; NULL if it was executed, or if that was not seen.
-    package var refusal: String?
+    package var refusal: PublicText?
     /// Time, RFC 3339 in UTC.
-    package var at: String
+    package var at: PublicText
     /// Frame number, as in Wireshark.
     package var frame: Int
     /// The connection.

@@ -14,11 +14,11 @@ package struct TrafficCommandFact: Fact {
     ]
 
     /// Host of the client.
-    package var client: String
+    package var client: AddressText
     /// Address of the node, as the client used it.
-    package var node: String
+    package var node: AddressText
     /// Command, with its subcommand; (unknown) for unrecognized commands.
-    package var command: String
+    package var command: PublicText
     /// 1 if it writes.
     package var writes: Bool
     /// 1 if it can stop a server or lose data.
@@ -58,9 +58,9 @@ package struct TrafficCommandFact: Fact {
     /// Frame of the reply that took longest.
     package var maximumFrame: Int?
     /// Time of the first request, RFC 3339 in UTC.
-    package var firstAt: String
+    package var firstAt: PublicText
     /// Time last seen.
-    package var lastAt: String
+    package var lastAt: PublicText
     /// Seconds from the start of the capture to the last one.
     package var lastSeconds: Double
     /// Frame of the first request.

@@ -6,21 +6,21 @@ package struct TrafficErrorFact: Fact {
     static let columnNames: ColumnNames = [\.isOptional: "optional"]
 
     /// Host of the client.
-    package var client: String
+    package var client: AddressText
     /// Address of the node.
-    package var node: String
+    package var node: AddressText
     /// Command that got it; (connect) if unsolicited.
-    package var command: String
+    package var command: PublicText
     /// The code, for example CLUSTERDOWN.
-    package var code: String
+    package var code: PublicText
     /// The start of the text, if it is a built-in server message; NULL otherwise: it may hold user data.
-    package var reason: String?
+    package var reason: PublicText?
     /// Occurrences.
     package var count: Int
     /// Time first seen, RFC 3339 in UTC.
-    package var firstAt: String
+    package var firstAt: PublicText
     /// Time last seen.
-    package var lastAt: String
+    package var lastAt: PublicText
     /// Frame number of the first, as in Wireshark.
     package var firstFrame: Int
     /// Frame number of the last.
@@ -35,7 +35,7 @@ package struct TrafficErrorFact: Fact {
     /// the client kept working after it.
     package var isOptional: Bool?
     /// For NOPERM, what the user may not use: command, key or channel.
-    package var denied: String?
+    package var denied: PublicText?
     /// For NOPERM, the ACL user, if the error or AUTH names it.
-    package var user: String?
+    package var user: UserNameText?
 }

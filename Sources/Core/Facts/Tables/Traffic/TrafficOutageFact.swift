@@ -7,13 +7,13 @@ package struct TrafficOutageFact: Fact {
     ]
 
     /// Client address of the node, if known from the bus; else the address that was tried.
-    package var node: String
+    package var node: AddressText
     /// Start, RFC 3339 in UTC: its connections dropped, or the first attempt was refused.
-    package var beganAt: String
+    package var beganAt: PublicText
     /// End: the next connection was accepted.
     ///
     /// NULL if it did not come back in this capture.
-    package var endedAt: String?
+    package var endedAt: PublicText?
     /// Seconds from the start of the capture.
     package var began: Double
     /// The same; NULL if it did not come back.

@@ -3,13 +3,13 @@ package struct TrafficPatternFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
 
     /// Host of the client.
-    package var client: String
+    package var client: AddressText
     /// Address of the node.
-    package var node: String
+    package var node: AddressText
     /// behind_blocking, abandons_blocking, abandons_pipeline, reads_while_muted, malformed_request, reads_from_now,
     /// forged_reset, open_transaction, split_request, expiry_in_past, expiry_in_ms, names_user, misses_elsewhere or
     /// refills.
-    package var accessPattern: String
+    package var accessPattern: PublicText
     /// Occurrences; in long captures, only a sample of the keys is followed.
     package var count: Int
     /// Frame number of the first, as in Wireshark.

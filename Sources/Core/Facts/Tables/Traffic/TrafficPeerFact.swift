@@ -3,9 +3,9 @@ package struct TrafficPeerFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
 
     /// Host of the client.
-    package var client: String
+    package var client: AddressText
     /// Address of the node.
-    package var node: String
+    package var node: AddressText
     /// Connections.
     package var connections: Int
     /// Connections that closed after at most two commands.

@@ -4,15 +4,15 @@ package struct TrafficSentinelFact: Fact {
     static let columnNames: ColumnNames = [\.firstSeconds: "first_s"]
 
     /// Address of the Sentinel.
-    package var sentinel: String
+    package var sentinel: AddressText
     /// Its own ID, which no other Sentinel may have; NULL in old snapshots.
-    package var runID: String?
+    package var runID: AddressText?
     /// Another address from which the same ID had sent a message to the same server just before.
-    package var twin: String?
+    package var twin: AddressText?
     /// Name under which it monitors the master.
     package var name: String
     /// Address that it reports for the master.
-    package var master: String
+    package var master: AddressText
     /// Epoch of its elections; it rises with each attempt to fail over.
     package var epoch: Int
     /// That epoch when it first named this master.
@@ -26,9 +26,9 @@ package struct TrafficSentinelFact: Fact {
     /// Number of such messages.
     package var count: Int
     /// Time first seen, RFC 3339 in UTC.
-    package var firstAt: String
+    package var firstAt: PublicText
     /// Time last seen.
-    package var lastAt: String
+    package var lastAt: PublicText
     /// Seconds from the start of the capture to the first.
     package var firstSeconds: Double
     /// Frame number of the first, as in Wireshark.

@@ -3,7 +3,7 @@ package struct TrafficSlotFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
 
     /// Address of the node.
-    package var node: String
+    package var node: AddressText
     /// The slot.
     package var slot: Int
     /// Reads, and requests of unknown type.

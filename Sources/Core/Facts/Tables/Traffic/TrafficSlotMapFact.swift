@@ -3,13 +3,13 @@ package struct TrafficSlotMapFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
 
     /// Host of the client.
-    package var client: String
+    package var client: AddressText
     /// Node that responded.
-    package var node: String
+    package var node: AddressText
     /// Where it sends the client, host:port; NULL where it names no host.
-    package var target: String?
+    package var target: AddressText?
     /// The host as in the reply: empty for 'the host you asked', '?' for an unknown host name.
-    package var targetHost: String
+    package var targetHost: AddressText
     /// The port; 0 in the only row of an empty map.
     package var targetPort: Int
     /// Slots that have an owner in the latest map that this client got from this node.

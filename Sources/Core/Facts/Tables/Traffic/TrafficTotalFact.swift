@@ -12,7 +12,7 @@ package struct TrafficTotalFact: Fact {
     ]
 
     /// Command, with its subcommand.
-    package var command: String
+    package var command: PublicText
     /// Requests.
     package var calls: Int
     /// Requests whose reply is known.
