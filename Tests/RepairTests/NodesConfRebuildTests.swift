@@ -18,7 +18,7 @@ import Testing
 
     @Test("the myself flag moves, open slots and stale flags are removed, and the node never votes twice in an epoch")
     func rebuilt() throws {
-        let text = try NodesConfRebuild(peer: peer, peerFile: "peer").text(forPort: 9002)
+        let text = try NodesConfRebuild(peer: peer, peerFile: "peer").text(forNodeID: ids[1])
         let file = NodesConf.parse(text)
         #expect(file.problems.isEmpty && file.currentEpoch == 9 && file.lastVoteEpoch == 9)
         let own = try #require(file.myself)
@@ -29,8 +29,8 @@ import Testing
 
     @Test("the file's owner must be certain, and the peer's file must be complete")
     func refused() throws {
-        #expect(throws: JournalError.self) { try NodesConfRebuild(peer: peer, peerFile: "p").text(forPort: 9009) }
-        #expect(throws: JournalError.self) { try NodesConfRebuild(peer: peer, peerFile: "p").text(forPort: 9001) }
+        #expect(throws: JournalError.self) { try NodesConfRebuild(peer: peer, peerFile: "p").text(forNodeID: nil) }
+        #expect(throws: JournalError.self) { try NodesConfRebuild(peer: peer, peerFile: "p").text(forNodeID: ids[0]) }
         #expect(throws: JournalError.self) { try NodesConfRebuild(peer: String(peer.prefix(60)), peerFile: "p") }
     }
 }

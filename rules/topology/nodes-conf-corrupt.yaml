@@ -5,17 +5,42 @@ blocks_restart: node
 applies: ">=3.0"
 key: [file]
 subjects: [node]
+optional: [nodes_conf_member, config_file]
 sql: |
-  SELECT n.node AS node, n.file AS file, n.problem AS problem, n.problems AS problems, f.port AS port,
-    (SELECT p.file FROM nodes_conf AS p WHERE p.state = 'ok' AND p.known_nodes > 1 AND p.real_path <> n.real_path
-      ORDER BY p.current_epoch DESC, p.file LIMIT 1) AS peer_file
-  FROM nodes_conf AS n
-  LEFT JOIN config_file AS f ON f.file = n.origin
+  WITH damaged AS (
+    SELECT n.*, f.port AS port,
+      -- If the config file has no address, the host is a default or the name of a directory.
+      IIF(f.host GLOB '*[.:]*' AND NOT is_host_name(f.host) AND NOT is_loopback(f.host), f.host, NULL) AS ip
+    FROM nodes_conf AS n LEFT JOIN config_file AS f ON f.file = n.origin WHERE n.state = 'corrupt'
+  ),
+  remaining AS (
+    SELECT d.file AS file, d.first_id AS id FROM damaged AS d
+    UNION SELECT d.file, m.id FROM damaged AS d JOIN nodes_conf_member AS m ON m.file = d.file
+  ),
+  -- Clusters may share ports and addresses, so only a common node ID proves that two files belong to one cluster.
+  peer AS (
+    SELECT DISTINCT k.file AS file, p.file AS peer_file, p.current_epoch AS epoch
+    FROM remaining AS k JOIN nodes_conf_member AS m ON m.id = k.id
+    JOIN nodes_conf AS p ON p.file = m.file AND p.state = 'ok'
+  ),
+  -- SQLite takes peer_file from the row with the highest epoch.
+  proved AS (
+    SELECT d.file AS file, m.id AS id, p.peer_file AS peer_file, MAX(p.epoch) AS epoch
+    FROM damaged AS d JOIN peer AS p ON p.file = d.file JOIN nodes_conf_member AS m ON m.file = p.peer_file
+    -- Without its own line, the node must be the only member that matches the config file and has no other nodes.conf.
+    WHERE COALESCE(m.id = d.my_id, port_of(m.address) = d.port AND COALESCE(host_of(m.address) = d.ip, 1))
+      AND NOT EXISTS (SELECT 1 FROM nodes_conf AS o WHERE o.my_id = m.id AND o.file <> d.file)
+    GROUP BY d.file HAVING COUNT(DISTINCT m.id) = 1
+  ),
+  unshared AS (SELECT p.* FROM proved AS p GROUP BY p.id HAVING COUNT(*) = 1)
+  SELECT n.node AS node, n.file AS file, n.problem AS problem, n.problems AS problems, u.id AS own_id,
+    u.peer_file AS peer_file
+  FROM damaged AS n
+  LEFT JOIN unshared AS u ON u.file = n.file
   LEFT JOIN node AS r ON r.node = n.node AND r.state = 'answered' AND r.uptime_seconds > 0
-  WHERE n.state = 'corrupt'
-    -- Older servers rewrite nodes.conf in place, so the file can look corrupt during a write.
-    -- Skip a file that a running node changed in the last two seconds.
-    AND (r.node IS NULL OR COALESCE(n.age_seconds, 2) >= 2)
+  -- Older servers rewrite nodes.conf in place, so the file can look corrupt during a write.
+  -- Skip a file that a running node changed in the last two seconds.
+  WHERE r.node IS NULL OR COALESCE(n.age_seconds, 2) >= 2
 message: "The cluster state file {file} of {node:node} is corrupt ({problem})"
 impact: >-
   The server cannot start with this file. Emptying or deleting the file drops the node from the cluster. If the node is
@@ -26,6 +51,8 @@ explain: |
   an editor can truncate the file. The server then logs "Unrecoverable error: corrupted cluster config file" and exits.
   An empty file is different: the server assumes it is a new node and generates a new ID. Do not empty the file to make
   the server start, because it would start as an unknown node without slots.
+  rcdoctor rebuilds the file only if a node ID that remains in the file identifies the cluster, and exactly one member
+  of that cluster can be the damaged node.
 breaks: [startup]
 explains: [topology/failover-stuck, topology/node-identity-lost]
 evidence:

@@ -72,6 +72,7 @@ package struct NodesConfSample: Sendable {
         fact.knownNodes = conf.nodes.count
         fact.currentEpoch = conf.currentEpoch
         fact.myID = conf.myself?.id.text
+        fact.firstID = NodeID(String(decoding: bytes.prefix(40), as: UTF8.self))?.text
         fact.slots = conf.myself?.slots.description
         // Prefer an error on a specific line; whole-file errors only follow from it.
         if let problem = conf.problems.first(where: { $0.line > 0 }) ?? conf.problems.first {

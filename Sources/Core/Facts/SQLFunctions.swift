@@ -17,6 +17,7 @@ package enum SQLFunctions {
         Function(name: "is_loopback") { HostKind(host(in: $0)) == .loopback },
         Function(name: "is_localhost") { HostKind.localhostSpellings.contains(host(in: $0)) },
         Function(name: "is_unspecified") { HostKind(host(in: $0)) == .unspecified },
+        Function(name: "is_host_name") { !host(in: $0).contains(":") && $0.contains(where: \.isLetter) },
         Function(name: "is_unix_socket") { HostKind($0) == .unixSocket },
         Function(name: "binds_only_loopback") { BindSetting($0.split(separator: " ")).isOnlyLoopback },
     ]

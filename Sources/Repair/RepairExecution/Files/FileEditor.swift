@@ -33,9 +33,9 @@ enum FileEditor {
             return settingRole(in: old, master: master.endpoint)
         case .startAsMaster:
             return settingRole(in: old, master: nil)
-        case .rebuild(let peer, let port):
+        case .rebuild(let peer, let nodeID):
             let text = String(decoding: source, as: UTF8.self)
-            return Data(try NodesConfRebuild(peer: text, peerFile: peer).text(forPort: port).utf8)
+            return Data(try NodesConfRebuild(peer: text, peerFile: peer).text(forNodeID: nodeID).utf8)
         }
     }
 

@@ -15,14 +15,10 @@ struct NodesConfRebuild {
         }
     }
 
-    /// - Parameter port: client port of the node whose file is rebuilt.
-    func text(forPort port: Int) throws -> String {
-        let candidates = peer.nodes.filter { $0.port == port && !$0.isMyself }
-        guard candidates.count == 1, let own = candidates.first else {
-            throw JournalError(
-                "\(peerFile) lists \(candidates.count) nodes with port \(port), so rcdoctor can't tell which "
-                    + "entry describes the node being repaired. Nothing was changed."
-            )
+    /// - Parameter nodeID: the ID of the node whose file is rebuilt.
+    func text(forNodeID nodeID: String?) throws -> String {
+        guard let own = peer.nodes.first(where: { $0.id.text == nodeID && !$0.isMyself }) else {
+            throw JournalError("\(peerFile) has no entry for the node being repaired. Nothing was changed.")
         }
         let epoch = peer.currentEpoch ?? 0
         let nodes = lines.filter { !$0.hasPrefix("vars") }.map { line in

@@ -9,8 +9,8 @@ package struct FileStep: Sendable, Hashable, Codable {
         case set(name: String, value: String)
         /// A password is copied from another setting, perhaps of another file: `masterauth` from `requirepass`.
         case copySecret(name: String, from: String, ofFile: String)
-        /// Rebuilds a node's nodes.conf from a peer's.
-        case rebuild(peer: String, port: Int)
+        /// Rebuilds a node's nodes.conf from a peer's; journals up to 1.3.0 have no node ID.
+        case rebuild(peer: String, nodeID: String?)
         /// Sets `replicaof`.
         case startAsReplica(of: PeerAddress)
         /// Removes `replicaof`.

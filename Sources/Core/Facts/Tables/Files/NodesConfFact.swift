@@ -20,6 +20,8 @@ package struct NodesConfFact: Fact {
     package var problems: Int?
     /// Node ID of the node that wrote it.
     package var myID: AddressText?
+    /// Node ID at the start of the file, which identifies the cluster even if no line is complete.
+    package var firstID: AddressText?
     /// Slots of that node, as ranges.
     package var slots: PublicText?
     /// Nodes that it knows, itself included.

@@ -39,12 +39,12 @@ struct CompletePasswords: FileProcedure {
 
 struct RebuildNodesConf: FileProcedure {
     static let name = "rebuild-nodes-conf"
-    static let columns = [["file", "peer_file", "port"]]
+    static let columns = [["file", "peer_file", "own_id"]]
 
     func edits(_ finding: Finding) -> [FileStep] {
-        guard let peer = finding.row["peer_file"]?.text, let port = finding.row["port"]?.integer else { return [] }
+        guard let peer = finding.row["peer_file"]?.text, let id = finding.row["own_id"]?.text else { return [] }
         let title = "rebuild the file from another node's nodes.conf, including its config epochs"
-        return finding.edit(.rebuild(peer: peer, port: Int(port)), title: title)
+        return finding.edit(.rebuild(peer: peer, nodeID: id), title: title)
     }
 }
 
