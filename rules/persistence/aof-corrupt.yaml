@@ -55,6 +55,10 @@ explain: |
   system, an editor) causes the error "Bad file format reading the append only file" and the server exits. Since 7.0,
   the AOF is a directory, and every file listed in its manifest must exist. rcdoctor checks only the beginning and end
   of each file. Use redis-check-aof to find corruption in the middle.
+  A short write, for example to a full disk, can also corrupt an AOF that was rewritten since the server started. The
+  server retries the write and aof_last_write_status returns to ok, but the file now has zero bytes in its middle.
+  BGREWRITEAOF replaces the file. Redis 7.2.11, Redis 8.8.0 and Valkey 9.1.0 behave this way, and Redis 6.2.6 does not.
+  rcdoctor finds the failed write in the server's log.
 breaks: [startup]
 explains: [topology/failover-stuck]
 evidence:
@@ -62,6 +66,7 @@ evidence:
   - { source: "{log}", text: "{text}" }
 falsepositives:
   - "The last command is still being written. A truncated tail is not reported for a running node."
+  - "A failed write left the file intact. The log does not prove this, because the server omits repeated errors."
 references:
   - "redis/redis#4931"
   - "redis/redis#14058"
@@ -87,6 +92,28 @@ fix:
         if: [fix_path, not live_master]
         shell: cp -pn {path} {path}.keep && {node.flavour}-check-aof --fix {fix_path}
 cases:
+  short_write:
+    title: An append-only file may be corrupt after a failed write
+    severity: error
+    harm: later
+    key: [node]
+    breaks: []
+    explains: []
+    symptom_of: [disk]
+    sql: |
+      SELECT l.node AS node, l.file AS log, l.aof_write_failure AS text
+      FROM server_log AS l
+      JOIN persistence AS p ON p.node = l.node AND p.aof_enabled = 1
+      JOIN node AS n ON n.node = l.node AND CAST(n.version AS INTEGER) >= 7
+      WHERE l.aof_write_failure IS NOT NULL
+    message: "{node:node} has not rewritten its AOF since a write to the file failed"
+    impact: "The server may fail to restart with this file. The dataset in memory is not affected."
+    evidence: [{ source: "{log}", text: "{text}" }, { node: node, info: aof_last_write_status }]
+    fix:
+      - advice:
+          - text: Make sure that the disk has free space, and rewrite the AOF from the dataset in memory. Don't stop the
+              server until the rewrite has succeeded.
+            run: BGREWRITEAOF
   reported:
     key: [node]
     sql: |
@@ -161,3 +188,21 @@ tests:
         - { node: "h:3", kind: aof, state: corrupt }
         - { node: "h:4", kind: aof, state: corrupt }
     expect: [{ node: "h:1" }, { node: "h:3" }, { node: "h:4" }]
+  - name: a short write, except after a rewrite, without an AOF, or on Redis 6.2
+    given:
+      server_log:
+        - { node: "h:1", aof_write_failure: Short write while writing to the AOF file }
+        - { node: "h:2" }
+        - { node: "h:3", aof_write_failure: Short write while writing to the AOF file }
+        - { node: "h:4", aof_write_failure: Short write while writing to the AOF file }
+      persistence:
+        - { node: "h:1", aof_enabled: 1 }
+        - { node: "h:2", aof_enabled: 1 }
+        - { node: "h:3", aof_enabled: 0 }
+        - { node: "h:4", aof_enabled: 1 }
+      node:
+        - { node: "h:1", version: 7.2.11 }
+        - { node: "h:2", version: 7.2.11 }
+        - { node: "h:3", version: 7.2.11 }
+        - { node: "h:4", version: 6.2.6 }
+    expect: [{ case: short_write, node: "h:1" }]

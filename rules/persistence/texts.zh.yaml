@@ -8,7 +8,9 @@ aof-corrupt:
   explain: "AOF 是命令的列表。崩溃之后，最后一条命令可能不完整：在 aof-load-truncated yes（默认值）下，\
     服务器丢弃它并启动。其他损坏（断电后的零字节、写满的文件系统、编辑器）会导致 “Bad file format reading the append \
     only file”，服务器退出。从 7.0 起 AOF 是一个目录，清单中列出的文件必须存在。这里只检查每个文件的开头和结尾；\
-    中间的损坏只有 redis-check-aof 能发现。"
+    中间的损坏只有 redis-check-aof 能发现。如果 AOF 在服务器启动后被重写过，不完整的写入（例如磁盘写满）也会损坏它：\
+    服务器重试后 aof_last_write_status 恢复为 ok，但文件中间留有零字节。BGREWRITEAOF 会替换该文件。\
+    Redis 7.2.11、Redis 8.8.0 和 Valkey 9.1.0 有此行为，Redis 6.2.6 没有。rcdoctor 从服务器日志中发现失败的写入。"
   fix:
     - 不要重启服务器。用内存中的数据集重写 AOF。
     - 把 AOF 移开并启动从节点，它随后会从主节点同步。
@@ -16,6 +18,12 @@ aof-corrupt:
     - 否则请检查 AOF；“diff”是在损坏处截断会丢弃的字节数。如果超过一条命令，或者缺少文件，请从备份恢复。
     - 先备份文件，再删除末尾不完整的命令。
   cases:
+    short_write:
+      title: 写入失败后 AOF 文件可能已损坏
+      message: "{node:node} 在写入 AOF 失败之后还没有重写该文件"
+      impact: 服务器可能无法用该文件重启。内存中的数据集不受影响。
+      fix:
+        - 确认磁盘有可用空间，然后用内存中的数据集重写 AOF。重写成功之前不要停止服务器。
     reported:
       message: "{node:node} 无法加载 AOF 文件：{text}"
       impact: "服务器无法启动。"

@@ -75,7 +75,8 @@ package struct LogSample: Sendable {
             unparsed: summary?.unparsed,
             format: summary?.format?.rawValue,
             problem: failure?.description,
-            secondsSinceRead: secondsSinceRead
+            secondsSinceRead: secondsSinceRead,
+            aofWriteFailure: summary?.aofWriteFailure
         )
     }
 

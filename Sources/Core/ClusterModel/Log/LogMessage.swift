@@ -86,6 +86,12 @@ final class LogMessage: Sendable {
     /// Whether a promotion was caused by the command FAILOVER on the master (6.2+).
     var isFromFailoverCommand: Bool { text.containsBytes(of: "(failover request from") }
 
+    /// Whether only a part of the data was written.
+    var isShortWrite: Bool { text.hasPrefix("Short write") }
+
+    /// Whether a background job was completed rather than killed.
+    var reportsSuccess: Bool { text.containsBytes(of: "finished successfully") }
+
     /// Whether a master has refused a sync because it is a replica without a link.
     var isFromUnlinkedReplica: Bool { text.containsBytes(of: "NOMASTERLINK") }
 

@@ -14,6 +14,9 @@ package struct LogSummary: Sendable {
     package private(set) var processID: Int?
     /// The version that was logged at the last startup.
     package private(set) var version: String?
+    /// The message that shows a failed write to the AOF, unless a complete rewrite or a restart followed.
+    package var aofWriteFailure: String? { aofWrites.failure?.sanitized }
+    private var aofWrites = AOFWriteHistory()
     private var kinds: [LogEventKind: LogEvent] = [:]
     /// A cache of parsed messages, since a server in a retry loop repeats the same few.
     private var messageCache: [String: LogMessage] = [:]
@@ -120,6 +123,7 @@ package struct LogSummary: Sendable {
         guard !isInCrashReport || record.kind != .other else { return }
         warningGroups.add(record, after: state)
         state.add(record)
+        aofWrites.add(record.message)
         timeline.add(record, master: state.master)
     }
 

@@ -22,4 +22,6 @@ package struct ServerLogFact: Fact {
     package var problem: MessageText?
     /// The time since the log was read, if the second check of a scan has reused it.
     package var secondsSinceRead: Int?
+    /// The message that shows a failed write to the AOF, unless a complete rewrite or a restart followed.
+    package var aofWriteFailure: MessageText?
 }
