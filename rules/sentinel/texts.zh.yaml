@@ -118,6 +118,25 @@ failovers-often:
     - 查看每次故障转移的触发原因。
     - 查明服务器是否出现停顿。
     - 给主节点更长的应答时间。
+listed-twice:
+  title: Sentinel 把一台服务器列为两个从节点
+  message: "Sentinel 两次列出从节点 {server:node}，分别为 {host} 和 {other_host}"
+  impact: 故障转移到该服务器时，它可能成为自己的从节点，客户端将没有主节点可用。
+  explain: "启用 resolve-hostnames 和 announce-hostnames 后，Sentinel 把主机名和它的 IP 地址当作不同的从节点。\
+    故障转移之后，Sentinel 以所监控的主机保留旧主节点，随后又以其 replica-announce-ip（未设置时为 IP 地址）\
+    发现同一台服务器。下一次故障转移会提升其中一个条目，并让另一个条目成为它的从节点，于是服务器从自己复制。\
+    Redis 6.2.6、7.2.11、8.8.0 和 Valkey 9.1.0 都有此行为。如果主节点通告的正是 Sentinel 监控的主机，\
+    故障转移就能正常进行。手动查看：SENTINEL REPLICAS 中有两个条目的 runid 相同。"
+  fix:
+    - 让 Sentinel 重新发现从节点，以删除多余的条目。每次只重置一个 Sentinel，间隔 30 秒。
+    - 先恢复主节点，然后重新扫描。
+  cases:
+    after_failover:
+      title: 故障转移之后 Sentinel 会两次列出该主节点
+      message: "Sentinel 以 {host} 监控 {server:node}，但该服务器的 replica-announce-ip 没有设为这个主机"
+      impact: 第一次故障转移正常。之后再转移回该服务器时，客户端可能没有主节点可用。
+      fix:
+        - 让主节点通告 Sentinel 所监控的主机。该主机必须始终指向这台服务器。
 login-refused:
   title: 服务器拒绝监视它的 Sentinel 认证
   message: "{sentinels:number} 个 Sentinel 无法向 {server:node} 认证（{role}）"

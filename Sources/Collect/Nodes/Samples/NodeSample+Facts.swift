@@ -288,6 +288,7 @@ extension NodeSample {
                     node: name,
                     name: master.line.text("name") ?? "",
                     replica: line.node ?? names.name(of: advertised, by: self),
+                    host: advertised.host,
                     master: followed.flatMap { $0.port == 0 || $0.host == "?" ? nil : names.name(of: $0, by: self) },
                     down: line.hasFlag("s_down"),
                     linkStatus: line.text("master-link-status"),

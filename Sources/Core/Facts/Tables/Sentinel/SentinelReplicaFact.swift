@@ -15,6 +15,8 @@ package struct SentinelReplicaFact: Fact {
     package var name: String
     /// Address of the replica, as used in other tables.
     package var replica: NodeName
+    /// Host under which the Sentinel lists the replica; one replica may have several entries.
+    package var host: AddressText?
     /// Address of the master that the replica replicates from, as self-reported.
     package var master: NodeName?
     /// 1 if this Sentinel reports that the replica is down.
