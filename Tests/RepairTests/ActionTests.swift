@@ -46,12 +46,12 @@ import Testing
             ("any other command: destructive", .unknown([])),
         ]
         let actions = Self.commands.map { ("`\($0.shown.replacing(Self.id, with: "ID"))`", Action($0)) } + others
-        let effects: [(effect: Action.Effects, name: String)] = [
+        let effects: [(effect: Action.Scope, name: String)] = [
             (.data, "data"), (.access, "access"), (.roles, "roles"), (.files, "files"),
         ]
         var groups: [String: [String]] = [:]
         for (name, action) in actions {
-            let changes = effects.filter { action.effects.contains($0.effect) }.map(\.name)
+            let changes = effects.filter { action.scope.contains($0.effect) }.map(\.name)
             groups[changes.isEmpty ? "nothing protected" : changes.joined(separator: ", "), default: []].append(name)
         }
         let rows = groups.sorted { $0.key < $1.key }.map { "| \($0.key) | \($0.value.joined(separator: ", ")) |\n" }

@@ -103,8 +103,11 @@ extension AdviceGate {
     @Test(
         "the facts decide how an action is written",
         arguments: [
-            ("set: hz 10", "UPDATE node SET service = 'Upstash'", "A\nChange this in the settings of Upstash: hz 10"),
-            ("set: hz 10", "UPDATE node SET config_file = ''", "CONFIG SET hz 10"),
+            (
+                "set: slowlog-max-len 10", "UPDATE node SET service = 'Upstash'",
+                "A\nChange this in the settings of Upstash: slowlog-max-len 10"
+            ),
+            ("set: slowlog-max-len 10", "UPDATE node SET config_file = ''", "CONFIG SET slowlog-max-len 10"),
             ("run: BGSAVE, optional: true", "", "  # redis-cli -u redis://127.0.0.1:9001 BGSAVE"),
             ("run: PING", "UPDATE node SET flavour = 'valkey'", "valkey-cli -u redis://127.0.0.1:9001 PING"),
             ("on: node.replica, run: 'ECHO {node.bus_port}'", "", "127.0.0.1:9004 ECHO 19001"),

@@ -22,6 +22,7 @@ struct Examining {
         fixes: [RuleFix] = [],
         kind: FixKind = .repair,
         severity: Severity = .error,
+        blocks: [BlockedWork] = [],
         states: [Int: NodeState] = [:],
         scopeOptions: [String] = []
     ) throws {
@@ -35,6 +36,7 @@ struct Examining {
         if !cluster.members.allSatisfy(\.answers) { try Derivations.run(on: store) }
         var rule = SampleRule.rule("a/b", severity: severity, key: [row[0].0], message: "something")
         (rule.fixes, rule.fixKind) = (fixes, kind)
+        rule.blocks = blocks
         let fired = RuleOutcome(
             rule: rule,
             status: .fired([ResultRow(columns: row.map(\.0), values: row.map(\.1))])

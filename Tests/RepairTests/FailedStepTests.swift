@@ -18,16 +18,14 @@ import Testing
     private static let master = "127.0.0.1:9002"
 
     /// A cluster with an unreachable master, and an error about one node.
-    private func examination(breaking functions: [String] = [], on node: String = replica, freeBytes: Int64 = 0) throws
-        -> Examination
-    {
+    private func examination(breaking functions: [String] = []) throws -> Examination {
         var cluster = try SampleCluster()
         cluster[9002].answers = false
         cluster[9002].failure = "fail"
         let base = try Examining(cluster, states: [9002: .timedOut]).examination
         var rule = SampleRule.rule("a/cause", severity: .error, key: ["node"], message: "something")
         rule.breaks = functions
-        let row = ResultRow(columns: ["node", "free_bytes"], values: [.text(node), .integer(freeBytes)])
+        let row = ResultRow(columns: ["node"], values: [.text(Self.replica)])
         let outcomes = functions.isEmpty ? [] : [RuleOutcome(rule: rule, status: .fired([row]))]
         return Examination(
             store: base.store,
@@ -64,14 +62,6 @@ import Testing
         #expect(next.command == nil)
         #expect(next.text.hasSuffix("NOPERM"))
         #expect(try LostNodes.plan(lost: [Self.master], in: now).steps.first?.action == .failover(.force))
-    }
-
-    @Test("a full disk prevents the backup of a stopped server", arguments: [0, 1 << 30] as [Int64])
-    func fullDisk(freeBytes: Int64) throws {
-        var step = try promotion()
-        step.impact.backedUpNodes = [NodeName(Self.master)]
-        let now = try examination(breaking: ["disk"], on: Self.master, freeBytes: freeBytes)
-        #expect((now.fullDisk(preventing: step) != nil) == (freeBytes == 0))
     }
 
     @Test("a failure is remembered for an hour, or until the step succeeds")

@@ -1,5 +1,6 @@
 import ClusterModel
 import Diagnosis
+import Examination
 import Facts
 import Localization
 import RuleFormat
@@ -89,7 +90,7 @@ import Testing
     @Test("a step is judged by what the steps before it leave")
     func order() {
         let steps = [
-            ("h:2", "CLUSTER FAILOVER FORCE"), ("h:2", "CONFIG SET masterauth x"), ("h:1", "CONFIG SET save 60"),
+            ("h:2", "CLUSTER FAILOVER FORCE"), ("h:2", "CONFIG SET masterauth x"), ("h:1", "CONFIG SET appendonly yes"),
         ]
         #expect(plan(steps, through: gate()).steps.map(\.risk) == [.disruptive, .safe, .safe])
     }
@@ -111,7 +112,7 @@ import Testing
         )
         let (own, master) = (String(repeating: "a", count: 40), String(repeating: "b", count: 40))
         let view = ClusterNodes.parse("\(own) h:2@9 myself,slave \(master) 0 0 1 connected\n")
-        gate.nodes["h:2"] = NodeLimits(InfoText("role:slave\n"), view: view)
+        gate.state.nodes["h:2"] = ServerState(InfoText("role:slave\n"), view: view)
         guard case .impossibleBackup(let copy) = gate.evaluateNewMaster(of: "h:2").refusal else {
             Issue.record("the gate must refuse to overwrite a replica that can't be backed up")
             return
@@ -127,8 +128,8 @@ import Testing
         #expect(gate.evaluateNewMasterOfAnyReplica().mayLoseData)
         #expect(gate.evaluateNewMasterOfAnyReplica().warning(in: .english).contains("h:2 (190 keys"))
         let linked = InfoText("role:slave\nmaster_link_status:up\n# Keyspace\ndb0:keys=190\n")
-        gate.copies["h:2"] = DataCopy(node: "h:2", info: linked)
-        gate.copies["h:2"].master = "h:1"
+        gate.state.copies["h:2"] = DataCopy(node: "h:2", info: linked)
+        gate.state.copies["h:2"].master = "h:1"
         #expect(!gate.evaluateNewMasterOfAnyReplica().mayLoseData)
     }
 
@@ -162,27 +163,60 @@ import Testing
         let view = ClusterNodes.parse(
             "\(master) h:1@9 master - 0 0 1 connected \(slots)\n\(replica) h:2@9 myself,slave \(master) 0 0 1 connected\n"
         )
-        gate.nodes["h:2"] = NodeLimits(InfoText("role:slave\n"), view: view)
+        gate.state.nodes["h:2"] = ServerState(InfoText("role:slave\n"), view: view)
         let isRefused = gate.evaluate(.set("masterauth", .text("x")), on: "h:2").refusal != nil
         #expect(isRefused == slots.isEmpty)
+    }
+
+    @Test("a full disk prevents the backup of a stopped server", arguments: [0, 1 << 30])
+    func fullDisk(freeBytes: Int) throws {
+        let examination = try Examining(SampleCluster()).examination
+        try examination.store.add([DiskFact(node: "h:1", path: "/data", freeBytes: freeBytes)])
+        var files = DataFiles()
+        files.facts = [DataFileFact(node: "h:1", kind: "rdb", path: "/data/d", bytes: 900, state: "ok", hasKeys: true)]
+        var gate = Gate(examination)
+        gate.state.observe(DataCopy(node: "h:1", files: files))
+        #expect((gate.evaluate(.saveCopy, on: "h:1").refusal != nil) == (freeBytes == 0))
+    }
+
+    @Test(
+        "a promotion that ends an outage may cost a replica that can't save nodes.conf, but not a master",
+        arguments: [(9001, false), (9005, false), (9004, true)]
+    )
+    func unwritableNodesConf(port: Int, isPermitted: Bool) throws {
+        var cluster = try SampleCluster()
+        cluster[9002].answers = false
+        let made = try Examining(cluster, row: [("node", .text("127.0.0.1:\(port)"))], blocks: [.topology])
+        let verdict = Gate(made.examination).evaluate(.failover(.force), on: "127.0.0.1:9005")
+        #expect((verdict.refusal == nil) == isPermitted)
+        #expect(verdict.warnings.count == (isPermitted ? 1 : 0))
+    }
+
+    @Test("Valkey 9.1 can sync an older replica, unless a hash field has a TTL", arguments: [0, 1])
+    func rollback(keysWithFieldTTLs: Int) {
+        var gate = gate()
+        let keyspace = "# Keyspace\ndb0:keys=9,keys_with_volatile_items=\(keysWithFieldTTLs)\n"
+        gate.state.nodes["h:1"] = ServerState(InfoText("valkey_version:9.1.0\n" + keyspace), view: nil)
+        gate.state.nodes["h:2"] = ServerState(InfoText("redis_version:7.2.11\n"), view: nil)
+        #expect(plan([("h:2", "REPLICAOF h 1")], through: gate).steps.isEmpty == (keysWithFieldTTLs > 0))
     }
 
     @Test("no server gets a master whose data format it can't read", arguments: [("6.2.6", true), ("7.2.11", false)])
     func dataFormat(version: String, isRefused: Bool) {
         var gate = gate()
-        gate.nodes["h:1"] = NodeLimits(InfoText("redis_version:7.2.11\n"), view: nil)
-        gate.nodes["h:2"] = NodeLimits(InfoText("redis_version:\(version)\n"), view: nil)
+        gate.state.nodes["h:1"] = ServerState(InfoText("redis_version:7.2.11\n"), view: nil)
+        gate.state.nodes["h:2"] = ServerState(InfoText("redis_version:\(version)\n"), view: nil)
         #expect(plan([("h:2", "REPLICAOF h 1")], through: gate).steps.isEmpty == isRefused)
     }
 
     @Test("no slot leaves a shard whose replica has keys that its master lacks")
     func slotOfOnlyCopy() throws {
         var gate = gate()
-        gate.copies["h:3"] = DataCopy(node: "h:3")
+        gate.state.copies["h:3"] = DataCopy(node: "h:3")
         let ids = try ["a", "b"].map { try #require(NodeID(String(repeating: $0, count: 40))) }
         for (name, id, slots) in [("h:1", ids[0], "0-100"), ("h:3", ids[1], "101-16383")] {
             let view = ClusterNodes.parse("\(id.text) \(name)@9 myself,master - 0 0 1 connected \(slots)\n")
-            gate.nodes[NodeName(name)] = NodeLimits(InfoText("role:master\n"), view: view)
+            gate.state.nodes[NodeName(name)] = ServerState(InfoText("role:master\n"), view: view)
         }
         #expect(gate.evaluate(.assignSlot(100, ids[1]), on: "h:3").endangered.map(\.node) == ["h:2"])
         #expect(gate.evaluate(.assignSlot(101, ids[0]), on: "h:1").endangered.isEmpty)
@@ -194,7 +228,7 @@ import Testing
         let text = "role:master\nused_memory:9000000\nmaxmemory:12000000\nmaxmemory_policy:\(policy)\n"
         for (name, letter, slots) in [("h:1", "a", "0-100"), ("h:3", "b", "101-16383")] {
             let line = "\(String(repeating: letter, count: 40)) \(name)@9 myself,master - 0 0 1 connected \(slots)\n"
-            gate.nodes[NodeName(name)] = NodeLimits(
+            gate.state.nodes[NodeName(name)] = ServerState(
                 InfoText(text + "# Keyspace\ndb0:keys=9\n"),
                 view: ClusterNodes.parse(line)
             )
@@ -214,9 +248,9 @@ import Testing
         ] {
             let line = "\(String(repeating: letter, count: 40)) \(name)@9 myself,master - 0 0 1 connected \(slots)\n"
             let info = InfoText("redis_version:\(version)\nrole:master\n# Keyspace\ndb0:keys=\(keys)\n")
-            gate.nodes[NodeName(name)] = NodeLimits(info, view: ClusterNodes.parse(line))
+            gate.state.nodes[NodeName(name)] = ServerState(info, view: ClusterNodes.parse(line))
         }
-        let refusal = SlotRefusal.mayDropImportedSlot("h:1", version: try #require(gate.nodes["h:1"]?.version))
+        let refusal = SlotRefusal.mayDropImportedSlot("h:1", version: try #require(gate.state.nodes["h:1"]?.version))
         #expect(gate.migrationLossReason() == (mayLose ? refusal : nil))
         #expect(gate.migrationLossReason { $0.slots.contains(101) } == nil)
     }
@@ -230,8 +264,8 @@ import Testing
         let info = InfoText(
             "role:master\nused_memory:5000000\nmaxmemory:0\nmaxmemory_policy:noeviction\n# Keyspace\ndb0:keys=9\n"
         )
-        gate.copies["h:3"] = DataCopy(node: "h:3", info: info)
-        gate.nodes["h:3"] = NodeLimits(info, view: nil)
+        gate.state.copies["h:3"] = DataCopy(node: "h:3", info: info)
+        gate.state.nodes["h:3"] = ServerState(info, view: nil)
         let plan = plan(
             [("h:3", "CONFIG SET maxmemory-policy \(policy)"), ("h:3", "CONFIG SET maxmemory 4mb")],
             through: gate
@@ -245,7 +279,7 @@ import Testing
         var gate = gate(masterAnswers: false)
         let info =
             "role:slave\nused_memory:\(used)\nmaxmemory:400\nmaxmemory_policy:allkeys-lru\n# Keyspace\ndb0:keys=9\n"
-        gate.nodes["h:2"] = NodeLimits(InfoText(info), view: nil)
+        gate.state.nodes["h:2"] = ServerState(InfoText(info), view: nil)
         #expect((gate.evaluate(.failover(.force), on: "h:2").refusal == nil) == (used == 404))
     }
 
@@ -270,11 +304,11 @@ import Testing
         var gate = gate(masterAnswers: masterAnswers)
         let link = "role:slave\nmaster_link_status:down\nmaster_replid:aa\nmaster_repl_offset:5\n"
         for (node, priority) in [("h:3", 0), ("h:4", 100)] {
-            gate.copies[NodeName(node)] = DataCopy(
+            gate.state.copies[NodeName(node)] = DataCopy(
                 node: NodeName(node),
                 info: InfoText(link + "slave_priority:\(priority)\n# Keyspace\ndb0:keys=190\n")
             )
-            gate.copies[NodeName(node)].master = "h:1"
+            gate.state.copies[NodeName(node)].master = "h:1"
         }
         var advising = AdviceGate(AdviceFacts(try Examining(SampleCluster()).examination), gate: gate)
         let passed = try ["h:3", "h:4", "h:2"].filter {

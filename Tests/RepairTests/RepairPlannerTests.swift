@@ -59,7 +59,7 @@ import Testing
 
     @Test("the command for an optional repair loads the same rules as the scan")
     func choiceOfCustomRule() throws {
-        let fixes = [command(["CONFIG", "SET", "maxclients", "1"])]
+        let fixes = [command(["CONFIG", "SET", "slowlog-max-len", "1"])]
         let made = try Examining(SampleCluster(), fixes: fixes, kind: .choice, scopeOptions: ["--rules", "ours"])
         let advice = try #require(RepairPlanner.plan(made.examination).advice.first)
         #expect(advice.text.hasSuffix("--only a/b --apply --rules ours"))
@@ -67,7 +67,7 @@ import Testing
 
     @Test(
         "an optional repair and any change of access run only when their rule is named",
-        arguments: [(FixKind.choice, "maxclients"), (.repair, "tls-auth-clients")]
+        arguments: [(FixKind.choice, "slowlog-max-len"), (.repair, "tls-auth-clients")]
     )
     func choice(kind: FixKind, setting: String) throws {
         let fixes = [command(["CONFIG", "SET", setting, "1"]), .advice([AdviceStep("or leave it")])]
@@ -109,10 +109,13 @@ import Testing
     func rewrite() throws {
         let rewrite = command(["CONFIG", "REWRITE"])
         let (plan, _) = try plan([
-            command(["CONFIG", "SET", "hz", "20"]), rewrite, command(["CONFIG", "SET", "timeout", "0"]), rewrite,
+            command(["CONFIG", "SET", "slowlog-max-len", "20"]), rewrite, command(["CONFIG", "SET", "timeout", "0"]),
+            rewrite,
         ])
         #expect(
-            plan.steps.lines == ["9001: CONFIG SET hz 20", "9001: CONFIG SET timeout 0", "9001: CONFIG REWRITE"]
+            plan.steps.lines == [
+                "9001: CONFIG SET slowlog-max-len 20", "9001: CONFIG SET timeout 0", "9001: CONFIG REWRITE",
+            ]
         )
         #expect(plan.steps.last?.findings.count == 1)
     }

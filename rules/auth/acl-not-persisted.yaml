@@ -44,9 +44,10 @@ fix:
     risk: safe
     procedure: keep-users
   - advice:
-      - text: Save the users that exist only in memory.
+      - text: Save the users that exist only in memory, unless they were deleted from the file on purpose.
         if: is_new
         run: ACL SAVE
+        optional: true
       - text: Compare the running users with {file}. If the running users are correct, copy their lines into the file.
         if: not is_new
         run: ACL LIST

@@ -1,5 +1,6 @@
 title: An ACL user differs between nodes
 severity: error
+blocks: [promotion]
 applies: ">=6.0"
 proved_by_files: true
 key: [node, user]

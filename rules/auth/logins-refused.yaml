@@ -1,6 +1,7 @@
 title: A client or replica has wrong or missing credentials
 severity: error
 client_effect: logins_fail
+blocks: [promotion]
 applies: ">=3.0"
 replaces: [auth/auth-failure-burst, traffic/wrong-password, traffic/noauth]
 key: [node, why]
@@ -83,6 +84,7 @@ fix:
         rcdoctor: scan {node} --capture 5s
 cases:
   acl_log:
+    blocks: []
     title: A client repeatedly fails to authenticate
     severity: warning
     key: [node, client]

@@ -1,6 +1,7 @@
 title: A node has a different password than the other nodes
 severity: critical
 fix_kind: repair
+blocks: [promotion]
 applies: ">=3.0"
 proved_by_files: true
 key: [node]

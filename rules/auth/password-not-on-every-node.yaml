@@ -1,6 +1,7 @@
 title: A node has no password while the others have one
 severity: error
 fix_kind: repair
+blocks: [promotion]
 applies: ">=3.0"
 proved_by_files: true
 key: [node]

@@ -2,7 +2,7 @@ title: A running server's password differs from its config file
 severity: warning
 fix_kind: repair
 harm: later
-blocks_restart: cluster
+blocks: [any_restart]
 applies: ">=3.0"
 key: [node, name]
 subjects: [node]

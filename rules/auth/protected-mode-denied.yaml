@@ -1,6 +1,7 @@
 title: A node in protected mode refuses remote connections
 severity: error
 client_effect: connections_fail
+blocks: [promotion]
 applies: ">=3.2"
 replaces: [traffic/protected-mode]
 key: [node]

@@ -1,5 +1,6 @@
 title: The RDB file path points to a system location, which indicates an attack
 severity: critical
+blocks: [promotion]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,7 +1,7 @@
 title: Pods run with different values of the same Secret
 severity: critical
 fix_kind: repair
-blocks_restart: cluster
+blocks: [promotion, any_restart]
 applies: ">=3.0"
 key: [secret, entry]
 subjects: { new: about, old: about }
@@ -49,6 +49,7 @@ fix:
         rcdoctor: password --new-password-file {PASSWORD_FILE}
 cases:
   pending:
+    blocks: [any_restart]
     title: A Secret has a new password that the pods don't have yet
     severity: warning
     message: "{old:node} does not accept the password in the Secret \"{secret}\""

@@ -1,5 +1,6 @@
 title: Only some nodes use TLS for connections between nodes
 severity: critical
+blocks: [promotion]
 applies: ">=6.0"
 replaces: [traffic/bus-tls-mismatch]
 key: [node, name]

@@ -1,6 +1,7 @@
 title: TLS connections fail on one node but work on others
 severity: error
 client_effect: connections_fail
+blocks: [promotion]
 applies: ">=6.0"
 key: [node]
 subjects: [node]
@@ -62,6 +63,7 @@ fix:
         if: not how = tls_only tls_off
 cases:
   other_port:
+    blocks: []
     title: A server's port does not match the TLS mode that rcdoctor uses
     severity: warning
     client_effect: none

@@ -1,6 +1,7 @@
 title: A node disconnects clients because they use too much memory
 severity: error
 client_effect: disconnected
+blocks: [promotion]
 applies: ">=7.0"
 key: [node]
 subjects: [node]

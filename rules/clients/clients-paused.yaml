@@ -2,6 +2,7 @@ title: Clients of a node are paused
 severity: error
 fix_kind: choice
 client_effect: requests_hang
+blocks: [promotion]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,6 +1,7 @@
 title: Clients keep sending commands that a node rejects
 severity: error
 client_effect: requests_fail
+blocks: [promotion]
 applies: ">=6.2"
 replaces: [traffic/commands-fail, traffic/wrongtype, traffic/unknown-command]
 key: [node, error]

@@ -1,6 +1,7 @@
 title: A node has reached maxclients and rejects new connections
 severity: critical
 client_effect: connections_fail
+blocks: [promotion]
 applies: ">=3.0"
 replaces: [traffic/too-many-clients]
 key: [node]

@@ -1,5 +1,6 @@
 title: A module is missing or has a different version on some nodes
 severity: error
+blocks: [promotion]
 applies: ">=4.0"
 key: [module]
 subjects: [node, holder]

@@ -1,6 +1,7 @@
 title: Clients are disconnected because their requests are too large
 severity: error
 client_effect: disconnected
+blocks: [promotion]
 applies: ">=7.2"
 key: [node]
 subjects: [node]

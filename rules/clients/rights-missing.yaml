@@ -1,6 +1,7 @@
 title: A client keeps getting permission errors
 severity: error
 client_effect: requests_fail
+blocks: [promotion]
 applies: ">=6.0"
 replaces: [traffic/acl-denied]
 key: [node, user, reason]

@@ -1,6 +1,7 @@
 title: Clients call scripts that are not loaded on a node
 severity: error
 client_effect: requests_fail
+blocks: [promotion]
 applies: ">=6.2"
 replaces: [traffic/noscript]
 key: [node]

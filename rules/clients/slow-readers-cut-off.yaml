@@ -1,6 +1,7 @@
 title: Clients are disconnected for reading too slowly
 severity: error
 client_effect: disconnected
+blocks: [promotion]
 applies: ">=3.0"
 replaces: [traffic/output-buffer-limit]
 key: [node]

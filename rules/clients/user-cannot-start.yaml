@@ -1,5 +1,6 @@
 title: An ACL user lacks permissions that its client library needs to start
 severity: error
+blocks: [promotion]
 applies: ">=7.0"
 key: [user]
 subjects: [node]

@@ -1,6 +1,6 @@
 title: An ACL file has an invalid line
 severity: error
-blocks_restart: node
+blocks: [start, restart]
 applies: ">=3.0"
 key: [node, file]
 subjects: [node]

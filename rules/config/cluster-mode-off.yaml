@@ -1,7 +1,7 @@
 title: A node's config file does not enable cluster mode
 severity: error
 fix_kind: repair
-blocks_restart: node
+blocks: [restart]
 applies: ">=3.0"
 key: [node, file]
 subjects: [node]

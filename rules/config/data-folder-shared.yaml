@@ -1,6 +1,7 @@
 title: Two nodes share a data directory
 severity: error
 data_loss: true
+blocks: [start]
 applies: ">=3.0"
 key: [file, other_file]
 subjects: [node, other]

@@ -7,7 +7,7 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT d.node AS node, CAST(d.value AS INTEGER) AS timeout_ms, CAST(d.usual AS INTEGER) AS usual_ms,
-    d.nodes_usual AS nodes
+    d.nodes_usual AS nodes, d.name AS name, d.value AS value, d.usual AS usual
   FROM config_drift AS d
   WHERE d.name = 'cluster-node-timeout'
 message: >-
@@ -31,12 +31,8 @@ references:
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
 fix:
   - title: "set cluster-node-timeout on {node} to match the other nodes"
-    risk: safe
-    on: node
-    run: [CONFIG, SET, cluster-node-timeout, "{usual_ms}"]
-    undo: [CONFIG, SET, cluster-node-timeout, "{timeout_ms}"]
-    check: { gone_within: 5s }
-  - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+    risk: disruptive
+    procedure: align-setting
 tests:
   - name: one of three
     given:

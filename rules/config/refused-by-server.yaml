@@ -1,7 +1,7 @@
 title: A config file has a line that the server rejects
 severity: error
 fix_kind: repair
-blocks_restart: node
+blocks: [promotion, start, restart]
 applies: ">=3.0"
 replaces: [config/unknown-directive, config/directive-newer-than-server]
 key: [node, origin, file, line]
@@ -54,6 +54,7 @@ fix:
         read_only: true
 cases:
   unknown_directive:
+    blocks: [start, restart]
     title: A config file has a line that is not a known directive
     sql: |
       SELECT p.node AS node, p.origin AS origin, p.file AS file, p.line AS line, p.text AS text,
@@ -74,6 +75,7 @@ cases:
     breaks: [startup]
     explains: [topology/failover-stuck]
   newer_directive:
+    blocks: [restart]
     title: A config file uses a directive that this server version does not support
     optional: [runs_from, node, tool]
     sql: |

@@ -1,5 +1,6 @@
 title: A server was started without its config file
 severity: error
+blocks: [promotion]
 applies: ">=3.0"
 for: replication
 key: [node]

@@ -1,5 +1,6 @@
 title: A stopped node's config file now specifies a different port
 severity: error
+blocks: [promotion, start]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

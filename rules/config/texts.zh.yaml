@@ -156,7 +156,6 @@ node-timeout-drift:
     上执行 CONFIG GET cluster-node-timeout。"
   fix:
     - 把 {node} 的超时改成与其他节点相同
-    - 写盘，使 {node} 重启后仍然有效
 node-timeout-too-high:
   title: cluster-node-timeout 超过一分钟
   message: "{nodes:number} 个节点等待 {timeout_ms:number} 毫秒后才怀疑没有回应的节点"

@@ -1,6 +1,7 @@
 title: A setting appears to use the wrong unit
 severity: error
 data_loss: true
+blocks: [promotion]
 applies: ">=3.0"
 key: [name, value]
 subjects: [node]

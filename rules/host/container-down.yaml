@@ -1,5 +1,6 @@
 title: A server's container is not running
 severity: error
+blocks: [start]
 applies: ">=3.0"
 key: [node]
 subjects: [node]
@@ -54,6 +55,7 @@ cases:
           - text: Provide the missing image, Secret, volume or resources. The status of the container has the details.
             server: status
   starting:
+    blocks: []
     severity: warning
     message: The container "{pod}" has not started yet
     fix:
@@ -61,6 +63,7 @@ cases:
           - text: If the container does not start soon, check its status for the reason.
             server: status
   paused:
+    blocks: []
     title: A server's container is paused
     message: The container "{pod}" is paused
     symptom_of: []

@@ -1,6 +1,6 @@
 title: A server can't access its own files
 severity: critical
-blocks_restart: node
+blocks: [promotion, start, restart]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

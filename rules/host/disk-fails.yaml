@@ -1,6 +1,7 @@
 title: A server's data disk is missing or not writable
 severity: critical
 data_loss: true
+blocks: [promotion, start]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: The disk has too little space for the next save
 severity: error
+blocks: [promotion]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

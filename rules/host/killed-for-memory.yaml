@@ -2,6 +2,7 @@ title: The OOM killer terminated a server
 severity: critical
 data_loss: true
 fix_kind: repair
+blocks: [promotion]
 applies: ">=3.0"
 replaces: [host/oom-killed-or-silent-restart]
 key: [node]
@@ -58,6 +59,7 @@ fix:
         server: start
 cases:
   restarted:
+    blocks: []
     title: The OOM killer has terminated processes on a node's host
     severity: error
     sql: |
@@ -99,6 +101,7 @@ cases:
     breaks: []
     explains: [host/recent-restarts, host/restart-loop]
   container:
+    blocks: [promotion, start]
     title: A container ran out of memory, and its server was killed
     sql: |
       SELECT p.node AS node, p.pod AS pod, p.memory_limit AS limit_bytes, p.restarts AS restarts,

@@ -1,5 +1,6 @@
 title: A server has hit a system limit
 severity: error
+blocks: [promotion]
 applies: ">=3.0"
 key: [node, resource]
 subjects: [node]
@@ -161,6 +162,7 @@ cases:
     evidence: *throttling
     fix: *raise
   cpu_earlier:
+    blocks: []
     severity: warning
     message: "{node:node} is limited to {amount:number}% of one CPU and was throttled under earlier load"
     impact: "Clients are not affected now, but requests will be delayed when the load returns."

@@ -1,5 +1,6 @@
 title: A node's host has an unusual configuration or load
 severity: error
+blocks: [promotion]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A server is killed because its container probe fails
 severity: error
+blocks: [promotion, start]
 applies: ">=3.0"
 key: [node]
 subjects: [node]
@@ -47,6 +48,7 @@ fix:
         server: status
 cases:
   not_ready:
+    blocks: []
     title: A server responds, but its container probe fails
     severity: warning
     message: The container "{pod}" is marked not ready because its {probe} probe fails

@@ -1,5 +1,6 @@
 title: A server is restarted repeatedly
 severity: error
+blocks: [promotion, start]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A StatefulSet was scaled down below the size of its cluster
 severity: error
+blocks: [start]
 applies: ">=3.0"
 for: cluster
 key: [node]

@@ -1,6 +1,7 @@
 title: A server crashed
 severity: error
 data_loss: true
+blocks: [promotion, start]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

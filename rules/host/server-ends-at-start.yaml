@@ -1,6 +1,7 @@
 title: A server exits on startup
 severity: critical
 fix_kind: repair
+blocks: [start]
 applies: ">=3.0"
 key: [node]
 subjects: [node]
@@ -127,6 +128,7 @@ cases:
     message: "{node:node} is not running"
     cause: "its data file has the wrong owner or permissions. The server logged \"{text}\""
   while_running:
+    blocks: []
     message: '{node:node} started successfully but exited later. The last log message is "{text}"'
     fix:
       - { title: "start the server again after the cause is fixed", risk: disruptive, procedure: recover-nodes }

@@ -1,6 +1,7 @@
 title: A node has reached maxmemory and rejects writes
 severity: critical
 client_effect: writes_fail
+blocks: [promotion]
 applies: ">=3.0"
 replaces: [traffic/out-of-memory]
 key: [node]

@@ -1,6 +1,7 @@
 title: A node announces a bus port that it does not listen on
 severity: error
 fix_kind: choice
+blocks: [promotion]
 applies: ">=4.0"
 for: cluster
 key: [node]
@@ -88,6 +89,7 @@ cases:
               next restart.
             run: CONFIG SET cluster-announce-bus-port {listening}
   until_restart:
+    blocks: []
     title: A node's bus port will change at its next restart
     severity: warning
     harm: later

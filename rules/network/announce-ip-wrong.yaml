@@ -2,6 +2,7 @@ title: A node announces an address at which it is unreachable
 severity: error
 fix_kind: choice
 client_effect: wrong_address
+blocks: [promotion]
 applies: ">=4.0"
 key: [node, setting]
 subjects: [node, claimed]

@@ -1,5 +1,6 @@
 title: A node listens only on a loopback address
 severity: error
+blocks: [promotion]
 applies: ">=3.0"
 proved_by_files: true
 key: [node]
@@ -68,10 +69,12 @@ fix:
         if: source = sockets
 cases:
   alone:
+    blocks: []
     severity: warning
     message: "{node:node} listens only on {value}, so it is unreachable from other hosts and containers"
     impact: "Clients can't connect, even through a published port."
   container:
+    blocks: []
     severity: warning
     sql: |
       -- Skip containers that share an IP address, because these containers can reach each other on loopback.

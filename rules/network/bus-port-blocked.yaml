@@ -1,5 +1,6 @@
 title: The cluster bus port of a node is blocked
 severity: critical
+blocks: [promotion]
 applies: ">=3.0"
 for: cluster
 key: [node]

@@ -1,5 +1,6 @@
 title: A server did not start because its bus port is out of range
 severity: error
+blocks: [start]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

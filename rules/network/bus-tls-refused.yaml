@@ -1,5 +1,6 @@
 title: TLS connections to the cluster bus port of a node fail
 severity: critical
+blocks: [promotion]
 applies: ">=6.0"
 for: cluster
 key: [node]

@@ -1,5 +1,6 @@
 title: The outgoing cluster bus connections of a node are blocked
 severity: error
+blocks: [promotion]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A host keeps losing its network link
 severity: error
+blocks: [promotion]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

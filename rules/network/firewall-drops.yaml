@@ -1,5 +1,6 @@
 title: A host's firewall drops cluster or client traffic
 severity: error
+blocks: [promotion]
 applies: ">=3.0"
 key: [node, filter]
 subjects: [node, sender]

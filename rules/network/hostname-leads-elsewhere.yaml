@@ -1,5 +1,6 @@
 title: A node is unreachable at the host name that it announces
 severity: error
+blocks: [promotion]
 applies: ">=7.0"
 for: cluster
 key: [node]

@@ -1,6 +1,7 @@
 title: Clients are sent to a host name that does not resolve
 severity: error
 client_effect: wrong_address
+blocks: [promotion]
 applies: ">=7.0"
 for: cluster
 key: [node]

@@ -1,5 +1,6 @@
 title: Large packets are dropped between two hosts
 severity: error
+blocks: [promotion]
 applies: ">=3.0"
 key: [node, other]
 subjects: [node, other]

@@ -1,6 +1,7 @@
 title: A node lacks a TLS port or plain-text port that the other nodes have
 severity: critical
 client_effect: wrong_address
+blocks: [promotion]
 applies: ">=7.0"
 for: cluster
 key: [node]
@@ -38,6 +39,7 @@ fix:
           serve both TLS and plain-text clients.
 cases:
   no_tls_port:
+    blocks: []
     severity: warning
     client_effect: none
     sql: |

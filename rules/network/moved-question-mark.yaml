@@ -2,6 +2,7 @@ title: Clients are redirected to "?" instead of a host name
 severity: critical
 fix_kind: repair
 client_effect: wrong_address
+blocks: [promotion]
 applies: ">=7.0"
 for: cluster
 key: [node]

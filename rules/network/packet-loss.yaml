@@ -1,5 +1,6 @@
 title: The network path to a node is losing packets
 severity: error
+blocks: [promotion]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A host misroutes packets addressed to other nodes
 severity: error
+blocks: [promotion]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,6 +1,7 @@
 title: A node announces a Kubernetes Service that does not route to the node
 severity: error
 client_effect: wrong_address
+blocks: [promotion]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

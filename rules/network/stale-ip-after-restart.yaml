@@ -2,6 +2,7 @@ title: Other nodes still use the old address of a node
 severity: error
 fix_kind: repair
 client_effect: wrong_address
+blocks: [promotion]
 applies: ">=3.0"
 key: [node]
 subjects: [node, claimed]

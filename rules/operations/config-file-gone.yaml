@@ -1,7 +1,7 @@
 title: The config file of a running node was deleted
 severity: warning
 harm: later
-blocks_restart: node
+blocks: [restart]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

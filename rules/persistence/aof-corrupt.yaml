@@ -1,7 +1,7 @@
 title: An append-only file is corrupt
 severity: critical
 data_loss: true
-blocks_restart: node
+blocks: [start, restart]
 applies: ">=3.0"
 key: [node, path]
 subjects: [node]

@@ -1,12 +1,14 @@
 title: A node cannot write its AOF
 severity: critical
+blocks: [promotion]
 applies: ">=3.0"
 key: [node]
 subjects: [node]
 topics: [MISCONF, EXECABORT, ERR]
 sql: |
   SELECT p.node AS node, IIF(n.role = 'master', 'refuses', 'not_persisted') AS effect, d.path AS folder,
-    d.free_bytes AS free_bytes, IIF(n.role = 'master', 'writes_fail', NULL) AS client_effect
+    d.free_bytes AS free_bytes, IIF(n.role = 'master', 'writes_fail', NULL) AS client_effect,
+    IIF(d.free_bytes IS NULL, 'disk_in_doubt', NULL) AS "case"
   FROM persistence AS p
   JOIN node AS n ON n.node = p.node
   LEFT JOIN disk AS d ON d.node = p.node
@@ -49,6 +51,9 @@ fix:
         # Suggest an rcdoctor command, because scripts expect "fix" or "scan" as the next step during an outage.
         rcdoctor: fix {all.seed} --drain {node}
 cases:
+  # Unless the host shows that small files can be written, assume that nodes.conf can't be saved either.
+  disk_in_doubt:
+    blocks: [promotion, topology]
   reported:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
@@ -64,7 +69,7 @@ tests:
     given:
       persistence: [{ node: "h:9001", aof_enabled: 1, aof_write_status: err }]
       node: [{ node: "h:9001", role: master }]
-    expect: [{ node: "h:9001", effect: refuses }]
+    expect: [{ node: "h:9001", effect: refuses, case: disk_in_doubt }]
   - name: the AOF was switched off meanwhile
     given:
       persistence: [{ node: "h:9001", aof_enabled: 0, aof_write_status: err }]

@@ -1,6 +1,6 @@
 title: A server can't save because its disk is full
 severity: critical
-blocks_restart: node
+blocks: [promotion, start, restart]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

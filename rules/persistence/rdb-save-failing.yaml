@@ -1,6 +1,7 @@
 title: A node cannot save its RDB file
 severity: critical
 data_loss: true
+blocks: [promotion]
 applies: ">=3.0"
 replaces: [traffic/misconf]
 key: [node]
@@ -40,7 +41,9 @@ sql: |
   SELECT f.*, IIF(f.effect = 'refuses', 'writes_fail', NULL) AS client_effect,
     (SELECT h.user FROM host_process AS h WHERE h.node = f.node) AS server_user, f.data_dir AS folder,
     IIF(f.why = 'folder_deleted', 'unsaved', f.storage) AS restart,
-    CASE WHEN f.why = 'disk_full' THEN 'disk_full' WHEN f.why <> 'folder_deleted' THEN NULL
+    CASE WHEN f.why = 'disk_full' THEN 'disk_full'
+      WHEN f.why = 'unwritable' OR f.why = 'unknown' AND f.free_bytes IS NULL THEN 'disk_in_doubt'
+      WHEN f.why <> 'folder_deleted' THEN NULL
       -- Suggest CONFIG SET dir only before Redis 7.0, because later versions reject that command by default.
       WHEN f.version < 70000 THEN 'set_dir' WHEN f.role = 'master' THEN 'restart_master'
       ELSE 'restart_replica' END AS "case"
@@ -116,6 +119,9 @@ fix:
         # Suggest an rcdoctor command, because scripts expect "fix" or "scan" as the next step during an outage.
         rcdoctor: fix {all.seed} --drain {node}
 cases:
+  # Unless the host shows that small files can be written, assume that nodes.conf can't be saved either.
+  disk_in_doubt:
+    blocks: [promotion, topology]
   disk_full:
     fix:
       - advice:
@@ -131,6 +137,7 @@ cases:
             # Suggest an rcdoctor command, because scripts expect "fix" or "scan" as the next step during an outage.
             rcdoctor: fix {all.seed} --drain {node}
   set_dir:
+    blocks: [promotion, topology]
     fix:
       - advice:
           - text: Set DATA_DIR to the value of dir in the config file.
@@ -164,6 +171,7 @@ cases:
           - text: Wait until the download has succeeded, then restart the server without saving. If the server uses an
               AOF, start it with appendonly no, then enable the AOF at runtime.
   restart_replica:
+    blocks: [promotion, topology]
     fix:
       - advice:
           - text: Set DATA_DIR to the value of dir in the config file.
@@ -227,7 +235,7 @@ tests:
         - { node: "h:4", save_status: err, aof_enabled: 1, aof_write_status: ok }
       config: [{ node: "h:4", name: dir, value: "", origin: live }]
     expect:
-      - { node: "h:1", restart: aof }
+      - { node: "h:1", restart: aof, case: disk_in_doubt }
       - { node: "h:2", restart: unsaved }
       - { node: "h:3", restart: unsaved }
       - { node: "h:4", restart: unsaved }
@@ -296,7 +304,7 @@ tests:
       log_event:
         - { node: "h:1", file: /l, kind: save-failed, count: 3, age_seconds: 9,
             text: "Failed opening the temp RDB file: Permission denied" }
-    expect: [{ node: "h:1", why: unwritable, case: null }]
+    expect: [{ node: "h:1", why: unwritable, case: disk_in_doubt }]
   - name: a capture shows MISCONF replies
     given:
       traffic_error:

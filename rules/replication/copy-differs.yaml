@@ -2,6 +2,7 @@ title: A replica's data differs from its master's although the link is up
 severity: error
 data_loss: true
 fix_kind: repair
+blocks: [promotion]
 applies: ">=3.0"
 key: [replica]
 subjects: { replica: from, master: to }

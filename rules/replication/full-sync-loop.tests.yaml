@@ -16,7 +16,6 @@ tests:
         - { node: "h:1", kind: replica, hard_bytes: 256 }
         - { node: "h:2", kind: replica, hard_bytes: 512 }
       memory: [{ node: "h:1", dataset_bytes: 900 }, { node: "h:2", dataset_bytes: 0 }]
-      replication: [{ node: "h:1", backlog_bytes: 100 }, { node: "h:2", backlog_bytes: 200 }]
       broken_connection:
         - { origin: "h:2", target: "h:1", result: down }
         - { origin: "h:3", target: "h:1", result: cut_off }
@@ -25,4 +24,4 @@ tests:
         - { node: "g:2", kind: disk-full, age_seconds: 1 }
         - { node: "h:1", kind: fork-failed, age_seconds: 600000 }
         - { node: "h:1", kind: full-sync, age_seconds: 1 }
-    expect: [{ replica: "h:2", how: repeats, tunable: "h:1", limit_bytes: 256, dataset_bytes: 900, backlog_bytes: 100 }]
+    expect: [{ replica: "h:2", how: repeats, tunable: "h:1", limit_bytes: 256, dataset_bytes: 900 }]

@@ -12,11 +12,10 @@ sql: |
     CASE WHEN c.result IS NULL THEN 'repeats'
       ELSE 'cut_off' END AS how,
     o.hard_bytes AS limit_bytes, m.dataset_bytes AS dataset_bytes,
-    o.soft_bytes AS soft_bytes, o.soft_seconds AS soft_seconds, r.backlog_bytes AS backlog_bytes,
+    'client-output-buffer-limit' AS name,
     -- Base the buffer limit on the dataset size, because the writes during one sync rarely exceed that size.
     MAX(COALESCE(m.dataset_bytes, 0) * 2, 1073741824) AS wanted,
     MAX(COALESCE(m.dataset_bytes, 0), 536870912) AS wanted_soft,
-    MAX(COALESCE(r.backlog_bytes, 0), 67108864) AS wanted_backlog,
     -- Suggest a larger output buffer only if the buffer overflowed.
     -- Redis before 7.4 does not count overflows, so a limit below the default of 256 MB is taken as evidence.
     CASE WHEN e.node IS NULL AND d.origin IS NULL AND (c.result IS NOT NULL
@@ -27,7 +26,6 @@ sql: |
   JOIN process AS p ON p.node = l.master
   LEFT JOIN output_limit AS o ON o.node = l.master AND o.kind = 'replica'
   LEFT JOIN memory AS m ON m.node = l.master
-  LEFT JOIN replication AS r ON r.node = l.master
   LEFT JOIN broken_connection AS c ON c.origin = l.node AND c.target = l.master AND c.result = 'cut_off'
   LEFT JOIN broken_connection AS d ON d.origin = l.node AND d.result = 'no_room'
   LEFT JOIN log_event AS e ON e.node IN (l.node, l.master) AND e.age_seconds < 300
@@ -81,26 +79,15 @@ references:
   - "redis/redis#6999"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "raise the replica output buffer limit on {master}"
+  - title: raise the replica output buffer limit on all nodes
     risk: safe
-    on: tunable
-    run: [CONFIG, SET, client-output-buffer-limit, "slave {wanted} {wanted_soft} 120"]
-    undo: [CONFIG, SET, client-output-buffer-limit, "slave {limit_bytes} {soft_bytes} {soft_seconds}"]
-  - title: "enlarge the replication backlog to cover a short outage"
-    risk: safe
-    on: tunable
-    run: [CONFIG, SET, repl-backlog-size, "{wanted_backlog}"]
-    undo: [CONFIG, SET, repl-backlog-size, "{backlog_bytes}"]
-    check: { gone_within: 90s }
-  - { title: "persist the change on {master}", risk: safe, on: tunable, run: [CONFIG, REWRITE] }
+    procedure: enlarge-buffer
   - advice:
       - text: If the master has memory to spare, let it buffer all writes that arrive during a full sync. Otherwise,
           reduce the write load until the sync completes.
         if: tunable
         on: master
         set: client-output-buffer-limit "slave {wanted} {wanted_soft} 120"
-      - on: master
-        set: repl-backlog-size {wanted_backlog}
       - text: If the sync keeps failing, check the logs of both servers.
         on: master
         server: log

@@ -2,6 +2,7 @@ title: A replica holds data that its master lacks
 severity: critical
 fix_kind: repair
 harm: loss
+blocks: [maintenance]
 applies: ">=3.0"
 key: [replica]
 subjects: { replica: from, master: to }

@@ -8,10 +8,22 @@ key: [node]
 subjects: [node]
 topics: [repl-backlog-size]
 sql: |
+  WITH written AS (
+    -- The offset survives restarts and failovers, so count only the part that this process has received as a master.
+    -- Averaging over at least two minutes keeps a burst after the start from passing for the usual rate.
+    SELECT r.node AS node,
+      MIN(r.offset - MAX(0, COALESCE(CAST(i.value AS INTEGER), 0)), COALESCE(a.input_bytes, r.offset))
+        / MAX(p.uptime_seconds, 120) AS rate
+    FROM replication AS r
+    JOIN process AS p ON p.node = r.node
+    LEFT JOIN activity AS a ON a.node = r.node
+    LEFT JOIN info AS i ON i.node = r.node AND i.field = 'second_repl_offset'
+  )
   SELECT r.node AS node, r.backlog_bytes AS backlog_bytes, a.partial_syncs_refused AS refused,
-    r.offset / p.uptime_seconds AS rate, MAX(1048576, r.offset / p.uptime_seconds * 120) AS wanted
+    w.rate AS rate, MAX(1048576, w.rate * 120) AS wanted, r.node AS tunable, 'repl-backlog-size' AS name
   FROM replication AS r
-  JOIN process AS p ON p.node = r.node AND p.uptime_seconds > 0
+  JOIN written AS w ON w.node = r.node
+  JOIN process AS p ON p.node = r.node
   LEFT JOIN activity AS a ON a.node = r.node
   LEFT JOIN log_event AS e ON e.node = r.node AND e.kind = 'backlog-too-short' AND e.age_seconds < 600
     AND e.since_start IS NOT 0
@@ -22,7 +34,7 @@ sql: |
       -- A backlog of 1 MB or more is still too small if partial resyncs have failed and it holds
       -- less than a minute of writes.
       OR (a.partial_syncs_refused > 2 AND (p.uptime_seconds >= 3600 OR e.recent_count > 2)
-        AND r.offset / p.uptime_seconds * 60 > r.backlog_bytes)
+        AND w.rate * 60 > r.backlog_bytes)
     )
 message: "The replication backlog of {node:node} is only {backlog_bytes:bytes} (repl-backlog-size)"
 impact: >-
@@ -46,13 +58,9 @@ references:
   - "redis/redis#11534"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "set repl-backlog-size to {wanted:bytes} on {node}"
+  - title: enlarge the replication backlog on all nodes
     risk: safe
-    on: node
-    run: [CONFIG, SET, repl-backlog-size, "{wanted}"]
-    undo: [CONFIG, SET, repl-backlog-size, "{backlog_bytes}"]
-    check: { gone_within: 10s }
-  - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+    procedure: enlarge-buffer
 cases:
   capture:
     harm: now
@@ -105,6 +113,18 @@ tests:
       process: [{ node: "h:9001", uptime_seconds: 7200 }]
       activity: [{ node: "h:9001", partial_syncs_refused: 0 }]
     expect: []
+  - name: idle masters whose offsets date from before their restarts
+    given:
+      replication:
+        - { node: "h:1", role: master, replicas: 1, backlog_bytes: 16384, offset: 720000000 }
+        - { node: "h:2", role: master, replicas: 1, backlog_bytes: 16384, offset: 840000000 }
+      process: [{ node: "h:1", uptime_seconds: 30 }, { node: "h:2", uptime_seconds: 30 }]
+      activity: [{ node: "h:2", input_bytes: 2400 }]
+      info:
+        - { node: "h:1", field: second_repl_offset, value: "719998800" }
+        - { node: "h:2", field: master_repl_offset, value: "840000000" }
+        - { node: "h:3", field: second_repl_offset, value: "-1" }
+    expect: [{ node: "h:1", rate: 10, wanted: 1048576 }, { node: "h:2", rate: 20, wanted: 1048576 }]
   - name: nobody replicates
     given:
       replication: [{ node: "h:9001", role: master, replicas: 0, backlog_bytes: 16384, offset: 1000 }]

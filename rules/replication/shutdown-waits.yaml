@@ -1,6 +1,7 @@
 title: A server is waiting for its replicas before it shuts down
 severity: error
 client_effect: requests_hang
+blocks: [promotion]
 applies: ">=7.0"
 key: [node]
 subjects: { node: shard }

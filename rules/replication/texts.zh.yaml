@@ -51,9 +51,7 @@ full-sync-loop:
     复制积压缓冲区太小，同步完成之后也会出现同样的情况。repl-timeout 超时、从节点无法加载文件，或者主节点重启，也会让全量同步重来。手动查看：主节点 INFO stats 中的 sync_full 不断增加，\
     日志里有 “overcoming of output buffer limits”。"
   fix:
-    - 给 {master} 的从节点一次同步所需的余地
-    - 并让复制积压缓冲区经得起短暂的中断
-    - 写盘，使 {master} 重启后仍然有效
+    - 在所有节点上提高从节点输出缓冲区的上限
     - 如果主节点内存充足，让它能缓存全量同步期间的全部写入。否则请减少写入，直到同步完成。
     - 从两台服务器的日志中查明同步失败的原因。
   cases:
@@ -322,8 +320,7 @@ repl-backlog-too-small:
   explain: "复制积压缓冲区保存最新的写入。短暂断开的从节点可以从中补上错过的部分；如果错过的超过了它的容量，就要重新发送全部数据。它至少应当能容纳一分钟的写入。在抓包中，这表现为带着主节点自己的复制 ID 的 PSYNC \
     得到了 FULLRESYNC。手动查看：INFO stats 中的 sync_partial_err 统计了来得太迟的从节点。"
   fix:
-    - 在 {node} 上保留 {wanted:bytes} 的写入
-    - 写盘，使 {node} 重启后仍然有效
+    - 在所有节点上加大复制积压缓冲区
   cases:
     capture:
       message: "{replica:node} 请求 {node:node} 继续复制，得到的却是全部数据：缺了 {missed:bytes}，超过了复制积压缓冲区所保留的，第 {frame} 帧"

@@ -1,6 +1,7 @@
 title: Two masters in the same replication group accept writes
 severity: error
 harm: loss
+blocks: [maintenance]
 applies: ">=3.0"
 for: replication
 replaces: [traffic/two-masters]
@@ -90,6 +91,9 @@ fix:
         on: DEMOTED_SERVER
         run: REPLICAOF {MASTER_HOST} {MASTER_PORT}
       - on: DEMOTED_SERVER
+        run: CONFIG REWRITE
+      # The file of the promoted server may still name its former master.
+      - on: other
         run: CONFIG REWRITE
 cases:
   capture:

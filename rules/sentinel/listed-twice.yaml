@@ -49,6 +49,8 @@ cases:
       -- A Sentinel reports host names only with announce-hostnames, and otherwise compares the resolved addresses.
       WHERE m.replicas > 0 AND c.value <> m.host AND (is_host_name(m.host) OR is_host_name(c.value)
         AND EXISTS (SELECT 1 FROM sentinel_replica AS r WHERE r.node = m.node AND is_host_name(r.host)))
+        -- A start script often sets replica-announce-ip, so config files alone prove nothing.
+        AND NOT EXISTS (SELECT 1 FROM run AS u WHERE u.kind = 'files')
       GROUP BY m.name, m.master
     message: "Sentinel monitors {server:node} as {host}, but the server's replica-announce-ip is not set to that host"
     impact: The first failover works. A later failover back to this server can leave clients without a master.
@@ -84,6 +86,7 @@ tests:
     expect: []
   - name: monitored by name, which only some masters announce
     given:
+      run: [{ kind: live }]
       sentinel_master:
         - { name: a, master: "a:1", host: a, replicas: 1 }
         - { name: b, master: "b:1", host: b, replicas: 1 }
@@ -107,3 +110,9 @@ tests:
         - { node: "b:1", name: replica-announce-ip, value: b, origin: live }
         - { node: "c:1", name: replica-announce-ip, value: "", origin: live }
     expect: [{ case: after_failover, server: "a:1" }]
+  - name: only config files were examined
+    given:
+      run: [{ kind: files }]
+      sentinel_master: [{ name: a, master: "a:1", host: a, replicas: 1 }]
+      config: [{ node: "a:1", name: replica-announce-ip, value: "", origin: live }]
+    expect: []

@@ -2,6 +2,7 @@ title: Migrated keys may exist only in the RDB file of their former master
 severity: warning
 fix_kind: repair
 harm: loss
+blocks: [maintenance]
 applies: ">=7.0"
 for: cluster
 key: [node]

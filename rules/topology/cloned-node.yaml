@@ -2,6 +2,7 @@ title: Two running servers have the same node ID
 severity: critical
 data_loss: true
 fix_kind: repair
+blocks: [promotion]
 applies: ">=3.0"
 proved_by_files: true
 key: [node, clone]

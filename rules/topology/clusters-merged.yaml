@@ -1,6 +1,7 @@
 title: Two clusters have merged
 severity: critical
 data_loss: true
+blocks: [repairs]
 applies: ">=3.0"
 for: cluster
 key: []
@@ -60,7 +61,6 @@ breaks: [agreement, slot_owners]
 explains: [slots/keys-in-unowned-slot, topology/empty-master, topology/replica-follows-dead-or-replica,
   topology/config-epoch-collision, topology/uneven-replicas, operations/mixed-versions,
   auth/password-differs-between-nodes, traffic/moved-loop]
-stops_repairs: true
 replaces: [traffic/clusters-joined]
 evidence:
   - { source: "INFO commandstats",

@@ -1,7 +1,7 @@
 title: A nodes.conf file is corrupt
 severity: critical
 fix_kind: repair
-blocks_restart: node
+blocks: [start, restart]
 applies: ">=3.0"
 key: [file]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: Two nodes share one nodes.conf
 severity: error
+blocks: [start]
 applies: ">=3.0"
 key: [origin, other_origin]
 subjects: [node, other]

@@ -1,7 +1,7 @@
 title: A nodes.conf file does not match the state of the running node
 severity: warning
 fix_kind: repair
-blocks_restart: node
+blocks: [restart]
 applies: ">=3.0"
 key: [node]
 subjects: [node]

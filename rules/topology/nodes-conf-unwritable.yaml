@@ -1,6 +1,6 @@
 title: A node cannot write its nodes.conf
 severity: critical
-blocks_restart: node
+blocks: [topology, restart]
 applies: ">=3.0"
 key: [node]
 subjects: [node]
@@ -9,6 +9,7 @@ sql: |
     (SELECT p.user FROM host_process AS p WHERE p.node = f.node) AS server_user,
     CASE WHEN f.writable = 0 AND f.state = 'unreadable' THEN f.problem
       WHEN f.writable = 0 THEN 'no_permission'
+      WHEN d.node IS NOT NULL THEN 'no_space'
       ELSE 'failed' END AS why
   FROM nodes_conf AS f
   LEFT JOIN node AS n ON n.node = f.node
@@ -16,13 +17,17 @@ sql: |
     -- Ignore a write error that is more than a day old if the node is still running, because the node has probably
     -- saved nodes.conf since then.
     AND (COALESCE(n.state, '') <> 'answered' OR n.uptime_seconds = 0 OR COALESCE(e.age_seconds, 0) < 86400)
-  WHERE f.writable = 0 OR e.kind IS NOT NULL
+  -- Since 7.0, each save creates a new file, which needs an inode and at least one block.
+  LEFT JOIN disk AS d ON d.node = f.node AND (d.free_bytes < 4096 OR d.free_inodes = 0)
+    AND INSTR(f.file, d.path) = 1 AND n.uptime_seconds > 0 AND n.version_num >= 70000
+  WHERE f.writable = 0 OR e.kind IS NOT NULL OR d.node IS NOT NULL
 message: "{node:node} cannot write {file}"
 cause: "{why}"
 impact: "The server will exit at the next change of a role, slot, address or epoch, for example during a failover."
 words:
   why:
     no_permission: "the server's user lacks write permission"
+    no_space: "the disk is full"
     failed: "the log shows that the last write failed"
 explain: |
   A cluster node keeps its state in nodes.conf. If the node can't write the file, it logs "Fatal: can't update cluster
@@ -82,3 +87,27 @@ tests:
     given:
       nodes_conf: [{ node: "h:9001", file: /d/nodes.conf, state: ok }]
     expect: []
+  - name: a full disk matters to a running server that creates a new file there
+    given:
+      nodes_conf:
+        - { node: "h:1", file: /d/nodes.conf }
+        - { node: "h:2", file: /d/nodes.conf }
+        - { node: "h:3", file: /d/nodes.conf }
+        - { node: "h:4", file: /d/nodes.conf }
+        - { node: "h:5", file: /etc/nodes.conf }
+        - { node: "h:6", file: /d/nodes.conf }
+      node:
+        - { node: "h:1", uptime_seconds: 60, version_num: 70000 }
+        - { node: "h:2", uptime_seconds: 60, version_num: 70000 }
+        - { node: "h:3", uptime_seconds: 60, version_num: 70000 }
+        - { node: "h:4", uptime_seconds: 60, version_num: 60206 }
+        - { node: "h:5", uptime_seconds: 60, version_num: 70000 }
+        - { node: "h:6", uptime_seconds: 0, version_num: 70000 }
+      disk:
+        - { node: "h:1", path: /d, free_bytes: 0, free_inodes: 9 }
+        - { node: "h:2", path: /d, free_bytes: 4096, free_inodes: 0 }
+        - { node: "h:3", path: /d, free_bytes: 4096, free_inodes: 9 }
+        - { node: "h:4", path: /d, free_bytes: 0, free_inodes: 9 }
+        - { node: "h:5", path: /d, free_bytes: 0, free_inodes: 9 }
+        - { node: "h:6", path: /d, free_bytes: 0, free_inodes: 9 }
+    expect: [{ node: "h:1", why: no_space }, { node: "h:2", why: no_space }]

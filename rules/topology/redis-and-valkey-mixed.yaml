@@ -1,6 +1,7 @@
 title: The cluster mixes Redis 8 and Valkey nodes
 severity: error
 client_effect: wrong_address
+blocks: [promotion]
 applies: ">=8.0"
 for: cluster
 key: [node]

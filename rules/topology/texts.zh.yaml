@@ -689,6 +689,7 @@ nodes-conf-unwritable:
   words:
     why:
       no_permission: 服务器的用户不能写它
+      no_space: 磁盘已满
       failed: 上次尝试写入时失败
   fix:
     - 检查路径上各级的权限和磁盘剩余空间。如果占用该名称的不是普通文件，请把它移走。

@@ -1,5 +1,6 @@
 title: A config file has a setting that the target version does not support
 severity: error
+blocks: [upgrade]
 applies: ">=3.0"
 replaces: [upgrade/setting-perhaps-unknown]
 key: [file, line]

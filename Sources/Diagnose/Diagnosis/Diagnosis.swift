@@ -7,6 +7,12 @@ package import Rules
 /// The result of an examination: findings with their causes, the verdict, and what could not be evaluated.
 package struct Diagnosis: Sendable {
     package let findings: [Finding]
+    /// The findings as if there were no mutes, baseline, ignored rules or changed severities.
+    ///
+    /// Every decision about safety must use these.
+    package let unfilteredFindings: [Finding]
+    /// Those of `unfilteredFindings` that block some work, except the findings of overridden rules.
+    package let blockers: [Finding]
     package let problems: [Problem]
     package let outcomes: [RuleOutcome]
     package let verdict: Verdict
@@ -38,7 +44,10 @@ package struct Diagnosis: Sendable {
         earlierLabels: NodeLabels = NodeLabels()
     ) throws {
         var findings: [Finding] = []
-        var outcomes = outcomes
+        let isFiltered = outcomes.contains(where: policy.affects)
+        let unfiltered =
+            isFiltered ? try Diagnosis(outcomes: outcomes, store: store, earlierLabels: earlierLabels) : nil
+        var outcomes = policy.reported(outcomes)
         isFromPastedText = try store.run()?.kind == "pasted"
         cluster = try ClusterSummary(store)
         let topology = cluster.topology
@@ -92,6 +101,10 @@ package struct Diagnosis: Sendable {
         problems = Problem.group(findings.filter { !$0.isMuted }, impact: cluster.impact)
         // All reports use one order: each cause with its consequences, then muted findings.
         self.findings = problems.flatMap { $0.findings + $0.consequences } + findings.filter(\.isMuted)
+        unfilteredFindings = if let unfiltered { unfiltered.findings } else { self.findings }
+        blockers = unfilteredFindings.filter { finding in
+            !finding.rule.blocks.isEmpty && !policy.overriddenRules.contains(finding.rule.id)
+        }
         // A container without an address is known by its name already.
         let addressed = findings.flatMap(\.nodes).map(\.text).filter {
             $0.contains(":") && !$0.hasPrefix(labels[$0] + ":")

@@ -47,6 +47,13 @@ package struct Finding: Sendable {
 
     package var isMuted: Bool { muteReason != nil }
 
+    /// Whether the finding rules out a kind of work; `BlockedWork` says which nodes are affected.
+    package func blocks(_ work: BlockedWork) -> Bool {
+        // A rule marks the variants of its fault that do no harm now, and such a server can be started or promoted.
+        let isHarmlessVariant = isLowered && [.start, .promotion].contains(work)
+        return rule.blocks.contains(work) && !isHarmlessVariant
+    }
+
     /// Whether the finding is shown as one line and left out of plans; see `Harm.advisory`.
     package var isAdvisory: Bool { rule.harm == .advisory && severity == .notice }
 

@@ -16,7 +16,8 @@ enum Confirmation {
             guard finding.rule.confirmMilliseconds != nil else { return false }
             return finding.causedBy.flatMap { findings[$0] }.map(isUnconfirmed) ?? true
         }
-        return diagnosis.findings.filter(isUnconfirmed)
+        let ignoredBlockers = diagnosis.blockers.filter { findings[$0.id] == nil }
+        return (diagnosis.findings + ignoredBlockers).filter(isUnconfirmed)
     }
 
     /// Returns the members of a large cluster that suffice to recheck `findings`, or nil if all should be queried.

@@ -2,7 +2,7 @@ import ClusterModel
 import RuleFormat
 import Rules
 
-/// Checks that the commands and procedures under `fix` exist, have the right arity, and don't understate their risk.
+/// Checks that the commands and procedures under `fix` exist, and have the right arity.
 enum CommandCheck {
     static func problems(_ file: RuleFile, procedures: [String]) -> [RuleFileError] {
         file.rule.fixes.enumerated().flatMap { index, fix -> [RuleFileError] in
@@ -15,16 +15,16 @@ enum CommandCheck {
                         !step.arguments.contains(where: { $0.hasSuffix(":words}") })
                     else { return [] }
                     let command = (step.kind == .set ? ["CONFIG", "SET"] : []) + step.arguments
-                    return check(command, risk: nil, path: "\(path).advice.\(index)", fix: path, file: file)
+                    return check(command, path: "\(path).advice.\(index)", file: file)
                 }
             case .procedure(let name, _, _):
                 if procedures.contains(name) { return [] }
                 let hint = didYouMean(name, among: procedures).map { ", did you mean '\($0)'?" } ?? ""
                 return [file.source.problem("\(path).procedure", message: "there is no procedure '\(name)'\(hint)")]
             case .command(let command):
-                return check(command.run, risk: command.risk, path: "\(path).run", fix: path, file: file)
+                return check(command.run, path: "\(path).run", file: file)
                     + (command.undo.isEmpty
-                        ? [] : check(command.undo, risk: nil, path: "\(path).undo", fix: path, file: file))
+                        ? [] : check(command.undo, path: "\(path).undo", file: file))
             }
         }
     }
@@ -46,13 +46,7 @@ enum CommandCheck {
         }
     }
 
-    private static func check(
-        _ arguments: [String],
-        risk: Risk?,
-        path: String,
-        fix: String,
-        file: RuleFile
-    ) -> [RuleFileError] {
+    private static func check(_ arguments: [String], path: String, file: RuleFile) -> [RuleFileError] {
         guard !arguments.isEmpty else { return [file.source.problem(path, message: "there is no command to run")] }
         guard let command = ServerCommand.find(arguments) else {
             let title = arguments.prefix(ServerCommand.containers[arguments[0].uppercased()] == nil ? 1 : 2)
@@ -79,11 +73,17 @@ enum CommandCheck {
                 file.source.problem("\(path).2", message: "unknown setting '\(arguments[2])'\(hint)")
             )
         }
-        let least = command.risk(arguments)
-        if let risk, risk < least {
-            let message = "\(command.name) is \(least.rawValue), but the declared risk is only \(risk.rawValue)"
-            problems.append(file.source.problem("\(fix).risk", message: message))
-        }
         return problems
+    }
+}
+
+extension ServerCommand {
+    /// The closest name to an unknown command, for "did you mean".
+    static func nearest(_ argv: [String]) -> String? {
+        guard let first = argv.first?.uppercased() else { return nil }
+        if let contained = containers[first], argv.count > 1 {
+            return didYouMean(argv[1].uppercased(), among: contained).map { "\(first) \($0)" }
+        }
+        return didYouMean(first, among: all.map(\.name).filter { !$0.contains(" ") })
     }
 }

@@ -4,7 +4,7 @@ package struct DoctorSettings: Sendable, Hashable {
     package var severities: [String: Severity] = [:]
     /// Parameter overrides, keyed by rule id and then by parameter name.
     package var parameters: [String: [String: RuleScalar]] = [:]
-    /// Rules that are left out altogether.
+    /// Rules that are left out of reports and plans.
     package var ignored: [String] = []
     /// Paths of custom rule directories, unresolved.
     package var directories: [String] = []

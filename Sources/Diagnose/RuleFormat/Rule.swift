@@ -51,12 +51,10 @@ package struct Rule: Sendable, Hashable {
     package var isSuspect = false
     /// Reported only if no other finding covers the same observation.
     package var isFallback = false
-    /// Whether its findings block all repairs, because any repair could lose data.
-    package var stopsRepairs = false
     /// Whether its findings say that data has been lost or may be lost; a short report never omits that warning.
     package var warnsOfDataLoss = false
-    /// The nodes that `ok-to-stop` refuses while the rule has a finding; nil for none.
-    package var blocksRestart: RestartScope?
+    /// The work that is refused while the rule has a finding.
+    package var blocks: [BlockedWork] = []
     /// Whether files alone prove its findings; nil if the tables that its query reads decide that.
     package var isProvedByFiles: Bool?
     /// Ids of rules whose findings on the same subject are consequences of this one, whatever `breaks` says.
@@ -78,7 +76,9 @@ package struct Rule: Sendable, Hashable {
     /// The tables that its query reads, precomputed for checked rules; nil for a rule just read from a file.
     package var tableUsage: TableUsage?
     /// Whether the rule is an operator's custom rule; such rules get less time and memory than stock rules.
-    package var isCustom = false
+    package var isCustom: Bool { customFile != nil }
+    /// The path of the file that a custom rule was read from; nil for a stock rule.
+    package var customFile: String?
     /// The language of its texts.
     package var language = Language.english
     /// For a column that holds codes, the template that a placeholder prints for each code.
@@ -163,6 +163,7 @@ extension Rule {
         message = new.message ?? message
         impact = new.impact ?? impact
         breaks = new.breaks ?? breaks
+        blocks = new.blocks ?? blocks
         symptomOf = new.symptomOf ?? symptomOf
         isSuspect = new.isSuspect ?? isSuspect
         explains = new.explains ?? explains

@@ -22,6 +22,7 @@ package struct RuleCase: Sendable, Hashable {
     package var cause: String?
     package var impact: String?
     package var breaks: [String]?
+    package var blocks: [BlockedWork]?
     package var symptomOf: [String]?
     package var isSuspect: Bool?
     package var explains: [String]?

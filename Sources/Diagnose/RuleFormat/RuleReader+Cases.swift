@@ -25,6 +25,9 @@ extension RuleReader {
         parts.cause = map.optionalString("cause")
         parts.impact = map.optionalString("impact")
         parts.breaks = given("breaks", read: map.strings)
+        parts.blocks = given("blocks") { key in
+            map.items(key).compactMap { map.choice(at: $0, noun: "kind of work") }
+        }
         parts.symptomOf = given("symptom_of", read: map.strings)
         parts.isSuspect = map.flag("suspect")
         parts.explains = given("explains", read: map.strings)

@@ -9,7 +9,7 @@ package enum RuleReader {
         "title", "severity", "harm", "for", "key", "subjects", "confirm", "optional", "sql", "message", "cause",
         "impact",
         "client_effect", "breaks", "symptom_of", "suspect", "explains", "topics", "evidence", "fix", "fix_kind",
-        "parameters",
+        "parameters", "blocks",
     ]
     private static let keys =
         caseKeys + [
@@ -38,10 +38,11 @@ package enum RuleReader {
         rule.references = top.strings("references")
         rule.isFallback = top.flag("fallback") ?? false
         rule.warnsOfDataLoss = top.flag("data_loss") ?? false
-        rule.stopsRepairs = top.flag("stops_repairs") ?? false
         rule.isProvedByFiles = top.flag("proved_by_files")
-        if top.node("blocks_restart") != nil {
-            rule.blocksRestart = top.choice("blocks_restart", type: RestartScope.self)
+        // Custom rules that were written for version 1.3 must keep their refusals.
+        if top.flag("stops_repairs") == true { rule.blocks.append(.repairs) }
+        if let scope = top.optionalString("blocks_restart") {
+            rule.blocks.append(scope == "node" ? .restart : .anyRestart)
         }
         rule.replaces = top.strings("replaces")
         for key in ["title", "severity"] + (rule.cases.isEmpty ? ["message", "impact"] : []) { _ = top.required(key) }

@@ -60,10 +60,22 @@ package enum Harm: String, Sendable, CaseIterable {
     case advisory
 }
 
-/// The nodes that would not start or rejoin after a restart, because of a finding.
-package enum RestartScope: String, Sendable, CaseIterable {
-    /// The finding's first subject.
-    case node
-    /// Any node; a rolling restart must not begin.
-    case cluster
+/// Work that rcdoctor refuses while a rule has a finding, whatever its severity and the operator's mutes are.
+package enum BlockedWork: String, Sendable, CaseIterable {
+    /// Every change of the servers, because any repair could lose data.
+    case repairs
+    /// Planned failovers, and stopping any node.
+    case maintenance
+    /// Changes of members, roles and slots, which would make the finding's first subject exit.
+    case topology
+    /// A planned failover to the finding's first subject.
+    case promotion
+    /// Starting a stopped server that the finding names.
+    case start
+    /// Restarting the finding's first subject.
+    case restart
+    /// Restarting any node.
+    case anyRestart = "any_restart"
+    /// Planning an upgrade of servers whose ACL rules the new version rejects.
+    case upgrade
 }

@@ -99,12 +99,16 @@ struct YAMLMapping {
 
     func choice<Choice: RawRepresentable & CaseIterable>(_ key: String, type: Choice.Type) -> Choice?
     where Choice.RawValue == String {
-        guard let value = required(key) else { return nil }
-        let text = context.string(value, key: key)
+        required(key).flatMap { choice(at: $0, noun: key) }
+    }
+
+    /// Reads one of the cases of a type; an error message calls the value a `noun`.
+    func choice<Choice: RawRepresentable<String> & CaseIterable>(at value: Node, noun: String) -> Choice? {
+        let text = context.string(value, key: noun)
         if let choice = Choice(rawValue: text) { return choice }
         let names = Choice.allCases.map(\.rawValue)
         let hint = didYouMean(text, among: names).map { ", did you mean '\($0)'?" } ?? ""
-        context.report("'\(text)' is not a \(key); expected one of \(names.joined(separator: ", "))\(hint)", at: value)
+        context.report("'\(text)' is not a \(noun); expected one of \(names.joined(separator: ", "))\(hint)", at: value)
         return nil
     }
 

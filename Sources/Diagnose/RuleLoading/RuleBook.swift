@@ -11,7 +11,10 @@ import StockRules
 
 /// The rules of one run: built-in and custom, with the settings applied.
 package struct RuleBook {
+    /// The rules that are reported, with the operator's severities.
     package private(set) var rules: [Rule]
+    /// The rules that are evaluated, if they differ: an ignored rule still blocks unsafe work.
+    private var unfilteredRules: [Rule]?
     /// Rule files that can't be read, as outcomes: they are counted and named, and the scan continues.
     private(set) var unreadable: [RuleOutcome] = []
     private(set) var policy = ReportPolicy()
@@ -29,12 +32,14 @@ package struct RuleBook {
     /// - Parameters:
     ///   - directories: custom rule directories, in addition to those in the settings.
     ///   - ignoring: ids or names of rules to skip, in addition to those in the settings.
+    ///   - overriding: ids or names of rules whose findings block nothing.
     ///   - baseline: a snapshot whose findings are known.
-    /// - Throws: `InputError` for a directory or a baseline that can't be read.
+    /// - Throws: `InputError` for a directory or a baseline that can't be read, and for an unknown rule to override.
     package init(
         settings: DoctorSettings,
         directories: [String],
         ignoring: [String],
+        overriding: [String] = [],
         baseline: String?,
         language: Language
     )
@@ -49,12 +54,21 @@ package struct RuleBook {
             let named = rules(named: name)
             return named.count == 1 ? named[0].id : name
         }
+        for name in overriding {
+            let named = rules(named: name)
+            guard named.count == 1, let rule = named.first else {
+                throw InputError("--override: '\(name)' is not the ID of a rule. Use the ID that the refusal names.")
+            }
+            policy.overriddenRules.insert(rule.id)
+        }
         if !settings.referencedRuleIDs.isEmpty {
             settings = RuleNames(rules).current(settings)
-            apply(settings)
-            let ignored = Set(settings.ignored)
+            setParameters(from: settings)
             warn(settings.referencedRuleIDs, ignored: ignoring)
-            rules.removeAll { ignored.contains($0.id) }
+            policy.ignoredRules = Set(settings.ignored)
+            policy.severities = settings.severities
+            unfilteredRules = rules
+            rules = rules.compactMap(policy.reported)
         }
         policy.mutes = settings.mutes
         if !policy.mutes.isEmpty { policy.today = String(Date.now.formatted(.iso8601).prefix(10)) }
@@ -63,7 +77,7 @@ package struct RuleBook {
 
     /// An examiner that uses these rules.
     package func examiner(toolVersion: String) -> Examiner {
-        var examiner = Examiner(rules: rules, toolVersion: toolVersion)
+        var examiner = Examiner(rules: unfilteredRules ?? rules, toolVersion: toolVersion)
         examiner.unreadableRules = unreadable
         examiner.policy = policy
         return examiner
@@ -90,11 +104,7 @@ package struct RuleBook {
                 let read = try RuleReader.read(file.text(), id: file.id, file: file.path)
                 var rule = StockRules.dependencies.completing(read.rule)
                 examples[rule.id] = RuleExample(read.tests)
-                rule.isCustom = true
-                rule.fixes = rule.fixes.map(\.withCommandRisk)
-                for index in rule.cases.indices {
-                    rule.cases[index].fixes = rule.cases[index].fixes?.map(\.withCommandRisk)
-                }
+                rule.customFile = file.path
                 rules.removeAll { $0.id == rule.id }
                 rules.append(rule)
             } catch let error as InvalidRulesError {
@@ -146,13 +156,9 @@ package struct RuleBook {
         }.first
     }
 
-    private mutating func apply(_ settings: DoctorSettings) {
+    private mutating func setParameters(from settings: DoctorSettings) {
         for index in rules.indices {
             let id = rules[index].id
-            if let severity = settings.severities[id] {
-                rules[index].severity = severity
-                rules[index].hasFixedSeverity = true
-            }
             guard var values = settings.parameters[id] else { continue }
             let known = rules[index].allParameters.map(\.name)
             for name in values.keys.sorted() where !known.contains(name) {

@@ -99,7 +99,7 @@ import Testing
         let directory = try TemporaryDirectory("anonymous")
         defer { directory.remove() }
         var own = SampleRule.rule("own/port", sql: "SELECT node FROM node WHERE port = 7001")
-        own.isCustom = true
+        own.customFile = "a/b.yaml"
         var changed = SampleRule.rule("changed/port", sql: "SELECT node FROM node WHERE port = :port")
         changed.parameters = [RuleParameter(name: "port", value: .integer(7002), unit: "", meaning: "")]
         let examiner = Examiner(rules: [own, changed], toolVersion: "test")

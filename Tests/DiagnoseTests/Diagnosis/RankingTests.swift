@@ -46,7 +46,7 @@ import Testing
     @Test("a custom rule can't reuse an id that a stock rule has or has replaced")
     func taken() {
         var (custom, stock) = (SampleRule.rule("a/custom"), SampleRule.rule("b/stock"))
-        (custom.isCustom, custom.replaces, stock.replaces) = (true, ["b/stock", "b/old"], ["b/old"])
+        (custom.customFile, custom.replaces, stock.replaces) = ("a/b.yaml", ["b/stock", "b/old"], ["b/old"])
         #expect(["b/stock", "b/old"].map(RuleNames([custom, stock]).current) == ["b/stock", "b/stock"])
     }
 

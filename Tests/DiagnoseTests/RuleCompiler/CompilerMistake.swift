@@ -102,18 +102,6 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
             "16:64",
             "unknown setting 'timeut', did you mean 'timeout'?"
         ),
-        Self(
-            "[CONFIG, SET, timeout, \"0\"]",
-            "[FLUSHALL]",
-            "16:29",
-            "FLUSHALL is destructive, but the declared risk is only safe"
-        ),
-        Self(
-            "[CONFIG, SET, timeout, \"0\"]",
-            "[CONFIG, SET, requirepass, x]",
-            "16:29",
-            "CONFIG SET is disruptive, but the declared risk is only safe"
-        ),
         Self("\"0\"] }", "\"0\"], undo: [PIN] }", "16:86", "unknown command 'PIN', did you mean 'PING'?"),
         Self(
             "on: node, run: [CONFIG, SET, timeout, \"0\"]",

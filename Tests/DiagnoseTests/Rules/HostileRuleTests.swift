@@ -15,7 +15,7 @@ import Testing
         let store = try FactStore()
         try store.add((1...40).map { NodeFact.sample("h:\($0)") })
         var rule = SampleRule.rule("a/hostile", sql: sql)
-        rule.isCustom = true
+        rule.customFile = "a/b.yaml"
         change(&rule)
         let outcomes = try RuleEngine(store: store).evaluate([rule, SampleRule.rule("b/good")])
         #expect(outcomes[1].rows.count == 40, "the neighbour goes on")

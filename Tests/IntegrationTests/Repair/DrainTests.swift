@@ -38,7 +38,7 @@ extension RealClusters {
                 try group[2].askAll([["CONFIG", "SET", "replica-read-only", "no"], ["SET", "own", "1"]])
                 for node in group.members.prefix(3) { try node.execute("ACL", "SETUSER", "app", "on", ">secret") }
                 let refused = try await group.apply("--drain", group[0].name)
-                for phrase in ["RDB format", "is writable", #"ACL user "app""#] {
+                for phrase in ["RDB version", "is writable", #"ACL user "app""#] {
                     #expect(refused.errors.contains(phrase))
                 }
                 try group[4].execute("ACL", "SETUSER", "app", "on", ">secret")

@@ -142,7 +142,7 @@ extension RealClusters {
                 for server in group.members {
                     let users = "user default on >\(old) ~* &* +@all\nuser repl on >former +psync +replconf +ping\n"
                     try server.directory.write(users, to: "users.acl")
-                    try server.appendConfig("aclfile \(server.path)/users.acl\nmasteruser repl\nmasterauth former")
+                    try server.appendToConfig("aclfile \(server.path)/users.acl\nmasteruser repl\nmasterauth former")
                 }
                 try await group.restart(group.members, password: old)
                 let rotation = try await group.applyPassword("--for", "repl")
@@ -222,7 +222,7 @@ extension RealClusters {
                 try await group.applyPassword()
                 let setbacks: [() throws -> Void] = [
                     { try group[0].execute("CONFIG", "SET", "masterauth", old) },
-                    { try group[1].appendConfig("masterauth \(old)") },
+                    { try group[1].appendToConfig("masterauth \(old)") },
                     { try group.sentinels[0].execute("SENTINEL", "SET", "main", "auth-pass", old) },
                 ]
                 for setback in setbacks {
@@ -230,7 +230,7 @@ extension RealClusters {
                     try await group.expectRefusal("without --retire", options: "--retire")
                     try await group.applyPassword()
                 }
-                try group[1].appendConfig("include \(try group.file("auth.conf", holding: "masterauth \(old)"))")
+                try group[1].appendToConfig("include \(try group.file("auth.conf", holding: "masterauth \(old)"))")
                 try await group.expectRefusal("included file", options: "--retire")
                 #expect(try group.count(accepting: old) == 2)
             }
@@ -253,7 +253,7 @@ extension RealClusters {
         func commandLine() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 group[1].kill()
-                try group[1].appendConfig("masterauth \"\"")
+                try group[1].appendToConfig("masterauth \"\"")
                 try await group.start(group[1], arguments: "\(group[1].configFile) --masterauth \(old)")
                 try await group.applyPassword()
                 try await group.expectRefusal("A restart would undo", options: "--retire")
@@ -316,12 +316,6 @@ extension RealClusters {
 extension ProcessRun {
     fileprivate func undoCommand() throws -> String {
         try #require(output.firstMatch(of: /rcdoctor password --undo.*/), "\(text)").0 + " --yes"
-    }
-}
-
-extension TestServer {
-    fileprivate func appendConfig(_ lines: String) throws {
-        try directory.write(try #require(directory.read("redis.conf")) + lines + "\n", to: "redis.conf")
     }
 }
 

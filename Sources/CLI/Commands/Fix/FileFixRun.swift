@@ -107,7 +107,12 @@ struct FileFixRun {
                 planned.risk == .destructive
                 ? planned.impact.dataAtRisk.map { $0 + language.localized(" Make a backup first.") }
                 : nil
-            let lines = [(language.localized("in"), step.file), (language.localized("why"), step.title)]
+            var lines = [(language.localized("in"), step.file), (language.localized("why"), step.title)]
+            if let file = planned.customRuleFile {
+                lines.append(
+                    (language.localized("from\(hint: "source")"), language.localized("the custom rule \(file)"))
+                )
+            }
             for (label, detail) in lines + (warning.map { [(language.localized("data"), $0)] } ?? []) {
                 text += TerminalText.entry(label, text: detail, indent: 10, column: 6, width: style.width)
             }

@@ -315,14 +315,14 @@ struct FixCommand: RepairCommand {
         let access = try await access(nodes)
         let named = try connection.endpoints(nodes)
         let journal = try JournalFinder.journal(targets.first, for: confirmation)
+        let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
+        let scanner = ExaminationRun(access: access, book: book, examinesHost: host)
         guard let failback = Failback(journal) else {
-            let run = UndoRun(access: access, examinesHost: host, confirmation: confirmation)
+            let run = UndoRun(scanner: scanner, confirmation: confirmation)
             return try await run.run(journal, on: named)
         }
         guard !failback.masters.isEmpty else { return UndoRun.reportNothingToUndo(in: journal) }
 
-        let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
-        let scanner = ExaminationRun(access: access, book: book, examinesHost: host)
         let seeds = named.isEmpty ? failback.cluster.targets.compactMap { Endpoint($0) } : named
         // The Sentinels need up to ten seconds to list a former master as a replica.
         var poll = Poll(limit: wait ?? TimeSpan(seconds: 15))

@@ -155,6 +155,13 @@ struct PlanText {
             lines.append((style.localized("why"), labels.applied(to: step.title)))
         }
         for note in group.notes { lines.append((style.localized("note\(hint: "label")"), labels.applied(to: note))) }
+        if step.impact.mayChangeFileMode {
+            let note = style.localized("the mode of the rewritten file may change, and make it readable by other users")
+            lines.append((style.localized("note\(hint: "label")"), note))
+        }
+        if let file = step.customRuleFile {
+            lines.append((style.localized("from\(hint: "source")"), style.localized("the custom rule \(file)")))
+        }
         let backedUp = step.impact.backedUpNodes.joined(separator: ", ")
         let saves = backedUp.isEmpty ? nil : style.localized("rcdoctor backs up \(backedUp) before this step.")
         let data = [step.impact.dataAtRisk, saves].compactMap(\.self).joined(separator: " ")

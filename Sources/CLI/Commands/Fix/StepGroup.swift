@@ -42,6 +42,7 @@ struct StepGroup {
         if let copies = step.impact.dataAtRisk {
             first.impact.dataAtRisk = first.impact.dataAtRisk.map { "\($0) \(copies)" } ?? copies
         }
+        if step.impact.mayChangeFileMode { first.impact.mayChangeFileMode = true }
         first.impact.backedUpNodes += step.impact.backedUpNodes
         guard let more = step.move?.slots, var move = first.move else { return }
         move.slots.formUnion(more)

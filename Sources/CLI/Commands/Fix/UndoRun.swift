@@ -13,13 +13,13 @@ import Rules
 
 /// Undoes the repair that a journal holds.
 struct UndoRun {
-    let access: ClusterAccess
-    let examinesHost: Bool
+    let scanner: ExaminationRun
     let confirmation: ConfirmationPolicy
     /// Set to undo a password change.
     var passwordRequest: PasswordRequest?
 
     private static var language: Language { .current }
+    private var access: ClusterAccess { scanner.access }
 
     /// - Parameter named: the nodes given on the command line; if empty, the journal's targets.
     func run(_ journal: Journal, on named: [Endpoint]) async throws {
@@ -29,21 +29,20 @@ struct UndoRun {
         if passwordRequest == nil {
             try JournalFinder.requireNoPasswordChange(in: journal, mode: "--undo", commandLine: access.commandLine)
         }
-        let undo: RepairUndo
+        var undo: RepairUndo
         do {
             undo = try RepairUndo(journal)
         } catch {
             throw CommandError(.unreadableInput, "\(error)")
         }
+        undo.allowsDestructive = confirmation.allowsDestructive
         guard !undo.steps.isEmpty else { return Self.reportNothingToUndo(in: journal) }
         let seeds = named.isEmpty ? undo.cluster.targets.compactMap { Endpoint($0) } : named
-        var examining = ExaminationRun(access: access, examinesHost: examinesHost)
+        var examining = scanner
         if passwordRequest != nil { examining.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
         var examination = try await examining.rescan(seeds)
         try undo.requireSafe(in: examination, hasNamedNodes: !named.isEmpty, passwordRequest: passwordRequest)
-        let warnings = try RepairSession.refusing {
-            try undo.checkSettings(in: examination, allowsDestructive: confirmation.allowsDestructive)
-        }
+        let warnings = try RepairSession.refusing { try undo.checkSettings(in: examination) }
         if let passwordRequest, let old = passwordRequest.oldPassword(in: examination) {
             examining.access.addOldPassword(old, of: passwordRequest.user)
             examination = try await examining.rescan(seeds)
@@ -71,7 +70,7 @@ struct UndoRun {
                 try await examining.rescan(seeds)
             } ?? examination
         let complete = try await RepairSession(access: access).withLocks(for: examination) {
-            [access = examining.access, examination] in
+            [access = examining.access, examination, undo] in
             try await undo.run(access: access, examination: examination) { step, problem in
                 let text = problem.map { labels.applied(toError: $0.description) } ?? StepText.shortened(step.argv)
                 Output.result(

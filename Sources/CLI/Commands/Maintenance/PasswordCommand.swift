@@ -129,12 +129,7 @@ struct PasswordCommand: RepairCommand {
         request.unsavedRuns = recorded.unsavedRuns
         let scanner = try await scanner([], for: request)
         if undo {
-            let run = UndoRun(
-                access: scanner.access,
-                examinesHost: host,
-                confirmation: confirmation,
-                passwordRequest: request
-            )
+            let run = UndoRun(scanner: scanner, confirmation: confirmation, passwordRequest: request)
             return try await run.run(journal, on: [])
         }
         var run = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)

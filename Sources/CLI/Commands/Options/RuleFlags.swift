@@ -19,10 +19,18 @@ struct RuleFlags: ParsableArguments {
 
     @Option(
         parsing: .singleValue,
-        help: ArgumentHelp("Skip this rule. Repeatable.", valueName: "rule"),
+        help: ArgumentHelp("Leave this rule out of reports and plans. Repeatable.", valueName: "rule"),
         completion: Completions.rules
     )
     var ignore: [String] = []
+
+    @Option(
+        name: .customLong("override"),
+        parsing: .singleValue,
+        help: ArgumentHelp("Permit the work that this rule's findings block. Repeatable.", valueName: "rule"),
+        completion: Completions.rules
+    )
+    var overrides: [String] = []
 
     @Option(
         help: ArgumentHelp(
@@ -43,6 +51,7 @@ struct RuleFlags: ParsableArguments {
     var arguments: [String] {
         let options: [(String, [String?])] = [
             ("--rules", directories), ("--ignore", ignore), ("--config", [config]), ("--baseline", [baseline]),
+            ("--override", overrides),
         ]
         return options.flatMap { name, values in values.compactMap(\.self).flatMap { [name, Shell.path($0)] } }
     }
@@ -55,6 +64,7 @@ extension RuleBook {
             settings: SettingsFiles(flags.config).read(),
             directories: flags.directories,
             ignoring: flags.ignore,
+            overriding: flags.overrides,
             baseline: flags.baseline,
             language: language
         )

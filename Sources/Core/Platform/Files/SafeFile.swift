@@ -23,6 +23,8 @@ package enum SafeFile {
     package struct Contents {
         package var data: Data
         fileprivate let status: stat
+
+        package var owner: Owner { Owner(of: status) }
     }
 
     /// Creates a file for writing; fails with EEXIST if the name is taken, even by a symbolic link.

@@ -92,6 +92,9 @@ package struct Copies: Sendable {
         return masters.first { $0.wasPromoted || formerPeers.contains($0.node) }
     }
 
+    /// Whether an earlier scan or a log shows that one of two servers has replicated from the other.
+    package func wereLinked(_ one: NodeName, and other: NodeName) -> Bool { recordedLinks.contains([one, other]) }
+
     /// Whether the keys of a dataset survive a full sync from this master.
     ///
     /// A replica that has changed shards leaves its data with its former master.

@@ -387,7 +387,8 @@ package struct DataCopy: Sendable {
         return points.compactMap(\.self).contains { position?.covers($0) == true || fork?.covers($0) == true }
     }
 
-    private func sharesReplicationID(with other: DataCopy) -> Bool {
+    /// Whether the current or previous replication IDs of two datasets show a common history.
+    package func sharesReplicationID(with other: DataCopy) -> Bool {
         !Set([position?.id, fork?.id].compactMap(\.self)).isDisjoint(
             with: [other.position?.id, other.fork?.id].compactMap(\.self)
         )
@@ -403,6 +404,8 @@ package struct DataCopy: Sendable {
             if isOlder || isForeign { return .lacking }
         }
         if isEmpty { return process?.loaded == .aof && startedEmptyAt == nil ? .unknown : .lacking }
+        if isMasterOfOther, let containment = containmentOfSavedRDB(replica: other) { return containment }
+        if master == other.node, other.mayHaveSavedWrites(missedBy: self) { return .unknown }
         let written = process?.isMaster == true ? loadedFileWrittenAt : changedAt
         // An AOF is more recent than an RDB file that was written in the same second.
         let isFromAOF = other.place == .aof || other.process?.loaded == .aof && !other.hasHistory
@@ -421,6 +424,30 @@ package struct DataCopy: Sendable {
         }
         return .presumed
     }
+
+    /// Compares a master's RDB file with a replica that has another replication ID; nil if timestamps may decide.
+    ///
+    /// The master may have restarted from an old file and saved that data again, so a new file proves nothing.
+    private func containmentOfSavedRDB(replica: DataCopy) -> Containment? {
+        guard place == .rdb || runsFromRDB, replica.hasHistory, let received = replica.position else { return nil }
+        guard let saved = savedPosition else { return .unknown }
+        // Since 7.0, the offset continues from the loaded file, so a lower offset means a rollback.
+        if saved.offset < received.offset { return files.rdbKeepsOffset ? .lacking : .unknown }
+        // A running replica would have reconnected after an ordinary restart, and adopted the new ID.
+        return replica.place == .memory && replica.process?.hasNeverSynced == false ? .unknown : nil
+    }
+
+    /// Whether this master may have restarted, accepted writes and saved them, all without one of its replicas.
+    private func mayHaveSavedWrites(missedBy replica: DataCopy) -> Bool {
+        guard place == .rdb || runsFromRDB, replica.hasHistory, let received = replica.position else { return false }
+        let isAhead = savedPosition.map { $0.offset > received.offset } == true
+        return isAhead && files.rdbKeepsOffset || !replica.hasChanged(after: self)
+    }
+
+    private var runsFromRDB: Bool { process?.isMaster == true && process?.loaded == .rdb && loadedFileWrittenAt != nil }
+
+    /// The position in a master's RDB file.
+    private var savedPosition: Position? { runsFromRDB ? fork : position }
 
     /// Whether this master has run without a break since the other dataset last changed.
     private func hasRun(_ process: Process, since other: DataCopy) -> Bool {

@@ -20,6 +20,8 @@ package struct DataFiles: Sendable {
     private var aofData: [DataFileFact] { aof.filter { $0.kind != "aof-manifest" } }
 
     var rdbHasKeys: Bool { rdb.map(Self.hasKeys) ?? false }
+    /// Whether the server that wrote the RDB file restores its replication offset from it: version 10 came with 7.0.
+    var rdbKeepsOffset: Bool { rdb?.rdbVersion.map { $0 >= 10 } == true }
     var aofHasKeys: Bool { aofData.contains(where: Self.hasKeys) }
     /// Seconds before the scan; copying a file changes its time, but not its header.
     var rdbAge: Int? { rdb.flatMap { $0.createdSeconds ?? $0.ageSeconds } }

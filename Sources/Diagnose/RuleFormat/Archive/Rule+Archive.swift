@@ -8,7 +8,7 @@ extension Rule: Archivable {
         archive.transfer(&self, fields: \.message, \.impact, \.breaks, \.symptomOf, \.isSuspect, \.explains, \.topics)
         archive.transfer(&self, fields: \.cause, \.isProvedByFiles)
         archive.transfer(&self, fields: \.evidence, \.fixes, \.applies, \.tables, \.cases, \.explain, \.isFallback)
-        archive.transfer(&self, fields: \.stopsRepairs, \.blocksRestart, \.warnsOfDataLoss)
+        archive.transfer(&self, fields: \.blocks, \.warnsOfDataLoss)
         archive.transfer(&self, fields: \.replaces, \.falsePositives, \.references, \.words, \.fixKind)
     }
 }
@@ -28,7 +28,7 @@ extension RuleCase: Archivable {
         )
         archive.transfer(&self, fields: \.harm, \.clientEffect, \.topology, \.key, \.subjects, \.confirmMilliseconds)
         archive.transfer(&self, fields: \.message, \.impact, \.breaks, \.symptomOf, \.isSuspect, \.explains, \.topics)
-        archive.transfer(&self, fields: \.evidence, \.fixes, \.fixKind, \.cause)
+        archive.transfer(&self, fields: \.evidence, \.fixes, \.fixKind, \.cause, \.blocks)
     }
 }
 
@@ -111,7 +111,7 @@ extension Severity: Archivable {}
 extension Risk: Archivable {}
 extension FixKind: Archivable {}
 extension Harm: Archivable {}
-extension RestartScope: Archivable {}
+extension BlockedWork: Archivable {}
 extension ClientEffect: Archivable {}
 extension Topology: Archivable {}
 extension RuleSubject.Kind: Archivable {}

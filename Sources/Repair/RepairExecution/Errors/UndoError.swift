@@ -9,6 +9,7 @@ package enum UndoError: Error {
     case oldPasswordUnknown(command: [CommandWord])
     case wouldLoseKeys(NodeName)
     case settingChanged(name: String, command: [CommandWord])
+    case refusedValue(SettingObstacle, command: [CommandWord])
     case mayLoseData(Gate.Verdict)
     case harm([Regression])
     case missingBackup(path: String)
@@ -27,6 +28,8 @@ extension UndoError: CustomStringConvertible {
         case .settingChanged(let name, let command):
             "\(name) has been changed since the step ran. To restore the original value anyway, run "
                 + "\(command.shown)"
+        case .refusedValue(let obstacle, let command):
+            "the original value is not safe. \(obstacle) To restore that value anyway, run \(command.shown)"
         case .mayLoseData(let verdict):
             "undoing this step is not safe. \(verdict.warning(in: .current))"
         case .harm(let regressions):

@@ -31,6 +31,12 @@ struct ShellCommand: ShellCall {
     /// Replaces a file with its backup.
     static func restore(_ file: String, from backup: String) -> ShellCommand { ShellCommand("r_restore", file, backup) }
 
+    /// Prints the user ID of a file's owner and its octal mode, as `UID:MODE`.
+    static func mode(of file: String) -> ShellCommand { ShellCommand("r_mode", file) }
+
+    /// Restores what `mode(of:)` has printed; if the file has another owner now, permissions are only removed.
+    static func restoreMode(_ mode: String, of file: String) -> ShellCommand { ShellCommand("r_chmod", file, mode) }
+
     /// Deletes a backup that is no longer needed.
     static func discard(backup: String) -> ShellCommand { ShellCommand("r_discard", backup) }
 
@@ -150,6 +156,15 @@ struct ShellCommand: ShellCall {
         r_restore() (
           file=$(r_enter "$1" && echo "${here%/}/$name") || r_fail "$file"
           r_open "$2" && r_put "$file" <&3 && rm -f "./$name"
+        )
+        r_mode() ( r_open "$1" && stat -L -c %u:%a /proc/self/fd/3 )
+        r_chmod() (
+          case $2 in *[!0-9:]*) r_fail "the former mode is unknown" ;; esac
+          r_open "$1"
+          now=$(stat -L -c %u:%a /proc/self/fd/3)
+          mode=$((0${2#*:} & 0777))
+          [ "${now%:*}" = "${2%:*}" ] || mode=$((mode & 0${now#*:}))
+          [ $mode = $((0${now#*:})) ] || chmod "$(printf %o $mode)" /proc/self/fd/3
         )
         r_discard() ( r_enter "${1%/*}/." && rm -f "./${1##*/}" )
         r_unit() { if [ "$1" = start ]; then systemctl reset-failed "$2"; fi; systemctl "$1" "$2"; }

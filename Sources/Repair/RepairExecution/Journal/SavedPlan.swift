@@ -93,8 +93,10 @@ package struct SavedPlan: Codable, Sendable {
         // Counts and offsets change with every write.
         step.impact.dataAtRisk = nil
         step.impact.backedUpNodes = []
-        // Plans of 1.2.0 lack this field. A later edit of the file changes the steps themselves.
+        // Plans of 1.2.0 lack these fields. A later edit of the file changes the steps themselves.
         step.parameters.fileRewrite?.wasUnedited = nil
+        step.impact.mayChangeFileMode = false
+        step.ordering.isDispensable = false
         return step
     }
 }

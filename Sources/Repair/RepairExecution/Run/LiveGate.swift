@@ -30,14 +30,27 @@ actor LiveGate {
         scanTime = examination.answeredAt ?? connections.clock.now
     }
 
+    func evaluate(_ step: RepairStep) async -> Gate.Verdict {
+        await evaluate(step.action, on: step.node) { $0.evaluate(step) }
+    }
+
     func evaluate(_ action: Action, on node: NodeName) async -> Gate.Verdict {
+        await evaluate(action, on: node) { $0.evaluate(action, on: node) }
+    }
+
+    /// Reads the modes of the files that an action is about to replace.
+    func fileModes(before action: Action, on node: NodeName) async -> FileModes {
+        await FileModes(of: gate.evaluate(action, on: node).rewrittenFiles, connections: connections)
+    }
+
+    private func evaluate(_ action: Action, on node: NodeName, judge: (Gate) -> Gate.Verdict) async -> Gate.Verdict {
         var verdict = Gate.Verdict()
         // Nodes reply at different times, so query again if a node has just changed its role.
         for attempt in 0..<2 {
             if attempt > 0 { await connections.clock.wait(for: .milliseconds(300)) }
-            await refresh(affectedNodes(by: action, node: node).union(action.replacesMaster ? gate.lost ?? [] : []))
+            await refresh(gate.nodesToRefresh(for: action, on: node))
             await countKeys(for: action, on: node)
-            verdict = gate.evaluate(action, on: node)
+            verdict = judge(gate)
             do {
                 if case .move(let move) = action, !verdict.mayLoseData, try await hasStaleCopies(move) {
                     verdict.risk = .destructive
@@ -110,32 +123,13 @@ actor LiveGate {
     /// Records a completed action, since earlier steps determine which master a stopped node will sync from.
     func apply(_ action: Action, on node: NodeName) { gate.apply(action, on: node) }
 
-    private func affectedNodes(by action: Action, node: NodeName) -> Set<NodeName> {
-        var nodes: Set = [node]
-        switch action {
-        case .rewriteConfig, .saveUsers, .forget: return []
-        case .move(let move):
-            return Set(
-                [move.source.node, move.target.node] + gate.copies.attachedReplicas(of: move.source.node).map(\.node)
-            )
-        case .replicaOf, .switchOver, .meet, .onHost(.edit):
-            if let other = action.address { nodes.insert(gate.copies.node(at: other)) }
-        case .replicate(let id): nodes.formUnion([gate.name(of: id)].compactMap(\.self))
-        case .addSlots, .addSlotRange, .deleteSlots, .assignSlot, .closeSlots, .bumpEpoch: return nodes.union(masters)
-        default: break
-        }
-        if !gate.copies.contains(node) { return Set(gate.copies.all.map(\.node)) }
-        let shards = nodes.map { gate.copies[$0].master ?? $0 }
-        return nodes.union(shards).union(shards.flatMap { gate.copies.descendants(of: $0).map(\.node) })
-    }
-
     /// Whether the stray keys appear to be outdated copies of the owner's keys.
     ///
     /// MIGRATE leaves a key on one side only. If the owner has some keys of a sample and lacks others, clients may have
     /// deleted the latter there.
     private func hasStaleCopies(_ move: SlotMove) async throws(RepairError) -> Bool {
-        guard move.kind == .keys, gate.nodes[move.target.node]?.hasDeletedKeys == true else { return false }
-        let keyCounts = gate.nodes[move.source.node]?.counts ?? [:]
+        guard move.kind == .keys, gate.state.nodes[move.target.node]?.hasDeletedKeys == true else { return false }
+        let keyCounts = gate.state.nodes[move.source.node]?.counts ?? [:]
         let slots = move.slots.filter { keyCounts[$0, default: 0] > 0 }.prefix(10)
         let queries = slots.map { RESPCommand("CLUSTER", "GETKEYSINSLOT", .number($0), "1000") }
         let lists = try await connections.sendAll(queries, to: move.source.node, lane: .gate)
@@ -144,11 +138,9 @@ actor LiveGate {
         return Set(answers.compactMap(\.integer)) == [0, 1]
     }
 
-    private var masters: [NodeName] { gate.nodes.filter { $1.isMaster && $1.id != nil }.map(\.key) }
-
     private func refresh(_ nodes: Set<NodeName>) async {
         let queries = [RESPCommand("INFO"), RESPCommand("INFO", "commandstats"), RESPCommand("CLUSTER", "NODES")]
-        let silent = nodes.filter { [.unknown, .none].contains(gate.copies[$0].place) }
+        let silent = nodes.filter { [.unknown, .none].contains(gate.state.copies[$0].place) }
         let known = Array(nodes).filter { connections.endpoints[$0] != nil }
         let answers = await known.concurrentMap { [connections] node in
             // A node that did not respond to the scan gets a short timeout, so that it doesn't delay every step.
@@ -156,7 +148,7 @@ actor LiveGate {
             return (node, try? await connections.sendAll(queries, to: node, lane: .gate, within: within))
         }
         for (node, replies) in answers {
-            let old = gate.copies[node]
+            let old = gate.state.copies[node]
             var copy = old.place == .memory ? DataCopy(node: node) : old
             copy.master = old.master
             if let replies, let text = replies[0].string {
@@ -166,9 +158,9 @@ actor LiveGate {
                 copy.carryOver(from: old)
                 copy.master = master(of: old, info: info)
                 let view = replies[2].string.map { ClusterNodes.parse($0) }
-                gate.nodes[node, default: NodeLimits(info, view: view)].update(info, view: view)
+                gate.state.nodes[node, default: ServerState(info, view: view)].update(info, view: view)
             }
-            gate.copies[node] = copy
+            gate.state.observe(copy)
         }
     }
 
@@ -178,42 +170,30 @@ actor LiveGate {
             return old.process?.isMaster == false ? nil : old.master
         }
         let advertised = Endpoint(host: host, port: port)
-        let master = gate.copies.node(
+        let master = gate.state.copies.node(
             at: old.node.endpoint.map(advertised.advertised(by:)) ?? advertised
         )
-        return gate.copies.contains(master) ? master : old.master ?? master
+        return gate.state.copies.contains(master) ? master : old.master ?? master
     }
 
     /// Counts the keys in the slots that the action affects, and compares with DBSIZE to find hidden keys.
     private func countKeys(for action: Action, on node: NodeName) async {
-        var slots = SlotSet()
-        var nodes = masters
-        switch action {
-        case .addSlots(let some), .deleteSlots(let some), .closeSlots(let some): slots = some
-        case .addSlotRange(let some): slots = SlotSet(range: some)
-        case .assignSlot(let slot, _): slots.insert(slot)
-        case .move(let move):
-            slots = move.slots
-            nodes = [move.source.node]
-        case .bumpEpoch:
-            let others = nodes.filter { $0 != node }.reduce(SlotSet()) { $0.union(gate.nodes[$1]?.slots ?? SlotSet()) }
-            slots = others.intersection(gate.nodes[node]?.slots ?? SlotSet())
-        default: return
-        }
+        let slots = gate.slotsToCount(for: action, on: node)
+        let nodes = if case .move(let move) = action { [move.source.node] } else { gate.state.masters.map(\.name) }
         guard !slots.isEmpty else { return }
         let needsCensus = if case .move(let move) = action { move.kind == .keys } else { true }
-        for name in nodes where !gate.copies[name].isEmpty {
+        for name in nodes where !gate.state.copies[name].isEmpty {
             do {
                 let counts = try await connections.keyCounts(in: Array(slots), at: name, lane: .gate)
-                for (slot, keys) in zip(slots, counts) { gate.nodes[name]?.counts[slot] = keys }
-                let isOwner = gate.nodes[name].map { slots.subtracting($0.slots).isEmpty } ?? false
+                for (slot, keys) in zip(slots, counts) { gate.state.nodes[name]?.counts[slot] = keys }
+                let isOwner = gate.state.nodes[name].map { slots.subtracting($0.slots).isEmpty } ?? false
                 if needsCensus, !isOwner {
                     let hidden = try await connections.hiddenKeyCount(at: name, lane: .gate)
-                    gate.nodes[name]?.hiddenKeys = hidden
+                    gate.state.nodes[name]?.hiddenKeys = hidden
                 }
             } catch {
                 // The gate already knows of a node that does not respond.
-                guard gate.copies[name].place == .memory else { continue }
+                guard gate.state.copies[name].place == .memory else { continue }
                 Warnings.report("the keys of \(name) can't be recounted, so earlier counts are used", error: error)
             }
         }

@@ -350,7 +350,7 @@ actor RepairConnections {
         guard bytes > 0, let text = try await send(RESPCommand("INFO", "memory"), to: node, lane: .gate).string else {
             return
         }
-        if let reason = NodeLimits(InfoText(text), view: nil).memoryShortage(for: bytes, name: node) {
+        if let reason = ServerState(InfoText(text), view: nil).memoryShortage(for: bytes, name: node) {
             throw .step(.memoryShortage(reason))
         }
     }

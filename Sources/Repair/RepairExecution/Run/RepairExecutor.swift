@@ -144,10 +144,13 @@ package struct RepairExecutor: Sendable {
             }
         }
         var merged = 0
+        let fileModes = await gate.fileModes(before: step.action, on: step.node)
         if await hasRun(step, before: before) {
             if before != .unverified { try journal.append(entry(.done, step: step, number: number)) }
         } else {
-            switch try await attempt(step, number: number, mayLose: mayLose, before: before, report: report) {
+            let result = try await attempt(step, number: number, mayLose: mayLose, before: before, report: report)
+            await fileModes.restore()
+            switch result {
             case .success(let count): merged = count
             case .failure(let failure):
                 guard !failure.mayHaveSideEffects, await holds(step.postconditions) else {
@@ -160,7 +163,10 @@ package struct RepairExecutor: Sendable {
                 try journal.append(entry(.done, step: step, number: number))
             }
         }
-        if let failure = try await failure(after: step, number: number, merged: merged, isResumed: before != nil) {
+        let failure = try await failure(after: step, number: number, merged: merged, isResumed: before != nil)
+        // A Sentinel makes the other replicas rewrite their files while the checks wait.
+        if case .sentinelFailover = step.action { await fileModes.restore() }
+        if let failure {
             report(.failed(number: number, step, reason: failure, wasRun: true))
             return failure.mayHaveSideEffects ? .stopped : .failedCleanly
         }
@@ -244,7 +250,7 @@ package struct RepairExecutor: Sendable {
         during pause: WritePause?,
         report: @Sendable (Event) -> Void
     ) async throws(RepairError) -> Gate.Verdict {
-        let verdict = await gate.evaluate(step.action, on: step.node)
+        let verdict = await gate.evaluate(step)
         if let refusal = verdict.refusal { throw .step(.refusedByGate(refusal)) }
         let mayRestoreDeletedKeys = verdict.endangered.isEmpty && step.move != nil
         if verdict.risk == .destructive, !mayLose, !(options.allowsDestructive && mayRestoreDeletedKeys) {
@@ -483,7 +489,12 @@ package struct RepairExecutor: Sendable {
             return .impossible
         }
         do {
-            try await undoStep.run(over: connections, gate: gate, remembersPasswords: !isResumed)
+            try await undoStep.run(
+                over: connections,
+                gate: gate,
+                mayEndPersistence: true,
+                remembersPasswords: !isResumed
+            )
         } catch {
             return .failed(cause: error)
         }

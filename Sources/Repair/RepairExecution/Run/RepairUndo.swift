@@ -9,6 +9,8 @@ package import RepairPlanning
 package struct RepairUndo: Sendable {
     package let cluster: ClusterIdentity
     package let steps: [UndoStep]
+    /// `--allow destructive`: whether the undo may turn persistence off again.
+    package var allowsDestructive = false
     private let journal: Journal
     /// Whether the journal is that of `rcdoctor set`.
     private let isSettingChange: Bool
@@ -81,13 +83,10 @@ package struct RepairUndo: Sendable {
         }
     }
 
-    /// Checks the values that the undo of `rcdoctor set` restores, and returns the warnings about them.
-    ///
-    /// The undo of a repair is not checked in this way, because it is expected to bring a fault back.
-    package func checkSettings(in examination: Examination, allowsDestructive: Bool) throws(PlanningError) -> [String] {
-        guard isSettingChange else { return [] }
+    /// Checks the values that the undo restores, and returns the warnings about them.
+    package func checkSettings(in examination: Examination) throws(PlanningError) -> [String] {
         let planned = steps.compactMap(\.planned)
-        return try SettingRequest.checkUndo(of: planned, allowsDestructive: allowsDestructive, in: examination)
+        return try UndoReview.warnings(forUndoOf: planned, allowsDestructive: allowsDestructive, in: examination)
     }
 
     /// What the operator confirms by undoing the repair.
@@ -121,15 +120,25 @@ package struct RepairUndo: Sendable {
         var expected: Set<VitalSigns.Sign> = []
         var complete = true
         var reverted = reverted
+        var nodesWithRefusedValue: Set<NodeName> = []
         let edits = ConfigEdits(examination.store, language: .current)
         for var step in steps {
             guard let node = step.nodes.first else { continue }
             step.rewrite.changes = reverted[node] ?? []
             do {
-                try await step.run(over: connections, gate: gate, progress: progress)
+                try await step.run(
+                    over: connections,
+                    gate: gate,
+                    mayEndPersistence: allowsDestructive,
+                    progress: progress
+                )
             } catch {
                 report(step, error)
                 complete = false
+                if case .undo(.refusedValue) = error, !isSettingChange {
+                    nodesWithRefusedValue.insert(node)
+                    continue
+                }
                 // Steps that need a person are reported and skipped; any other failure stops the undo, as in a repair.
                 if !step.needsOldPassword, !step.action.rewritesFile { break }
                 // A stage must be saved before the next one is undone.
@@ -142,11 +151,13 @@ package struct RepairUndo: Sendable {
             entry.step = step.number
             entry.node = node
             entry.reverted = unedited
-            try journal.append(entry)
+            // If a later undo can restore the refused value, that value must be saved too.
+            let isNeededAgain = step.action.rewritesFile && nodesWithRefusedValue.contains(node)
+            if !isNeededAgain { try journal.append(entry) }
             expected.formUnion(step.expectedRegressions)
             let regressions = await vitalSigns.regressions(
                 after: step.action,
-                isRisky: step.action.effects.contains(.roles),
+                isRisky: step.action.scope.contains(.roles),
                 except: expected
             )
             report(step, regressions.isEmpty ? nil : .undo(.harm(regressions)))
@@ -220,6 +231,7 @@ package struct UndoStep: Sendable {
     func run(
         over connections: RepairConnections,
         gate: LiveGate,
+        mayEndPersistence: Bool,
         remembersPasswords: Bool = false,
         progress: @escaping @Sendable (String) -> Void = { _ in }
     ) async throws(RepairError) {
@@ -247,6 +259,8 @@ package struct UndoStep: Sendable {
                 return
             }
             let verdict = await gate.evaluate(action, on: node)
+            if case .setting(let obstacle) = verdict.refusal { throw .undo(.refusedValue(obstacle, command: argv)) }
+            if verdict.onlyEndsPersistence, mayEndPersistence { continue }
             if verdict.mayLoseData { throw .undo(.mayLoseData(verdict)) }
         }
         if case .move(let move) = action {
@@ -260,7 +274,10 @@ package struct UndoStep: Sendable {
         var commands: [RESPCommand] = []
         for argv in action.commands { commands.append(try await connections.command(argv)) }
         for node in nodes {
+            let fileModes = await gate.fileModes(before: action, on: node)
             let reply = try await connections.sendTransaction(commands, to: node)
+            await fileModes.restore()
+            if reply.error == nil { await gate.apply(action, on: node) }
             // If the step may never have run, an error reply means that there is nothing to undo.
             guard isKnownToHaveRun, let error = reply.error, error.kind != .unknownNode,
                 error.kind != .slotAlreadyUnassigned

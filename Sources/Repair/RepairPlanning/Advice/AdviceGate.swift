@@ -22,12 +22,14 @@ struct AdviceGate {
     init(_ facts: AdviceFacts, gate: Gate? = nil) {
         self.facts = facts
         self.gate = gate ?? Gate(facts.examination)
-        self.gate.language = facts.language
+        self.gate.state.language = facts.language
     }
 
     /// The advice with its risks, notes and commands.
     mutating func render(_ advice: [Instruction], for finding: Finding?) -> [Instruction] {
         guard !advice.isEmpty else { return [] }
+        // A finding does not block its own remedy.
+        gate.state.blockers = facts.examination.diagnosis.blockers.filter { $0.rule.id != finding?.rule.id }
         return advice.reduce(into: warnings(finding).map { Instruction($0) }) { steps, instruction in
             steps.append(render(instruction, for: finding, followsDanger: steps.contains { $0.risk == .destructive }))
         }
@@ -38,7 +40,7 @@ struct AdviceGate {
         var instruction = instruction
         if facts.examination.kind == .files { instruction.actions = instruction.actions.flatMap(\.asSentinelConfig) }
         var result = instruction
-        let verdicts = instruction.actions.flatMap(verdicts)
+        let verdicts = verdicts(onSequence: instruction.actions)
         // No backup is saved before a manual command, so even a presumably safe sync counts as a risk.
         let dangers = verdicts.compactMap(\.self).filter { $0.mayLoseData || !$0.endangered.isEmpty }
         if followsDanger, !instruction.actions.allSatisfy(\.changesNothing) {
@@ -60,6 +62,9 @@ struct AdviceGate {
             result.risk = .disruptive
             result.notes = [facts.language.localized("Risk: this step may interrupt clients.")]
         }
+        if let warning = verdicts.compactMap(\.self).flatMap(\.warnings).first, result.risk != .destructive {
+            result.notes = [facts.language.localized("Risk: \(warning).")]
+        }
         var renderer = CommandRenderer(facts: facts)
         let actions = restoringSentinelOptions(instruction.actions, notes: &result.notes)
         if let settings = setCommand.operands(replacing: actions, of: finding) {
@@ -75,10 +80,17 @@ struct AdviceGate {
         result.notes = (result.notes + renderer.notes).withoutDuplicates
         result.actions = []
         result.isOptional = false
-        for action in instruction.actions where !isWithheld && action.serverAction == .promote {
-            for node in action.nodes { gate.copies[node].process?.isMaster = true }
-        }
+        if !isWithheld { assumeExecuted(instruction.actions) }
         return result
+    }
+
+    /// Records the actions that let a server accept writes, so that later advice can't add a second master.
+    private mutating func assumeExecuted(_ actions: [Instruction.Action]) {
+        for step in actions {
+            guard let action = step.serverAction else { continue }
+            guard action == .promote || action.changedEntries == [.setting("min-replicas-to-write")] else { continue }
+            for node in step.nodes { gate.apply(action, on: node) }
+        }
     }
 
     /// Follows SENTINEL MONITOR with the options that the preceding SENTINEL REMOVE has discarded.
@@ -172,13 +184,16 @@ struct AdviceGate {
     ///
     /// Advice may remove that obstacle in prose, without a command that the gate could evaluate.
     private func warnings(_ finding: Finding?) -> [String] {
-        guard let finding, finding.rule.harm != .loss, finding.ownSeverity >= .error else { return [] }
-        let near = finding.nodes.filter(gate.copies.contains).flatMap { gate.disconnectedDatasets(near: $0) }
+        guard let finding, finding.rule.harm != .loss else { return [] }
+        guard finding.ownSeverity >= .error || finding.rule.hasFixedSeverity else { return [] }
+        let near = finding.nodes.filter(gate.state.copies.contains).flatMap {
+            gate.state.disconnectedDatasets(near: $0)
+        }
         return Set(near.map(\.node)).sorted().compactMap { node in
             if let warning = warning(forHung: node) { return warning }
-            let copy = gate.copies[node]
-            guard let master = copy.master.map({ gate.copies[$0] }),
-                gate.copies.survival(of: copy, under: master) == .lacking
+            let copy = gate.state.copies[node]
+            guard let master = copy.master.map({ gate.state.copies[$0] }),
+                gate.state.copies.survival(of: copy, under: master) == .lacking
             else { return nil }
             let own = copy.summary(gate.language)
             let new = master.summary(gate.language)
@@ -194,9 +209,9 @@ struct AdviceGate {
     /// A hung replica has missed the loss of its master's data, and syncs as soon as it runs again.
     private func warning(forHung replica: NodeName) -> String? {
         let examination = facts.examination
-        guard let master = gate.copies[replica].master,
+        guard let master = gate.state.copies[replica].master,
             examination.absentMembers.contains(where: { $0.node == replica && $0.reason == .hung }),
-            examination.diagnosis.findings.contains(where: {
+            examination.diagnosis.unfilteredFindings.contains(where: {
                 $0.clientEffect == .keysMissing && $0.nodes.first == master
             })
         else { return nil }
@@ -209,24 +224,36 @@ struct AdviceGate {
         )
     }
 
+    /// The verdicts on the commands of one step, each with the settings and users that the earlier ones leave.
+    private func verdicts(onSequence steps: [Instruction.Action]) -> [Gate.Verdict?] {
+        var preview = self
+        var verdicts: [Gate.Verdict?] = []
+        for step in steps {
+            verdicts += preview.verdicts(on: step)
+            guard let action = step.serverAction, !action.changedEntries.isEmpty else { continue }
+            for node in step.nodes { preview.gate.apply(action, on: node) }
+        }
+        return verdicts
+    }
+
     /// The verdicts for the nodes of an action, or for each node that the operator may pick; nil stands for unchecked.
     private func verdicts(on action: Instruction.Action) -> [Gate.Verdict?] {
         if action.changesNothing || action.kind == .set && facts.examination.kind == .files { return [] }
         let named = action.nodes.filter { $0.endpoint != nil }
-        let running = named.isEmpty ? gate.copies.all.filter { $0.place == .memory }.map(\.node) : named
+        let running = named.isEmpty ? gate.state.copies.all.filter { $0.place == .memory }.map(\.node) : named
         let nodes = running.isEmpty ? [AdviceResolver.anyNode] : running
         switch (action.kind, action.operation) {
         case (.run, _), (.set, _):
             let changesMaster = ["REPLICAOF", "SLAVEOF", "CLUSTER REPLICATE"].contains(action.commandName)
             guard changesMaster, action.serverAction != .promote else { return nodes.map { evaluate(action, on: $0) } }
-            guard nodes.allSatisfy(gate.copies.contains) else { return [nil] }
+            guard nodes.allSatisfy(gate.state.copies.contains) else { return [nil] }
             return named.isEmpty && action.commandName == "CLUSTER REPLICATE"
                 ? [gate.evaluateNewMasterOfAnyReplica()]
                 : nodes.map { evaluate(action, on: $0) ?? gate.evaluateNewMaster(of: $0) }
         case (.server, .start):
             return named.map { node in
                 var verdict =
-                    Startup.startCommand(of: node, in: facts.examination, copies: gate.copies)
+                    Startup.startCommand(of: node, in: facts.examination, copies: gate.state.copies)
                     .map { gate.evaluate(.onHost(.start($0)), on: node) } ?? gate.evaluateStart(of: node)
                 verdict.refusal = verdict.refusal ?? Startup.roleCorrection(for: node, in: facts.examination)
                 return verdict
@@ -235,7 +262,7 @@ struct AdviceGate {
         case (.kubectl, _):
             return ["patch", "delete", "rollout"].contains(action.arguments.first)
                 ? running.map(evaluateRestart) : [nil]
-        case (.cli, _): return [evaluateClusterTool(Array(action.arguments.dropFirst()))]
+        case (.cli, _): return [gate.evaluateClusterTool(Array(action.arguments.dropFirst()))]
         case (.shell, _): return [nil]
         default: return []
         }
@@ -249,14 +276,9 @@ struct AdviceGate {
             guard let risk = Self.otherCommands[step.commandName] else { return nil }
             verdict = Gate.Verdict()
             verdict.risk = risk
-            if step.commandName == "BGSAVE" {
-                verdict.refusal = gate.evaluate(.set("save", .text("")), on: node).refusal
+            if step.commandName == "BGSAVE", gate.state.copies[node].unloadedFile == .rdb {
+                verdict.refusal = .unloadedFile(node, file: .rdb)
             }
-        // The server may have keys by the time the command is pasted.
-        case .erase: verdict.risk = .destructive
-        case .set("requirepass", _): verdict.risk = max(verdict.risk, .disruptive)
-        case .setUser(_, let rules) where rules.contains(where: \.revokesPermissions):
-            verdict.risk = max(verdict.risk, .disruptive)
         case .promote, .failover:
             verdict.refusal = verdict.refusal ?? gate.objection(toPromoting: node).map { .promotion($0) }
         // The platform starts the server again at once.
@@ -284,41 +306,12 @@ struct AdviceGate {
         let container = facts.container(of: node)
         let isOnVolume = container?.start.mount(of: (facts[node, "dir"] ?? "") + "/")?.isLasting == true
         var verdict = Gate.Verdict()
-        if gate.copies[node].place == .memory {
+        if gate.state.copies[node].place == .memory {
             verdict = gate.evaluateRestart(of: node, keepsFiles: container?.platform != .kubernetes || isOnVolume)
-        } else if gate.copies.contains(node) {
+        } else if gate.state.copies.contains(node) {
             verdict = gate.evaluateStart(of: node)
         }
         verdict.risk = max(verdict.risk, .disruptive)
-        return verdict
-    }
-
-    /// `redis-cli --cluster` moves keys between any two masters, without looking at formats or hidden keys.
-    private func evaluateClusterTool(_ argv: [String]) -> Gate.Verdict? {
-        var verdict = Gate.Verdict()
-        if argv.count > 2, argv[0] == "add-node" {
-            verdict.refusal = gate.lossByJoining(NodeName(argv[1]), to: NodeName(argv[2]))
-        }
-        guard ["fix", "rebalance", "reshard"].contains(argv.first) else {
-            return ["add-node", "create", "set-timeout"].contains(argv.first) ? verdict : nil
-        }
-        verdict.risk = .disruptive
-        let masters = facts.examination.masters.map(\.name)
-        let formats = Dictionary(grouping: masters) { gate.nodes[$0]?.version?.rdbVersion }.compactMap(\.value.first)
-        verdict.refusal =
-            formats.sorted().lazy.flatMap { one in formats.compactMap { gate.formatIncompatibility(from: one, at: $0) }
-            }.first
-        if argv[0] == "rebalance" {
-            verdict.refusal = verdict.refusal ?? gate.evictionByRebalancing.map { .memory($0) }
-        }
-        let withHiddenKeys = masters.filter {
-            let hiddenKeys = gate.nodes[$0]?.hiddenKeys ?? 0
-            return hiddenKeys > 0
-        }
-        if argv[0] == "fix", let node = withHiddenKeys.first {
-            verdict.refusal = .slots(.keysHiddenFromClusterTool(node))
-        }
-        verdict.refusal = verdict.refusal ?? gate.migrationLossReason().map { .slots($0) }
         return verdict
     }
 }

@@ -12,8 +12,6 @@ import RuleFormat
 
 /// Plans coordinated failovers to fully synced replicas, which lose no acknowledged write.
 struct HandoverPlanner {
-    /// The functions of rules/dependencies.yaml whose failure on a replica would affect clients after its promotion.
-    private static let neededByMasters: Set = ["commands", "disk", "address", "bus", "saved_passwords"]
     /// The default of replica-priority.
     private static let defaultPriority = 100
 
@@ -171,7 +169,7 @@ struct HandoverPlanner {
 
     private func obstacle(toPromoting replica: NodeName, over master: NodeSample) -> PromotionObstacle? {
         if let service = master.service { return .managed(service: service) }
-        let versionNumber = gate.nodes[master.name]?.version?.number ?? 0
+        let versionNumber = gate.state.nodes[master.name]?.version?.number ?? 0
         if !state.isCluster, versionNumber < 60_200 {
             return .noFailoverCommand
         }
@@ -180,11 +178,13 @@ struct HandoverPlanner {
             return .forbiddenBySetting(replica, setting: setting)
         }
         let connected = replicas(of: master).filter { state.links[$0] != nil }
-        for node in [master.name] + connected where node != replica {
-            if let refusal = state.authentication.check(.replication, from: node, to: replica).refusal {
-                return .authentication(refusal)
-            }
-        }
+        // All three kinds of handover have the same effects.
+        let verdict = gate.evaluate(
+            .failover(.coordinated),
+            on: replica,
+            terms: Gate.Terms(upgradesOldMaster: isForUpgrade)
+        )
+        if case .authentication(let refusal) = verdict.refusal { return .authentication(refusal) }
         if state.copies[replica].hasOwnKeys(beside: state.copies[master.name]) {
             return .ownKeys(replica)
         }
@@ -192,25 +192,9 @@ struct HandoverPlanner {
         if let user = state.differingUsers[replica] {
             return .differentUser(user, master: master.name, replica: replica)
         }
-        let fault = examination.diagnosis.unmutedFindings.first {
-            $0.ownSeverity >= .error && $0.nodes.first == replica
-                && ($0.clientEffect != .unproved || !Self.neededByMasters.isDisjoint(with: $0.rule.breaks))
-        }
-        if let fault { return .service(fault.obstacle) }
-        let readers = (isForUpgrade ? [] : [master.name]) + connected.filter { $0 != replica }
-        if let reader = readers.first(where: { gate.formatIncompatibility(from: replica, at: $0) != nil }) {
-            return .incompatibleFormat(writer: replica, reader: reader)
-        }
-        if let limits = gate.nodes[master.name],
-            let shortage = gate.nodes[replica]?.rejectionAsMaster(replica, replacing: limits)
-        {
-            return .memory(shortage)
-        }
         // Saving a new role also saves appendonly, so a crash would start that server without data.
         let rewritten = state.isCluster ? [] : [master] + connected.compactMap(examination.member)
         if let server = rewritten.first(where: examination.isWritingFirstAOF) { return .unfinishedAOF(server.name) }
-        // All three kinds of handover have the same effect on the data.
-        let verdict = gate.evaluate(.failover(.coordinated), on: replica)
         if verdict.mayLoseData { return .mayLoseData(verdict) }
         return examination.member(replica).flatMap { state.writeObstacle(of: $0, replicas: connected) }.map {
             .service($0)
@@ -267,6 +251,7 @@ struct HandoverPlanner {
             risk: .safe
         )
         step.verification.timeout = .seconds(30)
+        step.parameters.isForUpgrade = isForUpgrade
         step.impact.warning = notes.isEmpty ? nil : language.sentences(notes)
         return step
     }
@@ -318,7 +303,7 @@ struct HandoverPlanner {
             step.undo = Undo(.failover(.coordinated), on: [master.name])
         }
         // Redis 6.2.6 keeps the writers of the old master waiting for ten seconds; CLIENT UNPAUSE came with 6.2.
-        guard (60_200..<70_000).contains(gate.nodes[master.name]?.version?.number ?? 0) else { return [step] }
+        guard (60_200..<70_000).contains(gate.state.nodes[master.name]?.version?.number ?? 0) else { return [step] }
         let title = language.localized("redirect the clients that are still paused")
         return [step, self.step(on: master.name, title: title, action: .unpause)]
     }

@@ -72,14 +72,17 @@ package enum Maintenance: Sendable, Hashable, Codable {
             case .password(let request): try PasswordPlanner(request, in: examination).plan()
             case .set(let request): try SettingPlanner(request, in: examination).plan()
             }
-        let gated = RepairPlanner.gated(plan, in: examination)
-        if gated.steps.count < plan.steps.count {
-            try PlanningError.requireNone(of: gated.advice.map(RequestObstacle.withheldStep))
+        let review = PlanReview(of: plan, in: examination)
+        try PlanningError.requireNone(of: review.refusals)
+        switch self {
+        case .password, .set: try PlanningError.requireNone(of: review.pendingEdits)
+        // The plan says which role the operator has to save.
+        case .drain, .drainForUpgrade, .spread, .failover, .failback: break
         }
-        if case .password = self, gated.risk == .destructive {
-            throw PlanningError(PasswordObstacle.mayLoseData(steps: gated.steps))
+        if case .password = self, review.plan.risk == .destructive {
+            throw PlanningError(PasswordObstacle.mayLoseData(steps: review.plan.steps))
         }
-        return gated
+        return review.plan
     }
 
     private func handovers(in examination: Examination) throws(PlanningError) -> RepairPlan {
@@ -104,7 +107,6 @@ package enum Maintenance: Sendable, Hashable, Codable {
             )
             plan.steps = planner.spread()
         }
-        RepairPlanner.dropRewrites(&plan, in: examination)
         return plan
     }
 }

@@ -44,9 +44,10 @@ struct RestartCheck {
         self.examination = examination
         files = ConfigEdits(examination.store, language: examination.language)
         let running = nodes.compactMap(examination.member)
-        let findings = examination.diagnosis.unmutedFindings.filter { finding in
-            let scope = finding.rule.blocksRestart
-            return running.contains { scope == .cluster || scope == .node && finding.nodes.first == $0.name }
+        let findings = examination.diagnosis.blockers.filter { finding in
+            running.contains {
+                finding.blocks(.anyRestart) || finding.blocks(.restart) && finding.nodes.first == $0.name
+            }
         }
         reasons = findings.map(\.obstacle)
         let withoutRole = try select(Self.withoutRole)

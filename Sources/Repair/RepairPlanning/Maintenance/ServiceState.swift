@@ -75,7 +75,7 @@ struct ServiceState {
         let silent = masters.compactMap(failure)
         guard silent.isEmpty else { return silent }
         guard !masters.isEmpty else { return [.noMaster] }
-        let dangers = examination.diagnosis.unmutedFindings.filter { $0.rule.harm == .loss || $0.rule.stopsRepairs }
+        let dangers = examination.diagnosis.blockers.filter { $0.blocks(.maintenance) || $0.blocks(.repairs) }
         return dangers.map(\.obstacle) + masters.compactMap(departure)
             + (isCluster ? clusterObstacles : sentinelObstacles)
     }
@@ -200,5 +200,5 @@ extension Examination {
 
 extension Finding {
     /// The finding as a reason to refuse planned work.
-    var obstacle: ServiceObstacle { .finding(rule: rule.id, message: message) }
+    var obstacle: ServiceObstacle { .finding(refusal) }
 }

@@ -40,8 +40,10 @@ package struct StopCheck {
                 notes += restart.notes
                 hasRefusedLink = restart.hasRefusedLink
             }
+            checkNodesConfFiles()
             checkMasters()
         }
+        noteOverriddenFindings()
         let needsRepair = examination.diagnosis.unmutedFindings.contains {
             $0.ownSeverity >= .error || hasReason($0.obstacle)
         }
@@ -55,6 +57,22 @@ package struct StopCheck {
     /// Whether the obstacle is among the reasons; several checks may find the same one.
     private func hasReason(_ obstacle: ServiceObstacle) -> Bool {
         reasons.contains { $0 as? ServiceObstacle == obstacle }
+    }
+
+    private mutating func noteOverriddenFindings() {
+        let blockers = Set(examination.diagnosis.blockers.map(\.id))
+        for finding in examination.diagnosis.unfilteredFindings
+        where !finding.rule.blocks.isEmpty && !blockers.contains(finding.id) {
+            notes.append(language.localized("You have overridden \(finding.rule.id): \(finding.message)."))
+        }
+    }
+
+    /// The remaining nodes save their nodes.conf when they flag a stopped node as failed.
+    private mutating func checkNodesConfFiles() {
+        let endangered = NodesConfCheck(state: ClusterState(examination)).endangeredNodes
+        for (node, finding) in endangered where !selection.nodes.contains(node) {
+            reasons.append(GateRefusal.nodeWouldExit(node, finding: finding.refusal))
+        }
     }
 
     /// Refusing to stop any master with slots also preserves the majority of masters.

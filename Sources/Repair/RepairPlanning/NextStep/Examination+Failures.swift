@@ -74,20 +74,6 @@ extension Examination {
         step.text = language.sentences([summary, origin, step.text])
         return step
     }
-
-    /// The finding about a disk that has no room for a backup that the step needs.
-    func fullDisk(preventing step: RepairStep) -> Finding? {
-        let stopped = step.impact.backedUpNodes.filter { member($0) == nil }
-        guard !stopped.isEmpty else { return nil }
-        return diagnosis.unmutedFindings.first { finding in
-            guard finding.rule.breaks.contains("disk"), let node = finding.nodes.first, stopped.contains(node),
-                let freeBytes = finding.row["free_bytes"]?.integer
-            else { return false }
-            // A backup must leave at least this much for the server.
-            let reserveBytes = 1 << 20
-            return freeBytes < reserveBytes.plus(copies[node].bytes ?? 0)
-        }
-    }
 }
 
 extension RepairStep {

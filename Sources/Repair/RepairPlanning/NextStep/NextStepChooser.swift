@@ -34,7 +34,7 @@ struct NextStepChooser {
         // Saving a backup again changes nothing.
         safe.steps.removeAll { $0.action == .saveCopy }
         let candidates: [() -> NextStep?] = [
-            { errors.first(where: \.rule.stopsRepairs).map(manualStep) },
+            { examination.diagnosis.blockers.first { $0.blocks(.repairs) }.map(manualStep) },
             { isBackupUrgent ? urgentBackup : nil },
             { requests.map(\.step).first { $0.waitSeconds != nil } },
             { safe.steps.contains { $0.ordering.isPartOfRecovery } ? apply(safe) : nil },

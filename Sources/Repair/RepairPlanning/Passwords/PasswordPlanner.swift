@@ -69,14 +69,12 @@ struct PasswordPlanner {
                 plan.steps.append(step)
             }
         }
-        let saves = plan.steps.filter { $0.action.rewritesFile && examination.canSave(by: $0.action, on: $0.node) }
-        RepairPlanner.dropRewrites(&plan, in: examination)
-        if plan.steps.count(where: \.action.rewritesFile) < saves.count {
-            try PlanningError.requireNone(of: plan.advice.map(RequestObstacle.withheldStep))
-        }
-        guard !plan.steps.isEmpty else { return RepairPlan(maintenance: plan.maintenance) }
+        // The review drops the rewrites of files that would not last.
+        let last = plan.steps.lastIndex { !$0.action.rewritesFile || examination.canSave(by: $0.action, on: $0.node) }
+        guard let last else { return RepairPlan(maintenance: plan.maintenance) }
         plan.advice += warnings.map { RepairPlan.Advice(rule: change.origin.label, finding: change.finding, text: $0) }
-        plan.steps = plan.steps.checked(by: servers.map { change.acceptance(at: $0.name) })
+        let acceptance = servers.map { change.acceptance(at: $0.name) }
+        plan.steps.replaceSubrange(last...last, with: [plan.steps[last]].checked(by: acceptance))
         return plan
     }
 

@@ -2,7 +2,7 @@ package import ClusterModel
 
 /// Everything that a repair can do to a node.
 ///
-/// `effects` says what each case changes, and ``Gate`` computes its risk.
+/// ``EffectPredictor`` says what each case does to a cluster, and ``Gate`` computes the risk from that.
 /// Commands from rule files, journals and advice become actions in one place, `init(_:)`.
 package enum Action: Sendable, Hashable {
     package enum Failover: String, Sendable {

@@ -71,6 +71,17 @@ package enum CommandWord: Sendable, Hashable, Codable {
         return rule.hasPrefix("-") || rule.hasPrefix("reset")
     }
 
+    /// Whether the word is a rule of ACL SETUSER that enables a user.
+    var enablesUser: Bool { if case .aclRules = self { true } else { self == .text("on") } }
+
+    /// The text; nil if the value is looked up later, or has a placeholder that the operator fills in.
+    var literal: String? {
+        guard case .text(let text) = self, ShellLine.variables(in: text).isEmpty else { return nil }
+        return text
+    }
+
+    var isSecret: Bool { secretName != nil }
+
     fileprivate var secretName: String? {
         switch self {
         case .secret(_, let name, _), .marked(_, _, let name, _): name

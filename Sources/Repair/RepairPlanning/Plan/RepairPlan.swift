@@ -178,7 +178,12 @@ extension RepairPlan {
     /// Removes the steps whose findings a later examination no longer has.
     package mutating func removeResolvedSteps(in examination: Examination) {
         let open = Set(examination.diagnosis.findings.map(\.id))
-        steps.removeAll { !$0.origin.isRequest && open.isDisjoint(with: $0.findings) }
+        // A backup does not depend on whether its finding is reported, and has its own guards.
+        let unfiltered = Set(examination.diagnosis.unfilteredFindings.map(\.id))
+        steps.removeAll { step in
+            let findings = step.action == .saveCopy ? unfiltered : open
+            return !step.origin.isRequest && findings.isDisjoint(with: step.findings)
+        }
     }
 
     /// The plan of a further round, without destructive steps; nil if all of its steps have been tried.
@@ -191,33 +196,56 @@ extension RepairPlan {
         return plan.steps.contains { step in !tried.contains { $0.isSameWork(as: step) } } ? plan : nil
     }
 
-    /// Raises the risk of each step to the risk that the gate computes; if the gate refuses a step, the reason replaces
-    /// all steps of that finding.
-    mutating func assessRisks(with first: Gate) {
+    /// Records the gate's verdict in each step, and replaces the repairs that have a refused step with advice.
+    ///
+    /// - Returns: the refusals, in the order of the steps.
+    @discardableResult
+    mutating func assessRisks(with first: Gate) -> [GateRefusal] {
         var gate = first
-        var assessed = steps
+        var verdicts: [Gate.Verdict] = []
+        var refusals: [GateRefusal] = []
+        var reportedReasons = Set<[String]>()
+        while verdicts.count < steps.count {
+            let step = steps[verdicts.count]
+            let verdict = gate.evaluate(step)
+            guard let refusal = verdict.refusal else {
+                verdicts.append(verdict)
+                for action in step.precedingSettings + [step.action] { gate.apply(action, on: step.node) }
+                continue
+            }
+            refusals.append(refusal)
+            let reason = refusal.text(in: gate.language)
+            if reportedReasons.insert([step.origin.label, reason]).inserted {
+                let lead = "rcdoctor will not run \(step.command.prefix(6).shown) on \(step.node). "
+                advice.append(Advice(about: step, text: lead + reason))
+            }
+            // The verdicts so far may rest on a step that is removed too.
+            if steps.prefix(verdicts.count).contains(where: { $0.isDropped(with: step) }) {
+                gate = first
+                verdicts = []
+            }
+            steps.removeAll { $0.isDropped(with: step) }
+        }
+        record(verdicts)
+        return refusals
+    }
+
+    /// Each endangered dataset and each backup is listed only under the first step that it applies to.
+    private mutating func record(_ verdicts: [Gate.Verdict]) {
         var reportedReasons = Set<String>()
         var saved = Set<NodeName>()
-        for (index, step) in steps.enumerated() {
-            let action = step.action
-            let verdict = gate.evaluate(action, on: step.node)
-            if let refusal = verdict.refusal {
-                let text =
-                    "rcdoctor will not run \(step.command.prefix(6).shown) on \(step.node). "
-                    + refusal.text(in: gate.language)
-                advice += step.findings.map { Advice(rule: step.origin.label, finding: $0, text: text) }.prefix(1)
-                steps.removeAll { $0 == step || !Set(step.findings).isDisjoint(with: $0.findings) }
-                return assessRisks(with: first)
-            }
-            assessed[index].risk = max(step.risk, verdict.risk)
+        for (index, verdict) in verdicts.enumerated() {
+            var step = steps[index]
             let reasons = verdict.reasons.filter { reportedReasons.insert($0).inserted }
-            let saves = verdict.datasetsToBackUp.map(\.node).filter { saved.insert($0).inserted && action != .saveCopy }
-            assessed[index].impact.dataAtRisk = reasons.isEmpty ? nil : reasons.joined(separator: " ")
-            assessed[index].impact.backedUpNodes = saves
-            assessed[index].impact.writePause = verdict.pause
-            gate.apply(action, on: step.node)
+            let backups = verdict.datasetsToBackUp.map(\.node).filter { saved.insert($0).inserted }
+            step.risk = max(step.risk, verdict.risk)
+            step.impact.dataAtRisk = reasons.isEmpty ? nil : reasons.joined(separator: " ")
+            step.impact.backedUpNodes = step.action == .saveCopy ? [] : backups
+            step.impact.writePause = verdict.pause
+            step.impact.mayChangeFileMode = verdict.mayChangeFileMode
+            for warning in verdict.warnings { step.impact.add(warning: warning) }
+            steps[index] = step
         }
-        steps = assessed
     }
 
     /// The step that does the same work.

@@ -15,6 +15,7 @@ import Rules
 /// Causes come first; a step that two findings require appears once. Choices become advice that shows the command to
 /// select each option.
 ///
+/// The planner proposes, orders and merges steps; ``ProposalReview`` and ``PlanReview`` decide what is safe.
 /// Planning sends nothing and never throws: a procedure that may not act gives advice instead of steps.
 package struct RepairPlanner: Sendable {
     /// Plans the repairs for all findings, ordered by stage and checked by the gate.
@@ -27,6 +28,7 @@ package struct RepairPlanner: Sendable {
         var offered: Set<[[CommandWord]]> = []
         var steps: [(stage: RepairStage, steps: [RepairStep])] = []
         lazy var facts = AdviceFacts(examination)
+        var review = ProposalReview(in: examination)
         var choices: [String: [RepairOption]] = [:]
         let selected = selection.map { only in
             examination.diagnosis.unmutedFindings.filter { $0.rule.id == only.rule && $0.isForRecovery }
@@ -44,9 +46,10 @@ package struct RepairPlanner: Sendable {
             let causes = Set(problem.findings.map(\.id))
             for finding in problem.findings + problem.consequences where handled.insert(finding.id).inserted {
                 guard selection == nil && !finding.isAdvisory || selection?.rule == finding.rule.id else { continue }
-                let result = result(for: finding, in: examination)
+                let result = result(for: finding, in: examination, review: &review)
                 let chosen = selection.flatMap { result.option(for: $0) }
-                let own = chosen?.steps ?? result.steps
+                var own = chosen?.steps ?? result.steps
+                for index in own.indices { own[index].customRuleFile = finding.rule.customFile }
                 steps.append((stage(of: finding), own))
                 // A procedure's advice is specific to this cluster, so it always applies.
                 var advice = (result.advice.map { Instruction($0) } + result.instructions).map { [$0] }
@@ -77,31 +80,20 @@ package struct RepairPlanner: Sendable {
         plan.steps = RepairStage.allCases.flatMap { stage in
             steps.filter { $0.stage == stage }.flatMap(\.steps)
         }
-        dropTopologyChangesInMinority(&plan, in: examination)
         plan.steps = restoring.steps + plan.steps
         plan.advice += restoring.advice
-        if let danger = examination.diagnosis.findings.first(where: { $0.rule.stopsRepairs && !$0.isMuted }) {
-            // Changing roles or slot owners now may destroy data that exists only on the losing side.
-            plan.steps = []
-            plan.advice.removeAll { $0.isChoice == true }
+        for blocker in examination.diagnosis.blockers.filter({ $0.blocks(.repairs) }).prefix(1) {
             let message = examination.language.localized(
                 "Automatic repairs are disabled until this problem is resolved."
             )
-            plan.advise(danger, message: message)
+            plan.advise(blocker, message: message)
         }
-        if let reason = examination.sample.unexamined.first?.detail {
-            // The gate knows nothing of the data on that node.
-            plan.steps = []
-            if let first = examination.diagnosis.unmutedFindings.first { plan.advise(first, message: reason) }
-        }
-        dropRoleChangesWithRefusedLogin(&plan, in: examination)
         resolveReplicaConflicts(&plan, in: examination)
         replaceManagedStepsWithAdvice(&plan, in: examination)
         dropRepeatedPasswordEdits(&plan)
         plan.steps = merged(plan.steps)
         plan.steps.removeAll { examination.lost?.contains($0.node) == true }
-        dropRewrites(&plan, in: examination)
-        plan = gated(plan, in: examination)
+        plan = PlanReview(of: plan, in: examination).plan
         // Added after the gate, because a backup is needed most where the repair itself is refused.
         let pendingSyncs = PendingSyncs(recovery)
         if selection == nil { plan.steps = pendingSyncs.backups + plan.steps }
@@ -142,36 +134,6 @@ package struct RepairPlanner: Sendable {
         return try LostNodes.plan(lost: lost, promoting: promoting ?? [], in: examination)
     }
 
-    /// Checks the steps and the advice with the gate; every plan must pass through here.
-    static func gated(_ plan: RepairPlan, in examination: Examination) -> RepairPlan {
-        guard !plan.isEmpty else { return plan }
-        var plan = plan
-        let gate = Gate(examination)
-        plan.assessRisks(with: gate)
-        dropStepsWithoutRoomForBackup(&plan, gate: gate, in: examination)
-        lazy var adviceGate = AdviceGate(AdviceFacts(examination), gate: gate)
-        let findings = Dictionary(examination.diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
-        for (index, advice) in plan.advice.enumerated() {
-            plan.advice[index].steps = adviceGate.render(advice.steps, for: findings[advice.finding])
-        }
-        return plan
-    }
-
-    /// Drops the repairs that are certain to fail, because the files of a stopped server are backed up on its own disk.
-    private static func dropStepsWithoutRoomForBackup(_ plan: inout RepairPlan, gate: Gate, in examination: Examination)
-    {
-        for step in plan.steps {
-            guard let finding = examination.fullDisk(preventing: step) else { continue }
-            let message = examination.language.localized(
-                "The step \(step.command.prefix(6).shown) on \(step.node) needs a backup first. \(finding.message)."
-            )
-            plan.advise(finding, steps: [Instruction(message)] + AdviceFacts(examination).advice(for: finding))
-            plan.steps.removeAll { $0 == step || !Set(step.findings).isDisjoint(with: $0.findings) }
-            plan.assessRisks(with: gate)
-            return dropStepsWithoutRoomForBackup(&plan, gate: gate, in: examination)
-        }
-    }
-
     /// What a person can do about findings whose steps have failed.
     package static func advice(_ findings: Set<String>, in examination: Examination) -> RepairPlan {
         var plan = RepairPlan()
@@ -179,7 +141,7 @@ package struct RepairPlanner: Sendable {
         for finding in examination.diagnosis.findings where findings.contains(finding.id) {
             plan.advise(finding, steps: facts.advice(for: finding))
         }
-        return gated(plan, in: examination)
+        return PlanReview(of: plan, in: examination).plan
     }
 
     private static func stage(of finding: Finding) -> RepairStage {
@@ -193,49 +155,6 @@ package struct RepairPlanner: Sendable {
             }
         }
         return .settings
-    }
-
-    /// Drops changes of slot owners, roles and members if the scan may have seen only the minority side of a partition.
-    private static func dropTopologyChangesInMinority(_ plan: inout RepairPlan, in examination: Examination) {
-        guard let step = plan.steps.first(where: \.changesTopology), !examination.hasMajority,
-            case let silent = examination.unreachedOwners, !silent.isEmpty
-        else { return }
-        plan.steps.removeAll(where: \.changesTopology)
-        guard examination.mayBePartitioned else { return }
-        let names = silent.map { $0.endpoint?.description ?? $0.id.short }.sorted().joined(separator: ", ")
-        let reason =
-            "\(silent.count) of \(examination.slotOwners.count) masters can't be reached (\(names)). This may "
-            + "be the minority side of a network partition, so rcdoctor will not change slot ownership, roles or "
-            + "membership."
-        let advice = RepairPlan.Advice(about: step, text: reason)
-        plan.advice.insert(advice, at: 0)
-    }
-
-    /// Drops role changes for findings below `error` if the replica could not authenticate to its new master.
-    private static func dropRoleChangesWithRefusedLogin(_ plan: inout RepairPlan, in examination: Examination) {
-        let alignsPasswords = plan.steps.contains { step in
-            if case .set(let name, _) = step.action { name == "masterauth" } else { false }
-        }
-        if alignsPasswords { return }
-        var refused: [String: (replica: NodeSample, master: NodeSample)] = [:]
-        let links = plan.steps.compactMap { step in examination.newLink(after: step).map { (step, $0) } }
-        guard !links.isEmpty, let authentication = examination.authentication else { return }
-        for (step, link) in links where authentication.isRefused(link.replica.name, by: link.master.name) {
-            for finding in step.findings { refused[finding] = link }
-        }
-        for finding in examination.diagnosis.findings where finding.ownSeverity < .error {
-            guard let link = refused[finding.id] else { continue }
-            plan.steps.removeAll { $0.findings.contains(finding.id) }
-            let replica = link.replica.name
-            let master = link.master.name
-            let message = examination.language.localized(
-                """
-                As a replica, \(replica) would fail to authenticate to \(master). Set masterauth to a password \
-                that all nodes accept, then run rcdoctor fix again.
-                """
-            )
-            plan.advise(finding, message: message)
-        }
     }
 
     /// Managed servers are configured and restarted through their service, so describe the change instead of offering a
@@ -291,7 +210,9 @@ package struct RepairPlanner: Sendable {
     }
 
     /// What the rule's commands and procedures can do about a finding.
-    private static func result(for finding: Finding, in examination: Examination) -> ProcedureResult {
+    private static func result(for finding: Finding, in examination: Examination, review: inout ProposalReview)
+        -> ProcedureResult
+    {
         var result = ProcedureResult()
         // Pasted text lacks the passwords, keys and views that a plan needs, and editing temporary copies is pointless.
         if examination.kind == .pasted || examination.kind == .files && examination.hasTemporaryInputs {
@@ -323,33 +244,11 @@ package struct RepairPlanner: Sendable {
                     ?? ProcedureResult(advice: ["\(title): this version has no procedure '\(name)'"])
             }
         }
-        // Limits are deliberate, so none is removed. Later options are dropped too, or one would become the default.
-        if result.steps.contains(where: \.liftsLimit) { return ProcedureResult() }
-        result.options = Array(result.options.prefix { !$0.steps.contains(where: \.liftsLimit) })
-        // A rule's command that changes who may authenticate is always a choice, whatever its `fix_kind`.
-        let changesAccess = finding.rule.fixes.contains {
-            if case .command(let command) = $0 {
-                step(command, for: finding).action.effects.contains(.access)
-            } else {
-                false
-            }
-        }
-        let needsConsent = result.steps.contains { $0.enablesUser || examination.introducesPassword($0) }
-        for step in result.steps {
-            guard case .failover = step.action, let setting = examination.copies[step.node].noFailoverSetting else {
-                continue
-            }
-            let title = finding.rule.language.localized("promote \(step.node) despite its setting \"\(setting)\"")
-            result.options.insert(RepairOption(title: title, steps: result.steps), at: 0)
-            result.steps = []
-            break
-        }
-        if finding.rule.fixKind == .choice || changesAccess || needsConsent, !result.steps.isEmpty {
-            result.options.insert(RepairOption(steps: result.steps), at: 0)
-            result.steps = []
-        }
+        result = review.reviewed(result, for: finding)
         // `--only` can't act on a managed service, so use the first option; its steps become advice later.
-        if finding.nodes.contains(where: { examination.member($0)?.service != nil }), let first = result.options.first {
+        if finding.nodes.contains(where: { examination.member($0)?.service != nil }),
+            let first = result.options.first(where: \.isDefault)
+        {
             result.steps = first.steps
             result.options = []
         }
@@ -395,85 +294,6 @@ package struct RepairPlanner: Sendable {
             }
         }
         return result.compactMap { $0 }
-    }
-
-    /// Replaces rewrites that a container would lose with advice on what to change; rcdoctor never edits a deployment.
-    private static func adviseOnContainerSettings(_ plan: inout RepairPlan, in examination: Examination) {
-        guard !examination.hosts.containers.isEmpty else { return }
-        for (node, steps) in Dictionary(grouping: plan.steps, by: \.node).sorted(by: { $0.key < $1.key }) {
-            guard let origin = SettingOrigin(of: node, examination: examination),
-                let save = steps.last(where: { origin.isSave($0.action) })
-            else { continue }
-            plan.steps.removeAll { $0.node == node && origin.isEphemeral($0.action) }
-            // Once the Secret is updated, the server gets the correct passwords at its next start.
-            let lasting = steps.filter { !examination.hosts.hasChangedSecret || !$0.action.changesPassword }
-            if lasting.count < steps.count, lasting.allSatisfy({ $0.action == .rewriteConfig }) { continue }
-            for step in origin.advice(toPersist: lasting.map(\.action))
-            where !plan.advice.contains(where: { $0.steps == [step] }) {
-                plan.advice.append(
-                    RepairPlan.Advice(rule: save.origin.label, finding: save.findings.first ?? "", steps: [step])
-                )
-            }
-        }
-    }
-
-    /// Drops CONFIG REWRITE and ACL SAVE where there is no file, or where they would erase pending edits.
-    static func dropRewrites(_ plan: inout RepairPlan, in examination: Examination) {
-        adviseOnContainerSettings(&plan, in: examination)
-        guard plan.steps.contains(where: \.action.rewritesFile) else { return }
-        let rewrites = plan.steps.filter { $0.action == .rewriteConfig }
-        let fileless = rewrites.filter { examination.member($0.node)?.info?["config_file"]?.isEmpty == true }
-        let dropped = Set(fileless.map(\.node))
-        if let first = fileless.first {
-            let text =
-                "\(dropped.sorted().joined(separator: ", ")) \(dropped.count == 1 ? "runs" : "run") without a config file, so "
-                + "CONFIG REWRITE can't persist the changes. Add them to the file used for the next start."
-            plan.advice.append(RepairPlan.Advice(about: first, text: text))
-        }
-        plan.steps.removeAll { $0.action == .rewriteConfig && dropped.contains($0.node) }
-        protectPendingEdits(&plan, in: examination)
-    }
-
-    /// Records what each rewrite may change in its file, and replaces it with advice if it would change more.
-    private static func protectPendingEdits(_ plan: inout RepairPlan, in examination: Examination) {
-        let language = examination.language
-        let files = ConfigEdits(examination.store, language: language)
-        let stepsByNode = Dictionary(grouping: plan.steps, by: \.node)
-        let findings = Dictionary(examination.diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
-        var advice = plan.advice
-        plan.steps = plan.steps.compactMap { step in
-            guard step.action.rewritesFile else { return step }
-            // The settings that the plan or its findings are about are meant to be replaced.
-            let entries = stepsByNode[step.node, default: []].flatMap { step in
-                let names =
-                    step.origin.isRequest && step.origin != .request(.set) && step.ordering.passwordStage == nil
-                    ? ["replicaof"] : step.findings.compactMap { findings[$0]?.row["name"]?.text }
-                return (step.actions + names.map { .set($0, .text("")) }).flatMap(\.changedEntries)
-                    + (step.parameters.fileRewrite?.changes ?? [])
-            }
-            var rewrite = files.rewrite(by: step.action, on: step.node, changing: entries)
-            // A user that the file lacks may have been revoked, so it is saved only if that is the purpose of the plan.
-            if !entries.isEmpty { rewrite.adds.removeAll(where: \.isUser) }
-            if let edits = files.objection(to: step.action, on: step.node, permitting: rewrite) {
-                let text = edits.text(in: examination.language)
-                if !advice.contains(where: { $0.text == text }) {
-                    advice.append(RepairPlan.Advice(about: step, text: text))
-                }
-                return nil
-            }
-            var step = step
-            step.parameters.fileRewrite = rewrite
-            step.impact.warning = files.note(on: step.action, at: step.node) ?? step.impact.warning
-            if !rewrite.wasRead {
-                step.impact.warning =
-                    language.localized(
-                        "rcdoctor could not read the file, and will overwrite any edits that the server has not loaded"
-                    )
-                    + (examination.hosts.allContainers.isEmpty ? language.localized(" (--ssh checks the file)") : "")
-            }
-            return step
-        }
-        plan.advice = advice
     }
 
     private static func step(_ command: RuleCommand, for finding: Finding) -> RepairStep {
@@ -534,7 +354,7 @@ extension RuleFix {
 
 extension ProcedureResult {
     fileprivate func option(for selection: Selection) -> RepairOption? {
-        options.first { selection.value == nil || $0.value == selection.value }
+        options.first { selection.value == nil ? $0.isDefault : $0.value == selection.value }
     }
 
     /// The options that can be chosen, each with a title.
@@ -552,45 +372,11 @@ extension ProcedureResult {
         let language = finding.rule.language
         let steps = offers(for: finding).map { option in
             let plan = RepairPlan(selection: Selection(rule: finding.rule.id, value: option.value))
-            let command = examination.command(applying: plan, adding: option.arguments)
+            let permission = option.isDestructive ? ["--allow destructive"] : []
+            let command = examination.command(applying: plan, adding: option.arguments + permission)
             return Instruction(language.localized("To \(option.title ?? ""):"), commands: [command])
         }
         let lead = language.localized("This repair is optional.")
         return steps.isEmpty ? [] : [Instruction(lead)] + steps
-    }
-}
-
-extension RepairStep {
-    fileprivate var enablesUser: Bool {
-        guard case .setUser(_, let rules) = action else { return false }
-        return rules.contains { if case .aclRules = $0 { true } else { $0 == .text("on") } }
-    }
-}
-
-extension Examination {
-    /// Whether a step makes a master, or the replica of a master without a password, reject its current clients after
-    /// the next start.
-    fileprivate func introducesPassword(_ step: RepairStep) -> Bool {
-        guard case .copySecret("requirepass", _, _)? = step.edit?.edit else { return false }
-        return copies[step.node].master.map(hosts.lacksPasswordInFile) ?? true
-    }
-
-    /// The replication link that a step creates; after a failover, the old master replicates from the new master.
-    fileprivate func newLink(after step: RepairStep) -> (replica: NodeSample, master: NodeSample)? {
-        guard let node = member(step.node) else { return nil }
-        switch step.action {
-        case .replicate(let id): return master(of: id).map { (replica: node, master: $0) }
-        case .failover:
-            guard let id = node.nodes?.myself?.masterID, let old = master(of: id) else { return nil }
-            return (replica: old, master: node)
-        default: return nil
-        }
-    }
-
-    /// Nil, with a warning, if the facts can't be read.
-    var authentication: AuthenticationModel? {
-        withWarningOnFailure("the credentials of the nodes can't be checked") {
-            try store.read { try AuthenticationModel($0) }
-        }
     }
 }

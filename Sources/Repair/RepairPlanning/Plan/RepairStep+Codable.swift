@@ -32,6 +32,9 @@ extension RepairStep: Codable {
         let copies: String?
         let saves: [NodeName]?
         let pause: Gate.Pause?
+        let mayChangeFileMode: Bool?
+        let forUpgrade: Bool?
+        let source: String?
     }
 
     package init(from decoder: any Decoder) throws {
@@ -49,7 +52,8 @@ extension RepairStep: Codable {
             fileRewrite: record.rewrite,
             newSlotOwner: record.successor,
             backsUpDataFiles: record.savesFiles ?? false,
-            handover: record.handover
+            handover: record.handover,
+            isForUpgrade: record.forUpgrade ?? false
         )
         guards = record.guards
         verification = Verification(
@@ -70,8 +74,10 @@ extension RepairStep: Codable {
             warning: record.loses,
             dataAtRisk: record.copies,
             backedUpNodes: record.saves ?? [],
-            writePause: record.pause
+            writePause: record.pause,
+            mayChangeFileMode: record.mayChangeFileMode ?? false
         )
+        customRuleFile = record.source
     }
 
     package func encode(to encoder: any Encoder) throws {
@@ -103,7 +109,10 @@ extension RepairStep: Codable {
             loses: impact.warning,
             copies: impact.dataAtRisk,
             saves: impact.backedUpNodes.isEmpty ? nil : impact.backedUpNodes,
-            pause: impact.writePause
+            pause: impact.writePause,
+            mayChangeFileMode: impact.mayChangeFileMode ? true : nil,
+            forUpgrade: parameters.isForUpgrade ? true : nil,
+            source: customRuleFile
         )
         try record.encode(to: encoder)
     }

@@ -21,19 +21,31 @@ extension RepairStep {
         package var isFallback = false
         /// Whether ``Recovery`` planned the step; such steps run in order, without a rescan in between.
         package var isPartOfRecovery = false
+        /// Whether the rest of the repair is useful without the step, which only restores redundancy or cleans up.
+        ///
+        /// Only planning needs this value, so it is not saved.
+        package var isDispensable = false
         /// The stage of a password change; an undo reverts and saves one stage at a time, the highest first.
         package var passwordStage: Int?
     }
 
     /// What the plan tells the operator about a step; the gate determines backups and pauses again when the step runs.
     package struct Impact: Sendable, Hashable {
-        /// The procedure's description of what the step loses or disrupts.
+        /// A description of what the step loses or disrupts.
         package var warning: String?
         /// The gate's description of the endangered datasets, except those that an earlier step describes.
         package var dataAtRisk: String?
         /// The nodes that are backed up before the step, except those that an earlier step backs up.
         package var backedUpNodes: [NodeName] = []
         package var writePause: Gate.Pause?
+        /// Whether a server replaces a file whose mode rcdoctor can't restore.
+        package var mayChangeFileMode = false
+
+        /// Appends a warning, unless an earlier review of the plan has added it.
+        mutating func add(warning new: String) {
+            guard warning?.contains(new) != true else { return }
+            warning = warning.map { "\($0); \(new)" } ?? new
+        }
     }
 
     /// What some kinds of action need besides their command.
@@ -46,6 +58,8 @@ extension RepairStep {
         package var backsUpDataFiles = false
         /// For a SENTINEL FAILOVER that replaces a working master.
         package var handover: Handover?
+        /// For a failover: whether the old master is restarted with a newer version right afterwards.
+        var isForUpgrade = false
     }
 
     /// The servers whose roles a SENTINEL FAILOVER exchanges while writes are paused.

@@ -24,11 +24,14 @@ package struct RepairStep: Sendable, Hashable {
     package var undo: Undo?
     package var ordering = Ordering()
     package var impact = Impact()
+    /// The file of the custom rule that the step comes from.
+    package var customRuleFile: String?
 
     /// The command; for anything but a single command, its description.
     package var command: [CommandWord] { action.argv }
     /// All actions, in the order in which they run.
     package var actions: [Action] { precedingActions + [action] }
+    var precedingSettings: [Action] { precedingActions.filter { if case .set = $0 { true } else { false } } }
     package var move: SlotMove? { if case .move(let move) = action { move } else { nil } }
     package var hostOperation: HostOperation? { if case .onHost(let work) = action { work } else { nil } }
 
@@ -63,6 +66,12 @@ package struct RepairStep: Sendable, Hashable {
             || (ordering.isPartOfRecovery && next.ordering.isPartOfRecovery)
     }
 
+    /// Whether the step must not run if the gate refuses another one, or this step itself.
+    func isDropped(with refused: RepairStep) -> Bool {
+        if refused.ordering.isDispensable { return ordering.isDispensable && node == refused.node }
+        return self == refused || findings.contains(where: refused.findings.contains)
+    }
+
     /// Conditions that show that the step's goal is reached, by whatever means; empty if it can't be observed.
     package var postconditions: [Condition] {
         switch action {
@@ -88,32 +97,6 @@ package struct RepairStep: Sendable, Hashable {
     var setting: String? { if case .set(let name, _) = action { name } else { nil } }
 
     var isReplicate: Bool { if case .replicate = action { true } else { false } }
-
-    /// Whether the step changes who owns slots, who is master, or who belongs to the cluster.
-    var changesTopology: Bool {
-        if case .erase = action { true } else { action.effects.contains(.roles) }
-    }
-
-    /// Whether the step removes a memory or buffer limit entirely.
-    var liftsLimit: Bool {
-        guard case .set(let name, .text(let value)) = action else { return false }
-        let old: String? = if case .set(_, .text(let text))? = undo?.action { text } else { nil }
-        switch name {
-        case "maxmemory", "maxmemory-clients", "cluster-link-sendbuf-limit":
-            return Self.isZero(value) && old.map(Self.isZero) != true
-        case "client-output-buffer-limit":
-            return !Self.unlimited(value).subtracting(old.map(Self.unlimited) ?? []).isEmpty
-        default: return false
-        }
-    }
-
-    /// Whether a size is zero in any unit, such as `0mb` or `0%`.
-    private static func isZero(_ size: some StringProtocol) -> Bool { Int(size.prefix(while: \.isNumber)) == 0 }
-
-    /// Classes of clients without a hard limit: `normal 0 0 0 slave 268435456 67108864 60`.
-    private static func unlimited(_ limits: String) -> Set<OutputBufferLimit.ClientClass> {
-        Set(OutputBufferLimit.list(in: limits).filter { $0.hardBytes == 0 }.map(\.clientClass))
-    }
 
     package var isForget: Bool { if case .forget = action { true } else { false } }
 
@@ -159,6 +142,15 @@ extension RepairStep {
 }
 
 extension [RepairStep] {
+    /// The same steps, marked so that their refusal does not prevent the end of an outage.
+    var dispensable: [RepairStep] {
+        map { step in
+            var step = step
+            step.ordering.isDispensable = true
+            return step
+        }
+    }
+
     /// The same steps with further checks on the last one, whose timeout becomes one minute.
     func checked(by conditions: [Condition]) -> [RepairStep] {
         guard var last else { return [] }

@@ -31,6 +31,11 @@ extension Examination {
         clusterMembers.isEmpty ? sample.nodes.filter { $0.state == .answered && !$0.isSentinel } : clusterMembers
     }
 
+    /// The servers whose settings should equal those of a server: its cluster, or else its replication group.
+    func peers(of server: NodeSample) -> [NodeSample] {
+        server.nodes == nil ? copies.shard(of: server.name).compactMap { member($0.node) } : servers
+    }
+
     /// The cluster members that report themselves as masters, with or without slots; empty outside of a cluster.
     package var masters: [NodeSample] { clusterMembers.filter { $0.nodes?.myself?.isMaster == true } }
 

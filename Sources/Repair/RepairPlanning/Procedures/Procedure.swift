@@ -93,13 +93,17 @@ extension Finding {
 
 /// One way to settle a choice.
 struct RepairOption {
-    /// What selects the option in `--only RULE=VALUE`; without a value the first option is taken.
+    /// What selects the option in `--only RULE=VALUE`.
     var value: String?
     /// What the option does, as an imperative; nil for the title of the rule's fix.
     var title: String?
     var steps: [RepairStep]
     /// The command-line arguments that this option requires; without them it has no steps.
     var arguments: [String] = []
+    /// Whether `--only RULE` selects the option without a value; ``ProposalReview`` decides that.
+    var isDefault = false
+    /// Whether the option turns persistence off, and so needs `--allow destructive`.
+    var isDestructive = false
 }
 
 /// The procedures by the names that rule files use.
@@ -117,7 +121,7 @@ package enum Procedures {
         LowerMinReplicas(), SetSentinelPassword(),
         CloseOrphanedSlot(), SwapReplicas(), SpreadMasters(), CorrectFile(), ForceFullSync(),
         PromoteNewestReplica(), EnableClusterMode(), CompletePasswords(), RebuildNodesConf(), ChooseMaster(),
-        DivideSlots(), BackUpRDBFile(),
+        DivideSlots(), BackUpRDBFile(), EnlargeBuffer(),
     ]
 
     /// The names by which a rule leaves its absent members to ``Recovery``; the last two are those of version 1.1.

@@ -21,7 +21,7 @@ struct ClusterRecovery {
     }
 
     func plan() -> RepairPlan {
-        var promotions = staleImports
+        var promotions = staleImports.dispensable
         var masters = [RepairStep]()
         var successors: [NodeName: NodeID] = [:]
         for (master, remedy) in recovery.outages {
@@ -31,13 +31,14 @@ struct ClusterRecovery {
                 guard let replica = shard.first(where: { $0.name == name }) else { continue }
                 promotions += promote(replica, over: master)
                 for member in shard { successors[member.name] = replica.line?.id }
-                masters += recovery.start(master.name)
+                masters += recovery.start(master.name).dispensable
             case .startMaster: masters += recovery.start(master.name)
             case .wait, .reassignSlots, .hold: break
             }
         }
         let steps =
-            promotions + masters + recovery.remainingServers.flatMap { start($0, following: successors[$0.name]) }
+            promotions + masters
+            + recovery.remainingServers.flatMap { start($0, following: successors[$0.name]).dispensable }
         guard !recovery.lost.isEmpty else { return RepairPlan(steps: steps) }
         return RepairPlan(
             steps: steps + replaceLostNodes(started: steps.filter { $0.hostOperation != nil }.map(\.node))
@@ -235,10 +236,10 @@ struct ClusterRecovery {
             step.verification.checks = members.map {
                 Condition($0.name, kind: .listsAsReplica(replica: id, master: master.id))
             }
-            steps.append(step)
+            steps += [step].dispensable
             owners[0].replicas += 1
         }
-        return steps + forget(on: members.map(\.name) + started)
+        return steps + forget(on: members.map(\.name) + started).dispensable
     }
 
     /// A master that is running once the promotions and starts are done.

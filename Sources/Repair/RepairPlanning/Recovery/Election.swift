@@ -63,7 +63,7 @@ struct Election {
     private static func bySentinels(_ master: Member, in examination: Examination)
         -> (replica: NodeName, delay: Duration)?
     {
-        let isBlocked = examination.diagnosis.findings.contains {
+        let isBlocked = examination.diagnosis.unfilteredFindings.contains {
             $0.rule.breaks.contains("sentinel_failover") && $0.ownSeverity >= .error
         }
         let sentinels = examination.copies.sentinels.filter { $0.master == master.name }

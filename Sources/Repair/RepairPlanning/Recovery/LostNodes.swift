@@ -88,8 +88,7 @@ enum LostNodes {
             """
         )
         plan.advice.append(Recovery.advice(warning + (unlistedReplicasWarning(in: examination) ?? returning)))
-        RepairPlanner.dropRewrites(&plan, in: examination)
-        return RepairPlanner.gated(plan, in: examination)
+        return PlanReview(of: plan, in: examination).plan
     }
 
     /// The command that declares these members lost, and its caveats; nil if it would be refused, or would do nothing.

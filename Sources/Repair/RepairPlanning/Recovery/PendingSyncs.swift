@@ -18,7 +18,7 @@ struct PendingSyncs {
         let examination = recovery.examination
         guard examination.kind == .live, examination.diagnosis.cluster.service == nil else { return }
         lazy var gate = Gate(examination)
-        let findings = examination.diagnosis.unmutedFindings
+        let findings = examination.diagnosis.unfilteredFindings
         let disconnected = examination.servers.filter { $0.info?["master_link_status"] == "down" }
         for replica in disconnected + examination.replacedMasters {
             let copies = examination.copies

@@ -217,6 +217,10 @@ struct Recovery {
             return promotion(of: isAtLeastAsRecent ? successor?.node ?? newest.node : newest.node, over: master)
         }
         guard let successor else { return canStart ? .startMaster : .hold }
+        // Neither dataset is known to contain the other, but only the master is known to have lost writes.
+        if files.containment(of: successor) == .lacking, successor.containment(of: files) > .lacking {
+            return promotion(of: successor.node, over: master)
+        }
         if canStart, !isCluster || files.containment(of: successor) > successor.containment(of: files) {
             return .startMaster
         }

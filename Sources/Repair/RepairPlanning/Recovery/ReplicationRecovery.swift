@@ -65,7 +65,7 @@ struct ReplicationRecovery {
         }
         // Sentinels that start before the roles are settled would begin a failover of their own.
         if recovery.lost.isEmpty, isComplete {
-            plan.steps += recovery.remainingServers.flatMap { recovery.start($0.name) }
+            plan.steps += recovery.remainingServers.flatMap { recovery.start($0.name).dispensable }
         }
         return plan
     }
@@ -110,7 +110,7 @@ struct ReplicationRecovery {
             result.steps[index].findings = [finding.id]
         }
         let startup = recovery.start(master, asReplicaOf: successor.name)
-        result.steps = startup.filter { $0.edit != nil } + result.steps + startup.filter { $0.edit == nil }
+        result.steps = startup.filter { $0.edit != nil } + result.steps + startup.filter { $0.edit == nil }.dispensable
         return result
     }
 
@@ -326,7 +326,7 @@ struct ReplicationRecovery {
             }
             step.verification.checks = [Condition(node.name, kind: .linkUp)]
             step.verification.timeout = .seconds(120)
-            return [step] + persistRole(of: node)
+            return ([step] + persistRole(of: node)).dispensable
         }
     }
 

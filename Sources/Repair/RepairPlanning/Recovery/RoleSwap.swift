@@ -31,10 +31,11 @@ struct RoleSwap {
         self.examination = examination
     }
 
-    /// Whether the servers have the commands for a swap, and a stopped master can be given the replica's password.
+    /// Whether the servers have the commands for a swap, and a stopped master can sync from its replica.
     static func isPossible(between master: NodeName, and replica: NodeName, in examination: Examination) -> Bool {
         let hosts = examination.hosts
         guard examination.isOutsideCluster else { return true }
+        if LinkCheck(state: ClusterState(examination)).refusal(ofSyncFrom: replica, to: master) != nil { return false }
         if hosts.renamedCommands(of: replica).contains(where: ["replicaof", "failover"].contains) { return false }
         guard let running = examination.member(replica), running.authRequired == true else { return true }
         return running.config != nil || hosts.config(ofStopped: master)?.hasMasterPassword == true
@@ -108,7 +109,7 @@ struct RoleSwap {
             follow.precedingActions = credentialChanges(of: replica.name, for: upstream.node)
             follow.verification.checks = [Condition(replica.name, kind: .linkUp)]
             follow.verification.timeout = Self.syncTimeout
-            steps.append(follow)
+            steps += [follow].dispensable
         }
         guard replica.config != nil else { return steps }
         return steps + [step(on: replica.name, title: "persist the change", action: .rewriteConfig)]

@@ -29,14 +29,7 @@ enum Startup {
     ///   - ignoresFindings: the operator, or an earlier step, has removed whatever made the server exit.
     init(of node: NodeName, replacedBy successor: NodeName? = nil, ignoresFindings: Bool, in examination: Examination) {
         let master = successor ?? examination.copies[node].master
-        // A firewall or a wrong bind makes a running server refuse connections, too.
-        let functions =
-            ["startup", "process"] + (examination.hosts.stoppedServer(named: node) == nil ? ["connections"] : [])
-        let obstacle = examination.diagnosis.problems.flatMap { $0.findings + $0.consequences }.first {
-            !$0.isForRecovery && $0.nodes.contains(node) && $0.ownSeverity >= .error
-                && $0.rule.breaks.contains(where: functions.contains)
-        }
-        if let obstacle, !ignoresFindings {
+        if !ignoresFindings, let obstacle = Self.obstacle(toStarting: node, in: examination) {
             self = .blocked(obstacle)
         } else if let server = Self.startCommand(of: node, in: examination, copies: examination.copies) {
             let edits = Self.roleEdits(of: node, following: master, in: examination)
@@ -49,6 +42,17 @@ enum Startup {
                 ?? .ready(edits + Self.steps(server, on: node))
         } else {
             self = Self.withoutCommand(node, in: examination)
+        }
+    }
+
+    private static func obstacle(toStarting node: NodeName, in examination: Examination) -> Finding? {
+        let diagnosis = examination.diagnosis
+        let blocker = diagnosis.blockers.first { $0.blocks(.start) && $0.nodes.contains(node) }
+        guard blocker == nil, examination.hosts.stoppedServer(named: node) == nil else { return blocker }
+        // A firewall or a wrong bind makes a running server refuse connections, too.
+        return diagnosis.unfilteredFindings.first { finding in
+            let breaksConnections = finding.ownSeverity >= .error && finding.rule.breaks.contains("connections")
+            return breaksConnections && !finding.isForRecovery && finding.nodes.contains(node)
         }
     }
 

@@ -1,6 +1,7 @@
 package import ClusterModel
 package import Derivations
 package import Localization
+import Rules
 
 /// Why an action must not run, even with confirmation.
 package enum GateRefusal: Refusal {
@@ -15,6 +16,14 @@ package enum GateRefusal: Refusal {
     case incompatibleFormat(writer: NodeName, reader: NodeName, rdbVersion: Int)
     case wrongSavedRole(NodeName, correction: FileStep)
     case keyComparisonFailed(any Error)
+    case exposedSecret
+    case secondMaster(NodeName, master: NodeName)
+    case unpausedMaster(NodeName, replica: NodeName)
+    case listedTwice(NodeName, sentinel: NodeName, group: String)
+    case nodeWouldExit(NodeName, finding: FindingRefusal)
+    case noRoomForBackup(NodeName, directory: String, bytes: Int)
+    case finding(FindingRefusal)
+    case setting(SettingObstacle)
     case memory(MemoryShortage)
     case authentication(AuthenticationRefusal)
     case partialView(PartialView)
@@ -63,14 +72,62 @@ package enum GateRefusal: Refusal {
                 """
             )
         case .incompatibleFormat(let writer, let reader, let rdbVersion):
-            "\(reader) can't read the data format of \(writer) (RDB version \(rdbVersion)). Run the same server version "
-                + "on both first."
+            language.localized(
+                """
+                \(reader) can't read the data format of \(writer) (RDB version \(rdbVersion)). Run the same server \
+                version on both first. For running servers, rcdoctor upgrade shows how.
+                """
+            )
         case .wrongSavedRole(let node, let correction):
             language.localized(
                 "Before you start \(node), correct its role in \(correction.file) (\(correction.summary))."
             )
         case .keyComparisonFailed(let error):
             "the keys can't be compared with those on the slot's owner: \(error)"
+        case .exposedSecret:
+            language.localized(
+                "The command would expose a password. Use passwords only for requirepass, masterauth and auth-pass."
+            )
+        case .secondMaster(let node, let master):
+            language.localized(
+                """
+                \(node) would accept writes as a second master beside \(master). Move the clients to one of these \
+                servers, then back up the other server and make it a replica.
+                """
+            )
+        case .unpausedMaster(let master, let replica):
+            language.localized(
+                """
+                \(replica) would become a second master, because \(master) still accepts writes. To exchange their \
+                roles without losing writes, use rcdoctor failover.
+                """
+            )
+        case .listedTwice(let node, let sentinel, let group):
+            language.localized(
+                """
+                Sentinel \(sentinel) knows \(node) under two addresses, so a failover could make that server a \
+                replica of itself. While the master is running, run SENTINEL RESET \(group) on each Sentinel, 30 s \
+                apart. Then run rcdoctor scan, which checks replica-announce-ip.
+                """
+            )
+        case .nodeWouldExit(let node, let finding):
+            language.sentences([
+                language.localized(
+                    "\(node) would exit if it can't save the change in nodes.conf. Resolve this problem first."
+                ),
+                finding.text(in: language),
+            ])
+        case .noRoomForBackup(let node, let directory, let bytes):
+            language.localized(
+                """
+                \(node) needs a backup first, but its disk is too full. Free \(Formatter.bytes(Int64(bytes))) in \
+                \(directory), without deleting the RDB file or the AOF.
+                """
+            )
+        case .finding(let refusal):
+            refusal.text(in: language)
+        case .setting(let refusal):
+            refusal.text(in: language)
         case .memory(let refusal):
             refusal.text(in: language)
         case .authentication(let refusal):
@@ -87,14 +144,11 @@ package enum GateRefusal: Refusal {
 
 /// Why advice must not promote a replica.
 package enum PromotionRefusal: Refusal, Equatable {
-    case secondMaster(NodeName, master: NodeName)
     case forbiddenBySetting(NodeName, setting: String, alternative: NodeName)
     case olderData(NodeName, alternative: NodeName)
 
     package func text(in language: Language) -> String {
         switch self {
-        case .secondMaster(let node, let master):
-            language.localized("\(node) would become a second master. Make it a replica of \(master) instead.")
         case .forbiddenBySetting(let node, let setting, let alternative):
             language.localized("\(node) is configured with \(setting). Promote \(alternative) instead.")
         case .olderData(let node, let alternative):

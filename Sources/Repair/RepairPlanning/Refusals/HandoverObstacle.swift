@@ -65,11 +65,9 @@ enum PromotionObstacle: Refusal {
     case managed(service: String)
     case noFailoverCommand
     case forbiddenBySetting(NodeName, setting: String)
-    case incompatibleFormat(writer: NodeName, reader: NodeName)
     case ownKeys(NodeName)
     case differentUser(String, master: NodeName, replica: NodeName)
     case drained(NodeName)
-    case memory(MemoryShortage)
     case unfinishedAOF(NodeName)
     case mayLoseData(Gate.Verdict)
     case authentication(AuthenticationRefusal)
@@ -83,8 +81,6 @@ enum PromotionObstacle: Refusal {
             language.localized("A planned failover without cluster mode requires version 6.2 or later.")
         case .forbiddenBySetting(let replica, let setting):
             language.localized("The replica \(replica) is configured with \(setting).")
-        case .incompatibleFormat(let writer, let reader):
-            language.localized("\(reader) can't read the RDB format of \(writer). Use rcdoctor upgrade.")
         case .ownKeys(let replica):
             language.localized("The replica \(replica) is writable, and has keys that its master lacks.")
         case .differentUser(let user, let master, let replica):
@@ -96,8 +92,6 @@ enum PromotionObstacle: Refusal {
             )
         case .drained(let replica):
             language.localized("The replica \(replica) is being drained, too.")
-        case .memory(let shortage):
-            shortage.text(in: language)
         case .unfinishedAOF(let node):
             SettingObstacle.unfinishedAOF(node).text(in: language)
         case .mayLoseData(let verdict):

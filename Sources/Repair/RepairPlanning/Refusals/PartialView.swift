@@ -6,6 +6,8 @@ package enum PartialView: Refusal, Equatable {
     case unqueriedMembers([NodeName])
     case unqueriedSentinels(hosts: [String])
     case unqueriedMasters([NodeName])
+    case minority(unreached: [String], masterCount: Int)
+    case skippedNode(reason: String)
 
     package func text(in language: Language) -> String {
         switch self {
@@ -23,6 +25,12 @@ package enum PartialView: Refusal, Equatable {
                 Sentinels' addresses to rcdoctor too.
                 """
             )
+        case .minority(let unreached, let masterCount):
+            "\(unreached.count) of \(masterCount) masters can't be reached (\(unreached.joined(separator: ", "))). "
+                + "This may be the minority side of a network partition, so rcdoctor will not change slot ownership, "
+                + "roles or membership."
+        case .skippedNode(let reason):
+            reason
         case .unqueriedMasters(let masters):
             "\(masters.joined(separator: ", ")) can't be queried and may hold some of the affected slots or "
                 + "keys. Recover or remove each unavailable master, then run rcdoctor fix again."

@@ -8,8 +8,6 @@ enum RequestObstacle: Refusal {
     case unsupportedACLRules(NodeName, target: UpgradeTarget)
     case valkeyFunctions(NodeName, libraries: [String], target: UpgradeTarget)
     case mayLoseData(Gate.Verdict)
-    /// The planner has replaced a necessary step with this advice.
-    case withheldStep(RepairPlan.Advice)
     case unreadableScan(any Error)
 
     func text(in language: Language) -> String {
@@ -42,8 +40,6 @@ enum RequestObstacle: Refusal {
             )
         case .mayLoseData(let verdict):
             verdict.warning(in: language)
-        case .withheldStep(let advice):
-            advice.text
         case .unreadableScan(let error):
             "the scan results can't be read: \(error)"
         }

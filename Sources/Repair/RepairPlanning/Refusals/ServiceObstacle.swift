@@ -5,8 +5,7 @@ import Rules
 
 /// Why the servers are not healthy enough for planned work, or are not known to be.
 enum ServiceObstacle: Refusal, Equatable {
-    /// A finding that rules out the work, with the rule that `rcdoctor explain` and `--ignore` take.
-    case finding(rule: String, message: String)
+    case finding(FindingRefusal)
     case noMaster
     case shuttingDown(NodeName)
     case unfinishedFailover(NodeName)
@@ -30,8 +29,8 @@ enum ServiceObstacle: Refusal, Equatable {
 
     func text(in language: Language) -> String {
         switch self {
-        case .finding(let rule, let message):
-            "\(rule): \(message)"
+        case .finding(let refusal):
+            refusal.text(in: language)
         case .noMaster:
             language.localized("rcdoctor found no master that is serving clients.")
         case .shuttingDown(let master):

@@ -1,11 +1,11 @@
-import ClusterModel
-import Localization
+package import ClusterModel
+package import Localization
 import Rules
 
 /// Why a setting must not get a new value.
 ///
 /// No text repeats a rejected name or value, because either may be a misplaced password.
-enum SettingObstacle: Refusal, Equatable {
+package enum SettingObstacle: Refusal, Equatable {
     case otherSetting
     case misspelledSetting(meant: String)
     case undoEndsPersistence(warning: String)
@@ -14,7 +14,9 @@ enum SettingObstacle: Refusal, Equatable {
     case invalidValue(ChangeableSetting, expectation: String)
     case noCluster
     case noConfigCommand([NodeName])
-    case exceedsRAM(NodeName, bytes: Int)
+    case exceedsRAM(NodeName, setting: String, bytes: Int)
+    case memory(MemoryShortage)
+    case unfinishedSync(NodeName)
     case unsupportedPolicy(NodeName, policy: String)
     case failedSave(NodeName)
     case unusableDirectory(NodeName, path: String, bytes: Int)
@@ -28,7 +30,7 @@ enum SettingObstacle: Refusal, Equatable {
 
     private static func size(_ bytes: Int) -> String { Formatter.bytes(Int64(bytes)) }
 
-    func text(in language: Language) -> String {
+    package func text(in language: Language) -> String {
         switch self {
         case .otherSetting:
             language.localized(
@@ -63,8 +65,12 @@ enum SettingObstacle: Refusal, Equatable {
                 change a managed server through its provider.
                 """
             )
-        case .exceedsRAM(let node, let bytes):
-            language.localized("The host of \(node) has only \(Self.size(bytes)) of memory. Use a lower maxmemory.")
+        case .memory(let shortage):
+            shortage.text(in: language)
+        case .unfinishedSync(let node):
+            ServiceObstacle.notSynced(node).text(in: language)
+        case .exceedsRAM(let node, let setting, let bytes):
+            language.localized("The host of \(node) has only \(Self.size(bytes)) of memory. Use a lower \(setting).")
         case .unsupportedPolicy(let node, let policy):
             language.localized("\(node) does not support \(policy), which requires Redis 8.6. Use another policy.")
         case .failedSave(let node):

@@ -39,8 +39,6 @@ package enum ChangeableSetting: String, Sendable, CaseIterable, Codable {
                 limit.softSeconds >= 0 && [limit.hardBytes, limit.softBytes].allSatisfy { $0 == 0 || $0 >= 1 << 20 }
             }
             return arePlausible ? nil : "a class, two sizes that are 0 or at least 1mb, and seconds"
-        // In a printed command, a negative value would be read as an option.
-        case .slowlogThreshold: return value.hasPrefix("-") ? "a whole number, at least 0" : nil
         default: return nil
         }
     }
@@ -53,13 +51,18 @@ package enum ChangeableSetting: String, Sendable, CaseIterable, Codable {
         case .outputBufferLimit:
             let limits = OutputBufferLimit.list(in: current) + OutputBufferLimit.list(in: value)
             return [OutputBufferLimit.ClientClass.normal, .replica, .pubsub].compactMap { clientClass in
-                let name = clientClass == .replica ? "slave" : clientClass.rawValue
-                return limits.last { $0.clientClass == clientClass }.map {
-                    "\(name) \($0.hardBytes) \($0.softBytes) \($0.softSeconds)"
-                }
+                limits.last { $0.clientClass == clientClass }?.reportedForm
             }.joined(separator: " ")
         case .save: return value.split(separator: " ").compactMap { Int($0)?.description }.joined(separator: " ")
         default: return SettingText.normalized(value, of: rawValue)
         }
+    }
+}
+
+extension OutputBufferLimit {
+    /// The limit as CONFIG GET reports it.
+    var reportedForm: String {
+        let name = clientClass == .replica ? "slave" : clientClass.rawValue
+        return "\(name) \(hardBytes) \(softBytes) \(softSeconds)"
     }
 }

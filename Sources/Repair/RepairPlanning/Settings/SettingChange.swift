@@ -1,48 +1,62 @@
 import ClusterModel
 import Derivations
 import Examination
-import Facts
-import GRDB
 import Localization
 import Nodes
-import Platform
 
 /// A new value of one setting on one server, with its place in the order, its checks and its consequences.
 ///
-/// `rcdoctor set`, its undo and the procedures share this definition. The gate checks for evictions besides.
+/// The gate applies these checks to every CONFIG SET, wherever the command comes from.
 struct SettingChange {
-    let server: NodeSample
-    /// The name under which the server knows the setting.
+    let node: NodeName
+    /// The canonical name.
     let name: String
     /// Nil for a setting without an order and checks of its own.
     let setting: ChangeableSetting?
-    /// The running value, as CONFIG GET reports it.
-    let old: String
+    /// The running value, as CONFIG GET reports it; nil if it is unknown.
+    let old: String?
     /// The new value, as CONFIG GET will report it.
     let new: String
+    /// Nil if the server has not been queried.
+    private let server: ServerState?
 
-    /// Creates a change; nil if the running value is unknown.
-    ///
-    /// - Parameter old: the running value according to a finding; by default, that of the server's sample.
-    init?(of name: String, on server: NodeSample, from old: String? = nil, to value: String) {
-        guard let old = old ?? server.config?[name]?.text else { return nil }
+    /// - Parameter old: the running value according to a finding; by default, that of the server's state.
+    init(of name: String, on node: NodeName, server: ServerState?, from old: String? = nil, to value: String) {
+        let name = ConfigName.canonical(name)
+        let old = old ?? server?.value(of: name)
+        self.node = node
+        self.name = name
         self.server = server
         self.old = old
-        setting = ChangeableSetting(named: name)
-        new = setting?.reportedForm(of: value, replacing: old) ?? value
-        let isBefore5 = server.info.flatMap(ServerVersion.init(info:)).map { $0.major < 5 } ?? false
-        self.name = setting == .minReplicas && isBefore5 ? "min-slaves-to-write" : name
+        setting = ChangeableSetting(rawValue: name)
+        new = setting?.reportedForm(of: value, replacing: old ?? "") ?? value
+    }
+
+    /// Creates a change that can be undone; nil if the running value is unknown.
+    init?(of name: String, on sample: NodeSample, from old: String? = nil, to value: String) {
+        self.init(of: name, on: sample.name, server: ServerState(sample), from: old, to: value)
+        if self.old == nil { return nil }
+    }
+
+    /// The name under which the server knows the setting.
+    var nameOnServer: String {
+        let isBefore5 = server?.version.map { $0.major < 5 } ?? false
+        return setting == .minReplicas && isBefore5 ? "min-slaves-to-write" : name
     }
 
     var isNeeded: Bool { old != new }
     var disablesAOF: Bool { isNeeded && setting == .appendonly && new == "no" }
+    var relaxation: Relaxation? { Relaxation(ofSetting: name, from: old, to: new) }
 
-    private var node: NodeName { server.name }
-    private var isOnMaster: Bool { server.info?.role == .master }
+    private var isOnMaster: Bool { server?.isMaster == true }
     private var number: Int { Int(new) ?? 0 }
-    private var oldNumber: Int { Int(old) ?? 0 }
+    private var oldNumber: Int? { old.flatMap { Int($0) } }
+    // If the running value is unknown, the checks for both directions apply.
+    private var mayLower: Bool { oldNumber.map { number < $0 } ?? true }
+    private var mayRaise: Bool { oldNumber.map { number > $0 } ?? true }
+    private var mayTighten: Bool { Self.tightens(oldNumber ?? 0, to: number) }
 
-    private func figure(_ field: String) -> Int { server.info?.integer(field) ?? 0 }
+    private func figure(_ field: String) -> Int { server?.info.integer(field) ?? 0 }
 
     /// Whether a limit becomes stricter, where 0 means no limit.
     private static func tightens(_ old: Int, to new: Int) -> Bool { new != 0 && (old == 0 || new < old) }
@@ -59,72 +73,89 @@ struct SettingChange {
     /// replica with less memory than its master would evict keys after a failover.
     var phase: Phase {
         guard isOnMaster else { return .replicas }
-        return setting == .maxmemory && Self.tightens(oldNumber, to: number) ? .beforeReplicas : .afterReplicas
+        return setting == .maxmemory && mayTighten ? .beforeReplicas : .afterReplicas
     }
 
     // MARK: - Checks
 
     /// Why the server would reject the new value, or stop serving clients or replicas with it.
-    func obstacle(in examination: Examination) -> (any Refusal)? {
-        guard isNeeded, let info = server.info else { return nil }
-        let limits = NodeLimits(info, view: server.nodes)
+    func obstacle(in state: ClusterState) -> SettingObstacle? {
+        guard isNeeded, let setting else { return nil }
+        if let expectation = setting.expectation(for: changedPart) {
+            return .invalidValue(setting, expectation: expectation)
+        }
+        guard let server else { return nil }
+        if let shortage = server.memoryShortage(bySetting: name, to: new, name: node) { return .memory(shortage) }
         switch setting {
         case .maxmemory:
-            let total = figure("total_system_memory")
-            if total > 0, number > max(total, oldNumber) { return SettingObstacle.exceedsRAM(node, bytes: total) }
-            return Self.tightens(oldNumber, to: number) ? backlogObstacle(within: limits) : nil
+            return hostMemoryObstacle ?? (mayTighten ? backlogObstacle(on: server) : nil)
         case .evictionPolicy:
-            let hasLRM = limits.version.map { $0.flavour == .redis && $0.number >= 80_600 } ?? false
-            if new.hasSuffix("-lrm"), !hasLRM { return SettingObstacle.unsupportedPolicy(node, policy: new) }
-            let evictsLess = new == "noeviction" || old.hasPrefix("allkeys") && new.hasPrefix("volatile")
-            if evictsLess { return limits.shortageWithoutEviction(name: node) }
-            return old.hasPrefix("allkeys") ? nil : backlogObstacle(within: limits)
-        case .appendonly where new == "yes":
-            return figure("master_sync_in_progress") == 1
-                ? ServiceObstacle.notSynced(node) : diskObstacle(in: examination)
-        case .save where old.isEmpty:
+            return policyObstacle(on: server)
+        case .appendonly where old == "no":
+            return figure("master_sync_in_progress") == 1 ? .unfinishedSync(node) : diskObstacle(in: state)
+        case .save where old == "":
             // With save points, a server whose last save has failed rejects writes.
-            return info["rdb_last_bgsave_status"] == "err"
-                ? SettingObstacle.failedSave(node) : diskObstacle(in: examination)
-        case .backlogSize where number > oldNumber:
-            return backlogObstacle(within: limits)
-        case .replicationTimeout:
-            let period = server.config?["repl-ping-replica-period"]?.text.flatMap { Int($0) } ?? 10
-            return number < oldNumber && number <= period ? SettingObstacle.belowPingPeriod(node, seconds: period) : nil
-        case .minReplicas where isOnMaster && number > oldNumber && server.nodes?.myself?.slots.isEmpty != true:
-            let online = ReplicationInfo(info)?.replicas.count { $0.state == "online" } ?? 0
-            let good = info.integer("min_slaves_good_slaves") ?? online
-            return good < number ? SettingObstacle.tooFewReplicas(node, count: good) : nil
-        case .nodeTimeout where number < oldNumber:
+            return server.info["rdb_last_bgsave_status"] == "err" ? .failedSave(node) : diskObstacle(in: state)
+        case .backlogSize where mayRaise:
+            return backlogObstacle(on: server) ?? hostMemoryObstacle
+        case .replicationTimeout where mayLower:
+            let period = server.value(of: "repl-ping-replica-period").flatMap { Int($0) } ?? 10
+            return number <= period ? .belowPingPeriod(node, seconds: period) : nil
+        case .minReplicas where mayRaise:
+            let servesKeys = isOnMaster && (server.id == nil || !server.slots.isEmpty)
+            let online = ReplicationInfo(server.info)?.replicas.count { $0.state == "online" } ?? 0
+            let good = server.info.integer("min_slaves_good_slaves") ?? online
+            return servesKeys && good < number ? .tooFewReplicas(node, count: good) : nil
+        case .nodeTimeout where mayLower:
             let least = max(1_000, figure("latest_fork_usec") / 1_000 * 2)
-            return number < least ? SettingObstacle.shortNodeTimeout(leastMilliseconds: least) : nil
-        case .maxclients where number < oldNumber:
+            return number < least ? .shortNodeTimeout(leastMilliseconds: least) : nil
+        case .maxclients where mayLower:
             let count = figure("connected_clients").plus(figure("connected_slaves")).plus(figure("cluster_connections"))
             // rcdoctor itself needs several connections to finish or undo the change.
             let least = count.plus(10)
-            return number < least ? SettingObstacle.tooManyConnections(node, leastLimit: least) : nil
+            return number < least ? .tooManyConnections(node, leastLimit: least) : nil
         default: return nil
         }
     }
 
+    /// The new value, without the client classes that keep their output buffer limits.
+    private var changedPart: String {
+        guard setting == .outputBufferLimit else { return new }
+        let kept = oldBufferLimits
+        return OutputBufferLimit.list(in: new).filter { !kept.contains($0) }.map(\.reportedForm).joined(separator: " ")
+    }
+
+    private var oldBufferLimits: [OutputBufferLimit] { old.map(OutputBufferLimit.list) ?? [] }
+
+    private var hostMemoryObstacle: SettingObstacle? {
+        let total = figure("total_system_memory")
+        return total > 0 && mayRaise && number > total ? .exceedsRAM(node, setting: name, bytes: total) : nil
+    }
+
+    private func policyObstacle(on server: ServerState) -> SettingObstacle? {
+        let hasLRM = server.version.map { $0.flavour == .redis && $0.number >= 80_600 } ?? false
+        if new.hasSuffix("-lrm"), !hasLRM { return .unsupportedPolicy(node, policy: new) }
+        let evictedAnyKey = old?.hasPrefix("allkeys") == true
+        let evictsLess = new == "noeviction" || evictedAnyKey && new.hasPrefix("volatile")
+        if evictsLess { return server.shortageWithoutEviction(name: node).map(SettingObstacle.memory) }
+        return evictedAnyKey ? nil : backlogObstacle(on: server)
+    }
+
     /// Why the replication backlog would displace keys; since 7.0, it takes its memory only as it fills.
-    private func backlogObstacle(within limits: NodeLimits) -> SettingObstacle? {
+    private func backlogObstacle(on server: ServerState) -> SettingObstacle? {
         guard setting == .backlogSize || figure("repl_backlog_active") == 1 else { return nil }
-        var limits = limits
-        limits.set(name, to: new)
+        var changed = server
+        changed.set(name, to: new)
         let size = setting == .backlogSize ? number : figure("repl_backlog_size")
-        let shortage = limits.memoryShortage(for: size.minus(figure("mem_replication_backlog")), name: node)
+        let shortage = changed.memoryShortage(for: size.minus(figure("mem_replication_backlog")), name: node)
         return shortage == nil ? nil : .noRoomForBacklog(node, bytes: size)
     }
 
     /// Why the server could not write its dataset; nil if it can, or if its host was not examined.
-    private func diskObstacle(in examination: Examination) -> SettingObstacle? {
-        let sql = "SELECT path FROM disk WHERE node = ? AND (read_only OR NOT writable OR free_bytes < ?)"
+    private func diskObstacle(in state: ClusterState) -> SettingObstacle? {
         let bytes = figure("used_memory_dataset")
-        let paths = withWarningOnFailure("the disk of \(node) can't be checked") {
-            try examination.store.read { try String.fetchAll($0, sql: sql, arguments: [node, bytes]) }
-        }
-        return paths?.first.map { .unusableDirectory(node, path: $0, bytes: bytes) }
+        guard let disk = state.facts.disks[node], !disk.canStore(bytes: bytes) else { return nil }
+        return .unusableDirectory(node, path: disk.path, bytes: bytes)
     }
 
     // MARK: - Consequences
@@ -134,9 +165,11 @@ struct SettingChange {
     /// A server hides its command line, so `--appendonly yes` there can't be ruled out.
     var endsPersistence: Bool { disablesAllPersistence || disablesAOF }
 
+    private var writesAOF: Bool { server?.value(of: "appendonly").map { $0 == "yes" } ?? (figure("aof_enabled") == 1) }
+
     private var disablesAllPersistence: Bool {
-        disablesAOF && server.config?["save"]?.text == ""
-            || isNeeded && setting == .save && new.isEmpty && figure("aof_enabled") == 0
+        disablesAOF && server?.value(of: "save") == ""
+            || isNeeded && setting == .save && new.isEmpty && !writesAOF
     }
 
     /// What clients or the data may suffer from the change; nil if the change is harmless.
@@ -166,13 +199,13 @@ struct SettingChange {
         case .evictionPolicy:
             return language.localized("keys will be evicted when the memory is full")
         case .minReplicas:
-            return number < oldNumber
+            return mayLower
                 ? language.localized("writes will be accepted with fewer replicas than before")
                 : language.localized("a master with too few replicas will reject writes, also after a failover")
-        case .nodeTimeout where number < oldNumber:
+        case .nodeTimeout where mayLower:
             return language.localized("a master that stalls will be failed over sooner")
-        case .idleTimeout where Self.tightens(oldNumber, to: number),
-            .replicationTimeout where number < oldNumber,
+        case .idleTimeout where mayTighten,
+            .replicationTimeout where mayLower,
             .outputBufferLimit where tightensBufferLimit:
             return language.localized("connections that exceed the new limit will be closed")
         default: return nil
@@ -180,7 +213,7 @@ struct SettingChange {
     }
 
     private var tightensBufferLimit: Bool {
-        zip(OutputBufferLimit.list(in: old), OutputBufferLimit.list(in: new)).contains { old, new in
+        zip(oldBufferLimits, OutputBufferLimit.list(in: new)).contains { old, new in
             Self.tightens(old.hardBytes, to: new.hardBytes) || Self.tightens(old.softBytes, to: new.softBytes)
                 || new.softBytes > 0 && new.softSeconds < old.softSeconds
         }
@@ -189,7 +222,7 @@ struct SettingChange {
 
 extension [SettingChange] {
     /// The changes in the order in which they run.
-    var ordered: Self { sorted { ($0.phase, $0.server.name) < ($1.phase, $1.server.name) } }
+    var ordered: Self { sorted { ($0.phase, $0.node) < ($1.phase, $1.node) } }
 }
 
 extension Examination {

@@ -40,41 +40,32 @@ struct SettingPlanner {
         return servers
     }
 
-    /// Throws the first reason against any of the changes, which is usually the same for all servers.
-    static func requireSafe(_ changes: [SettingChange], in examination: Examination) throws(PlanningError) {
-        let gate = Gate(examination)
-        for change in changes {
-            let node = change.server.name
-            if let refusal = gate.evaluate(.set(change.name, .text(change.new)), on: node).refusal, change.isNeeded {
-                throw PlanningError(refusal)
-            }
-            if let obstacle = change.obstacle(in: examination) { throw PlanningError(obstacle) }
-            // CONFIG REWRITE would also persist the appendonly of someone else's change.
-            if change.setting != .appendonly, examination.isWritingFirstAOF(change.server) {
-                throw PlanningError(SettingObstacle.unfinishedAOF(node))
-            }
+    /// Throws if the CONFIG REWRITE for a setting would also persist the appendonly of someone else's change.
+    static func requireFinishedAOF(on node: NodeName, toSave name: String, in examination: Examination)
+        throws(PlanningError)
+    {
+        guard name != "appendonly", let server = examination.member(node), examination.isWritingFirstAOF(server) else {
+            return
         }
+        throw PlanningError(SettingObstacle.unfinishedAOF(node))
     }
 
-    /// - Throws: if the change is not safe now.
+    /// The steps, which have yet to pass the gate.
+    ///
+    /// - Throws: if the value can't be saved, or a restart would undo it.
     func plan() throws(PlanningError) -> RepairPlan {
         var open: [SettingChange] = []
         for change in changes {
-            let saved = try savedState(of: change.server.name)
+            let saved = try savedState(of: change.node)
             if let obstacle = restartObstacle(to: change, saved: saved) { throw PlanningError(obstacle) }
             if change.isNeeded || mayBeUnsaved(change, saved: saved) { open.append(change) }
         }
-        try Self.requireSafe(open, in: examination)
+        for change in open { try Self.requireFinishedAOF(on: change.node, toSave: name, in: examination) }
 
         var plan = RepairPlan(maintenance: .set(request))
         plan.steps = steps(for: open)
-        let rewriteCount = plan.steps.count { $0.action == .rewriteConfig && canSave(on: $0.node) }
-        RepairPlanner.dropRewrites(&plan, in: examination)
-        if plan.steps.count(where: \.action.rewritesFile) < rewriteCount {
-            try PlanningError.requireNone(of: plan.advice.map(RequestObstacle.withheldStep))
-        }
         // A server replaces its arguments in the process list, so only this difference points to them.
-        let overridden = open.filter(\.isNeeded).map(\.server.name).filter(differsFromFile)
+        let overridden = open.filter(\.isNeeded).map(\.node).filter(differsFromFile)
         if let step = plan.steps.first, !overridden.isEmpty {
             let language = examination.language
             let text = language.localized(
@@ -94,17 +85,13 @@ struct SettingPlanner {
         let title =
             enablesAOF
             ? "enable the AOF, and wait for its first rewrite" : "set \(name) to \(ShellWord.quoted(request.value))"
-        let builder = SettingSteps(origin: origin, finding: origin.label, title: title, examination: examination)
+        let builder = SettingSteps(origin: origin, finding: origin.label, title: title)
         // Only the server can tell whether it may replace its file, and a failure must not leave the servers unequal.
-        let probes = changes.ordered.filter { $0.isNeeded && !examination.isWritingFirstAOF($0.server) }
-            .map { builder.step(.rewriteConfig, on: $0.server.name, title: "check that the config file is writable") }
-        let unprotected = Set(changes.filter(\.endsPersistence).map(\.server.name))
-        return probes
-            + builder.steps(for: changes).map { step in
-                var step = step
-                if step.setting != nil, unprotected.contains(step.node) { step.risk = .destructive }
-                return step
-            }
+        let probes = changes.ordered.filter {
+            $0.isNeeded && examination.member($0.node).map(examination.isWritingFirstAOF) != true
+        }
+        .map { builder.step(.rewriteConfig, on: $0.node, title: "check that the config file is writable") }
+        return probes + builder.steps(for: changes)
     }
 
     // MARK: - The next start
@@ -145,7 +132,7 @@ struct SettingPlanner {
     }
 
     private func mayBeUnsaved(_ change: SettingChange, saved: SavedState) -> Bool {
-        let node = change.server.name
+        let node = change.node
         guard canSave(on: node) else { return false }
         let isCompared =
             files.hasReadFile(of: node, for: .rewriteConfig) && (saved.value != nil || SettingText.isComparable(name))
@@ -153,7 +140,7 @@ struct SettingPlanner {
     }
 
     private func restartObstacle(to change: SettingChange, saved: SavedState) -> SettingObstacle? {
-        let node = change.server.name
+        let node = change.node
         if let file = saved.includedFile, let value = saved.value,
             request.setting.reportedForm(of: value, replacing: change.new) != change.new
         {

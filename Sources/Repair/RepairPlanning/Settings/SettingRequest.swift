@@ -19,6 +19,10 @@ package struct SettingRequest: Sendable, Hashable, Codable {
         if let expectation = setting.expectation(for: value) {
             throw PlanningError(SettingObstacle.invalidValue(setting, expectation: expectation))
         }
+        // In a printed command, a negative value would be read as an option.
+        if value.hasPrefix("-") {
+            throw PlanningError(SettingObstacle.invalidValue(setting, expectation: "a whole number, at least 0"))
+        }
         self.setting = setting
         self.value = value
     }
@@ -29,26 +33,5 @@ package struct SettingRequest: Sendable, Hashable, Codable {
     /// Whether all members respond, and all servers run with the value.
     package func isInEffect(in examination: Examination) -> Bool {
         (try? SettingPlanner(self, in: examination))?.changes.contains(where: \.isNeeded) == false
-    }
-
-    /// Checks the old values of these steps as if they were new ones.
-    ///
-    /// - Returns: the warnings about restoring them.
-    /// - Throws: if a server is down, or its old value is no longer safe.
-    package static func checkUndo(of steps: [RepairStep], allowsDestructive: Bool, in examination: Examination)
-        throws(PlanningError) -> [String]
-    {
-        let absent = Set(steps.map(\.node)).filter { examination.member($0)?.config == nil }
-        guard absent.isEmpty else { throw PlanningError(ScopeObstacle.unexaminedMembers(absent.sorted())) }
-        let changes = steps.compactMap { step -> SettingChange? in
-            guard case .set(let name, .text(let old))? = step.undo?.action else { return nil }
-            return examination.member(step.node).flatMap { SettingChange(of: name, on: $0, to: old) }
-        }
-        try SettingPlanner.requireSafe(changes, in: examination)
-        if !allowsDestructive, let warning = changes.first(where: \.endsPersistence)?.warning(in: examination.language)
-        {
-            throw PlanningError(SettingObstacle.undoEndsPersistence(warning: warning))
-        }
-        return changes.compactMap { $0.warning(in: examination.language) }.withoutDuplicates
     }
 }

@@ -1,8 +1,5 @@
 import ClusterModel
 import Diagnosis
-import Examination
-import Localization
-import Nodes
 import RuleFormat
 
 /// Turns changes of settings into ordered steps that apply, verify and persist them.
@@ -11,17 +8,10 @@ struct SettingSteps {
     let finding: String
     /// The title of each CONFIG SET.
     let title: String
-    let examination: Examination
 
-    /// The steps for the changes, or the reasons against them as advice.
-    func result(for changes: [SettingChange]) -> ProcedureResult {
-        let obstacles = changes.compactMap { $0.obstacle(in: examination)?.text(in: examination.language) }
-        return obstacles.isEmpty ? ProcedureResult(steps: steps(for: changes)) : ProcedureResult(advice: obstacles)
-    }
-
-    /// The steps for changes whose obstacles have been checked; a value that is in effect already is only persisted.
+    /// The steps for the changes; a value that is in effect already is only persisted.
     func steps(for changes: [SettingChange]) -> [RepairStep] {
-        let byServer = changes.ordered.grouped { $0.server.name }
+        let byServer = changes.ordered.grouped { $0.node }
         // Until appendonly is persisted, a restart loads the wrong file, so each server is completed before the next.
         if changes.contains(where: { $0.setting == .appendonly }) {
             return byServer.flatMap { $0.map(apply) + [persist($0)] }
@@ -34,29 +24,27 @@ struct SettingSteps {
     }
 
     private func apply(_ change: SettingChange) -> RepairStep {
-        var step = step(.set(change.name, .text(change.new)), on: change.server.name, title: title)
-        step.guards = change.hasValue(in: [change.old, change.new])
+        var step = step(.set(change.nameOnServer, .text(change.new)), on: change.node, title: title)
+        step.guards = change.hasValue(in: [change.old, change.new].compactMap(\.self))
         step.verification.checks =
             step.action.completion(on: step.node).map { [$0] } ?? change.hasValue(in: [change.new])
-        step.undo = change.isNeeded ? Undo(.set(change.name, .text(change.old))) : nil
-        step.impact.warning = change.warning(in: examination.language)
-        if step.impact.warning != nil { step.risk = .disruptive }
+        if change.isNeeded, let old = change.old { step.undo = Undo(.set(change.nameOnServer, .text(old))) }
         return step
     }
 
     /// Persists the changes of one server; the guards fail if a restart has reverted them.
     private func persist(_ changes: [SettingChange]) -> RepairStep {
-        var step = step(.rewriteConfig, on: changes[0].server.name, title: "persist the change")
+        var step = step(.rewriteConfig, on: changes[0].node, title: "persist the change")
         step.guards = changes.flatMap { $0.hasValue(in: [$0.new]) }
-        step.parameters.fileRewrite = FileRewrite(changes: changes.map { .setting(ConfigName.canonical($0.name)) })
+        step.parameters.fileRewrite = FileRewrite(changes: changes.map { .setting($0.name) })
         step.undo = Undo(.rewriteConfig, runsLast: true)
         return step
     }
 }
 
 extension SettingSteps {
-    init(for finding: Finding, title: String, in examination: Examination) {
-        self.init(origin: .rule(id: finding.rule.id), finding: finding.id, title: title, examination: examination)
+    init(for finding: Finding, title: String) {
+        self.init(origin: .rule(id: finding.rule.id), finding: finding.id, title: title)
     }
 }
 
@@ -64,6 +52,6 @@ extension SettingChange {
     /// The condition on the running value; none for other settings, whose values a server may rephrase.
     fileprivate func hasValue(in values: [String]) -> [Condition] {
         let words = values.withoutDuplicates.map(CommandWord.text)
-        return setting == nil ? [] : [Condition(server.name, kind: .config(name: name, oneOf: words))]
+        return setting == nil ? [] : [Condition(node, kind: .config(name: nameOnServer, oneOf: words))]
     }
 }

@@ -160,10 +160,7 @@ package struct UpgradePlanner {
     /// Throws if a server has ACL rules or functions that the target version would reject at its start.
     private func checkFeatures() throws(PlanningError) {
         let target = plan.target
-        // The operator overrides this check by muting the findings about unsupported settings.
-        let reportsRules = examination.diagnosis.unmutedFindings.contains {
-            $0.rule.tableUsage?.needed.contains(UpgradeSettingFact.table.name) == true
-        }
+        let reportsRules = examination.diagnosis.blockers.contains { $0.blocks(.upgrade) }
         for server in remainingServers {
             if server.hasUnsupportedACLRules, reportsRules {
                 throw PlanningError(RequestObstacle.unsupportedACLRules(server.node, target: target))
@@ -207,7 +204,7 @@ package struct UpgradePlanner {
 
     /// Applies an action to the gate's model, or throws if the action is unsafe.
     private mutating func checkAndApply(_ action: Action, on node: NodeName) throws(PlanningError) {
-        let verdict = gate.evaluate(action, on: node)
+        let verdict = gate.evaluate(action, on: node, terms: Gate.Terms(pausesOldMaster: true, upgradesOldMaster: true))
         var reason: (any Refusal)? = verdict.mayLoseData ? RequestObstacle.mayLoseData(verdict) : nil
         if action.rewritesFile {
             let rewrite = files.rewrite(by: action, on: node, changing: [.role])
@@ -244,6 +241,7 @@ package struct UpgradePlanner {
         let loadsOwnData = reason == .alone || reason == .withoutSlots && isDowngrade
         let stop = Action.shutDown(.plain("SHUTDOWN") + (loadsOwnData ? .plain("SAVE") : []))
         if reason != .sentinel { try checkAndApply(stop, on: node) }
+        gate.state.nodes[node]?.version = plan.target.version
         let serverFiles = UpgradeFiles(server: server, target: plan.target, shell: shell)
         let dataset =
             loadsOwnData && server.canPauseWrites ? UpgradeDataset(files: serverFiles, timeout: Self.loadTimeout) : nil
@@ -382,7 +380,7 @@ package struct UpgradePlanner {
         let node = server.node
         /// Whether one of these servers still has the replication ID of `origin`, as it was at the scan.
         func hasHistory(of origin: NodeName, at nodes: [NodeName], field: String) -> Check {
-            let id = gate.copies[origin].position?.id.prefix(8) ?? ""
+            let id = gate.state.copies[origin].position?.id.prefix(8) ?? ""
             let commands = nodes.map {
                 "\(shell.client($0)) INFO replication | grep -q \(ShellWord.quoted("\(field):\(id)"))"
             }
@@ -470,7 +468,7 @@ package struct UpgradePlanner {
     /// - Returns: false if no replica can be promoted.
     private mutating func handOver(_ master: UpgradeServer) throws(PlanningError) -> Bool {
         let replicas = replicas(of: master)
-        let candidates = gate.copies.successors(among: replicas.map(\.node), areCurrent: true)
+        let candidates = gate.state.copies.successors(among: replicas.map(\.node), areCurrent: true)
         guard let best = candidates.first, let address = examination.peerAddress(ofMaster: best.node, for: master.node)
         else {
             return false

@@ -90,6 +90,11 @@ package struct TestServer: Sendable, Hashable {
         }
     }
 
+    /// Adds a line to the config file, which the server reads at its next start.
+    package func appendToConfig(_ line: String) throws {
+        try directory.write(String(contentsOfFile: configFile, encoding: .utf8) + "\n\(line)\n", to: "redis.conf")
+    }
+
     package func signal(_ number: Int32) { for process in directory.processIDs { Glibc.kill(process, number) } }
 
     /// Suspends the process, while the kernel continues to accept connections for it.

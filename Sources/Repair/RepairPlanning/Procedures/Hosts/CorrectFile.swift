@@ -19,7 +19,7 @@ struct CorrectFile: Procedure {
         step.undo = Undo(.onHost(.restore(edit, backup: "")))
         step.verification.resolutionTimeout = .seconds(10)
         // A file may have several such lines: the server starts when the last one is correct.
-        let last = examination.diagnosis.findings.last { other in
+        let last = examination.diagnosis.unfilteredFindings.last { other in
             other.rule.id == finding.rule.id && other.row["node"]?.nodeName == node
         }
         let start = last?.id == finding.id ? Recovery(examination, selected: [finding]).plan().steps : []

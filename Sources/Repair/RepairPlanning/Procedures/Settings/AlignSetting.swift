@@ -17,33 +17,32 @@ struct AlignSetting: Procedure {
         guard let node = examination.member(finding.row["node"]?.nodeName), let name = finding.row["name"]?.text,
             let value = finding.row["value"]?.text, let usual = finding.row["usual"]?.text
         else { return ProcedureResult() }
-        let builder = SettingSteps(for: finding, title: "use the same value as the other nodes", in: examination)
-        func align(_ nodes: [NodeSample], from old: String, to new: String) -> ProcedureResult {
-            var result = builder.result(for: nodes.compactMap { SettingChange(of: name, on: $0, from: old, to: new) })
-            result.steps = result.steps.flatMap { step in
+        guard SettingPurpose(of: name) != nil else { return ProcedureResult() }
+        let builder = SettingSteps(for: finding, title: "use the same value as the other nodes")
+        func align(_ nodes: [NodeSample], from old: String, to new: String) -> [RepairStep] {
+            let changes = nodes.compactMap { SettingChange(of: name, on: $0, from: old, to: new) }
+            return builder.steps(for: changes).flatMap { step in
                 guard step.setting != nil, let node = examination.member(step.node) else { return [step] }
                 var step = step
                 step.risk = .disruptive
                 guard name == "masteruser" else { return [step] }
                 return password(for: new, finding: finding, node: node, in: examination) + [step]
             }
-            return result
         }
-        let toUsual = align([node], from: value, to: usual)
-        let others = examination.servers.filter { $0.config?[name]?.text == usual }
+        let others = examination.peers(of: node).filter { $0.config?[name]?.text == usual }
         let options = [
             RepairOption(
                 value: "\(name):\(usual)",
                 title: finding.rule.language.localized("set \(name) on \(node.name) to match the other nodes"),
-                steps: toUsual.steps
+                steps: align([node], from: value, to: usual)
             ),
             RepairOption(
                 value: "\(name):\(value)",
                 title: finding.rule.language.localized("set \(name) on the other nodes to match \(node.name)"),
-                steps: align(others, from: usual, to: value).steps
+                steps: align(others, from: usual, to: value)
             ),
         ]
-        return ProcedureResult(options: options, advice: toUsual.advice)
+        return ProcedureResult(options: options)
     }
 
     /// The step that changes masterauth to match a new masteruser, if one is needed.

@@ -27,7 +27,9 @@ struct EnablePersistence: Procedure {
             }
         }
         let title = example.map { "use the same persistence settings as \($0.name)" } ?? "enable AOF"
-        var result = SettingSteps(for: finding, title: title, in: examination).result(for: changes.filter(\.isNeeded))
+        var result = ProcedureResult(
+            steps: SettingSteps(for: finding, title: title).steps(for: changes.filter(\.isNeeded))
+        )
         if !result.steps.isEmpty { result.steps[result.steps.count - 1].verification.resolutionTimeout = .seconds(20) }
         return result
     }

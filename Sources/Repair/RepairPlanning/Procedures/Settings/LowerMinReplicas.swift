@@ -23,7 +23,9 @@ struct LowerMinReplicas: Procedure {
         guard replicas > 0, replicas < wanted else { return ProcedureResult() }
         let change = SettingChange(of: "min-replicas-to-write", on: node, from: String(wanted), to: String(replicas))
         let title = "require only as many replicas as the shard has (\(replicas))"
-        var result = SettingSteps(for: finding, title: title, in: examination).result(for: [change].compactMap(\.self))
+        var result = ProcedureResult(
+            steps: SettingSteps(for: finding, title: title).steps(for: [change].compactMap(\.self))
+        )
         if !result.steps.isEmpty { result.steps[0].verification.resolutionTimeout = .seconds(10) }
         return result
     }

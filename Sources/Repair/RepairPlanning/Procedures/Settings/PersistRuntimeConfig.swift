@@ -27,8 +27,11 @@ struct PersistRuntimeConfig: Procedure {
         var step = RepairStep(finding, on: node.name, title: "persist the running settings", action: .rewriteConfig)
         step.verification.resolutionTimeout = .seconds(10)
         let language = finding.rule.language
-        guard finding.row["is_new"]?.integer != 1,
-            ConfigEdits(examination.store, language: language).mayHaveEditedConfig(node.name)
+        let files = ConfigEdits(examination.store, language: language)
+        if let choice = FileOrRunningChoice(saving: step, files: files, for: finding, in: examination) {
+            return ProcedureResult(options: choice.options)
+        }
+        guard finding.row["is_new"]?.integer != 1, files.mayHaveEditedConfig(node.name)
         else { return ProcedureResult(steps: [step]) }
         // The other password may be the first step of a rotation.
         let title = language.localized(
@@ -45,7 +48,8 @@ struct PersistRuntimeConfig: Procedure {
         else { return nil }
         let vault = examination.vault
         let isOnlyDifference =
-            examination.diagnosis.findings.count { $0.rule.id == finding.rule.id && $0.nodes.first == node } == 1
+            examination.diagnosis.unfilteredFindings.count { $0.rule.id == finding.rule.id && $0.nodes.first == node }
+            == 1
         guard name == "masterauth", isOnlyDifference, examination.hosts.localNodes.contains(node),
             vault[node, name]?.isEmpty == false, vault[node, name] == vault[node, "requirepass"],
             let server = examination.member(node), let accepted = examination.acceptedPassword(at: [server]),
@@ -75,7 +79,7 @@ struct PersistRuntimeConfig: Procedure {
     /// Whether the node has an error or a suspect setting, which persisting its settings might make permanent.
     private func mayBeHarmful(_ finding: Finding, in examination: Examination) -> Bool {
         guard finding.ownSeverity == .notice else { return false }
-        return examination.diagnosis.unmutedFindings.contains {
+        return examination.diagnosis.unfilteredFindings.contains {
             $0.nodes.first == finding.nodes.first && ($0.ownSeverity >= .error || $0.rule.isSuspect)
         }
     }
@@ -88,7 +92,9 @@ struct PersistRuntimeConfig: Procedure {
         let areAlike =
             sent.count == 1 && !sent.contains(nil) && Set(nodes.map(examination.requiresPassword)).count == 1
             && examination.acceptedPassword(at: nodes) != nil
-        let odd = examination.diagnosis.findings.count { $0.rule.id == finding.rule.id && $0.row["name"]?.text == name }
+        let odd = examination.diagnosis.unfilteredFindings.count {
+            $0.rule.id == finding.rule.id && $0.row["name"]?.text == name
+        }
         return areAlike && odd * 2 < nodes.count
     }
 }
@@ -103,14 +109,11 @@ struct PersistUsers: Procedure {
         guard let node = examination.member(finding.row["node"]?.nodeName), finding.row["is_new"]?.integer == 1 else {
             return ProcedureResult()
         }
-        // A person must decide whether to keep a user that exists only on this node.
-        let isExtra = examination.diagnosis.findings.contains {
-            $0.row["node"]?.nodeName == node.name && $0.row["how"]?.text == "extra"
-        }
-        if isExtra { return ProcedureResult() }
         var step = RepairStep(finding, on: node.name, title: "persist the users", action: node.saveUsersAction)
         step.verification.resolutionTimeout = .seconds(10)
-        return ProcedureResult(steps: [step])
+        let files = ConfigEdits(examination.store, language: examination.language)
+        let choice = FileOrRunningChoice(saving: step, files: files, for: finding, in: examination)
+        return choice.map { ProcedureResult(options: $0.options) } ?? ProcedureResult(steps: [step])
     }
 }
 

@@ -20,9 +20,9 @@ struct RaiseNodeTimeout: Procedure {
         guard wanted <= 30_000 else { return ProcedureResult() }
         let changes = examination.clusterMembers
             .compactMap { SettingChange(of: "cluster-node-timeout", on: $0, to: String(wanted)) }
-            .filter { change in Int(change.old).map { $0 < wanted } ?? false }
+            .filter { change in change.old.flatMap { Int($0) }.map { $0 < wanted } ?? false }
         let title = "raise the node timeout to tolerate these stalls, at the cost of slower failovers"
-        var result = SettingSteps(for: finding, title: title, in: examination).result(for: changes)
+        var result = ProcedureResult(steps: SettingSteps(for: finding, title: title).steps(for: changes))
         if !result.steps.isEmpty { result.steps[result.steps.count - 1].verification.resolutionTimeout = .seconds(10) }
         return result
     }

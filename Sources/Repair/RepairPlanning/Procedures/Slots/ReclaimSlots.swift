@@ -34,7 +34,7 @@ struct ReclaimSlots: Procedure {
                     + "that conflict first."
             ])
         }
-        let rival = examination.diagnosis.findings.first { other in
+        let rival = examination.diagnosis.unfilteredFindings.first { other in
             other.rule.id == finding.rule.id && other.id != finding.id && Self.votes(finding) < Self.votes(other)
                 && other.row["slots"]?.text.flatMap { SlotSet(text: $0) }?.intersection(slots).isEmpty == false
         }

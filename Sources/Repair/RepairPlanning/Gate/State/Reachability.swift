@@ -6,6 +6,13 @@ import Nodes
 
 /// The addresses that lead to a server only from where rcdoctor runs, and so must not be given to some receivers.
 struct Reachability: Sendable {
+    struct GivenAddress {
+        let endpoint: Endpoint
+        var receiver: NodeName
+        /// A master rejects FAILOVER TO unless the address is one that the master itself lists for a replica.
+        var isVerifiedByReceiver = false
+    }
+
     /// The local ends of tunnels.
     private var tunnels: Set<Endpoint> = []
     /// The nodes on which a loopback address may mean a different server than it does for rcdoctor.
@@ -21,14 +28,12 @@ struct Reachability: Sendable {
         for node in nodes where !examination.sharesLoopback(with: node) { remoteNodes[node.name] = node }
     }
 
-    /// Why the receiver must not be given the address in an action; nil if it may, or if the action has no address.
-    func refusal(of action: Action, on node: NodeName) -> GateRefusal? {
-        guard let address = action.address?.endpoint else { return nil }
-        // The undo of a migration is listed under the node of the original step.
-        let receiver = if case .move(let move) = action { move.source.node } else { node }
+    /// Why the receiver must not be given an address; nil if it may.
+    func refusal(of given: GivenAddress) -> GateRefusal? {
+        let address = given.endpoint
+        let receiver = given.receiver
         if tunnels.contains(address) { return .tunnelAddress(address, receiver: receiver) }
-        // A master rejects FAILOVER TO unless the address is one that the master itself lists for a replica.
-        if case .switchOver = action { return nil }
+        if given.isVerifiedByReceiver { return nil }
         guard address.isOnlyLocal, let remote = remoteNodes[receiver], !remote.usesLoopback(port: address.port) else {
             return nil
         }

@@ -22,11 +22,20 @@ package struct ConfigEdits: Sendable {
         let line: Int?
     }
 
+    /// Something that a file protects, and that the running server has given up.
+    struct Protection {
+        let entry: ConfigEntry
+        /// The value in the file; nil for a password, and for a user that the file lacks.
+        let written: String?
+        let relaxation: Relaxation
+    }
+
     /// The files that were read, and whether each may have been edited since its server started.
     private var mayBeEdited: [File: Bool] = [:]
     /// The files that are no newer than their servers, within the resolution of one second.
     private var asOldAsServer: Set<File> = []
     private var differences: [File: [Difference]] = [:]
+    private var protections: [File: [Protection]] = [:]
     private var language: Language
 
     /// If the facts can't be read, no file counts as read.
@@ -64,7 +73,22 @@ package struct ConfigEdits: Sendable {
             let file = difference.entry.isUser ? userFiles[config.node] ?? config : config
             if differences[file]?.contains(where: { $0.entry == difference.entry }) == true { continue }
             differences[file, default: []].append(difference)
+            if case .user(_, aspect: nil) = difference.entry, difference.line == nil {
+                let protection = Protection(entry: difference.entry, written: nil, relaxation: .grantsAccess)
+                protections[file, default: []].append(protection)
+            }
         }
+        for row in try Row.fetchAll(db, sql: Self.overriddenLines) {
+            let relaxation = Relaxation(ofSetting: row["name"], from: row["written"], to: row["running"])
+            guard let relaxation, relaxation != .removesLimit else { continue }
+            let protection = Protection(entry: .setting(row["name"]), written: row["written"], relaxation: relaxation)
+            protections[File(node: row["node"], action: .rewriteConfig), default: []].append(protection)
+        }
+    }
+
+    /// The persistence and the access restrictions that the action would remove from the file.
+    func protections(endedBy action: Action, on node: NodeName) -> [Protection] {
+        protections[File(node: node, action: action), default: []]
     }
 
     package func hasReadFile(of node: NodeName, for action: Action) -> Bool {
@@ -101,7 +125,9 @@ package struct ConfigEdits: Sendable {
 
     /// Permits the action to change `entries`, and to add the entries that the file lacks now.
     func rewrite(by action: Action, on node: NodeName, changing entries: [ConfigEntry]) -> FileRewrite {
-        let missing = differences[File(node: node, action: action), default: []].filter { $0.line == nil }.map(\.entry)
+        var missing = differences[File(node: node, action: action), default: []].filter { $0.line == nil }.map(\.entry)
+        // A user that the file lacks may have been revoked, so it is not saved along with another change.
+        if !entries.isEmpty { missing.removeAll(where: \.isUser) }
         let defaultUser = missing.contains(.setting("requirepass")) ? Action.defaultUserEntries : []
         return FileRewrite(
             changes: Set(entries + defaultUser).sorted(),
@@ -162,6 +188,13 @@ package struct ConfigEdits: Sendable {
             SELECT node FROM config WHERE origin = 'live' AND name = 'acl-pubsub-default' AND value = 'allchannels'))
         """
 
+    /// The lines whose running value differs; a password counts only if the server runs without one.
+    private static let overriddenLines = """
+        SELECT node, name, written, coalesce(running, '') AS running FROM config_difference
+        WHERE line IS NOT NULL
+            AND (NOT secret OR (node, name) IN (SELECT node, name FROM secret WHERE origin IS NULL AND NOT is_set))
+        """
+
     /// Settings that `config_difference` omits, because a server may adjust them, but that operators do edit.
     private static let otherSettings = """
         SELECT w.node, w.name AS entry, w.file, w.line, rtrim(w.value, '/') AS written, rtrim(l.value, '/') AS running
@@ -212,7 +245,11 @@ extension Action {
         case .deleteUser(let user): [.user(user)]
         case .replicaOf, .promote, .switchOver: [.role]
         case .onHost(.start(let server)) where server.appendonly != nil: [.setting("appendonly")]
-        default: []
+        case .rewriteConfig, .saveUsers, .sentinelSet, .sentinelReset, .sentinelRemove, .sentinelMonitor, .failover,
+            .replicate, .sentinelFailover, .meet, .forget, .reset, .addSlots, .addSlotRange, .deleteSlots, .flushSlots,
+            .assignSlot, .openSlots, .closeSlots, .setEpoch, .bumpEpoch, .saveNodesConf, .unpause, .killScript,
+            .flushScripts, .loadLibrary, .deleteLibrary, .erase, .shutDown, .move, .onHost, .saveCopy, .unknown:
+            []
         }
     }
 

@@ -1,6 +1,6 @@
 extension Action {
     /// What an action may change; docs/internals/actions.md has the table.
-    package struct Effects: OptionSet, Sendable {
+    package struct Scope: OptionSet, Sendable {
         package let rawValue: Int
 
         package init(rawValue: Int) {
@@ -8,18 +8,18 @@ extension Action {
         }
 
         /// Keys or functions may be deleted, evicted, hidden, or replaced by a sync.
-        package static let data = Effects(rawValue: 1)
+        package static let data = Scope(rawValue: 1)
         /// Who may authenticate, and what they may do.
-        package static let access = Effects(rawValue: 2)
+        package static let access = Scope(rawValue: 2)
         /// Who is master, who owns a slot, who is a member.
-        package static let roles = Effects(rawValue: 4)
+        package static let roles = Scope(rawValue: 4)
         /// A config, ACL or data file is replaced.
-        package static let files = Effects(rawValue: 8)
+        package static let files = Scope(rawValue: 8)
     }
 
-    package var effects: Effects {
+    package var scope: Scope {
         switch self {
-        case .set(let name, _): Self.effects(ofSetting: name)
+        case .set(let name, _): Self.scope(ofSetting: name)
         case .rewriteConfig, .saveUsers, .saveNodesConf, .onHost(.restore): .files
         case .setUser: [.access, .data]
         case .deleteUser: .access
@@ -38,28 +38,20 @@ extension Action {
     package var replacesMaster: Bool {
         switch self {
         case .failover, .promote, .sentinelFailover, .addSlots, .addSlotRange, .bumpEpoch: true
-        default: false
+        case .set, .rewriteConfig, .setUser, .deleteUser, .saveUsers, .sentinelSet, .sentinelReset, .sentinelRemove,
+            .sentinelMonitor, .replicate, .replicaOf, .switchOver, .meet, .forget, .reset, .deleteSlots, .flushSlots,
+            .assignSlot, .openSlots, .closeSlots, .setEpoch, .saveNodesConf, .unpause, .killScript, .flushScripts,
+            .loadLibrary, .deleteLibrary, .erase, .shutDown, .move, .onHost, .saveCopy, .unknown:
+            false
         }
     }
 
-    /// A setting that is not listed may let a replica reach its master, and so replace its data.
-    private static func effects(ofSetting name: String) -> Effects {
-        func starts(with prefixes: String...) -> Bool { prefixes.contains(where: name.hasPrefix) }
-        if starts(with: "requirepass", "protected-mode", "bind", "tls-", "acl-pubsub-", "enable-") {
-            return [.access, .data]
+    private static func scope(ofSetting name: String) -> Scope {
+        switch SettingPurpose(of: name) {
+        case .access: [.access, .data]
+        case .persistence, .fileLocation: .files
+        case .local: []
+        case .replicationLogin, .replication, .announcement, .election, .eviction, nil: .data
         }
-        if starts(with: "append", "save", "dir", "dbfilename") { return .files }
-        let isHarmless = starts(
-            with: "slowlog-",
-            "latency-",
-            "min-replicas-",
-            "min-slaves-",
-            "replica-read-only",
-            "cluster-require-",
-            "cluster-allow-reads",
-            "cluster-preferred-",
-            "cluster-node-timeout"
-        )
-        return isHarmless ? [] : .data
     }
 }

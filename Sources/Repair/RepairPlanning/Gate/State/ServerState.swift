@@ -1,10 +1,11 @@
 package import ClusterModel
+import Nodes
 
-/// What the gate knows of a running node besides its dataset: memory, data format, slots, and keys by slot.
-package struct NodeLimits: Sendable {
+/// What the gate knows of a running node besides its dataset: settings, memory, slots, and keys by slot.
+package struct ServerState: Sendable {
     package private(set) var id: NodeID?
     private(set) var masterID: NodeID?
-    private(set) var version: ServerVersion?
+    var version: ServerVersion?
     package private(set) var isMaster = false
     /// Whether clients have run commands that can delete keys since the node started.
     package private(set) var hasDeletedKeys = false
@@ -28,9 +29,24 @@ package struct NodeLimits: Sendable {
     private(set) var showsLimit = false
     private var policy = "noeviction"
     private var evicts: Bool { policy != "noeviction" }
-    private var backlog = 0
+    /// The latest reply to INFO.
+    private(set) var info: InfoText
+    /// The settings at the time of the scan, and the values that actions have set since.
+    private var config: ConfigReply?
+    private var changedSettings: [String: String] = [:]
+    /// Whether the node reported `cluster_state:fail` in the scan, and so rejects all writes.
+    private(set) var seesClusterDown = false
+
+    /// Nil unless the node has replied to INFO.
+    init?(_ node: NodeSample) {
+        guard let info = node.info else { return nil }
+        self.init(info, view: node.nodes, cluster: node.clusterInfo)
+        config = node.config
+    }
 
     package init(_ info: InfoText, view: ClusterNodes?, cluster: ClusterInfo? = nil) {
+        self.info = info
+        seesClusterDown = cluster?.state == "fail"
         let epoch = cluster?.currentEpoch ?? 0
         let messages = cluster?.messagesReceived ?? 0
         hasBeenMember = epoch > 0 && messages > 0
@@ -38,6 +54,7 @@ package struct NodeLimits: Sendable {
     }
 
     package mutating func update(_ info: InfoText, view: ClusterNodes?) {
+        self.info = info
         version = ServerVersion(info: info)
         isMaster = info.role == .master
         hasDeletedKeys = KeyRemovalCounters(info).hasRemovals
@@ -48,7 +65,6 @@ package struct NodeLimits: Sendable {
         limit = info.integer("maxmemory") ?? 0
         showsLimit = info["maxmemory"] != nil
         policy = info["maxmemory_policy"] ?? "noeviction"
-        backlog = info.integer("repl_backlog_size") ?? 0
         guard let view, let own = view.myself else { return }
         id = own.id
         masterID = own.masterID
@@ -63,7 +79,11 @@ package struct NodeLimits: Sendable {
         return !view.nodes.contains { $0.id == masterID && !$0.slots.isEmpty }
     }
 
+    /// The running value of a setting, by its canonical name; nil if the value is unknown or secret.
+    func value(of name: String) -> String? { changedSettings[name] ?? config?[name]?.text }
+
     mutating func set(_ name: String, to value: String) {
+        changedSettings[name] = value
         if name == "maxmemory" { limit = SettingText.bytes(value) ?? limit }
         if name == "maxmemory-policy" { policy = value }
     }
@@ -80,7 +100,44 @@ package struct NodeLimits: Sendable {
         return nodeCount > 1
     }
 
+    // MARK: - Writes
+
+    /// Whether min-replicas-to-write makes the node reject all writes.
+    var lacksRequiredReplicas: Bool {
+        // INFO has this field only while the limit is in effect, so at least one replica is required.
+        guard let good = info.integer("min_slaves_good_slaves"), value(of: "min-replicas-max-lag") != "0" else {
+            return false
+        }
+        let required = value(of: "min-replicas-to-write").flatMap { Int($0) } ?? 1
+        return good < required
+    }
+
+    /// Whether the node rejects writes now, and another value of this setting may end that.
+    func rejectsWrites(becauseOf setting: String) -> Bool {
+        switch setting {
+        case "min-replicas-to-write", "min-replicas-max-lag": lacksRequiredReplicas
+        case "maxmemory", "maxmemory-policy": !evicts && limit > 0 && used > limit
+        case "stop-writes-on-bgsave-error", "save": info["rdb_last_bgsave_status"] == "err"
+        case "appendonly": info["aof_last_write_status"] == "err"
+        case "cluster-require-full-coverage": seesClusterDown
+        default: false
+        }
+    }
+
+    /// Whether this process has received a replication stream, or a command that changed its role.
+    var hasBeenReplica: Bool {
+        info.isPositive("total_net_repl_input_bytes") || info["cmdstat_replicaof"] != nil
+            || info["cmdstat_slaveof"] != nil
+    }
+
     // MARK: - Keys
+
+    /// Whether a Valkey server has hash fields with a TTL, which older RDB formats can't hold.
+    var hasHashFieldTTLs: Bool {
+        info.entries(in: "keyspace").contains { database in
+            InfoPairs(database.value).integer("keys_with_volatile_items").map { $0 > 0 } == true
+        }
+    }
 
     /// Whether hidden keys may be in one of these slots.
     func mayHideKeys(in some: SlotSet) -> Bool {
@@ -111,16 +168,12 @@ package struct NodeLimits: Sendable {
     }
 
     /// Why the node might evict keys if it imports slots; one slot may hold nearly all of the source's data.
-    func eviction(byKeysOf other: NodeLimits, name: NodeName) -> MemoryShortage? {
+    func eviction(byKeysOf other: ServerState, name: NodeName) -> MemoryShortage? {
         evicts && other.keys > 0 ? memoryShortage(for: other.dataset, name: name) : nil
     }
 
     /// Why a new value would make the node evict keys or reject writes; nil if the value is harmless.
     func memoryShortage(bySetting setting: String, to value: String, name: NodeName) -> MemoryShortage? {
-        if setting == "repl-backlog-size" {
-            return evicts && isMaster
-                ? memoryShortage(for: (SettingText.bytes(value) ?? 0).minus(backlog), name: name) : nil
-        }
         var changed = self
         changed.set(setting, to: value)
         let exposesMoreKeys = policy.hasPrefix("volatile") && changed.policy.hasPrefix("allkeys")
@@ -143,13 +196,13 @@ package struct NodeLimits: Sendable {
     ///
     /// The replica of a full cache is slightly above its limit, because of its buffers. That is tolerated unless the
     /// master is known to have more room.
-    func evictionAsMaster(_ name: NodeName, replacing master: NodeLimits?) -> MemoryShortage? {
+    func evictionAsMaster(_ name: NodeName, replacing master: ServerState?) -> MemoryShortage? {
         let masterHasMoreRoom = master.map { !$0.evicts || $0.limit == 0 || $0.limit > limit } ?? false
         return eviction(name, above: masterHasMoreRoom ? limit : limit.plus(limit / 10))
     }
 
     /// Why the node would reject writes once promoted; nil if its master has no more room.
-    func rejectionAsMaster(_ name: NodeName, replacing master: NodeLimits) -> MemoryShortage? {
+    func rejectionAsMaster(_ name: NodeName, replacing master: ServerState) -> MemoryShortage? {
         guard !evicts, limit > 0, used > limit, master.evicts || master.limit == 0 || master.limit > limit else {
             return nil
         }

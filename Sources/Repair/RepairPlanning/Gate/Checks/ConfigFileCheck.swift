@@ -1,0 +1,43 @@
+import ClusterModel
+import Localization
+import Platform
+
+/// Checks what a server changes, besides the intended entries, when it rewrites its config or ACL file.
+///
+/// The server creates a new file with mode 644, less its umask, which may expose the passwords in the file.
+struct ConfigFileCheck: SafetyCheck {
+    let state: ClusterState
+
+    func judge(_ effects: Effects, into verdict: inout Gate.Verdict) {
+        for (node, command) in effects.rewrites {
+            guard let path = path(writtenBy: command, on: node) else { continue }
+            // rcdoctor reads files inside containers, but never changes them.
+            let hasAccess = state.facts.files?.hasReadFile(of: node, for: command) == true
+            if hasAccess, !state.facts.isInContainer(node) {
+                verdict.rewrittenFiles.append((node, path))
+            } else {
+                verdict.mayChangeFileMode = true
+            }
+
+            let intended = state.changedEntries[node, default: []]
+            let protections = state.facts.files?.protections(endedBy: command, on: node) ?? []
+            let ended = protections.filter { !intended.contains($0.entry) }
+            guard !ended.isEmpty else { continue }
+            verdict.relaxations.formUnion(ended.map(\.relaxation))
+            let entries = language.names(ended.map(\.entry.description))
+            verdict.warn(
+                language.localized(
+                    "\(node) runs with less persistence or more access than its file, and will save that: \(entries)"
+                )
+            )
+        }
+    }
+
+    /// Nil if the server is not running, or has no such file.
+    private func path(writtenBy command: Action, on node: NodeName) -> String? {
+        guard let server = nodes[node] else { return nil }
+        let name = command == .saveUsers ? server.value(of: "aclfile") : server.info["config_file"]
+        guard let name, !name.isEmpty else { return nil }
+        return server.value(of: "dir").map { FilePath.absolute(name, in: $0) } ?? name
+    }
+}

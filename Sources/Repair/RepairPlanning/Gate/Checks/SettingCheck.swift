@@ -1,0 +1,31 @@
+import ClusterModel
+import Derivations
+import Localization
+import RuleFormat
+
+/// Checks the new value of a setting, and keeps passwords out of everything but credentials.
+struct SettingCheck: SafetyCheck {
+    let state: ClusterState
+
+    func judge(_ effects: Effects, into verdict: inout Gate.Verdict) {
+        if effects.exposesSecret { verdict.refuse(.exposedSecret) }
+        if effects.enablesUser { verdict.relaxations.insert(.grantsAccess) }
+        guard let name = effects.settingName else { return }
+        if SettingPurpose(of: name) == nil {
+            verdict.warn(language.localized("rcdoctor does not know the effects of this setting"))
+        }
+        if let file = copies[effects.node].unloadedFile, name == (file == .aof ? "appendonly" : "save") {
+            verdict.refuse(.unloadedFile(effects.node, file: file))
+        }
+        if let change = effects.settingChange { judge(change, into: &verdict) }
+    }
+
+    func judge(_ change: SettingChange, into verdict: inout Gate.Verdict) {
+        verdict.refuse(change.obstacle(in: state).map(GateRefusal.setting))
+        if let warning = change.warning(in: language) { verdict.warn(warning) }
+        if let relaxation = change.relaxation {
+            verdict.relaxations.insert(relaxation)
+            verdict.raise(to: change.endsPersistence ? .destructive : .disruptive)
+        }
+    }
+}

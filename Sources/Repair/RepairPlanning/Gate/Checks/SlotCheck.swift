@@ -1,0 +1,104 @@
+import ClusterModel
+import Derivations
+import Localization
+import RuleFormat
+import Rules
+
+/// Checks that no keys are deleted, hidden or brought back when slots or members change.
+struct SlotCheck: SafetyCheck {
+    let state: ClusterState
+
+    func judge(_ effects: Effects, into verdict: inout Gate.Verdict) {
+        let node = effects.node
+        if let met = effects.metNode { verdict.refuse(lossByJoining(node, to: met) ?? lossByJoining(met, to: node)) }
+        switch effects.slotChange {
+        case .assigned(let slots, let owner): verdict.refuse(objection(toGiving: slots, to: owner))
+        case .unassigned(let slots): verdict.refuse(objection(toUnassigning: slots))
+        case .closed(let slots): verdict.refuse(slots.lazy.compactMap { objection(toClosing: $0, at: node) }.first)
+        case .moved(let move): judge(move, into: &verdict)
+        case .claimed, nil: break
+        }
+    }
+
+    /// Why adding a lone node may merge two clusters: a former cluster that still lists the node accepts its gossip.
+    func lossByJoining(_ node: NodeName, to member: NodeName) -> GateRefusal? {
+        guard let lone = nodes[node], let id = lone.id, lone.hasBeenMember, !lone.knowsOthers,
+            let memberID = nodes[member]?.id, !nodes.values.contains(where: { $0.knows(memberID) && $0.knows(id) })
+        else { return nil }
+        return .mayMergeClusters(node)
+    }
+
+    private func objection(toGiving slots: SlotSet, to owner: NodeName) -> GateRefusal? {
+        // An isolated node does not learn of the new owner.
+        for (name, other) in state.masters where name != owner && other.knowsOthers {
+            let claimed = other.slots.intersection(slots)
+            if let keys = other.keys(in: claimed), keys > 0 {
+                return .slots(.reassignmentDeletesKeys(name, keys: keys, slots: claimed))
+            }
+            let ownerHiddenKeys = nodes[owner]?.hiddenKeys ?? 0
+            // Hidden keys reappear on the new owner; on other nodes they stay hidden until a restart deletes them.
+            if other.mayHideKeys(in: slots), ownerHiddenKeys == 0 {
+                return .slots(.hiddenKeys(name, keys: other.hiddenKeys))
+            }
+        }
+        return nil
+    }
+
+    private func objection(toUnassigning slots: SlotSet) -> GateRefusal? {
+        state.masters.lazy.compactMap { name, owner in
+            let own = owner.slots.intersection(slots)
+            guard !own.isEmpty, owner.keys(in: own) != 0 else { return nil }
+            return .slots(.unassignmentHidesKeys(name, slots: own))
+        }.first
+    }
+
+    private func objection(toClosing slot: Int, at node: NodeName) -> GateRefusal? {
+        let isOwner = nodes[node]?.slots.contains(slot) == true
+        for (name, other) in state.masters where !other.slots.contains(slot) && (isOwner || name == node) {
+            if other.mayHideKeys(in: SlotSet(range: slot...slot)) {
+                return .slots(.hiddenKeys(name, keys: other.hiddenKeys))
+            }
+            if let keys = other.counts[slot], keys > 0 {
+                return .slots(.closingHidesKeys(name, keys: keys, slot: slot))
+            }
+        }
+        return nil
+    }
+
+    private func judge(_ move: SlotMove, into verdict: inout Gate.Verdict) {
+        let source = move.source.node
+        let target = move.target.node
+        guard let from = nodes[source], let to = nodes[target] else { return }
+        if move.kind == .keys, to.knows(move.source.id), !from.knows(move.target.id) {
+            verdict.refuse(.slots(.differentClusters(source: source, target: target)))
+        }
+        let keys = from.keys(in: move.slots) ?? from.estimatedKeys(in: move.slots)
+        if keys > 0 || move.kind == .slots {
+            verdict.refuse(LinkCheck(state: state).formatIncompatibility(from: source, at: target))
+        }
+        guard keys > 0 else { return }
+        verdict.refuse(to.memoryShortage(for: keys.times(from.bytesPerKey), name: target).map(GateRefusal.memory))
+        if !to.showsLimit {
+            verdict.markDestructive(
+                because: language.localized("The maxmemory of \(target) is unknown, so the migration may evict keys.")
+            )
+        }
+        guard move.kind == .keys else { return }
+        let origin: String
+        if !to.knows(move.source.id) {
+            origin = "\(source) is not in the same cluster as \(target)"
+        } else if !from.slots.isEmpty, from.slots.subtracting(to.slots).isEmpty {
+            origin = "\(source) has been replaced by \(target) as the master of its shard"
+        } else if let process = copies[source].process, [.rdb, .aof].contains(process.loaded), !process.hasImported,
+            process.hasNoWrites
+        {
+            origin = "\(source) loaded these keys from a file that may be outdated"
+        } else {
+            return
+        }
+        verdict.markDestructive(
+            because: "\(origin). Moving its \(keys.plural("key")) to \(target) would restore any that clients have "
+                + "since deleted."
+        )
+    }
+}

@@ -1,0 +1,383 @@
+import ClusterModel
+import Derivations
+import Facts
+
+/// Works out the ``Effects`` of one action; it judges nothing.
+struct EffectPredictor {
+    private let state: ClusterState
+    private let terms: Gate.Terms
+    private(set) var effects: Effects
+
+    private var node: NodeName { effects.node }
+    private var copies: Copies { state.copies }
+    private var nodes: [NodeName: ServerState] { state.nodes }
+
+    init(on node: NodeName, in state: ClusterState, terms: Gate.Terms = Gate.Terms()) {
+        self.state = state
+        self.terms = terms
+        effects = Effects(node: node)
+    }
+
+    mutating func predict(_ action: Action) {
+        effects.replacesMaster = action.replacesMaster
+        effects.changesTopology = action.scope.contains(.roles)
+        effects.updatesNodesConf = effects.changesTopology
+        effects.givenAddress = action.address.map { .init(endpoint: $0.endpoint, receiver: node) }
+        switch action {
+        case .saveCopy: effects.changesServer = false
+        case .saveNodesConf, .openSlots, .setEpoch, .onHost(.restore): break
+        case .deleteUser, .flushSlots, .killScript, .flushScripts, .deleteLibrary: effects.disruptsClients = true
+        case .rewriteConfig, .saveUsers: effects.rewrites = [(node, action)]
+        case .loadLibrary(let code): effects.exposesSecret = code.isSecret
+        case .unpause: resumeWrites(on: node)
+        case .set(let name, let value): set(ConfigName.canonical(name), to: value)
+        case .setUser(_, let rules): setUser(rules: rules)
+        case .unknown(let argv):
+            effects.unknownCommand = argv
+            effects.exposesSecret = argv.contains(where: \.isSecret)
+            reconnect(node)
+
+        case .sentinelSet(_, let name, let value):
+            effects.exposesSecret = value.isSecret && name.lowercased() != "auth-pass"
+            reconnect(node)
+        case .sentinelReset: reconnect(node)
+        case .sentinelRemove, .sentinelMonitor:
+            effects.disruptsClients = true
+            reconnect(node)
+        case .sentinelFailover(let group): failOverBySentinel(group: group)
+
+        case .failover(let kind): failOverInCluster(kind)
+        case .promote: promote()
+        case .switchOver(let address): switchOver(to: copies.node(at: address))
+        case .replicaOf(let address):
+            if copies[node].master == nil { effects.groupWithNewMaster = node }
+            follow(copies.node(at: address))
+        case .replicate(let id): follow(state.name(of: id) ?? NodeName(id.short))
+
+        case .meet(let address, _): meet(copies.node(at: address))
+        case .forget(let id): effects.disruptsClients = state.name(of: id).flatMap { nodes[$0] }?.knowsOthers == true
+        case .reset:
+            effects.disruptsClients = true
+            if copies[node].process?.isMaster == false { effects.removal = .wiped }
+
+        case .onHost(.edit(let step, _)): edit(step.edit)
+        case .onHost(.start(let server)): start(server)
+        case .onHost(.stop):
+            effects.stopsServer = true
+            effects.removal = .stopped
+        case .shutDown(let argv):
+            effects.disruptsClients = true
+            effects.exposesSecret = argv.contains(where: \.isSecret)
+            if !argv.contains(.text("SAVE")) { effects.removal = .stopped }
+        case .erase(let argv):
+            effects.removal = .erased
+            effects.exposesSecret = argv.contains(where: \.isSecret)
+
+        case .addSlots(let slots): effects.slotChange = .assigned(slots, owner: node)
+        case .addSlotRange(let range): effects.slotChange = .assigned(SlotSet(range: range), owner: node)
+        case .closeSlots(let slots): effects.slotChange = .closed(slots)
+        case .deleteSlots(let slots):
+            effects.disruptsClients = true
+            effects.slotChange = .unassigned(slots)
+        case .assignSlot(let slot, let id):
+            guard let owner = state.name(of: id) else { break }
+            let slots = SlotSet(range: slot...slot)
+            effects.slotChange = .assigned(slots, owner: owner)
+            claim(slots, for: owner)
+        case .bumpEpoch:
+            effects.slotChange = .claimed
+            resolveEpochConflicts(of: node)
+            claim(nodes[node]?.slots ?? SlotSet(), for: node)
+        case .move(let move):
+            effects.disruptsClients = true
+            effects.slotChange = .moved(move)
+            // The undo of a migration is listed under the node of the original step.
+            effects.givenAddress?.receiver = move.source.node
+            claim(move.slots, for: move.target.node)
+        }
+    }
+
+    // MARK: - Settings and users
+
+    private mutating func set(_ name: String, to value: CommandWord) {
+        effects.settingName = name
+        effects.settingChange = value.literal.map { SettingChange(of: name, on: node, server: nodes[node], to: $0) }
+        effects.exposesSecret = value.isSecret && !["masterauth", "requirepass"].contains(name)
+        if nodes[node]?.rejectsWrites(becauseOf: name) == true { resumeWrites(on: node) }
+        switch SettingPurpose(of: name) {
+        case .local, .eviction, .persistence: break
+        case .fileLocation: effects.disruptsClients = true
+        case .replication, nil: reconnect(node)
+        case .replicationLogin:
+            reconnect(node, asMaster: false)
+            guard let master = copies[node].master, copies[node].process?.linkIsUp == false else { break }
+            if state.login(.replication, from: node, to: master)?.refusal != nil { attach(to: master, as: .new) }
+        case .access:
+            effects.disruptsClients = true
+            reconnect(node)
+        case .announcement:
+            effects.updatesNodesConf = true
+            reconnect(node)
+        case .election:
+            // While the master is down, a setting that permits an election amounts to a forced failover.
+            if isMasterDown { replaceMaster(by: Effects.Promotion(replica: node, kind: .elected)) }
+            if name != "replica-priority" { reconnect(node) }
+        }
+    }
+
+    private var isMasterDown: Bool { copies[node].master.map { copies[$0].place != .memory } == true }
+
+    private mutating func setUser(rules: [CommandWord]) {
+        effects.enablesUser = rules.contains(where: \.enablesUser)
+        effects.disruptsClients = rules.contains(where: \.revokesPermissions)
+        // Without the prefix of a password rule, the server would repeat the password in an error.
+        effects.exposesSecret = rules.contains { if case .secret = $0 { true } else { false } }
+        // The users of a replica have no effect on its link to a master that is down.
+        reconnect(node, onlyRunning: isMasterDown)
+    }
+
+    private mutating func resumeWrites(on server: NodeName) {
+        if state.runningMasters.contains(server) { effects.writer = Effects.Writer(node: server) }
+    }
+
+    // MARK: - Full syncs
+
+    /// The disconnected replicas near a server may reach their masters again.
+    private mutating func reconnect(_ server: NodeName, asMaster: Bool = true, onlyRunning: Bool = false) {
+        for copy in state.disconnectedDatasets(near: server, asMaster: asMaster) {
+            guard let master = copy.master.map({ copies[$0] }) else { continue }
+            // Neither MEET nor a Sentinel affects a node that is down.
+            let needsBoth = onlyRunning || !copies.contains(server)
+            if needsBoth, copy.place != .memory || master.place != .memory { continue }
+            sync(copy, from: master)
+        }
+    }
+
+    private mutating func sync(_ copy: DataCopy, from master: DataCopy) {
+        // A replica feeds its own replicas as soon as it has a master again.
+        let waiting = copies.descendants(of: copy.node).filter {
+            $0.process?.linkIsUp == false && $0.node != master.node
+        }
+        for copy in [copy] + waiting where !state.superseded.contains(copy.node) || copy.process?.isMaster == true {
+            overwrite(copy, with: master, containment: copies.survival(of: copy, under: master))
+        }
+    }
+
+    private mutating func overwrite(_ copy: DataCopy, with source: DataCopy, containment: Containment) {
+        effects.overwrites.append(Effects.Overwrite(copy: copy, source: source, containment: containment))
+    }
+
+    private mutating func attach(to master: NodeName, as kind: Effects.Link.Kind) {
+        effects.links.append(Effects.Link(replica: node, master: master, kind: kind))
+        if nodes[master]?.lacksRequiredReplicas == true, state.runningMasters.contains(master) {
+            effects.writer = Effects.Writer(node: master, predecessor: node)
+        }
+    }
+
+    /// The node becomes a replica of a master, which may be one that the operator has yet to name.
+    mutating func follow(_ master: NodeName) {
+        effects.disruptsClients = true
+        // After a failover, a replica may be told to follow the master that it is assigned to already.
+        let leavesWorkingMaster = state.isConnected(node) && copies[node].master != master
+        attach(to: master, as: leavesWorkingMaster ? .replacement : .new)
+        // The data that a connected replica got from its master still exists on that master.
+        if copies[node].process?.linkIsUp == true, let old = copies[node].master {
+            if copies[node].hasOwnKeys(beside: copies[old]) { sync(copies[node], from: copies[old]) }
+            return
+        }
+        // No client has deleted anything on a cluster node without slots.
+        if copies[node].isEmpty, nodes[node]?.id != nil, nodes[node]?.slots.isEmpty == true { return }
+        sync(copies[node], from: copies[master])
+        if copies[node].process?.isMaster != false { effects.replacedMaster = node }
+    }
+
+    // MARK: - Promotions
+
+    /// The cluster protocol fences the old master, so this adds no second server that accepts writes.
+    private mutating func failOverInCluster(_ kind: Action.Failover) {
+        effects.disruptsClients = true
+        switch kind {
+        case .coordinated: replaceMaster(by: Effects.Promotion(replica: node, kind: .planned), isCaughtUp: true)
+        case .force: replaceMaster(by: Effects.Promotion(replica: node, kind: .elected))
+        case .takeover: replaceMaster(by: Effects.Promotion(replica: node, kind: .unilateral))
+        }
+    }
+
+    private mutating func failOverBySentinel(group: String) {
+        effects.disruptsClients = true
+        guard let sentinel = state.sentinel(node, of: group) else { return }
+        effects.rewrites = sentinel.members.withoutDuplicates.map { ($0, .rewriteConfig) }
+        // A working master has the newest data, and the Sentinel informs its peers.
+        let isConnected = sentinel.candidate.map(state.isConnected) == true
+        if !isConnected { effects.groupWithNewMaster = sentinel.master }
+        guard let candidate = sentinel.candidate else { return }
+
+        let upstream = copies[candidate].master
+        let isPlanned = isConnected && upstream == sentinel.master
+        let promotion = Effects.Promotion(replica: candidate, kind: isPlanned ? .planned : .elected, sentinel: sentinel)
+        replaceMaster(by: promotion, isCaughtUp: isConnected)
+        effects.replacedMaster = nil
+        guard !terms.pausesOldMaster else { return }
+        // A Sentinel leaves the old master writable for seconds. It has sent no clients to any other upstream server.
+        effects.writer = Effects.Writer(node: candidate, predecessor: upstream == sentinel.master ? nil : upstream)
+    }
+
+    private mutating func promote() {
+        effects.disruptsClients = true
+        effects.groupWithNewMaster = node
+        effects.promotion = Effects.Promotion(replica: node, kind: .unilateral)
+        if !state.runningMasters.contains(node) { effects.writer = Effects.Writer(node: node) }
+        for follower in copies.attachedReplicas(of: node) { sync(follower, from: copies[node]) }
+    }
+
+    private mutating func switchOver(to successor: NodeName) {
+        effects.disruptsClients = true
+        effects.groupWithNewMaster = node
+        effects.givenAddress?.isVerifiedByReceiver = true
+        effects.promotion = Effects.Promotion(replica: successor, kind: .planned)
+        effects.links = [
+            Effects.Link(replica: node, master: successor, kind: .replacement, awaitsUpgrade: terms.upgradesOldMaster)
+        ]
+    }
+
+    /// The old master and the other replicas will sync from the promoted replica, including those that are down now.
+    private mutating func replaceMaster(by promotion: Effects.Promotion, isCaughtUp: Bool = false) {
+        effects.promotion = promotion
+        let winner = copies[promotion.replica]
+        let masterID = nodes[winner.node]?.masterID
+        guard let master = winner.master else {
+            // Replicas that started while their master had no address know that master only by its ID.
+            guard let masterID else { return }
+            for other in copies.all where other.node != winner.node && nodes[other.node]?.masterID == masterID {
+                sync(other, from: winner)
+            }
+            return
+        }
+        let isPlanned = promotion.kind == .planned
+        // A server that has returned with a new node ID is not a member, and will not become a replica.
+        let isForeignNode = nodes[master]?.id != nil && masterID != nil && masterID != nodes[master]?.id
+        if !isCaughtUp, !isForeignNode {
+            sync(copies[master], from: winner)
+            if copies[master].place == .memory { effects.replacedMaster = master }
+        }
+        effects.links.append(
+            Effects.Link(
+                replica: master,
+                master: winner.node,
+                kind: isPlanned ? .replacement : .afterOutage,
+                awaitsUpgrade: terms.upgradesOldMaster
+            )
+        )
+        for other in copies.attachedReplicas(of: master) where other.node != winner.node {
+            let kind: Effects.Link.Kind = isPlanned && other.process?.linkIsUp == true ? .replacement : .afterOutage
+            effects.links.append(Effects.Link(replica: other.node, master: winner.node, kind: kind))
+            // A replica that is down would get the same data from the old master.
+            if !isCaughtUp || other.process?.linkIsUp == false { sync(other, from: winner) }
+        }
+    }
+
+    // MARK: - Hosts
+
+    private mutating func edit(_ edit: FileStep.Edit) {
+        switch edit {
+        case .startAsMaster: break
+        case .set(let name, _) where SettingPurpose(of: name) == .local: break
+        case .rename, .set, .copySecret, .rebuild: reconnect(node)
+        case .startAsReplica(let address):
+            effects.disruptsClients = true
+            effects.savesReplicaRole = true
+            if copies[node].master == nil { effects.groupWithNewMaster = node }
+            // A supervisor may start the server at any time after the edit.
+            let master = copies[copies.node(at: address)]
+            for copy in state.datasets(behind: node, following: master.node) { sync(copy, from: master) }
+        }
+    }
+
+    private mutating func start(_ server: ServerStart) {
+        effects.disruptsClients = true
+        let stored = copies[node]
+        if stored.master == nil, server.isSentinel != true { effects.groupWithNewMaster = node }
+        let hasFiles = [.rdb, .aof].contains(stored.place)
+        let loadsAOF = server.appendonly ?? stored.files.readsAOF
+        var loaded = stored
+        if hasFiles, loadsAOF != (stored.place == .aof) {
+            // The server loads the other file type (RDB or AOF), and soon overwrites the file with the data.
+            loaded.erase()
+            if stored.master == nil { overwrite(stored, with: loaded, containment: .lacking) }
+        }
+        let master = stored.master.map { copies[$0] }
+        // A replica keeps its data while its master is stopped; the sync is evaluated when the master starts.
+        if let master, !master.isStopped || loaded.place != stored.place { sync(stored, from: master) }
+        // A replica serves no sync before it has synced itself.
+        let runningMaster = master?.place == .memory ? master : nil
+        let followers = copies.attachedReplicas(of: node)
+        for follower in followers { sync(follower, from: runningMaster ?? loaded) }
+        takeRoleAfterStart()
+
+        // A flush keeps the replication ID like any other write, and files don't show how many keys they hold.
+        let running = followers.filter { $0.place == .memory }
+        if runningMaster == nil { effects.unverified = running.filter { $0.position != stored.position } }
+        // An election that has begun may still replace a master with a replica that lacks some of its writes.
+        let hasElections = !copies.sentinels.isEmpty || nodes.values.contains { $0.id != nil }
+        let mayBeReplaced = hasElections && running.contains { $0.containment(of: stored) < .presumed }
+        if hasFiles, master != nil || mayBeReplaced { effects.unverified.append(stored) }
+    }
+
+    /// The operator starts a server whose files can't be read, so its running replicas sync whatever it loads.
+    mutating func startUnseen() {
+        for follower in copies.attachedReplicas(of: node) where follower.place == .memory && !follower.isEmpty {
+            sync(follower, from: copies[node])
+        }
+        takeRoleAfterStart()
+    }
+
+    private mutating func takeRoleAfterStart() {
+        // The other nodes clear the flag `fail` of this node.
+        effects.updatesNodesConf = true
+        let stored = copies[node]
+        guard let master = stored.master.map({ copies[$0] }) else {
+            // A cluster master waits for its peers before it accepts writes.
+            if copies.contains(node), !state.facts.isCluster { effects.writer = Effects.Writer(node: node) }
+            return
+        }
+        if master.place == .memory || state.runningMasters.contains(master.node) { attach(to: master.node, as: .new) }
+        // The files of a stopped replica are the last backup if its master has been flushed meanwhile.
+        if !stored.isEmpty, master.hasMoreFlushes(than: stored) {
+            overwrite(stored, with: master, containment: master.isEmpty ? .lacking : .presumed)
+        }
+    }
+
+    // MARK: - Members and slots
+
+    private mutating func meet(_ met: NodeName) {
+        effects.metNode = met
+        for (side, other) in [(node, met), (met, node)] {
+            reconnect(side, onlyRunning: true)
+            resolveEpochConflicts(of: side, meeting: other)
+        }
+    }
+
+    /// A master that learns of a higher config epoch for its slots deletes its keys in them.
+    private mutating func resolveEpochConflicts(of winner: NodeName, meeting other: NodeName? = nil) {
+        guard let claimed = nodes[winner]?.slots else { return }
+        for (name, rival) in nodes.sorted(by: { $0.key < $1.key }) where name != winner {
+            // An isolated node gets no gossip, unless it is the one being introduced.
+            guard rival.knowsOthers || name == other else { continue }
+            let shared = rival.slots.intersection(claimed)
+            guard !shared.isEmpty, rival.keys(in: shared) != 0 else { continue }
+            overwrite(copies[name], with: copies[winner], containment: copies[winner].containment(of: copies[name]))
+        }
+    }
+
+    /// A replica deletes its keys in a slot on learning that its master has lost the slot, even with its link down.
+    private mutating func claim(_ slots: SlotSet, for owner: NodeName) {
+        for (name, master) in state.masters where name != owner && !master.slots.intersection(slots).isEmpty {
+            for replica in state.disconnectedDatasets(near: name) { sync(replica, from: copies[name]) }
+        }
+    }
+}
+
+extension DataCopy {
+    /// Whether the server's host has shown that the server is not running.
+    var isStopped: Bool { [.rdb, .aof, .none].contains(place) }
+}

@@ -1,0 +1,125 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Facts
+import Hosts
+import Localization
+import Nodes
+import RuleFormat
+import Rules
+
+/// Passes a complete plan through the gate; no plan is shown or run without this review.
+struct PlanReview {
+    /// The plan with its risks, and with advice in place of the steps that must not run.
+    private(set) var plan: RepairPlan
+    /// Why steps were removed.
+    private(set) var refusals: [GateRefusal] = []
+    /// Why rewrites of files were removed; the running values still change.
+    private(set) var pendingEdits: [UnloadedEdits] = []
+    private let examination: Examination
+
+    init(of plan: RepairPlan, in examination: Examination) {
+        self.plan = plan
+        self.examination = examination
+        guard !plan.isEmpty else { return }
+        let gate = Gate(examination)
+        adviseOnContainerSettings()
+        dropRewritesWithoutFile()
+        protectPendingEdits(known: gate.state.facts)
+        refusals = self.plan.assessRisks(with: gate)
+        renderAdvice(with: gate)
+    }
+
+    private var findingsByID: [String: Finding] {
+        Dictionary(examination.diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
+    }
+
+    private mutating func renderAdvice(with gate: Gate) {
+        guard !plan.advice.isEmpty else { return }
+        var adviceGate = AdviceGate(AdviceFacts(examination), gate: gate)
+        let findings = findingsByID
+        for (index, advice) in plan.advice.enumerated() {
+            plan.advice[index].steps = adviceGate.render(advice.steps, for: findings[advice.finding])
+        }
+    }
+
+    // MARK: - Changes that can't be saved
+
+    /// Replaces rewrites that a container would lose with advice on what to change; rcdoctor never edits a deployment.
+    private mutating func adviseOnContainerSettings() {
+        guard !examination.hosts.containers.isEmpty else { return }
+        for (node, steps) in Dictionary(grouping: plan.steps, by: \.node).sorted(by: { $0.key < $1.key }) {
+            guard let origin = SettingOrigin(of: node, examination: examination),
+                let save = steps.last(where: { origin.isSave($0.action) })
+            else { continue }
+            plan.steps.removeAll { $0.node == node && origin.isEphemeral($0.action) }
+            // Once the Secret is updated, the server gets the correct passwords at its next start.
+            let lasting = steps.filter { !examination.hosts.hasChangedSecret || !$0.action.changesPassword }
+            if lasting.count < steps.count, lasting.allSatisfy({ $0.action == .rewriteConfig }) { continue }
+            for step in origin.advice(toPersist: lasting.map(\.action))
+            where !plan.advice.contains(where: { $0.steps == [step] }) {
+                plan.advice.append(
+                    RepairPlan.Advice(rule: save.origin.label, finding: save.findings.first ?? "", steps: [step])
+                )
+            }
+        }
+    }
+
+    private mutating func dropRewritesWithoutFile() {
+        let rewrites = plan.steps.filter { $0.action == .rewriteConfig }
+        let fileless = rewrites.filter { examination.member($0.node)?.info?["config_file"]?.isEmpty == true }
+        let dropped = Set(fileless.map(\.node))
+        if let first = fileless.first {
+            let text =
+                "\(dropped.sorted().joined(separator: ", ")) \(dropped.count == 1 ? "runs" : "run") without a config file, so "
+                + "CONFIG REWRITE can't persist the changes. Add them to the file used for the next start."
+            plan.advice.append(RepairPlan.Advice(about: first, text: text))
+        }
+        plan.steps.removeAll { $0.action == .rewriteConfig && dropped.contains($0.node) }
+    }
+
+    /// Records what each rewrite may change in its file, and replaces it with advice if it would change more.
+    private mutating func protectPendingEdits(known facts: ScanFacts) {
+        guard plan.steps.contains(where: \.action.rewritesFile), let files = facts.files else { return }
+        let stepsByNode = Dictionary(grouping: plan.steps, by: \.node)
+        let findings = findingsByID
+        var kept: [RepairStep] = []
+        for var step in plan.steps {
+            if step.action.rewritesFile {
+                let entries = stepsByNode[step.node, default: []].flatMap { $0.intendedEntries(given: findings) }
+                let rewrite = files.rewrite(by: step.action, on: step.node, changing: entries)
+                if let edits = files.objection(to: step.action, on: step.node, permitting: rewrite) {
+                    guard !pendingEdits.contains(edits) else { continue }
+                    pendingEdits.append(edits)
+                    plan.advice.append(RepairPlan.Advice(about: step, text: edits.text(in: examination.language)))
+                    continue
+                }
+                step.parameters.fileRewrite = rewrite
+                let note = rewrite.wasRead ? files.note(on: step.action, at: step.node) : unreadFileWarning
+                step.impact.warning = note ?? step.impact.warning
+            }
+            kept.append(step)
+        }
+        plan.steps = kept
+    }
+
+    private var unreadFileWarning: String {
+        let language = examination.language
+        let warning = language.localized(
+            "rcdoctor could not read the file, and will overwrite any edits that the server has not loaded"
+        )
+        return examination.hosts.allContainers.isEmpty
+            ? warning + language.localized(" (--ssh checks the file)") : warning
+    }
+}
+
+extension RepairStep {
+    /// The entries that the step or its findings are about, and that a rewrite is therefore meant to replace.
+    fileprivate func intendedEntries(given findingsByID: [String: Finding]) -> [ConfigEntry] {
+        let changesRoles = origin.isRequest && origin != .request(.set) && ordering.passwordStage == nil
+        let names = changesRoles ? ["replicaof"] : findings.compactMap { findingsByID[$0]?.row["name"]?.text }
+        let changes = actions + names.map { .set($0, .text("")) }
+        return changes.flatMap(\.changedEntries) + (parameters.fileRewrite?.changes ?? [])
+    }
+}

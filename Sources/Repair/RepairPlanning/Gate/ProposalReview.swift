@@ -1,0 +1,92 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Hosts
+import Localization
+import RuleFormat
+
+/// Decides which of the repairs for a finding run by default, which the operator must select, and which are withheld.
+///
+/// A finding shows that something is unusual, but not what the operator intends. So a repair that gives up a protection
+/// is never the default, even where the gate would permit the same change on request.
+struct ProposalReview {
+    private let examination: Examination
+    private lazy var gate = Gate(examination)
+
+    init(in examination: Examination) { self.examination = examination }
+
+    mutating func reviewed(_ proposal: ProcedureResult, for finding: Finding) -> ProcedureResult {
+        var result = proposal
+        result.options = []
+        var options = proposal.options
+        if let option = option(replacing: proposal.steps, for: finding) {
+            options.insert(option, at: 0)
+            result.steps = []
+        }
+        for (index, var option) in options.enumerated() {
+            let verdict = verdictOnIntent(of: option.steps)
+            // Limits are deliberate, so no repair removes one.
+            if verdict.relaxations.contains(.removesLimit) { continue }
+            if let refusal = verdict.refusal {
+                if index == 0 { result.advice.append(refusal.text(in: examination.language)) }
+                continue
+            }
+            option.isDefault = index == 0 && (option.value == nil || verdict.relaxations.isEmpty)
+            option.isDestructive = verdict.risk == .destructive
+            result.options.append(option)
+        }
+        return result
+    }
+
+    /// The steps as an optional repair; nil if they may run without being selected.
+    private mutating func option(replacing steps: [RepairStep], for finding: Finding) -> RepairOption? {
+        guard !steps.isEmpty else { return nil }
+        for step in steps {
+            guard case .failover = step.action, let setting = examination.copies[step.node].noFailoverSetting else {
+                continue
+            }
+            let title = finding.rule.language.localized("promote \(step.node) despite its setting \"\(setting)\"")
+            return RepairOption(title: title, steps: steps)
+        }
+        // A procedure knows who would be locked out, but a rule's own command does not.
+        let hasCommands = finding.rule.fixes.contains { if case .command = $0 { true } else { false } }
+        let mayLockOut =
+            hasCommands && steps.contains(where: mayChangeAccess) || steps.contains(where: introducesPassword)
+        let isOptional =
+            finding.rule.fixKind == .choice || mayLockOut || !verdictOnIntent(of: steps).relaxations.isEmpty
+        return isOptional ? RepairOption(steps: steps) : nil
+    }
+
+    /// The gate's verdict on the values and the users that the steps set.
+    ///
+    /// Predicting the syncs for every option of a large cluster would be too slow; the selected plan gets all checks.
+    private mutating func verdictOnIntent(of steps: [RepairStep]) -> Gate.Verdict {
+        var state = gate.state
+        var verdict = Gate.Verdict()
+        verdict.refuse(FindingCheck(state: state).refusalOfEveryChange)
+        let onlySaves = steps.allSatisfy(\.action.rewritesFile)
+        for step in steps {
+            if case .set(let name, .text(let value)) = step.action {
+                let change = SettingChange(of: name, on: step.node, server: state.nodes[step.node], to: value)
+                SettingCheck(state: state).judge(change, into: &verdict)
+                state.apply(step.action, on: step.node)
+            } else if onlySaves || step.action.changedEntries.contains(where: \.isUser) {
+                verdict.relaxations.formUnion(gate.evaluate(step).relaxations)
+            }
+        }
+        return verdict
+    }
+
+    private func mayChangeAccess(_ step: RepairStep) -> Bool {
+        let isUnknownSetting = step.setting.map { SettingPurpose(of: $0) == nil } == true
+        return isUnknownSetting || step.action.scope.contains(.access)
+    }
+
+    /// Whether a step makes a master, or the replica of a master without a password, reject its current clients after
+    /// the next start.
+    private func introducesPassword(_ step: RepairStep) -> Bool {
+        guard case .copySecret("requirepass", _, _)? = step.edit?.edit else { return false }
+        return examination.copies[step.node].master.map(examination.hosts.lacksPasswordInFile) ?? true
+    }
+}
