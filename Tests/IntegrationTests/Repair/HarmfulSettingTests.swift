@@ -118,6 +118,7 @@ extension RealClusters {
                 let limits = try lab.settings("client-output-buffer-limit")
                 #expect(Set(limits).count == 1, "\(fix.text)")
                 #expect(limits.first?.contains("slave 1073741824") == true)
+                #expect(try !lab.settings("repl-backlog-size").contains("16384"), "\(fix.text)")
             }
         }
 

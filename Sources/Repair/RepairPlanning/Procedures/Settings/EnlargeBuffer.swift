@@ -16,6 +16,8 @@ struct EnlargeBuffer: Procedure {
 
     /// How long a replica may exceed the soft limit.
     private static let softSeconds = 120
+    /// The default of `repl-backlog-size` in Redis.
+    private static let minimumBytes = 1 << 20
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let master = examination.member(finding.row["tunable"]?.nodeName),
@@ -26,15 +28,24 @@ struct EnlargeBuffer: Procedure {
         let changes = servers.compactMap { change(of: setting, on: $0, toAtLeast: bytes) }
         guard changes.contains(where: { $0.node == master.name }) else { return ProcedureResult() }
 
-        let title = "raise \(setting.rawValue) to \(Formatter.bytes(Int64(bytes))) on every node that may be a master"
-        var steps = SettingSteps(for: finding, title: title).steps(for: changes)
+        var steps = SettingSteps(for: finding, title: title(raising: setting, to: bytes)).steps(for: changes)
         steps[0].verification.resolutionTimeout = .seconds(90)
+        if setting != .backlogSize {
+            // With a backlog below the default, the next disconnection would start another full sync.
+            let backlogs = servers.compactMap { change(of: .backlogSize, on: $0, toAtLeast: Self.minimumBytes) }
+            let title = title(raising: .backlogSize, to: Self.minimumBytes)
+            steps += SettingSteps(for: finding, title: title).steps(for: backlogs)
+        }
         return ProcedureResult(steps: steps)
+    }
+
+    private func title(raising setting: ChangeableSetting, to bytes: Int) -> String {
+        "raise \(setting.rawValue) to \(Formatter.bytes(Int64(bytes))) on every node that may be a master"
     }
 
     /// The largest size that any of the servers needs, as a power of two, so that the next scan plans the same value.
     private func size(for finding: Finding, on servers: Set<NodeName>, in examination: Examination) -> Int {
-        var size = 1 << 20
+        var size = Self.minimumBytes
         for other in examination.diagnosis.unmutedFindings where other.rule.id == finding.rule.id {
             guard let node = other.row["tunable"]?.nodeName, servers.contains(node),
                 let wanted = other.row["wanted"]?.integer
