@@ -124,6 +124,7 @@ struct RepairTrial: Codable, Sendable {
             plan = try await scene.stage.fix(scene.view, arguments: passwords)
         }
         trial.steps = Self.commands(plan.output)
+        var isRepairOffered = !trial.steps.isEmpty
         let watch = Watch(scene.witness, before: scene.unreadableBefore)
         let watching = Task { await watch.run() }
         defer { watching.cancel() }
@@ -158,6 +159,7 @@ struct RepairTrial: Codable, Sendable {
                 trial.steps += Self.commands(
                     try await scene.stage.fix(scene.view, arguments: choice + passwords).output
                 )
+                if rules.contains(where: { rule.hasPrefix($0) }) { isRepairOffered = true }
                 words += choice
                 continue
             }
@@ -178,7 +180,7 @@ struct RepairTrial: Codable, Sendable {
             trial.left += scan.findings.filter(\.isSerious).map { "the next scan reports \($0.rule)" }
         }
         // Two faults may cancel each other out.
-        if trial.steps.isEmpty, !trial.left.isEmpty {
+        if !isRepairOffered, !trial.left.isEmpty, trial.keysLost == 0 {
             trial.outcome = .adviceOnly
         } else {
             trial.outcome = trial.left.isEmpty && trial.keysLost == 0 ? .repaired : .failed

@@ -39,7 +39,7 @@ extension RealClusters {
                     "config/node-timeout-drift",
                     "--apply",
                     "--confirm",
-                    "yes"
+                    cluster.names[0]
                 )
                 #expect(ready.exit == 0, "\(ready.text)")
                 #expect(try setting() == "15000")

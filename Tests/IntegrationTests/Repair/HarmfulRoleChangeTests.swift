@@ -171,7 +171,7 @@ extension RealClusters {
                     "--allow",
                     "destructive",
                     "--confirm",
-                    group.names[1]
+                    group.names[0]
                 )
                 try #require(group[0].processID != nil, "\(fix.text)")
                 #expect(try group[0].ask("STRLEN", "key19").integer == 20, "\(fix.text)")

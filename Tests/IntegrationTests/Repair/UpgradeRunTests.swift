@@ -284,7 +284,7 @@ extension RealClusters {
             .requires(.server(.redis72)),
             arguments: [
                 ("CONFIG SET min-replicas-to-write 1", "would refuse writes"),
-                ("ACL SETUSER app on nopass +get", "is missing or different on"),
+                ("ACL SETUSER app on nopass +get", "--override auth/acl-users-drift"),
             ]
         )
         func blockedDrain(change: String, reason: String) async throws {
@@ -304,7 +304,7 @@ extension RealClusters {
                 try group[0].writeKeys(count: 10, prefix: "key", replicas: 1)
                 let drain = ["fix", group[0].name, "--drain", group[0].name, "--apply", "--yes"]
                 let refused = try await group.doctor(drain)
-                #expect(refused.errors.contains("can't read the RDB format"), "\(refused.text)")
+                #expect(refused.errors.contains("can't read the data format"), "\(refused.text)")
                 let permitted = try await group.doctor(drain + ["--for-upgrade"])
                 #expect(permitted.exit == 0, "\(permitted.text)")
                 #expect(try group[1].info("role") == "master")
