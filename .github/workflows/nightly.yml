@@ -16,7 +16,7 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       # Debian has Chromium as an ordinary package. Some tests create namespaces and mounts.
-      image: swift:6.2-bookworm
+      image: swift:6.3-bookworm
       options: --privileged
     timeout-minutes: 240
     steps:

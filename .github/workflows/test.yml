@@ -8,7 +8,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    container: swift:6.2-bookworm
+    container: swift:6.3-bookworm
     timeout-minutes: 45
     steps:
       - run: apt-get update -q && apt-get install -q -y git make
@@ -24,7 +24,7 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       # Debian has Chromium as an ordinary package. Some tests create namespaces and mounts.
-      image: swift:6.2-bookworm
+      image: swift:6.3-bookworm
       options: --privileged
     timeout-minutes: 90
     steps:
