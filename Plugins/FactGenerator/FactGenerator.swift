@@ -25,6 +25,8 @@ struct FactGenerator {
         // A module must be imported with one access level, so the wider one is kept.
         imports = imports.filter { !imports.contains("package " + $0) }
         let text = (imports.sorted().map(String.init) + facts.map(\.generated)).joined(separator: "\n")
+        // SwiftPM runs this tool again after each new build plan, and would recompile a file that is only newer.
+        if (try? String(contentsOfFile: arguments[1], encoding: .utf8)) == text { return }
         try text.write(toFile: arguments[1], atomically: true, encoding: .utf8)
     }
 

@@ -9,6 +9,8 @@ struct FileEmbedder {
         let arguments = CommandLine.arguments
         guard arguments.count > 2 else { fail("usage: FileEmbedder OUTPUT.swift FILE…") }
         let source = "enum EmbeddedFiles {\n\(arguments[2...].sorted().map(constant).joined())}\n"
+        // SwiftPM runs this tool again after each new build plan, and would recompile a file that is only newer.
+        if (try? String(contentsOfFile: arguments[1], encoding: .utf8)) == source { return }
         do {
             try source.write(toFile: arguments[1], atomically: true, encoding: .utf8)
         } catch {
