@@ -2,10 +2,11 @@
 
 SWIFT_PATHS = Package.swift Plugins Sources Tests Benchmarks
 PROGRAM = $(CURDIR)/.build/debug/rcdoctor
+DEV_TOOL = $(CURDIR)/.build/debug/rcdoctor-dev
 PREFIX = /usr/local
 SLOW = variants clients applications containers deployments captures scale faults repairs watched histories chaos hosts fuzz sanitizers try-deb
 
-.PHONY: build build-tests tools help demo test integration test-rule golden format lint clean test-full $(SLOW) bench \
+.PHONY: build build-tests build-all dev-tool tools help demo test integration test-rule golden format lint clean test-full $(SLOW) bench \
 	reference dist install release image
 .NOTPARALLEL:
 
@@ -18,6 +19,14 @@ build: ## the binary, as .build/debug/rcdoctor
 build-tests:
 	.ci/install
 	scripts/swift build --build-tests
+
+build-all:
+	.ci/install
+	RCDOCTOR_BUILD=all scripts/swift build --build-tests
+
+dev-tool: ## the binary, and .build/debug/rcdoctor-dev: all faults, simulated hosts, the mutator
+	.ci/install
+	RCDOCTOR_BUILD=all scripts/swift build
 
 tools:
 	.ci/tools
@@ -32,13 +41,13 @@ demo: ## start a cluster, break it, scan it, repair it, clean up
 test: lint build-tests ## lint, the unit tests, and the main tests on real servers; ONLY=PATTERN selects some
 	scripts/test quick $(if $(ONLY),'$(ONLY)')
 
-integration: tools build-tests ## the other tests, with more tools and servers; ONLY=PATTERN selects from both levels
+integration: tools build-all ## the other tests, with more tools and servers; ONLY=PATTERN selects from both levels
 	scripts/test $(if $(ONLY),all '$(ONLY)',integration)
 
 # rcdoctor reads the file itself, so an edit of a rule needs no build.
 test-rule: $(if $(wildcard $(PROGRAM)),,build) ## check one rule and run its tests: RULE=slots/slot-uncovered
 	$(if $(RULE),,$(error name a rule: make test-rule RULE=slots/slot-uncovered))
-	@"$(PROGRAM)" rules check --nodes 0 rules/$(patsubst rules/%,%,$(RULE:.yaml=)).yaml
+	@"$(PROGRAM)" rules check rules/$(patsubst rules/%,%,$(RULE:.yaml=)).yaml
 
 golden: build-tests ## update fixtures/golden and fixtures/cases; then read git diff
 	RCDOCTOR_UPDATE_GOLDEN=1 scripts/test all Golden
@@ -62,7 +71,7 @@ variants captures scale watched chaos hosts: export RCDOCTOR_TEST_SLOW = $@
 
 test-full: test integration $(SLOW) ## make test, make integration and all slow tests; takes hours
 
-variants: tools build-tests ## the integration tests in all their cases, and the help's examples
+variants: tools build-all ## the integration tests in all their cases, and the help's examples
 	scripts/test all $(if $(SHORT),ExampleTests,'IntegrationTests\.[A-Z]')
 
 clients: build ## `why` with real client libraries, `mcp` with the official clients
@@ -86,14 +95,14 @@ deployments: build ## config files, compose files and manifests, compared with t
 	scripts/compare-deployments
 
 captures: export RCDOCTOR_TEST_CASES ?= $(if $(SHORT),wrong-password)
-captures: build-tests ## every capture in every tunnel and format; needs root
+captures: build-all ## every capture in every tunnel and format; needs root
 	.ci/tools
 	scripts/test all CaptureInvarianceTests
 	scripts/test-vxlan "$(PROGRAM)"
 
-scale: build-tests ## huge replies, and up to 1000 simulated nodes
+scale: build-all ## huge replies, and up to 1000 simulated nodes
 	scripts/test all 'HostileNodeTests/(lines$(if $(SHORT),,|gossip))'
-	"$(PROGRAM)" rules check rules$(if $(SHORT),/slots)
+	"$(DEV_TOOL)" rule-cost rules$(if $(SHORT),/slots)
 	.build/debug/Simulator measure --rcdoctor "$(PROGRAM)" $(if $(SHORT),10)
 
 # FAULTS takes the options of Benchmarks/inject-faults, such as "--only NAME" or "--readme docs/reference/benchmarks.md".
@@ -104,10 +113,10 @@ repairs: ## repair lab faults, alone and in pairs, compared with redis-cli
 	Benchmarks/inject-faults --repair $(if $(SHORT),--only masterauth-missing) $(FAULTS)
 	$(if $(FAULTS),,Benchmarks/inject-faults $(if $(SHORT),--pairs 3 --seed 11 --jobs 3,--pairs 12))
 
-# The faults of the lab, without those that need separate hosts, extra addresses or a newer server than Debian's.
-PLAIN_FAULTS = $$("$(PROGRAM)" lab list | grep -v '^host-\|^hot-slot \|extra address' | grep -o '^[a-z][a-z0-9-]*  ')
+# The faults of the lab, without those that need extra addresses or a newer server than Debian's.
+PLAIN_FAULTS = $$("$(DEV_TOOL)" lab list | grep -v '^hot-slot \|extra address' | grep -o '^[a-z][a-z0-9-]*  ')
 
-watched: build-tests ## compare the diagnoses of watch and scan, and run the advice
+watched: build-all ## compare the diagnoses of watch and scan, and run the advice
 	RCDOCTOR_TEST_CASES="$${RCDOCTOR_TEST_CASES:-$$(printf %s, $(if $(SHORT),identity-lost slot-migrating,$(PLAIN_FAULTS)))}" \
 		scripts/test all WatchAgreementTests
 
@@ -123,13 +132,13 @@ histories: $(if $(RCDOCTOR),,build) ## random faults, then a repair that must do
 
 # The second server has several databases in cluster mode.
 chaos: export RCDOCTOR_TEST_CASES ?= $(if $(SHORT),config drift)
-chaos: build-tests ## kill rcdoctor before and after every step of a repair
+chaos: build-all ## kill rcdoctor before and after every step of a repair
 	.ci/servers
 	scripts/test all $(if $(SHORT),FixChaosEverywhereTests/frozen,FixChaos)
 	RCDOCTOR_TEST_SERVER="$(CURDIR)/.build/servers/valkey-9.1.0/server" \
 		scripts/test all FixChaosEverywhereTests$(if $(SHORT),/killed)
 
-hosts: build-tests ## simulated hosts, over SSH; needs root
+hosts: build-all ## simulated hosts, over SSH; needs root
 	.ci/install iproute2 openssh-server openssh-client iptables nftables tcpdump
 	scripts/test all 'HostScanTests$(if $(SHORT),/takenPort)'
 	.ci/install sudo ansible-core python3-redis
@@ -150,12 +159,7 @@ try-deb: dist ## the package on a bare Debian 12 and Ubuntu 24.04; needs root
 ## Speed
 
 bench: ## benchmark a release build against redis-cli, tcpdump and tshark
-	Benchmarks/scan-six-nodes
-	Benchmarks/scan-faulty-nodes
-	Benchmarks/scan-hundred-nodes
-	Benchmarks/scan-thousand-nodes
-	Benchmarks/list-nodes
-	Benchmarks/watch-six-nodes
+	Benchmarks/scan-nodes
 	Benchmarks/read-capture
 	Benchmarks/move-slots
 	Benchmarks/repair-wide-damage

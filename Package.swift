@@ -7,8 +7,12 @@ let languageSettings: [SwiftSetting] = [
     .enableUpcomingFeature("InternalImportsByDefault"),
 ]
 
-/// Set by `scripts/fuzz`, to instrument this package's modules but not its dependencies and build tools.
-let isFuzzing = Context.environment["RCDOCTOR_FUZZ"] != nil
+/// SwiftPM builds all test targets together, so those that `make test` does not run are declared only on request.
+///
+/// `all` adds the integration tests and the development tools. `fuzz` adds the fuzzer, and instruments this package's
+/// modules, but not its dependencies and build tools.
+let extraTargets = Context.environment["RCDOCTOR_BUILD"]
+let isFuzzing = extraTargets == "fuzz"
 let sanitizers = ["-sanitize=fuzzer,address"]
 
 let settings = languageSettings + (isFuzzing ? [.unsafeFlags(sanitizers)] : [])
@@ -133,27 +137,10 @@ let package = Package(
             swiftSettings: settings
         ),
         .target(
-            name: "Deployments",
-            dependencies: [
-                "ClusterModel", "Facts", "Keyspace", "Platform",
-                .product(name: "Yams", package: "Yams"),
-                // Indirect
-                "RESP",
-            ],
-            path: "Sources/Collect/Deployments",
-            swiftSettings: settings
-        ),
-        .target(
-            name: "PastedText",
-            dependencies: ["ClusterModel", "RESP"],
-            path: "Sources/Collect/PastedText",
-            swiftSettings: settings
-        ),
-        .target(
             name: "ConfigFiles",
             dependencies: [
-                "ClusterModel", "Deployments", "Facts", "HostAccess", "Keyspace", "Nodes", "PastedText", "Platform",
-                "RESP", "ServerConnection",
+                "ClusterModel", "Facts", "HostAccess", "Keyspace", "Nodes", "Platform", "RESP", "ServerConnection",
+                .product(name: "Yams", package: "Yams"),
             ],
             path: "Sources/Collect/ConfigFiles",
             swiftSettings: settings
@@ -163,7 +150,7 @@ let package = Package(
             dependencies: [
                 "ClusterModel", "ConfigFiles", "Facts", "HostAccess", "Nodes", "Platform",
                 // Indirect
-                "Deployments", "Keyspace", "PastedText", "RESP", "ServerConnection",
+                "Keyspace", "RESP", "ServerConnection",
             ],
             path: "Sources/Collect/Hosts",
             swiftSettings: settings
@@ -172,6 +159,7 @@ let package = Package(
             name: "Capture",
             dependencies: [
                 "CPcap", "ClusterBus", "ClusterModel", "Facts", "Platform", "RESP", "Replication",
+                .product(name: "SystemPackage", package: "swift-system"),
                 // Indirect
                 "Keyspace",
             ],
@@ -199,17 +187,6 @@ let package = Package(
             swiftSettings: settings
         ),
         .target(
-            name: "StockRules",
-            dependencies: [
-                "Localization", "RuleFormat",
-                // Run by the plugin
-                .target(name: "RuleEmbedder"),
-            ],
-            path: "Sources/Diagnose/StockRules",
-            swiftSettings: settings,
-            plugins: ["EmbedRules"]
-        ),
-        .target(
             name: "Rules",
             dependencies: [
                 "ClusterModel", "Facts", "Localization", "Platform", "RuleFormat",
@@ -220,36 +197,14 @@ let package = Package(
             swiftSettings: settings
         ),
         .target(
-            name: "RuleCompiler",
-            dependencies: [
-                "ClusterModel", "Facts", "RuleFormat", "Rules",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                // Indirect
-                "Localization", "Platform",
-            ],
-            path: "Sources/Diagnose/RuleCompiler",
-            swiftSettings: settings
-        ),
-        .target(
             name: "Diagnosis",
             dependencies: [
-                "ClusterModel", "Derivations", "Facts", "Localization", "RuleFormat", "Rules",
+                "ClusterModel", "Derivations", "Facts", "Localization", "Nodes", "RuleFormat", "Rules",
                 .product(name: "GRDB", package: "GRDB.swift"),
                 // Indirect
-                "HostAccess", "Keyspace", "Nodes", "Platform", "RESP", "ServerConnection",
+                "HostAccess", "Keyspace", "Platform", "RESP", "ServerConnection",
             ],
             path: "Sources/Diagnose/Diagnosis",
-            swiftSettings: settings
-        ),
-        .target(
-            name: "Symptoms",
-            dependencies: [
-                "ClusterModel", "Diagnosis", "Facts", "Localization", "RuleFormat", "Rules",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                // Indirect
-                "Derivations", "HostAccess", "Keyspace", "Nodes", "Platform", "RESP", "ServerConnection",
-            ],
-            path: "Sources/Diagnose/Symptoms",
             swiftSettings: settings
         ),
         .target(
@@ -258,8 +213,7 @@ let package = Package(
                 "CSQLite", "Capture", "ClusterModel", "ConfigFiles", "Derivations", "Diagnosis", "Facts", "HostAccess",
                 "Hosts", "Nodes", "Platform", "RuleFormat", "Rules",
                 // Indirect
-                "ClusterBus", "Deployments", "Keyspace", "Localization", "PastedText", "RESP", "Replication",
-                "ServerConnection",
+                "ClusterBus", "Keyspace", "Localization", "RESP", "Replication", "ServerConnection",
             ],
             path: "Sources/Diagnose/Examination",
             swiftSettings: settings
@@ -267,14 +221,16 @@ let package = Package(
         .target(
             name: "RuleLoading",
             dependencies: [
-                "Diagnosis", "Examination", "Facts", "Localization", "Platform", "RuleCompiler", "RuleFormat", "Rules",
-                "StockRules",
+                "Diagnosis", "Examination", "Facts", "Localization", "Platform", "RuleFormat", "Rules",
                 // Indirect
-                "Capture", "ClusterBus", "ClusterModel", "ConfigFiles", "Deployments", "Derivations", "HostAccess",
-                "Hosts", "Keyspace", "Nodes", "PastedText", "RESP", "Replication", "ServerConnection",
+                "Capture", "ClusterBus", "ClusterModel", "ConfigFiles", "Derivations", "HostAccess", "Hosts",
+                "Keyspace", "Nodes", "RESP", "Replication", "ServerConnection",
+                // Run by the plugin
+                .target(name: "RuleEmbedder"),
             ],
             path: "Sources/Diagnose/RuleLoading",
-            swiftSettings: settings
+            swiftSettings: settings,
+            plugins: ["EmbedRules"]
         ),
 
         // MARK: Repair
@@ -286,7 +242,7 @@ let package = Package(
                 "Hosts", "Localization", "Nodes", "Platform", "RESP", "RuleFormat", "Rules", "ServerConnection",
                 .product(name: "GRDB", package: "GRDB.swift"),
                 // Indirect
-                "Capture", "ClusterBus", "Deployments", "Keyspace", "PastedText", "Replication",
+                "Capture", "ClusterBus", "Keyspace", "Replication",
             ],
             path: "Sources/Repair/RepairPlanning",
             swiftSettings: settings
@@ -298,7 +254,7 @@ let package = Package(
                 "Localization", "Nodes", "Platform", "RESP", "RepairPlanning", "RuleFormat", "Rules",
                 "ServerConnection",
                 // Indirect
-                "Capture", "ClusterBus", "ConfigFiles", "Deployments", "PastedText", "Replication",
+                "Capture", "ClusterBus", "ConfigFiles", "Replication",
             ],
             path: "Sources/Repair/RepairExecution",
             swiftSettings: settings
@@ -310,7 +266,7 @@ let package = Package(
             name: "Reports",
             dependencies: [
                 "ClusterModel", "Derivations", "Diagnosis", "Facts", "Keyspace", "Localization", "Nodes", "Platform",
-                "RuleFormat", "Rules", "Symptoms",
+                "RuleFormat", "Rules",
                 .product(name: "GRDB", package: "GRDB.swift"),
                 // Indirect
                 "HostAccess", "RESP", "ServerConnection",
@@ -322,52 +278,30 @@ let package = Package(
         .target(
             name: "History",
             dependencies: [
-                "Facts", "Platform", "RuleFormat",
+                "ClusterModel", "Facts", "Platform", "RuleFormat",
                 .product(name: "GRDB", package: "GRDB.swift"),
                 // Indirect
-                "ClusterModel", "Localization",
+                "Localization",
             ],
             path: "Sources/Present/History",
             swiftSettings: settings
         ),
         .target(
-            name: "HTTP",
+            name: "Watch",
             dependencies: [
-                "Platform", "ServerConnection",
+                "Capture", "ClusterModel", "Derivations", "Diagnosis", "Examination", "Facts", "History",
+                "Localization", "Nodes", "Platform", "Reports", "RuleFormat", "Rules", "ServerConnection",
+                .product(name: "GRDB", package: "GRDB.swift"),
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "NIOSSL", package: "swift-nio-ssl"),
                 // Indirect
-                "ClusterModel", "RESP",
-            ],
-            path: "Sources/Present/HTTP",
-            swiftSettings: settings
-        ),
-        .target(
-            name: "Watch",
-            dependencies: [
-                "Capture", "ClusterModel", "Diagnosis", "Examination", "Facts", "HTTP", "History", "Localization",
-                "Nodes", "Platform", "Reports", "RuleFormat", "Rules", "Symptoms",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                // Indirect
-                "ClusterBus", "ConfigFiles", "Deployments", "Derivations", "HostAccess", "Hosts", "Keyspace",
-                "PastedText", "RESP", "Replication", "ServerConnection",
+                "ClusterBus", "ConfigFiles", "HostAccess", "Hosts", "Keyspace", "RESP", "Replication",
             ],
             path: "Sources/Present/Watch",
             swiftSettings: settings,
             plugins: ["EmbedFiles"]
-        ),
-        .target(
-            name: "MCP",
-            dependencies: [
-                "Localization", "Platform", "Reports",
-                // Indirect
-                "ClusterModel", "Derivations", "Diagnosis", "Facts", "HostAccess", "Keyspace", "Nodes", "RESP",
-                "RuleFormat", "Rules", "ServerConnection", "Symptoms",
-            ],
-            path: "Sources/Present/MCP",
-            swiftSettings: settings
         ),
 
         // MARK: Lab
@@ -383,16 +317,15 @@ let package = Package(
         .target(
             name: "Commands",
             dependencies: [
-                "CBuild", "CSQLite", "Capture", "ClusterModel", "ConfigFiles", "Deployments", "Derivations",
-                "Diagnosis", "Examination", "Facts", "HTTP", "History", "HostAccess", "Hosts", "Keyspace", "Lab",
-                "Localization", "MCP", "Nodes", "Platform", "RepairExecution", "RepairPlanning", "Reports",
-                "RuleCompiler", "RuleFormat", "RuleLoading", "Rules", "ServerConnection", "StockRules", "Symptoms",
-                "Watch",
+                "CBuild", "CSQLite", "Capture", "ClusterModel", "ConfigFiles", "Derivations", "Diagnosis",
+                "Examination", "Facts", "History", "HostAccess", "Hosts", "Keyspace", "Lab", "Localization", "Nodes",
+                "Platform", "RepairExecution", "RepairPlanning", "Reports", "RuleFormat", "RuleLoading", "Rules",
+                "ServerConnection", "Watch",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "Logging", package: "swift-log"),
                 .product(name: "Yams", package: "Yams"),
                 // Indirect
-                "ClusterBus", "PastedText", "RESP", "Replication",
+                "ClusterBus", "RESP", "Replication",
             ],
             path: "Sources/CLI/Commands",
             swiftSettings: settings
@@ -402,11 +335,10 @@ let package = Package(
             dependencies: [
                 "Commands",
                 // Indirect
-                "Capture", "ClusterBus", "ClusterModel", "ConfigFiles", "Deployments", "Derivations", "Diagnosis",
-                "Examination", "Facts", "HTTP", "History", "HostAccess", "Hosts", "Keyspace", "Lab", "Localization",
-                "MCP", "Nodes", "PastedText", "Platform", "RESP", "RepairExecution", "RepairPlanning", "Replication",
-                "Reports", "RuleCompiler", "RuleFormat", "RuleLoading", "Rules", "ServerConnection", "StockRules",
-                "Symptoms", "Watch",
+                "Capture", "ClusterBus", "ClusterModel", "ConfigFiles", "Derivations", "Diagnosis", "Examination",
+                "Facts", "History", "HostAccess", "Hosts", "Keyspace", "Lab", "Localization", "Nodes", "Platform",
+                "RESP", "RepairExecution", "RepairPlanning", "Replication", "Reports", "RuleFormat", "RuleLoading",
+                "Rules", "ServerConnection", "Watch",
             ],
             path: "Sources/CLI/rcdoctor",
             swiftSettings: settings
@@ -440,6 +372,7 @@ let package = Package(
                 "ClusterModel", "Platform", "RESP",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
+                .product(name: "SystemPackage", package: "swift-system"),
             ],
             path: "Tests/Support/TestSupport",
             swiftSettings: settings
@@ -459,11 +392,10 @@ let package = Package(
             dependencies: [
                 "Commands", "Platform", "TestSupport",
                 // Indirect
-                "Capture", "ClusterBus", "ClusterModel", "ConfigFiles", "Deployments", "Derivations", "Diagnosis",
-                "Examination", "Facts", "HTTP", "History", "HostAccess", "Hosts", "Keyspace", "Lab", "Localization",
-                "MCP", "Nodes", "PastedText", "RESP", "RepairExecution", "RepairPlanning", "Replication", "Reports",
-                "RuleCompiler", "RuleFormat", "RuleLoading", "Rules", "ServerConnection", "StockRules", "Symptoms",
-                "Watch",
+                "Capture", "ClusterBus", "ClusterModel", "ConfigFiles", "Derivations", "Diagnosis", "Examination",
+                "Facts", "History", "HostAccess", "Hosts", "Keyspace", "Lab", "Localization", "Nodes", "RESP",
+                "RepairExecution", "RepairPlanning", "Replication", "Reports", "RuleFormat", "RuleLoading", "Rules",
+                "ServerConnection", "Watch",
             ],
             path: "Tests/Support/CommandSupport",
             swiftSettings: settings
@@ -473,16 +405,16 @@ let package = Package(
             dependencies: [
                 "ClusterModel", "Facts", "Hosts", "Localization", "Platform", "TestSupport",
                 .product(name: "GRDB", package: "GRDB.swift"),
+                .product(name: "SystemPackage", package: "swift-system"),
                 // Indirect
-                "ConfigFiles", "Deployments", "HostAccess", "Keyspace", "Nodes", "PastedText", "RESP",
-                "ServerConnection",
+                "ConfigFiles", "HostAccess", "Keyspace", "Nodes", "RESP", "ServerConnection",
             ],
             swiftSettings: settings
         ),
         .testTarget(
             name: "ProtocolsTests",
             dependencies: [
-                "ClusterBus", "ClusterModel", "Keyspace", "RESP", "Replication", "TestSupport",
+                "ClusterBus", "ClusterModel", "Keyspace", "RESP", "Replication", "ServerConnection", "TestSupport",
                 // Indirect
                 "Platform",
             ],
@@ -492,10 +424,10 @@ let package = Package(
             name: "CollectTests",
             dependencies: [
                 "Capture", "ClusterModel", "ConfigFiles", "Facts", "HostAccess", "Hosts", "Keyspace", "Nodes",
-                "PastedText", "Platform", "RESP", "SampleCluster", "ServerConnection", "TestSupport",
+                "Platform", "RESP", "SampleCluster", "ServerConnection", "TestSupport",
                 .product(name: "GRDB", package: "GRDB.swift"),
                 // Indirect
-                "ClusterBus", "Deployments", "Localization", "Replication", "RuleFormat",
+                "ClusterBus", "Localization", "Replication", "RuleFormat",
             ],
             swiftSettings: settings
         ),
@@ -503,13 +435,12 @@ let package = Package(
             name: "DiagnoseTests",
             dependencies: [
                 "Capture", "ClusterModel", "Derivations", "Diagnosis", "Examination", "Facts", "HostAccess", "Hosts",
-                "Keyspace", "Localization", "Nodes", "RepairPlanning", "Reports", "RuleCompiler", "RuleFormat", "Rules",
-                "SampleCluster", "StockRules", "Symptoms", "TestSupport",
+                "Keyspace", "Localization", "Nodes", "RepairPlanning", "Reports", "RuleFormat", "RuleLoading", "Rules",
+                "SampleCluster", "TestSupport",
                 .product(name: "GRDB", package: "GRDB.swift"),
                 .product(name: "GRDBSQLite", package: "GRDB.swift"),
                 // Indirect
-                "ClusterBus", "ConfigFiles", "Deployments", "PastedText", "Platform", "RESP", "Replication",
-                "ServerConnection",
+                "ClusterBus", "ConfigFiles", "Platform", "RESP", "Replication", "ServerConnection",
             ],
             swiftSettings: settings
         ),
@@ -517,23 +448,24 @@ let package = Package(
             name: "RepairTests",
             dependencies: [
                 "ClusterModel", "Derivations", "Diagnosis", "Examination", "Facts", "HostAccess", "Hosts",
-                "Localization", "Nodes", "Platform", "RESP", "RepairExecution", "RepairPlanning", "RuleFormat", "Rules",
-                "SampleCluster", "ServerConnection", "StockRules", "TestSupport",
+                "Localization", "Nodes", "Platform", "RESP", "RepairExecution", "RepairPlanning", "RuleFormat",
+                "RuleLoading", "Rules", "SampleCluster", "ServerConnection", "TestSupport",
                 .product(name: "GRDB", package: "GRDB.swift"),
+                .product(name: "SystemPackage", package: "swift-system"),
                 // Indirect
-                "Capture", "ClusterBus", "ConfigFiles", "Deployments", "Keyspace", "PastedText", "Replication",
+                "Capture", "ClusterBus", "ConfigFiles", "Keyspace", "Replication",
             ],
             swiftSettings: settings
         ),
         .testTarget(
             name: "PresentTests",
             dependencies: [
-                "ClusterModel", "Diagnosis", "Facts", "HTTP", "History", "Localization", "Nodes", "Platform", "Reports",
-                "RuleFormat", "Rules", "SampleCluster", "TestSupport", "Watch",
+                "ClusterModel", "Derivations", "Diagnosis", "Facts", "History", "Localization", "Nodes", "Platform",
+                "Reports", "RuleFormat", "Rules", "SampleCluster", "TestSupport", "Watch",
                 .product(name: "GRDB", package: "GRDB.swift"),
                 // Indirect
-                "Capture", "ClusterBus", "ConfigFiles", "Deployments", "Derivations", "Examination", "HostAccess",
-                "Hosts", "Keyspace", "PastedText", "RESP", "Replication", "ServerConnection", "Symptoms",
+                "Capture", "ClusterBus", "ConfigFiles", "Examination", "HostAccess", "Hosts", "Keyspace", "RESP",
+                "Replication", "ServerConnection",
             ],
             swiftSettings: settings
         ),
@@ -542,65 +474,61 @@ let package = Package(
             dependencies: [
                 "ClusterModel", "CommandSupport", "Commands", "History", "TestSupport", "Watch",
                 // Indirect
-                "Capture", "ClusterBus", "ConfigFiles", "Deployments", "Derivations", "Diagnosis", "Examination",
-                "Facts", "HTTP", "HostAccess", "Hosts", "Keyspace", "Lab", "Localization", "MCP", "Nodes", "PastedText",
-                "Platform", "RESP", "RepairExecution", "RepairPlanning", "Replication", "Reports", "RuleCompiler",
-                "RuleFormat", "RuleLoading", "Rules", "ServerConnection", "StockRules", "Symptoms",
+                "Capture", "ClusterBus", "ConfigFiles", "Derivations", "Diagnosis", "Examination", "Facts",
+                "HostAccess", "Hosts", "Keyspace", "Lab", "Localization", "Nodes", "Platform", "RESP",
+                "RepairExecution", "RepairPlanning", "Replication", "Reports", "RuleFormat", "RuleLoading", "Rules",
+                "ServerConnection",
             ],
             swiftSettings: settings
         ),
         .testTarget(name: "PluginsTests", dependencies: ["FactGenerator"], swiftSettings: settings),
         .testTarget(
-            name: "IntegrationTests",
+            name: "ServerTests",
             dependencies: [
-                "ClusterModel", "CommandSupport", "Diagnosis", "Examination", "Facts", "HTTP", "History", "Hosts",
-                "Lab", "Localization", "Nodes", "PastedText", "Platform", "RESP", "Reports", "RuleFormat",
-                "RuleLoading",
-                "SampleCluster", "ServerConnection", "TestSupport", "Watch",
-                .product(name: "GRDB", package: "GRDB.swift"),
+                "RESP", "TestSupport",
                 // Indirect
-                "Capture", "ClusterBus", "Commands", "ConfigFiles", "Deployments", "Derivations", "HostAccess",
-                "Keyspace", "MCP", "RepairExecution", "RepairPlanning", "Replication", "RuleCompiler",
-                "Rules", "StockRules", "Symptoms",
+                "ClusterModel", "Platform",
                 // Only linked
                 .target(name: "CTestSetup"),
             ],
             swiftSettings: settings
         ),
+    ]
+)
 
-        // MARK: Benchmarks
+let fuzzedModules: [Target.Dependency] = [
+    "Capture", "ClusterBus", "ClusterModel", "ConfigFiles", "Diagnosis", "Examination", "Facts", "Keyspace", "RESP",
+    "RepairExecution", "RepairPlanning", "Replication", "Reports", "RuleFormat", "Rules",
+    .product(name: "GRDB", package: "GRDB.swift"),
+    // Indirect
+    "Derivations", "HostAccess", "Hosts", "Localization", "Nodes", "Platform", "ServerConnection",
+]
 
+if isFuzzing {
+    package.targets += [
+        .target(name: "Fuzzing", dependencies: fuzzedModules, path: "Tests/Fuzzing", swiftSettings: settings),
         .executableTarget(
-            name: "CaptureBench",
-            dependencies: [
-                "Capture", "Facts",
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
-                // Indirect
-                "ClusterBus", "ClusterModel", "Keyspace", "Platform", "RESP", "Replication",
-            ],
-            path: "Benchmarks/CaptureBench",
-            swiftSettings: settings
+            name: "Fuzzer",
+            dependencies: [],
+            path: "Tests/Support/Fuzzer",
+            linkerSettings: [.unsafeFlags(sanitizers)]
         ),
+    ]
+} else if extraTargets == "all" {
+    package.products += [.executable(name: "rcdoctor-dev", targets: ["DevTool"])]
+    package.targets += [
         .executableTarget(
-            name: "FaultBench",
+            name: "DevTool",
             dependencies: [
-                "ClusterModel", "Lab", "RESP", "TestSupport",
+                "Capture", "ClusterModel", "Facts", "Lab", "Platform", "RESP", "RuleFormat", "RuleLoading", "Rules",
+                "TestSupport",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
+                .product(name: "GRDB", package: "GRDB.swift"),
                 // Indirect
-                "Platform", "ServerConnection",
+                "ClusterBus", "ConfigFiles", "Derivations", "Diagnosis", "Examination", "HostAccess", "Hosts",
+                "Keyspace", "Localization", "Nodes", "Replication", "ServerConnection",
             ],
-            path: "Benchmarks/FaultBench",
-            swiftSettings: settings
-        ),
-        .executableTarget(
-            name: "RuleTimes",
-            dependencies: [
-                "Facts", "RuleCompiler", "RuleFormat", "Rules", "StockRules",
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
-                // Indirect
-                "ClusterModel", "Localization", "Platform",
-            ],
-            path: "Benchmarks/RuleTimes",
+            path: "Tests/DevTool",
             swiftSettings: settings
         ),
         .executableTarget(
@@ -614,29 +542,20 @@ let package = Package(
             path: "Benchmarks/Simulator",
             swiftSettings: settings
         ),
-    ]
-)
-
-let fuzzedModules: [Target.Dependency] = [
-    "Capture", "ClusterBus", "ClusterModel", "ConfigFiles", "Diagnosis", "Examination", "Facts", "Keyspace",
-    "PastedText", "RESP", "RepairExecution", "RepairPlanning", "Replication", "Reports", "RuleCompiler", "RuleFormat",
-    .product(name: "GRDB", package: "GRDB.swift"),
-    // Indirect
-    "Deployments", "Derivations", "HostAccess", "Hosts", "Localization", "Nodes", "Platform", "Rules",
-    "ServerConnection", "Symptoms",
-]
-
-if isFuzzing {
-    package.targets += [
-        .target(name: "Fuzzing", dependencies: fuzzedModules, path: "Tests/Fuzzing", swiftSettings: settings),
-        .executableTarget(
-            name: "Fuzzer",
-            dependencies: ["Fuzzing"],
-            path: "Tests/Support/Fuzzer",
-            linkerSettings: [.unsafeFlags(sanitizers)]
+        .testTarget(
+            name: "IntegrationTests",
+            dependencies: [
+                "ClusterModel", "CommandSupport", "ConfigFiles", "DevTool", "Diagnosis", "Examination", "Facts",
+                "History", "HostAccess", "Hosts", "Lab", "Localization", "Nodes", "Platform", "RESP", "RepairPlanning",
+                "Reports", "RuleFormat", "RuleLoading", "Rules", "SampleCluster", "ServerConnection", "TestSupport",
+                "Watch",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                // Indirect
+                "Capture", "ClusterBus", "Commands", "Derivations", "Keyspace", "RepairExecution", "Replication",
+            ],
+            swiftSettings: settings
         ),
+        // Without libFuzzer, the fuzz targets are only compiled.
+        .testTarget(name: "Fuzzing", dependencies: fuzzedModules, swiftSettings: settings),
     ]
-} else {
-    // Without libFuzzer, the fuzz targets are compiled with the tests.
-    package.targets += [.testTarget(name: "Fuzzing", dependencies: fuzzedModules, swiftSettings: settings)]
 }

@@ -3,7 +3,7 @@ import PackagePlugin
 
 /// Compiles every `rules/<area>/<name>.yaml` into archives, so that no YAML is read at start-up.
 ///
-/// `RuleEmbedder` is a dependency of `StockRules`, not of this plugin. SwiftPM would compile a tool of the plugin, and
+/// `RuleEmbedder` is a dependency of `RuleLoading`, not of this plugin. SwiftPM would compile a tool of the plugin, and
 /// with it Yams and `RuleFormat`, two more times, and start nothing else until the first of these builds has ended.
 @main
 struct EmbedRules: BuildToolPlugin {
@@ -27,7 +27,7 @@ struct EmbedRules: BuildToolPlugin {
     private func ruleFiles(below directory: URL) throws -> [URL] {
         let manager = FileManager.default
         return try manager.subpathsOfDirectory(atPath: directory.path)
-            .filter { $0.hasSuffix(".yaml") && !$0.hasSuffix(".tests.yaml") }
+            .filter { $0.hasSuffix(".yaml") }
             .sorted()
             .map { directory.appending(path: $0) }
     }

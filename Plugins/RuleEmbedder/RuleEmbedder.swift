@@ -43,7 +43,13 @@ struct RuleEmbedder {
                     }
                     let read = try RuleReader.read(text, id: String(file.dropLast(5)), file: path.path)
                     rules.append(read.rule)
-                    examples[read.rule.id] = RuleExample(read.tests)
+                    let testsPath = RuleFileKind.testsPath(ofRule: path.path)
+                    guard let tests = try? String(contentsOfFile: testsPath, encoding: .utf8) else {
+                        fail("\(testsPath): error: the tests of the rule are missing or unreadable")
+                    }
+                    examples[read.rule.id] = try RuleExample(
+                        RuleReader.readTests(tests, of: read, file: testsPath).tests
+                    )
                 } catch {
                     problems += error.problems
                 }
@@ -59,6 +65,8 @@ struct RuleEmbedder {
             ]
             let constants = archives.map { "    static let \($0): StaticString = \($1.debugDescription)\n" }
             let source = "// Generated from rules/**/*.yaml. Do not edit.\nenum Archives {\n\(constants.joined())}\n"
+            // Most edits of tests change no example, and then need no compilation.
+            if (try? String(contentsOfFile: arguments[2], encoding: .utf8)) == source { return }
             try source.write(toFile: arguments[2], atomically: true, encoding: .utf8)
         } catch {
             fail("cannot embed the rules below \(arguments[1]): \(error)")

@@ -1,7 +1,7 @@
 package import ClusterModel
 import Foundation
 import Platform
-import RESP
+package import RESP
 
 /// A practice cluster: six servers on this host, each run from within its own directory.
 ///
@@ -42,7 +42,7 @@ package struct Lab: Sendable {
 
     /// Signals a server and its children; false when there is none.
     @discardableResult
-    func signal(_ number: Int32, port: Int) -> Bool {
+    package func signal(_ number: Int32, port: Int) -> Bool {
         let sent = processes(port).map { $0.signal(number, directory: directory.node(port), executable: executable) }
         return sent.contains(true)
     }
@@ -116,7 +116,7 @@ extension Lab {
         return lab
     }
 
-    func launch(_ port: Int, prelude: String = "") async throws {
+    package func launch(_ port: Int, prelude: String = "") async throws {
         let errorOutput = try await ServerLauncher.start(
             record.server,
             directory: directory.node(port),
@@ -125,7 +125,7 @@ extension Lab {
         if process(port) == nil, !errorOutput.isEmpty { throw didNotStart(port, said: errorOutput) }
     }
 
-    func waitForAnswers(_ ports: [Int], timeout: Int = 15) async throws {
+    package func waitForAnswers(_ ports: [Int], timeout: Int = 15) async throws {
         let deadline = ContinuousClock.now + .seconds(timeout)
         for port in ports {
             while await !LabSession.answers(endpoint(port)) {
@@ -147,7 +147,6 @@ extension Lab {
     /// Stops all servers and, unless the directory is kept, removes what the lab made; returns how many it stopped.
     @discardableResult
     package func down(keepDirectory: Bool = false) async throws -> Int {
-        await killHelpers()
         let extras = extraPorts
         let running = (ports.all + extras).filter { process($0) != nil }
         try await stop(ports.all + extras)
@@ -205,7 +204,7 @@ extension Lab {
 
 extension Lab {
     /// Sends commands to one node over a connection of their own; the replies come in order, errors among them.
-    func send(_ commands: [RESPCommand], to port: Int) async throws(LabError) -> [RESPValue] {
+    package func send(_ commands: [RESPCommand], to port: Int) async throws(LabError) -> [RESPValue] {
         let session = try await LabSession.open(endpoint(port), configured: directory.password(port))
         do throws(LabError) {
             let replies = try await session.send(commands)
@@ -226,38 +225,8 @@ extension Lab {
 }
 
 extension Lab {
-    /// Extra servers beyond the six, as recorded now.
+    /// The ports of the servers that the development tool has added to the six.
     package var extraPorts: [Int] { (try? LabRecord.read(directory))?.extras ?? [] }
-
-    /// Starts one more empty server of the same kind, with lines of its own in its config file.
-    package func startExtra(lines: [String] = []) async throws -> LabMember {
-        var record = try LabRecord.read(directory)
-        let taken = Set(ports.all + (record.extras ?? []))
-        let first = (taken.max() ?? 9006) + 1
-        let free = (first..<min(first + 200, 55_000)).first {
-            PortCheck.isFree($0) && PortCheck.isFree($0 + LabPorts.busOffset)
-        }
-        guard let port = free else { throw LabError.portInUse(port: first, holder: nil) }
-        record.extras = (record.extras ?? []) + [port]
-        try record.write(directory)
-        try LabFile.makeDirectory(directory.node(port))
-        try LabFile.write(NodeConfig.text(port: port) + lines.map { $0 + "\n" }.joined(), to: directory.config(port))
-        try await launch(port)
-        try await waitForAnswers([port])
-        let id = try? await send([RESPCommand("CLUSTER", "MYID")], to: port).first?.string
-        // A standalone server has no node ID, and this placeholder is never used.
-        let none = String(repeating: "0", count: 40)
-        guard let node = NodeID(id ?? none) ?? NodeID(none) else {
-            throw LabError.noAnswer(node: endpoint(port), detail: "CLUSTER MYID returned no node ID")
-        }
-        return LabMember(endpoint: endpoint(port), id: node, isMaster: true, masterID: nil, slots: SlotSet())
-    }
-
-    /// Starts a node with a different binary than the lab's own, as an upgrade does.
-    package func launch(_ port: Int, with executable: String) async throws {
-        _ = try await ServerLauncher.start(executable, directory: directory.node(port))
-        try await waitForAnswers([port])
-    }
 
     /// Removes the directories and records of the extra servers, which must be stopped already.
     func removeExtras() throws {

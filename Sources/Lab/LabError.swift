@@ -19,7 +19,6 @@ package enum LabError: Error, Sendable {
     case unknownFault(String, known: [String])
     case noCandidate(fault: String, missing: String)
     case noEffect(fault: String, expected: String)
-    case hosts(String)
 }
 
 extension LabError: CustomStringConvertible {
@@ -65,7 +64,6 @@ extension LabError: CustomStringConvertible {
             """
         case .noEffect(let fault, let expected):
             "\(fault) was injected, but this state was not reached in 10 s: \(expected). Run rcdoctor lab status"
-        case .hosts(let detail): detail
         }
     }
 }

@@ -23,8 +23,13 @@ extension Lab {
         try LabFile.read(json: [LabUndo].self, from: undoPath) ?? []
     }
 
-    /// Records an undo for `lab heal`; only the first state of each item is kept.
-    func recordUndo(_ undo: LabUndo) throws(LabError) {
+    /// Records a command that `lab heal` sends to the node on this port.
+    package func recordUndo(port: Int, argv: [String]) throws(LabError) {
+        try recordUndo(LabUndo(port: port, argv: argv))
+    }
+
+    /// Only the first state of each item is kept.
+    private func recordUndo(_ undo: LabUndo) throws(LabError) {
         var all = try undoRecords()
         let isKnown = all.contains {
             $0.port == undo.port && $0.file == undo.file && $0.argv.dropLast() == undo.argv.dropLast()
@@ -35,23 +40,18 @@ extension Lab {
     }
 
     /// Keeps the text of a file, to put it back later.
-    func backUpFile(_ port: Int, name: String) throws(LabError) {
+    package func backUpFile(_ port: Int, name: String) throws(LabError) {
         guard let data = FileManager.default.contents(atPath: directory.node(port) + "/" + name) else { return }
         try recordUndo(LabUndo(port: port, file: name, text: String(decoding: data, as: UTF8.self)))
     }
 
     func forgetUndo() throws(LabError) { try LabFile.remove(undoPath) }
 
-    /// Undoes everything that can be undone before crashed servers are restarted.
+    /// Restores settings and files, and starts or resumes all servers.
     ///
     /// - Returns: One report line for each action.
-    package func healBeforeRestart() async throws -> [String] {
+    package func heal() async throws -> [String] {
         var lines: [String] = []
-        let count = helpers.count
-        await killHelpers()
-        if count > 0 {
-            lines.append("stopped \(count == 1 ? "1 background process" : "\(count) background processes")")
-        }
         let extras = extraPorts
         try await stop(extras)
         try removeExtras()
@@ -60,14 +60,14 @@ extension Lab {
             signal(SIGCONT, port: port)
             lines.append("\(endpoint(port))  resumed (kill -CONT)")
         }
-        for port in ports.all { await ServerLimit.raise(process(port)) }
-        return lines + (try await runUndo())
+        lines += try await runUndo()
+        return lines + (try await Lab.start(in: directory)).started.map { "\(endpoint($0))  started" }
     }
 
     /// Applies the undo records: first files and restarts, then commands.
     ///
     /// - Returns: One report line for each record.
-    package func runUndo() async throws -> [String] {
+    private func runUndo() async throws -> [String] {
         let all = try undoRecords()
         var lines: [String] = []
         let files = all.filter { $0.file != nil }

@@ -3,18 +3,27 @@ import TestSupport
 import Testing
 
 @Suite struct CommonOptionTests {
+    private static let failures: [(String, Int, String)] = [
+        ("scan :1 -o @old", 69, "127.0.0.1:1"), ("scan :1 -o @dump", 64, "will not be overwritten"),
+        ("scan :1 -o json", 64, "--format json"), ("scan :1 -o @a.rcd", 64, "--save"),
+        ("scan :1 --json --format html", 64, "can't be combined"),
+        ("scan :1 --anonymize --save @a.rcd -o @old", 64, "--report"),
+        ("fix :1 --dry-run --apply", 64, "--dry-run and --apply"), ("fix --dry-run --undo", 64, "--undo"),
+        ("fix --dry-run --plan @old --apply", 64, "--apply"), ("fix :1 --apply -o @old", 64, "-o and --apply"),
+        ("scan shpo --clusters @list", 64, "Expected one of shop"),
+        ("scan shop :2 --clusters @list", 64, "only target"), ("scan shop --clusters @broken", 66, "broken"),
+    ]
+
+    @Suite(.integration) struct Integration {
+        @Test(arguments: CaseSelection.rest.of(failures))
+        func failure(command: String, exit: Int, message: String) async throws {
+            try await CommonOptionTests().failure(command: command, exit: exit, message: message)
+        }
+    }
+
     @Test(
         "a command that fails says why, and leaves the output file unchanged",
-        arguments: [
-            ("scan :1 -o @old", 69, "127.0.0.1:1"), ("scan :1 -o @dump", 64, "will not be overwritten"),
-            ("scan :1 -o json", 64, "--format json"), ("scan :1 -o @a.rcd", 64, "--save"),
-            ("scan :1 --json --format html", 64, "can't be combined"),
-            ("scan :1 --anonymize --save @a.rcd -o @old", 64, "--report"),
-            ("fix :1 --dry-run --apply", 64, "--dry-run and --apply"), ("fix --dry-run --undo", 64, "--undo"),
-            ("fix --dry-run --plan @old --apply", 64, "--apply"), ("fix :1 --apply -o @old", 64, "-o and --apply"),
-            ("scan shpo --clusters @list", 64, "Expected one of shop"),
-            ("scan shop :2 --clusters @list", 64, "only target"), ("scan shop --clusters @broken", 66, "broken"),
-        ] as [(String, Int, String)]
+        arguments: CaseSelection.sample.of(failures)
     )
     func failure(command: String, exit: Int, message: String) async throws {
         let directory = try TemporaryDirectory("options")

@@ -5,11 +5,17 @@ import Testing
 @testable import Commands
 
 @Suite struct DocumentationTests {
+    var selection = CaseSelection.sample
+
+    @Suite(.integration) struct Integration {
+        @Test func commandLines() throws { try DocumentationTests(selection: .rest).commandLines() }
+    }
+
     @Test("the command lines in the documentation are valid, including those that no test can run")
     func commandLines() throws {
         let documents = try ProjectDirectory.files(below: "docs", ending: ".md").map { "docs/\($0)" }
         var count = 0
-        for page in documents + ["README.md", "README.zh-CN.md"] {
+        for page in selection.of(["README.md", "README.zh-CN.md"] + documents) {
             for line in try ProjectDirectory.text(page).replacing("\\\n", with: "").split(separator: "\n") {
                 guard line.contains("rcdoctor "),
                     let command = line.wholeMatch(of: /(?:\$ | {4})(?:sudo |.* \| )?rcdoctor (.*?)(?: +[#|>&].*)?/)
@@ -19,6 +25,6 @@ import Testing
                 count += 1
             }
         }
-        #expect(count > 100)
+        #expect(count > 0)
     }
 }

@@ -20,7 +20,7 @@ import Testing
 
     @Test(
         "unrelated files and missing files cause no new error",
-        arguments: ["script-starts-only-the-plain-file", "unit"]
+        arguments: ["unit"]
     )
     func unrelatedAndMissingFiles(_ name: String) async throws {
         let original = try ProjectFiles.fixture(name)

@@ -62,8 +62,11 @@ import Testing
     @Test("only the connections to servers and the HTTP client connect to other hosts")
     func noOtherConnections() async throws {
         let calls = #"ClientBootstrap|DatagramBootstrap|URLSession|FoundationNetworking"#
-        try await expectMatches(of: calls, onlyIn: ["Protocols/ServerConnection/", "Present/HTTP/"])
-        try await expectMatches(of: #"\bHTTPClient\b"#, onlyIn: ["Present/HTTP/", "Present/Watch/Alertmanager.swift"])
+        try await expectMatches(of: calls, onlyIn: ["Protocols/ServerConnection/", "Present/Watch/HTTP/"])
+        try await expectMatches(
+            of: #"\bHTTPClient\b"#,
+            onlyIn: ["Present/Watch/HTTP/", "Present/Watch/Alertmanager.swift"]
+        )
     }
 
     @Test("code that waits or measures uses the clock that it is given")

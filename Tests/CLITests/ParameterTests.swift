@@ -23,7 +23,7 @@ import Testing
         defer { directory.remove() }
         let rule = try ProjectDirectory.text("rules/network/high-latency.yaml")
         try directory.write(rule.replacing("l.ms > :milliseconds", with: "l.ms > 50"), to: "high-latency.yaml")
-        let run = try await directory.run(["rules", "check", "--nodes", "0", directory.file("high-latency.yaml")])
+        let run = try await directory.run(["rules", "check", directory.file("high-latency.yaml")])
         #expect(run.exit == 1 && run.text.contains("declare it in the case 'capture'"), "\(run.text)")
     }
 

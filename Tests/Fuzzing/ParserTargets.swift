@@ -1,5 +1,5 @@
 import ClusterModel
-import PastedText
+import ConfigFiles
 import RESP
 
 /// The parsers of server replies, config files, logs and pasted text.

@@ -1,6 +1,6 @@
 import RepairPlanning
-import RuleCompiler
 import RuleFormat
+import Rules
 
 /// Rule files, their texts in other languages, and `.rcdoctor.yaml`, as anybody may write them.
 enum RuleTargets {
@@ -9,8 +9,7 @@ enum RuleTargets {
             return try RuleChecker(
                 graph: RuleGraph([]),
                 dependencies: Dependencies(needs: [:]),
-                procedures: Procedures.columns,
-                clusterNodes: nil
+                procedures: Procedures.columns
             )
         } catch {
             fatalError("\(error)")

@@ -147,7 +147,7 @@ extension AdviceGate {
              { text: C, shell: ls, read_only: true }, { text: D, run: EVAL x 0 }]
             """
         #expect(try render(yaml).map(\.risk) == [.unchecked, .unchecked, .safe, .unchecked])
-        let plain = try render(#""{>volume}Run{#container} it{/container}:\n  redis-cli -u {node} FLUSHALL\n""#)
+        let plain = try render(#""Run:\n  redis-cli -u {node} FLUSHALL\n""#)
         #expect(plain.map(\.text) == ["Run:\n  redis-cli -u 127.0.0.1:9001 FLUSHALL"] && plain[0].risk == .unchecked)
     }
 

@@ -138,7 +138,7 @@ import Testing
         }
     }
 
-    @Test("conditions in the plans and journals of version 1.1 keep their meaning")
+    @Test("conditions in saved plans and journals keep their meaning")
     func savedNames() throws {
         let id = try SampleCluster.id(9001)
         let kinds: [String: Condition.Kind] = [

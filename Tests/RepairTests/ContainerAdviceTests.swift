@@ -2,9 +2,9 @@ import ClusterModel
 import Facts
 import Localization
 import RuleFormat
+import RuleLoading
 import Rules
 import SampleCluster
-import StockRules
 import TestSupport
 import Testing
 

@@ -1,6 +1,7 @@
 import Foundation
 import Platform
 import RuleFormat
+import SystemPackage
 import TestSupport
 import Testing
 
@@ -91,7 +92,7 @@ import Testing
     func backup() async throws {
         link("shared/redis.conf.before-1", to: "private/new")
         await #expect(throws: RepairError.self) { try await self.edit("shared/redis.conf", with: .shell) }
-        #expect(throws: SystemError.self) { try SafeFile.create(self.directory.file("shared/redis.conf.before-1")) }
+        #expect(throws: Errno.self) { try SafeFile.create(self.directory.file("shared/redis.conf.before-1")) }
         #expect(directory.read("shared/redis.conf") == original)
         #expect(try names(in: "private") == ["redis.conf"])
     }

@@ -7,11 +7,15 @@ import Testing
 
 /// A damaged journal is read as far as possible or rejected, and never causes a crash.
 @Suite struct JournalDamageTests {
-    @Test("two thousand damaged journals")
-    func damaged() throws {
+    @Suite(.integration) struct Integration {
+        @Test func damaged() throws { try JournalDamageTests().damaged(rounds: 2_000) }
+    }
+
+    @Test(arguments: [200])
+    func damaged(rounds: Int) throws {
         let directory = try TemporaryDirectory("damage")
         defer { directory.remove() }
-        let journal = try Journal(in: URL(fileURLWithPath: directory.path), targets: ["h:1", "h:2"], tool: "0.1.0")
+        let journal = try Journal(in: URL(fileURLWithPath: directory.path), targets: ["h:1", "h:2"], tool: "1.3.0")
         try journal.write(RepairPlan())
         for (number, event) in [JournalEntry.Event.begin, .done, .begin, .failed, .dropped, .undone].enumerated() {
             var entry = journal.entry(event)
@@ -25,7 +29,7 @@ import Testing
         #expect(try JournalState(journal).steps.count == 3)
         var damage = ByteDamage(7)
         var refused = 0
-        for _ in 0..<2_000 {
+        for _ in 0..<rounds {
             try Data(damage.damaged(whole)).write(to: URL(fileURLWithPath: journal.path))
             let state = try? JournalState(journal)
             if state == nil { refused += 1 }
@@ -34,6 +38,6 @@ import Testing
             _ = try? FileUndo(journal)
             _ = journal.hasSteps
         }
-        #expect((200..<2_000).contains(refused), "some damage is noticed, some does no harm: \(refused)")
+        #expect((rounds / 10..<rounds).contains(refused), "some damage is noticed, some does no harm: \(refused)")
     }
 }

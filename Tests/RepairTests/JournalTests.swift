@@ -18,7 +18,7 @@ import Testing
         try Journal(
             in: URL(fileURLWithPath: directory.file("state/journals")),
             targets: ["127.0.0.1:9001"],
-            tool: "0.1.0"
+            tool: "1.3.0"
         )
     }
 
@@ -58,7 +58,7 @@ import Testing
         try journal.append(journal.entry(.finished))
         let read = try Journal(path: journal.path).entries()
         #expect(read.map(\.event) == [.started, .begin, .finished])
-        #expect(read[0].targets == ["127.0.0.1:9001"] && read[0].tool == "0.1.0")
+        #expect(read[0].targets == ["127.0.0.1:9001"] && read[0].tool == "1.3.0")
         #expect(read[1].undo == entry.undo && read[1].undoNeedsEmpty == ["127.0.0.1:9001"] && read[1].step == 1)
     }
 

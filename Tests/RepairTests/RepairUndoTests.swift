@@ -16,7 +16,7 @@ import Testing
     private func undo(_ lines: [(JournalEntry.Event, Int, [CommandWord]?, Bool)]) throws -> RepairUndo {
         let directory = try TemporaryDirectory("undo")
         defer { directory.remove() }
-        let journal = try Journal(in: URL(fileURLWithPath: directory.path), targets: ["h:1", "h:2"], tool: "0.1.0")
+        let journal = try Journal(in: URL(fileURLWithPath: directory.path), targets: ["h:1", "h:2"], tool: "1.3.0")
         for (event, step, argv, isLast) in lines {
             var entry = journal.entry(event)
             entry.step = step

@@ -3,9 +3,9 @@ import Diagnosis
 import Facts
 import Localization
 import RuleFormat
+import RuleLoading
 import Rules
 import SampleCluster
-import StockRules
 import TestSupport
 import Testing
 

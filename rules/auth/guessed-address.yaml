@@ -1,6 +1,5 @@
 title: A server that may belong to the deployment was not examined
 severity: notice
-applies: ">=3.0"
 key: [address]
 subjects: { address: about }
 sql: |
@@ -28,16 +27,3 @@ fix:
   - advice:
       - text: If {address} belongs to this deployment, pass that address to rcdoctor too.
         rcdoctor: scan {all.seed} {address}
-tests:
-  - name: a nearby port requires a password
-    given:
-      guessed_address: [{ address: "h:2", sought: lost_member, requires_password: 1 }]
-    expect: [{ address: "h:2", reply: locked }]
-  - name: a Sentinel without a password
-    given:
-      guessed_address: [{ address: "h:26379", sought: sentinel, requires_password: 0 }]
-    expect: [{ address: "h:26379", reply: open }]
-  - name: a deployment without passwords has examined the server
-    given:
-      guessed_address: [{ address: "h:2", requires_password: 0 }]
-    expect: []

@@ -1,7 +1,6 @@
 title: The RDB file path points to a system location, which indicates an attack
 severity: critical
 blocks: [promotion]
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -42,19 +41,3 @@ cases:
       - advice:
           - text: Close the port to untrusted hosts, restore dir and dbfilename, and change all passwords. If saves are
               failing, don't make the directory writable, because that would let the attack succeed.
-tests:
-  - name: a crontab
-    given:
-      config:
-        - { node: "h:1", name: dir, value: /var/spool/cron, origin: live }
-        - { node: "h:1", name: dbfilename, value: root, origin: live }
-    expect: [{ path: /var/spool/cron/root }]
-  - name: a data directory
-    given:
-      config:
-        - { node: "h:1", name: dir, value: /data, origin: live }
-        - { node: "h:1", name: dbfilename, value: dump.rdb, origin: live }
-    expect: []
-  - name: in a log
-    given: { reported_fault: [{ node: a, kind: saves-to-system }, { node: b, kind: exits }] }
-    expect: [{ node: a }]

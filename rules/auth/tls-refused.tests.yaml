@@ -1,4 +1,37 @@
 tests:
+  - name: an expired certificate
+    given:
+      broken_connection:
+        - { origin: rcdoctor, target: "h:7000", purpose: client, layer: tls, result: tls_expired, source: x, text: t }
+      node: [{ node: "i:7000", state: answered }]
+    expect: [{ node: "h:7000", how: tls_expired }]
+  - name: servers that speak TLS only, and Sentinels that don't
+    given:
+      broken_connection:
+        - { origin: rcdoctor, target: "h:7000", purpose: client, layer: tls, result: tls,
+            text: "h:7000 speaks TLS only" }
+        - { origin: "s:26379", target: "h:7000", purpose: watch, layer: data, result: silent }
+      node: [{ node: "s:26379", state: answered }]
+    expect: []
+  - name: no node accepts the connection
+    given:
+      broken_connection: [{ origin: rcdoctor, target: "h:7000", purpose: client, layer: tls, result: tls_untrusted }]
+      node: [{ node: "h:7000", state: tls }]
+    expect: []
+  - name: a master with both ports lists one replica by its plain-text port, and another has an expired certificate
+    given:
+      broken_connection:
+        - { origin: rcdoctor, target: a, purpose: client, layer: tls, result: tls_off }
+        - { origin: rcdoctor, target: b, purpose: client, layer: tls, result: tls_expired }
+      node: [{ node: m, state: answered, cluster_enabled: 0, plain_port: 1, tls_port: 2 }]
+    expect: [{ node: a, case: other_port, port: 1, option: without }, { node: b, case: null }]
+  - name: a cluster node with both ports lists the right kind, and an older one has only one port
+    given:
+      broken_connection: [{ origin: rcdoctor, target: a, purpose: client, layer: tls, result: tls_off }]
+      node:
+        - { node: m, state: answered, cluster_enabled: 1, version_num: 70200, plain_port: 1, tls_port: 2 }
+        - { node: n, state: answered, cluster_enabled: 1, version_num: 60206, tls_port: 2 }
+    expect: [{ node: a, case: null }]
   - name: one node speaks TLS only, a Sentinel misses another that is down, and a replica fails its handshake
     given:
       node: [{ node: "h:9", state: answered }]

@@ -1,4 +1,85 @@
 tests:
+  - name: one request, one MOVED, and the client hangs up; another goes on, a third is still connected
+    given:
+      redirect:
+        - { client: a, node: "h:1", kind: moved, count: 1 }
+        - { client: b, node: "h:1", kind: moved, count: 1 }
+        - { client: c, node: "h:1", kind: moved, count: 1 }
+      traffic_command:
+        - { client: a, node: "h:1", command: AUTH, calls: 1 }
+        - { client: a, node: "h:1", command: GET, calls: 1 }
+        - { client: b, node: "h:1", command: GET, calls: 1 }
+        - { client: b, node: "h:2", command: GET, calls: 1 }
+        - { client: c, node: "h:1", command: GET, calls: 1 }
+      flow: [{ client_host: a, closed_by: client }, { client_host: c }]
+    expect: [{ case: never_asks, client: a }]
+  - name: a benchmark without cluster mode
+    given:
+      error_stat: [{ node: "h:9001", error: MOVED, count: 60000, per_second: 1.0 }]
+      activity: [{ node: "h:9001", commands: 90000 }]
+      rate:
+        - { node: "h:9001", name: errorstat_MOVED, difference: 4000.0, per_second: 2000.0, window_ms: 2000 }
+        - { node: "h:9001", name: total_commands_processed, difference: 2000.0, per_second: 1000.0, window_ms: 2000 }
+    expect: [{ node: "h:9001", per_second: 2000 }]
+  - name: the counters were read only once
+    given:
+      error_stat: [{ node: "h:9001", error: MOVED, count: 60000, per_second: 100.0 }]
+      activity: [{ node: "h:9001", commands: 90000 }]
+    expect: [{ node: "h:9001", per_second: 100 }]
+  - name: after a failover long ago, a few among many commands, another error
+    given:
+      error_stat:
+        - { node: "h:9001", error: MOVED, count: 60000, per_second: 100.0 }
+        - { node: "h:9002", error: MOVED, count: 60000, per_second: 100.0 }
+        - { node: "h:9003", error: ASK, count: 60000, per_second: 100.0 }
+      activity: [{ node: "h:9001", commands: 90000 }, { node: "h:9002", commands: 90000 },
+        { node: "h:9003", commands: 9 }]
+      rate:
+        - { node: "h:9001", name: errorstat_MOVED, difference: 0.0, per_second: 0.0, window_ms: 2000 }
+        - { node: "h:9002", name: errorstat_MOVED, difference: 30.0, per_second: 15.0, window_ms: 2000 }
+        - { node: "h:9002", name: total_commands_processed, difference: 90000.0, per_second: 45000.0, window_ms: 2000 }
+    expect: []
+  - name: sixty MOVED and no query
+    given:
+      redirect:
+        - { client: 10.0.0.9, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 12, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.9, node: "h:1", kind: moved, slot: 6, target: "h:2", count: 8, first_frame: 9, stream: 0 }
+      traffic_peer: [{ client: 10.0.0.9, node: "h:1", map_reads: 0 }, { client: 10.0.0.8, node: "h:1", map_reads: 3 }]
+      flow: [{ client_host: 10.0.0.9, holes: 0, one_sided: 0 }, { client_host: 10.0.0.8, holes: 3, one_sided: 1 }]
+    expect: [{ case: never_asks, client: 10.0.0.9, count: 20, nodes: 1, first_frame: 5 }]
+  - name: one that asked another node, few, ASK, and what can't be told
+    given:
+      redirect:
+        - { client: 10.0.0.9, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 50, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.8, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 19, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.7, node: "h:1", kind: ask, slot: 5, target: "h:2", count: 50, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.6, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 50, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.5, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 50, first_frame: 5, stream: 0 }
+      traffic_peer: [{ client: 10.0.0.9, node: "h:3", map_reads: 1 }]
+      flow: [{ client_host: 10.0.0.6, holes: 1, one_sided: 0 }, { client_host: 10.0.0.5, holes: 0, one_sided: 1 }]
+    expect: []
+  - name: most requests are redirected
+    given:
+      redirect:
+        - { client: 10.0.0.9, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 10, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.9, node: "h:1", kind: moved, slot: 6, target: "h:2", count: 10, first_frame: 6, stream: 0 }
+      traffic_peer: [{ client: 10.0.0.9, node: "h:1", commands: 199, map_reads: 3 }]
+    expect: [{ case: capture, client: 10.0.0.9, node: "h:1", count: 20, percent: 10 }]
+  - name: few, a small share, ASK, another node of the same client
+    given:
+      redirect:
+        - { client: 10.0.0.9, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 19, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.8, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 20, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.7, node: "h:1", kind: ask, slot: 5, target: "h:2", count: 90, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.6, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 90, first_frame: 5, stream: 0 }
+      traffic_peer:
+        - { client: 10.0.0.9, node: "h:1", commands: 19, map_reads: 1 }
+        - { client: 10.0.0.8, node: "h:1", commands: 200, map_reads: 1 }
+        - { client: 10.0.0.7, node: "h:1", commands: 90, map_reads: 1 }
+        - { client: 10.0.0.6, node: "h:1", commands: 9000, map_reads: 1 }
+        - { client: 10.0.0.6, node: "h:2", commands: 90, map_reads: 1 }
+        - { client: 10.0.0.5, node: "h:1", commands: 90, map_reads: 1 }
+    expect: []
   - name: clients read from a quiet replica without READONLY, beside a busy master
     given:
       error_stat: [{ node: "h:4", error: MOVED, count: 900 }]

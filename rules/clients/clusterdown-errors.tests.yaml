@@ -1,4 +1,34 @@
 tests:
+  - name: two nodes are down in their own view and were asked
+    given:
+      error_stat: [{ node: "h:9001", error: CLUSTERDOWN, count: 7 }, { node: "h:9002", error: CLUSTERDOWN, count: 3 }]
+      cluster_info: [{ node: "h:9001", state: fail }, { node: "h:9002", state: fail }]
+    expect: [{ nodes: 2, count: 10, node: "h:9001", failed: 2 }]
+  - name: up, but a slot nobody serves was asked for just now
+    given:
+      error_stat: [{ node: "h:9001", error: CLUSTERDOWN, count: 7 }]
+      cluster_info: [{ node: "h:9001", state: ok }]
+      rate: [{ node: "h:9001", name: errorstat_CLUSTERDOWN, difference: 2.0, per_second: 60.0, window_ms: 30 }]
+    expect: [{ nodes: 1, failed: 0 }]
+  - name: up again, or down and never asked
+    given:
+      error_stat: [{ node: "h:9001", error: CLUSTERDOWN, count: 7 }, { node: "h:9002", error: MOVED, count: 7 }]
+      cluster_info: [{ node: "h:9001", state: ok }, { node: "h:9002", state: fail }]
+    expect: []
+  - name: a slot owner is down
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: GET, code: CLUSTERDOWN, reason: The cluster is down, count: 2,
+            first_frame: 5 }
+        - { client: 10.0.0.8, node: "h:1", command: SET, code: CLUSTERDOWN,
+            reason: The cluster is down and only accepts read commands, count: 1, first_frame: 4 }
+    expect: [{ case: capture, node: "h:1", count: 3, clients: 2, first_frame: 4 }]
+  - name: stated in pasted text or a log (cluster-fail)
+    given:
+      reported_fault:
+        - { node: "h:1", kind: cluster-fail, text: x }
+        - { node: "h:9", kind: other, text: x }
+    expect: [{ case: reported, node: "h:1" }]
   - name: one slot only, another error
     given:
       traffic_error:

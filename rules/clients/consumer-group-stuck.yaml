@@ -1,7 +1,6 @@
 title: A consumer group is not processing its stream correctly
 severity: warning
 data_loss: true
-applies: ">=3.0"
 replaces: [clients/stream-never-acknowledged]
 key: [node, slot, kind]
 subjects: [node]
@@ -107,49 +106,3 @@ cases:
           - text: Find the stream, set STREAM_KEY to its name, and inspect its consumer groups.
             run: SCAN 0 COUNT 20000 TYPE stream
           - run: XINFO GROUPS {STREAM_KEY}
-tests:
-  - name: a worker died with its jobs
-    given:
-      consumer_group:
-        - { node: "h:1", slot: 7, length: 5000, consumers: 3, lag: 0, pending: 500, idle_seconds: 0,
-            pending_seconds: 7200, deliveries: 1 }
-    expect: [{ node: "h:1", kind: abandoned }]
-  - name: a job that kills each worker
-    given: { consumer_group: [{ node: "h:1", slot: 7, length: 5000, consumers: 3, pending: 1, deliveries: 40 }] }
-    expect: [{ kind: poison }]
-  - name: all workers are down
-    given: { consumer_group: [{ node: "h:1", slot: 7, length: 5000, consumers: 3, lag: 4000, idle_seconds: 3600 }] }
-    expect: [{ kind: unread }]
-  - name: workers catch up with a backlog
-    given:
-      consumer_group:
-        - { node: "h:1", slot: 7, length: 5000, consumers: 3, lag: 4000, pending: 30, idle_seconds: 0,
-            pending_seconds: 2, deliveries: 2 }
-    expect: []
-  - name: a group was set to an id eight hours ahead, another has ids that are not times
-    given:
-      consumer_group:
-        - { node: "h:1", slot: 1, length: 90, pending: 0, consumers: 1, position_seconds: 1800028800 }
-        - { node: "h:1", slot: 2, length: 90, pending: 0, consumers: 1, position_seconds: 1800000000000 }
-      clock: [{ node: "h:1", unix_seconds: 1800000000 }]
-    expect: [{ slot: 1, kind: ahead }]
-  - name: no XACK at all
-    given:
-      node: [{ node: "h:1", role: master }]
-      command_stat: [{ node: "h:1", command: xreadgroup, calls: 900 }, { node: "h:1", command: xadd, calls: 900 }]
-    expect: [{ case: never_acknowledged, node: "h:1", reads: 900 }]
-  - name: they acknowledge, or have hardly begun
-    given:
-      node: [{ node: "h:1", role: master }, { node: "h:2", role: master }]
-      command_stat: [{ node: "h:1", command: xreadgroup, calls: 900 }, { node: "h:1", command: xack, calls: 90 },
-        { node: "h:2", command: xreadgroup, calls: 9 }]
-    expect: []
-  - name: entries were trimmed unread, counted or not; a false lag proves nothing
-    given:
-      consumer_group:
-        - { node: "h:1", slot: 1, length: 900, lag: 900, missed: 19000, before_start: 1 }
-        - { node: "h:1", slot: 2, length: 900, lag: 900, before_start: 1, idle_seconds: 60 }
-        - { node: "h:1", slot: 3, length: 900, lag: 900, missed: 0, before_start: 0, idle_seconds: 60 }
-        - { node: "h:1", slot: 4, length: 900, lag: 5000 }
-      command_stat: [{ node: "h:1", command: xack }]
-    expect: [{ slot: 1, kind: trimmed, missed: 19000 }, { slot: 2, kind: full }]

@@ -1,7 +1,6 @@
 title: The main thread of a node is saturated
 severity: error
 client_effect: slow
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 optional: [config]
@@ -73,32 +72,3 @@ cases:
   # If the CPU sample is shorter than 1.5 seconds, measure again to rule out a brief spike.
   brief:
     confirm: 2s
-tests:
-  - name: measured for a moment only
-    given:
-      rate: [{ node: "h:9001", name: used_cpu_user_main_thread, difference: 0.1, per_second: 1.0, window_ms: 100 }]
-    expect: [{ node: "h:9001", case: brief }]
-  - name: full
-    given:
-      rate:
-        - { node: "h:9001", name: used_cpu_sys_main_thread, difference: 0.8, per_second: 0.4, window_ms: 2000 }
-        - { node: "h:9001", name: used_cpu_user_main_thread, difference: 0.9, per_second: 0.45, window_ms: 2000 }
-        - { node: "h:9001", name: used_cpu_user, difference: 0.9, per_second: 0.45, window_ms: 2000 }
-      activity: [{ node: "h:9001", commands_per_second: 90000 }]
-    expect: [{ node: "h:9001", percent: 85, commands_per_second: 90000, case: null }]
-  - name: an old version
-    given:
-      rate:
-        - { node: "h:9001", name: used_cpu_sys, difference: 0.8, per_second: 0.4, window_ms: 2000 }
-        - { node: "h:9001", name: used_cpu_user, difference: 1.2, per_second: 0.6, window_ms: 2000 }
-    expect: [{ node: "h:9001", percent: 100 }]
-  - name: other threads are busy, or it is idle
-    given:
-      rate:
-        - { node: "h:9001", name: used_cpu_sys_main_thread, difference: 0.1, per_second: 0.05, window_ms: 2000 }
-        - { node: "h:9001", name: used_cpu_user_main_thread, difference: 0.8, per_second: 0.4, window_ms: 2000 }
-        - { node: "h:9001", name: used_cpu_user, difference: 6.0, per_second: 3.0, window_ms: 2000 }
-        - { node: "h:9002", name: used_cpu_sys, difference: 4.0, per_second: 2.0, window_ms: 2000 }
-        - { node: "h:9002", name: used_cpu_user, difference: 4.0, per_second: 2.0, window_ms: 2000 }
-      config: [{ node: "h:9002", name: io-threads, value: "4", origin: live }]
-    expect: []

@@ -1,4 +1,65 @@
 tests:
+  - name: four seconds at a timeout of two
+    given:
+      slow_entry: [{ node: "h:9001", kind: slow, command: debug, duration_us: 4000000, age_seconds: 30 }]
+      node: [{ node: "h:9001", node_timeout_ms: 2000 }]
+    expect: [{ node: "h:9001", what: debug, longest_ms: 4000, age_seconds: 30, kind: command,
+        wanted_timeout_ms: 15000 }]
+  - name: an fsync that took ten seconds
+    given:
+      latency_event: [{ node: "h:9001", event: aof-write, age_seconds: 30, last_ms: 10000, max_ms: 20000 }]
+      node: [{ node: "h:9001", node_timeout_ms: 15000 }]
+    expect: [{ node: "h:9001", what: aof-write, longest_ms: 10000, kind: event }]
+  - name: short, long ago, a move of a key, or a large reply
+    given:
+      slow_entry:
+        - { node: "h:9001", kind: slow, command: keys, duration_us: 400000, age_seconds: 30 }
+        - { node: "h:9001", kind: slow, command: keys, duration_us: 4000000, age_seconds: 30000 }
+        - { node: "h:9001", kind: slow, command: restore-asking, duration_us: 4000000, age_seconds: 30 }
+        - { node: "h:9001", kind: large-reply, command: keys, bytes: 4000000, age_seconds: 30 }
+      latency_event: [{ node: "h:9001", event: command, age_seconds: 30, last_ms: 9000, max_ms: 9000 }]
+      node: [{ node: "h:9001", node_timeout_ms: 2000 }]
+    expect: []
+  - name: a union of sets, and its node is failed over
+    given:
+      slow_request:
+        - { client: 10.0.0.9, node: "h:1", command: ZUNIONSTORE, ms: 4000.0, began_s: 1.0, ended_s: 5.0,
+            request_frame: 5, stream: 3 }
+        - { client: 10.0.0.8, node: "h:1", command: GET, ms: 4100.0, began_s: 0.9, ended_s: 5.0, request_frame: 4,
+            stream: 4, cheap: 1 }
+      traffic_event:
+        - { kind: pfail, node: "h:2", subject: "h:1", seconds: 3.0, frame: 9 }
+        - { kind: promoted, node: "h:4", subject: "h:1", seconds: 4.0, frame: 12 }
+    expect: [{ case: capture, node: "h:1", client: 10.0.0.9, command: ZUNIONSTORE, outcome: promoted }]
+  - name: a suspicion of another time, and a command that is quick by nature
+    given:
+      slow_request:
+        - { client: 10.0.0.9, node: "h:1", command: ZUNIONSTORE, ms: 900.0, began_s: 1.0, ended_s: 1.9,
+            request_frame: 5, stream: 3 }
+        - { client: 10.0.0.9, node: "h:2", command: GET, ms: 900.0, began_s: 8.0, ended_s: 8.9, request_frame: 5,
+            stream: 3, cheap: 1 }
+      traffic_event:
+        - { kind: pfail, node: "h:3", subject: "h:1", seconds: 9.0, frame: 9 }
+        - { kind: pfail, node: "h:3", subject: "h:2", seconds: 8.5, frame: 9 }
+    expect: []
+  - name: a stall is a warning if it was a script that has been killed
+    given:
+      node:
+        - { node: "h:1", node_timeout_ms: 5000 }
+        - { node: "h:2", node_timeout_ms: 5000 }
+        - { node: "h:3", node_timeout_ms: 5000 }
+      slow_entry:
+        - { node: "h:1", command: eval, duration_us: 9000000, age_seconds: 1 }
+        - { node: "h:1", command: fcall, duration_us: 8000000, age_seconds: 50 }
+        - { node: "h:2", command: eval, duration_us: 9000000, age_seconds: 1 }
+        - { node: "h:3", command: keys, duration_us: 9000000, age_seconds: 1 }
+      command_stat:
+        - { node: "h:1", command: "script|kill", calls: 1, failed: 0 }
+        - { node: "h:1", command: "function|kill", calls: 1, failed: 0 }
+        - { node: "h:2", command: "script|kill", calls: 1, failed: 1 }
+        - { node: "h:2", command: eval, calls: 1, failed: 0 }
+        - { node: "h:3", command: "script|kill", calls: 1, failed: 0 }
+    expect: [{ node: "h:1", severity: warning }, { node: "h:2", severity: null }, { node: "h:3", severity: null }]
   - name: one node is suspected and recovers, while the replica of another takes over
     given:
       slow_request:

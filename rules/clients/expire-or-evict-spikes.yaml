@@ -1,6 +1,5 @@
 title: Key expiration or eviction stalls a node
 severity: warning
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -53,21 +52,3 @@ fix:
       - text: Find out what fills the memory.
         if: how = eviction
         rcdoctor: why memory {node}
-tests:
-  - name: a cycle of 300 ms
-    given: { latency_event: [{ node: "h:9001", event: expire-cycle, age_seconds: 60, last_ms: 300, max_ms: 300 }] }
-    expect: [{ node: "h:9001", what: expire-cycle, longest_ms: 300 }]
-  - name: a fifth of the time
-    given:
-      activity: [{ node: "h:9001", expire_cycle_ms: 1000000, expired_keys: 9000000 }]
-      node: [{ node: "h:9001", uptime_seconds: 5000 }]
-    expect: [{ node: "h:9001", what: expire_share }]
-  - name: short, long ago, another event, a small share
-    given:
-      latency_event:
-        - { node: "h:9001", event: expire-cycle, age_seconds: 600, last_ms: 30, max_ms: 300 }
-        - { node: "h:9001", event: eviction-del, age_seconds: 60000, last_ms: 300, max_ms: 300 }
-        - { node: "h:9001", event: fork, age_seconds: 60, last_ms: 300, max_ms: 300 }
-      activity: [{ node: "h:9001", expire_cycle_ms: 1000 }]
-      node: [{ node: "h:9001", uptime_seconds: 5000 }]
-    expect: []

@@ -1,6 +1,5 @@
 title: The open file limit of a node is too low
 severity: warning
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -59,42 +58,3 @@ cases:
             if: in docker
           - text: Raise the nofile limit in the container runtime of the Kubernetes node.
             if: in kubernetes
-tests:
-  - name: a limit of 1024 for 10000 clients
-    given:
-      host_process: [{ node: "h:9001", file_limit: 1024, open_files: 40 }]
-      config: [{ node: "h:9001", name: maxclients, value: "10000", origin: live }]
-    expect: [{ node: "h:9001", file_limit: 1024, max_clients: 10000 }]
-  - name: the server has lowered maxclients to fit
-    given:
-      host_process: [{ node: "h:9001", file_limit: 100, open_files: 40 },
-        { node: "h:9002", file_limit: 100, open_files: 40 }]
-      config:
-        - { node: "h:9001", name: maxclients, value: "68", origin: live }
-        - { node: "h:9002", name: maxclients, value: "68", origin: live }
-      log_event:
-        - { node: "h:9001", file: "/l", kind: file-limit, count: 1, since_start: 1,
-            text: maxclients has been reduced to 68 }
-        - { node: "h:9002", file: "/l", kind: file-limit, count: 1, since_start: 0, text: x }
-        - { node: "h:9002", file: "/l", kind: ready, count: 1, since_start: 1, text: x }
-    expect: [{ node: "h:9001", max_clients: 68, wanted_files: 65535, clients_lowered: 1 }]
-  - name: nearly used up
-    given:
-      host_process: [{ node: "h:9001", file_limit: 10032, open_files: 9900 }]
-      config: [{ node: "h:9001", name: maxclients, value: "10000", origin: live }]
-    expect: [{ open_files: 9900 }]
-  - name: room enough, or no limit
-    given:
-      host_process: [{ node: "h:9001", file_limit: 20000, open_files: 40 }, { node: "h:9002", open_files: 40 }]
-      config:
-        - { node: "h:9001", name: maxclients, value: "10000", origin: live }
-        - { node: "h:9001", name: maxclients, value: "90000", origin: "/c/redis.conf" }
-        - { node: "h:9001", name: tcp-backlog, value: "90000", origin: live }
-        - { node: "h:9002", name: maxclients, value: "10000", origin: live }
-    expect: []
-  - name: stated in pasted text or a log (file-limit)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: file-limit, text: x }
-        - { node: "h:9", kind: other, text: x }
-    expect: [{ case: reported, node: "h:1" }]

@@ -1,4 +1,29 @@
 tests:
+  - name: one works
+    given:
+      shard: [{ master: "h:1", slot_count: 8192 }, { master: "h:2", slot_count: 8192 }]
+      rate:
+        - { node: "h:1", name: total_commands_processed, per_second: 40000 }
+        - { node: "h:2", name: total_commands_processed, per_second: 100 }
+    expect: [{ node: "h:1", percent: 99 }]
+  - name: both work
+    given:
+      shard: [{ master: "h:1", slot_count: 8192 }, { master: "h:2", slot_count: 8192 }]
+      rate:
+        - { node: "h:1", name: total_commands_processed, per_second: 40000 }
+        - { node: "h:2", name: total_commands_processed, per_second: 30000 }
+    expect: []
+  - name: two thirds
+    given:
+      traffic_slot: [{ node: "h:1", slot: 5, reads: 500, writes: 500 }, { node: "h:2", slot: 6, reads: 250, writes: 0 },
+        { node: "h:3", slot: 7, reads: 0, writes: 250 }]
+    expect: [{ case: capture, node: "h:1", requests: 1000, percent: 66, nodes: 3 }]
+  - name: two thirds of next to nothing
+    given:
+      traffic_slot: [{ node: "h:1", slot: 5, reads: 500, writes: 500 }, { node: "h:2", slot: 6, reads: 250, writes: 0 },
+        { node: "h:3", slot: 7, reads: 0, writes: 250 }]
+      traffic_command: [{ client: 10.0.0.9, node: "h:1", command: GET, calls: 1000, last_s: 10.0 }]
+    expect: []
   - name: few requests
     given:
       traffic_slot: [{ node: "h:1", slot: 5, reads: 900, writes: 0 }, { node: "h:2", slot: 6, reads: 50, writes: 0 },

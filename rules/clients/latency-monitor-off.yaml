@@ -1,7 +1,6 @@
 title: The latency monitor is disabled on a node with latency spikes
 severity: notice
 fix_kind: choice
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -34,21 +33,3 @@ fix:
     undo: [CONFIG, SET, latency-monitor-threshold, "0"]
     check: { gone_within: 10s }
   - { title: persist the change, risk: safe, on: node, run: [CONFIG, REWRITE] }
-tests:
-  - name: five pauses
-    given:
-      config: [{ node: "h:9001", name: latency-monitor-threshold, value: "0", origin: live }]
-      slow_entry:
-        - { node: "h:9001", kind: slow, command: a, duration_us: 200000, age_seconds: 1 }
-        - { node: "h:9001", kind: slow, command: b, duration_us: 300000, age_seconds: 2 }
-        - { node: "h:9001", kind: slow, command: c, duration_us: 200000, age_seconds: 3 }
-        - { node: "h:9001", kind: slow, command: d, duration_us: 200000, age_seconds: 4 }
-        - { node: "h:9001", kind: slow, command: "e", duration_us: 200000, age_seconds: 5 }
-    expect: [{ node: "h:9001", times: 5, longest_ms: 300 }]
-  - name: off, and nothing is slow; or on
-    given:
-      config:
-        - { node: "h:9001", name: latency-monitor-threshold, value: "0", origin: live }
-        - { node: "h:9002", name: latency-monitor-threshold, value: "100", origin: live }
-      slow_entry: [{ node: "h:9001", kind: slow, command: a, duration_us: 20000, age_seconds: 1 }]
-    expect: []

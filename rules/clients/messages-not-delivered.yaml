@@ -1,6 +1,5 @@
 title: Consumers wait for messages that can't reach them
 severity: warning
-applies: ">=3.0"
 key: [node, kind]
 subjects: [node]
 sql: |
@@ -70,26 +69,3 @@ cases:
               or "KEA" for nearly all events.
             on: node.shard
             set: notify-keyspace-events {EVENT_FLAGS}
-tests:
-  - name: only the publishers were changed
-    given:
-      client: [{ node: "h:1", host: w, command: subscribe }]
-      command_stat: [{ node: "h:1", command: spublish, calls: 500 }]
-    expect: [{ case: sharded, node: "h:1" }]
-  - name: both are plain
-    given:
-      client: [{ node: "h:1", host: w, command: subscribe }]
-      command_stat: [{ node: "h:1", command: publish, calls: 500 }]
-    expect: []
-  - name: the URL of the workers ends in /1
-    given:
-      client:
-        - { node: "h:1", host: w, command: brpop, database: 1 }
-        - { node: "h:1", kind: normal, command: lpush, database: 0 }
-      command_stat: [{ node: "h:1", command: lpush, calls: 20000 }]
-    expect: [{ host: w }]
-  - name: notifications were switched on with CONFIG SET, and a restart has lost that
-    given:
-      node: [{ node: "h:1" }]
-      probe: [{ kind: key-events, node: "h:1", ok: 0 }]
-    expect: [{ case: notifications, node: "h:1" }]

@@ -1,6 +1,5 @@
 title: A client is running MONITOR on a node
 severity: warning
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -31,11 +30,3 @@ fix:
       - text: Disconnect the client, and stop its process if it reconnects. Use the slow log or a packet capture instead
           of MONITOR.
         run: CLIENT KILL ID {client_id}
-tests:
-  - name: forgotten in a terminal
-    given:
-      client: [{ node: "h:9001", client_id: 7, kind: monitor, host: 10.0.0.9, age_seconds: 90000, output_bytes: 0 }]
-    expect: [{ node: "h:9001", monitors: 1, client_id: 7, client_host: 10.0.0.9 }]
-  - name: ordinary clients
-    given: { client: [{ node: "h:9001", client_id: 7, kind: normal, host: 10.0.0.9, age_seconds: 90000 }] }
-    expect: []

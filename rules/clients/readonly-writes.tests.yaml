@@ -1,4 +1,37 @@
 tests:
+  - name: a hundred in half an hour
+    given:
+      error_stat: [{ node: "h:9004", error: READONLY, count: 100 }]
+      node: [{ node: "h:9004", role: replica, uptime_seconds: 1800 }]
+    expect: [{ node: "h:9004", count: 100, case: cluster }]
+  - name: a few during a failover, or long ago
+    given:
+      error_stat: [{ node: "h:9004", error: READONLY, count: 4 }, { node: "h:9005", error: READONLY, count: 400 }]
+      node:
+        - { node: "h:9004", role: replica, uptime_seconds: 60 }
+        - { node: "h:9005", role: replica, uptime_seconds: 9000000 }
+    expect: []
+  - name: the address of the old master stands in the settings
+    given:
+      error_stat: [{ node: "h:1", error: READONLY, count: 214 }]
+      rate: [{ node: "h:1", name: errorstat_READONLY, difference: 12, per_second: 6, window_ms: 2050 }]
+      member: [{ id: aa, node: "h:1", role: replica, master: "h:2" }]
+      sentinel_master: [{ node: "h:26379", name: main, master: "h:2" }]
+      client: [{ node: "h:1", host: app, kind: normal, flags: "N" }]
+    expect:
+      - { case: replication, node: "h:1", count: 214, master: "h:2", sentinel: "h:26379", name: main, client_host: app }
+  - name: promoted by hand, without telling the Sentinels
+    given:
+      error_stat: [{ node: "h:1", error: READONLY, count: 214 }]
+      rate: [{ node: "h:1", name: errorstat_READONLY, difference: 12, per_second: 6, window_ms: 2050 }]
+      member: [{ id: aa, node: "h:1", role: replica, master: "h:2" }]
+      sentinel_master: [{ node: "h:26379", name: main, master: "h:2" }]
+      log_event: [{ node: "h:1", file: "/l", kind: told-to-lead, count: 1, age_seconds: 40, text: MASTER MODE enabled }]
+    expect: [{ node: "h:1", promoted: "h:1", how: reverted }]
+  - name: an old master
+    given:
+      traffic_error: [{ client: 10.0.0.9, node: "h:1", command: SET, code: READONLY, count: 3, first_frame: 5 }]
+    expect: [{ case: capture, client: 10.0.0.9, node: "h:1", count: 3, commands: SET }]
   - name: over since the failover
     given:
       error_stat: [{ node: "h:1", error: READONLY, count: 214 }]

@@ -1,4 +1,79 @@
 tests:
+  - name: a cluster client may not ask for the slots
+    given:
+      acl_log:
+        - { node: "h:1", reason: command, object: "cluster|slots", user: app, client_host: c, count: 1200,
+            age_seconds: 3.0 }
+      node: [{ node: "h:1", user: default }]
+    expect: [{ node: "h:1", user: app, refusals: 1200, command: "cluster|slots" }]
+  - name: a user from before channels had permissions
+    given:
+      acl_log: [{ node: "h:1", reason: channel, object: news, user: app, client_host: c, count: 120, age_seconds: 3.0 }]
+      node: [{ node: "h:1", user: default }]
+    expect: [{ node: "h:1", user: app, what: channels }]
+  - name: each key is refused once
+    given:
+      acl_log:
+        - { node: "h:1", reason: key, object: "session:1", user: shop, client_host: c, count: 12, age_seconds: 3.0 }
+        - { node: "h:1", reason: key, object: "session:2", user: shop, client_host: c, count: 12, age_seconds: 3.0 }
+      node: [{ node: "h:1", user: default }]
+    expect: [{ node: "h:1", user: shop, refusals: 24, what: keys }]
+  - name: this scan, a person who tries, and a replica
+    given:
+      acl_log:
+        - { node: "h:1", reason: command, object: config, user: doctor, client_host: c, count: 40, age_seconds: 3.0 }
+        - { node: "h:1", reason: command, object: keys, user: app, client_host: c, count: 3, age_seconds: 3.0 }
+        - { node: "h:1", reason: auth, object: AUTH, user: app, client_host: c, count: 300, age_seconds: 3.0 }
+        - { node: "h:1", reason: command, object: keys, user: app, client_host: c, count: 300, age_seconds: 900.0 }
+        - { node: "h:1", reason: command, object: psync, user: repl, client_host: c, count: 300, age_seconds: 3.0 }
+      node: [{ node: "h:1", user: doctor }]
+    expect: []
+  - name: the command was granted since
+    given:
+      node: [{ node: "h:1", user: default }]
+      acl_log: [{ node: "h:1", user: app, reason: command, object: get, count: 90, age_seconds: 130 }]
+      acl_user: [{ node: "h:1", user: app, origin: live, commands: "+@write +get" }]
+    expect: []
+  - name: SET is refused
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: SET, code: NOPERM, count: 3, first_frame: 9 }
+        - { client: 10.0.0.9, node: "h:1", command: SET, code: NOPERM, reason: x, count: 2, first_frame: 8 }
+    expect: [{ case: capture, client: 10.0.0.9, count: 5, commands: SET, first_frame: 8 }]
+  - name: only the harmless one of two denied commands is granted
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: ACL DELUSER, code: NOPERM, count: 3, first_frame: 9 }
+        - { client: 10.0.0.9, node: "h:1", command: GET, code: NOPERM, count: 3, first_frame: 9 }
+    expect: [{ case: capture, grant: "+get", dangerous: ACL DELUSER }]
+  - name: Redis 6 logs only the container of a denied subcommand
+    given:
+      node: [{ node: "h:1", user: default }]
+      acl_log: [{ node: "h:1", reason: command, object: acl, user: app, count: 50, age_seconds: 1 }]
+    expect: [{ command: acl, dangerous: 1 }]
+  - name: a replica's handshake, and another code
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: PSYNC, code: NOPERM, count: 3, first_frame: 9 }
+        - { client: 10.0.0.9, node: "h:1", command: GET, code: NOAUTH, count: 3, first_frame: 9 }
+    expect: []
+  - name: a library may not tell its name, and works without that
+    given:
+      node: [{ node: "h:1", user: default }]
+      acl_log: [{ node: "h:1", reason: command, object: "client|setinfo", user: app, count: 500, age_seconds: 1 }]
+    expect: []
+  - name: the failures have stopped
+    given:
+      node: [{ node: "h:1", state: answered, user: default, uptime_seconds: 60 }]
+      acl_log: [{ node: "h:1", reason: key, user: app, count: 90, age_seconds: 3 }]
+      past_failure: [{ node: "h:1", name: key, client: app }]
+    expect: [{ node: "h:1", severity: warning }]
+  - name: the failures have stopped only on another node
+    given:
+      node: [{ node: "h:1", state: answered, user: default, uptime_seconds: 60 }]
+      acl_log: [{ node: "h:1", reason: key, user: app, count: 90, age_seconds: 3 }]
+      past_failure: [{ node: "h:2", name: key, client: app }]
+    expect: [{ node: "h:1", severity: null }]
   - name: a Sentinel denies the hello messages of its peers
     given:
       node: [{ node: "s:1", user: default, role: sentinel }]

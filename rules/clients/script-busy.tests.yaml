@@ -1,4 +1,47 @@
 tests:
+  - name: an endless EVAL
+    given:
+      node:
+        - { node: "h:9001", state: busy,
+            detail: BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE. }
+      member: [{ node: "h:9001", role: master, slots: "0-5460", slot_count: 5461 }]
+    expect: [{ node: "h:9001", slot_count: 5461, kill_command: SCRIPT KILL }]
+  - name: a function, of a node that no other one names
+    given:
+      node:
+        - { node: "h:9001", state: busy,
+            detail: BUSY Redis is busy running a script. You can only call FUNCTION KILL or SHUTDOWN NOSAVE. }
+    expect: [{ node: "h:9001", kill_command: FUNCTION KILL, busy_with: function }]
+  - name: frozen, dead, loading and answering nodes
+    given:
+      node: [{ node: "h:9001", state: unresponsive }, { node: "h:9002", state: refused },
+        { node: "h:9003", state: loading }, { node: "h:9004", state: answered }]
+    expect: []
+  - name: an endless loop
+    given:
+      traffic_error: [{ client: 10.0.0.9, node: "h:1", command: GET, code: BUSY, count: 3, first_frame: 5 }]
+      traffic_command:
+        - { client: 10.0.0.8, node: "h:1", command: EVAL, calls: 1, replies: 0 }
+        - { client: 10.0.0.7, node: "h:2", command: EVAL, calls: 1, replies: 0 }
+    expect: [{ case: capture, node: "h:1", count: 3, clients: 1, culprit: 10.0.0.8 }]
+  - name: it came back late, another script was quick
+    given:
+      traffic_error: [{ client: 10.0.0.9, node: "h:1", command: GET, code: BUSY, count: 3, first_frame: 5 }]
+      traffic_command:
+        - { client: 10.0.0.8, node: "h:1", command: FCALL, calls: 1, replies: 1, max_us: 9000000.0 }
+        - { client: 10.0.0.7, node: "h:1", command: EVAL, calls: 1, replies: 1, max_us: 90.0 }
+        - { client: 10.0.0.6, node: "h:1", command: GET, calls: 1, replies: 0 }
+    expect: [{ culprit: 10.0.0.8 }]
+  - name: it was tried twice
+    given:
+      error_stat: [{ node: "h:9001", error: UNKILLABLE, count: 2 }]
+      node: [{ node: "h:9001", state: answered, uptime_seconds: 600 }]
+    expect: [{ case: unkillable, node: "h:9001", count: 2 }]
+  - name: other errors
+    given:
+      error_stat: [{ node: "h:9001", error: NOTBUSY, count: 2 }]
+      node: [{ node: "h:9001", state: answered, uptime_seconds: 600 }]
+    expect: []
   - name: loading
     given: { traffic_error: [{ client: 10.0.0.9, node: "h:1", command: GET, code: LOADING, count: 3, first_frame: 5 }] }
     expect: []

@@ -1,4 +1,30 @@
 tests:
+  - name: every call fails
+    given:
+      rate: [{ node: "h:1", name: errorstat_NOSCRIPT, difference: 191.0, window_ms: 300 }]
+      error_stat: [{ node: "h:1", error: NOSCRIPT, count: 3033 }]
+    expect: [{ node: "h:1", now: 191, count: 3033 }]
+  - name: a script was loaded after the first miss
+    given:
+      rate: [{ node: "h:1", name: errorstat_NOSCRIPT, difference: 1.0, window_ms: 300 }]
+      error_stat: [{ node: "h:1", error: NOSCRIPT, count: 3 }]
+    expect: []
+  - name: never loaded
+    given:
+      traffic_error: [{ client: 10.0.0.9, node: "h:1", command: EVALSHA, code: NOSCRIPT, count: 5, first_frame: 5 }]
+      traffic_command:
+        - { client: 10.0.0.8, node: "h:1", command: EVAL, calls: 3 }
+        - { client: 10.0.0.9, node: "h:2", command: EVAL, calls: 3 }
+        - { client: 10.0.0.9, node: "h:1", command: EVALSHA, calls: 5 }
+    expect: [{ case: capture, client: 10.0.0.9, node: "h:1", count: 5 }]
+  - name: loaded afterwards, few, another code
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: EVALSHA, code: NOSCRIPT, count: 5, first_frame: 5 }
+        - { client: 10.0.0.8, node: "h:1", command: EVALSHA, code: NOSCRIPT, count: 4, first_frame: 5 }
+        - { client: 10.0.0.7, node: "h:1", command: EVALSHA, code: BUSY, count: 9, first_frame: 5 }
+      traffic_command: [{ client: 10.0.0.9, node: "h:1", command: SCRIPT LOAD, calls: 1 }]
+    expect: []
   - name: one of two nodes evicts scripts
     given:
       rate:

@@ -1,7 +1,6 @@
 title: A master does not serve its clients
 severity: critical
 client_effect: requests_fail
-applies: ">=3.0"
 key: [master]
 subjects: [master]
 confirm: 3s
@@ -40,17 +39,3 @@ references: ["https://redis.io/docs/latest/commands/info/"]
 fix:
   - advice:
       - text: If the master is starting or a failover is running, wait and scan again. Otherwise, read the master's log.
-tests:
-  - name: one master loads its dataset, one reports CLUSTERDOWN, and one works
-    given:
-      run: [{ kind: live, started: "2026-01-01T00:00:00Z", targets: "", tool_version: "", timeout_ms: 0 }]
-      client_impact:
-        - { master: "h:1", reason: loading, lacks_failover: 0 }
-        - { master: "h:2", reason: cluster_down, lacks_failover: 0 }
-        - { master: "h:3", lacks_failover: 0 }
-    expect: [{ master: "h:1", reason: loading }]
-  - name: pasted text may be incomplete
-    given:
-      run: [{ kind: pasted, started: "2026-01-01T00:00:00Z", targets: "", tool_version: "", timeout_ms: 0 }]
-      client_impact: [{ slots: "0-99", reason: unassigned }]
-    expect: []

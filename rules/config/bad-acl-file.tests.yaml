@@ -1,4 +1,31 @@
 tests:
+  - name: a comment
+    given:
+      config_problem:
+        - { node: "h:1", origin: /c/users.acl, file: /c/users.acl, line: 2, kind: bad-acl-line,
+            text: "neither 'user NAME RULES' nor blank" }
+    expect: [{ file: /c/users.acl, line: 2 }]
+  - name: another problem
+    given: { config_problem: [{ node: "h:1", origin: /c, file: /c, line: 2, kind: unknown-directive, text: x }] }
+    expect: []
+  - name: a file that Valkey 9.1.0 wrote, and a server of 9.0
+    given:
+      config_problem: [{ node: "h:1", file: /c/users.acl, line: 1, kind: young-acl-rule, text: x }]
+      node: [{ node: "h:2", flavour: valkey, version_num: 90000 }]
+    expect: [{ file: /c/users.acl }]
+  - name: all servers know it
+    given:
+      config_problem: [{ node: "h:1", file: /c/users.acl, line: 1, kind: young-acl-rule, text: x }]
+      node: [{ node: "h:2", flavour: valkey, version_num: 90102 }]
+    expect: []
+  - name: during a rollback, only the file of the old server is invalid
+    given:
+      config_problem:
+        - { node: "h:1", file: /1/users.acl, line: 1, kind: young-acl-rule, text: x }
+        - { node: "h:2", file: /2/users.acl, line: 1, kind: young-acl-rule, text: x }
+      node: [{ node: "h:1", flavour: valkey, version_num: 90100 }, { node: "h:2", flavour: valkey, version_num: 90003 }]
+      upgrade: [{ flavour: valkey, version_num: 90003 }]
+    expect: [{ file: /2/users.acl }]
   - name: an upgrade within Valkey 9.1, and ACL errors of an earlier start or of another node
     given:
       config_problem: [{ node: "h:1", file: /c/users.acl, line: 1, kind: young-acl-rule, text: x }]

@@ -1,7 +1,6 @@
 title: An ACL file has an invalid line
 severity: error
 blocks: [start, restart]
-applies: ">=3.0"
 key: [node, file]
 subjects: [node]
 optional: [node, log_event]
@@ -33,31 +32,3 @@ fix:
       - text: Correct line {line} of {file} before the server next starts.
         shell: sed -n {line}p {file}
         read_only: true
-tests:
-  - name: a comment
-    given:
-      config_problem:
-        - { node: "h:1", origin: /c/users.acl, file: /c/users.acl, line: 2, kind: bad-acl-line,
-            text: "neither 'user NAME RULES' nor blank" }
-    expect: [{ file: /c/users.acl, line: 2 }]
-  - name: another problem
-    given: { config_problem: [{ node: "h:1", origin: /c, file: /c, line: 2, kind: unknown-directive, text: x }] }
-    expect: []
-  - name: a file that Valkey 9.1.0 wrote, and a server of 9.0
-    given:
-      config_problem: [{ node: "h:1", file: /c/users.acl, line: 1, kind: young-acl-rule, text: x }]
-      node: [{ node: "h:2", flavour: valkey, version_num: 90000 }]
-    expect: [{ file: /c/users.acl }]
-  - name: all servers know it
-    given:
-      config_problem: [{ node: "h:1", file: /c/users.acl, line: 1, kind: young-acl-rule, text: x }]
-      node: [{ node: "h:2", flavour: valkey, version_num: 90102 }]
-    expect: []
-  - name: during a rollback, only the file of the old server is invalid
-    given:
-      config_problem:
-        - { node: "h:1", file: /1/users.acl, line: 1, kind: young-acl-rule, text: x }
-        - { node: "h:2", file: /2/users.acl, line: 1, kind: young-acl-rule, text: x }
-      node: [{ node: "h:1", flavour: valkey, version_num: 90100 }, { node: "h:2", flavour: valkey, version_num: 90003 }]
-      upgrade: [{ flavour: valkey, version_num: 90003 }]
-    expect: [{ file: /2/users.acl }]

@@ -1,4 +1,32 @@
 tests:
+  - name: one node evicts, the others do not
+    given:
+      config_drift:
+        - { node: "h:2", name: maxmemory-policy, value: allkeys-lru, usual: noeviction, nodes_usual: 5, nodes: 6,
+            kind: capacity }
+    expect: [{ node: "h:2", name: maxmemory-policy, value: allkeys-lru, usual: noeviction }]
+  - name: harmless settings may differ
+    given:
+      config_drift:
+        - { node: "h:2", name: loglevel, value: debug, usual: notice, nodes_usual: 5, nodes: 6, kind: other }
+    expect: []
+  - name: the node timeout is another finding
+    given:
+      config_drift:
+        - { node: "h:2", name: cluster-node-timeout, value: "1", usual: "2", nodes_usual: 5, nodes: 6, kind: danger }
+    expect: []
+  - name: a backlog below the default and a smaller replica are other findings
+    given:
+      config_drift:
+        - { node: "h:2", name: repl-backlog-size, value: "16384", usual: "1048576", nodes_usual: 5, nodes: 6,
+            kind: capacity }
+        - { node: "h:4", name: maxmemory, value: "100", usual: "0", nodes_usual: 5, nodes: 6, kind: capacity }
+      member: [{ node: "h:4", role: replica }]
+    expect: []
+  - name: no clear majority
+    given:
+      config_drift: [{ node: "h:2", name: maxmemory, value: "1", usual: "2", nodes_usual: 3, nodes: 6, kind: capacity }]
+    expect: []
   - name: one shard is larger on purpose; in two others only the master is, or its replica has another size
     given:
       member:

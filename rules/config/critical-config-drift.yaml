@@ -2,7 +2,6 @@ title: A node is configured differently from the others
 severity: warning
 fix_kind: choice
 harm: later
-applies: ">=3.0"
 proved_by_files: true
 key: [node, name]
 subjects: [node]
@@ -71,32 +70,3 @@ fix:
       # Print no command for appendonly or save, because pasting the command could disable persistence.
       - if: not name = appendonly save
         set: "{name} {usual}"
-tests:
-  - name: one node evicts, the others do not
-    given:
-      config_drift:
-        - { node: "h:2", name: maxmemory-policy, value: allkeys-lru, usual: noeviction, nodes_usual: 5, nodes: 6,
-            kind: capacity }
-    expect: [{ node: "h:2", name: maxmemory-policy, value: allkeys-lru, usual: noeviction }]
-  - name: harmless settings may differ
-    given:
-      config_drift:
-        - { node: "h:2", name: loglevel, value: debug, usual: notice, nodes_usual: 5, nodes: 6, kind: other }
-    expect: []
-  - name: the node timeout is another finding
-    given:
-      config_drift:
-        - { node: "h:2", name: cluster-node-timeout, value: "1", usual: "2", nodes_usual: 5, nodes: 6, kind: danger }
-    expect: []
-  - name: a backlog below the default and a smaller replica are other findings
-    given:
-      config_drift:
-        - { node: "h:2", name: repl-backlog-size, value: "16384", usual: "1048576", nodes_usual: 5, nodes: 6,
-            kind: capacity }
-        - { node: "h:4", name: maxmemory, value: "100", usual: "0", nodes_usual: 5, nodes: 6, kind: capacity }
-      member: [{ node: "h:4", role: replica }]
-    expect: []
-  - name: no clear majority
-    given:
-      config_drift: [{ node: "h:2", name: maxmemory, value: "1", usual: "2", nodes_usual: 3, nodes: 6, kind: capacity }]
-    expect: []

@@ -2,7 +2,6 @@ title: Two nodes share a data directory
 severity: error
 data_loss: true
 blocks: [start]
-applies: ">=3.0"
 key: [file, other_file]
 subjects: [node, other]
 sql: |
@@ -39,34 +38,3 @@ fix:
           stopped, move only the files that it has written. The shared nodes.conf belongs to the node that ran last.
         on: other
         config: dir {NEW_DIRECTORY}
-tests:
-  - name: one dir for two
-    given:
-      config_file:
-        - { node: "h:1", file: /c/1, host: h, cluster_enabled: 1, data_folder: /d }
-        - { node: "h:2", file: /c/2, host: h, cluster_enabled: 1, data_folder: /d }
-      config: [{ node: "h:2", name: dir, origin: /c/2 }]
-    expect: [{ node: "h:1", other: "h:2", folder: /d }]
-  - name: a directory for each, and one path on two hosts
-    given:
-      config_file:
-        - { node: "h:1", file: /c/1, host: h, cluster_enabled: 1, data_folder: /d/1 }
-        - { node: "h:2", file: /c/2, host: h, cluster_enabled: 1, data_folder: /d/2 }
-        - { node: "g:9001", file: /c/3, host: g, cluster_enabled: 1, data_folder: /d/1 }
-      config: [{ node: "h:1", name: dir, origin: /c/1 }, { node: "g:9001", name: dir, origin: /c/3 }]
-    expect: []
-  - name: files side by side that name no directory
-    given:
-      config_file:
-        - { node: "h:1", file: /c/1, host: h, cluster_enabled: 1, data_folder: /c }
-        - { node: "h:2", file: /c/2, host: h, cluster_enabled: 1, data_folder: /c }
-    expect: []
-  - name: a nodes.conf for each; another deployment, and a relative dir
-    given:
-      config_file:
-        - { file: /1, host: h, cluster_enabled: 1, data_folder: /d, nodes_file: a }
-        - { file: /2, host: h, cluster_enabled: 1, data_folder: /d, nodes_file: b }
-        - { file: /3, host: h, cluster_enabled: 1, data_folder: /d, deployment: two, folder_assumed: 1 }
-        - { file: /4, host: h, cluster_enabled: 1, data_folder: /d, deployment: two, folder_assumed: 1 }
-      config: [{ name: dir, value: /d, origin: /1 }, { name: dir, value: ., origin: /3 }]
-    expect: []

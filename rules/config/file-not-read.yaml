@@ -1,6 +1,5 @@
 title: A mounted config file is not read
 severity: warning
-applies: ">=3.0"
 key: [deployment, workload]
 subjects: [node]
 sql: |
@@ -24,13 +23,3 @@ fix:
       - text: First check whether {path} changes dir or enables appendonly. If so, the server will not load its existing
           RDB file when it starts with this config file.
       - text: Make {path} the first argument of the server, in command or args.
-tests:
-  - name: two pods of one workload
-    given:
-      container:
-        - { node: "a-0:1", workload: a, unread_config: /c/redis.conf }
-        - { node: "a-1:1", workload: a, unread_config: /c/redis.conf }
-    expect: [{ node: "a-0:1", path: /c/redis.conf }]
-  - name: it is read
-    given: { container: [{ node: "a:1", workload: a }] }
-    expect: []

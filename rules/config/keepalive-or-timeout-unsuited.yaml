@@ -1,7 +1,6 @@
 title: A node keeps dead connections open or closes idle ones too early
 severity: notice
 fix_kind: choice
-applies: ">=3.0"
 key: [node, name]
 subjects: [node]
 topics: ["{name}"]
@@ -44,23 +43,3 @@ cases:
     message: "{node:node} closes connections, including pooled ones, after only {value} s of idle time (the {name}
       setting)"
     impact: "Connection pools lose their idle connections, and the next command on each one fails."
-tests:
-  - name: keepalive is off
-    given: { config: [{ node: "h:1", name: tcp-keepalive, value: "0", origin: live }] }
-    expect: [{ node: "h:1", name: tcp-keepalive, value: "0" }]
-  - name: clients are cut after ten seconds
-    given: { config: [{ node: "h:1", name: timeout, value: "10", origin: live }] }
-    expect: [{ name: timeout, case: timeout }]
-  - name: the defaults
-    given:
-      config:
-        - { node: "h:1", name: tcp-keepalive, value: "300", origin: live }
-        - { node: "h:1", name: timeout, value: "0", origin: live }
-    expect: []
-  - name: an hour is not harm, and a file is not what runs
-    given:
-      config:
-        - { node: "h:1", name: timeout, value: "3600", origin: live }
-        - { node: "h:1", name: timeout, value: "10", origin: /c/redis.conf, shadowed: 1 }
-        - { node: "h:1", name: repl-timeout, value: "10", origin: live }
-    expect: []

@@ -1,6 +1,5 @@
 title: A replica or Sentinel is configured with a master that is not in the deployment
 severity: warning
-applies: ">=3.0"
 key: [node, address]
 subjects: [node]
 sql: |
@@ -27,12 +26,3 @@ references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/repl
 fix:
   - advice:
       - text: Correct the master's address at {place}. The examined files define a master at {host}:{port}.
-tests:
-  - name: a service was renamed
-    given:
-      configured_address: [{ node: a, purpose: replicaof, address: "old:1", target: "new:1", is_dangling: 1 }]
-    expect: [{ node: a, host: new }]
-  - name: a master of the deployment, and an announced address
-    given:
-      configured_address: [{ purpose: monitor, is_dangling: 0 }, { purpose: announced, is_dangling: 1 }]
-    expect: []

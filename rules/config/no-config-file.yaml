@@ -1,7 +1,6 @@
 title: A node can't persist config changes
 severity: warning
 harm: later
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 optional: [pod]
@@ -51,37 +50,3 @@ cases:
           - text: Edit the ConfigMap or other source of the mounted config file. Alternatively, start the server with a
               writable copy of the file.
             if: in container
-tests:
-  - name: started with options alone
-    given: { node: [{ node: "h:1", state: answered, cluster_enabled: 1, config_file: "" }] }
-    expect: [{ node: "h:1", case: null }]
-  - name: the file may not be written
-    given:
-      node: [{ node: "h:1", state: answered, cluster_enabled: 1, config_file: /c/redis.conf }]
-      log_event:
-        - { node: "h:1", file: /l, kind: config-rewrite-failed, since_start: 1,
-            text: "CONFIG REWRITE failed: Permission denied", last_at: "2026-11-25T10:00:00.000" }
-    expect: [{ node: "h:1", case: rewrite_failed, log: /l }]
-  - name: it failed once and then succeeded
-    given:
-      node: [{ node: "h:1", state: answered, cluster_enabled: 1, config_file: /c/redis.conf }]
-      log_event:
-        - { node: "h:1", file: /l, kind: config-rewrite-failed, since_start: 1, text: x,
-            last_at: "2026-11-25T10:00:00.000" }
-        - { node: "h:1", file: /l, kind: config-rewritten, since_start: 1, text: x, last_at: "2026-11-25T10:05:00.000" }
-    expect: []
-  - name: with a file, or not known
-    given:
-      node:
-        - { node: "h:1", state: answered, cluster_enabled: 1, config_file: /c/redis.conf }
-        - { node: "h:2", state: refused, cluster_enabled: 1 }
-    expect: []
-  - name: a plain server with a read-only file; a Sentinel has a rule of its own
-    given:
-      node:
-        - { node: a, state: answered, role: master, cluster_enabled: 0, config_file: /c/redis.conf }
-        - { node: s, state: answered, role: sentinel, config_file: /c/sentinel.conf }
-      log_event:
-        - { node: a, kind: config-rewrite-failed, since_start: 1 }
-        - { node: s, kind: config-rewrite-failed, since_start: 1 }
-    expect: [{ node: a, case: rewrite_failed }]

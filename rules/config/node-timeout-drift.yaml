@@ -1,7 +1,6 @@
 title: A node has a different cluster-node-timeout from the other nodes
 severity: error
 fix_kind: choice
-applies: ">=3.0"
 for: cluster
 key: [node]
 subjects: [node]
@@ -33,13 +32,3 @@ fix:
   - title: "set cluster-node-timeout on {node} to match the other nodes"
     risk: disruptive
     procedure: align-setting
-tests:
-  - name: one of three
-    given:
-      config_drift:
-        - { node: "h:2", name: cluster-node-timeout, value: "15000", usual: "5000", nodes_usual: 2, nodes: 3 }
-    expect: [{ node: "h:2", timeout_ms: 15000, usual_ms: 5000, nodes: 2 }]
-  - name: another setting
-    given:
-      config_drift: [{ node: "h:2", name: cluster-migration-barrier, value: "2", usual: "1", nodes_usual: 2, nodes: 3 }]
-    expect: []

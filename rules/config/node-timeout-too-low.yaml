@@ -1,7 +1,6 @@
 title: The cluster node timeout is too short for the pauses of a node
 severity: warning
 fix_kind: choice
-applies: ">=3.0"
 for: cluster
 key: [node]
 subjects: [node]
@@ -60,37 +59,3 @@ fix:
           Failovers will then take longer to start.
         on: all.servers
         set: cluster-node-timeout {wanted_ms}
-tests:
-  - name: a command took longer than half the timeout
-    given:
-      node: [{ node: "h:1", state: answered, node_timeout_ms: 2000 }]
-      slow_entry:
-        - { node: "h:1", kind: slow, duration_us: 4000000, command: debug }
-        - { node: "h:1", kind: slow, duration_us: 20000, command: keys }
-    expect: [{ node: "h:1", pause_ms: 4000, timeout_ms: 2000, what: debug, source: SLOWLOG }]
-  - name: a fork
-    given:
-      node: [{ node: "h:1", state: answered, node_timeout_ms: 1000 }]
-      activity: [{ node: "h:1", fork_us: 700000 }]
-    expect: [{ what: fork, pause_ms: 700, wanted_ms: 2000 }]
-  - name: the latency monitor saw it
-    given:
-      node: [{ node: "h:1", state: answered, node_timeout_ms: 1000 }]
-      latency_event: [{ node: "h:1", event: aof-write, max_ms: 900 }]
-    expect: [{ what: aof-write }]
-  - name: pauses are far below the timeout
-    given:
-      node: [{ node: "h:1", state: answered, node_timeout_ms: 15000 }]
-      slow_entry: [{ node: "h:1", kind: slow, duration_us: 4000000, command: keys }]
-      activity: [{ node: "h:1", fork_us: 700 }]
-    expect: []
-  - name: a large request is not a pause
-    given:
-      node: [{ node: "h:1", state: answered, node_timeout_ms: 1000 }]
-      slow_entry: [{ node: "h:1", kind: large-request, duration_us: 90000000, command: set }]
-    expect: []
-  - name: a node that does not answer now is another finding
-    given:
-      node: [{ node: "h:1", state: unresponsive, node_timeout_ms: 1000 }]
-      slow_entry: [{ node: "h:1", kind: slow, duration_us: 4000000, command: debug }]
-    expect: []

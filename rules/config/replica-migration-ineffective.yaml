@@ -1,6 +1,5 @@
 title: A shard has no replica, and automatic replica migration cannot provide one
 severity: notice
-applies: ">=3.0"
 for: cluster
 key: [master]
 subjects: { master: shard }
@@ -45,43 +44,3 @@ fix:
       - if: not barrier = 0 1
         on: all.servers
         set: cluster-migration-barrier 1
-tests:
-  - name: switched off while one shard has two and one has none
-    given:
-      shard:
-        - { master: "h:1", live_replicas: 0, master_alive: 1 }
-        - { master: "h:2", live_replicas: 2, master_alive: 1 }
-      config:
-        - { node: "h:2", name: cluster-migration-barrier, value: "1", origin: live }
-        - { node: "h:2", name: cluster-allow-replica-migration, value: "no", origin: live }
-    expect: [{ master: "h:1", donor: "h:2", replicas: 2 }]
-  - name: a barrier that nobody reaches
-    given:
-      shard:
-        - { master: "h:1", live_replicas: 0, master_alive: 1 }
-        - { master: "h:2", live_replicas: 2, master_alive: 1 }
-      config: [{ node: "h:2", name: cluster-migration-barrier, value: "999", origin: live }]
-    expect: [{ master: "h:1", barrier: 999 }]
-  - name: nobody has a replica to give
-    given:
-      shard:
-        - { master: "h:1", live_replicas: 0, master_alive: 1 }
-        - { master: "h:2", live_replicas: 1, master_alive: 1 }
-      config: [{ node: "h:2", name: cluster-migration-barrier, value: "999", origin: live }]
-    expect: []
-  - name: migration is on, it is a matter of seconds
-    given:
-      shard:
-        - { master: "h:1", live_replicas: 0, master_alive: 1 }
-        - { master: "h:2", live_replicas: 2, master_alive: 1 }
-      config:
-        - { node: "h:2", name: cluster-migration-barrier, value: "1", origin: live }
-        - { node: "h:2", name: cluster-allow-replica-migration, value: "yes", origin: live }
-    expect: []
-  - name: the master is dead, which is another finding
-    given:
-      shard:
-        - { master: "h:1", live_replicas: 0, master_alive: 0 }
-        - { master: "h:2", live_replicas: 2, master_alive: 1 }
-      config: [{ node: "h:2", name: cluster-migration-barrier, value: "999", origin: live }]
-    expect: []

@@ -2,7 +2,6 @@ title: The running configuration of a node differs from its config file
 severity: notice
 fix_kind: choice
 harm: later
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 topics: ["{names}"]
@@ -43,18 +42,3 @@ fix:
           with CONFIG SET instead.
         run: CONFIG REWRITE
         optional: true
-tests:
-  - name: set while running, never written
-    given:
-      config_difference:
-        - { node: "h:1", name: maxmemory, running: "100", written: "0", file: /c/redis.conf, secret: 0,
-            lost_on_restart: 1 }
-        - { node: "h:1", name: appendonly, running: "no", written: "yes", file: /c/redis.conf, line: 5, secret: 0,
-            lost_on_restart: 1 }
-      runs_from: [{ node: "h:1", file: /c/redis.conf, origin: /c/redis.conf }]
-    expect: [{ node: "h:1", settings: 2, names: "appendonly, maxmemory", running: "appendonly no, maxmemory 100" }]
-  - name: a password is another finding
-    given:
-      config_difference: [{ node: "h:1", name: requirepass, secret: 1, lost_on_restart: 1 }]
-      runs_from: [{ node: "h:1", file: /c/redis.conf, origin: /c/redis.conf }]
-    expect: []

@@ -1,7 +1,6 @@
 title: A stopped node's config file now specifies a different port
 severity: error
 blocks: [promotion, start]
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -45,25 +44,3 @@ fix:
       - text: Restart the server with the correct config file.
         server: restart
         optional: true
-tests:
-  - name: an upgrade has put the shipped file in its place
-    given:
-      stopped_server:
-        - { node: "h:7000", machine: db1, config_file: /etc/redis.conf, config_port: 6379, unit: redis.service }
-      node: [{ node: "h:7000", port: 7000 }]
-      config_file: [{ node: "h:7000", file: /etc/redis.conf, cluster_enabled: 0 }]
-    expect: [{ node: "h:7000", port: 6379, mode: standalone }]
-  - name: a drop-in
-    given:
-      stopped_server:
-        - { node: "h:7000", machine: db1, config_file: /etc/cache.conf, config_port: 6379,
-            drop_in: /etc/systemd/system/redis.service.d/x.conf }
-      node: [{ node: "h:7000", port: 7000 }]
-    expect: [{ node: "h:7000", how: drop_in }]
-  - name: it has its port, or nobody knows
-    given:
-      stopped_server:
-        - { node: "h:7000", machine: db1, config_file: /etc/redis.conf, config_port: 7000 }
-        - { node: "i:7000", machine: db2 }
-      node: [{ node: "h:7000", port: 7000 }, { node: "i:7000", port: 7000 }]
-    expect: []

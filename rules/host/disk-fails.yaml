@@ -2,7 +2,6 @@ title: A server's data disk is missing or not writable
 severity: critical
 data_loss: true
 blocks: [promotion, start]
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -99,37 +98,3 @@ cases:
           - text: Before you restart the server, check that it can be stopped safely. Its newest data is only in memory.
             if: not stopped
             rcdoctor: ok-to-stop {all.seed} {node}
-tests:
-  - name: read-only, not mounted, errors
-    given:
-      disk:
-        - { node: "h:1", path: /data, device: /dev/sda1, read_only: 1 }
-        - { node: "i:1", path: /data/redis, device: /dev/sda1, read_only: 0, unmounted: /data }
-        - { node: "j:1", path: /data, device: /dev/sdb1, read_only: 0 }
-      host_process: [{ node: "h:1", machine: h }, { node: "i:1", machine: i }, { node: "j:1", machine: j }]
-      kernel_trouble:
-        - { machine: j, kind: disk, device: sdb, age_seconds: 60, text: "I/O error, dev sdb" }
-        - { machine: h, kind: disk, device: sdz, age_seconds: 60, text: x }
-    expect: [{ node: "h:1", case: read_only }, { node: "i:1", case: unmounted }, { node: "j:1", case: errors }]
-  - name: a unit with ProtectSystem=full, whose directory was moved
-    given:
-      disk: [{ node: "h:1", path: /usr/data, device: /dev/sda1, read_only: 0 }]
-      stopped_server: [{ node: "h:1", machine: h, unit: redis.service }]
-      log_event:
-        - { node: "h:1", file: /l, kind: nodes-conf-unwritable, since_start: 1,
-            text: "Can't open nodes.conf in order to acquire a lock: Read-only file system" }
-    expect: [{ node: "h:1", case: sandboxed, unit: redis.service }]
-  - name: a healthy disk
-    given:
-      disk: [{ node: "h:1", path: /data, device: /dev/sda1, read_only: 0 }]
-      host_process: [{ node: "h:1", machine: h }]
-    expect: []
-  - name: only the config file of one server is read-only; another can't open its AOF
-    given:
-      disk: [{ node: a, path: /data, read_only: 0 }, { node: b, path: /data, read_only: 0 }]
-      log_event:
-        - { node: a, kind: config-rewrite-failed, since_start: 1, age_seconds: 5,
-            text: "CONFIG REWRITE failed: Read-only file system" }
-        - { node: b, kind: last-word, since_start: 1, age_seconds: 5,
-            text: "Can't open the append-only file: Read-only file system" }
-    expect: [{ node: b, case: sandboxed }]

@@ -1,7 +1,6 @@
 title: The disk has too little space for the next save
 severity: error
 blocks: [promotion]
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -48,24 +47,3 @@ fix:
         shell: du -xahd2 {path} | sort -h | tail
         read_only: true
       - text: "{node.volume_advice}"
-tests:
-  - name: less than twice the data
-    given:
-      disk: [{ node: "h:9001", path: /data, free_bytes: 1500, total_bytes: 9000, kind: ext4, free_inodes: 5000 }]
-      memory: [{ node: "h:9001", used_bytes: 1000 }]
-    expect: [{ node: "h:9001", free_bytes: 1500 }]
-  - name: room enough, a disk in memory, another node's data
-    given:
-      disk:
-        - { node: "h:9001", path: /data, free_bytes: 5000, total_bytes: 9000, kind: ext4, free_inodes: 5000 }
-        - { node: "h:9002", path: /dev/shm, free_bytes: 10, total_bytes: 9000, kind: tmpfs }
-      memory:
-        - { node: "h:9001", used_bytes: 1000 }
-        - { node: "h:9002", used_bytes: 1000 }
-        - { node: "h:9003", used_bytes: 9999999 }
-    expect: []
-  - name: a small disk that is nearly empty is only a risk
-    given:
-      disk: [{ node: "h:1", path: /d, kind: ext4, free_bytes: 55, total_bytes: 57 }]
-      memory: [{ node: "h:1", used_bytes: 58 }]
-    expect: [{ severity: warning }]

@@ -1,4 +1,37 @@
 tests:
+  - name: a limit of processes
+    given:
+      host_process: [{ node: "h:1", machine: m, pid: 7, process_limit: 5 }]
+      persistence: [{ node: "h:1", save_status: err }]
+      log_event:
+        - { node: "h:1", file: /l, kind: fork-failed, since_start: 1,
+            text: "Can't save in background: fork: Resource temporarily unavailable" }
+    expect: [{ node: "h:1", amount: 5, case: processes }]
+  - name: a container with few tasks
+    given:
+      host_process: [{ node: "h:1", machine: m, pid: 7, process_limit: 90000, tasks: 6, task_limit: 6 }]
+      persistence: [{ node: "h:1", save_status: err }]
+      log_event: [{ node: "h:1", file: /l, kind: fork-failed, text: "fork: Resource temporarily unavailable" }]
+    expect: [{ amount: 6 }]
+  - name: a CPU quota of 5%, and a full conntrack table
+    given:
+      host_process: [{ node: "h:1", machine: m, pid: 7, processor_limit: 5, throttled_percent: 80 }]
+      node: [{ node: "h:1", uptime_seconds: 100 }]
+      command_stat: [{ node: "h:1", command: get, calls: 100000, duration_us: 100000 }]
+      client: [{ node: "h:1", command: get, idle_seconds: 5 }]
+      host: [{ machine: m, tracked_connections: 1000, tracked_connections_max: 1000 }]
+    expect: [{ case: cpu, amount: 5 }, { case: conntrack, amount: 1000 }]
+  - name: limits that nobody reaches, and saves that fail for other reasons
+    given:
+      host_process:
+        - { node: "h:1", machine: m, pid: 7, process_limit: 90000, tasks: 6, task_limit: 600, processor_limit: 50,
+            throttled_percent: 0, file_size_limit: 9 }
+      host: [{ machine: m, tracked_connections: 10, tracked_connections_max: 1000 }]
+      persistence: [{ node: "h:1", save_status: err }]
+      log_event:
+        - { node: "h:1", file: /l, kind: save-failed,
+            text: "Failed opening the temp RDB file: No such file or directory" }
+    expect: []
   - name: units with LimitFSIZE and LimitAS
     given:
       host_process: [{ node: "h:1", file_size_limit: 4096 }, { node: "h:2", address_limit: 8192 }]

@@ -1,7 +1,6 @@
 title: A node's host has an unusual configuration or load
 severity: error
 blocks: [promotion]
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 confirm: 2s
@@ -103,31 +102,3 @@ fix:
   - advice:
       - text: Compare the hosts. Unless the difference is intended, configure this host like the others.
         rcdoctor: query "SELECT * FROM host_setting WHERE kind = '{kind}'"
-tests:
-  - name: a stale DNAT rule on the host that nobody reaches
-    given:
-      host_setting: &settings
-        - { node: "a:1", kind: netmask, text: /24 }
-        - { node: "b:1", kind: netmask, text: /24 }
-        - { node: "c:1", kind: netmask, text: /24 }
-        - { node: "c:1", kind: nat, text: "-A DOCKER --dport 1 -j DNAT" }
-      node: [{ node: "c:1", state: timed_out }]
-      host_process: [{ node: "c:1" }]
-      broken_connection: &attempts [{ origin: "a:1", target: "c:1", layer: packets }]
-    expect: [{ node: "c:1", kind: nat }]
-  - name: the same rule, and everything works
-    given:
-      host_setting: *settings
-      node: [{ node: "c:1", state: answered, reply_ms: 1 }]
-      host_process: [{ node: "c:1" }]
-    expect: []
-  - name: the same rule, and the server is not running
-    given: { host_setting: *settings, node: [{ node: "c:1", state: refused }], broken_connection: *attempts }
-    expect: []
-  - name: NAT does not make a server hang
-    given:
-      host_setting: *settings
-      node: [{ node: "c:1", state: unresponsive }]
-      host_process: [{ node: "c:1" }]
-      broken_connection: *attempts
-    expect: []

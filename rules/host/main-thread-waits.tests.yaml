@@ -1,4 +1,23 @@
 tests:
+  - name: it waits for fsync
+    given:
+      node: &node [{ node: "h:1", uptime_seconds: 900 }]
+      info: &info [{ node: "h:1", section: stats, field: eventloop_duration_sum, value: "9000000" }]
+      activity: &activity [{ node: "h:1", main_cpu_user_seconds: 1, main_cpu_system_seconds: 1 }]
+      persistence: [{ node: "h:1", aof_enabled: 1 }]
+      config: [{ node: "h:1", name: appendfsync, value: always, origin: live }]
+      rate:
+        - &loop { node: "h:1", name: eventloop_duration_sum, difference: 1900000, window_ms: 2000 }
+        - &system { node: "h:1", name: used_cpu_sys_main_thread, difference: 0.01 }
+        - { node: "h:1", name: used_cpu_user_main_thread, difference: 0.01 }
+    expect: [{ what: fsync }]
+  - name: it is busy computing
+    given:
+      node: *node
+      info: *info
+      activity: *activity
+      rate: [*loop, *system, { node: "h:1", name: used_cpu_user_main_thread, difference: 1.8 }]
+    expect: []
   - name: one of three nodes has waited for a quarter of its uptime, and does not run with appendfsync always
     given:
       node:

@@ -1,6 +1,5 @@
 title: A node restarted more recently than the other nodes
 severity: notice
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -46,31 +45,3 @@ fix:
         shell: dmesg -T | grep -i 'killed process'
         where: host
         read_only: true
-tests:
-  - name: one of six
-    given:
-      node:
-        - { node: "h:9001", uptime_seconds: 600 }
-        - { node: "h:9002", uptime_seconds: 900000 }
-        - { node: "h:9003", uptime_seconds: 900000 }
-        - { node: "h:9004", uptime_seconds: 900000 }
-        - { node: "h:9005", uptime_seconds: 900000 }
-        - { node: "h:9006", uptime_seconds: 900000 }
-    expect: [{ node: "h:9001", uptime_seconds: 600, typical_seconds: 900000 }]
-  - name: a rolling restart, or a new cluster
-    given:
-      node:
-        - { node: "h:9001", uptime_seconds: 600 }
-        - { node: "h:9002", uptime_seconds: 900 }
-        - { node: "h:9003", uptime_seconds: 900000 }
-        - { node: "h:9004", uptime_seconds: 900000 }
-        - { node: "h:9005", uptime_seconds: 900000 }
-        - { node: "h:9006", state: refused }
-    expect: []
-  - name: all were started recently
-    given:
-      node:
-        - { node: "h:9001", uptime_seconds: 600 }
-        - { node: "h:9002", uptime_seconds: 900 }
-        - { node: "h:9003", uptime_seconds: 900 }
-    expect: []

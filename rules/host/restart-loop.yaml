@@ -1,7 +1,6 @@
 title: A server is restarted repeatedly
 severity: error
 blocks: [promotion, start]
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -68,41 +67,3 @@ cases:
     cause: "the server may run out of memory, or a health check or start timeout may expire while it loads its data"
     impact: "The server can't serve clients."
     evidence: [{ source: "{source}", text: "{text}" }]
-tests:
-  - name: a health check
-    given:
-      log_event:
-        - { node: "h:1", kind: ready, recent_count: 5, age_seconds: 2 }
-        - { node: "h:1", kind: started, recent_count: 5, age_seconds: 2 }
-        - { node: "h:1", kind: shutdown-requested, recent_count: 4 }
-    expect: [{ how: shut_down }]
-  - name: it crashes
-    given:
-      log_event:
-        - { node: "h:1", kind: ready, recent_count: 5, age_seconds: 2 }
-        - { node: "h:1", kind: started, recent_count: 5, age_seconds: 2 }
-        - { node: "h:1", kind: crash, recent_count: 4 }
-    expect: []
-  - name: the start timeout is shorter than the loading
-    given:
-      log_event:
-        - { node: "h:1", kind: started, recent_count: 6, age_seconds: 2 }
-        - { node: "h:1", kind: shutdown-requested, recent_count: 5 }
-    expect: [{ stage: while_loading }]
-  - name: earlier this hour one was killed repeatedly, a watchdog restarted one, and an operator the third
-    given:
-      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }, { node: "h:3", state: answered }]
-      log_event:
-        - { node: "h:1", kind: started, recent_count: 6, age_seconds: 600 }
-        - { node: "h:2", kind: started, recent_count: 8, age_seconds: 600 }
-        - { node: "h:2", kind: shutdown-requested, recent_count: 8 }
-        - { node: "h:3", kind: started, recent_count: 6, age_seconds: 600 }
-        - { node: "h:3", kind: shutdown-requested, recent_count: 5 }
-    expect: [{ node: "h:1", how: killed }, { node: "h:2", how: shut_down }]
-  - name: three passes of a rolling restart
-    given:
-      log_event:
-        - { node: "h:1", kind: started, recent_count: 4, age_seconds: 2 }
-        - { node: "h:1", kind: shutdown-requested, recent_count: 3 }
-      maintenance: [{ node: "h:1", recent_restarts: 3 }, { node: "h:2", recent_restarts: 0 }]
-    expect: []

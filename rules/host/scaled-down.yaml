@@ -1,7 +1,6 @@
 title: A StatefulSet was scaled down below the size of its cluster
 severity: error
 blocks: [start]
-applies: ">=3.0"
 for: cluster
 key: [node]
 subjects: [node]
@@ -36,36 +35,3 @@ fix:
       - text: Scale the StatefulSet up again. Before you shrink a cluster, move the slots off the last pods and remove
           their nodes from the cluster.
         kubectl: scale statefulset {workload} --replicas {former}
-tests:
-  - name: two pods wanted for three members
-    given:
-      pod: &pods
-        - { node: "a:6379", pod: r-0, namespace: n, container: c, restarts: 0, workload: r,
-            wanted_pods: 2, spare_claims: 1 }
-        - { node: "b:6379", pod: r-1, namespace: n, container: c, restarts: 0, workload: r,
-            wanted_pods: 2, spare_claims: 1 }
-      member: &members [{ id: "1", node: "a:6379" }, { id: "2", node: "b:6379" }, { id: "3", node: "c:6379" }]
-      node:
-        - { node: "a:6379", state: answered, known_nodes: 3 }
-        - { node: "b:6379", state: unreachable }
-        - { node: "c:6379", state: unreachable }
-    expect: [{ node: "c:6379", former: 3 }]
-  - name: a pod has only changed its address
-    given:
-      pod: *pods
-      member: *members
-      node: [{ node: "a:6379", state: answered, known_nodes: 2 }, { node: "c:6379", state: unreachable }]
-    expect: []
-  - name: a member that runs elsewhere, beside one that is down
-    given:
-      pod: *pods
-      member: *members
-      node: [{ node: "b:6379", state: unreachable }, { node: "c:6379", state: answered, known_nodes: 3 }]
-    expect: []
-  - name: no pod has left a volume
-    given:
-      pod: [{ node: "a:6379", pod: r-0, namespace: n, container: c, restarts: 0, workload: r,
-            wanted_pods: 1, spare_claims: 0 }]
-      member: *members
-      node: [{ node: "a:6379", state: answered, known_nodes: 3 }, { node: "c:6379", state: unreachable }]
-    expect: []

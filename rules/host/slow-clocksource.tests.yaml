@@ -1,4 +1,14 @@
 tests:
+  - name: an old VM
+    given:
+      host: [{ machine: m, clocksource: xen, clocksources: xen tsc hpet }]
+      host_process: [{ node: "h:9001", machine: m }]
+    expect: [{ machine: m, clocksource: xen }]
+  - name: a fast clock, an unknown one
+    given:
+      host: [{ machine: m, clocksource: tsc }, { machine: n, clocksource: kvm-clock }, { machine: o }]
+      host_process: [{ node: "h:9001", machine: m }, { node: "h:9002", machine: n }, { node: "h:9003", machine: o }]
+    expect: []
   - name: only an available clock source is advised
     given:
       host:

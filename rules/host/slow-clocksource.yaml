@@ -1,6 +1,5 @@
 title: A host uses a slow clock source
 severity: notice
-applies: ">=3.0"
 key: [machine]
 subjects: [node]
 sql: |
@@ -30,14 +29,3 @@ fix:
         where: host
       - text: Move the servers to a host or instance type that offers the clock source tsc or kvm-clock.
         if: not faster
-tests:
-  - name: an old VM
-    given:
-      host: [{ machine: m, clocksource: xen, clocksources: xen tsc hpet }]
-      host_process: [{ node: "h:9001", machine: m }]
-    expect: [{ machine: m, clocksource: xen }]
-  - name: a fast clock, an unknown one
-    given:
-      host: [{ machine: m, clocksource: tsc }, { machine: n, clocksource: kvm-clock }, { machine: o }]
-      host_process: [{ node: "h:9001", machine: m }, { node: "h:9002", machine: n }, { node: "h:9003", machine: o }]
-    expect: []

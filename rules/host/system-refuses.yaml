@@ -1,7 +1,6 @@
 title: The operating system prevents a server from writing its files
 severity: error
 data_loss: true
-applies: ">=3.0"
 suspect: true
 key: [node]
 subjects: [node]
@@ -91,11 +90,3 @@ fix:
         read_only: true
       - text: Expand the data volume.
         if: [why = quota, in container]
-tests:
-  - name: fork is filtered
-    given:
-      log_event: [{ node: "h:1", kind: fork-failed, text: "Can't save in background: fork: Operation not permitted" }]
-    expect: [{ node: "h:1", why: seccomp }]
-  - name: before the last start
-    given: { log_event: [{ node: "h:1", kind: save-failed, since_start: 0, text: "Device or resource busy" }] }
-    expect: []

@@ -1,7 +1,6 @@
 title: A host runs more servers than it has CPUs
 severity: notice
 harm: later
-applies: ">=3.0"
 key: [machine]
 subjects: [node]
 sql: |
@@ -29,16 +28,3 @@ references:
 fix:
   - advice:
       - text: Add CPUs or move servers to other hosts, so that each server has at least one CPU.
-tests:
-  - name: six on two CPUs
-    given:
-      host: [{ machine: m, nodes: 6, cpus: 2 }]
-      host_process: [{ node: "10.0.0.1:1", machine: m }]
-      placement: [{ node: "10.0.0.1:1", loopback: 0 }]
-    expect: [{ machine: m, nodes: 6, cpus: 2 }]
-  - name: a test setup on loopback; a large host
-    given:
-      host: [{ machine: m, nodes: 6, cpus: 2 }, { machine: n, nodes: 6, cpus: 16 }]
-      host_process: [{ node: "127.0.0.1:1", machine: m }, { node: "10.0.0.2:1", machine: n }]
-      placement: [{ node: "127.0.0.1:1", loopback: 1 }, { node: "10.0.0.2:1", loopback: 0 }]
-    expect: []

@@ -1,6 +1,5 @@
 title: Client buffers use a large share of a node's memory
 severity: error
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 topics: [OOM, EXECABORT]
@@ -84,27 +83,3 @@ fix:
       - text: Set a per-client output buffer limit. The server then disconnects any client that exceeds it.
         if: [not master_link, client_host]
         set: client-output-buffer-limit {bound}
-tests:
-  - name: one slow reader
-    given:
-      memory: [{ node: "h:9001", clients_bytes: 300000000, used_bytes: 900000000, limit_bytes: 0 }]
-      client:
-        - { node: "h:9001", kind: normal, host: 10.0.0.9, output_bytes: 290000000, query_bytes: 0 }
-        - { node: "h:9001", kind: replica, host: 10.0.0.8, output_bytes: 390000000, query_bytes: 0 }
-    expect: [{ node: "h:9001", buffer_bytes: 300000000, client_host: 10.0.0.9 }]
-  - name: a forgotten MONITOR in a small cache
-    given:
-      memory: [{ node: "h:9001", clients_bytes: 27000000, used_bytes: 62000000, limit_bytes: 62914560 }]
-      client: [{ node: "h:9001", client_id: 54, kind: monitor, host: 10.0.0.9, output_bytes: 26000000, query_bytes: 0 }]
-    expect: [{ node: "h:9001", client_id: 54, how: monitor, bound: normal 6mb 1mb 60 }]
-  - name: a tenth of the limit
-    given: { memory: [{ node: "h:9001", clients_bytes: 150000000, used_bytes: 900000000, limit_bytes: 1000000000 }] }
-    expect: [{ node: "h:9001", client_host: null }]
-  - name: little, or a replica's buffer
-    given:
-      memory:
-        - { node: "h:9001", clients_bytes: 3000000, used_bytes: 4000000, limit_bytes: 0 }
-        - { node: "h:9002", clients_bytes: 40000000, used_bytes: 9000000000, limit_bytes: 0 }
-        - { node: "h:9003", used_bytes: 900000000, limit_bytes: 0 }
-      client: [{ node: "h:9003", kind: replica, host: 10.0.0.8, output_bytes: 390000000, query_bytes: 0 }]
-    expect: []

@@ -1,4 +1,31 @@
 tests:
+  - name: keys with a TTL are evicted early
+    given:
+      memory: [{ node: "h:9001", policy: volatile-lru, limit_bytes: 1000 }]
+      activity: [{ node: "h:9001", evicted_keys: 5000 }]
+      rate: [{ node: "h:9001", name: evicted_keys, difference: 40.0, per_second: 20.0, window_ms: 2000 }]
+    expect: [{ node: "h:9001", rate: 20 }]
+  - name: a cache that is too small
+    given:
+      memory: [{ node: "h:9001", policy: allkeys-lru, limit_bytes: 1000 }]
+      activity: [{ node: "h:9001", evicted_keys: 5000 }]
+      rate:
+        - { node: "h:9001", name: evicted_keys, difference: 40.0, per_second: 20.0, window_ms: 2000 }
+        - { node: "h:9001", name: keyspace_hits, difference: 10.0, per_second: 5.0, window_ms: 2000 }
+        - { node: "h:9001", name: keyspace_misses, difference: 90.0, per_second: 45.0, window_ms: 2000 }
+    expect: [{ node: "h:9001" }]
+  - name: an intentional cache, evictions of the past
+    given:
+      memory:
+        - { node: "h:9001", policy: allkeys-lru, limit_bytes: 1000 }
+        - { node: "h:9002", policy: volatile-lru, limit_bytes: 1000 }
+      activity: [{ node: "h:9001", evicted_keys: 5000 }, { node: "h:9002", evicted_keys: 5000 }]
+      rate:
+        - { node: "h:9001", name: evicted_keys, difference: 40.0, per_second: 20.0, window_ms: 2000 }
+        - { node: "h:9001", name: keyspace_hits, difference: 90.0, per_second: 45.0, window_ms: 2000 }
+        - { node: "h:9001", name: keyspace_misses, difference: 10.0, per_second: 5.0, window_ms: 2000 }
+        - { node: "h:9002", name: evicted_keys, difference: 0.0, per_second: 0.0, window_ms: 2000 }
+    expect: []
   - name: of three caches that mostly hit, one has a lower maxmemory, one a higher one, and one another setting
     given:
       memory:

@@ -1,4 +1,17 @@
 tests:
+  - name: a third is lost to fragmentation
+    given:
+      memory:
+        - { node: "h:9001", used_bytes: 1000000000, rss_bytes: 1700000000, peak_bytes: 1100000000, fragmentation: 1.7 }
+    expect: [{ node: "h:9001", wasted_bytes: 700000000 }]
+  - name: small, after a mass delete, being repaired, or compact
+    given:
+      memory:
+        - { node: "h:9001", used_bytes: 2000000, rss_bytes: 14000000, peak_bytes: 2000000, fragmentation: 7.0 }
+        - { node: "h:9002", used_bytes: 1000000000, rss_bytes: 4000000000, peak_bytes: 4000000000, fragmentation: 4.0 }
+        - { node: "h:9003", used_bytes: 1000000000, rss_bytes: 1700000000, peak_bytes: 1100000000, defragmenting: 1 }
+        - { node: "h:9004", used_bytes: 1000000000, rss_bytes: 1100000000, peak_bytes: 1100000000, fragmentation: 1.1 }
+    expect: []
   - name: only jemalloc can defragment
     given:
       memory:

@@ -1,4 +1,13 @@
 tests:
+  - name: sessions lose their TTL
+    given: { key_group: [{ node: "h:1", percent: 90, keys: 1800, expiring: 170 }] }
+    expect: [{ case: ttl_missing }]
+  - name: data that is meant to last
+    given: { key_group: [{ node: "h:1", percent: 90, keys: 1800, expiring: 0 }] }
+    expect: []
+  - name: left over from a benchmark
+    given: { key_group: [{ node: "h:1", percent: 90, keys: 1800, expiring: 0, writer: redis-benchmark }] }
+    expect: [{ case: benchmark }]
   - name: finished jobs fill one master; on the others they are a minority, few, or the limit is lower
     given:
       key_group:

@@ -1,6 +1,5 @@
 title: Keys with the same prefix are filling a master
 severity: warning
-applies: ">=3.0"
 suspect: true
 key: [node]
 subjects: [node]
@@ -51,13 +50,3 @@ cases:
             rcdoctor: keys {node}
     breaks: [memory]
     explains: []
-tests:
-  - name: sessions lose their TTL
-    given: { key_group: [{ node: "h:1", percent: 90, keys: 1800, expiring: 170 }] }
-    expect: [{ case: ttl_missing }]
-  - name: data that is meant to last
-    given: { key_group: [{ node: "h:1", percent: 90, keys: 1800, expiring: 0 }] }
-    expect: []
-  - name: left over from a benchmark
-    given: { key_group: [{ node: "h:1", percent: 90, keys: 1800, expiring: 0, writer: redis-benchmark }] }
-    expect: [{ case: benchmark }]

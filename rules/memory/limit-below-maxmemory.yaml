@@ -1,7 +1,6 @@
 title: A container's memory limit is at or below maxmemory
 severity: warning
 harm: later
-applies: ">=3.0"
 key: [deployment, workload]
 subjects: [node]
 sql: |
@@ -27,13 +26,3 @@ fix:
   - advice:
       - text: Raise the memory limit at {place} to {wanted_bytes:bytes}, or to twice maxmemory if the server saves under
           heavy writes.
-tests:
-  - name: equal, and lower
-    given:
-      container:
-        - { node: "a:1", workload: a, memory_limit: 100, maxmemory: 100 }
-        - { node: "b:1", workload: b, memory_limit: 50, maxmemory: 100 }
-    expect: [{ workload: a }, { workload: b, limit_bytes: 50 }]
-  - name: room to spare, or no limit
-    given: { container: [{ node: "a:1", memory_limit: 200, maxmemory: 100 }, { node: "b:1", maxmemory: 100 }] }
-    expect: []

@@ -1,6 +1,5 @@
 title: A node is close to its maxmemory limit
 severity: error
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -60,22 +59,3 @@ fix:
         if: [in cluster, not new_maxmemory]
       - text: See which keys use the memory.
         rcdoctor: keys {node}
-tests:
-  - name: 95 percent
-    given:
-      memory: [{ node: "h:9001", used_bytes: 950, limit_bytes: 1000, policy: noeviction }]
-      node: [{ node: "h:9001", role: master }]
-    expect: [{ node: "h:9001", percent: 95 }]
-  - name: a full cache, a replica, no limit, half full
-    given:
-      memory:
-        - { node: "h:9001", used_bytes: 999, limit_bytes: 1000, policy: allkeys-lfu }
-        - { node: "h:9002", used_bytes: 999, limit_bytes: 1000, policy: noeviction }
-        - { node: "h:9003", used_bytes: 999, limit_bytes: 0, policy: noeviction }
-        - { node: "h:9004", used_bytes: 500, limit_bytes: 1000, policy: noeviction }
-      node:
-        - { node: "h:9001", role: master }
-        - { node: "h:9002", role: replica }
-        - { node: "h:9003", role: master }
-        - { node: "h:9004", role: master }
-    expect: []

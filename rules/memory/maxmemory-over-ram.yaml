@@ -1,7 +1,6 @@
 title: The total maxmemory of the servers on a host exceeds its RAM
 severity: warning
 harm: later
-applies: ">=3.0"
 replaces: [host/container-limit-below-maxmemory]
 key: [machine]
 subjects: [node]
@@ -70,31 +69,3 @@ cases:
               instead could cause evictions or OOM errors.
             if: not new_maxmemory
     explains: [host/restart-loop]
-tests:
-  - name: two servers with 6 GB each on 8 GB
-    given:
-      host: [{ machine: m, memory_bytes: 8000000000 }]
-      host_process: [{ node: "h:9001", machine: m }, { node: "h:9002", machine: m }]
-      memory: [{ node: "h:9001", limit_bytes: 6000000000 }, { node: "h:9002", limit_bytes: 6000000000 }]
-    expect: [{ machine: m, nodes: 2, sum_bytes: 12000000000 }]
-  - name: maxmemory equals the limit of the container
-    given:
-      host_process: [{ node: "h:9001", cgroup_limit_bytes: 1073741824 }]
-      memory: [{ node: "h:9001", limit_bytes: 1073741824, used_bytes: 5 }]
-    expect: [{ case: container, limit_bytes: 1073741824 }]
-  - name: room enough, no maxmemory, no limit
-    given:
-      host_process:
-        - { node: "h:9001", cgroup_limit_bytes: 2000 }
-        - { node: "h:9002", cgroup_limit_bytes: 2000 }
-        - { node: "h:9003" }
-      memory:
-        - { node: "h:9001", limit_bytes: 1000 }
-        - { node: "h:9002", limit_bytes: 0 }
-        - { node: "h:9003", limit_bytes: 1000 }
-    expect: []
-  - name: the limit of a pod without a shell
-    given:
-      memory: [{ node: "a:1", limit_bytes: 1000 }, { node: "b:1", limit_bytes: 1000 }]
-      pod: [{ node: "a:1", pod: a, namespace: n, container: c, restarts: 0, memory_limit: 500 }]
-    expect: [{ node: "a:1", case: container, limit_bytes: 500 }]

@@ -1,7 +1,6 @@
 title: A node has no maxmemory, and its host's memory is filling up
 severity: warning
 harm: later
-applies: ">=3.0"
 proved_by_files: true
 key: [node]
 subjects: [node]
@@ -53,24 +52,3 @@ fix:
           NEW_MAXMEMORY with a value above the {used_bytes:bytes} in use. A lower value causes evictions or OOM errors.
         if: not share_fits
         set: maxmemory {NEW_MAXMEMORY}
-tests:
-  - name: two nodes fill half of a host
-    given:
-      memory:
-        - { node: "h:9001", used_bytes: 4000000000, limit_bytes: 0, host_bytes: 16000000000 }
-        - { node: "h:9002", used_bytes: 4000000000, limit_bytes: 6000000000, host_bytes: 16000000000 }
-      placement: [{ node: "h:9001", machine: h }, { node: "h:9002", machine: h }]
-    expect: [{ node: "h:9001", nodes: 2, together_bytes: 8000000000, share_bytes: 5600000000 }]
-  - name: half of its container
-    given:
-      memory: [{ node: "h:9001", used_bytes: 1000000000, limit_bytes: 0, host_bytes: 16000000000 }]
-      placement: [{ node: "h:9001", machine: h }]
-      host_process: [{ node: "h:9001", machine: h, cgroup_limit_bytes: 2000000000 }]
-    expect: [{ node: "h:9001", memory_bytes: 2000000000 }]
-  - name: a small dataset, or a limit
-    given:
-      memory:
-        - { node: "h:9001", used_bytes: 4000000, limit_bytes: 0, host_bytes: 16000000000 }
-        - { node: "i:9001", used_bytes: 8000000000, limit_bytes: 9000000000, host_bytes: 16000000000 }
-      placement: [{ node: "h:9001", machine: h }, { node: "i:9001", machine: i }]
-    expect: []

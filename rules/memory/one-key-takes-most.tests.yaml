@@ -1,4 +1,32 @@
 tests:
+  - name: a queue that nobody reads
+    given:
+      largest_key: [{ node: "h:9001", kind: list, bytes: 90000000, searched: 12 }]
+      memory: [{ node: "h:9001", used_bytes: 100000000, limit_bytes: 100000000 }]
+      client:
+        - { node: "h:9001", host: w, kind: normal, flags: N, command: lpush }
+        - { node: "h:9001", host: w, kind: normal, flags: N, command: get }
+    expect: [{ node: "h:9001", kind: list, percent: 90, unread: list }]
+  - name: its consumer is only slower than its writer
+    given:
+      largest_key: [{ node: "h:9001", kind: list, bytes: 90000000, searched: 12 }]
+      memory: [{ node: "h:9001", used_bytes: 100000000, limit_bytes: 100000000 }]
+      client:
+        - { node: "h:9001", host: w, kind: normal, flags: N, command: lpush }
+        - { node: "h:9001", host: w, kind: normal, flags: N, command: brpop }
+    expect: [{ node: "h:9001", kind: list, unread: null }]
+  - name: a large key among much other data
+    given:
+      largest_key: [{ node: "h:9001", kind: hash, bytes: 9000000, searched: 20000 }]
+      memory: [{ node: "h:9001", used_bytes: 100000000, limit_bytes: 100000000 }]
+    expect: []
+  - name: a stream that is read, but never trimmed
+    given:
+      largest_key: [{ node: "h:1", kind: stream, bytes: 90000000 }]
+      memory: [{ node: "h:1", used_bytes: 100000000 }]
+      client: [{ node: "h:1", command: xadd }]
+      consumer_group: [{ node: "h:1", slot: 7, length: 5000, consumers: 3, lag: 0, pending: 0 }]
+    expect: [{ node: "h:1", unread: null }]
   - name: three large streams, of which one is never acknowledged, one is read too slowly, and one leaks consumers
     given:
       largest_key:

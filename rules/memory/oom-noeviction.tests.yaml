@@ -1,4 +1,56 @@
 tests:
+  - name: over the limit, nothing may be evicted
+    given:
+      memory: [{ node: "h:9001", used_bytes: 1700000, evictable_overhead_bytes: 0, limit_bytes: 1, policy: noeviction }]
+      node: [{ node: "h:9001", role: master }]
+      error_stat: [{ node: "h:9001", error: OOM, count: 4 }]
+    expect: [{ node: "h:9001", refused: 4, limit_bytes: 1 }]
+  - name: a master was added and has no slots yet
+    given:
+      memory: [{ node: "h:9001", used_bytes: 10700000, limit_bytes: 10700000, policy: noeviction }]
+      node: [{ node: "h:9001", role: master, state: answered }, { node: "h:9004", role: master, state: answered }]
+      member:
+        - { node: "h:9001", id: a, role: master, slot_count: 16384, observers: 2 }
+        - { node: "h:9004", id: d, role: master, slot_count: 0, observers: 2 }
+    expect: [{ node: "h:9001", idle: "h:9004", how: idle_master }]
+  - name: a volatile policy and no key with a TTL
+    given:
+      memory: [{ node: "h:9001", used_bytes: 2000, limit_bytes: 1000, policy: volatile-lru }]
+      node: [{ node: "h:9001", role: master }]
+      keyspace: [{ node: "h:9001", database: 0, keys: 10, expires: 0 }]
+    expect: [{ node: "h:9001", refused: 0, evicts: volatile }]
+  - name: a full cache, a replica, no limit, room left, only replica buffers above
+    given:
+      memory:
+        - { node: "h:9001", used_bytes: 2000, limit_bytes: 1000, policy: allkeys-lru }
+        - { node: "h:9002", used_bytes: 2000, limit_bytes: 1000, policy: volatile-lru }
+        - { node: "h:9003", used_bytes: 2000, limit_bytes: 0, policy: noeviction }
+        - { node: "h:9004", used_bytes: 2000, limit_bytes: 1000, policy: noeviction }
+        - { node: "h:9005", used_bytes: 900, limit_bytes: 1000, policy: noeviction }
+        - { node: "h:9006", used_bytes: 1100, evictable_overhead_bytes: 500, limit_bytes: 1000, policy: noeviction }
+      node:
+        - { node: "h:9001", role: master }
+        - { node: "h:9002", role: master }
+        - { node: "h:9003", role: master }
+        - { node: "h:9004", role: replica }
+        - { node: "h:9005", role: master }
+        - { node: "h:9006", role: master }
+      keyspace: [{ node: "h:9002", database: 0, keys: 10, expires: 5 }]
+      error_stat: [{ node: "h:9005", error: OOM, count: 400 }]
+    expect: []
+  - name: a capture shows refused writes
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: SET, code: OOM,
+            reason: command not allowed when used memory, count: 3, first_frame: 5 }
+    expect: [{ case: capture, count: 3, clients: 1 }]
+  - name: a script's own error, another code
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: EVAL, code: OOM, count: 3, first_frame: 5 }
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: SET, code: MISCONF,
+            reason: command not allowed when used memory, count: 3, first_frame: 5 }
+    expect: []
   - name: a cache that is full without a single key
     given:
       node: [{ node: "h:1", role: master, keys: 0 }]

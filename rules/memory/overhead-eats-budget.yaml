@@ -80,17 +80,3 @@ fix:
       - text: Check which part of the overhead is largest. If hash tables use the most, combine small keys into hashes.
         if: what = overhead
         run: MEMORY STATS
-tests:
-  - name: a third
-    given:
-      memory:
-        - { node: "h:9001", overhead_bytes: 360000000, startup_bytes: 1000000, limit_bytes: 1000000000,
-            dataset_bytes: 5 }
-    expect: [{ node: "h:9001", percent: 35 }]
-  - name: little, a small node, no limit
-    given:
-      memory:
-        - { node: "h:9001", overhead_bytes: 36000000, startup_bytes: 1000000, limit_bytes: 1000000000 }
-        - { node: "h:9002", overhead_bytes: 3000000, startup_bytes: 1000000, limit_bytes: 4000000 }
-        - { node: "h:9003", overhead_bytes: 360000000, startup_bytes: 1000000, limit_bytes: 0 }
-    expect: []

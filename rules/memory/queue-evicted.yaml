@@ -2,7 +2,6 @@ title: A job queue loses jobs because its server may evict any key
 severity: error
 data_loss: true
 client_effect: keys_missing
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 confirm: 2s
@@ -68,31 +67,3 @@ fix:
           cached data to a separate server.
         on: node.shard
         set: maxmemory-policy noeviction
-tests:
-  - name: workers wait for jobs while keys are evicted
-    given:
-      memory: [{ node: "h:9001", policy: allkeys-lru, limit_bytes: 20971520 }]
-      activity: [{ node: "h:9001", evicted_keys: 5000 }]
-      rate: [{ node: "h:9001", name: evicted_keys, difference: 152.0, per_second: 76.0, window_ms: 2000 }]
-      command_stat: [{ node: "h:9001", command: brpoplpush, calls: 700 }, { node: "h:9001", command: get, calls: 9 }]
-    expect: [{ node: "h:9001", command: BRPOPLPUSH, calls: 700 }]
-  - name: workers ask for jobs now and then
-    given:
-      memory: [{ node: "h:9001", policy: allkeys-lru, limit_bytes: 20971520 }]
-      activity: [{ node: "h:9001", evicted_keys: 5000 }]
-      rate: [{ node: "h:9001", name: evicted_keys, difference: 152.0, per_second: 76.0, window_ms: 2000 }]
-      command_stat:
-        - { node: "h:9001", command: rpoplpush, calls: 700 }
-        - { node: "h:9001", command: brpoplpush, calls: 1 }
-    expect: [{ node: "h:9001", command: RPOPLPUSH, calls: 700 }]
-  - name: a cache, and a queue that refuses jobs when it is full
-    given:
-      memory:
-        - { node: "h:9001", policy: allkeys-lru, limit_bytes: 20971520 }
-        - { node: "h:9002", policy: noeviction, limit_bytes: 20971520 }
-      activity: [{ node: "h:9001", evicted_keys: 5000 }, { node: "h:9002", evicted_keys: 1 }]
-      rate:
-        - { node: "h:9001", name: evicted_keys, difference: 152.0, per_second: 76.0, window_ms: 2000 }
-        - { node: "h:9002", name: evicted_keys, difference: 152.0, per_second: 76.0, window_ms: 2000 }
-      command_stat: [{ node: "h:9001", command: get, calls: 700 }, { node: "h:9002", command: brpop, calls: 700 }]
-    expect: []

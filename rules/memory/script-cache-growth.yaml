@@ -1,7 +1,6 @@
 title: Cached scripts use too much of a node's memory
 severity: warning
 fix_kind: choice
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 topics: ["{topic}"]
@@ -40,10 +39,3 @@ fix:
           scripts again.
         run: SCRIPT FLUSH
       - text: Make the application pass values in KEYS and ARGV instead of in the script text.
-tests:
-  - name: a new script for each call
-    given: { memory: [{ node: "h:9001", cached_scripts: 50000, scripts_bytes: 90000000 }] }
-    expect: [{ node: "h:9001", scripts: 50000 }]
-  - name: an application's own, or not counted
-    given: { memory: [{ node: "h:9001", cached_scripts: 60, scripts_bytes: 900000 }, { node: "h:9002" }] }
-    expect: []

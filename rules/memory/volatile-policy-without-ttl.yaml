@@ -1,6 +1,5 @@
 title: The eviction policy finds almost no keys to evict
 severity: warning
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 topics: [OOM, EXECABORT]
@@ -37,28 +36,3 @@ fix:
         rcdoctor: keys {node}
       - text: If the data is only a cache, you can change maxmemory-policy to allkeys-lru on all servers instead. Any
           key may then be evicted.
-tests:
-  - name: one key in a hundred
-    given:
-      memory: [{ node: "h:9001", policy: volatile-lru, limit_bytes: 1000, used_bytes: 800 }]
-      node: [{ node: "h:9001", role: master }]
-      keyspace: [{ node: "h:9001", database: 0, keys: 10000, expires: 100 }]
-    expect: [{ node: "h:9001", expires: 100, percent: 80 }]
-  - name: enough of them, room enough, another policy, a replica
-    given:
-      memory:
-        - { node: "h:9001", policy: volatile-lru, limit_bytes: 1000, used_bytes: 800 }
-        - { node: "h:9002", policy: volatile-lru, limit_bytes: 1000, used_bytes: 100 }
-        - { node: "h:9003", policy: noeviction, limit_bytes: 1000, used_bytes: 800 }
-        - { node: "h:9004", policy: volatile-lru, limit_bytes: 1000, used_bytes: 800 }
-      node:
-        - { node: "h:9001", role: master }
-        - { node: "h:9002", role: master }
-        - { node: "h:9003", role: master }
-        - { node: "h:9004", role: replica }
-      keyspace:
-        - { node: "h:9001", database: 0, keys: 10000, expires: 9000 }
-        - { node: "h:9002", database: 0, keys: 10000, expires: 100 }
-        - { node: "h:9003", database: 0, keys: 10000, expires: 100 }
-        - { node: "h:9004", database: 0, keys: 10000, expires: 100 }
-    expect: []

@@ -1,4 +1,79 @@
 tests:
+  - name: nothing answers at its address
+    given:
+      member: [{ id: aa, node: "h:9001", role: master, slot_count: 10, observers: 2, elsewhere: 1 }]
+      broken_connection:
+        - { origin: "h:9002", target: "h:9001", purpose: bus, layer: data, result: silent }
+        - { origin: "h:9003", target: "h:9001", purpose: bus, layer: data, result: silent }
+    expect: [{ id: aa, address: "h:9001" }]
+  - name: the address of another node
+    given:
+      member:
+        - { id: aa, node: node aa, role: master, slot_count: 10, observers: 5 }
+        - { id: bb, node: "h:9002", role: replica, master_id: aa }
+      ghost_member: [{ id: aa, observers: 5, slot_count: 10 }]
+      replication: [{ node: "h:9002", role: slave, master_host: "10.0.0.5", master_port: 9001 }]
+    expect: [{ id: aa, address: "10.0.0.5:9001", how: other_node }]
+  - name: a loopback address
+    given:
+      member:
+        - { id: aa, node: node aa, role: master, slot_count: 10, observers: 5 }
+        - { id: bb, node: "h:9002", role: replica, master_id: aa }
+      ghost_member: [{ id: aa, observers: 5, slot_count: 10 }]
+      replication: [{ node: "h:9002", role: slave, master_host: "127.0.0.1", master_port: 9001 }]
+    expect: [{ id: aa, how: loopback }]
+  - name: healthy for the others, unreachable from here
+    given: { member: [{ id: aa, node: "h:9001", role: master, slot_count: 10, observers: 2, elsewhere: 1 }] }
+    expect: []
+  - name: two hosts have its address, and a port that is forwarded to another node
+    given:
+      member:
+        - { id: aa, node: node aa, role: master, slot_count: 10, observers: 5 }
+        - { id: bb, node: "10.0.0.9:9001", role: replica, master_id: aa, observers: 5, answered: 1 }
+        - { id: cc, node: "10.0.0.7:9001", role: master, slot_count: 20, observers: 5, answered: 0, fail_votes: 0,
+            pfail_votes: 0 }
+      ghost_member: [{ id: aa, observers: 5, slot_count: 10 }]
+      replication: [{ node: "10.0.0.9:9001", role: slave, master_host: "10.0.0.5", master_port: 9001 }]
+      host: [{ machine: db9, addresses: "127.0.0.1 10.0.0.9 10.0.0.5" }]
+      host_process: [{ node: "10.0.0.9:9001", machine: db9 }]
+      node: [{ node: "10.0.0.9:9001", host: "10.0.0.9" }]
+      alias: [{ address: "10.0.0.7:9001", node: "10.0.0.9:9001" }]
+    expect: [{ id: aa, twin: db9, twin_address: "10.0.0.5", twin_port: 9001 }, { id: cc, other: "10.0.0.9:9001" }]
+  - name: an old id without slots
+    given:
+      member: [{ id: aa, node: node aa, role: master, slot_count: 0, observers: 5 }]
+      ghost_member: [{ id: aa, observers: 5, slot_count: 0 }]
+    expect: []
+  - name: it was reset, and is alone at its address
+    given:
+      member:
+        - { id: aa, node: node aa, role: master, slot_count: 10, observers: 5 }
+        - { id: bb, node: "127.0.0.1:9002", role: replica, master_id: aa }
+      ghost_member: [{ id: aa, observers: 5, slot_count: 10 }]
+      replication: [{ node: "127.0.0.1:9002", role: slave, master_host: "127.0.0.1", master_port: 9001 }]
+      node: [{ node: "127.0.0.1:9001", host: "127.0.0.1", port: 9001, known_nodes: 1 }]
+    expect: []
+  - name: a master without replicas has restarted without its nodes.conf
+    given:
+      member: [{ id: aa, node: node aa, role: master, slot_count: 10, observers: 2 }]
+      ghost_member: [{ id: aa, observers: 2, slot_count: 10 }]
+      node: [{ node: "h:9001", host: h, port: 9001, known_nodes: 1 }]
+    expect: []
+  - name: nodes that know nobody are elsewhere
+    given:
+      member:
+        - { id: aa, node: node aa, role: master, slot_count: 10, observers: 5 }
+        - { id: bb, node: "127.0.0.1:9002", role: replica, master_id: aa }
+      ghost_member: [{ id: aa, observers: 5, slot_count: 10 }]
+      replication: [{ node: "127.0.0.1:9002", role: slave, master_host: "127.0.0.1", master_port: 9001 }]
+      node:
+        - { node: "127.0.0.1:9001", host: "127.0.0.1", port: 9001, known_nodes: 6 }
+        - { node: "127.0.0.1:9007", host: "127.0.0.1", port: 9007, known_nodes: 1 }
+        - { node: "h:9001", host: h, port: 9001, known_nodes: 1 }
+    expect: [{ id: aa }]
+  - name: a pasted view lists a master as noaddr
+    given: { reported_fault: [{ node: "h:1", kind: owner-without-address, peer: a, slots: "0-9" }, { kind: other }] }
+    expect: [{ case: reported, node: "h:1" }]
   - name: one node is bound to another address, one refuses both ports, one is behind a firewall
     given:
       member:

@@ -1,4 +1,66 @@
 tests:
+  - name: nothing answers there
+    given:
+      address_claim: [{ id: aa, node: "h:9001", address: "x:9001", own: 0, result: timed_out }]
+      node: [{ node: "h:9001", id: aa, state: answered }]
+      config: [{ node: "h:9001", name: cluster-announce-ip, value: "10.255.255.1", origin: live }]
+    expect: [{ node: "h:9001", claimed: "x:9001", announced: "10.255.255.1" }]
+  - name: another node answers there
+    given:
+      address_claim: [{ id: aa, node: "h:9001", address: "h:9002", own: 0, result: other_node, answers_id: bb }]
+      node: [{ node: "h:9001", id: aa, state: answered }]
+      config: [{ node: "h:9001", name: cluster-announce-ip, value: "10.255.255.1", origin: live }]
+    expect: [{ node: "h:9001", answers_id: bb }]
+  - name: another route to the same node
+    given:
+      address_claim: [{ id: aa, node: "h:9001", address: "x:9001", own: 0, result: same_node, answers_id: aa }]
+      node: [{ node: "h:9001", id: aa, state: answered }]
+      config: [{ node: "h:9001", name: cluster-announce-ip, value: "10.255.255.1", origin: live }]
+    expect: []
+  - name: nothing is announced
+    given:
+      address_claim: [{ id: aa, node: "h:9001", address: "x:9001", own: 0, result: timed_out }]
+      node: [{ node: "h:9001", id: aa, state: answered }]
+      config: [{ node: "h:9001", name: cluster-announce-ip, value: "", origin: live }]
+    expect: []
+  - name: nothing answers at the announced port
+    given:
+      address_claim: [{ id: aa, node: "h:9001", address: "x:9001", own: 0, result: timed_out }]
+      node: [{ node: "h:9001", id: aa, state: answered }]
+      config: [{ node: "h:9001", name: cluster-announce-port, value: "9999", origin: live }]
+    expect: [{ case: port, node: "h:9001", claimed: "x:9001", announced: "9999" }]
+  # The handshakes never complete (observed with Redis 7.0.15 and Valkey 9.1.0 in three network namespaces).
+  - name: containers announce loopback
+    given:
+      container:
+        - { node: "a:1", cluster_enabled: 1, announces: loopback, source: "c:2" }
+        - { node: "b:1", cluster_enabled: 0, announces: loopback }
+        - { node: "c:1", cluster_enabled: 1, announces: outside }
+    expect: [{ case: container_loopback, node: "a:1", place: "c:2" }]
+  - name: in a capture, a wrong address
+    given:
+      bus_node: [{ node: "10.9.9.9:7001", announced_ip: 10.9.9.9, host: h1, last_frame: 50 }]
+      connect_failure:
+        - { client: h2, server: "10.9.9.9:17001", node: "10.9.9.9:7001", server_host: 10.9.9.9, count: 3, syns: 3,
+            first_frame: 9, bus: 1 }
+    expect:
+      - { case: capture, node: "10.9.9.9:7001", announced: "10.9.9.9:17001", real: h1, client: h2, count: 3,
+          wrong_ip: 1, real_node: "h1:7001", client_effect: none }
+  - name: Valkey announces a wrong port for clients, another node an address of another network, a third a right one
+    given:
+      address_claim:
+        - { id: aa, node: "h:1", address: "h:9", own: 0, result: refused }
+        - { id: bb, node: "h:2", address: "out:2", own: 0, result: timed_out }
+        - { id: cc, node: "h:3", address: "out:3", own: 0, result: same_node, answers_id: cc }
+        - { id: dd, node: "h:4", address: "old:4", own: 0, result: refused }
+      config:
+        - { node: "h:1", name: cluster-announce-client-port, value: "9", origin: live }
+        - { node: "h:2", name: cluster-announce-client-ipv4, value: out, origin: live }
+        - { node: "h:3", name: cluster-announce-client-ipv4, value: out, origin: live }
+        - { node: "h:4", name: cluster-announce-client-port, value: "0", origin: live }
+        - { node: "h:4", name: cluster-announce-client-port, value: "7", origin: /c }
+        - { node: "h:4", name: hz, value: "10", origin: live }
+    expect: [{ node: "h:1", case: for_clients, severity: null }, { node: "h:2", severity: warning }]
   - name: one node is reached directly, and the route to the other is unknown
     given:
       address_claim:

@@ -1,6 +1,5 @@
 title: Two servers are configured to announce the same address
 severity: warning
-applies: ">=3.0"
 key: [node, other]
 subjects: [node, other]
 sql: |
@@ -30,33 +29,3 @@ references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scal
 fix:
   - advice:
       - text: Make each server announce its own address and ports.
-tests:
-  - name: one deployment, and a script for each host
-    given:
-      configured_address:
-        - { node: a, file: /a, purpose: announced, address: "h:1", source: x }
-        - { node: b, file: /b, purpose: announced, address: "h:1", source: x }
-        - { node: c, file: /c, purpose: announced, address: "h:2", source: c }
-        - { node: d, file: /d, purpose: announced, address: "h:2", source: d }
-      config_file:
-        - { file: /a, cluster_enabled: 0, deployment: one }
-        - { file: /b, cluster_enabled: 0, deployment: one }
-        - { file: /c, cluster_enabled: 1, deployment: one, start_file: /p/east.sh }
-        - { file: /d, cluster_enabled: 1, deployment: two, start_file: /p/west.sh }
-    expect: [{ node: b, other: a }, { node: d, other: c }]
-  - name: another project, another script for one file, a Sentinel, a replica, and loopback
-    given:
-      configured_address:
-        - { node: a, file: /a, purpose: announced, address: "h:1", source: a }
-        - { node: b, file: /b, purpose: announced, address: "h:1", source: b }
-        - { node: c, file: /c, purpose: announced, address: "h:1", source: a }
-        - { node: d, file: /d, purpose: announced, address: "h:1" }
-        - { node: e, file: /a, purpose: replicaof, address: "h:1" }
-        - { node: f, file: /a, purpose: announced, address: "127.0.0.1:1" }
-        - { node: g, file: /a, purpose: announced, address: "127.0.0.1:1" }
-      config_file:
-        - { file: /a, cluster_enabled: 1, deployment: one, start_file: /p/up.sh }
-        - { file: /b, cluster_enabled: 1, deployment: two, start_file: /q/up.sh }
-        - { file: /c, cluster_enabled: 1, deployment: three, start_file: /p/compose.yaml }
-        - { file: /d, deployment: one }
-    expect: []

@@ -1,4 +1,84 @@
 tests:
+  - name: the shipped value in a cluster over hosts
+    given:
+      config: [{ node: "10.0.0.1:7000", name: bind, value: "127.0.0.1 -::1", origin: live }]
+      placement: [{ node: "10.0.0.2:7000", loopback: 0 }]
+    expect: [{ node: "10.0.0.1:7000", source: CONFIG GET, other: "10.0.0.2:7000" }]
+  - name: the other address is one that a replica announces by mistake
+    given:
+      config: [{ node: "127.0.0.1:7000", name: bind, value: "127.0.0.1", origin: live }]
+      placement: [{ node: "172.17.0.2:7000", loopback: 0 }]
+      node: [{ node: "172.17.0.2:7000", state: timed_out }]
+    expect: []
+  - name: a Sentinel whose file says bind 127.0.0.1
+    given:
+      node:
+        - { node: "10.0.0.4:26379", host: 10.0.0.4, port: 26379, state: refused }
+        - { node: "10.0.0.4:6379", host: 10.0.0.4, port: 6379, state: answered }
+      host_process: [{ node: "10.0.0.4:6379", machine: db4 }]
+      listener: [{ machine: db4, address: 127.0.0.1, port: 26379 }]
+    expect: [{ node: "10.0.0.4:26379", value: 127.0.0.1, source: sockets, machine: db4, host_ip: 10.0.0.4 }]
+  - name: a Sentinel that does not run
+    given:
+      node:
+        - { node: "10.0.0.4:26379", host: 10.0.0.4, port: 26379, state: refused }
+        - { node: "10.0.0.4:6379", host: 10.0.0.4, port: 6379, state: answered }
+      host_process: [{ node: "10.0.0.4:6379", machine: db4 }]
+      listener: [{ machine: db4, address: 127.0.0.1, port: 25 }, { machine: db5, address: 127.0.0.1, port: 26379 }]
+    expect: []
+  - name: a lab
+    given:
+      config: [{ node: "127.0.0.1:7000", name: bind, value: "127.0.0.1", origin: live }]
+      placement: [{ node: "127.0.0.1:7000", loopback: 1 }]
+    expect: []
+  - name: a real address too
+    given:
+      config: [{ node: "10.0.0.1:7000", name: bind, value: "10.0.0.1 127.0.0.1", origin: live }]
+      placement: [{ node: "10.0.0.2:7000", loopback: 0 }]
+    expect: []
+  - name: its own process listens on loopback only
+    given:
+      node: [{ node: "a:1", host: a, port: 1, state: refused }, { node: "b:1", host: b, port: 1, state: answered }]
+      host_process: [{ node: "a:1", machine: a }]
+      listener: [{ machine: a, address: 127.0.0.1, port: 1, node: "a:1" }]
+    expect: [{ node: "a:1", other: "b:1" }]
+  - name: a server of another deployment
+    given:
+      placement: [{ node: "a:1", loopback: 0 }]
+      config: [{ node: "127.0.0.1:2", name: bind, value: 127.0.0.1 }, { node: "b:1", name: bind, value: 127.0.0.1 }]
+      config_file:
+        - { node: "a:1", deployment: one }
+        - { node: "b:1", deployment: one }
+        - { node: "127.0.0.1:2", deployment: two }
+    expect: [{ node: "b:1" }]
+  - name: of a plain file, a container and a cluster node, only the first leaves its host unknown
+    given:
+      placement: [{ node: "h:9", loopback: 0 }]
+      node: [{ node: "h:9", origin: predicted }]
+      config_file:
+        - { node: "h:1", in_container: 0 }
+        - { node: "h:2", in_container: 1 }
+        - { node: "h:3", in_container: 0, cluster_enabled: 1 }
+      config:
+        - { node: "h:1", name: bind, value: 127.0.0.1 }
+        - { node: "h:2", name: bind, value: 127.0.0.1 }
+        - { node: "h:3", name: bind, value: 127.0.0.1 }
+    expect:
+      - { node: "h:1", assumption: separate_hosts }
+      - { node: "h:2", assumption: null }
+      - { node: "h:3", assumption: null }
+  - name: the other server was asked, so its host is known
+    given:
+      placement: [{ node: "h:9", loopback: 0 }]
+      node: [{ node: "h:9", origin: observed }, { node: "h:1", origin: predicted }]
+      config_file: [{ node: "h:1", in_container: 0 }]
+      config: [{ node: "h:1", name: bind, value: 127.0.0.1 }]
+    expect: [{ node: "h:1", assumption: null }]
+  - name: a single container
+    given:
+      placement: [{ node: "cache:6379", loopback: 0 }]
+      config: [{ node: "cache:6379", name: bind, value: 127.0.0.1 }]
+    expect: [{ case: alone, node: "cache:6379" }]
   - name: one of two hosts runs a node on loopback, and other services use the other addresses
     given:
       node: [{ node: "a:1", host: a, port: 1, state: refused }, { node: "b:1", host: b, port: 1, state: refused }]

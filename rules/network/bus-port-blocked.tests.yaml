@@ -1,4 +1,138 @@
 tests:
+  - name: a firewall drops the bus port for everybody
+    given:
+      node:
+        - { node: "h:9001", host: h, port: 9001, state: answered, bus_port: 19001, known_nodes: 6,
+            node_timeout_ms: 2000 }
+        - { node: "h:9002", host: h, port: 9002, state: answered, bus_port: 19002, known_nodes: 6,
+            node_timeout_ms: 2000 }
+      member:
+        - { node: "h:9001", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 2 }
+        - { node: "h:9002", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }
+      probe:
+        - { kind: bus-port, node: "h:9001", result: timed_out }
+        - { kind: bus-port, node: "h:9002", result: open }
+        - { kind: replication-login, origin: "h:9004", node: "h:9001", result: accepted }
+        - { kind: replication-login, origin: "h:9004", node: "h:9002", result: timed_out }
+      bus_silence: [{ observer: "h:9002", node: "h:9001", ping_age_ms: 8300 }]
+    expect: [{ node: "h:9001", bus_port: 19001, host: h, probe: timed_out, waiting: 1, ping_age_seconds: 8, votes: 0 }]
+  - name: the path is blocked between the nodes only, here the port is open
+    given:
+      node:
+        - { node: "h:9001", host: h, port: 9001, state: answered }
+        - { node: "h:9002", host: h, port: 9002, state: answered, known_nodes: 6, node_timeout_ms: 2000 }
+      probe: [{ kind: bus-port, node: "h:9001", result: open }]
+      bus_silence: [{ observer: "h:9002", node: "h:9001", ping_age_ms: 1100 }]
+    expect: [{ node: "h:9001", bus_port: 19001, probe: open }]
+  - name: a wrong bus port is announced, the others have lost their links
+    given:
+      node: [{ node: "h:9001", host: h, port: 9001, state: answered, bus_port: 1 }]
+      member: [{ node: "h:9001", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 5 }]
+      probe: [{ kind: bus-port, node: "h:9001", result: refused }]
+    expect: [{ node: "h:9001", bus_port: 1, probe: refused }]
+  - name: the probe failed and a peer has waited for a second already
+    given:
+      node:
+        - { node: "h:9001", host: h, port: 9001, state: answered }
+        - { node: "h:9002", host: h, port: 9002, state: answered, known_nodes: 6, node_timeout_ms: 15000 }
+      member: [{ node: "h:9001", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
+      probe: [{ kind: bus-port, node: "h:9001", result: timed_out }]
+      bus_silence: [{ observer: "h:9002", node: "h:9001", ping_age_ms: 1000 }]
+    expect: [{ node: "h:9001" }]
+  - name: the hosts of most others fail to reach it
+    given:
+      node: [{ node: "h:9001", host: h, port: 9001, state: answered, bus_port: 19001 }]
+      member: [{ node: "h:9001", observers: 3, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
+      broken_connection:
+        - { origin: "h:9002", target: "h:9001", purpose: bus, layer: packets, result: timed_out, probed: 1, source: x }
+        - { origin: "h:9003", target: "h:9001", purpose: bus, layer: packets, result: timed_out, probed: 1, source: x }
+        - { origin: rcdoctor, target: "h:9001", purpose: bus, layer: packets, result: timed_out, probed: 1, source: x }
+    expect: [{ node: "h:9001", tried: 2 }]
+  - name: a single node before the cluster is formed
+    given:
+      node: [{ node: "h:9001", host: h, port: 9001, state: answered, known_nodes: 1 }]
+      member: [{ node: "h:9001", observers: 0, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
+      probe: [{ kind: bus-port, node: "h:9001", result: timed_out }]
+    expect: [{ node: "h:9001", waiting: 0, ping_age_seconds: 0 }]
+  - name: the majority marks a node fail that answers clients, its bus port could not be tried
+    given:
+      node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
+      member: [{ node: "h:9001", observers: 5, fail_votes: 2, pfail_votes: 1, disconnected_votes: 0 }]
+    expect: [{ node: "h:9001", votes: 3, observers: 5, probe: null }]
+  - name: rcdoctor runs outside the firewall, and the nodes reach each other
+    given:
+      node: [{ node: "h:9001", host: h, port: 9001, state: answered, known_nodes: 6 }]
+      member: [{ node: "h:9001", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
+      probe: [{ kind: bus-port, node: "h:9001", result: timed_out }]
+    expect: []
+  - name: the node is frozen
+    given:
+      node:
+        - { node: "h:9001", host: h, port: 9001, state: unresponsive }
+        - { node: "h:9002", host: h, port: 9002, state: answered, known_nodes: 6, node_timeout_ms: 2000 }
+      member: [{ node: "h:9001", observers: 5, fail_votes: 5, pfail_votes: 0, disconnected_votes: 0 }]
+      bus_silence: [{ observer: "h:9002", node: "h:9001", ping_age_ms: 8300 }]
+    expect: []
+  - name: a ping has waited for a moment only
+    given:
+      node:
+        - { node: "h:9001", host: h, port: 9001, state: answered }
+        - { node: "h:9002", host: h, port: 9002, state: answered, known_nodes: 6, node_timeout_ms: 15000 }
+      probe: [{ kind: bus-port, node: "h:9001", result: open }]
+      bus_silence: [{ observer: "h:9002", node: "h:9001", ping_age_ms: 7500 }]
+    expect: []
+  - name: one of five complains, the others hear it well
+    given:
+      node:
+        - { node: "h:9001", host: h, port: 9001, state: answered }
+        - { node: "h:9002", host: h, port: 9002, state: answered, known_nodes: 6, node_timeout_ms: 2000 }
+      member: [{ node: "h:9001", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
+      probe: [{ kind: bus-port, node: "h:9001", result: open }]
+      bus_silence: [{ observer: "h:9002", node: "h:9001", ping_age_ms: 8300 }]
+    expect: []
+  - name: the observer is cut off itself, it waits for everybody
+    given:
+      node:
+        - { node: "h:9001", host: h, port: 9001, state: answered }
+        - { node: "h:9002", host: h, port: 9002, state: answered }
+        - { node: "h:9003", host: h, port: 9003, state: answered, known_nodes: 3, node_timeout_ms: 2000 }
+      probe: [{ kind: bus-port, node: "h:9001", result: open }, { kind: bus-port, node: "h:9002", result: open }]
+      bus_silence:
+        - { observer: "h:9003", node: "h:9001", ping_age_ms: 8300 }
+        - { observer: "h:9003", node: "h:9002", ping_age_ms: 8300 }
+    expect: []
+  - name: the only complaint comes from a node that does not answer any more
+    given:
+      node:
+        - { node: "h:9001", host: h, port: 9001, state: answered }
+        - { node: "h:9002", host: h, port: 9002, state: loading, known_nodes: 6, node_timeout_ms: 2000 }
+      probe: [{ kind: bus-port, node: "h:9001", result: open }]
+      bus_silence: [{ observer: "h:9002", node: "h:9001", ping_age_ms: 8300 }]
+    expect: []
+  - name: a fail mark that stays after the node came back
+    given:
+      node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
+      member: [{ node: "h:9001", observers: 5, fail_votes: 5, pfail_votes: 0, disconnected_votes: 0 }]
+      probe: [{ kind: bus-port, node: "h:9001", result: open }]
+    expect: []
+  - name: two of four suspect it, which is not a majority
+    given:
+      node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
+      member: [{ node: "h:9001", observers: 4, fail_votes: 1, pfail_votes: 1, disconnected_votes: 0 }]
+    expect: []
+  - name: in a capture, a firewall
+    given:
+      connect_failure:
+        - { client: h1, server: "h2:17001", node: "h2:7001", outcome: unanswered, bus: 1, count: 30, syns: 30,
+            first_frame: 5 }
+      bus_node: [{ node: "h2:7001", last_frame: 90 }, { node: "h3:7001", last_frame: 90 }]
+    expect: [{ case: capture, node: "h2:7001", count: 30, hosts: 1, itself: sending }]
+  - name: stated in pasted text or a log (join-hangs)
+    given:
+      reported_fault:
+        - { node: "h:1", kind: join-hangs, text: x }
+        - { node: "h:9", kind: other, text: x }
+    expect: [{ case: reported, node: "h:1" }]
   - name: in a capture, a client port, refused, few
     given:
       connect_failure:

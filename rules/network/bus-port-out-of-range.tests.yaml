@@ -1,4 +1,15 @@
 tests:
+  - name: it says so in its log
+    given:
+      log_event:
+        - { node: "h:60000", file: /l, kind: port-too-high, count: 1, since_start: 1, text: Redis port number too high.,
+            last_at: x }
+    expect: [{ node: "h:60000", log: /l }]
+  - name: it runs since
+    given:
+      log_event: [{ node: "h:9001", file: /l, kind: port-too-high, count: 1, since_start: 0, text: x }]
+      node: [{ node: "h:9001", state: answered }]
+    expect: []
   - name: of three servers that logged it, one is down, one runs, and one failed for another reason since
     given:
       log_event:

@@ -1,7 +1,6 @@
 title: A server did not start because its bus port is out of range
 severity: error
 blocks: [start]
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -33,15 +32,3 @@ fix:
         config: port {NEW_PORT}
       - text: Then start the server.
         server: start
-tests:
-  - name: it says so in its log
-    given:
-      log_event:
-        - { node: "h:60000", file: /l, kind: port-too-high, count: 1, since_start: 1, text: Redis port number too high.,
-            last_at: x }
-    expect: [{ node: "h:60000", log: /l }]
-  - name: it runs since
-    given:
-      log_event: [{ node: "h:9001", file: /l, kind: port-too-high, count: 1, since_start: 0, text: x }]
-      node: [{ node: "h:9001", state: answered }]
-    expect: []

@@ -56,27 +56,3 @@ fix:
       - text: Overwrite the incorrect TLS files with correct ones. Then set tls-cert-file to its current value, which
           makes the server reload all TLS files.
         run: CONFIG SET tls-cert-file {CERT_FILE}
-tests:
-  - name: one node does not know the new CA
-    given:
-      broken_connection:
-        - { origin: "h:1", target: "h:2", purpose: bus, layer: data, result: silent }
-        - { origin: "h:3", target: "h:1", purpose: bus, layer: data, result: silent }
-      node: [{ node: "h:1", port: 1, state: answered }, { node: "h:2", port: 2, state: answered }]
-      member: [{ node: "h:1", observers: 2 }, { node: "h:2", observers: 2 }]
-      config:
-        - { node: "h:1", name: tls-cluster, value: "yes", origin: live }
-        - { node: "h:2", name: tls-cluster, value: "yes", origin: live }
-        - { node: "h:1", name: tls-cert-file, value: /old.crt, origin: /redis.conf }
-        - { node: "h:0", name: tls-cert-file, value: /other.crt, origin: live }
-        - { node: "h:1", name: tls-cert-file, value: /s.crt, origin: live }
-      probe: [{ kind: bus-port, node: "h:1", result: open }, { kind: bus-port, node: "h:2", result: open }]
-    expect: [{ node: "h:1", peers: 2, bus_port: 10001, cert_file: /s.crt }]
-  - name: the bus speaks no TLS
-    given:
-      broken_connection: [{ origin: "h:2", target: "h:1", purpose: bus, layer: data, result: silent }]
-      node: [{ node: "h:1", port: 1, state: answered }]
-      member: [{ node: "h:1", observers: 1 }]
-      config: [{ node: "h:1", name: tls-cluster, value: "no", origin: live }]
-      probe: [{ kind: bus-port, node: "h:1", result: open }]
-    expect: []

@@ -1,6 +1,5 @@
 title: The clock of a node is out of sync with the other nodes
 severity: warning
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -45,22 +44,3 @@ fix:
         where: host
       - text: Enable NTP on the host that runs the container, because a container uses the clock of its host.
         if: in container
-tests:
-  - name: five seconds ahead
-    given:
-      clock:
-        - { node: "h:9001", skew_ms: 5000, uncertainty_ms: 2 }
-        - { node: "h:9002", skew_ms: 0, uncertainty_ms: 2 }
-        - { node: "h:9003", skew_ms: 1, uncertainty_ms: 2 }
-    expect: [{ node: "h:9001", difference_ms: 4999, direction: ahead }]
-  - name: this host is wrong, a slow answer, or two nodes of which nobody knows which is right
-    given:
-      clock:
-        - { node: "h:9001", skew_ms: -60000, uncertainty_ms: 2 }
-        - { node: "h:9002", skew_ms: -60001, uncertainty_ms: 2 }
-        - { node: "h:9003", skew_ms: -57500, uncertainty_ms: 1500 }
-    expect: []
-  - name: two nodes
-    given:
-      clock: [{ node: "h:9001", skew_ms: 5000, uncertainty_ms: 2 }, { node: "h:9002", skew_ms: 0, uncertainty_ms: 2 }]
-    expect: []

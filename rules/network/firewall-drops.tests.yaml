@@ -1,4 +1,43 @@
 tests:
+  - name: a bus port may be closed to this host if it is open to the other members
+    given:
+      node: [{ node: "h:1", known_nodes: 6 }, { node: "h:2", known_nodes: 1 }]
+      broken_connection:
+        - { origin: rcdoctor, target: "h:1", purpose: bus, filter_node: "h:1", filter: drop }
+        - { origin: rcdoctor, target: "h:2", purpose: bus, filter_node: "h:2", filter: drop }
+        - { origin: "h:1", target: "h:3", purpose: bus }
+    expect: [{ node: "h:2" }]
+  - name: an outgoing filter, which blocks two other nodes
+    given:
+      broken_connection:
+        - { origin: "h:2", target: "h:1", purpose: bus, layer: packets, result: timed_out, source: x,
+            filter_node: "h:2",
+            filter: "out: dport 17000 drop" }
+        - { origin: "h:2", target: "h:3", purpose: bus, layer: packets, result: timed_out, source: x,
+            filter_node: "h:2",
+            filter: "out: dport 17000 drop" }
+        - { origin: rcdoctor, target: "h:2", purpose: client, layer: packets, result: timed_out, source: x,
+            filter_node: "h:2", filter: other }
+      host_process: [{ node: "h:2", machine: db2 }]
+    expect:
+      - { node: "h:2", machine: db2, others: 2, what: bus, inbound: 0 }
+      - { node: "h:2", others: 0, what: from_here, inbound: 1 }
+  - name: a limit for each client, which has caught some
+    given:
+      firewall_rule:
+        - { machine: db1, chain: INPUT, direction: in, text: "tcp dport 7000 ct count over 30 reject", first_port: 7000,
+            last_port: 7000, packets: 90 }
+        - { machine: db1, chain: INPUT, direction: in, text: "tcp dport 7000 ct count over 900 reject",
+            first_port: 7000, last_port: 7000, packets: 0 }
+        - { machine: db1, chain: INPUT, direction: in, text: "tcp dport 7000 saddr 8.0.0.0/8 drop", first_port: 7000,
+            last_port: 7000, packets: 90 }
+      host_process: [{ node: "h:1", machine: db1 }]
+      node: [{ node: "h:1", port: 7000 }]
+    expect: [{ node: "h:1", what: limit_clients }]
+  - name: no rule is known to drop it
+    given:
+      broken_connection: [{ origin: "h:2", target: "h:1", purpose: bus, layer: packets, result: timed_out, source: x }]
+    expect: []
   - name: a limit on one port of one host, beside an outgoing limit and nodes that it does not concern
     given:
       firewall_rule:

@@ -1,6 +1,5 @@
 title: Network latency to a node is high
 severity: warning
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 parameters:
@@ -90,27 +89,3 @@ cases:
           - text: If the client is far from the server, move the client to the server's zone, or use pipelining.
     breaks: [speed]
     explains: []
-tests:
-  - name: a delay that was forgotten
-    given:
-      network_path:
-        - { node: "h:1", peer: "h:2", round_trip_ms: 0.2 }
-        - { node: "h:1", peer: "h:3", round_trip_ms: 200.5 }
-        - { node: "h:2", peer: "h:3", round_trip_ms: 201.0 }
-      network_card: [{ node: "h:3", device: eth0, queue: netem }]
-      node: [{ node: "h:1" }, { node: "h:2" }, { node: "h:3", host: h }]
-    expect: [{ node: "h:3", ms: 200, queue: netem }]
-  - name: all are far from each other
-    given:
-      network_path:
-        - { node: "h:1", peer: "h:2", round_trip_ms: 80.0 }
-        - { node: "h:2", peer: "h:3", round_trip_ms: 90.0 }
-        - { node: "h:3", peer: "h:1", round_trip_ms: 70.0 }
-      node: [{ node: "h:1" }, { node: "h:2" }, { node: "h:3" }]
-    expect: []
-  - name: in a capture, twelve milliseconds
-    given:
-      flow:
-        - { kind: resp, client_host: h9, server: "h1:7001", handshake: answered, handshake_ms: 12.5, first_frame: 4 }
-        - { kind: bus, client_host: h9, server: "h1:7001", handshake: answered, handshake_ms: 14.0, first_frame: 3 }
-    expect: [{ case: capture, server: "h1:7001", client: h9, connections: 2, ms: 12 }]

@@ -32,18 +32,3 @@ fix:
       - text: Set NEW_HOSTNAME to the host name of {node}, and make the node announce it. For comparison, another node
           announces "{example}".
         set: cluster-announce-hostname {NEW_HOSTNAME}
-tests:
-  - name: one without a name
-    given:
-      config:
-        - { node: "h:9001", name: cluster-announce-hostname, value: a.example, origin: live }
-        - { node: "h:9002", name: cluster-announce-hostname, value: "", origin: live }
-      node: [{ node: "h:9001", known_nodes: 2 }, { node: "h:9002", known_nodes: 2 }]
-    expect: [{ node: "h:9002", named: 1, example: a.example }]
-  - name: no names at all
-    given:
-      config:
-        - { node: "h:9001", name: cluster-announce-hostname, value: "", origin: live }
-        - { node: "h:9002", name: cluster-announce-hostname, value: "", origin: live }
-      node: [{ node: "h:9001", known_nodes: 2 }, { node: "h:9002", known_nodes: 2 }]
-    expect: []

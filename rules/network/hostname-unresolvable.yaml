@@ -64,16 +64,3 @@ cases:
             shell: getent hosts {name}
             read_only: true
           - text: For a Sentinel, also enable resolve-hostnames. Otherwise, the Sentinel accepts only IP addresses.
-tests:
-  - name: the name does not resolve
-    given:
-      broken_connection:
-        - { origin: rcdoctor, target: "h:1", purpose: redirect, layer: name, result: unresolvable, source: x, text: t }
-      probe: [{ kind: announced-address, node: "h:1", target: "redis-1.nowhere:1", result: unresolvable }]
-    expect: [{ node: "h:1", name: "redis-1.nowhere:1" }]
-  - name: another node answers there
-    given:
-      broken_connection:
-        - { origin: rcdoctor, target: "h:1", purpose: redirect, layer: address, result: other_node, source: x, text: t }
-      probe: [{ kind: announced-address, node: "h:1", target: "i:1", result: other_node }]
-    expect: []

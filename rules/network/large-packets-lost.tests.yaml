@@ -1,4 +1,50 @@
 tests:
+  - name: jumbo frames on two hosts, and a switch that doesn't take them
+    given:
+      broken_connection:
+        - { origin: "d:7000", target: "a:7000", purpose: replication, layer: packets, result: large_lost, source: x }
+      network_card:
+        - { node: "a:7000", device: eth0, mtu: 9000 }
+        - { node: "b:7000", device: eth0, mtu: 1500 }
+        - { node: "c:7000", device: eth0, mtu: 1500 }
+        - { node: "d:7000", device: eth0, mtu: 9000 }
+      node: [{ node: "a:7000", host: a }, { node: "d:7000", host: d }]
+    expect: [{ node: "a:7000", other: "d:7000", mtu: 9000, usual_mtu: 1500 }]
+  - name: all are alike, and the path between two takes less
+    given:
+      broken_connection:
+        - { origin: "a:7000", target: "d:7000", purpose: bus, layer: packets, result: large_lost, source: x }
+      network_card: [{ node: "a:7000", device: eth0, mtu: 1500 }, { node: "d:7000", device: eth0, mtu: 1500 }]
+      node: [{ node: "d:7000", host: d }]
+    expect: [{ why: path }]
+  - name: silence between hosts with usual interfaces
+    given:
+      broken_connection:
+        - { origin: "a:7000", target: "d:7000", purpose: bus, layer: data, result: silent, holds: packets, source: x }
+      network_card: [{ node: "a:7000", device: eth0, mtu: 1500 }, { node: "d:7000", device: eth0, mtu: 1500 }]
+      node: [{ node: "d:7000", host: d }]
+    expect: []
+  - name: a large PING from here gets no answer
+    given:
+      node: [{ node: "a:1", host: a }, { node: "b:1", host: b }]
+      probe: [{ kind: path, node: "a:1", result: large_lost }, { kind: path, node: "b:1", result: clear }]
+    expect: [{ node: "a:1", case: from_here }]
+  - name: in a capture, a path of 1400 bytes between hosts of 1500
+    given:
+      flow:
+        - { kind: bus, client_host: a, server: "b:17000", handshake: answered, client_bytes: 1448, server_bytes: 0,
+            retransmissions: 12, client_unheard_s: 5.0, server_unheard_s: 0.0, stream: 1, first_frame: 1 }
+        - { kind: bus, client_host: a, server: "c:17000", handshake: answered, client_bytes: 1448, server_bytes: 0,
+            retransmissions: 12, client_unheard_s: 5.0, server_unheard_s: 0.0, stream: 2, first_frame: 2 }
+    expect: [{ case: capture, host: a, server: "b:17000", servers: 2, seconds: "5.0" }]
+  - name: in a capture, a firewall that forgot a connection, and packets lost at random
+    given:
+      flow:
+        - { kind: resp, client_host: a, server: "b:7000", handshake: missed, client_bytes: 1448, server_bytes: 0,
+            retransmissions: 12, client_unheard_s: 5.0, server_unheard_s: 0.0, stream: 1, first_frame: 1 }
+        - { kind: resp, client_host: a, server: "b:7000", handshake: answered, client_bytes: 90448, server_bytes: 9000,
+            retransmissions: 12, client_unheard_s: 0.4, server_unheard_s: 0.2, stream: 2, first_frame: 2 }
+    expect: []
   - name: each end is quoted with its own interface
     given:
       broken_connection: [{ origin: "b:1", target: "c:1", purpose: bus, result: large_lost }]

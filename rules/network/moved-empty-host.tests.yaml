@@ -1,4 +1,21 @@
 tests:
+  - name: set on one node
+    given:
+      config: [{ node: "h:9001", name: cluster-preferred-endpoint-type, value: unknown-endpoint, origin: live }]
+    expect: [{ node: "h:9001" }]
+  - name: clients get addresses
+    given: { config: [{ node: "h:9001", name: cluster-preferred-endpoint-type, value: ip, origin: live }] }
+    expect: []
+  - name: in a capture, the client stays where it is
+    given:
+      redirect:
+        - { client: h9, node: "h1:7001", kind: moved, slot: 5, target: ":7002", target_port: 7002, count: 3,
+            first_frame: 5 }
+      flow:
+        - { client_host: h9, server: "h1:7001", last_frame: 90 }
+        - { client_host: h9, server: "h1:7002", last_frame: 4 }
+        - { client_host: h8, server: "h1:7002", last_frame: 90 }
+    expect: [{ case: capture, node: "h1:7001", client: h9, count: 3, port: 7002 }]
   - name: in a capture, a client that follows, a host that is named, few
     given:
       redirect:

@@ -1,6 +1,5 @@
 title: A node does not know its own address
 severity: warning
-applies: ">=3.0"
 for: cluster
 key: [node]
 subjects: [node]
@@ -30,26 +29,3 @@ fix:
       - text: Make the node announce its address. If clients use a different address to reach the node, replace {host}
           in the command.
         set: cluster-announce-ip {host}
-tests:
-  - name: one node with all slots
-    given:
-      node:
-        - { node: "h:1", host: h, known_nodes: 1, slots_owned: 16384 }
-        - { node: "h:2", host: h, known_nodes: 1, slots_owned: 16384 }
-      client_route: [{ node: "h:1", endpoint: "", port: 1 }]
-    expect: [{ node: "h:1" }]
-  - name: it announces an address
-    given:
-      node: [{ node: "h:1", host: h, known_nodes: 1, slots_owned: 16384 }]
-      client_route: [{ node: "h:1", endpoint: h, port: 1 }]
-    expect: []
-  - name: it has just been met, and learns its address with the next message
-    given:
-      node: [{ node: "h:1", host: h, known_nodes: 2, slots_owned: 16384 }]
-      client_route: [{ node: "h:1", endpoint: "", port: 1 }]
-    expect: []
-  - name: it waits for a cluster to be formed
-    given:
-      node: [{ node: "h:1", host: h, known_nodes: 1, slots_owned: 0 }]
-      client_route: [{ node: "h:1", endpoint: "", port: 1 }]
-    expect: []

@@ -1,4 +1,43 @@
 tests:
+  - name: a third of all packets
+    given:
+      probe: [{ kind: path, node: "h:1", result: lossy, detail: 5 of 12 attempts to connect got no answer }]
+      node: [{ node: "h:1", host: h, state: unresponsive }]
+    expect: [{ node: "h:1" }]
+  - name: a frozen process on this host, whose queue is full
+    given:
+      probe: [{ kind: path, node: "127.0.0.1:1", result: lossy, detail: 7 of 12 attempts to connect got no answer }]
+      node: [{ node: "127.0.0.1:1", host: 127.0.0.1, state: unresponsive }]
+    expect: []
+  - name: most others retransmit what they send to it
+    given:
+      network_path:
+        - { node: "h:1", peer: "h:3", sent: 100, resent: 20 }
+        - { node: "h:2", peer: "h:3", sent: 100, resent: 20 }
+        - { node: "h:1", peer: "h:2", sent: 100, resent: 0 }
+        - { node: "h:2", peer: "h:1", sent: 100, resent: 1 }
+      network_card: [{ node: "h:3", device: eth0, resent: 4 }]
+      node: [{ node: "h:1" }, { node: "h:2" }, { node: "h:3" }]
+    expect: [{ node: "h:3", resent: 40, sent: 200 }]
+  - name: it is over
+    given:
+      network_path:
+        - { node: "h:1", peer: "h:3", sent: 100, resent: 20 }
+        - { node: "h:2", peer: "h:3", sent: 100, resent: 20 }
+      network_card: [{ node: "h:3", device: eth0, resent: 0 }]
+      node: [{ node: "h:1" }, { node: "h:2" }, { node: "h:3" }]
+    expect: []
+  - name: a frozen process
+    given:
+      probe: [{ kind: path, node: "h:1", result: clear, detail: none }]
+      node: [{ node: "h:1", host: h, state: unresponsive }]
+    expect: []
+  - name: in a capture, one in twenty
+    given:
+      flow:
+        - { kind: resp, client_host: h9, server: "h1:7001", packets: 300, retransmissions: 15, first_frame: 9 }
+        - { kind: resp, client_host: h8, server: "h1:7001", packets: 100, retransmissions: 5, first_frame: 1 }
+    expect: [{ case: capture, node: "h1:7001", count: 20, packets: 400, percent: 5, clients: 2 }]
   - name: in a capture, few, a small share
     given:
       flow:

@@ -1,7 +1,6 @@
 title: The cluster has split into partitions that can't reach each other
 severity: critical
 data_loss: true
-applies: ">=3.0"
 key: []
 subjects: []
 confirm: 2s
@@ -79,28 +78,3 @@ cases:
           - on: other
             shell: nc -vz -w 3 {node.host} {node.bus_port}
             read_only: true
-tests:
-  - name: one node, whose bus port is closed
-    given:
-      partition: [{ node: "h:1", part: 1 }, { node: "h:2", part: 1 }, { node: "h:3", part: 2 }]
-      probe: [{ kind: bus-port, node: "h:3", result: timed_out }]
-    expect: []
-  - name: one shard is cut off
-    given:
-      partition:
-        - { node: "h:9001", part: 1, nodes: 4, owners: 2, has_majority: 1 }
-        - { node: "h:9002", part: 1, nodes: 4, owners: 2, has_majority: 1 }
-        - { node: "h:9003", part: 2, nodes: 1, owners: 1, has_majority: 0 }
-    expect: [{ parts: 2, cut_off: 1, nodes: "h:9003", main: "h:9001", has_majority: 1, owners: 2 }]
-  - name: all see one another
-    given: { member: [{ id: aa, node: "h:9001" }] }
-    expect: []
-  - name: in a capture, each about the other
-    given:
-      bus_gossip:
-        - { reporter: "h1:7001", subject: "h2:7001", state: "fail?", count: 9, seconds: 3.0, first_frame: 5,
-            last_frame: 50 }
-        - { reporter: "h2:7001", subject: "h1:7001", state: fail, count: 9, seconds: 4.0, first_frame: 9,
-            last_frame: 60 }
-      bus_node: [{ node: "h1:7001", role: master, slot_count: 5 }, { node: "h2:7001", role: master, slot_count: 5 }]
-    expect: [{ case: capture, node: "h1:7001", other: "h2:7001", count: 18, seconds: 3 }]

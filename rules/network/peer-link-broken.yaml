@@ -1,6 +1,5 @@
 title: A node can't reach the bus port of a healthy node
 severity: error
-applies: ">=3.0"
 key: [observer, node]
 subjects: { observer: from, node: to }
 confirm: 2s
@@ -125,62 +124,3 @@ cases:
             read_only: true
     breaks: []
     explains: [traffic/node-failed, network/bus-port-blocked]
-tests:
-  - name: a firewall between two hosts, in one direction
-    given:
-      broken_connection:
-        - { origin: "h:9001", target: "h:9005", purpose: bus, layer: packets, result: timed_out, since_seconds: 62,
-            source: x, text: t }
-      member: [{ id: ee, node: "h:9005", observers: 5 }]
-      node: [{ node: "h:9005", host: h, port: 9005, state: answered }]
-    expect: [{ observer: "h:9001", node: "h:9005", bus_port: 19005, how: no_connection }]
-  - name: an old ping proves nothing about a node that has restarted since
-    given:
-      broken_connection:
-        - { origin: "h:1", target: "h:2", purpose: bus, layer: data }
-        - { origin: "h:1", target: "h:3", purpose: bus, layer: data }
-      bus_silence:
-        - { observer: "h:1", node: "h:2", ping_age_ms: 60000, lasting: 1 }
-        - { observer: "h:1", node: "h:3", ping_age_ms: 60000, lasting: 1 }
-      member: [{ node: "h:2", observers: 5 }, { node: "h:3", observers: 5 }]
-      node: [{ node: "h:2", state: answered, uptime_seconds: 900 }, { node: "h:3", state: answered, uptime_seconds: 0 }]
-    expect: [{ node: "h:2", lasting: 1 }, { node: "h:3", lasting: 0 }]
-  - name: large packets are lost
-    given:
-      broken_connection:
-        - { origin: "h:9001", target: "h:9005", purpose: bus, layer: data, result: silent, holds: packets, source: x,
-            text: t }
-      member: [{ id: ee, node: "h:9005", observers: 5 }]
-      node: [{ node: "h:9005", host: h, port: 9005, bus_port: 7, state: answered }]
-    expect: [{ bus_port: 7, how: packets_lost }]
-  - name: most have lost it, another finding
-    given:
-      broken_connection:
-        - { origin: "h:9001", target: "h:9005", purpose: bus, layer: data, result: silent }
-        - { origin: "h:9002", target: "h:9005", purpose: bus, layer: data, result: silent }
-      member: [{ id: ee, node: "h:9005", observers: 3 }]
-      node: [{ node: "h:9005", host: h, port: 9005, state: answered }]
-    expect: []
-  - name: the observer has lost most others, another finding
-    given:
-      broken_connection:
-        - { origin: "h:9001", target: "h:9002", purpose: bus, layer: data, result: silent }
-        - { origin: "h:9001", target: "h:9003", purpose: bus, layer: data, result: silent }
-      member: [{ id: bb, node: "h:9002", observers: 3 }, { id: cc, node: "h:9003", observers: 3 }]
-      node: [{ node: "h:9002", state: answered }, { node: "h:9003", state: answered }]
-    expect: []
-  - name: a replica can't reach its master
-    given:
-      broken_connection: [{ origin: "h:9001", target: "h:9005", purpose: bus, layer: data, result: silent }]
-      member: [{ id: ee, node: "h:9005", observers: 5 }]
-      node: [{ node: "h:9005", state: answered }]
-      replica_link: [{ node: "h:9001", master: "h:9005", status: down }]
-    expect: [{ case: same_shard, how: no_pong }]
-  - name: in a capture, one direction is dropped
-    given:
-      connect_failure:
-        - { client: a, server: "b:2", server_host: b, node: "b:1", outcome: unanswered, bus: 1, syns: 3, count: 1,
-            first_frame: 5 }
-      bus_message: [{ sender: "b:1", source: b, destination: a, type: PING, last_frame: 90 }]
-      flow: [{ kind: bus, client_host: c, server: "b:2", handshake: answered, first_frame: 80, last_frame: 90 }]
-    expect: [{ case: capture, node: "b:1", host: a, outcome: unanswered }]

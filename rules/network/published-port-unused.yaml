@@ -1,6 +1,5 @@
 title: A container publishes a port on which its server does not listen
 severity: warning
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -19,12 +18,3 @@ references: ["https://docs.docker.com/engine/network/"]
 fix:
   - advice:
       - text: Change the container port at {place} to {port}.
-tests:
-  - name: the default port is published for a server on another port
-    given:
-      configured_address: [{ node: "a:7000", purpose: published, address: "a:6379", target: "a:7000" }]
-    expect: [{ node: "a:7000", published: 6379, port: 7000 }]
-  - name: an address for another purpose
-    given:
-      configured_address: [{ node: "a:7000", purpose: announced, address: "a:6379", target: "a:7000" }]
-    expect: []

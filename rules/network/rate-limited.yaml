@@ -1,6 +1,5 @@
 title: A traffic shaper throttles the network traffic of a node
 severity: warning
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -29,10 +28,3 @@ fix:
       - text: Otherwise remove the traffic shaper as root.
         shell: tc qdisc del dev {device} root
         where: host
-tests:
-  - name: packets wait in a token bucket
-    given: { network_card: [{ node: "h:1", device: eth0, shaper: "tbf 8001: dev eth0 root rate 1Mbit" }] }
-    expect: [{ node: "h:1" }]
-  - name: a limit that is not reached
-    given: { network_card: [{ node: "h:1", device: eth0, queue: tbf }] }
-    expect: []

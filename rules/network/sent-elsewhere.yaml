@@ -1,7 +1,6 @@
 title: A host misroutes packets addressed to other nodes
 severity: error
 blocks: [promotion]
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -72,38 +71,3 @@ fix:
       - text: As root, delete the wrong ARP entry. If the entry comes back, two hosts have the address {neighbour}.
         shell: ip neigh del {neighbour} dev {device}
         where: host
-tests:
-  - name: a tunnel's network overlaps
-    given:
-      network_path:
-        - { node: "b:7000", peer: "d:7000", device: tun0, home: eth0, near: 1, route: 10.0.0.4/30 dev tun0 }
-        - { node: "b:7000", peer: "c:7000", device: eth0, home: eth0, near: 1, route: 10.0.0.0/24 dev eth0 }
-      broken_connection:
-        - { origin: "d:7000", target: "b:7000", purpose: bus, layer: packets, result: timed_out, source: x }
-      node: [{ node: "d:7000", host: d }]
-      host_process: [{ node: "b:7000", machine: db2 }]
-    expect: [{ node: "b:7000", peers: 1, how: interface, removable: 1 }]
-  - name: a route that an admin left
-    given:
-      network_path: [{ node: "b:7000", peer: "d:7000", home: eth0, near: 1, route: blackhole 10.0.0.4 }]
-      broken_connection:
-        - { origin: "d:7000", target: "b:7000", purpose: bus, layer: packets, result: timed_out, source: x }
-      node: [{ node: "d:7000", host: d }]
-    expect: [{ node: "b:7000", how: blackhole, wrong_route: blackhole 10.0.0.4 }]
-  - name: two hosts have one address
-    given:
-      network_path: [{ node: "b:7000", peer: "d:7000", device: eth0, home: eth0, near: 1, card: "02:00", route: x }]
-      network_card: [{ node: "d:7000", device: eth0, card: "02:07" }]
-      broken_connection: [{ origin: "b:7000", target: "d:7000", purpose: bus, layer: data, result: silent, source: x }]
-      node: [{ node: "d:7000", host: d }]
-    expect: [{ node: "b:7000", card: "02:00", real_card: "02:07" }]
-  - name: another path that works, and a broken one that is routed correctly
-    given:
-      network_path:
-        - { node: "b:7000", peer: "d:7000", device: eth1, home: eth0, near: 0, route: x }
-        - { node: "b:7000", peer: "c:7000", device: eth0, home: eth0, near: 1, card: "02:07", route: x }
-      network_card: [{ node: "c:7000", device: eth0, card: "02:07" }]
-      broken_connection:
-        - { origin: "b:7000", target: "c:7000", purpose: bus, layer: packets, result: timed_out, source: x }
-      node: [{ node: "d:7000", host: d }, { node: "c:7000", host: c }]
-    expect: []

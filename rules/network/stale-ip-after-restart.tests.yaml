@@ -1,4 +1,78 @@
 tests:
+  - name: moved, and the others do not know
+    given:
+      address_claim:
+        - { id: aa, node: "h:9001", address: "old:9001", own: 0, observers: 5, result: timed_out }
+        - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
+      node:
+        - { node: "h:9001", host: h, port: 9001, state: answered }
+        - { node: "h:9002", host: h, port: 9002, state: answered }
+    expect: [{ node: "h:9001", claimed: "old:9001", living: "h:9002" }]
+  - name: both addresses are the same node
+    given:
+      address_claim:
+        - { id: aa, node: "h:9001", address: "old:9001", own: 0, observers: 5, result: same_node, answers_id: aa }
+        - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
+      node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
+    expect: []
+  - name: all agree on one address
+    given:
+      address_claim:
+        - { id: aa, node: "h:9001", address: "h:9001", own: 0, observers: 5, result: timed_out }
+        - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
+      node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
+    expect: []
+  - name: it listens on loopback only
+    given:
+      address_claim:
+        - { id: aa, node: "127.0.0.1:9001", address: "h:9001", own: 0, observers: 5, result: refused }
+        - { id: aa, node: "127.0.0.1:9001", address: "127.0.0.1:9001", own: 1, observers: 1 }
+      node: [{ node: "127.0.0.1:9001", state: answered }, { node: "h:9002", state: answered }]
+      config: [{ node: "127.0.0.1:9001", name: bind, origin: live, value: 127.0.0.1 }]
+    expect: []
+  - name: Valkey announces that address for clients
+    given:
+      address_claim:
+        - { id: aa, node: "h:9001", address: "h:9555", own: 0, observers: 5, result: refused }
+        - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
+      node: [{ node: "h:9001", state: answered }, { node: "h:9002", state: answered }]
+      config: [{ node: "h:9001", name: cluster-announce-client-port, origin: live, value: "9555" }]
+    expect: []
+  - name: only its file, another setting or another node has such an address
+    given:
+      address_claim:
+        - { id: aa, node: "h:9001", address: "old:9001", own: 0, observers: 5, result: refused }
+        - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
+      node: [{ node: "h:9001", state: answered }, { node: "h:9002", state: answered }]
+      config:
+        - { node: "h:9001", name: bind, origin: /c, value: 127.0.0.1 }
+        - { node: "h:9001", name: bind-source-addr, origin: live, value: 127.0.0.1 }
+        - { node: "h:9002", name: bind, origin: live, value: 127.0.0.1 }
+        - { node: "h:9001", name: cluster-announce-client-ipv4, origin: /c, value: old }
+        - { node: "h:9001", name: cluster-announce-client-ipv4, origin: live, value: out }
+        - { node: "h:9001", name: cluster-announce-hostname, origin: live, value: old }
+        - { node: "h:9002", name: cluster-announce-client-ipv4, origin: live, value: old }
+    expect: [{ node: "h:9001" }]
+  - name: two masters have swapped their addresses; two others share one, and one was reset
+    given:
+      node_view:
+        - { subject_id: a, health: noaddr, observers: 1 }
+        - { subject_id: a, health: ok, observers: 4 }
+        - { subject_id: c, health: noaddr, observers: 5 }
+        - { subject_id: d, health: noaddr, observers: 5 }
+        - { subject_id: e, health: noaddr, observers: 5 }
+      node:
+        - { node: "h:1", id: a, known_nodes: 6, slots_owned: 9 }
+        - { node: "h:3", id: c, known_nodes: 6 }
+        - { node: "h:4", id: d, known_nodes: 1 }
+        - { node: "h:5", id: e, known_nodes: 6 }
+      address_claim:
+        - { id: a, own: 1, address: "h:1" }
+        - { id: c, own: 1, address: "h:5" }
+        - { id: e, own: 1, address: "h:5" }
+        - { id: c, own: 0, address: "h:3" }
+        - { id: d, own: 1, address: "h:4" }
+    expect: [{ case: noaddr, node: "h:1", observers: 1 }]
   - name: the others have two old addresses for a node, and none of them answers
     given:
       address_claim:

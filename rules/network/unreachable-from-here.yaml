@@ -1,7 +1,6 @@
 title: A node looks healthy to its peers, but rcdoctor can't reach it
 severity: error
 client_effect: connections_fail
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 confirm: 2s
@@ -175,49 +174,3 @@ cases:
           - text: Make the node announce the IP address at which the client reached it. Then do the same on every other
               node, with that node's address.
             set: cluster-announce-ip {node.host}
-tests:
-  - name: a firewall before the client port
-    given:
-      broken_connection:
-        - { origin: rcdoctor, target: "h:7000", purpose: client, layer: packets, result: timed_out, source: x }
-      member: [{ node: "h:7000", observers: 5, elsewhere: 1 }]
-      node: [{ node: "h:7000", host: h, port: 7000, state: timed_out }]
-      probe: [{ kind: bus-port, node: "h:7000", result: open }]
-    expect: [{ node: "h:7000", how: client_port }]
-  - name: bound to another address
-    given:
-      broken_connection:
-        - { origin: rcdoctor, target: "h:7000", purpose: client, layer: packets, result: refused, source: x }
-      member: [{ node: "h:7000", observers: 5, elsewhere: 1 }]
-      node: [{ node: "h:7000", host: h, port: 7000, state: refused }]
-    expect: [{ node: "h:7000", how: refused }]
-  - name: down for the others as well
-    given:
-      broken_connection:
-        - { origin: rcdoctor, target: "h:7000", purpose: client, layer: packets, result: refused, source: x }
-      member: [{ node: "h:7000", observers: 5, elsewhere: 0 }]
-      node: [{ node: "h:7000", host: h, port: 7000, state: refused }]
-    expect: []
-  - name: a cluster in containers, scanned through one published port
-    given:
-      broken_connection:
-        - { origin: rcdoctor, target: "in:2", purpose: client, layer: packets, result: timed_out, source: x }
-      member: [{ node: "in:2", elsewhere: 1, observers: 1 }]
-      node: [{ node: "in:2", state: timed_out }, { node: "out:1", state: answered, seed: 1 }]
-      probe: [{ kind: announced-address, node: "out:1", target: "in:1", ok: 0 }]
-    expect: [{ how: internal }]
-  - name: in a capture, an internal address
-    given:
-      redirect:
-        - { client: h9, node: "h1:7001", kind: moved, slot: 5, target: "172.17.0.2:7001", count: 3, first_frame: 5 }
-      connect_failure:
-        - { client: h9, server: "172.17.0.2:7001", outcome: unanswered, count: 4, first_frame: 6, last_frame: 12 }
-    expect:
-      - { case: capture, node: "172.17.0.2:7001", sender: "h1:7001", client: h9, clients: 1, outcome: unanswered,
-          attempts: 4 }
-  - name: a replica announces a name that does not resolve
-    given:
-      broken_connection: [{ origin: rcdoctor, target: "gone:1", purpose: client, layer: name, result: unresolvable }]
-      member: [{ node: "gone:1", elsewhere: 1, observers: 1 }]
-      node: [{ node: "gone:1", host: gone, port: 1, state: unresolvable }]
-    expect: [{ case: name, host: gone }]

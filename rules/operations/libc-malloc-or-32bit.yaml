@@ -1,6 +1,5 @@
 title: A server with a large dataset is a 32-bit build or does not use jemalloc
 severity: notice
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -35,19 +34,3 @@ fix:
       - text: Install a 64-bit build with jemalloc, such as the Debian or RHEL package.
       - text: Restart the nodes one at a time, replicas first. Before each restart, check that the node can be stopped.
         rcdoctor: ok-to-stop {all.seed} {node}
-tests:
-  - name: libc with fragmentation, and 32 bits
-    given:
-      process: [{ node: "h:1", word_bits: 64 }, { node: "h:2", word_bits: 32 }]
-      memory:
-        - { node: "h:1", allocator: libc, used_bytes: 2000000000, rss_bytes: 3000000000 }
-        - { node: "h:2", allocator: jemalloc-5.3.0, used_bytes: 2000000000, rss_bytes: 2000000000 }
-    expect: [{ node: "h:1", word_bits: 64 }, { node: "h:2", what: bits_32 }]
-  - name: small, compact, or jemalloc
-    given:
-      process: [{ node: "h:1", word_bits: 64 }, { node: "h:2", word_bits: 64 }, { node: "h:3", word_bits: 64 }]
-      memory:
-        - { node: "h:1", allocator: libc, used_bytes: 2000000, rss_bytes: 9000000 }
-        - { node: "h:2", allocator: libc, used_bytes: 2000000000, rss_bytes: 2100000000 }
-        - { node: "h:3", allocator: jemalloc-5.3.0, used_bytes: 2000000000, rss_bytes: 3000000000 }
-    expect: []

@@ -1,7 +1,6 @@
 title: A replica was promoted without an election
 severity: notice
 data_loss: true
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -24,16 +23,3 @@ fix:
   - advice:
       - text: Check that the former master is now a replica of the new master.
         rcdoctor: status {node}
-tests:
-  - name: an operator took over
-    given:
-      log_event:
-        - { node: "h:4", file: /l, kind: takeover, count: 1, age_seconds: 600, last_at: "2026-11-25T10:00:00.000",
-            text: Taking over the master (user request). }
-    expect: [{ node: "h:4" }]
-  - name: an election, or long ago
-    given:
-      log_event:
-        - { node: "h:4", file: /l, kind: election-won, count: 1, age_seconds: 600, text: x }
-        - { node: "h:5", file: /m, kind: takeover, count: 1, age_seconds: 31536000, text: x }
-    expect: []

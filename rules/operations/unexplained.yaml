@@ -1,6 +1,5 @@
 title: A node reports an abnormal status that no other finding explains
 severity: notice
-applies: ">=3.0"
 replaces: [traffic/unexplained]
 proved_by_files: true
 key: [node, name]
@@ -109,52 +108,3 @@ cases:
       - advice:
           - text: To examine the earlier problem, run rcdoctor on a copy of the log that ends at the last occurrence of
               this message.
-tests:
-  - name: a library works without the setting that it may not read
-    given:
-      traffic_error: [{ client: c, node: h, command: CONFIG GET, code: NOPERM, count: 12, last_frame: 9, optional: 1 }]
-      traffic_command: [{ client: c, node: h, command: CONFIG GET, calls: 12, last_frame: 9 }]
-    expect: []
-  - name: a status that isn't ok
-    given: { anomaly: [{ node: "h:1", name: some_new_status, source: "h:1 INFO x", text: "some_new_status:err" }] }
-    expect: [{ node: "h:1", name: some_new_status }]
-  - name: a replica whose master is down
-    given:
-      anomaly: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication,
-          text: "master_link_status:down" }]
-      replica_link: [{ node: "h:2", master: "h:1" }]
-      node: [{ node: "h:1", state: refused }]
-    expect: []
-  - name: a replica that looks for its master where nobody is
-    given:
-      anomaly: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication,
-          text: "master_link_status:down" }]
-      replication: [{ node: "h:2", master_host: h, master_port: 9 }]
-      node: [{ node: "h:1", state: answered }]
-    expect: []
-  - name: a new replica gets its first copy
-    given:
-      anomaly: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication,
-          text: "master_link_status:down" }]
-      replica_link: [{ node: "h:2", master: "h:1" }]
-      replication: [{ node: "h:2", syncing: 1 }]
-      node: [{ node: "h:1", state: answered }]
-    expect: []
-  - name: a replica whose master answers
-    given:
-      anomaly: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication,
-          text: "master_link_status:down" }]
-      replica_link: [{ node: "h:2", master: "h:1" }]
-      node: [{ node: "h:1", state: answered }, { node: "h:3", state: refused }]
-    expect: [{ node: "h:2" }]
-  - name: every MGET of a short capture fails
-    given:
-      traffic_error:
-        - { client: c, node: "h:1", command: MGET, code: TRYAGAIN, count: 20, first_frame: 2, last_frame: 41 }
-      traffic_command: [{ client: c, node: "h:1", command: MGET, calls: 20, last_frame: 40 }]
-    expect: [{ name: TRYAGAIN, case: capture }]
-  - name: later calls succeed
-    given:
-      traffic_error: [{ client: c, node: "h:1", command: MGET, code: TRYAGAIN, count: 20, last_frame: 41 }]
-      traffic_command: [{ client: c, node: "h:1", command: MGET, calls: 25, last_frame: 50 }]
-    expect: []

@@ -1,6 +1,5 @@
 title: A node cannot rewrite its AOF
 severity: error
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -49,22 +48,3 @@ cases:
           - text: Provide disk space for a second AOF and memory for a fork, then rewrite the AOF. If the last rewrite
               was killed by signal 9, memory probably ran out.
             run: BGREWRITEAOF
-tests:
-  - name: no room for two files
-    given: { persistence: [{ node: "h:9001", aof_enabled: 1, aof_rewrite_status: err, aof_rewriting: 0 }] }
-    expect: [{ node: "h:9001" }]
-  - name: the next one is under way
-    given: { persistence: [{ node: "h:9001", aof_enabled: 1, aof_rewrite_status: err, aof_rewriting: 1 }] }
-    expect: []
-  - name: no AOF, or a good one
-    given:
-      persistence:
-        - { node: "h:9001", aof_enabled: 0, aof_rewrite_status: err }
-        - { node: "h:9002", aof_enabled: 1, aof_rewrite_status: ok }
-    expect: []
-  - name: stated in pasted text or a log (aof-rewrite-failed)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: aof-rewrite-failed, text: x }
-        - { node: "h:9", kind: other, text: x }
-    expect: [{ case: reported, node: "h:1" }]

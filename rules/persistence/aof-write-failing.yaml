@@ -1,7 +1,6 @@
 title: A node cannot write its AOF
 severity: critical
 blocks: [promotion]
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 topics: [MISCONF, EXECABORT, ERR]
@@ -49,7 +48,7 @@ fix:
       - text: If you can't fix this quickly, plan a failover to a replica.
         if: [effect = refuses, node.replica]
         # Suggest an rcdoctor command, because scripts expect "fix" or "scan" as the next step during an outage.
-        rcdoctor: fix {all.seed} --drain {node}
+        rcdoctor: drain {all.seed} {node}
 cases:
   # Unless the host shows that small files can be written, assume that nodes.conf can't be saved either.
   disk_in_doubt:
@@ -64,25 +63,3 @@ cases:
       - advice:
           - text: Check the owner, free space and disk of the data directory. Once the error is corrected, a running
               server recovers without a restart.
-tests:
-  - name: no space left
-    given:
-      persistence: [{ node: "h:9001", aof_enabled: 1, aof_write_status: err }]
-      node: [{ node: "h:9001", role: master }]
-    expect: [{ node: "h:9001", effect: refuses, case: disk_in_doubt }]
-  - name: the AOF was switched off meanwhile
-    given:
-      persistence: [{ node: "h:9001", aof_enabled: 0, aof_write_status: err }]
-      node: [{ node: "h:9001", role: master }]
-    expect: []
-  - name: all is written
-    given:
-      persistence: [{ node: "h:9001", aof_enabled: 1, aof_write_status: ok }]
-      node: [{ node: "h:9001", role: master }]
-    expect: []
-  - name: stated in pasted text or a log (aof-write-failed)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: aof-write-failed, text: x }
-        - { node: "h:9", kind: other, text: x }
-    expect: [{ case: reported, node: "h:1" }]

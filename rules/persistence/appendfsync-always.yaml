@@ -1,7 +1,6 @@
 title: A node calls fsync for every write
 severity: notice
 fix_kind: choice
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -34,16 +33,3 @@ fix:
     check: { gone_within: 10s }
     loses: "if the host fails, the writes of the last second or two will be lost"
   - { title: persist the change, risk: disruptive, on: node, run: [CONFIG, REWRITE] }
-tests:
-  - name: always
-    given:
-      config: [{ node: "h:9001", name: appendfsync, value: always, origin: live }]
-      persistence: [{ node: "h:9001", aof_enabled: 1 }]
-    expect: [{ node: "h:9001" }]
-  - name: the AOF is off, or fsync is called once a second
-    given:
-      config:
-        - { node: "h:9001", name: appendfsync, value: always, origin: live }
-        - { node: "h:9002", name: appendfsync, value: everysec, origin: live }
-      persistence: [{ node: "h:9001", aof_enabled: 0 }, { node: "h:9002", aof_enabled: 1 }]
-    expect: []

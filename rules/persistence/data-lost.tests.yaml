@@ -1,4 +1,138 @@
 tests:
+  - name: little data, and buffers for replicas that stay
+    given:
+      node: [{ node: "h:1", state: answered, role: master, cluster_enabled: 0, keys: 70, uptime_seconds: 90000 }]
+      memory: [{ node: "h:1", peak_bytes: 10400000, used_bytes: 8400000, dataset_bytes: 290000 }]
+      command_stat: [{ node: "h:1", command: flushall, calls: 1 }]
+    expect: [{ node: "h:1", how: flushed }]
+  - name: emptied before it was filled
+    given:
+      node: [{ node: "h:1", state: answered, role: master, cluster_enabled: 0, keys: 70000, uptime_seconds: 90000 }]
+      memory: [{ node: "h:1", peak_bytes: 10400000, used_bytes: 8400000, dataset_bytes: 7000000 }]
+      command_stat: [{ node: "h:1", command: flushall, calls: 1 }]
+    expect: []
+  - name: tests empty their server all the time
+    given:
+      node: [{ node: "h:1", state: answered, role: master, cluster_enabled: 0, keys: 160, uptime_seconds: 90000 }]
+      memory: [{ node: "h:1", peak_bytes: 90000000, used_bytes: 1500000 }]
+      command_stat: [{ node: "h:1", command: flushall, calls: 500 }]
+    expect: []
+  - name: flushed by mistake
+    given:
+      shard:
+        - { master: "h:1", slot_count: 5461 }
+        - { master: "h:2", slot_count: 5461 }
+        - { master: "h:3", slot_count: 5462 }
+      node:
+        - { node: "h:1", state: answered, keys: 0, uptime_seconds: 900 }
+        - { node: "h:2", state: answered, keys: 5000, uptime_seconds: 900 }
+        - { node: "h:3", state: answered, keys: 5010, uptime_seconds: 900 }
+      command_stat: [{ node: "h:1", command: flushall, calls: 1 }]
+      collection: [{ node: "h:2", collector: INFO, status: ok }, { node: "h:3", collector: INFO, status: ok }]
+    expect: [{ node: "h:1", how: flushed }]
+  - name: two masters were flushed, and the command statistics of the third timed out
+    given:
+      shard: [{ master: "h:1", slot_count: 9 }, { master: "h:2", slot_count: 9 }, { master: "h:3", slot_count: 9 }]
+      node:
+        - { node: "h:1", state: answered, keys: 0 }
+        - { node: "h:2", state: answered, keys: 5000 }
+        - { node: "h:3", state: answered, keys: 5010 }
+      command_stat: [{ node: "h:1", command: flushall, calls: 1 }, { node: "h:2", command: flushall, calls: 1 }]
+      collection: [{ node: "h:3", collector: CLIENT LIST, status: timed_out }]
+    expect: []
+  - name: a master and its replica, both empty now
+    given:
+      node:
+        - { node: "h:1", state: answered, cluster_enabled: 0, keys: 0, uptime_seconds: 9 }
+        - { node: "h:2", state: answered, cluster_enabled: 0, keys: 0, uptime_seconds: 900 }
+      member: [{ node: "h:1", role: master }, { node: "h:2", role: replica, master: "h:1" }]
+      memory: [{ node: "h:2", used_bytes: 1000000, peak_bytes: 9000000 }]
+      persistence: [{ node: "h:1", aof_enabled: 0 }]
+    expect: [{ node: "h:1" }]
+  - name: an empty replica proves nothing if its master has keys, or is a cluster node without slots
+    given:
+      node:
+        - { node: "h:1", state: answered, cluster_enabled: 0, keys: 5, uptime_seconds: 9 }
+        - { node: "h:2", state: answered, cluster_enabled: 0, keys: 0, uptime_seconds: 900 }
+        - { node: "h:3", state: answered, cluster_enabled: 1, keys: 0, uptime_seconds: 9 }
+        - { node: "h:4", state: answered, cluster_enabled: 1, keys: 0, uptime_seconds: 900 }
+      member: [{ node: "h:2", role: replica, master: "h:1" }, { node: "h:4", role: replica, master: "h:3" }]
+      memory:
+        - { node: "h:2", used_bytes: 1000000, peak_bytes: 9000000 }
+        - { node: "h:4", used_bytes: 1000000, peak_bytes: 9000000 }
+    expect: []
+  - name: one hash tag for all keys
+    given:
+      shard:
+        - { master: "h:1", slot_count: 5461 }
+        - { master: "h:2", slot_count: 5461 }
+        - { master: "h:3", slot_count: 5462 }
+      node:
+        - { node: "h:1", state: answered, keys: 0, uptime_seconds: 900 }
+        - { node: "h:2", state: answered, keys: 5000, uptime_seconds: 900 }
+        - { node: "h:3", state: answered, keys: 0, uptime_seconds: 900 }
+    expect: []
+  - name: restarted at once by systemd
+    given:
+      node: [{ node: "h:1", keys: 3, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 900 }]
+      member: [{ id: aa, node: "h:1", role: master }, { id: bb, node: "h:2", role: replica, master: "h:1" }]
+      persistence: [{ node: "h:1", aof_enabled: 0 }]
+      config: [{ node: "h:1", name: save, value: "", origin: live }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+    expect: [{ case: restarted_empty, keys: 3, replicas: 1, replica: "h:2", uptime_seconds: 12 }]
+  - name: all were started together
+    given:
+      node: [{ node: "h:1", keys: 3, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 13 }]
+      member: [{ id: aa, node: "h:1", role: master }, { id: bb, node: "h:2", role: replica, master: "h:1" }]
+      persistence: [{ node: "h:1", aof_enabled: 0 }]
+      config: [{ node: "h:1", name: save, value: "", origin: live }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+    expect: []
+  - name: it saves
+    given:
+      node: [{ node: "h:1", keys: 3, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 900 }]
+      member: [{ id: aa, node: "h:1", role: master }, { id: bb, node: "h:2", role: replica, master: "h:1" }]
+      persistence: [{ node: "h:1", aof_enabled: 0 }]
+      config: [{ node: "h:1", name: save, value: "3600 1", origin: live }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+    expect: []
+  - name: it has an AOF
+    given:
+      node: [{ node: "h:1", keys: 3, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 900 }]
+      member: [{ id: aa, node: "h:1", role: master }, { id: bb, node: "h:2", role: replica, master: "h:1" }]
+      persistence: [{ node: "h:1", aof_enabled: 1 }]
+      config: [{ node: "h:1", name: save, value: "", origin: live }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+    expect: []
+  - name: a log or a capture shows the empty copy, whatever was written since
+    given:
+      sequence: [{ kind: empty-copy, node: "b:1", peer: "a:1" }, { kind: sync-loop, node: "d:1", peer: "c:1" }]
+    expect: [{ case: timeline, node: "a:1", replica: "b:1" }]
+  - name: all masters were flushed, and only some were written to since
+    given:
+      shard: [{ master: a, slot_count: 10 }, { master: b, slot_count: 10 }, { master: c, slot_count: 10 }]
+      node:
+        - { node: a, state: answered, keys: 0 }
+        - { node: b, state: answered, keys: 900 }
+        - { node: c, state: answered, keys: 900 }
+      command_stat:
+        - { node: a, command: flushall, calls: 1 }
+        - { node: b, command: flushall, calls: 1 }
+        - { node: c, command: flushall, calls: 1 }
+    expect: []
+  - name: the others were flushed less often, or have only run other commands
+    given:
+      shard: [{ master: a, slot_count: 10 }, { master: b, slot_count: 10 }, { master: c, slot_count: 10 }]
+      node:
+        - { node: a, state: answered, keys: 0 }
+        - { node: b, state: answered, keys: 900 }
+        - { node: c, state: answered, keys: 900 }
+      command_stat:
+        - { node: a, command: flushall, calls: 2 }
+        - { node: b, command: flushall, calls: 1 }
+        - { node: b, command: get, calls: 9 }
+        - { node: c, command: flushall, calls: 2 }
+    expect: [{ node: a, how: flushed }]
   - name: one master was restarted without persistence; the flush, the AOF and the save points are those of others
     given:
       shard: &shards

@@ -1,7 +1,6 @@
 title: A server can't save because its disk is full
 severity: critical
 blocks: [promotion, start, restart]
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 topics: [MISCONF, EXECABORT, ERR]
@@ -98,43 +97,3 @@ cases:
               AOF.
           - text: Then save the dataset. Don't restart the server before a save has succeeded.
             run: BGSAVE
-tests:
-  - name: an append that was cut short, on a disk without room
-    given:
-      node: [{ node: "h:9001", role: master, state: answered }]
-      persistence: [{ node: "h:9001", aof_enabled: 1, aof_write_status: err }]
-      disk: [{ node: "h:9001", path: /data, free_bytes: 0 }]
-    expect: [{ node: "h:9001", folder: /data, what: full }]
-  - name: no room for a second RDB
-    given:
-      log_event: [{ node: "h:1", file: /l, kind: disk-full, text: No space left on device, since_start: 1 }]
-      persistence: [{ node: "h:1", save_status: err }]
-      node: [{ node: "h:1", role: master }]
-      disk: [{ node: "h:1", path: /d, free_bytes: 4000000 }]
-    expect: [{ node: "h:1", folder: /d, used_by: unknown }]
-  - name: somebody's core file, and a log that was deleted and is still written
-    given:
-      disk:
-        - { node: "h:1", path: /d, total_bytes: 900, free_bytes: 0, free_inodes: 0, largest_file: /d/core,
-            largest_bytes: 800 }
-        - { node: "h:2", path: /d, total_bytes: 900, free_bytes: 0, free_inodes: 0, largest_file: /d/log,
-            largest_bytes: 300, largest_holder: shipper }
-      node: [{ node: "h:1" }, { node: "h:2" }]
-    expect: [{ node: "h:1", used_by: large_file }, { node: "h:2", used_by: deleted_file }]
-  - name: room enough, and no inodes
-    given:
-      disk: [{ node: "h:1", path: /d, free_bytes: 4000000, free_inodes: 0 }]
-      node: [{ node: "h:1", role: master }]
-    expect: [{ node: "h:1", what: no_inodes }]
-  - name: it has saved since
-    given:
-      log_event: [{ node: "h:1", file: /l, kind: disk-full, text: No space left on device, since_start: 1 }]
-      persistence: [{ node: "h:1", save_status: ok }]
-      node: [{ node: "h:1", role: master }]
-    expect: []
-  - name: stated in pasted text or a log (disk-full)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: disk-full, text: x }
-        - { node: "h:9", kind: other, text: x }
-    expect: [{ case: reported, node: "h:1" }]

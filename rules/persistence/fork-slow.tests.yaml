@@ -1,4 +1,31 @@
 tests:
+  - name: a second for ten GB
+    given:
+      activity: [{ node: "h:9001", fork_us: 1000000 }]
+      memory: [{ node: "h:9001", rss_bytes: 10737418240 }]
+      node: [{ node: "h:9001", node_timeout_ms: 15000 }]
+    expect: [{ node: "h:9001", fork_ms: 1000 }]
+  - name: a small node with a short timeout
+    given:
+      activity: [{ node: "h:9001", fork_us: 600000 }]
+      memory: [{ node: "h:9001", rss_bytes: 10000000 }]
+      node: [{ node: "h:9001", node_timeout_ms: 2000 }]
+    expect: [{ node: "h:9001", fork_ms: 600 }]
+  - name: as usual, or never forked
+    given:
+      activity:
+        - { node: "h:9001", fork_us: 100000 }
+        - { node: "h:9002", fork_us: 0 }
+        - { node: "h:9003", fork_us: 30000 }
+      memory:
+        - { node: "h:9001", rss_bytes: 10737418240 }
+        - { node: "h:9002", rss_bytes: 10737418240 }
+        - { node: "h:9003", rss_bytes: 10000000 }
+      node:
+        - { node: "h:9001", node_timeout_ms: 15000 }
+        - { node: "h:9002", node_timeout_ms: 15000 }
+        - { node: "h:9003", node_timeout_ms: 15000 }
+    expect: []
   - name: a large node forks at the usual speed, beside a smaller one with a short timeout
     given:
       activity: [{ node: "h:1", fork_us: 150000 }]

@@ -1,6 +1,5 @@
 title: A node stalls for a long time when it forks
 severity: warning
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -39,31 +38,3 @@ fix:
         on: all.servers
         set: cluster-node-timeout {wanted_ms}
       - text: To shorten forks, spread the data over more shards, or use hosts with hardware virtualization.
-tests:
-  - name: a second for ten GB
-    given:
-      activity: [{ node: "h:9001", fork_us: 1000000 }]
-      memory: [{ node: "h:9001", rss_bytes: 10737418240 }]
-      node: [{ node: "h:9001", node_timeout_ms: 15000 }]
-    expect: [{ node: "h:9001", fork_ms: 1000 }]
-  - name: a small node with a short timeout
-    given:
-      activity: [{ node: "h:9001", fork_us: 600000 }]
-      memory: [{ node: "h:9001", rss_bytes: 10000000 }]
-      node: [{ node: "h:9001", node_timeout_ms: 2000 }]
-    expect: [{ node: "h:9001", fork_ms: 600 }]
-  - name: as usual, or never forked
-    given:
-      activity:
-        - { node: "h:9001", fork_us: 100000 }
-        - { node: "h:9002", fork_us: 0 }
-        - { node: "h:9003", fork_us: 30000 }
-      memory:
-        - { node: "h:9001", rss_bytes: 10737418240 }
-        - { node: "h:9002", rss_bytes: 10737418240 }
-        - { node: "h:9003", rss_bytes: 10000000 }
-      node:
-        - { node: "h:9001", node_timeout_ms: 15000 }
-        - { node: "h:9002", node_timeout_ms: 15000 }
-        - { node: "h:9003", node_timeout_ms: 15000 }
-    expect: []

@@ -1,4 +1,46 @@
 tests:
+  - name: it answers LOADING
+    given: { node: [{ node: "h:9001", state: loading }] }
+    expect: [{ node: "h:9001" }]
+  - name: Sentinels wait for it
+    given:
+      node: [{ node: "h:1", state: loading }]
+      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down: 0 }]
+    expect: [{ node: "h:1", sentinel: "h:26379", name: main }]
+  - name: INFO says so
+    given:
+      node: [{ node: "h:9001", state: answered }]
+      persistence: [{ node: "h:9001", loading: 1, loading_percent: 12.5, loading_eta_seconds: 40 }]
+    expect: [{ node: "h:9001", percent: 12.5, eta_seconds: 40 }]
+  - name: loaded, or frozen
+    given:
+      node: [{ node: "h:9001", state: answered }, { node: "h:9002", state: unresponsive }]
+      persistence: [{ node: "h:9001", loading: 0 }]
+    expect: []
+  - name: a capture shows LOADING replies
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: GET, code: LOADING, count: 9, seconds: 2.5,
+            first_frame: 5 }
+    expect: [{ case: capture, count: 9, clients: 1, seconds: 2 }]
+  - name: a moment, a replica's PSYNC, another code
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: GET, code: LOADING, count: 9, seconds: 0.5,
+            first_frame: 5 }
+        - { client: 10.0.0.9, node: "10.0.0.2:7001", command: PSYNC, code: LOADING, count: 9, seconds: 2.5,
+            first_frame: 5 }
+        - { client: 10.0.0.9, node: "10.0.0.2:7001", command: SYNC, code: LOADING, count: 9, seconds: 2.5,
+            first_frame: 5 }
+        - { client: 10.0.0.9, node: "10.0.0.2:7001", command: GET, code: BUSY, count: 9, seconds: 2.5, first_frame: 5 }
+    expect: []
+  - name: the PING of a replica
+    given:
+      traffic_error:
+        - { client: 10.0.0.2, node: "10.0.0.1:7001", command: PING, code: LOADING, count: 2, seconds: 3.0,
+            first_frame: 5 }
+      resync: [{ replica: 10.0.0.2, replica_port: 7001, master: "10.0.0.1:7001", answer: full, frame: 9 }]
+    expect: []
   - name: a client on a replica's host, a PING from elsewhere, and a replica of another master are all refused
     given:
       traffic_error:

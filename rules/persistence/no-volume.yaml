@@ -2,7 +2,6 @@ title: A container does not store its data on a persistent volume
 severity: warning
 data_loss: true
 harm: later
-applies: ">=3.0"
 key: [deployment, what]
 subjects: [node]
 sql: |
@@ -39,19 +38,3 @@ cases:
           - text: Copy the files of the running servers to {volume} first, because the files are lost when a container
               is recreated.
           - text: Then set dir to {volume}, or mount the volume so that it contains {path}.
-tests:
-  - name: a claim beside the data directory, with the default save points
-    given: { container: [{ node: "a:1", persists: 0, data_kept: 0, data_path: /data, unused_volume: /srv }] }
-    expect: [{ case: beside, path: /data, volume: /srv }]
-  - name: nodes.conf, and an AOF
-    given:
-      container:
-        - { node: "a:1", deployment: d, nodes_kept: 0, nodes_path: /data/nodes.conf, data_path: /data }
-        - { node: "b:1", deployment: e, persists: 1, data_kept: 0, data_path: /data }
-    expect: [{ what: identity, path: /data/nodes.conf }, { what: data, path: /data }]
-  - name: a cache, and a node with a volume
-    given:
-      container:
-        - { node: "a:1", persists: 0, data_kept: 0 }
-        - { node: "b:1", persists: 1, data_kept: 1, nodes_kept: 1 }
-    expect: []

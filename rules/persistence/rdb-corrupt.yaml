@@ -2,7 +2,6 @@ title: An RDB file can't be loaded
 severity: critical
 data_loss: true
 blocks: [start, restart]
-applies: ">=3.0"
 key: [node, path]
 subjects: [node]
 optional: [log_event, stopped_server, node, config]
@@ -81,45 +80,3 @@ cases:
           - text: Keep the damaged file. Set RDB_FILE to its path, and check how much of the file is readable.
             shell: "{node.flavour}-check-rdb {RDB_FILE}"
             read_only: true
-tests:
-  - name: truncated
-    given:
-      data_file:
-        - { node: "h:9001", kind: rdb, path: /d/dump.rdb, state: corrupt,
-            problem: "it does not end as an RDB does: it is truncated" }
-      config: [{ node: "h:9001", name: appendonly, value: "no", origin: /c/redis.conf }]
-    expect: [{ node: "h:9001", effect: no_start }]
-  - name: an empty file of a running node
-    given:
-      node: [{ node: "h:9001", state: answered }]
-      data_file: [{ node: "h:9001", kind: rdb, path: /d/dump.rdb, state: empty }]
-    expect: [{ problem: empty, effect: no_restart }]
-  - name: by the log of a node that is down
-    given:
-      config_file: [{ node: "h:9001", file: /c }]
-      log_event:
-        - { node: "h:9001", file: /l, kind: rdb-corrupt, count: 1, since_start: 1,
-            text: Internal error in RDB reading offset 9 }
-    expect: [{ node: "h:9001", log: /l }]
-  - name: with an AOF it is not loaded
-    given:
-      data_file: [{ node: "h:9001", kind: rdb, path: /d/dump.rdb, state: corrupt }]
-      config: [{ node: "h:9001", name: appendonly, value: "yes", origin: live }]
-    expect: []
-  - name: a newer version is another finding, and a node that answers has loaded it
-    given:
-      node: [{ node: "h:9002", state: answered }]
-      config_file: [{ node: "h:9001", file: /c }, { node: "h:9002", file: /d }]
-      log_event:
-        - { node: "h:9001", file: /l, kind: rdb-corrupt, count: 1, since_start: 1,
-            text: "Fatal error loading the DB, Exiting." }
-        - { node: "h:9001", file: /l, kind: rdb-version-too-new, count: 1, since_start: 1,
-            text: "Can't handle RDB format version 10" }
-        - { node: "h:9002", file: /m, kind: rdb-corrupt, count: 1, since_start: 1, text: x }
-    expect: []
-  - name: stated in pasted text or a log (rdb-corrupt)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: rdb-corrupt, text: x }
-        - { node: "h:9", kind: other, text: x }
-    expect: [{ case: reported, node: "h:1" }]

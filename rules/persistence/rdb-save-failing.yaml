@@ -2,7 +2,6 @@ title: A node cannot save its RDB file
 severity: critical
 data_loss: true
 blocks: [promotion]
-applies: ">=3.0"
 replaces: [traffic/misconf]
 key: [node]
 subjects: [node]
@@ -117,7 +116,7 @@ fix:
       - text: If you can't fix this quickly, plan a failover to a replica.
         if: [effect = refuses, node.replica]
         # Suggest an rcdoctor command, because scripts expect "fix" or "scan" as the next step during an outage.
-        rcdoctor: fix {all.seed} --drain {node}
+        rcdoctor: drain {all.seed} {node}
 cases:
   # Unless the host shows that small files can be written, assume that nodes.conf can't be saved either.
   disk_in_doubt:
@@ -135,7 +134,7 @@ cases:
           - text: If you can't fix this quickly, plan a failover to a replica.
             if: [effect = refuses, node.replica]
             # Suggest an rcdoctor command, because scripts expect "fix" or "scan" as the next step during an outage.
-            rcdoctor: fix {all.seed} --drain {node}
+            rcdoctor: drain {all.seed} {node}
   set_dir:
     blocks: [promotion, topology]
     fix:
@@ -224,100 +223,3 @@ cases:
             where: host
           - text: Then save the dataset. A successful save clears the error.
             run: BGSAVE
-tests:
-  - name: an AOF has the changes, unless it fails too or was deleted
-    given:
-      node: [{ node: "h:1" }, { node: "h:2" }, { node: "h:3" }, { node: "h:4" }]
-      persistence:
-        - { node: "h:1", save_status: err, aof_enabled: 1, aof_write_status: ok }
-        - { node: "h:2", save_status: err, aof_enabled: 1, aof_write_status: err }
-        - { node: "h:3", save_status: err, aof_enabled: 0, aof_write_status: ok }
-        - { node: "h:4", save_status: err, aof_enabled: 1, aof_write_status: ok }
-      config: [{ node: "h:4", name: dir, value: "", origin: live }]
-    expect:
-      - { node: "h:1", restart: aof, case: disk_in_doubt }
-      - { node: "h:2", restart: unsaved }
-      - { node: "h:3", restart: unsaved }
-      - { node: "h:4", restart: unsaved }
-  - name: its directory was deleted, with the log
-    given:
-      node: [{ node: "h:9001", state: answered, role: master }]
-      persistence: [{ node: "h:9001", save_status: err }]
-      nodes_conf: [{ node: "h:9001", origin: live, file: /d/nodes.conf, state: missing }]
-    expect: [{ node: "h:9001", why: folder_deleted }]
-  - name: its directory was deleted, so no disk is known
-    given:
-      persistence: [{ node: "h:9001", save_status: err }]
-      node: [{ node: "h:9001", role: master }]
-      config:
-        - { node: "h:9001", name: dir, value: /data/redis, origin: live }
-        - { node: "h:9001", name: dir, value: /other, origin: redis.conf }
-        - { node: "h:9001", name: save, value: "3600 1", origin: live }
-        - { node: "h:9099", name: dir, value: /elsewhere, origin: live }
-      save_point: [{ node: "h:9001", seconds: 3600, changes: 1 }]
-    expect: [{ node: "h:9001", data_dir: /data/redis }]
-  - name: its directory was deleted, and only a new process can use a new one
-    given:
-      persistence:
-        - { node: "h:1", save_status: err }
-        - { node: "h:2", save_status: err }
-        - { node: "h:3", save_status: err }
-      node:
-        - { node: "h:1", role: master, version_num: 80203 }
-        - { node: "h:2", role: replica, version_num: 80203 }
-        - { node: "h:3", role: master, version_num: 60214 }
-      config:
-        - { node: "h:1", name: dir, value: "", origin: live }
-        - { node: "h:1", name: dir, value: /data, origin: /r.conf }
-        - { node: "h:2", name: dir, value: "", origin: live }
-        - { node: "h:3", name: dir, value: "", origin: live }
-    expect:
-      - { node: "h:1", data_dir: /data, case: restart_master }
-      - { node: "h:2", data_dir: null, case: restart_replica }
-      - { node: "h:3", data_dir: null, case: set_dir }
-  - name: a replica, whose settings are unknown
-    given: { persistence: [{ node: "h:9004", save_status: err }], node: [{ node: "h:9004", role: replica }] }
-    expect: [{ node: "h:9004", effect: memory_only }]
-  - name: save is empty by design
-    given:
-      persistence: [{ node: "h:9001", save_status: err }]
-      node: [{ node: "h:9001", role: master }]
-      config: [{ node: "h:9001", name: save, value: "", origin: live }]
-    expect: []
-  - name: all is saved
-    given:
-      persistence: [{ node: "h:9001", save_status: ok }]
-      node: [{ node: "h:9001", role: master }]
-      save_point: [{ node: "h:9001", seconds: 3600, changes: 1 }]
-    expect: []
-  - name: the log says that the disk is full
-    given:
-      persistence: [{ node: "h:1", save_status: err, changes_since_save: 5 }]
-      node: [{ node: "h:1", role: master }]
-      log_event: [{ node: "h:1", file: /l, kind: disk-full, count: 3, age_seconds: 9, text: No space left on device }]
-    expect: [{ node: "h:1", case: disk_full }]
-  - name: a directory of root
-    given:
-      persistence: [{ node: "h:1", save_status: err, changes_since_save: 5 }]
-      node: [{ node: "h:1", role: master }]
-      disk: [{ node: "h:1", path: /d, free_bytes: 900000000 }]
-      log_event:
-        - { node: "h:1", file: /l, kind: save-failed, count: 3, age_seconds: 9,
-            text: "Failed opening the temp RDB file: Permission denied" }
-    expect: [{ node: "h:1", why: unwritable, case: disk_in_doubt }]
-  - name: a capture shows MISCONF replies
-    given:
-      traffic_error:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: SET, code: MISCONF, count: 3, first_frame: 5 }
-    expect: [{ case: capture, count: 3, clients: 1 }]
-  - name: another error
-    given:
-      traffic_error: [{ client: 10.0.0.9, node: "10.0.0.1:7001", command: SET, code: OOM, count: 3, first_frame: 5 }]
-    expect: []
-  - name: stated in pasted text or a log (save-failed)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: save-failed, text: x }
-        - { node: "h:2", kind: fork-failed, text: x }
-        - { node: "h:9", kind: other, text: x }
-    expect: [{ case: reported, node: "h:1" }, { case: reported, node: "h:2" }]

@@ -1,4 +1,12 @@
 tests:
+  - name: a stopped child
+    given:
+      persistence: &saving [{ node: "h:1", saving: 1, saving_seconds: 90, rewriting_seconds: -1, save_seconds: 1 }]
+      memory: [{ node: "h:1", used_bytes: 25000000 }]
+    expect: [{ work: rdb, seconds: 90 }]
+  - name: a large dataset
+    given: { persistence: *saving, memory: [{ node: "h:1", used_bytes: 25000000000 }] }
+    expect: []
   - name: one save hangs on a busy node; another makes progress, and a third is always slow
     given:
       persistence:

@@ -1,6 +1,5 @@
 title: A background save does not finish
 severity: error
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 confirm: 2s
@@ -41,12 +40,3 @@ fix:
       - text: Resume the child process if it is stopped. Don't kill it, because the server may refuse writes after a
           failed save.
         shell: pkill -CONT -P {node.pid}
-tests:
-  - name: a stopped child
-    given:
-      persistence: &saving [{ node: "h:1", saving: 1, saving_seconds: 90, rewriting_seconds: -1, save_seconds: 1 }]
-      memory: [{ node: "h:1", used_bytes: 25000000 }]
-    expect: [{ work: rdb, seconds: 90 }]
-  - name: a large dataset
-    given: { persistence: *saving, memory: [{ node: "h:1", used_bytes: 25000000000 }] }
-    expect: []

@@ -1,4 +1,38 @@
 tests:
+  - name: a save point from a test
+    given:
+      save_point: [{ node: "h:1", seconds: 1, changes: 1 }, { node: "h:1", seconds: 60, changes: 10000 }]
+      memory: [{ node: "h:1", dataset_bytes: 30000000 }]
+      node: [{ node: "h:1", uptime_seconds: 900 }]
+      info: [{ node: "h:1", section: Persistence, field: rdb_saves, value: "600" }]
+    expect: [{ node: "h:1", seconds: 1, changes: 1, saves: "600" }]
+  - name: each save is done at once
+    given:
+      save_point: [{ node: "h:1", seconds: 5, changes: 10 }]
+      memory: [{ node: "h:1", dataset_bytes: 30000000 }]
+      persistence: [{ node: "h:1", save_seconds: 0 }]
+      node: [{ node: "h:1", uptime_seconds: 900 }]
+      info: [{ node: "h:1", section: Persistence, field: rdb_saves, value: "100" }]
+    expect: []
+  - name: hardly anything is written
+    given:
+      save_point: [{ node: "h:1", seconds: 1, changes: 1 }]
+      memory: [{ node: "h:1", dataset_bytes: 30000000 }]
+      node: [{ node: "h:1", uptime_seconds: 9000 }]
+      info: [{ node: "h:1", section: Persistence, field: rdb_saves, value: "9" }]
+    expect: []
+  - name: the default save points, and little data
+    given:
+      save_point:
+        - { node: "h:1", seconds: 60, changes: 10000 }
+        - { node: "h:1", seconds: 3600, changes: 1 }
+        - { node: "h:2", seconds: 1, changes: 1 }
+      memory: [{ node: "h:1", dataset_bytes: 30000000 }, { node: "h:2", dataset_bytes: 30000 }]
+      node: [{ node: "h:1", uptime_seconds: 900 }, { node: "h:2", uptime_seconds: 900 }]
+      info:
+        - { node: "h:1", section: Persistence, field: rdb_saves, value: "600" }
+        - { node: "h:2", section: Persistence, field: rdb_saves, value: "600" }
+    expect: []
   - name: slow saves are triggered by the default save points, by a large threshold, or have only just begun
     given:
       save_point:

@@ -1,4 +1,29 @@
 tests:
+  - name: FLUSHALL is renamed on the replica
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: up, syncing: 0 }]
+      node:
+        - { node: "h:1", state: answered, keys: 170, command_count: 240 }
+        - { node: "h:2", state: answered, keys: 10000, command_count: 239 }
+      replication: [{ node: "h:2", role: slave, read_only: 1 }]
+    expect: [{ replica: "h:2", master: "h:1", keys: 10000, master_keys: 170, how: renamed }]
+  - name: it evicts on its own
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: up, syncing: 0 }]
+      node:
+        - { node: "h:1", state: answered, keys: 20000, command_count: 240 }
+        - { node: "h:2", state: answered, keys: 12129, command_count: 240 }
+      replication: [{ node: "h:2", role: slave, read_only: 1 }]
+      activity: [{ node: "h:2", evicted_keys: 7871 }]
+    expect: [{ replica: "h:2", how: evicts, evicts: 1 }]
+  - name: a few keys are in transit
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: up, syncing: 0 }]
+      node:
+        - { node: "h:1", state: answered, keys: 10050, command_count: 240 }
+        - { node: "h:2", state: answered, keys: 10000, command_count: 240 }
+      replication: [{ node: "h:2", role: slave, read_only: 1 }]
+    expect: []
   - name: replicas that catch up or load are not compared, but their sibling is
     given:
       replica_link:

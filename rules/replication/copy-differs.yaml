@@ -3,7 +3,6 @@ severity: error
 data_loss: true
 fix_kind: repair
 blocks: [promotion]
-applies: ">=3.0"
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
@@ -83,29 +82,3 @@ cases:
       - advice:
           - text: Give the replica the same version, modules, number of databases and renamed commands as the master.
               The datasets match again only after a full sync.
-tests:
-  - name: FLUSHALL is renamed on the replica
-    given:
-      replica_link: [{ node: "h:2", master: "h:1", status: up, syncing: 0 }]
-      node:
-        - { node: "h:1", state: answered, keys: 170, command_count: 240 }
-        - { node: "h:2", state: answered, keys: 10000, command_count: 239 }
-      replication: [{ node: "h:2", role: slave, read_only: 1 }]
-    expect: [{ replica: "h:2", master: "h:1", keys: 10000, master_keys: 170, how: renamed }]
-  - name: it evicts on its own
-    given:
-      replica_link: [{ node: "h:2", master: "h:1", status: up, syncing: 0 }]
-      node:
-        - { node: "h:1", state: answered, keys: 20000, command_count: 240 }
-        - { node: "h:2", state: answered, keys: 12129, command_count: 240 }
-      replication: [{ node: "h:2", role: slave, read_only: 1 }]
-      activity: [{ node: "h:2", evicted_keys: 7871 }]
-    expect: [{ replica: "h:2", how: evicts, evicts: 1 }]
-  - name: a few keys are in transit
-    given:
-      replica_link: [{ node: "h:2", master: "h:1", status: up, syncing: 0 }]
-      node:
-        - { node: "h:1", state: answered, keys: 10050, command_count: 240 }
-        - { node: "h:2", state: answered, keys: 10000, command_count: 240 }
-      replication: [{ node: "h:2", role: slave, read_only: 1 }]
-    expect: []

@@ -1,7 +1,6 @@
 title: A FAILOVER command is stuck, and writes are paused
 severity: error
 client_effect: requests_hang
-applies: ">=3.0"
 key: [node]
 subjects: { node: shard }
 confirm: 2s
@@ -28,10 +27,3 @@ fix:
       - text: After aborting, check that the shard has only one master.
         on: node.shard
         run: ROLE
-tests:
-  - name: the replica is frozen
-    given: { replication: [{ node: "h:1", failover_state: waiting-for-sync }] }
-    expect: [{ node: "h:1" }]
-  - name: no failover
-    given: { replication: [{ node: "h:1", failover_state: no-failover }] }
-    expect: []

@@ -1,4 +1,70 @@
 tests:
+  - name: twenty in half an hour
+    given:
+      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
+      activity: [{ node: "h:9001", full_syncs: 20 }]
+      process: [{ node: "h:9001", uptime_seconds: 1800 }]
+    expect: [{ replica: "h:9004", full_syncs: 20, tunable: null }]
+  - name: the master has counted an overflow
+    given:
+      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
+      activity: [{ node: "h:9001", full_syncs: 20, output_limit_disconnections: 19 }]
+      process: [{ node: "h:9001", uptime_seconds: 1800 }]
+    expect: [{ tunable: "h:9001" }]
+  - name: the first one is running
+    given:
+      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
+      activity: [{ node: "h:9001", full_syncs: 1 }]
+      process: [{ node: "h:9001", uptime_seconds: 60 }]
+    expect: []
+  - name: twenty in a year
+    given:
+      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
+      activity: [{ node: "h:9001", full_syncs: 20 }]
+      process: [{ node: "h:9001", uptime_seconds: 30000000 }]
+    expect: []
+  - name: the links are up
+    given:
+      replica_link: [{ node: "h:9004", master: "h:9001", status: up }]
+      activity: [{ node: "h:9001", full_syncs: 20 }]
+      process: [{ node: "h:9001", uptime_seconds: 1800 }]
+    expect: []
+  - name: the replica can't write the RDB, so no buffer is changed
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: down }]
+      activity: [{ node: "h:1", full_syncs: 9, output_limit_disconnections: 1 }]
+      process: [{ node: "h:1", uptime_seconds: 60 }]
+      broken_connection: [{ origin: "h:2", target: "h:1", purpose: replication, result: no_room }]
+    expect: [{ replica: "h:2", tunable: null }]
+  - name: the replica's disk is full, so no buffer is changed
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: down }]
+      activity: [{ node: "h:1", full_syncs: 9, output_limit_disconnections: 1 }]
+      process: [{ node: "h:1", uptime_seconds: 60 }]
+      log_event: [{ node: "h:2", kind: disk-full, age_seconds: 1 }]
+    expect: [{ replica: "h:2", tunable: null }]
+  - name: in a capture, and in a log that is all there is
+    given:
+      sequence:
+        - { kind: sync-loop, node: "d:1", peer: "a:1", count: 2, first_frame: 9, reason: dropped }
+        - { kind: sync-loop, node: "e:1", peer: "a:1", count: 3, file: /l, reason: timeout }
+        - { kind: empty-copy, node: "f:1", peer: "a:1" }
+    expect:
+      - { case: timeline, replica: "d:1", master: "a:1", count: 2, first_frame: 9, tunable: null }
+      - { case: timeline, replica: "e:1", impatient: "a:1" }
+  - name: stated in pasted text or a log (replica-buffer-overflow)
+    given:
+      reported_fault:
+        - { node: "h:1", kind: replica-buffer-overflow, text: x }
+        - { node: "h:9", kind: other, text: x }
+    expect: [{ case: reported, node: "h:1" }]
+  - name: a full sync after each requested failover
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: down }]
+      activity: [{ node: "h:1", full_syncs: 6 }]
+      process: [{ node: "h:1", uptime_seconds: 600 }]
+      maintenance: [{ node: "h:1", failovers: 5 }, { node: "h:2", failovers: 0 }]
+    expect: []
   - name: the log of a running node, and a capture beside it
     given:
       node: [{ node: "a:1", origin: observed }]

@@ -1,6 +1,5 @@
 title: Replicas keep disconnecting and reconnecting
 severity: warning
-applies: ">=3.0"
 replaces: [traffic/partial-resync-loop]
 key: [node]
 subjects: [node]
@@ -98,47 +97,3 @@ cases:
             rcdoctor: keys {master}
           - text: Look for packet loss between the two hosts, and for a firewall or proxy that closes connections.
             if: why = network
-tests:
-  - name: every three seconds
-    given:
-      replication: [{ node: "h:1", role: master, replicas: 1 }]
-      activity: [{ node: "h:1", partial_syncs: 20, full_syncs: 1 }]
-      node: [{ node: "h:1", uptime_seconds: 60 }]
-    expect: [{ node: "h:1", times: 21 }]
-  - name: once for each replica
-    given:
-      replication: [{ node: "h:1", role: master, replicas: 2 }]
-      activity: [{ node: "h:1", partial_syncs: 0, full_syncs: 2 }]
-      node: [{ node: "h:1", uptime_seconds: 60 }]
-    expect: []
-  - name: many in a year
-    given:
-      replication: [{ node: "h:1", role: master, replicas: 1 }]
-      activity: [{ node: "h:1", partial_syncs: 200, full_syncs: 1 }]
-      node: [{ node: "h:1", uptime_seconds: 31000000 }]
-    expect: []
-  - name: in a capture, three times
-    given:
-      resync:
-        - { replica: d, replica_port: 7004, master: "a:7001", answer: partial, frame: 9, offset: 100,
-            closed_by_master: 1 }
-        - { replica: d, replica_port: 7004, master: "a:7001", answer: partial, frame: 19, offset: 110,
-            closed_by_master: 1 }
-        - { replica: d, replica_port: 7004, master: "a:7001", answer: partial, frame: 29, offset: 120 }
-    expect:
-      - { case: capture, replica: "d:7004", count: 3, moved: 20, by_master: 2, first_frame: 9, last_frame: 29,
-          why: master }
-  - name: it follows the same master after each of three failovers
-    given:
-      resync:
-        - { replica: r, master: "h:1", answer: partial, asked_replid: a, replid: b }
-        - { replica: r, master: "h:1", answer: partial, asked_replid: c, replid: d }
-        - { replica: r, master: "h:1", answer: partial, asked_replid: e, replid: f }
-    expect: []
-  - name: each replica syncs after each requested failover
-    given:
-      replication: [{ node: "h:1", role: master, replicas: 2 }]
-      activity: [{ node: "h:1", partial_syncs: 12, full_syncs: 2 }]
-      node: [{ node: "h:1", uptime_seconds: 60 }]
-      maintenance: [{ node: "h:1", failovers: 6 }, { node: "h:2", failovers: 0 }]
-    expect: []

@@ -2,7 +2,6 @@ title: The master is down
 severity: critical
 fix_kind: repair
 client_effect: writes_fail
-applies: ">=3.0"
 for: replication
 key: [node]
 subjects: { node: shard }
@@ -124,58 +123,3 @@ cases:
               the firewall, and the master's bind and protected-mode.
             run: PING
           - text: If the master is down, check that enough Sentinels know each other for a failover.
-tests:
-  - name: the port in replicaof has a typing error
-    given:
-      node: [{ node: "h:7", state: refused }, { node: "h:1", state: refused }, { node: "x:1", state: unresolvable }]
-      member:
-        - { id: "h:1", node: "h:1", role: master, observers: 1, fail_votes: 1 }
-        - { id: "h:7", node: "h:7", role: master, observers: 1, fail_votes: 1 }
-        - { id: "x:1", node: "x:1", role: master, observers: 1, fail_votes: 1 }
-        - { id: bb, node: "h:2", role: replica, master: "h:7", answered: 1 }
-      absent_member:
-        - { node: "h:1", reason: stopped }
-        - { node: "h:7", reason: never_reached }
-        - { node: "x:1", reason: never_reached }
-    expect: [{ case: null, node: "h:1" }, { case: never_reached, replica: "h:2" }, { case: null, node: "x:1" }]
-  - name: the name of the master has a typing error
-    given:
-      node: [{ node: "db-mastre:1", port: 1, state: unresolvable }]
-      member:
-        - { id: "db-mastre:1", node: "db-mastre:1", role: master, observers: 1, fail_votes: 1 }
-        - { id: bb, node: "h:2", role: replica, master: "db-mastre:1", answered: 1 }
-    expect: [{ node: "db-mastre:1", how: unresolvable, misled: "h:2", gone_port: null }]
-  - name: silent for its replica, too
-    given:
-      node: [{ node: "h:1", state: timed_out }]
-      member: [{ id: "h:1", node: "h:1", role: master, observers: 1, fail_votes: 1 }]
-    expect: [{ node: "h:1", state: timed_out, observers: 1, replicas: 0 }]
-  - name: the replica hears from it
-    given:
-      node: [{ node: "h:1", state: refused }, { node: "g:1", state: timed_out }]
-      member:
-        - { id: "h:1", node: "h:1", role: master, observers: 1, fail_votes: 0, elsewhere: 1 }
-        - { id: "g:1", node: "g:1", role: master, observers: 1, fail_votes: 0 }
-    expect: []
-  - name: it runs, and a replica is down
-    given:
-      node: [{ node: "h:1", state: answered }, { node: "h:2", state: refused }]
-      member:
-        - { id: aa, node: "h:1", role: master, observers: 1, fail_votes: 0 }
-        - { id: bb, node: "h:2", role: replica, observers: 1, fail_votes: 1 }
-    expect: []
-  - name: replicas of another master are not counted
-    given:
-      node: [{ node: "h:1", state: refused }]
-      member:
-        - { id: "h:1", node: "h:1", role: master, observers: 1, fail_votes: 1 }
-        - { id: bb, node: "h:2", role: replica, master: "h:1", answered: 1 }
-        - { id: cc, node: "h:3", role: replica, master: "a:1", answered: 1 }
-        - { id: dd, node: "h:4", role: master, master: "h:1", answered: 1 }
-    expect: [{ node: "h:1", replicas: 1, living: 1 }]
-  - name: stated in pasted text or a log (master-down)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: master-down, text: x }
-        - { node: "h:9", kind: other, text: x }
-    expect: [{ case: reported, node: "h:1" }]

@@ -1,6 +1,5 @@
 title: A master restarted with a different address
 severity: error
-applies: ">=3.0"
 for: replication
 key: [node]
 subjects: { node: node, old: shard }
@@ -58,19 +57,3 @@ fix:
         run: REPLICAOF {successor.host} {successor.port}
       - run: CONFIG REWRITE
       - text: If addresses change at every start, use host names instead (6.2 and later).
-tests:
-  - name: a replica waits for the old address
-    given:
-      node:
-        - { node: "new:1", host: new, port: 1, state: answered, uptime_seconds: 12 }
-        - &old { node: "old:1", host: old, port: 1, state: timed_out }
-        - &replica { node: "r:1", host: r, port: 1, state: answered, keys: 0, uptime_seconds: 900 }
-      replication: &alone [{ node: "new:1", role: master, replicas: 0 }]
-      member: &members [{ node: "old:1", role: master }, { node: "r:1", role: replica, master: "old:1", answered: 1 }]
-    expect: [{ node: "new:1", old: "old:1", replica: "r:1", replicas: "r:1" }]
-  - name: another server that has always been there
-    given:
-      node: [{ node: "new:1", host: new, port: 1, state: answered, uptime_seconds: 9000 }, *old, *replica]
-      replication: *alone
-      member: *members
-    expect: []

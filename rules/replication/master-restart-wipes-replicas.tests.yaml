@@ -1,4 +1,22 @@
 tests:
+  - name: only the replica saves
+    given:
+      shard: [{ master: "h:9001" }]
+      persistence: [{ node: "h:9001", aof_enabled: 0 }, { node: "h:9004", aof_enabled: 1 }]
+      config:
+        - { node: "h:9001", name: save, value: "", origin: live }
+        - { node: "h:9004", name: save, value: "", origin: live }
+      member: [{ node: "h:9004", role: replica, master: "h:9001" }]
+    expect: [{ master: "h:9001", replica: "h:9004" }]
+  - name: a cache, nobody saves
+    given:
+      shard: [{ master: "h:9001" }]
+      persistence: [{ node: "h:9001", aof_enabled: 0 }, { node: "h:9004", aof_enabled: 0 }]
+      config:
+        - { node: "h:9001", name: save, value: "", origin: live }
+        - { node: "h:9004", name: save, value: "", origin: live }
+      member: [{ node: "h:9004", role: replica, master: "h:9001" }]
+    expect: []
   - name: a cache, a shard with snapshots and one with an AOF, whose files have other save lines
     given:
       shard: [{ master: "cache:1" }, { master: "rdb:1" }, { master: "aof:1" }]

@@ -3,7 +3,6 @@ severity: warning
 data_loss: true
 fix_kind: choice
 harm: later
-applies: ">=3.0"
 key: [master]
 subjects: { master: shard, replica: about }
 topics: [save, appendonly]
@@ -49,22 +48,3 @@ fix:
       - text: If the master must run without persistence, delay its restart so that a replica is promoted first. Set
           RestartSec in the systemd unit well above cluster-node-timeout.
         if: [in cluster, not in container]
-tests:
-  - name: only the replica saves
-    given:
-      shard: [{ master: "h:9001" }]
-      persistence: [{ node: "h:9001", aof_enabled: 0 }, { node: "h:9004", aof_enabled: 1 }]
-      config:
-        - { node: "h:9001", name: save, value: "", origin: live }
-        - { node: "h:9004", name: save, value: "", origin: live }
-      member: [{ node: "h:9004", role: replica, master: "h:9001" }]
-    expect: [{ master: "h:9001", replica: "h:9004" }]
-  - name: a cache, nobody saves
-    given:
-      shard: [{ master: "h:9001" }]
-      persistence: [{ node: "h:9001", aof_enabled: 0 }, { node: "h:9004", aof_enabled: 0 }]
-      config:
-        - { node: "h:9001", name: save, value: "", origin: live }
-        - { node: "h:9004", name: save, value: "", origin: live }
-      member: [{ node: "h:9004", role: replica, master: "h:9001" }]
-    expect: []

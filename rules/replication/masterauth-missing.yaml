@@ -1,7 +1,6 @@
 title: A replica cannot sync because masterauth is not set
 severity: critical
 fix_kind: repair
-applies: ">=3.0"
 replaces: [traffic/masterauth-missing]
 proved_by_files: true
 key: [replica]
@@ -87,23 +86,3 @@ cases:
               setting, because a failover changes the roles.
             on: replica.shard
             set: masterauth {MASTER_PASSWORD}
-tests:
-  - name: the master requires a password, and the replica has none
-    given:
-      broken_connection:
-        - { origin: "h:9004", target: "h:9001", purpose: replication, layer: login, result: no_password,
-            since_seconds: 42 }
-    expect: [{ replica: "h:9004", master: "h:9001" }]
-  - name: it has a wrong one, which is masterauth-wrong
-    given:
-      broken_connection:
-        - { origin: "h:9004", target: "h:9001", purpose: replication, layer: login, result: wrong_password,
-            since_seconds: 42 }
-    expect: []
-  - name: in a capture, it sends PSYNC without AUTH, and one connection began earlier
-    given:
-      traffic_login:
-        - { client: r, replica: "r:4", node: "m:1", is_replica: 1, outcome: no_password, count: 70, first_frame: 12 }
-        - { client: r, node: "m:1", is_replica: 1, outcome: no_password, count: 1, first_frame: 2 }
-        - { client: app, node: "m:1", is_replica: 0, outcome: no_password, count: 9, first_frame: 5 }
-    expect: [{ case: capture, replica: "r:4", master: "m:1", attempts: 70, first_frame: 12 }]

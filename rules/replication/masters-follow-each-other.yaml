@@ -2,7 +2,6 @@ title: Two servers are replicas of each other, so there is no master
 severity: critical
 fix_kind: choice
 client_effect: writes_fail
-applies: ">=3.0"
 for: replication
 key: [one, other]
 subjects: { one: node, other: node }
@@ -108,43 +107,3 @@ cases:
       - advice:
           - text: Change replicaof in the server's config file or start script to the address of the current master. In
               a container, 127.0.0.1 is the container itself.
-tests:
-  - name: a loop of two
-    given:
-      node: [{ node: "h:1", keys: 5 }, { node: "h:2", keys: 7 }]
-      member: [{ node: "h:1", role: replica, master: "h:2" }, { node: "h:2", role: replica, master: "h:1" }]
-    expect: [{ one: "h:1", other: "h:2", keys: 5, other_keys: 7 }]
-  - name: a chain
-    given:
-      member:
-        - { node: "h:1", role: master }
-        - { node: "h:2", role: replica, master: "h:1" }
-        - { node: "h:3", role: replica, master: "h:2" }
-    expect: []
-  - name: a server that follows itself
-    given: { member: [{ node: "h:1", role: replica, master: "h:1" }] }
-    expect: [{ one: "h:1", other: "h:1", case: itself }]
-  - name: it follows itself, and the Sentinels name a running master
-    given:
-      member: &loop [{ node: "h:1", role: replica, master: "h:1" }]
-      node: &nodes [{ node: "h:1", role: replica }, { node: "h:2", role: master }, { node: "h:3", role: master }]
-      sentinel_master: [{ node: "s:1", master: "h:3" }]
-    expect: [{ case: master_known, master: "h:3" }]
-  - name: it follows itself, and the Sentinels name it
-    given: { member: *loop, node: *nodes, sentinel_master: [{ node: "s:1", master: "h:1" }] }
-    expect: [{ case: itself }]
-  - name: it follows itself, and the Sentinels name two masters
-    given:
-      member: *loop
-      node: *nodes
-      sentinel_master: [{ node: "s:1", master: "h:2" }, { node: "s:2", master: "h:3" }]
-    expect: [{ case: itself }]
-  - name: stated in pasted text or a log (follows-replica)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: follows-replica, peer: "m:1", text: x }
-        - { node: "h:9", kind: other, peer: "m:1", text: x }
-    expect: [{ case: reported, node: "h:1" }]
-  - name: a log in which the server replicates from its own address
-    given: { reported_fault: [{ node: a, kind: follows-itself, peer: m }, { node: b, kind: exits }] }
-    expect: [{ node: a }]

@@ -1,4 +1,43 @@
 tests:
+  - name: one is required, none is in sync
+    given:
+      replication: [{ node: "h:9001", role: master, good_replicas: 0, replicas: 0 }]
+      config:
+        - { node: "h:9001", name: min-replicas-to-write, value: "1", origin: live }
+        - { node: "h:9001", name: min-replicas-max-lag, value: "10", origin: live }
+      shard: [{ master: "h:9001", replicas: 1 }]
+    expect: [{ node: "h:9001", wanted: 1, good: 0, all_in_sync: 0 }]
+  - name: switched off by a lag of 0
+    given:
+      replication: [{ node: "h:9001", role: master, good_replicas: 0, replicas: 0 }]
+      config:
+        - { node: "h:9001", name: min-replicas-to-write, value: "1", origin: live }
+        - { node: "h:9001", name: min-replicas-max-lag, value: "0", origin: live }
+      shard: [{ master: "h:9001" }]
+    expect: []
+  - name: in a capture, no replica is left
+    given: { traffic_error: [{ client: i, node: "a:7001", command: SET, code: NOREPLICAS, count: 3, first_frame: 5 }] }
+    expect: [{ case: capture, node: "a:7001", count: 3, clients: 1 }]
+  - name: files with too few replicas, with enough, and with the condition switched off
+    given:
+      node: [{ node: a, origin: predicted }, { node: b, origin: predicted }, { node: c, origin: predicted }]
+      shard: [{ master: a, replicas: 1 }, { master: b, replicas: 2 }, { master: c, replicas: 0 }]
+      config_file: [{ node: a, role_unknown: 0 }, { node: other, role_unknown: 1 }]
+      config:
+        - { node: a, name: min-replicas-to-write, value: "2" }
+        - { node: a, name: min-replicas-max-lag, value: "10" }
+        - { node: a, name: timeout, value: "0" }
+        - { node: b, name: min-replicas-to-write, value: "2" }
+        - { node: c, name: min-replicas-to-write, value: "3" }
+        - { node: c, name: min-replicas-max-lag, value: "0" }
+    expect: [{ case: in_files, node: a, wanted: 2, replicas: 1 }]
+  - name: a script chooses the roles
+    given:
+      node: [{ node: a, origin: predicted }]
+      shard: [{ master: a, replicas: 0 }]
+      config_file: [{ node: a, role_unknown: 1 }]
+      config: [{ node: a, name: min-replicas-to-write, value: "1" }]
+    expect: []
   - name: in a capture, another error
     given: { traffic_error: [{ client: i, node: "a:7001", command: SET, code: READONLY, count: 3, first_frame: 5 }] }
     expect: []

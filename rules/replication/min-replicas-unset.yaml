@@ -1,7 +1,6 @@
 title: A master lacks the min-replicas-to-write setting that most masters have
 severity: notice
 data_loss: true
-applies: ">=3.0"
 for: cluster
 key: [node]
 subjects: [node]
@@ -40,21 +39,3 @@ fix:
           refuse writes whenever too few replicas are in sync.
         on: node.shard
         set: min-replicas-to-write {usual}
-tests:
-  - name: two of three require a replica
-    given:
-      shard: [{ master: "h:9001" }, { master: "h:9002" }, { master: "h:9003" }]
-      config:
-        - { node: "h:9001", name: min-replicas-to-write, value: "1", origin: live }
-        - { node: "h:9002", name: min-replicas-to-write, value: "1", origin: live }
-        - { node: "h:9003", name: min-replicas-to-write, value: "0", origin: live }
-        - { node: "h:9004", name: min-replicas-to-write, value: "0", origin: live }
-    expect: [{ node: "h:9003", usual: 1, masters_with: 2, masters: 3 }]
-  - name: nobody, or everybody
-    given:
-      shard: [{ master: "h:9001" }, { master: "h:9002" }, { master: "h:9003" }]
-      config:
-        - { node: "h:9001", name: min-replicas-to-write, value: "0", origin: live }
-        - { node: "h:9002", name: min-replicas-to-write, value: "0", origin: live }
-        - { node: "h:9003", name: min-replicas-to-write, value: "1", origin: live }
-    expect: []

@@ -3,7 +3,6 @@ severity: critical
 fix_kind: repair
 harm: loss
 blocks: [maintenance]
-applies: ">=3.0"
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 1s
@@ -64,52 +63,3 @@ fix:
       - text: When rdb_bgsave_in_progress is 0 and rdb_last_bgsave_status is ok, copy the RDB file to another directory.
         on: replica
         run: INFO persistence
-tests:
-  - name: the master has restarted empty
-    given:
-      copy:
-        - { node: "h:1", place: memory, keys: 0 }
-        - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking, holds_master: contained }
-      replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
-    expect: [{ replica: "h:2", master: "h:1", keys: 190, how: only_copy }]
-  - name: the master has been flushed
-    given:
-      copy:
-        - { node: "h:1", place: memory, keys: 190, loaded: rdb }
-        - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking, master_flushed: 1 }
-      replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
-    expect: [{ replica: "h:2", how: flushed, severity: null }]
-  - name: the master has taken writes since
-    given:
-      copy:
-        - { node: "h:1", place: memory, keys: 5 }
-        - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking, holds_master: lacking }
-      replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
-    expect: [{ replica: "h:2", how: diverged }]
-  - name: ahead of the master, perhaps only by the messages of Sentinels
-    given:
-      sentinel: [{ node: "h:26379" }]
-      copy:
-        - { node: "h:1", place: memory, keys: 200, loaded: rdb }
-        - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking, holds_master: lacking }
-      replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
-    expect: [{ replica: "h:2", severity: warning, how: unproved }]
-  - name: nothing is proved
-    given:
-      copy:
-        - { node: "h:1", place: memory, keys: 5 }
-        - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: unknown }
-      replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
-    expect: []
-  - name: the master is stopped, and may never come back
-    given:
-      copy: [{ node: "h:1", place: none }, { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking }]
-      replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
-    expect: []
-  - name: the sync has begun
-    given:
-      copy:
-        - { node: "h:1", place: memory, keys: 0 }
-        - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking }
-      replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 1 }]
-    expect: []

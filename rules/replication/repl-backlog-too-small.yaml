@@ -2,7 +2,6 @@ title: The replication backlog is too small for a short interruption
 severity: warning
 fix_kind: choice
 harm: later
-applies: ">=3.0"
 replaces: [traffic/backlog-too-small]
 key: [node]
 subjects: [node]
@@ -95,50 +94,3 @@ cases:
               Enlarge the backlog, replacing BACKLOG_SIZE with the volume of writes in two minutes. Then find out why
               the replica was disconnected.
             set: repl-backlog-size {BACKLOG_SIZE}
-tests:
-  - name: sixteen kilobytes
-    given:
-      replication: [{ node: "h:9001", role: master, replicas: 1, backlog_bytes: 16384, offset: 1000 }]
-      process: [{ node: "h:9001", uptime_seconds: 60 }]
-    expect: [{ node: "h:9001", wanted: 1048576 }]
-  - name: ten seconds of writes, and replicas came too late
-    given:
-      replication: [{ node: "h:9001", role: master, replicas: 1, backlog_bytes: 1048576, offset: 720000000 }]
-      process: [{ node: "h:9001", uptime_seconds: 7200 }]
-      activity: [{ node: "h:9001", partial_syncs_refused: 3 }]
-    expect: [{ node: "h:9001", rate: 100000, wanted: 12000000 }]
-  - name: the same, but nobody came too late
-    given:
-      replication: [{ node: "h:9001", role: master, replicas: 1, backlog_bytes: 1048576, offset: 720000000 }]
-      process: [{ node: "h:9001", uptime_seconds: 7200 }]
-      activity: [{ node: "h:9001", partial_syncs_refused: 0 }]
-    expect: []
-  - name: idle masters whose offsets date from before their restarts
-    given:
-      replication:
-        - { node: "h:1", role: master, replicas: 1, backlog_bytes: 16384, offset: 720000000 }
-        - { node: "h:2", role: master, replicas: 1, backlog_bytes: 16384, offset: 840000000 }
-      process: [{ node: "h:1", uptime_seconds: 30 }, { node: "h:2", uptime_seconds: 30 }]
-      activity: [{ node: "h:2", input_bytes: 2400 }]
-      info:
-        - { node: "h:1", field: second_repl_offset, value: "719998800" }
-        - { node: "h:2", field: master_repl_offset, value: "840000000" }
-        - { node: "h:3", field: second_repl_offset, value: "-1" }
-    expect: [{ node: "h:1", rate: 10, wanted: 1048576 }, { node: "h:2", rate: 20, wanted: 1048576 }]
-  - name: nobody replicates
-    given:
-      replication: [{ node: "h:9001", role: master, replicas: 0, backlog_bytes: 16384, offset: 1000 }]
-      process: [{ node: "h:9001", uptime_seconds: 60 }]
-    expect: []
-  - name: in a capture, the same history
-    given:
-      resync:
-        - { replica: d, replica_port: 7004, master: "a:7001", answer: full, asked_replid: abc, asked_offset: 100,
-            replid: abc, offset: 90100, frame: 9, stream: 1 }
-    expect: [{ case: capture, replica: "d:7004", node: "a:7001", count: 1, missed: 90000, wanted: 67108864 }]
-  - name: stated in pasted text or a log (backlog-too-short)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: backlog-too-short, text: x }
-        - { node: "h:9", kind: other, text: x }
-    expect: [{ case: reported, node: "h:1" }]

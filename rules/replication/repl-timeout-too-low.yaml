@@ -33,16 +33,3 @@ fix:
     undo: [CONFIG, SET, repl-timeout, "{timeout_seconds}"]
     check: { gone_within: 5s }
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
-tests:
-  - name: shorter than the period
-    given:
-      config:
-        - { node: "h:9001", name: repl-timeout, value: "5", origin: live }
-        - { node: "h:9001", name: repl-ping-replica-period, value: "10", origin: live }
-    expect: [{ node: "h:9001", timeout_seconds: 5, ping_seconds: 10 }]
-  - name: the defaults
-    given:
-      config:
-        - { node: "h:9001", name: repl-timeout, value: "60", origin: live }
-        - { node: "h:9001", name: repl-ping-replica-period, value: "10", origin: live }
-    expect: []

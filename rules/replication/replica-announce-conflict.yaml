@@ -47,25 +47,3 @@ fix:
       - text: Clear {name}, because a cluster uses {cluster_name} instead.
         if: name = replica-announce-port
         set: replica-announce-port 0
-tests:
-  - name: another address
-    given:
-      config:
-        - { node: "h:9004", name: replica-announce-ip, value: x, origin: live }
-        - { node: "h:9004", name: cluster-announce-ip, value: y, origin: live }
-      node: [{ node: "h:9004", host: h, port: 9004, known_nodes: 6 }]
-    expect: [{ node: "h:9004", value: x, cluster_value: y }]
-  - name: its real port
-    given:
-      config:
-        - { node: "h:9004", name: replica-announce-port, value: "9004", origin: live }
-        - { node: "h:9004", name: cluster-announce-port, value: "0", origin: live }
-      node: [{ node: "h:9004", host: h, port: 9004, known_nodes: 6 }]
-    expect: []
-  - name: not set
-    given:
-      config:
-        - { node: "h:9004", name: replica-announce-ip, value: "", origin: live }
-        - { node: "h:9004", name: cluster-announce-ip, value: x, origin: live }
-      node: [{ node: "h:9004", host: h, port: 9004, known_nodes: 6 }]
-    expect: []

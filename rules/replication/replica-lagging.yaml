@@ -1,7 +1,6 @@
 title: A replica is lagging behind its master
 severity: warning
 data_loss: true
-applies: ">=3.0"
 replaces: [traffic/replica-silent, traffic/replica-lag]
 key: [replica]
 subjects: { replica: from, master: to }
@@ -84,42 +83,3 @@ cases:
           REPLCONF ACK {acks:plural(time)}: {bytes:bytes} behind at the last ACK, {most:bytes} at most, tcp.stream eq
           {stream}
     explains: [clients/wait-for-missing-replicas, traffic/keys-missing]
-tests:
-  - name: silent for half a minute
-    given:
-      attached_replica:
-        - { node: "h:9001", replica: "h:9004", state: online, member: 1, lag_seconds: 30, lag_bytes: 500 }
-    expect: [{ replica: "h:9004", master: "h:9001", lag_seconds: 30 }]
-  - name: far behind
-    given:
-      attached_replica:
-        - { node: "h:9001", replica: "h:9004", state: online, member: 1, lag_seconds: 1, lag_bytes: 90000000 }
-    expect: [{ replica: "h:9004" }]
-  - name: a full sync
-    given:
-      attached_replica:
-        - { node: "h:9001", replica: "h:9004", state: send_bulk, member: 1, lag_seconds: 30, lag_bytes: 90000000 }
-    expect: []
-  - name: as usual
-    given:
-      attached_replica:
-        - { node: "h:9001", replica: "h:9004", state: online, member: 1, lag_seconds: 1, lag_bytes: 500 }
-    expect: []
-  - name: a replica that is not a member
-    given:
-      attached_replica:
-        - { node: "h:9001", replica: "x:9004", state: online, member: 0, lag_seconds: 30, lag_bytes: 500 }
-    expect: []
-  - name: in a capture, it stopped six seconds before the end
-    given:
-      resync:
-        - { replica: b, replica_port: 7002, master: "a:7001", answer: full, acks: 9, ack_seconds: 15.0,
-            silent_seconds: 6.0, stream: 1 }
-      flow: [{ stream: 1, one_sided: 0, holes: 0, seconds: 15.0, last_frame: 90 }]
-    expect: [{ case: silent, replica: "b:7002", acks: 9 }]
-  - name: in a capture, two megabytes
-    given:
-      resync:
-        - { replica: d, replica_port: 7004, master: "a:7001", answer: full, lag_last_bytes: 2000000,
-            lag_max_bytes: 3000000, acks: 5, stream: 1 }
-    expect: [{ case: capture, replica: "d:7004", master: "a:7001", bytes: 2000000, most: 3000000 }]

@@ -1,4 +1,28 @@
 tests:
+  - name: the link is down
+    given:
+      replica_link: [{ node: "h:9004", master: "h:9001", status: down, down_seconds: 60 }]
+      config: [{ node: "h:9004", name: replica-serve-stale-data, value: "no", origin: live }]
+    expect: [{ replica: "h:9004", master: "h:9001" }]
+  - name: the link is up
+    given:
+      replica_link: [{ node: "h:9004", master: "h:9001", status: up }]
+      config: [{ node: "h:9004", name: replica-serve-stale-data, value: "no", origin: live }]
+    expect: []
+  - name: it serves what it has, unlike its file and another replica
+    given:
+      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
+      config:
+        - { node: "h:9004", name: replica-serve-stale-data, value: "yes", origin: live }
+        - { node: "h:9004", name: replica-serve-stale-data, value: "no", origin: /4.conf }
+        - { node: "h:9005", name: replica-serve-stale-data, value: "no", origin: live }
+    expect: []
+  - name: in a capture, the link is down
+    given:
+      traffic_error:
+        - { client: app, node: "r:1", command: GET, code: MASTERDOWN, count: 3, first_frame: 5 }
+        - { client: app, node: "r:2", command: GET, code: CLUSTERDOWN, count: 3, first_frame: 5 }
+    expect: [{ case: capture, replica: "r:1", count: 3, clients: 1 }]
   - name: in a capture, only a first sync that completes in time excuses the errors
     given:
       traffic_error:

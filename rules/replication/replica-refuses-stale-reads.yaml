@@ -1,7 +1,6 @@
 title: A replica rejects reads while its replication link is down
 severity: warning
 client_effect: requests_fail
-applies: ">=3.0"
 replaces: [traffic/masterdown]
 key: [replica]
 subjects: { replica: from, master: to }
@@ -59,28 +58,3 @@ cases:
       ({count:plural(MASTERDOWN error)}, first in frame {first_frame})
     evidence:
       - { source: "{replica:node}", text: "-MASTERDOWN for {clients:plural(client)}: first in frame {first_frame}" }
-tests:
-  - name: the link is down
-    given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down, down_seconds: 60 }]
-      config: [{ node: "h:9004", name: replica-serve-stale-data, value: "no", origin: live }]
-    expect: [{ replica: "h:9004", master: "h:9001" }]
-  - name: the link is up
-    given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: up }]
-      config: [{ node: "h:9004", name: replica-serve-stale-data, value: "no", origin: live }]
-    expect: []
-  - name: it serves what it has, unlike its file and another replica
-    given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
-      config:
-        - { node: "h:9004", name: replica-serve-stale-data, value: "yes", origin: live }
-        - { node: "h:9004", name: replica-serve-stale-data, value: "no", origin: /4.conf }
-        - { node: "h:9005", name: replica-serve-stale-data, value: "no", origin: live }
-    expect: []
-  - name: in a capture, the link is down
-    given:
-      traffic_error:
-        - { client: app, node: "r:1", command: GET, code: MASTERDOWN, count: 3, first_frame: 5 }
-        - { client: app, node: "r:2", command: GET, code: CLUSTERDOWN, count: 3, first_frame: 5 }
-    expect: [{ case: capture, replica: "r:1", count: 3, clients: 1 }]

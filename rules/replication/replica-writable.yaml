@@ -29,10 +29,3 @@ fix:
     undo: [CONFIG, SET, replica-read-only, "no"]
     check: { gone_within: 5s }
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
-tests:
-  - name: set on a replica
-    given: { replication: [{ node: "h:9004", role: slave, read_only: 0 }] }
-    expect: [{ node: "h:9004" }]
-  - name: the default
-    given: { replication: [{ node: "h:9004", role: slave, read_only: 1 }] }
-    expect: []

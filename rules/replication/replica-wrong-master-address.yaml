@@ -1,7 +1,6 @@
 title: A replica uses the wrong address for its master
 severity: error
 fix_kind: repair
-applies: ">=3.0"
 for: cluster
 replaces: [traffic/replica-of-wrong-master]
 key: [replica]
@@ -83,51 +82,3 @@ cases:
               cluster-announce-ip and cluster-announce-port on that master.
             on: replica
             run: INFO replication
-tests:
-  - name: the master announces a dead address
-    given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down, syncing: 0, down_seconds: 60 }]
-      member: [{ id: dd, node: "h:9004", role: replica, master: "h:9001", master_id: aa }]
-      node: [{ node: "h:9001", id: aa, host: h, port: 9001, state: answered }]
-      replication: [{ node: "h:9004", master_host: x, master_port: 9001 }]
-      pod_service: [{ node: "h:9001", address: "h:9001" }]
-    expect: [{ replica: "h:9004", host: x, port: 9001, real_host: h }]
-  - name: NAT, and the link is up
-    given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: up, syncing: 0 }]
-      member: [{ id: dd, node: "h:9004", role: replica, master: "h:9001", master_id: aa }]
-      node: [{ node: "h:9001", id: aa, host: h, port: 9001, state: answered }]
-      replication: [{ node: "h:9004", master_host: x, master_port: 9001 }]
-    expect: []
-  - name: the right address, another reason
-    given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down, syncing: 0, down_seconds: 60 }]
-      member: [{ id: dd, node: "h:9004", role: replica, master: "h:9001", master_id: aa }]
-      node: [{ node: "h:9001", id: aa, host: h, port: 9001, state: answered }]
-      replication: [{ node: "h:9004", master_host: h, master_port: 9001 }]
-    expect: []
-  - name: it broke a moment ago
-    given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down, syncing: 0, down_seconds: 2 }]
-      member: [{ id: dd, node: "h:9004", role: replica, master: "h:9001", master_id: aa }]
-      node: [{ node: "h:9001", id: aa, host: h, port: 9001, state: answered }]
-      replication: [{ node: "h:9004", master_host: x, master_port: 9001 }]
-    expect: []
-  - name: in a capture, another master
-    given:
-      resync: [{ replica: d, replica_port: 7004, master: "b:7001", answer: full, frame: 9, stream: 1 }]
-      bus_node:
-        - { node: "d:7004", id: dd, role: replica, master_id: aa }
-        - { node: "a:7001", id: aa, role: master }
-        - { node: "b:7001", id: bb, role: master }
-      flow: [{ stream: 1, seconds: 9.0 }]
-    expect: [{ case: capture, replica: "d:7004", master: "b:7001", rightful: "a:7001" }]
-  - name: the masters were scanned by their other client ports
-    given:
-      replica_link: [{ node: r, status: down, syncing: 0 }, { node: s, status: down, syncing: 0 }]
-      member: [{ node: r, master: "a:1", master_id: aa }, { node: s, master: "b:2", master_id: bb }]
-      node:
-        - { node: "a:1", id: aa, host: a, port: 1, plain_port: 1, tls_port: 2, state: answered }
-        - { node: "b:2", id: bb, host: b, port: 2, plain_port: 1, tls_port: 2, state: answered }
-      replication: [{ node: r, master_host: a, master_port: 2 }, { node: s, master_host: b, master_port: 1 }]
-    expect: []

@@ -1,4 +1,37 @@
 tests:
+  - name: the master has lost the user
+    given:
+      broken_connection: [{ origin: "h:9004", target: "h:9001", purpose: replication, layer: login,
+          result: unknown_user }]
+      authentication: [{ origin: "h:9004", target: "h:9001", purpose: replication, variant: running, user: repl }]
+    expect: [{ replica: "h:9004", master: "h:9001", user: repl, account: repl, result: unknown_user }]
+  - name: a command is missing
+    given:
+      broken_connection:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, layer: permissions, result: no_permission }
+      authentication: [{ origin: "h:9004", target: "h:9001", purpose: replication, variant: running, user: repl }]
+    expect: [{ user: repl, result: no_permission }]
+  - name: the default user is off, and the replica has no other
+    given:
+      broken_connection: [{ origin: "h:9004", target: "h:9001", purpose: replication, layer: login, result: user_off }]
+      authentication:
+        - { origin: "h:9005", target: "h:9001", purpose: replication, variant: running, user: repl }
+        - { origin: "h:9004", target: "h:9005", purpose: replication, variant: running, user: repl }
+        - { origin: "h:9004", target: "h:9001", purpose: migration, variant: running, user: repl }
+        - { origin: "h:9004", target: "h:9001", purpose: replication, variant: saved, user: repl }
+    expect: [{ user: ~, account: default, result: user_off }]
+  - name: the password is wrong, which is masterauth-wrong
+    given:
+      broken_connection:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, layer: login, result: wrong_password }
+    expect: []
+  - name: in a capture, PSYNC is refused, and one connection began earlier
+    given:
+      traffic_login:
+        - { client: r, replica: "r:4", node: "m:1", is_replica: 1, outcome: no_permission, count: 70, first_frame: 12 }
+        - { client: r, node: "m:1", is_replica: 1, outcome: no_permission, count: 1, first_frame: 2 }
+        - { client: app, node: "m:1", is_replica: 0, outcome: no_permission, count: 9, first_frame: 5 }
+    expect: [{ case: capture, replica: "r:4", master: "m:1", attempts: 70, first_frame: 12 }]
   - name: in a capture, only the host of a replica is known, and others are refused, too
     given:
       traffic_login:

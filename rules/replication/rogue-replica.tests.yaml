@@ -1,4 +1,25 @@
 tests:
+  - name: a foreign replica
+    given:
+      attached_replica: [{ node: "h:9001", replica: "x:7777", state: online, member: 0 }]
+      member: [{ node: "h:9001", observers: 5 }]
+    expect: [{ node: "h:9001", replica: "x:7777" }]
+  - name: a member
+    given:
+      attached_replica: [{ node: "h:9001", replica: "h:9004", state: online, member: 1 }]
+      member: [{ node: "h:9001", observers: 5 }]
+    expect: []
+  - name: a member behind a forwarded port
+    given:
+      attached_replica: [{ node: "h:9001", replica: "x:6379", state: online, member: 0 }]
+      member: [{ node: "h:9001", observers: 5 }]
+      address_claim: [{ id: aa, node: "h:9004", address: "x:6379" }]
+    expect: []
+  - name: no cluster
+    given:
+      attached_replica: [{ node: "h:9001", replica: "x:7777", state: online, member: 0 }]
+      member: [{ node: "h:9001", observers: 0 }]
+    expect: []
   - name: a backup fetches an RDB, and a tool reads the stream without a port
     given:
       attached_replica:

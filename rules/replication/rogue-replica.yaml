@@ -1,6 +1,5 @@
 title: An unknown replica syncs from a cluster node
 severity: warning
-applies: ">=3.0"
 for: cluster
 key: [node, replica]
 subjects: [node, replica]
@@ -37,25 +36,3 @@ fix:
           If the replica is unauthorized, change the password on all nodes, and then close its connection. Replace
           CLIENT_ID with the connection's ID from CLIENT LIST.
         run: CLIENT KILL ID {CLIENT_ID}
-tests:
-  - name: a foreign replica
-    given:
-      attached_replica: [{ node: "h:9001", replica: "x:7777", state: online, member: 0 }]
-      member: [{ node: "h:9001", observers: 5 }]
-    expect: [{ node: "h:9001", replica: "x:7777" }]
-  - name: a member
-    given:
-      attached_replica: [{ node: "h:9001", replica: "h:9004", state: online, member: 1 }]
-      member: [{ node: "h:9001", observers: 5 }]
-    expect: []
-  - name: a member behind a forwarded port
-    given:
-      attached_replica: [{ node: "h:9001", replica: "x:6379", state: online, member: 0 }]
-      member: [{ node: "h:9001", observers: 5 }]
-      address_claim: [{ id: aa, node: "h:9004", address: "x:6379" }]
-    expect: []
-  - name: no cluster
-    given:
-      attached_replica: [{ node: "h:9001", replica: "x:7777", state: online, member: 0 }]
-      member: [{ node: "h:9001", observers: 0 }]
-    expect: []

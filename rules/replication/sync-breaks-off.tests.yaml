@@ -1,4 +1,45 @@
 tests:
+  - name: hash fields that expire, and dual-channel replication
+    given:
+      replica_link: [{ node: "h:4", master: "h:1", status: down }]
+      log_event:
+        - { node: "h:1", file: /l, kind: rdb-version-too-old, recent_count: 7, age_seconds: 2, text: x }
+        - { node: "h:4", file: /m, kind: sync-timeout, recent_count: 2, age_seconds: 2, text: y }
+    expect: [{ replica: "h:4", logged_by: "h:1", case: old_format }]
+  - name: the buffer of the master
+    given:
+      replica_link: [{ node: "h:4", master: "h:1", status: down }]
+      log_event: [{ node: "h:1", file: /l, kind: replica-buffer-overflow, recent_count: 3, age_seconds: 9, text: x }]
+    expect: [{ replica: "h:4", case: buffer }]
+  - name: the link is up, it happened once, long ago, or elsewhere
+    given:
+      replica_link: [{ node: "h:4", master: "h:1", status: up }, { node: "h:5", master: "h:2", status: down }]
+      log_event:
+        - { node: "h:1", file: /l, kind: replica-buffer-overflow, recent_count: 9, age_seconds: 9, text: x }
+        - { node: "h:2", file: /l, kind: fork-failed, recent_count: 1, age_seconds: 9, text: x }
+        - { node: "h:2", file: /l, kind: sync-timeout, recent_count: 9, age_seconds: 900, text: x }
+        - { node: "h:5", file: /l, kind: fork-failed, recent_count: 9, age_seconds: 9, text: x }
+    expect: []
+  - name: each shard has another reason
+    given:
+      replica_link:
+        - { node: "a:2", master: "a:1", status: down }
+        - { node: "b:2", master: "b:1", status: down }
+        - { node: "c:2", master: "c:1", status: down }
+        - { node: "d:2", master: "d:1", status: down }
+      log_event:
+        - { node: "a:2", kind: disk-full, recent_count: 3, age_seconds: 9 }
+        - { node: "b:1", kind: disk-full, recent_count: 3, age_seconds: 9 }
+        - { node: "c:1", kind: fork-failed, recent_count: 3, age_seconds: 9 }
+        - { node: "d:2", kind: sync-timeout, recent_count: 3, age_seconds: 9 }
+    expect: [{ case: replica_disk }, { case: master_disk }, { case: fork }, { case: timeout }]
+  - name: in a capture, killed in the middle
+    given:
+      resync:
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: full, transfer_finished: 0, transfer_seen: 5000,
+            transfer_bytes: 90000, closed_by_master: 1, frame: 9, stream: 1 }
+      flow: [{ stream: 1, holes: 0, one_sided: 0 }]
+    expect: [{ case: capture, replica: "d:7004", master: "a:7001", count: 1, seen: 5000, announced: 90000 }]
   - name: in a capture, complete, still running, a gap, one direction
     given:
       resync:

@@ -1,4 +1,89 @@
 tests:
+  - name: promoted by hand
+    given:
+      node: [{ node: "h:1", keys: 5, uptime_seconds: 900 }, { node: "h:2", keys: 7, uptime_seconds: 900 }]
+      replication:
+        - { node: "h:1", role: master, replid: aa, replid2: "00" }
+        - { node: "h:2", role: master, replid: bb, replid2: aa }
+    expect: [{ master: "h:1", other: "h:2", keys: 5, other_keys: 7, history: aa }]
+  - name: the old master has restarted from an RDB file
+    given:
+      node:
+        - { node: "h:1", uptime_seconds: 900, cluster_enabled: 0 }
+        - { node: "h:2", uptime_seconds: 60, cluster_enabled: 0 }
+      replication:
+        - { node: "h:1", role: master, replid: bb, replid2: aa }
+        - { node: "h:2", role: master, replid: cc, replid2: aa }
+    expect: [{ master: "h:2", other: "h:1" }]
+  - name: of three masters without a former replication ID, an earlier scan saw one replicate from another
+    given:
+      node:
+        - { node: "h:1", uptime_seconds: 60, cluster_enabled: 0 }
+        - { node: "h:2", uptime_seconds: 900, cluster_enabled: 0 }
+        - { node: "h:3", uptime_seconds: 900, cluster_enabled: 0 }
+      replication:
+        - { node: "h:1", role: master, replid: aa, replid2: "00" }
+        - { node: "h:2", role: master, replid: bb, replid2: "00" }
+        - { node: "h:3", role: master, replid: cc, replid2: "00" }
+      recorded_link: [{ node: "h:2", master: "h:1" }]
+    expect: [{ master: "h:1", other: "h:2" }]
+  - name: the old master is a replica now
+    given:
+      node: [{ node: "h:1", keys: 5, uptime_seconds: 900 }, { node: "h:2", keys: 7, uptime_seconds: 900 }]
+      replication: [{ node: "h:1", role: slave, replid: aa }, { node: "h:2", role: master, replid: bb, replid2: aa }]
+    expect: []
+  - name: the old master has just come back, and Sentinels see to it
+    given:
+      sentinel: [{ node: "h:26379" }]
+      node: [{ node: "h:1", keys: 5, uptime_seconds: 9 }, { node: "h:2", keys: 7, uptime_seconds: 900 }]
+      replication:
+        - { node: "h:1", role: master, replid: aa, replid2: "00" }
+        - { node: "h:2", role: master, replid: bb, replid2: aa }
+    expect: []
+  - name: a replica continues the same history
+    given:
+      node: [{ node: "h:1", keys: 5, uptime_seconds: 900 }, { node: "h:2", keys: 7, uptime_seconds: 900 }]
+      replication:
+        - { node: "h:1", role: master, replid: aa, replid2: "00" }
+        - { node: "h:2", role: slave, replid: bb, replid2: aa }
+    expect: []
+  - name: a server without a history before this one
+    given:
+      node: [{ node: "h:1", keys: 5, uptime_seconds: 900 }]
+      replication: [{ node: "h:1", role: master, replid: aa, replid2: aa }]
+    expect: []
+  - name: Sentinels have replaced a master that still takes writes
+    given:
+      sentinel: [{ node: "h:26379" }]
+      node: [{ node: "h:1", keys: 5, uptime_seconds: 9 }, { node: "h:2", keys: 7, uptime_seconds: 900 }]
+      replication: [{ node: "h:1", role: master, replid: cc }, { node: "h:2", role: master, replid: bb, replid2: aa }]
+      copy: [{ node: "h:1", master: "h:2", place: memory, in_master: lacking, holds_master: lacking }]
+    expect: [{ master: "h:1", other: "h:2", severity: critical }]
+  - name: in a capture, promoted by hand
+    given:
+      traffic_action: [{ client: e, node: "b:6379", command: REPLICAOF, name: no one, seconds: 12.0, frame: 20 }]
+      resync: [{ replica: b, master: "a:6379", answer: unknown }]
+      traffic_command:
+        - { client: g, node: "b:6379", command: SET, writes: 1, calls: 5, errors: 0, last_s: 20.0 }
+        - { client: h, node: "a:6379", command: SET, writes: 1, calls: 5, errors: 0, last_s: 20.0 }
+    expect: [{ case: capture, node: "b:6379", other: "a:6379", client: h }]
+  - name: pods of one set in pasted text
+    given: { reported_fault: [{ node: a0, peer: a1, kind: lone-master }, { node: a2, kind: other }] }
+    expect: [{ case: reported, master: a1, other: a0 }]
+  - name: in a capture, one replica moves on to another master, and one stays a master
+    given:
+      traffic_action:
+        - { node: "b:1", command: REPLICAOF, name: no one, seconds: 1, frame: 5 }
+        - { node: "c:1", command: REPLICAOF, name: no one, seconds: 1, frame: 5 }
+      resync:
+        - { replica: b, replica_port: 1, master: "a:1", frame: 1 }
+        - { replica: b, replica_port: 1, master: "z:1", frame: 9 }
+        - { replica: c, replica_port: 1, master: "a:1", frame: 1 }
+      traffic_command:
+        - { node: "a:1", client: x, writes: 1, calls: 1, errors: 0, last_s: 9 }
+        - { node: "b:1", client: x, writes: 1, calls: 1, errors: 0, last_s: 2 }
+        - { node: "c:1", client: x, writes: 1, calls: 1, errors: 0, last_s: 2 }
+    expect: [{ node: "c:1", other: "a:1" }]
   - name: in a capture, by Sentinel, and one client stays
     given:
       traffic_sentinel:

@@ -1,6 +1,5 @@
 title: A server rejects commands that Sentinels need
 severity: error
-applies: ">=3.0"
 for: replication
 key: [server]
 subjects: { server: node, master: shard }
@@ -86,41 +85,3 @@ cases:
               Alternatively, tell the Sentinels the new name of each renamed command. Replace NEW_NAME with that name.
             on: all.sentinels
             run: SENTINEL SET {name} rename-command {command} {NEW_NAME}
-tests:
-  - name: a user without channels
-    given:
-      node: [{ node: "h:1", state: answered }]
-      authentication:
-        - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: running,
-            user: sentinel, result: no_permission, missing: allchannels }
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
-    expect: [{ server: "h:1", master: "h:1", name: main, user: sentinel, permissions: allchannels, case: no_channels }]
-  - name: Sentinels were told the new name
-    given:
-      config_file: [{ node: "s:1", file: /s.conf, folder: /, renames_for_sentinel: 1 }]
-      missing_command: [{ node: "h:1", command: slaveof }]
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
-    expect: []
-  - name: one Sentinel runs Valkey 9.0.0, and the advice covers all servers that lack the same permissions
-    given:
-      node:
-        - { node: "h:1", state: answered }
-        - { node: "h:2", state: answered }
-        - { node: "h:3", state: answered }
-        - { node: "h:4", state: answered }
-      authentication:
-        - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: running,
-            user: sentinel, result: no_permission, missing: +failover }
-        - { origin: "s:1", target: "h:2", purpose: sentinel_server, variant: running,
-            user: sentinel, result: no_permission, missing: +failover }
-        - { origin: "s:2", target: "h:3", purpose: sentinel_server, variant: running,
-            user: sentinel, result: no_permission, missing: +exec }
-        - { origin: "s:1", target: "h:3", purpose: sentinel_server, variant: running,
-            user: sentinel, result: no_permission, missing: +exec +failover }
-        - { origin: "s:1", target: "h:4", purpose: sentinel_server, variant: running,
-            user: other, result: no_permission, missing: +failover }
-    expect:
-      - { server: "h:1", permissions: +failover, servers: "h:1 h:2" }
-      - { server: "h:2" }
-      - { server: "h:3", permissions: +exec +failover, servers: "h:3" }
-      - { server: "h:4" }

@@ -1,6 +1,5 @@
 title: A server cannot write its config file
 severity: error
-applies: ">=3.0"
 for: replication
 key: [node]
 subjects: { node: node, master: about }
@@ -78,40 +77,3 @@ cases:
     fix:
       - advice:
           - text: Mount a separate directory for each Sentinel, or copy the config file to a volume at startup.
-tests:
-  - name: a directory of root
-    given:
-      sentinel: [{ node: "s:1" }]
-      log_event: [{ node: "s:1", kind: config-rewrite-failed, since_start: 1, text: not able to save }]
-      runs_from: [{ node: "s:1", file: /etc/s.conf, read: 1 }]
-    expect: [{ node: "s:1", file: /etc/s.conf, case: sentinel, server: null }]
-  - name: a server behind Sentinels, with its file in a ConfigMap
-    given:
-      sentinel: [{ node: "s:1" }]
-      sentinel_replica: [{ node: "s:1", name: main, replica: "h:2" }]
-      log_event: [{ node: "h:2", kind: config-rewrite-failed, since_start: 1, text: Read-only file system }]
-    expect: [{ node: "h:2", sentinel: null, server: "h:2" }]
-  - name: before its last start
-    given:
-      sentinel: [{ node: "s:1" }]
-      log_event: [{ node: "s:1", kind: config-rewrite-failed, since_start: 0, text: not able to save }]
-    expect: []
-  - name: stated in pasted text or a log (config-rewrite-failed)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: config-rewrite-failed, text: x }
-        - { node: "h:9", kind: other, text: x }
-    expect: [{ case: reported, node: "h:1" }]
-  - name: it has saved the file since
-    given:
-      sentinel: [{ node: s }, { node: t }]
-      log_event:
-        - { node: s, kind: config-rewrite-failed, last_at: "2026-01-01T10:00:00" }
-        - { node: s, kind: config-rewritten, last_at: "2026-01-01T11:00:00" }
-        - { node: t, kind: config-rewritten, last_at: "2026-01-01T09:00:00" }
-        - { node: t, kind: config-rewrite-failed, last_at: "2026-01-01T10:00:00" }
-        - { node: t, kind: other, last_at: "2026-01-01T11:00:00" }
-    expect: [{ node: t }]
-  - name: in a compose file
-    given: { sentinel_monitor: [{ node: s, file_mounted_alone: 1 }, { node: t, file_mounted_alone: 0 }] }
-    expect: [{ case: in_files, node: s }]

@@ -1,6 +1,5 @@
 title: The Sentinels cannot complete a failover
 severity: error
-applies: ">=3.0"
 replaces: [traffic/sentinel-no-failover]
 key: [name]
 subjects: { master: shard }
@@ -163,39 +162,3 @@ cases:
             if: why = not_promoted
           - text: Scan the running Sentinels and servers for the root cause.
             rcdoctor: scan {node}
-tests:
-  - name: given up
-    given:
-      sentinel_master:
-        - { node: "h:26379", name: main, master: "h:1", agreed_down: 1, down: 1, down_ms: 40000, down_after_ms: 5000,
-            failover_timeout_ms: 180000 }
-      log_event:
-        - { node: "h:26379", kind: sentinel-failover-aborted, age_seconds: 10,
-            text: -failover-abort-not-elected master main h 1 }
-      member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
-    expect:
-      - { name: main, master: "h:1", seconds: 40, why: not_elected, replica: "h:2", pause_seconds: 360,
-          nodes: "h:26379" }
-  - name: it died a moment ago
-    given:
-      sentinel_master:
-        - { node: "h:26379", name: main, master: "h:1", agreed_down: 1, down: 1, down_ms: 4000, down_after_ms: 5000 }
-    expect: []
-  - name: only one Sentinel thinks so
-    given:
-      sentinel_master:
-        - { node: "h:26379", name: main, master: "h:1", agreed_down: 0, down: 1, down_ms: 40000, down_after_ms: 5000 }
-    expect: []
-  - name: in a capture, the quorum needs a Sentinel that is down
-    given:
-      traffic_sentinel:
-        - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_queries: 9,
-            vote_requests: 0, last_frame: 90 }
-      connect_failure: [{ client: b, server: "a:6379", outcome: refused, count: 9, seconds: 9.0, first_frame: 5 }]
-    expect: [{ case: capture, reason: no_quorum }]
-  - name: stated in pasted text or a log (sentinel-failover-aborted)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: sentinel-failover-aborted, text: no-good-slave }
-        - { node: "h:9", kind: other, text: x }
-    expect: [{ case: reported, node: "h:1", why: no_replica }]

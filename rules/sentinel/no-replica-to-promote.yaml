@@ -1,6 +1,5 @@
 title: No replica can be promoted
 severity: warning
-applies: ">=3.0"
 key: [name]
 subjects: { master: shard }
 confirm: 2s
@@ -136,72 +135,3 @@ cases:
             if: peer
             on: peer
             run: INFO replication
-tests:
-  - name: priority 0 everywhere
-    given:
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 0 }]
-      sentinel_replica: [{ node: "s:1", name: main, replica: "h:2", down: 0, link_status: ok, priority: 0 }]
-    expect: [{ name: main, master: "h:1", node: "s:1", replicas: 1, replica: "h:2", why: priority, master_down: 0 }]
-  - name: a cache without replicas
-    given:
-      sentinel_master: [{ node: "s:1", name: cache, master: "h:1", down: 0 }]
-      memory: [{ node: "h:1", policy: allkeys-lru }]
-    expect: []
-  - name: the only one is down
-    given:
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 0 }]
-      sentinel_replica: [{ node: "s:1", name: main, replica: "h:2", down: 1, link_status: ok, priority: 100 }]
-    expect: []
-  - name: one is down, the other has priority 0
-    given:
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 1 }]
-      sentinel_replica:
-        - { node: "s:1", name: main, replica: "h:2", down: 1, link_status: err, priority: 100 }
-        - { node: "s:1", name: main, replica: "h:3", down: 0, link_status: err, priority: 0 }
-    expect: [{ name: main, replicas: 2, why: running_priority, never: "h:3" }]
-  - name: one never, one lost its master long ago
-    given:
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 0, down_after_ms: 5000 }]
-      sentinel_replica:
-        - { node: "s:1", name: main, replica: "h:2", down: 0, link_status: err, link_down_ms: 90000, priority: 100 }
-        - { node: "s:1", name: main, replica: "h:3", down: 0, link_status: ok, priority: 0 }
-    expect: [{ name: main, master: "h:1", node: "s:1", replicas: 2, replica: "h:2", why: mixed }]
-  - name: one can, a copy elsewhere never does
-    given:
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 0 }]
-      sentinel_replica:
-        - { node: "s:1", name: main, replica: "h:2", down: 0, link_status: ok, priority: 100 }
-        - { node: "s:1", name: main, replica: "h:3", down: 0, link_status: ok, priority: 0 }
-    expect: []
-  - name: the master is down, so all links are
-    given:
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 1, down_ms: 100000, down_after_ms: 5000 }]
-      sentinel_replica:
-        - { node: "s:1", name: main, replica: "h:2", down: 0, link_status: err, link_down_ms: 104000, priority: 100 }
-    expect: []
-  - name: the link had been down for a wrong password when the master died
-    given:
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 1, down_ms: 100000, down_after_ms: 5000 }]
-      sentinel_replica:
-        - { node: "s:1", name: main, replica: "h:2", down: 0, link_status: err, link_down_ms: 3700000, priority: 100 }
-      log_event:
-        - { node: "h:2", file: /l, kind: master-refuses-password, age_seconds: 110,
-            text: "Unable to AUTH to MASTER: -WRONGPASS" }
-      authentication:
-        - { origin: "h:2", target: "h:1", purpose: replication, variant: running, result: unknown }
-    expect: [{ why: wrong_password, shut_out: "h:2", obstacle: wrong_password, unexplained: null }]
-  - name: a replica that is not announced
-    given:
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 0 }]
-      replication: [{ node: "h:1", role: master, replicas: 1 }]
-    expect: [{ name: main, why: unannounced }]
-  - name: stated in pasted text or a log (no-replicas)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: no-replicas, peer: "m:1", text: x }
-        - { node: "h:9", kind: other, peer: "m:1", text: x }
-    expect: [{ case: reported, node: "h:1" }]
-  - name: files that may not describe the replicas
-    given:
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 0, may_lack_replicas: 1 }]
-    expect: []

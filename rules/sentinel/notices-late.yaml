@@ -1,6 +1,5 @@
 title: Sentinels are slow to detect a master failure
 severity: warning
-applies: ">=3.0"
 key: [name]
 subjects: { master: shard }
 sql: |
@@ -36,24 +35,3 @@ fix:
 cases:
   master_down:
     impact: "The master is down now, and the Sentinels have not yet started a failover."
-tests:
-  - name: ten minutes, and only a replica is down
-    given:
-      node: [{ node: "h:2", state: refused }]
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 600000, down: 0 }]
-    expect: [{ name: main, master: "h:1", seconds: 600, state: null, nodes: "s:1" }]
-  - name: a minute, and the master is down
-    given:
-      node: [{ node: "h:1", state: refused }]
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 60000, down: 0 }]
-    expect: [{ name: main, case: master_down }]
-  - name: the default
-    given:
-      node: [{ node: "h:1", state: refused }]
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 30000, down: 0 }]
-    expect: []
-  - name: a minute, and they have noticed
-    given:
-      node: [{ node: "h:1", state: refused }]
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 60000, down: 1 }]
-    expect: []

@@ -1,4 +1,72 @@
 tests:
+  - name: too few votes, even with a Sentinel that rejects only PING
+    given:
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", has_quorum: 0, sentinels: 3, quorum: 3, down: 0 }]
+      sentinel_peer:
+        - { node: "s:1", name: main, peer: "s:2", down: 1 }
+        - { node: "s:1", name: main, peer: "s:3", down: 1 }
+      authentication:
+        - { origin: "s:1", target: "s:2", purpose: sentinel_peer, variant: running,
+            name: main, user: peer, result: no_permission, missing: +ping }
+    expect: [{ usable: 2, missing: "s:3" }]
+  - name: Sentinels that reject only PING still vote
+    given:
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", has_quorum: 0, sentinels: 3, quorum: 2, down: 0 }]
+      sentinel_peer:
+        - { node: "s:1", name: main, peer: "s:2", down: 1 }
+        - { node: "s:1", name: main, peer: "s:3", down: 1 }
+      authentication:
+        - { origin: "s:1", target: "s:2", purpose: sentinel_peer, variant: running,
+            name: main, user: peer, result: no_permission, missing: +ping }
+    expect: []
+  - name: three of six are permanently lost, and the master dies
+    given:
+      sentinel_master:
+        - { node: "s:1", name: main, master: "h:1", sentinels: 6, quorum: 2, down: 1, has_quorum: 0,
+            quorum_word: NOQUORUM }
+      sentinel_peer:
+        - { node: "s:1", name: main, peer: "s:2", down: 0 }
+        - { node: "s:1", name: main, peer: "s:3", down: 0 }
+        - { node: "s:1", name: main, peer: "s:4", down: 1 }
+        - { node: "s:1", name: main, peer: "s:5", down: 1 }
+        - { node: "s:1", name: main, peer: "s:6", down: 1 }
+      member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
+      node: [{ node: "h:2", host: h, port: 2 }]
+    expect:
+      - { name: main, master: "h:1", usable: 3, needed: 4, sentinels: 6, why: down, replica: "h:2", host: h, port: 2,
+          renew_on: "s:1", reset_on: null, case: master_down }
+  - name: one of two has no majority
+    given:
+      sentinel_master:
+        - { node: "s:1", name: main, master: "h:1", sentinels: 2, quorum: 1, down: 0, has_quorum: 0,
+            quorum_word: NOQUORUM }
+        - { node: "s:2", name: main, master: "h:1", sentinels: 2, quorum: 1, down: 0, has_quorum: 1, quorum_word: OK }
+      sentinel_peer:
+        - { node: "s:1", name: main, peer: "s:2", down: 1 }
+        - { node: "s:2", name: main, peer: "s:1", down: 0 }
+        - { node: "s:1", name: cache, peer: "s:2", down: 1 }
+      member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
+    expect:
+      - { name: main, master: "h:1", node: "s:1", usable: 1, needed: 2, why: two, answer: NOQUORUM, replica: null,
+          reset_on: "s:1" }
+  - name: the quorum is as high as the number of Sentinels
+    given:
+      sentinel_master:
+        - { node: "s:1", name: main, master: "h:1", sentinels: 3, quorum: 3, down: 1, has_quorum: 0,
+            quorum_word: NOQUORUM }
+      sentinel_peer:
+        - { node: "s:1", name: main, peer: "s:2", down: 0 }
+        - { node: "s:1", name: main, peer: "s:3", down: 1 }
+    expect: [{ name: main, usable: 2, needed: 3, why: quorum, willing: "s:1", majority: 2, nodes: "s:1" }]
+  - name: all have one
+    given: { sentinel_master: [{ node: "s:1", name: main, master: "h:1", has_quorum: 1 }] }
+    expect: []
+  - name: stated in pasted text or a log (no-quorum)
+    given:
+      reported_fault:
+        - { node: "h:1", kind: no-quorum, text: x }
+        - { node: "h:9", kind: other, text: x }
+    expect: [{ case: reported, node: "h:1" }]
   - name: two groups have lost their quorum, and only one has a running replica
     given:
       sentinel_master:

@@ -1,6 +1,5 @@
 title: A Sentinel cannot reach any known server
 severity: error
-applies: ">=3.0"
 for: replication
 key: [node, name]
 subjects: { node: node, master: shard }
@@ -68,29 +67,3 @@ fix:
       - text: If addresses change at every start, use host names (6.2 and later). Enable resolve-hostnames and
           announce-hostnames on the Sentinels, and set each server's replica-announce-ip to its name.
         if: how = gone
-tests:
-  - name: the Sentinel's own network is cut off
-    given:
-      node:
-        - { node: "b:26379", state: answered }
-        - { node: "a:2", state: answered }
-        - { node: "a:26380", state: answered }
-      sentinel_master: [{ node: "b:26379", name: main, master: "a:1", down: 1, quorum: 2 }]
-      sentinel_replica: [{ node: "b:26379", name: main, replica: "a:2", down: 1 }]
-      sentinel_peer: [{ node: "b:26379", name: main, peer: "a:26380", down: 1 }]
-    expect: [{ node: "b:26379", free: null, how: cut_off }]
-  - name: a replica is left, or a Sentinel, or there never were others
-    given:
-      node: [{ node: "b:26379", state: answered }]
-      sentinel_master:
-        - { node: "b:26379", name: one, master: "a:1", down: 1 }
-        - { node: "b:26379", name: two, master: "a:2", down: 1 }
-        - { node: "b:26379", name: three, master: "a:3", down: 1 }
-      sentinel_replica:
-        - { node: "b:26379", name: one, replica: "a:4", down: 0 }
-        - { node: "b:26379", name: two, replica: "a:5", down: 1 }
-        - { node: "b:26379", name: three, replica: "a:6", down: 1 }
-      sentinel_peer:
-        - { node: "b:26379", name: one, peer: "a:26380", down: 1 }
-        - { node: "b:26379", name: two, peer: "a:26380", down: 0 }
-    expect: []

@@ -1,6 +1,5 @@
 title: A Sentinel's scripts fail and are retried
 severity: warning
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 confirm: 2s
@@ -31,17 +30,3 @@ fix:
   - advice:
       - text: List the queued calls. To see why the script fails, run it manually as the Sentinel's user.
         run: SENTINEL PENDING-SCRIPTS
-tests:
-  - name: one waits for its next try
-    given:
-      sentinel: [{ node: "s:1", queued_scripts: 1, running_scripts: 0 }]
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", notification_script: /n.sh }]
-    expect: [{ node: "s:1", queued: 1, running: 0, script: /n.sh }]
-  - name: one runs
-    given: { sentinel: [{ node: "s:1", queued_scripts: 1, running_scripts: 1 }] }
-    expect: []
-  - name: the script is its own
-    given:
-      sentinel: [{ node: "s:1", queued_scripts: 1, running_scripts: 0 }]
-      sentinel_master: [{ node: "s:2", name: main, master: "h:1", notification_script: /n.sh }]
-    expect: [{ node: "s:1", queued: 1, script: unknown }]

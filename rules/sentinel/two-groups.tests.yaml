@@ -1,4 +1,35 @@
 tests:
+  - name: Sentinels of one group have not agreed yet
+    given:
+      sentinel_master: [{ node: "a:26379", name: main, master: "h:1" }, { node: "b:26379", name: main, master: "h:3" }]
+      sentinel_replica: [{ node: "a:26379", name: main, replica: "h:3" }]
+      sentinel_peer: [{ node: "a:26379", name: main, peer: "b:26379" }]
+    expect: []
+  - name: the same Sentinels watch the former replica for another project
+    given:
+      sentinel_master:
+        - { node: "a:26379", name: main, master: "h:1" }
+        - { node: "a:26379", name: copy, master: "h:3" }
+        - { node: "b:26379", name: copy, master: "h:3" }
+      sentinel_replica: [{ node: "a:26379", name: main, replica: "h:3" }]
+    expect:
+      - { server: "h:3", name: copy, old_name: main, old_master: "h:1", old_nodes: "a:26379", nodes: "a:26379 b:26379" }
+  - name: two groups with servers of their own
+    given:
+      sentinel_master:
+        - { node: "a:26379", name: main, master: "h:1" }
+        - { node: "b:26379", name: sessions, master: "h:3" }
+      sentinel_replica: [{ node: "a:26379", name: main, replica: "h:2" }]
+    expect: []
+  - name: given to another master, and not forgotten
+    given:
+      sentinel_master: [{ node: "s:1", name: cache, master: "h:1" }, { node: "s:1", name: sessions, master: "h:5" }]
+      sentinel_replica:
+        - { node: "s:1", name: cache, replica: "h:4" }
+        - { node: "s:1", name: cache, replica: "h:3" }
+        - { node: "s:1", name: sessions, replica: "h:4" }
+        - { node: "s:1", name: sessions, replica: "h:6" }
+    expect: [{ case: replica, replica: "h:4", first_name: cache, second_name: sessions }]
   - name: one master with two names
     given:
       sentinel_master: [{ node: "s:1", name: a, master: "h:1" }, { node: "s:1", name: b, master: "h:1" }]

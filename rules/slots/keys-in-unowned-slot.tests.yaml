@@ -1,4 +1,22 @@
 tests:
+  - name: left behind
+    given:
+      stray_keys: [{ node: "h:9002", slots: "42", slot_count: 1, keys: 3, owner: "h:9001", importing: 0 }]
+      node: [{ node: "h:9001", host: h, port: 9001 }]
+    expect: [{ node: "h:9002", slots: "42", keys: 3, owner: "h:9001", owner_port: 9001, first_slot: 42 }]
+  - name: being imported
+    given: { stray_keys: [{ node: "h:9002", slots: "42", slot_count: 1, keys: 3, owner: "h:9001", importing: 1 }] }
+    expect: []
+  - name: the owner itself dropped the slot
+    given:
+      stray_keys: [{ node: "h:9002", slots: "42", slot_count: 1, keys: 3, importing: 0 }]
+      slot_disowned: [{ node: "h:9002", slots: "42", slot_count: 1, observers: 5 }]
+    expect: []
+  - name: nobody owns the slot, and the keys name this node
+    given:
+      stray_keys: [{ node: "h:9002", slots: "42", slot_count: 1, keys: 3, importing: 0 }]
+      slot_gap: [{ slots: "42", owner: "h:9002", owner_reason: keys }]
+    expect: []
   - name: hidden keys while a slot is migrating to a node that does not import it
     given:
       stray_keys: [{ node: "h:2", slots: "42", keys: 3, importing: 0, hidden: 1 }]

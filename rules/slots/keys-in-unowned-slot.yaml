@@ -2,7 +2,6 @@ title: A master holds keys in slots that it does not own
 severity: error
 data_loss: true
 fix_kind: repair
-applies: ">=3.0"
 key: [node, slots]
 subjects: { node: node, slots: slots }
 confirm: 2s
@@ -49,22 +48,3 @@ fix:
         run: CLUSTER SETSLOT {first_slot} IMPORTING {owner.id}
       - run: MIGRATE {owner_host} {owner_port} {KEY_NAME} 0 5000
       - run: CLUSTER SETSLOT {first_slot} STABLE
-tests:
-  - name: left behind
-    given:
-      stray_keys: [{ node: "h:9002", slots: "42", slot_count: 1, keys: 3, owner: "h:9001", importing: 0 }]
-      node: [{ node: "h:9001", host: h, port: 9001 }]
-    expect: [{ node: "h:9002", slots: "42", keys: 3, owner: "h:9001", owner_port: 9001, first_slot: 42 }]
-  - name: being imported
-    given: { stray_keys: [{ node: "h:9002", slots: "42", slot_count: 1, keys: 3, owner: "h:9001", importing: 1 }] }
-    expect: []
-  - name: the owner itself dropped the slot
-    given:
-      stray_keys: [{ node: "h:9002", slots: "42", slot_count: 1, keys: 3, importing: 0 }]
-      slot_disowned: [{ node: "h:9002", slots: "42", slot_count: 1, observers: 5 }]
-    expect: []
-  - name: nobody owns the slot, and the keys name this node
-    given:
-      stray_keys: [{ node: "h:9002", slots: "42", slot_count: 1, keys: 3, importing: 0 }]
-      slot_gap: [{ slots: "42", owner: "h:9002", owner_reason: keys }]
-    expect: []

@@ -1,6 +1,5 @@
 title: A slot is being migrated to a node that is not ready
 severity: notice
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 confirm: 2s
@@ -27,19 +26,3 @@ fix:
   - advice:
       - text: Wait until the target reports cluster_state:ok, then continue the migration.
         run: CLUSTER INFO
-tests:
-  - name: the target has just joined
-    given:
-      open_slot: [{ node: "h:9007", slot: 42, direction: importing }]
-      cluster_info: [{ node: "h:9007", state: fail, slots_assigned: 16384 }, { node: "h:9001", state: ok }]
-    expect: [{ node: "h:9007", slots: 1, slot: 42 }]
-  - name: the target is ready
-    given:
-      open_slot: [{ node: "h:9007", slot: 42, direction: importing }]
-      cluster_info: [{ node: "h:9007", state: ok }, { node: "h:9001", state: ok }]
-    expect: []
-  - name: the whole cluster is down
-    given:
-      open_slot: [{ node: "h:9007", slot: 42, direction: importing }]
-      cluster_info: [{ node: "h:9007", state: fail }, { node: "h:9001", state: fail }]
-    expect: []

@@ -1,6 +1,5 @@
 title: The migration of a large key blocked a node for too long
 severity: warning
-applies: ">=3.0"
 for: cluster
 key: [node, command]
 subjects: [node]
@@ -39,24 +38,3 @@ fix:
           as long. Restore the node timeout to {timeout_ms} ms afterwards.
         on: all.servers
         run: CONFIG SET cluster-node-timeout {wanted_timeout_ms}
-tests:
-  - name: a restore of ten seconds
-    given:
-      slow_entry: [{ node: "h:9001", kind: slow, command: restore, duration_us: 10000000, age_seconds: 60 }]
-      node: [{ node: "h:9001", node_timeout_ms: 15000 }]
-    expect: [{ node: "h:9001", command: restore, longest_ms: 10000, count: 1, wanted_timeout_ms: 33000 }]
-  - name: short ones
-    given:
-      slow_entry: [{ node: "h:9001", kind: slow, command: restore, duration_us: 20000, age_seconds: 60 }]
-      node: [{ node: "h:9001", node_timeout_ms: 15000 }]
-    expect: []
-  - name: a slow command of another kind
-    given:
-      slow_entry: [{ node: "h:9001", kind: slow, command: keys, duration_us: 10000000, age_seconds: 60 }]
-      node: [{ node: "h:9001", node_timeout_ms: 15000 }]
-    expect: []
-  - name: last week
-    given:
-      slow_entry: [{ node: "h:9001", kind: slow, command: migrate, duration_us: 10000000, age_seconds: 600000 }]
-      node: [{ node: "h:9001", node_timeout_ms: 15000 }]
-    expect: []

@@ -1,4 +1,79 @@
 tests:
+  - name: the target requires a password
+    given:
+      slot_migration:
+        - { node: "h:1", name: a, direction: export, slots: "5-9", peer_id: t, result: failed, cause: login,
+            text: "-NOAUTH", age_seconds: 9 }
+      member: [{ id: t, node: "h:2" }]
+    expect: [{ source: "h:1", target: "h:2", cause: login, times: 1 }]
+  - name: Redis 8.8 imports from 7.2
+    given:
+      slot_migration:
+        - { node: "h:2", name: a, direction: import, slots: "5-9", peer_id: s, result: failed, cause: login,
+            age_seconds: 0, text: "Error reply to AUTH from the source: -WRONGPASS" }
+      member: [{ id: s, node: "h:1" }]
+      node: [{ node: "h:2", flavour: redis }]
+    expect: [{ source: "h:1", cause: version, importer: "h:2", task: a, case: retrying }]
+  - name: Valkey does not retry
+    given:
+      slot_migration:
+        - { node: "h:2", name: a, direction: import, slots: "5-9", peer_id: s, result: failed, cause: login,
+            age_seconds: 0 }
+      member: [{ id: s, node: "h:1" }]
+      node: [{ node: "h:2", flavour: valkey }, { node: "h:3", flavour: redis }]
+    expect: [{ cause: login, importer: null }]
+  - name: Redis does not retry what was cancelled
+    given:
+      slot_migration:
+        - { node: "h:1", name: a, direction: export, slots: "5-9", peer_id: t, result: failed, cause: disconnected,
+            age_seconds: 50 }
+        - { node: "h:2", name: a, direction: import, slots: "5-9", peer_id: s, result: failed, cause: cancelled,
+            age_seconds: 5 }
+        - { node: "h:2", name: b, direction: import, slots: "10", peer_id: s, result: running, age_seconds: 1 }
+      member: [{ id: t, node: "h:2" }, { id: s, node: "h:1" }]
+      node: [{ node: "h:1", flavour: redis }, { node: "h:2", flavour: redis }]
+    expect: [{ source: "h:1", importer: null }]
+  - name: the target knows why, and tried twice
+    given:
+      slot_migration:
+        - { node: "h:1", name: a, direction: export, slots: "5-9", peer_id: t, result: failed, cause: disconnected,
+            age_seconds: 5 }
+        - { node: "h:2", name: a, direction: import, slots: "5-9", peer_id: s, result: failed, cause: memory, text: OOM,
+            age_seconds: 6 }
+        - { node: "h:1", name: b, direction: export, slots: "5-9", peer_id: t, result: failed, cause: disconnected,
+            age_seconds: 50 }
+      member: [{ id: t, node: "h:2" }, { id: s, node: "h:1" }]
+    expect: [{ source: "h:1", target: "h:2", cause: memory, reporter: "h:2", times: 2 }]
+  - name: it worked in the end, was cancelled, is running, or failed long ago
+    given:
+      slot_migration:
+        - { node: "h:1", name: a, direction: export, slots: "5-9", peer_id: t, result: failed, cause: login,
+            age_seconds: 50 }
+        - { node: "h:1", name: b, direction: export, slots: "5-9", peer_id: t, result: done, age_seconds: 9 }
+        - { node: "h:1", name: c, direction: export, slots: "10", peer_id: t, result: failed, cause: cancelled,
+            age_seconds: 9 }
+        - { node: "h:1", name: d, direction: export, slots: "11", peer_id: t, result: running, age_seconds: 9 }
+        - { node: "h:1", name: e, direction: export, slots: "12", peer_id: t, result: failed, cause: memory,
+            age_seconds: 90000 }
+      member: [{ id: t, node: "h:2" }]
+    expect: []
+  - name: other slots could move since, and these ones before
+    given:
+      slot_migration:
+        - { node: "h:1", name: a, direction: export, slots: "5-9", peer_id: t, result: failed, cause: login,
+            age_seconds: 50 }
+        - { node: "h:1", name: b, direction: export, slots: "10", peer_id: t, result: done, age_seconds: 9 }
+        - { node: "h:1", name: c, direction: export, slots: "5-9", peer_id: t, result: done, age_seconds: 90 }
+      member: [{ id: t, node: "h:2" }]
+    expect: [{ source: "h:1", times: 1 }]
+  - name: the other end was told to cancel
+    given:
+      slot_migration:
+        - { node: a, name: j, direction: export, peer_id: y, cause: cancelled, age_seconds: 5 }
+        - { node: b, name: j, direction: import, peer_id: x, cause: disconnected, age_seconds: 5 }
+        - { node: c, name: k, direction: import, peer_id: z, cause: disconnected, age_seconds: 5 }
+        - { node: d, name: j, direction: import, peer_id: w, cause: memory, age_seconds: 5 }
+    expect: [{ target: c }, { target: d }]
   - name: a malformed stream while ACL LOG has unrelated entries, and a replica repeats the failure
     given:
       slot_migration:

@@ -1,4 +1,43 @@
 tests:
+  - name: source and target lost power
+    given:
+      open_slot: [{ node: "h:1", direction: migrating, peer_id: bb, owner: "h:1" }]
+      member: [{ node: "h:2", id: bb }]
+      persistence: [{ node: "h:1", aof_enabled: 0, loaded_keys: 9 }, { node: "h:2", aof_enabled: 0, loaded_keys: 9 }]
+      info:
+        - { node: "h:1", field: total_net_repl_input_bytes, value: "0" }
+        - { node: "h:2", field: total_net_repl_input_bytes, value: "0" }
+    expect: [{ node: "h:1", target: "h:2", how: target_restarted }]
+  - name: the target is lost, and its replica has started from an RDB file
+    given:
+      open_slot: [{ node: "h:1", direction: migrating, peer_id: bb, owner: "h:1" }]
+      member: [{ node: "h:3", id: cc, master_id: bb }]
+      persistence: [{ node: "h:3", aof_enabled: 0, loaded_keys: 9 }]
+      info: [{ node: "h:3", field: total_net_repl_input_bytes, value: "0" }]
+      command_stat: [{ node: "h:1", command: migrate }]
+    expect: [{ node: "h:1", target: "h:3" }]
+  - name: the target started before the migration, and its replicas have synced or loaded an AOF
+    given:
+      open_slot: [{ node: "h:1", direction: migrating, peer_id: bb, owner: "h:1" }]
+      member: [{ node: "h:2", id: bb }, { node: "h:3", master_id: bb }, { node: "h:4", master_id: bb }]
+      persistence:
+        - { node: "h:2", aof_enabled: 0, loaded_keys: 9 }
+        - { node: "h:3", aof_enabled: 0, loaded_keys: 9 }
+        - { node: "h:4", aof_enabled: 1, loaded_keys: 9 }
+      info:
+        - { node: "h:2", field: total_net_repl_input_bytes, value: "0" }
+        - { node: "h:3", field: total_net_repl_input_bytes, value: "900" }
+        - { node: "h:4", field: total_net_repl_input_bytes, value: "0" }
+      command_stat: [{ node: "h:1", command: migrate }, { node: "h:2", command: restore-asking }]
+    expect: []
+  - name: two nodes deleted keys at startup, and the second has saved since
+    given:
+      log_event:
+        - { node: "h:1", kind: keys-of-foreign-slot, since_start: 1, count: 2, text: Deleting keys in the slot. }
+        - { node: "h:2", kind: keys-of-foreign-slot, since_start: 1, count: 2, text: Deleting keys in the slot. }
+      persistence: [{ node: "h:1", aof_enabled: 0 }, { node: "h:2", aof_enabled: 0 }]
+      info: [{ node: "h:1", field: rdb_saves, value: "0" }, { node: "h:2", field: rdb_saves, value: "1" }]
+    expect: [{ node: "h:1", how: deleted }]
   - name: sources that have moved no keys, replicas, importers, and targets that loaded nothing or have synced
     given:
       open_slot:

@@ -1,4 +1,26 @@
 tests:
+  - name: all keys have one tag
+    given:
+      key_census:
+        - { node: "h:1", keys: 74299, owned_keys: 74299, owned_slots: 5461, fullest_slot: 7, fullest_keys: 74290 }
+      shard: [{ master: "h:1" }, { master: "h:2" }, { master: "h:3" }]
+    expect: [{ node: "h:1", slot: 7, percent: 99 }]
+  - name: a tag for each master
+    given:
+      key_census:
+        - { node: "h:1", keys: 9000, owned_keys: 9000, owned_slots: 5461, fullest_slot: 0, fullest_keys: 9000 }
+        - { node: "h:2", keys: 9000, owned_keys: 9000, owned_slots: 5461, fullest_slot: 5461, fullest_keys: 9000 }
+      shard: [{ master: "h:1" }, { master: "h:2" }]
+    expect: []
+  - name: spread evenly
+    given:
+      shard: [{ master: "h:1" }, { master: "h:2" }, { master: "h:3" }]
+      key_census:
+        - { node: "h:1", keys: 74299, owned_keys: 74299, owned_slots: 5461, fullest_slot: 7, fullest_keys: 30 }
+    expect: []
+  - name: in a capture, a tag for everything
+    given: { traffic_slot: [{ node: "h1:7001", slot: 5, reads: 900, writes: 100, tagged: 1000 }] }
+    expect: [{ case: capture, slot: 5, node: "h1:7001", requests: 1000, percent: 100 }]
   - name: in a capture, a quarter, at a master and its replica
     given:
       traffic_slot:

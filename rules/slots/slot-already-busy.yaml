@@ -1,7 +1,6 @@
 title: A node outside any cluster already claims slots
 severity: warning
 fix_kind: repair
-applies: ">=3.0"
 for: cluster
 key: [node]
 subjects: [node]
@@ -50,22 +49,3 @@ cases:
       - advice:
           - text: Before you reset the node, check whether its data or nodes.conf belongs to a working cluster.
             rcdoctor: scan {node}
-tests:
-  - name: left from an attempt
-    given:
-      node:
-        - { node: "h:9001", state: answered, known_nodes: 1, slots_owned: 5461, keys: 0 }
-        - { node: "h:9002", state: answered, known_nodes: 1, slots_owned: 0 }
-    expect: [{ node: "h:9001", slots_owned: 5461 }]
-  - name: a cluster of one
-    given: { node: [{ node: "h:9001", state: answered, known_nodes: 1, slots_owned: 16384 }] }
-    expect: []
-  - name: a member of a cluster
-    given: { node: [{ node: "h:9001", state: answered, known_nodes: 6, slots_owned: 5461 }] }
-    expect: []
-  - name: stated in pasted text or a log (not-empty)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: not-empty, text: x }
-        - { node: "h:9", kind: other, text: x }
-    expect: [{ case: reported, node: "h:1" }]

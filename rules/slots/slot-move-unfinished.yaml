@@ -2,7 +2,6 @@ title: A slot migration stopped before its last step
 severity: critical
 fix_kind: repair
 client_effect: slots_down
-applies: ">=3.0"
 key: [node, slot]
 subjects: { node: node, slots: slots }
 confirm: 2s
@@ -37,32 +36,3 @@ fix:
     on: node
     run: [CLUSTER, SETSLOT, "{slot}", NODE, "{node_id}"]
     check: { gone_within: 5s }
-tests:
-  - name: only the source got the last command
-    given:
-      open_slot:
-        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 0,
-            handed_over: 1, keys_here: 20, keys_there: 0 }
-      node: [{ node: "h:9001", id: aa, role: master }, { node: "h:9002", id: bb, role: master }]
-    expect: [{ node: "h:9002", slot: 42, peer: "h:9001", node_id: bb }]
-  - name: the source has it still
-    given:
-      open_slot:
-        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 0,
-            handed_over: 0, owner: "h:9001" }
-      node: [{ node: "h:9001", id: aa, role: master }, { node: "h:9002", id: bb, role: master }]
-    expect: []
-  - name: the source moves keys
-    given:
-      open_slot:
-        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 1,
-            handed_over: 1 }
-      node: [{ node: "h:9001", id: aa, role: master }, { node: "h:9002", id: bb, role: master }]
-    expect: []
-  - name: somebody owns it
-    given:
-      open_slot:
-        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 0,
-            handed_over: 1, owner: "h:9003" }
-      node: [{ node: "h:9001", id: aa, role: master }, { node: "h:9002", id: bb, role: master }]
-    expect: []

@@ -1,7 +1,6 @@
 title: A slot migration is stuck because a node is down or was removed
 severity: error
 fix_kind: repair
-applies: ">=3.0"
 key: [node, slot]
 subjects: { node: node, peer: node }
 confirm: 2s
@@ -58,35 +57,3 @@ cases:
   many:
     message: "{slot_count:number} slots ({slots:slots}) are stuck in the {direction} state on {node:node}: the other
       node in the migration (node ID {peer_id}) is down or was removed"
-tests:
-  - name: the target was removed
-    given:
-      open_slot: [{ node: "h:9001", slot: 42, direction: migrating, peer_id: zz, keys_here: 5, owner: "h:9001" }]
-      node: [{ node: "h:9001", role: master }]
-    expect: [{ node: "h:9001", slot: 42, peer_id: zz, keys_here: 5 }]
-  - name: the source died
-    given:
-      open_slot:
-        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", keys_here: 5, owner: "h:9001" }
-      node: [{ node: "h:9001", state: refused }, { node: "h:9002", role: master, state: answered }]
-      member: [{ id: aa, node: "h:9001", answered: 0, fail_votes: 0, observers: 5 }]
-    expect: [{ node: "h:9002", peer: "h:9001", peer_state: refused }]
-  - name: it refuses our password
-    given:
-      open_slot: [{ node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001" }]
-      node: [{ node: "h:9001", state: wrong_password }, { node: "h:9002", role: master, state: answered }]
-      member: [{ id: aa, node: "h:9001", answered: 1, fail_votes: 0, observers: 5 }]
-    expect: []
-  - name: the other side is alive
-    given:
-      open_slot: [{ node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 1 }]
-      node: [{ node: "h:9001", state: answered, role: master }, { node: "h:9002", role: master, state: answered }]
-      member: [{ id: aa, node: "h:9001", answered: 1, fail_votes: 0, observers: 5 }]
-    expect: []
-  - name: several slots are one finding
-    given:
-      open_slot:
-        - { node: "h:1", slot: 42, direction: migrating, peer_id: bb, keys_here: 2 }
-        - { node: "h:1", slot: 44, direction: migrating, peer_id: bb, keys_here: 2 }
-      node: [{ node: "h:1", role: master }]
-    expect: [{ case: many, slot: 42, slots: "42,44", keys_here: 4 }]

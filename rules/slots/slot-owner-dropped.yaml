@@ -2,7 +2,6 @@ title: A master no longer claims slots that the other nodes assign to it
 severity: critical
 fix_kind: repair
 client_effect: slots_down
-applies: ">=3.0"
 key: [node, slots]
 subjects: { node: node, slots: slots }
 confirm: 2s
@@ -44,10 +43,3 @@ fix:
         if: not slot_count = 1
         run: CLUSTER ADDSLOTSRANGE {first_slot} {last_slot}
       - text: The problem may return at the shard's next failover, so scan again then.
-tests:
-  - name: a slot was deleted at its owner
-    given: { slot_disowned: [{ node: "h:9001", slots: "42", slot_count: 1, observers: 5, keys: 3 }] }
-    expect: [{ node: "h:9001", slots: "42", observers: 5, keys: 3, first_slot: 42, last_slot: 42 }]
-  - name: all agree
-    given: { member: [{ node: "h:9001", slots: "0-16383" }] }
-    expect: []

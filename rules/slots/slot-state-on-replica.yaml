@@ -29,24 +29,3 @@ fix:
         on: master
         run: CLUSTER SETSLOT {slot} STABLE
       - text: If the replica still lists the migration, restart the replica.
-tests:
-  - name: left over on the replica
-    given:
-      open_slot: [{ node: "h:9004", slot: 42, direction: importing, peer_id: bb }]
-      member: [{ id: dd, node: "h:9004", role: replica, master: "h:9001" }]
-      node: [{ node: "h:9001", state: answered, role: master }]
-    expect: [{ node: "h:9004", slot: 42, master: "h:9001" }]
-  - name: the master shows it too
-    given:
-      open_slot:
-        - { node: "h:9004", slot: 42, direction: importing, peer_id: bb }
-        - { node: "h:9001", slot: 42, direction: importing, peer_id: bb }
-      member: [{ id: dd, node: "h:9004", role: replica, master: "h:9001" }]
-      node: [{ node: "h:9001", state: answered, role: master }]
-    expect: []
-  - name: the master could not be asked
-    given:
-      open_slot: [{ node: "h:9004", slot: 42, direction: importing, peer_id: bb }]
-      member: [{ id: dd, node: "h:9004", role: replica, master: "h:9001" }]
-      node: [{ node: "h:9001", state: refused }]
-    expect: []

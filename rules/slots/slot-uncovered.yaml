@@ -2,7 +2,6 @@ title: Some slots have no owner
 severity: critical
 fix_kind: repair
 client_effect: slots_down
-applies: ">=3.0"
 key: [slots]
 subjects: { owner: node, slots: slots }
 confirm: 2s
@@ -180,45 +179,3 @@ cases:
       - advice:
           - text: Review the plan that assigns the missing slots to the master that holds their keys.
             rcdoctor: fix {node}
-tests:
-  - name: one slot was taken from its owner
-    given:
-      slot_gap: [{ slots: "42", slot_count: 1, owner: "h:9001", owner_reason: neighbours, keys: 3 }]
-      member: [{ node: "h:9001", slot_count: 5460 }]
-    expect: [{ slots: "42", slot_count: 1, owner: "h:9001", owner_reason: neighbours, keys: 3 }]
-  - name: two gaps are one finding
-    given:
-      slot_gap:
-        - { slots: "42", slot_count: 1, owner: "h:9001", owner_reason: keys }
-        - { slots: "100-199", slot_count: 100, first_slot: 100, last_slot: 199 }
-      member: [{ node: "h:9001", slot_count: 16283 }]
-    expect: [{ slots: "42,100-199", slot_count: 101, owner: null, first_slot: 100, last_slot: 199 }]
-  - name: the cluster has not been formed
-    given:
-      slot_gap: [{ slots: "0-16383", slot_count: 16384 }]
-      member: [{ node: "h:9001", slot_count: 0 }]
-    expect: []
-  - name: all slots have an owner
-    given: { member: [{ node: "h:9001", slot_count: 16384 }] }
-    expect: []
-  - name: in a capture, a deleted slot
-    given: { bus_coverage: [{ missing: "5", missing_count: 1, masters: 3, unheard: 0, frame: 9 }] }
-    expect: [{ case: capture, slots: "5", slot_count: 1, masters: 3 }]
-  - name: in a capture, clients ask for a deleted slot
-    given:
-      traffic_error:
-        - { client: h9, node: "h1:7001", command: GET, code: CLUSTERDOWN, reason: Hash slot not served, count: 2,
-            first_frame: 5 }
-    expect: [{ case: not_served, node: "h1:7001", count: 2, clients: 1 }]
-  - name: stated in pasted text or a log (slots-uncovered)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: slots-uncovered, text: x }
-        - { node: "h:9", kind: other, text: x }
-    expect: [{ case: reported, node: "h:1" }]
-  - name: stated in pasted text or a log (slots-unlisted)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: slots-unlisted, slots: "5", text: x }
-        - { node: "h:9", kind: other, slots: "5", text: x }
-    expect: [{ case: unlisted, node: "h:1" }]

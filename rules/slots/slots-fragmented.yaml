@@ -1,6 +1,5 @@
 title: A master's slots are split into many ranges
 severity: notice
-applies: ">=3.0"
 for: cluster
 key: [node]
 subjects: [node]
@@ -23,10 +22,3 @@ references: ["redis/redis#10478"]
 fix:
   - advice:
       - text: Choose adjacent slots the next time you reshard. Fragmentation alone does not justify a reshard.
-tests:
-  - name: many
-    given: { shard: [{ master: "h:9001", ranges: 400, slot_count: 5461 }] }
-    expect: [{ node: "h:9001", ranges: 400 }]
-  - name: few
-    given: { shard: [{ master: "h:9001", ranges: 3, slot_count: 5461 }] }
-    expect: []

@@ -1,7 +1,6 @@
 title: Slots are unevenly distributed
 severity: notice
 fix_kind: choice
-applies: ">=3.0"
 for: cluster
 key: []
 subjects: [most]
@@ -36,23 +35,3 @@ fix:
       - text: Rebalance the slots with redis-cli when traffic is low.
         cli: --cluster rebalance {most}
         optional: true
-tests:
-  - name: one has half of all
-    given:
-      shard:
-        - { master: "h:9001", slot_count: 8192 }
-        - { master: "h:9002", slot_count: 4096 }
-        - { master: "h:9003", slot_count: 4096 }
-    expect: [{ most: "h:9001", most_slots: 8192, share: 5461 }]
-  - name: equal shares
-    given:
-      shard:
-        - { master: "h:9001", slot_count: 5461 }
-        - { master: "h:9002", slot_count: 5462 }
-        - { master: "h:9003", slot_count: 5461 }
-    expect: []
-  - name: a reshard is running
-    given:
-      shard: [{ master: "h:9001", slot_count: 12288 }, { master: "h:9002", slot_count: 4096 }]
-      open_slot: [{ node: "h:9001", slot: 1, direction: migrating }]
-    expect: []

@@ -1,4 +1,40 @@
 tests:
+  - name: an older target
+    given:
+      open_slot: [{ node: "h:2", peer: "h:1", slot: 0 }]
+      command_stat: [{ node: "h:2", command: restore-asking, failed: 3 }]
+      node: [{ node: "h:1", rdb_version: 12 }, { node: "h:2", rdb_version: 10 }]
+    expect: [{ target: "h:2" }]
+  - name: the same format
+    given:
+      open_slot: [{ node: "h:2", peer: "h:1", slot: 0 }]
+      command_stat: [{ node: "h:2", command: restore-asking, failed: 3 }]
+      node: [{ node: "h:1", rdb_version: 12 }, { node: "h:2", rdb_version: 12 }]
+    expect: []
+  - name: moved without a password
+    given:
+      open_slot: [{ node: "h:9001", slot: 42, direction: migrating, peer: "h:9002", partner_open: 1, keys_here: 5 }]
+      command_stat: [{ node: "h:9001", command: migrate, calls: 3, failed: 3 }]
+      node: [{ node: "h:9002", auth_required: 1, host: h, port: 9002 }]
+      error_stat: [{ node: "h:9002", error: NOAUTH, count: 3 }]
+    expect: [{ case: login, source: "h:9001", target: "h:9002", errors: NOAUTH, failed: 3, slot: 42 }]
+  - name: the target has a key already
+    given:
+      error_stat: [{ node: "h:9002", error: BUSYKEY, count: 3 }]
+      open_slot: [{ node: "h:9002", slot: 42, direction: importing, peer: "h:9001" }]
+    expect: [{ case: busy_key, target: "h:9002", count: 3, slot: 42, source: "h:9001" }]
+  - name: in a capture, a leftover key on the target
+    given:
+      traffic_error: &errors
+        - { client: c, node: "h:1", command: MIGRATE, code: ERR, count: 1, first_frame: 9, last_frame: 9 }
+        - { client: h, node: "h:2", command: RESTORE-ASKING, code: BUSYKEY, last_frame: 8 }
+      traffic_command: [{ client: c, node: "h:1", command: MIGRATE, first_frame: 5, last_frame: 5 }]
+    expect: [{ case: capture, source: "h:1", target: "h:2", code: BUSYKEY }]
+  - name: in a capture, a second attempt succeeded
+    given:
+      traffic_error: *errors
+      traffic_command: [{ client: c, node: "h:1", command: MIGRATE, first_frame: 5, last_frame: 12 }]
+    expect: []
   - name: a target without a password, a slot that is closed, a failure of another kind
     given:
       open_slot:

@@ -3,7 +3,6 @@ severity: critical
 data_loss: true
 fix_kind: repair
 blocks: [promotion]
-applies: ">=3.0"
 proved_by_files: true
 key: [node, clone]
 subjects: [node, clone]
@@ -81,29 +80,3 @@ cases:
     breaks: [bus, election, slot_owners, routing]
     explains: [topology/config-epoch-collision, traffic/moved-loop, network/announce-ip-wrong,
       replication/full-sync-loop]
-tests:
-  - name: a host was copied
-    given:
-      broken_connection: [{ target: "h:7000", layer: address, result: clone }]
-      probe: [{ kind: announced-address, node: "h:7000", target: "i:7000", result: clone, detail: aa }]
-    expect: [{ node: "h:7000", clone: "i:7000", id: aa }]
-  - name: another node answers there
-    given:
-      broken_connection: [{ target: "h:7000", layer: address, result: other_node }]
-      probe: [{ kind: announced-address, node: "h:7000", target: "i:7000", result: other_node, detail: bb }]
-    expect: []
-  - name: one address keeps changing, another changed once
-    given:
-      node: [{ node: "h:1", id: aa }, { node: "h:2", id: bb }]
-      log_event:
-        - { kind: address-changed, subject_id: aa, recent_count: 207, age_seconds: 0 }
-        - { kind: address-changed, subject_id: bb, recent_count: 1, age_seconds: 0 }
-    expect: [{ node: "h:1", case: logged, times: 207 }]
-  - name: in a capture, a cloned host
-    given:
-      bus_collision: [{ kind: node_id, node: "h1:7001", id: a1, other_node: "h9:7001", since_frame: 7 }]
-    expect: [{ case: capture, id: a1, node: "h1:7001", clone: "h9:7001", frame: 7 }]
-  - name: in a capture, two masters that share only an epoch
-    given:
-      bus_collision: [{ kind: config_epoch, node: "h1:7001", id: a1, other_node: "h9:7001", since_frame: 7 }]
-    expect: []

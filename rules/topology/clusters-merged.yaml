@@ -2,7 +2,6 @@ title: Two clusters have merged
 severity: critical
 data_loss: true
 blocks: [repairs]
-applies: ">=3.0"
 for: cluster
 key: []
 subjects: []
@@ -113,90 +112,3 @@ cases:
     evidence:
       - { source: "{node:node} and {other:node}, {at}",
           text: "MEET and its reply: frame {frame}, tcp.stream eq {stream}" }
-tests:
-  - name: all shards have a master and a replica that were masters once
-    given:
-      shard: [{ master: "h:9011" }, { master: "h:9012" }]
-      member:
-        - { node: "h:9011", role: master, slot_count: 8192 }
-        - { node: "h:9012", role: master, slot_count: 8192 }
-        - { node: "h:9001", role: replica, master: "h:9011" }
-        - { node: "h:9002", role: replica, master: "h:9012" }
-        - { node: "h:9004", role: replica, master: "h:9011" }
-      command_stat:
-        - { node: "h:9001", command: cluster|addslots, calls: 1 }
-        - { node: "h:9002", command: cluster|addslots, calls: 1 }
-        - { node: "h:9011", command: cluster|addslotsrange, calls: 1 }
-        - { node: "h:9012", command: cluster|addslotsrange, calls: 1 }
-    expect: [{ doubled: 2, shards: 2, one: "h:9001", two: "h:9011" }]
-  - name: half of the slots are claimed twice
-    given:
-      slot_conflict:
-        - { node: "h:9001", other: "h:9011", slot_count: 5461 }
-        - { node: "h:9002", other: "h:9012", slot_count: 5461 }
-    expect: [{ contested: 10922, one: "h:9001", two: "h:9011" }]
-  - name: ousted masters that kept their keys
-    given:
-      shard: [{ master: "h:9011" }]
-      member: [{ node: "h:9001", role: master, slot_count: 0 }, { node: "h:9002", role: master, slot_count: 0 }]
-      stray_keys:
-        - { node: "h:9001", slots: "0-5460", slot_count: 5461 }
-        - { node: "h:9002", slots: 5461-10922, slot_count: 5462 }
-    expect: [{ ousted: 2 }]
-  - name: every shard has failed over once
-    given:
-      shard: [{ master: "h:9004" }, { master: "h:9005" }]
-      member:
-        - { node: "h:9004", role: master, slot_count: 8192 }
-        - { node: "h:9005", role: master, slot_count: 8192 }
-        - { node: "h:9001", role: replica, master: "h:9004" }
-        - { node: "h:9002", role: replica, master: "h:9005" }
-      command_stat:
-        - { node: "h:9001", command: cluster|addslots, calls: 1 }
-        - { node: "h:9002", command: cluster|addslots, calls: 1 }
-    expect: []
-  - name: nodes of an old cluster that were reset first
-    given:
-      shard: [{ master: "h:9011" }, { master: "h:9012" }]
-      member: [{ node: "h:9001", role: replica, master: "h:9011" }, { node: "h:9002", role: replica, master: "h:9012" }]
-      command_stat:
-        - { node: "h:9001", command: cluster|addslots, calls: 1 }
-        - { node: "h:9002", command: cluster|addslots, calls: 1 }
-        - { node: "h:9001", command: cluster|reset, calls: 1 }
-        - { node: "h:9002", command: cluster|reset, calls: 1 }
-        - { node: "h:9011", command: cluster|addslots, calls: 1 }
-        - { node: "h:9012", command: cluster|addslots, calls: 1 }
-    expect: []
-  - name: a gap that was closed in one shard, and a slot claimed twice
-    given:
-      shard: [{ master: "h:9004" }, { master: "h:9002" }, { master: "h:9003" }]
-      member: [{ node: "h:9001", role: replica, master: "h:9004" }]
-      command_stat:
-        - { node: "h:9001", command: cluster|addslots, calls: 1 }
-        - { node: "h:9004", command: cluster|addslots, calls: 1 }
-      slot_conflict: [{ node: "h:9001", other: "h:9002", slot_count: 1 }]
-    expect: []
-  - name: in a capture, two clusters with slots
-    given:
-      traffic_event:
-        - { kind: clusters_joined, node: "h1:7001", subject: "h5:7001", frame: 40, at: "2026-11-26T02:00:00Z",
-            stream: 3 }
-      bus_node:
-        - { node: "h1:7001", cluster: 1, role: master, slot_count: 8192 }
-        - { node: "h5:7001", cluster: 1, role: replica, slot_count: 0 }
-    expect: [{ case: capture, node: "h1:7001", other: "h5:7001", frame: 40, slot_count: 8192, other_slot_count: 0 }]
-  - name: in a capture, nodes that have no slots, and another cluster that has
-    given:
-      traffic_event: [{ kind: clusters_joined, node: "h1:7001", subject: "h5:7001", frame: 40, stream: 3 }]
-      bus_node:
-        - { node: "h1:7001", cluster: 1, role: master, slot_count: 0 }
-        - { node: "h5:7001", cluster: 1, role: replica, slot_count: 8192 }
-        - { node: "h9:7001", cluster: 2, role: master, slot_count: 8192 }
-    expect: []
-  - name: in a capture, a new node is met
-    given:
-      traffic_event: [{ kind: meet, node: "h1:7001", subject: "h5:7001", frame: 40, stream: 3 }]
-      bus_node:
-        - { node: "h1:7001", cluster: 1, role: master, slot_count: 8192 }
-        - { node: "h5:7001", cluster: 1, role: master, slot_count: 0 }
-    expect: []

@@ -1,7 +1,6 @@
 title: Two masters have the same config epoch
 severity: warning
 fix_kind: repair
-applies: ">=3.0"
 key: [node, other]
 subjects: [node, other]
 confirm: 2s
@@ -98,88 +97,3 @@ cases:
               Review the plan for giving one master a new config epoch. If the two masters claim the same slots, first
               decide which master has the correct data, because the higher epoch wins.
             rcdoctor: fix {node} {other}
-tests:
-  - name: two owners
-    given:
-      node_view:
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 5, own: 1 }
-        - { subject_id: bb, subject: "h:9002", role: master, slots: "10-19", config_epoch: 5, own: 1 }
-        - { subject_id: bb, subject: "h:9002", role: master, slots: "10-19", config_epoch: 5, own: 0 }
-    expect: [{ node: "h:9001", other: "h:9002", epoch: 5 }]
-  - name: a master and its replica
-    given:
-      node_view:
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 5, own: 1 }
-        - { subject_id: dd, subject: "h:9004", role: replica, slots: "", config_epoch: 5, own: 1 }
-    expect: []
-  - name: two masters without slots
-    given:
-      node_view:
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "", config_epoch: 0, own: 1 }
-        - { subject_id: bb, subject: "h:9002", role: master, slots: "", config_epoch: 0, own: 1 }
-    expect: []
-  - name: at rest, two stopped masters
-    given:
-      nodes_conf_member:
-        - { node: "h:9001", file: "a/nodes.conf", id: aa, is_self: 1, role: master, slots: "0-9", config_epoch: 5 }
-        - { node: "h:9002", file: "b/nodes.conf", id: bb, is_self: 1, role: master, slots: "10-19", config_epoch: 5 }
-        - { node: "h:9001", file: "a/nodes.conf", id: bb, is_self: 0, role: master, slots: "10-19", config_epoch: 5 }
-    expect: [{ case: at_rest, node: "h:9001", other: "h:9002", epoch: 5 }]
-  - name: at rest, the files are old, the nodes run and have settled it
-    given:
-      node: [{ node: "h:9001", id: aa, state: answered }, { node: "h:9002", id: bb, state: answered }]
-      nodes_conf_member:
-        - { node: "h:9001", file: "a/nodes.conf", id: aa, is_self: 1, role: master, slots: "0-9", config_epoch: 5 }
-        - { node: "h:9002", file: "b/nodes.conf", id: bb, is_self: 1, role: master, slots: "10-19", config_epoch: 5 }
-        - { node: "h:9001", file: "a/nodes.conf", id: bb, is_self: 0, role: master, slots: "10-19", config_epoch: 5 }
-    expect: []
-  - name: at rest, nodes of two clusters whose files lie below one directory
-    given:
-      nodes_conf_member:
-        - { node: "h:9001", file: "a/nodes.conf", id: aa, is_self: 1, role: master, slots: "0-9", config_epoch: 5 }
-        - { node: "h:9002", file: "b/nodes.conf", id: bb, is_self: 1, role: master, slots: "10-19", config_epoch: 5 }
-    expect: []
-  - name: at rest, a master and its replica
-    given:
-      nodes_conf_member:
-        - { node: "h:9001", file: "a/nodes.conf", id: aa, is_self: 1, role: master, slots: "0-9", config_epoch: 5 }
-        - { node: "h:9004", file: "b/nodes.conf", id: dd, is_self: 1, role: replica, slots: "", config_epoch: 5 }
-    expect: []
-  - name: in a capture, both say 5
-    given:
-      bus_node:
-        - { node: "h1:7001", cluster: 1, id: aa, role: master, config_epoch: 5, failed: 0, messages: 30, last_s: 9.0,
-            last_frame: 90 }
-        - { node: "h2:7001", cluster: 1, id: bb, role: master, config_epoch: 5, failed: 0, messages: 30, last_s: 8.9,
-            last_frame: 89 }
-    expect: [{ case: capture, node: "h1:7001", other: "h2:7001", epoch: 5 }]
-  - name: in a capture, others, zero, a replica, a dead one, too few, too early, long ago
-    given:
-      bus_node:
-        - { node: "h1:7001", cluster: 1, id: aa, role: master, config_epoch: 5, failed: 0, messages: 30, last_s: 9.0,
-            last_frame: 90 }
-        - { node: "h2:7001", cluster: 1, id: bb, role: replica, config_epoch: 5, failed: 0, messages: 30, last_s: 9.0,
-            last_frame: 89 }
-        - { node: "h3:7001", cluster: 1, id: cc, role: master, config_epoch: 5, failed: 1, messages: 30, last_s: 9.0,
-            last_frame: 89 }
-        - { node: "h4:7001", cluster: 1, id: dd, role: master, config_epoch: 0, failed: 0, messages: 30, last_s: 9.0,
-            last_frame: 89 }
-        - { node: "h5:7001", cluster: 1, id: ee, role: master, config_epoch: 0, failed: 0, messages: 30, last_s: 9.0,
-            last_frame: 89 }
-        - { node: "h6:7001", cluster: 1, id: ff, role: master, config_epoch: 5, failed: 0, messages: 2, last_s: 9.0,
-            last_frame: 89 }
-        - { node: "h7:7001", cluster: 1, id: gg, role: master, config_epoch: 5, failed: 0, messages: 30, last_s: 6.0,
-            last_frame: 89 }
-        - { node: "h8:7001", cluster: 1, id: hh, role: master, config_epoch: 8, failed: 0, messages: 30, last_s: 1.0,
-            last_frame: 89 }
-        - { node: "h9:7001", cluster: 1, id: ii, role: master, config_epoch: 8, failed: 0, messages: 30, last_s: 1.0,
-            last_frame: 89 }
-    expect: []
-  - name: in a capture, two clusters
-    given:
-      bus_node:
-        - { node: "h1:7001", cluster: 1, id: aa, role: master, config_epoch: 5, failed: 0, messages: 30, last_s: 9.0,
-            last_frame: 90 }
-        - { node: "h2:7001", cluster: 2, id: bb, role: master, config_epoch: 5, failed: 0, messages: 30, last_s: 8.9,
-            last_frame: 89 }
-    expect: []

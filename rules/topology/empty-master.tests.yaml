@@ -1,4 +1,28 @@
 tests:
+  - name: added and forgotten
+    given:
+      member: [{ node: "h:9007", role: master, slot_count: 0, observers: 6 }]
+      node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 4000 }]
+      shard: [{ master: "h:9001", master_id: aa, live_replicas: 1 }]
+    expect: [{ node: "h:9007", neediest: "h:9001" }]
+  - name: added five minutes ago
+    given:
+      member: [{ node: "h:9007", role: master, slot_count: 0, observers: 6 }]
+      node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 300 }]
+      shard: [{ master: "h:9001", live_replicas: 1 }]
+    expect: []
+  - name: slots are being moved to it
+    given:
+      member: [{ node: "h:9007", role: master, slot_count: 0, observers: 6 }]
+      node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 4000 }]
+      shard: [{ master: "h:9001", live_replicas: 1 }]
+      open_slot: [{ node: "h:9007", peer: "h:9001" }]
+    expect: []
+  - name: no cluster yet
+    given:
+      member: [{ node: "h:9007", role: master, slot_count: 0, observers: 6 }]
+      node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 4000 }]
+    expect: []
   - name: "only one is an idle master: not a replica, an owner, a node that claims slots or one that has not joined"
     given:
       member:

@@ -1,7 +1,6 @@
 title: A master owns no slots
 severity: notice
 fix_kind: choice
-applies: ">=3.0"
 for: cluster
 key: [node]
 subjects: [node]
@@ -42,28 +41,3 @@ fix:
       - text: The node still contains keys that clients cannot reach. Back them up before you give the node slots, make
           it a replica or remove it.
         if: keys
-tests:
-  - name: added and forgotten
-    given:
-      member: [{ node: "h:9007", role: master, slot_count: 0, observers: 6 }]
-      node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 4000 }]
-      shard: [{ master: "h:9001", master_id: aa, live_replicas: 1 }]
-    expect: [{ node: "h:9007", neediest: "h:9001" }]
-  - name: added five minutes ago
-    given:
-      member: [{ node: "h:9007", role: master, slot_count: 0, observers: 6 }]
-      node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 300 }]
-      shard: [{ master: "h:9001", live_replicas: 1 }]
-    expect: []
-  - name: slots are being moved to it
-    given:
-      member: [{ node: "h:9007", role: master, slot_count: 0, observers: 6 }]
-      node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 4000 }]
-      shard: [{ master: "h:9001", live_replicas: 1 }]
-      open_slot: [{ node: "h:9007", peer: "h:9001" }]
-    expect: []
-  - name: no cluster yet
-    given:
-      member: [{ node: "h:9007", role: master, slot_count: 0, observers: 6 }]
-      node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 4000 }]
-    expect: []

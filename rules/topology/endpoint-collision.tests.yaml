@@ -1,4 +1,36 @@
 tests:
+  - name: an announced port was copied
+    given:
+      address_claim:
+        - { id: aa, node: "h:9001", address: "h:9001", own: 1 }
+        - { id: bb, node: "h:9002", address: "h:9001", own: 0 }
+      node: [{ node: "h:9001", id: aa, state: answered }, { node: "h:9002", id: bb, state: answered }]
+    expect: [{ address: "h:9001", node: "h:9001", other: "h:9002", wrong: "h:9002" }]
+  - name: each has its own
+    given:
+      address_claim:
+        - { id: aa, node: "h:9001", address: "h:9001", own: 1 }
+        - { id: bb, node: "h:9002", address: "h:9002", own: 1 }
+      node: [{ node: "h:9001", id: aa, state: answered }, { node: "h:9002", id: bb, state: answered }]
+    expect: []
+  - name: the other id is dead
+    given:
+      address_claim:
+        - { id: aa, node: "h:9001", address: "h:9001", own: 1 }
+        - { id: bb, node: "h:9001", address: "h:9001", own: 0 }
+      node: [{ node: "h:9001", id: aa, state: answered }]
+    expect: []
+  - name: one pair shares an address only towards clients
+    given:
+      address_claim: [{ id: a, address: x }, { id: b, address: x }, { id: c, address: y }, { id: d, address: y }]
+      node: [{ node: a, id: a, state: answered }, { node: b, id: b, state: answered },
+        { node: c, id: c, state: answered }, { node: d, id: d, state: answered }]
+      config:
+        - { node: b, origin: live, name: cluster-announce-client-port, value: "6379" }
+        - { node: d, origin: live, name: cluster-announce-client-port, value: "0" }
+        - { node: d, origin: live, name: cluster-announce-port, value: "6379" }
+        - { node: d, origin: /c/redis.conf, name: cluster-announce-client-port, value: "6379" }
+    expect: [{ address: y }]
   - name: dead nodes had the addresses before, and two hosts both see themselves at loopback
     given:
       address_claim:

@@ -1,4 +1,16 @@
 tests:
+  - name: an hour
+    given:
+      broken_connection: [{ origin: "h:4", target: "h:1" }]
+      member: [{ node: "h:1", slot_count: 9, fail_votes: 0, answered: 0 }, { node: "h:4", master: "h:1" }]
+      node: [{ node: "h:4", node_timeout_ms: 3600000 }]
+    expect: [{ node: "h:1", seconds: 3600 }]
+  - name: the default
+    given:
+      broken_connection: [{ origin: "h:4", target: "h:1" }]
+      member: [{ node: "h:1", slot_count: 9, fail_votes: 0, answered: 0 }, { node: "h:4", master: "h:1" }]
+      node: [{ node: "h:4", node_timeout_ms: 15000 }]
+    expect: []
   - name: the masters that replicas cannot reach are empty, already marked fail, or alive
     given:
       broken_connection:

@@ -1,7 +1,6 @@
 title: A master is down, and a long cluster-node-timeout delays the failover
 severity: critical
 client_effect: slots_down
-applies: ">=3.0"
 for: cluster
 key: [node]
 subjects: { node: shard }
@@ -32,16 +31,3 @@ fix:
           automatically.
         on: all.servers
         set: cluster-node-timeout 15000
-tests:
-  - name: an hour
-    given:
-      broken_connection: [{ origin: "h:4", target: "h:1" }]
-      member: [{ node: "h:1", slot_count: 9, fail_votes: 0, answered: 0 }, { node: "h:4", master: "h:1" }]
-      node: [{ node: "h:4", node_timeout_ms: 3600000 }]
-    expect: [{ node: "h:1", seconds: 3600 }]
-  - name: the default
-    given:
-      broken_connection: [{ origin: "h:4", target: "h:1" }]
-      member: [{ node: "h:1", slot_count: 9, fail_votes: 0, answered: 0 }, { node: "h:4", master: "h:1" }]
-      node: [{ node: "h:4", node_timeout_ms: 15000 }]
-    expect: []

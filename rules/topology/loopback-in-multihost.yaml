@@ -1,6 +1,5 @@
 title: A node announces a loopback address that other hosts cannot reach
 severity: critical
-applies: ">=3.0"
 for: cluster
 key: [node]
 subjects: [node]
@@ -29,16 +28,3 @@ fix:
       - text: Set NODE_IP to the address at which other hosts reach the node, and announce that address. Before Redis
           4.0, run CLUSTER MEET with that address instead.
         set: cluster-announce-ip {NODE_IP}
-tests:
-  - name: one node was added by 127.0.0.1
-    given:
-      placement: [{ node: "127.0.0.1:7000", loopback: 1 }, { node: "10.0.0.2:7000", loopback: 0 }]
-    expect: [{ node: "127.0.0.1:7000", other: "10.0.0.2:7000" }]
-  - name: a lab, all on loopback
-    given:
-      placement: [{ node: "127.0.0.1:7000", loopback: 1 }, { node: "127.0.0.1:7001", loopback: 1 }]
-    expect: []
-  - name: rcdoctor came by loopback, the others know a real address
-    given:
-      placement: [{ node: "127.0.0.1:7000", loopback: 0 }, { node: "10.0.0.2:7000", loopback: 0 }]
-    expect: []

@@ -2,7 +2,6 @@ title: A node's host is unreachable from rcdoctor and from the other nodes
 severity: error
 fix_kind: repair
 client_effect: connections_fail
-applies: ">=3.0"
 key: [node]
 subjects: { node: node, successor: shard, pod_node: node }
 sql: |
@@ -187,74 +186,3 @@ cases:
             server: status
           - text: If the node and its data are permanently lost, review the plan for recovering without the node.
             rcdoctor: fix {all.seed} --gone {node}
-tests:
-  - name: a master's host is cut off
-    given:
-      broken_connection:
-        - { origin: rcdoctor, target: "h:7000", purpose: client, layer: packets, result: timed_out, source: x }
-      member: [{ node: "h:7000", id: aa, role: master, slot_count: 0, observers: 5, fail_votes: 5, pfail_votes: 0 }]
-      node: [{ node: "h:7000", host: h, state: timed_out }, { node: "i:7000", state: answered }]
-    expect: [{ node: "h:7000", votes: 5, seeing: 0, living: "i:7000" }]
-  - name: the others hear it
-    given:
-      broken_connection:
-        - { origin: rcdoctor, target: "h:7000", purpose: client, layer: packets, result: timed_out, source: x }
-      member: [{ node: "h:7000", observers: 5, fail_votes: 0, pfail_votes: 1 }]
-      node: [{ node: "h:7000", host: h, state: timed_out }]
-    expect: []
-  - name: the host is there, its server is not
-    given:
-      broken_connection:
-        - { origin: rcdoctor, target: "h:7000", purpose: client, layer: packets, result: refused, source: x }
-      member: [{ node: "h:7000", observers: 5, fail_votes: 5, pfail_votes: 0 }]
-      node: [{ node: "h:7000", host: h, state: refused }]
-    expect: []
-  - name: in a capture, neither port answers
-    given:
-      connect_failure:
-        - { client: h9, server: "h1:7001", server_host: h1, outcome: unanswered, syns: 4, first_frame: 50,
-            first_at: "2026-12-17T17:40:13Z", stream: 3 }
-        - { client: h2, server: "h1:17001", server_host: h1, node: "h1:7001", outcome: unanswered, syns: 5,
-            first_frame: 40, first_at: "2026-12-17T17:40:12Z", stream: 2 }
-      flow:
-        - { client_host: h9, server: "h2:7001", server_bytes: 9, one_sided: 0, last_frame: 90 }
-        - { client_host: h2, server: "h3:17001", server_bytes: 9, one_sided: 0, last_frame: 90 }
-    expect: [{ case: capture, node: "h1:7001", host: h1, hosts: 2, ports: 2, count: 9, first_frame: 40 }]
-  - name: in a capture, one port only, others get through, refused, who tries is cut off
-    given:
-      connect_failure:
-        - { client: h9, server: "h1:17001", server_host: h1, node: "h1:7001", outcome: unanswered, syns: 4,
-            first_frame: 50 }
-        - { client: h9, server: "h2:7001", server_host: h2, outcome: unanswered, syns: 4, first_frame: 50 }
-        - { client: h9, server: "h2:17001", server_host: h2, node: "h2:7001", outcome: unanswered, syns: 4,
-            first_frame: 50 }
-        - { client: h9, server: "h3:7001", server_host: h3, outcome: refused, syns: 4, first_frame: 50 }
-        - { client: h9, server: "h3:17001", server_host: h3, node: "h3:7001", outcome: refused, syns: 4,
-            first_frame: 50 }
-        - { client: h4, server: "h5:7001", server_host: h5, outcome: unanswered, syns: 4, first_frame: 50 }
-        - { client: h4, server: "h5:17001", server_host: h5, node: "h5:7001", outcome: unanswered, syns: 4,
-            first_frame: 50 }
-      flow:
-        - { client_host: h9, server: "h8:7001", server_bytes: 9, one_sided: 0, last_frame: 90 }
-        - { client_host: h8, server: "h2:7001", server_bytes: 9, one_sided: 0, handshake: answered, first_frame: 60,
-            last_frame: 90 }
-        - { client_host: h4, server: "h8:7001", server_bytes: 9, one_sided: 0, last_frame: 45 }
-    expect: []
-  - name: the address of a container that has stopped
-    given:
-      broken_connection: [{ origin: rcdoctor, target: "a:1", purpose: client, layer: packets, result: unreachable }]
-      member: [{ id: "1", node: "a:1", role: replica, slot_count: 0, observers: 2, fail_votes: 2, pfail_votes: 0 }]
-      node: [{ node: "a:1", state: unreachable }, { node: "b:1", state: answered }, { node: "c:1", state: refused }]
-      pod:
-        - { node: "c:1", pod: c, namespace: n, container: c, restarts: 0, platform: docker, state: waiting }
-        - { node: "a:1", pod: a, namespace: n, container: c, restarts: 0, platform: docker, state: exited }
-        - { node: "b:1", pod: b, namespace: n, container: c, restarts: 0, platform: docker, state: running }
-    expect: [{ node: "a:1", case: no_container, pod_node: "c:1" }]
-  - name: a pasted pod shows nothing of the others, and an id without a successor is still missed
-    given:
-      broken_connection: [{ origin: rcdoctor, target: "a:1", purpose: client, layer: packets, result: unreachable }]
-      member: [{ id: "1", node: "a:1", role: replica, slot_count: 0, observers: 2, fail_votes: 2, pfail_votes: 0 }]
-      node: [{ node: "a:1", state: unreachable }]
-      ghost_member: [{ id: "1" }]
-      pod: [{ node: "b:1", pod: b, namespace: n, container: c, restarts: 0 }]
-    expect: [{ node: "a:1", case: null }]

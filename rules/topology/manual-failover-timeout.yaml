@@ -1,6 +1,5 @@
 title: A manual failover timed out
 severity: warning
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
@@ -37,27 +36,3 @@ fix:
       - text: If you still want the failover, review the plan for promoting a replica.
         if: role = master
         rcdoctor: drain {node} {node}
-tests:
-  - name: it timed out an hour ago
-    given:
-      member: [{ node: "h:9001", role: master }, { node: "h:9004", role: replica }]
-      log_event:
-        - { node: "h:9004", file: /l, kind: manual-failover-timeout, count: 1, since_start: 1, age_seconds: 3600,
-            last_at: "2026-11-25T10:00:00.000", text: Manual failover timed out. }
-    expect: [{ node: "h:9004", count: 1, role: replica }]
-  - name: the second try succeeded
-    given:
-      log_event:
-        - { node: "h:9004", file: /l, kind: manual-failover-timeout, count: 1, since_start: 1, age_seconds: 3600,
-            last_at: "2026-11-25T10:00:00.000", text: x }
-        - { node: "h:9004", file: /l, kind: election-won, count: 1, since_start: 1, age_seconds: 3000,
-            last_at: "2026-11-25T10:10:00.000", text: x }
-    expect: []
-  - name: last month, or before the last start
-    given:
-      log_event:
-        - { node: "h:9004", file: /l, kind: manual-failover-timeout, count: 1, since_start: 1, age_seconds: 2592000,
-            last_at: "2026-10-25T10:00:00.000", text: x }
-        - { node: "h:9005", file: /m, kind: manual-failover-timeout, count: 1, since_start: 0, age_seconds: 60,
-            last_at: "2026-11-25T10:00:00.000", text: x }
-    expect: []

@@ -3,7 +3,6 @@ severity: warning
 data_loss: true
 fix_kind: choice
 harm: later
-applies: ">=3.0"
 key: [master]
 subjects: { master: shard }
 sql: |
@@ -41,22 +40,3 @@ fix:
         cli: --cluster add-node {NEW_NODE} {master} --cluster-slave --cluster-master-id {master.id}
       - text: If you do not want to add a node, swap this shard's replica with another shard's replica that runs on a
           different host. Move one replica at a time, and wait until it has synced.
-tests:
-  - name: both on one of two hosts
-    given:
-      shard: [{ master: "a:1", master_id: aa }]
-      member: [{ id: dd, node: "a:2", master_id: aa, answered: 1 }]
-      placement: [{ node: "a:1", machine: a }, { node: "a:2", machine: a }, { node: "b:1", machine: b }]
-    expect: [{ master: "a:1", machine: a, replicas: 1 }]
-  - name: one of two replicas is elsewhere
-    given:
-      shard: [{ master: "a:1", master_id: aa }]
-      member: [{ id: dd, node: "a:2", master_id: aa, answered: 1 }, { id: ee, node: "b:1", master_id: aa, answered: 1 }]
-      placement: [{ node: "a:1", machine: a }, { node: "a:2", machine: a }, { node: "b:1", machine: b }]
-    expect: []
-  - name: all on one host, a lab
-    given:
-      shard: [{ master: "a:1", master_id: aa }]
-      member: [{ id: dd, node: "a:2", master_id: aa, answered: 1 }]
-      placement: [{ node: "a:1", machine: a }, { node: "a:2", machine: a }]
-    expect: []

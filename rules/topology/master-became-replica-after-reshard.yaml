@@ -47,23 +47,3 @@ fix:
           deletes its dataset.
       - text: To prevent this next time, turn off cluster-allow-replica-migration on a master before you move its last
           slot.
-tests:
-  - name: emptied by a reshard
-    given:
-      member: [{ node: "h:9003", master: "h:9001" }, { node: "h:9004", master: "h:9001" }]
-      shard: [{ master: "h:9001", replicas: 2 }]
-      command_stat:
-        - { node: "h:9003", command: migrate, calls: 90 }
-        - { node: "h:9003", command: cluster|setslot, calls: 100, failed: 1 }
-        - { node: "h:9001", command: restore-asking, calls: 90 }
-        - { node: "h:9004", command: ping, calls: 90 }
-    expect: [{ node: "h:9003", master: "h:9001", refused: 1 }]
-  - name: it was replaced by its own replica in a failover, or it stays a master
-    given:
-      member: [{ node: "h:9003", master: "h:9006" }, { node: "h:9002" }]
-      shard: [{ master: "h:9006", replicas: 1 }, { master: "h:9002", replicas: 2 }]
-      command_stat:
-        - { node: "h:9003", command: migrate, calls: 90 }
-        - { node: "h:9002", command: migrate, calls: 90 }
-        - { node: "h:9006", command: set, calls: 90 }
-    expect: []

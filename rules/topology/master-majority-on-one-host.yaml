@@ -2,7 +2,6 @@ title: At least half of the masters are on the same host
 severity: warning
 fix_kind: choice
 harm: later
-applies: ">=3.0"
 for: cluster
 key: [machine]
 subjects: []
@@ -38,34 +37,3 @@ fix:
       - text: Add replicas on other hosts until the cluster spans at least three hosts. Then review the plan for
           spreading the masters.
         rcdoctor: spread {all.seed}
-tests:
-  - name: two of three on one of three hosts
-    given:
-      placement:
-        - { node: "a:1", machine: a, owner: 1 }
-        - { node: "a:2", machine: a, owner: 1 }
-        - { node: "b:1", machine: b, owner: 1 }
-        - { node: "c:1", machine: c, owner: 0 }
-    expect: [{ machine: a, here: 2, owners: 3 }]
-  - name: half of four is as bad
-    given:
-      placement:
-        - { node: "a:1", machine: a, owner: 1 }
-        - { node: "a:2", machine: a, owner: 1 }
-        - { node: "b:1", machine: b, owner: 1 }
-        - { node: "c:1", machine: c, owner: 1 }
-    expect: [{ machine: a, here: 2 }]
-  - name: one on each
-    given:
-      placement:
-        - { node: "a:1", machine: a, owner: 1 }
-        - { node: "b:1", machine: b, owner: 1 }
-        - { node: "c:1", machine: c, owner: 1 }
-    expect: []
-  - name: all on one host, a lab
-    given:
-      placement:
-        - { node: "a:1", machine: a, owner: 1 }
-        - { node: "a:2", machine: a, owner: 1 }
-        - { node: "a:3", machine: a, owner: 1 }
-    expect: []

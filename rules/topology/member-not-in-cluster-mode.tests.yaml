@@ -1,4 +1,18 @@
 tests:
+  - name: restarted without its file
+    given:
+      node: [{ node: "h:9004", state: not_cluster, detail: ERR }]
+      member: [{ node: "h:9004", role: replica, slot_count: 0, fail_votes: 5, observers: 5 }]
+    expect: [{ node: "h:9004", role: replica, fail_votes: 5 }]
+  - name: a server that no cluster lists
+    given:
+      node: [{ node: "h:9004", state: not_cluster }]
+    expect: []
+  - name: a member in cluster mode
+    given:
+      node: [{ node: "h:9004", state: answered }]
+      member: [{ node: "h:9004", role: replica, observers: 5 }]
+    expect: []
   - name: a standalone server is named beside a cluster that does not list it
     given:
       node: [{ node: "h:4", state: not_cluster }]

@@ -1,6 +1,5 @@
 title: A cluster node was started without cluster mode
 severity: critical
-applies: ">=3.0"
 for: cluster
 key: [node]
 subjects: [node]
@@ -53,18 +52,3 @@ cases:
       - advice:
           - text: Make sure that the server is started with its config file, and that the file enables cluster mode.
             config: cluster-enabled yes
-tests:
-  - name: restarted without its file
-    given:
-      node: [{ node: "h:9004", state: not_cluster, detail: ERR }]
-      member: [{ node: "h:9004", role: replica, slot_count: 0, fail_votes: 5, observers: 5 }]
-    expect: [{ node: "h:9004", role: replica, fail_votes: 5 }]
-  - name: a server that no cluster lists
-    given:
-      node: [{ node: "h:9004", state: not_cluster }]
-    expect: []
-  - name: a member in cluster mode
-    given:
-      node: [{ node: "h:9004", state: answered }]
-      member: [{ node: "h:9004", role: replica, observers: 5 }]
-    expect: []

@@ -1,4 +1,36 @@
 tests:
+  - name: one node forgot a replica
+    given:
+      unknown_member: [{ observer: "h:9002", id: dd, node: "h:9004", known_by: 4, answered: 1 }]
+      node: [{ node: "h:9004", host: h, port: 9004 }]
+    expect: [{ node: "h:9004", observer: "h:9002", lacking: 1, known_by: 4, host: h, port: 9004, unaware: "h:9002" }]
+  - name: all but one forgot it, and it still runs
+    given:
+      unknown_member:
+        - { observer: "h:9001", id: dd, node: "h:9004", known_by: 1, answered: 1 }
+        - { observer: "h:9002", id: dd, node: "h:9004", known_by: 1, answered: 1 }
+    expect: [{ node: "h:9004", lacking: 2, observer: "h:9001" }]
+  - name: a ghost is another finding
+    given:
+      unknown_member: [{ observer: "h:9002", id: dd, node: "h:9004", known_by: 4, answered: 0 }]
+      ghost_member: [{ id: dd }]
+    expect: []
+  - name: everybody knows everybody
+    given:
+      member: [{ id: dd, node: "h:9004" }]
+    expect: []
+  - name: a dead master was forgotten; one replica has its data, the other never synced
+    given:
+      unknown_member: [{ id: aa, node: "h:1", observer: "h:2", known_by: 2, answered: 0 }]
+      member:
+        - { id: aa, node: "h:1", slot_count: 100 }
+        - { id: dd, node: "h:4", master_id: aa }
+        - { id: ee, node: "h:5", master_id: aa }
+      replication:
+        - { node: "h:4", link_status: down, applied_offset: 1 }
+        - { node: "h:5", link_status: down, applied_offset: 900 }
+      node: [{ node: "h:4", keys: 0 }, { node: "h:5", keys: 500 }]
+    expect: [{ successor: "h:5" }]
   - name: the successor is the newest replica with keys of this master, whatever other shards have
     given:
       unknown_member: [{ node: "h:1", id: aa, observer: "h:2", answered: 0 }]

@@ -1,4 +1,82 @@
 tests:
+  - name: it hangs every few seconds
+    given:
+      bus_link:
+        - { observer: "h:9001", peer: "h:9004", direction: to, age_ms: 600 }
+        - { observer: "h:9001", peer: "h:9004", direction: from, age_ms: 900000 }
+        - { observer: "h:9002", peer: "h:9004", direction: to, age_ms: 500 }
+        - { observer: "h:9002", peer: "h:9004", direction: from, age_ms: 900000 }
+        - { observer: "h:9003", peer: "h:9004", direction: to, age_ms: 550 }
+        - { observer: "h:9003", peer: "h:9004", direction: from, age_ms: 900000 }
+      node: [{ node: "h:9004", state: answered, uptime_seconds: 900 }]
+    expect: [{ node: "h:9004" }]
+  - name: a frozen node, which the others call again and again
+    given:
+      bus_link:
+        - { observer: "h:9001", peer: "h:9004", direction: to, age_ms: 600 }
+        - { observer: "h:9001", peer: "h:9004", direction: from, age_ms: 900000 }
+        - { observer: "h:9002", peer: "h:9004", direction: to, age_ms: 500 }
+        - { observer: "h:9002", peer: "h:9004", direction: from, age_ms: 900000 }
+      node: [{ node: "h:9004", state: unresponsive }]
+    expect: []
+  - name: marked as failed five times in ten minutes
+    given:
+      member: [{ id: aa, node: "h:9004" }]
+      log_event:
+        - { node: "h:9001", file: f, kind: node-failing, subject_id: aa, recent_count: 5, age_seconds: 9, text: t }
+      node: [{ node: "h:9004", state: answered, uptime_seconds: 10 }]
+    expect: [{ node: "h:9004", times: 5, how: restarts }]
+  - name: started a moment ago, and lost several times since
+    given:
+      member: [{ id: aa, node: "h:9004" }]
+      log_event:
+        - { node: "h:9001", file: f, kind: node-failing, subject_id: aa, recent_count: 5, age_seconds: 2, text: t }
+      node: [{ node: "h:9004", state: answered, uptime_seconds: 50 }]
+    expect: [{ node: "h:9004", how: stalls }]
+  - name: a node that has just joined
+    given:
+      bus_link:
+        - { observer: "h:9001", peer: "h:9004", direction: to, age_ms: 600 }
+        - { observer: "h:9001", peer: "h:9004", direction: from, age_ms: 500 }
+        - { observer: "h:9002", peer: "h:9004", direction: to, age_ms: 500 }
+        - { observer: "h:9002", peer: "h:9004", direction: from, age_ms: 500 }
+        - { observer: "h:9003", peer: "h:9004", direction: to, age_ms: 550 }
+        - { observer: "h:9003", peer: "h:9004", direction: from, age_ms: 500 }
+      node: [{ node: "h:9004", state: answered, uptime_seconds: 900 }]
+    expect: []
+  - name: it failed once
+    given:
+      member: [{ id: aa, node: "h:9004" }]
+      log_event:
+        - { node: "h:9001", file: f, kind: node-failing, subject_id: aa, recent_count: 1, age_seconds: 9, text: t }
+      node: [{ node: "h:9004", state: answered, uptime_seconds: 900 }]
+    expect: []
+  - name: in a capture, three times
+    given:
+      traffic_event:
+        - { kind: pfail_withdrawn, node: a, subject: "h2:7001", frame: 10, seconds: 1.0 }
+        - { kind: pfail_withdrawn, node: b, subject: "h2:7001", frame: 11, seconds: 1.2 }
+        - { kind: pfail_withdrawn, node: a, subject: "h2:7001", frame: 20, seconds: 4.0 }
+        - { kind: pfail_withdrawn, node: a, subject: "h2:7001", frame: 30, seconds: 8.0 }
+    expect: [{ case: capture, node: "h2:7001", times: 3, seconds: 7, first_frame: 10, last_frame: 30 }]
+  - name: in a capture, twice, one withdrawal told by many, several nodes
+    given:
+      traffic_event:
+        - { kind: pfail_withdrawn, node: a, subject: "h2:7001", frame: 10, seconds: 1.0 }
+        - { kind: pfail_withdrawn, node: b, subject: "h2:7001", frame: 11, seconds: 1.5 }
+        - { kind: pfail_withdrawn, node: c, subject: "h2:7001", frame: 12, seconds: 1.8 }
+        - { kind: fail, node: a, subject: "h2:7001", frame: 30, seconds: 8.0 }
+        - { kind: fail, node: a, subject: "h3:7001", frame: 30, seconds: 8.0 }
+        - { kind: pfail, node: a, subject: "h2:7001", frame: 30, seconds: 9.0 }
+        - { kind: pfail, node: a, subject: "h2:7001", frame: 40, seconds: 12.0 }
+    expect: []
+  - name: three passes of a rolling restart
+    given:
+      member: [{ id: aa, node: "h:4" }]
+      log_event: [{ node: "h:1", kind: node-failing, subject_id: aa, recent_count: 3, age_seconds: 9 }]
+      node: [{ node: "h:4", state: answered, uptime_seconds: 10 }]
+      maintenance: [{ node: "h:4", recent_restarts: 3 }, { node: "h:1", recent_restarts: 0 }]
+    expect: []
   - name: one node failed often this minute, another an hour ago
     given:
       member: [{ node: "h:4", id: aa }, { node: "h:5", id: bb }]

@@ -2,7 +2,6 @@ title: A master is down
 severity: error
 fix_kind: repair
 client_effect: slots_down
-applies: ">=3.0"
 for: cluster
 key: [node]
 subjects: { node: node, successor: shard }
@@ -161,70 +160,3 @@ cases:
           - text: Scan the cluster to see whether the node is stopped or has a new address. Don't assign the missing
               slots to other masters, because clients would lose access to the existing keys.
             rcdoctor: scan {reporter}
-tests:
-  - name: killed, the failover has not happened yet
-    given:
-      shard: [{ master: "h:9002", live_replicas: 0 }, { master: "h:9001", live_replicas: 1 }]
-      member:
-        - { id: aa, node: "h:9001", role: master, slot_count: 5461, fail_votes: 0, observers: 5 }
-        - { id: bb, node: "h:9002", role: master, slot_count: 5461, fail_votes: 0, observers: 4 }
-      node:
-        - { node: "h:9000", state: unresponsive }
-        - { node: "h:9001", state: refused }
-        - { node: "h:9002", state: answered }
-        - { node: "h:9004", state: answered }
-    expect: [{ node: "h:9001", slot_count: 5461, state: refused, living: "h:9002", live_replicas: 1 }]
-  - name: a former master, replaced by its replica
-    given:
-      member: [{ node: "h:9001", role: master, slot_count: 0, fail_votes: 5, observers: 5 }]
-      node: [{ node: "h:9001", state: refused }]
-    expect: [{ case: replaced, node: "h:9001" }]
-  - name: the host says nothing, which is machine-unreachable
-    given:
-      member:
-        - { node: "h:9001", role: master, slot_count: 1, fail_votes: 3, observers: 5 }
-        - { node: "h:9002", role: master, slot_count: 1, fail_votes: 5, observers: 5 }
-      node: [{ node: "h:9001", state: timed_out }, { node: "h:9002", state: unreachable }]
-    expect: []
-  - name: nothing listens at the address that it announces, but the others hear from it
-    given:
-      member: [{ node: "h:9001", role: master, slot_count: 1, fail_votes: 0, observers: 5, elsewhere: 1 }]
-      node: [{ node: "h:9001", state: refused }]
-    expect: []
-  - name: unreachable only for rcdoctor
-    given:
-      member: [{ node: "h:9001", role: master, slot_count: 1, fail_votes: 2, observers: 4 }]
-      node: [{ node: "h:9001", state: timed_out }]
-    expect: []
-  - name: it answers, although the others still mark it fail
-    given:
-      member: [{ node: "h:9001", role: master, slot_count: 1, fail_votes: 5, observers: 5 }]
-      node: [{ node: "h:9001", state: busy }]
-    expect: []
-  - name: a replica is another finding
-    given:
-      member: [{ node: "h:9004", role: replica, fail_votes: 5, observers: 5 }]
-      node: [{ node: "h:9004", state: refused }]
-    expect: []
-  - name: marked as failed in a pasted view, with its slots
-    given: { reported_fault: [{ node: "h:1", kind: master-failed, slots: 0-99, slot_count: 100, text: x }] }
-    expect: [{ case: reported, owns: slots }]
-  - name: stated in pasted text or a log (master-failed)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: master-failed, text: x }
-        - { node: "h:9", kind: other, text: x }
-    expect: [{ case: reported, node: "h:1", owns: nothing }]
-  - name: stated in pasted text or a log (node-suspected)
-    given:
-      reported_fault:
-        - { node: "h:1", kind: node-suspected, text: x }
-        - { node: "h:2", kind: node-unreachable, text: x }
-        - { node: "h:9", kind: other, text: x }
-    expect: [{ case: suspected, node: "h:1" }, { case: suspected, node: "h:2" }]
-  - name: its files are missing, unlike those of another server
-    given:
-      member: [{ id: aa, node: "h:1", role: master, slot_count: 0, fail_votes: 5, observers: 5 }]
-      node: [{ node: "h:1", state: refused }]
-      absent_member: [{ id: a, reason: stopped }, { id: aa, reason: removed }]
-    expect: [{ hint: removed }]

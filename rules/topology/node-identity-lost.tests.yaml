@@ -1,4 +1,92 @@
 tests:
+  - name: a master lost its nodes.conf and kept its keys
+    given:
+      node: [{ node: "h:9002", id: bb, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 992 }]
+      ghost_member: [{ id: dd, role: master, slot_count: 5462 }]
+    expect: [{ node: "h:9002", old_id: dd }]
+  - name: a master came back empty, at an address that the others have dropped
+    given:
+      node: [{ node: "h:9001", id: aa, state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 5461 }]
+      ghost_member: [{ id: dd, role: master, slot_count: 5462 }]
+      member: [{ id: dd, node: node dd, role: master, slot_count: 5462 }]
+      cluster_info: [{ node: "h:9001", state: fail, slots_fail: 5462 }]
+    expect: [{ node: node dd, old_id: dd, address: ~ }]
+  - name: it was given the nodes.conf of another cluster
+    given:
+      node:
+        - { node: "h:9001", id: aa, state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 5461 }
+        - { node: "h:9002", id: bb, state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 5461 }
+        - { node: "h:9003", id: xx, state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 0 }
+      ghost_member: [{ id: cc, address: "h:9003", new_id: xx, role: replica, slot_count: 0 }]
+      unknown_member:
+        - { observer: "h:9003", id: aa, node: "h:9001", answered: 1 }
+        - { observer: "h:9003", id: bb, node: "h:9002", answered: 1 }
+    expect: [{ node: "h:9003", old_id: cc, how: foreign }]
+  - name: one that is alive elsewhere has its slots
+    given:
+      node: [{ node: "h:9001", id: aa, state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 5461 }]
+      ghost_member: [{ id: dd, role: master, slot_count: 5462 }]
+      member: [{ id: dd, node: node dd, role: master, slot_count: 5462 }]
+      cluster_info: [{ node: "h:9001", state: ok, slots_fail: 0 }]
+    expect: []
+  - name: a replica lost its nodes.conf
+    given:
+      node:
+        - { node: "h:9001", id: aa, state: answered, cluster_enabled: 1, known_nodes: 6, slots_owned: 5461 }
+        - { node: "h:9004", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
+      ghost_member: [{ id: dd, role: replica, slot_count: 0 }]
+    expect: [{ node: "h:9004", old_id: dd, living: "h:9001" }]
+  - name: its new id answers at the address of the old one
+    given:
+      node: [{ node: "h:9004", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }]
+      ghost_member:
+        - { id: d1, role: replica, slot_count: 0 }
+        - { id: d2, address: "h:9004", new_id: ee, role: master, slot_count: 7 }
+    expect: [{ node: "h:9004", old_id: d2, slot_count: 7 }]
+  - name: a spare beside a complete cluster
+    given:
+      node: [{ node: "h:9004", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }]
+    expect: []
+  - name: a ghost, but the node has joined again
+    given:
+      node: [{ node: "h:9004", id: ee, state: answered, cluster_enabled: 1, known_nodes: 7, slots_owned: 0 }]
+      ghost_member: [{ id: dd, role: replica, slot_count: 0 }]
+    expect: []
+  - name: in a capture, killed, and started without nodes.conf
+    given:
+      bus_node:
+        - { node: "h:1", id: aa, role: replica, slot_count: 0, current_epoch: 6, epoch_s: 0.1, last_s: 2.6, cluster: 1 }
+        - { node: "h:1", id: bb, role: master, current_epoch: 0, epoch_s: 4.9, last_s: 5.0, cluster: 1 }
+    expect: [{ case: capture, node: "h:1", old_id: aa, new_id: bb }]
+  - name: in a capture, a master whose replica took over
+    given:
+      bus_node:
+        - { node: "h:1", id: aa, role: master, slot_count: 10, current_epoch: 6, epoch_s: 0.1, last_s: 2.6, cluster: 1 }
+        - { node: "h:1", id: bb, role: master, current_epoch: 0, epoch_s: 4.9, last_s: 5.0, cluster: 1 }
+      traffic_event: [{ kind: promoted, node: "h:2", subject: "h:1" }]
+    expect: [{ case: capture, node: "h:1", old_id: aa, new_id: bb }]
+  - name: in a capture, a restart with its id
+    given:
+      bus_node: [{ node: "h:1", id: aa, role: replica, current_epoch: 6, epoch_s: 0.1, last_s: 9.6, cluster: 1 }]
+    expect: []
+  - name: in a capture, a master without replicas, and its volume is missing
+    given:
+      bus_node:
+        - { node: "h2:7001", id: aa, role: master, slots: "5461-10922", slot_count: 5462, current_epoch: 6,
+            epoch_s: 0.1, last_s: 2.6, cluster: 1 }
+        - { node: "h2:7001", id: bb, role: master, current_epoch: 0, bus_port: 17001, epoch_s: 4.9, last_s: 5.0,
+            cluster: 1 }
+        - { node: "h3:7001", id: cc, role: master, slots: "0-5460", slot_count: 5461, current_epoch: 6, epoch_s: 0.1,
+            last_s: 5.0, cluster: 1 }
+    expect:
+      - { case: slots_lost, node: "h2:7001", old_id: aa, ip: h2, port: "7001", bus_port: 17001, other: "h3:7001" }
+  - name: in a capture, several ranges
+    given:
+      bus_node:
+        - { node: "h:1", id: aa, role: master, slots: "0-9,12", slot_count: 11, current_epoch: 6, epoch_s: 0.1,
+            last_s: 2.6, cluster: 1 }
+        - { node: "h:1", id: bb, role: master, current_epoch: 0, epoch_s: 4.9, last_s: 5.0, cluster: 1 }
+    expect: [{ case: slots_lost }]
   - name: of several lost ids the first is taken; nodes that are loading or standalone are not its new server
     given:
       node:

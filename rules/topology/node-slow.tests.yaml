@@ -1,4 +1,18 @@
 tests:
+  - name: one of three gets little CPU time
+    given:
+      node:
+        - { node: "h:1", state: answered, reply_ms: 4.0 }
+        - { node: "h:2", state: answered, reply_ms: 3.0 }
+        - { node: "h:3", state: answered, reply_ms: 900.0 }
+    expect: [{ node: "h:3", ms: 900, usual_ms: 4 }]
+  - name: all are as slow
+    given:
+      node:
+        - { node: "h:1", state: answered, reply_ms: 700.0 }
+        - { node: "h:2", state: answered, reply_ms: 800.0 }
+        - { node: "h:3", state: answered, reply_ms: 900.0 }
+    expect: []
   - name: two timed nodes are too few to compare
     given:
       node: [{ node: "h:1", state: answered, reply_ms: 4.0 }, { node: "h:2", state: answered, reply_ms: 900.0 }]

@@ -1,6 +1,5 @@
 title: A node responds much more slowly than the other nodes
 severity: warning
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 confirm: 2s
@@ -40,18 +39,3 @@ fix:
         shell: top -b -n 1 | head -15
         where: host
         read_only: true
-tests:
-  - name: one of three gets little CPU time
-    given:
-      node:
-        - { node: "h:1", state: answered, reply_ms: 4.0 }
-        - { node: "h:2", state: answered, reply_ms: 3.0 }
-        - { node: "h:3", state: answered, reply_ms: 900.0 }
-    expect: [{ node: "h:3", ms: 900, usual_ms: 4 }]
-  - name: all are as slow
-    given:
-      node:
-        - { node: "h:1", state: answered, reply_ms: 700.0 }
-        - { node: "h:2", state: answered, reply_ms: 800.0 }
-        - { node: "h:3", state: answered, reply_ms: 900.0 }
-    expect: []

@@ -1,4 +1,35 @@
 tests:
+  - name: a replica was stopped
+    given:
+      node: [{ node: "h:9004", port: 9004, state: unresponsive }, { node: "h:9001", port: 9001, state: answered }]
+      member:
+        - { node: "h:9004", role: replica, master: "h:9001", slot_count: 0, fail_votes: 5, observers: 5 }
+        - { node: "h:9001", role: master, slot_count: 16384, fail_votes: 0, observers: 4 }
+    expect: [{ node: "h:9004", port: 9004, role: replica, master: "h:9001", fail_votes: 5, why: frozen }]
+  - name: the others still hear from it
+    given:
+      node: [{ node: "h:9002", port: 9002, state: unresponsive }]
+      member: [{ node: "h:9002", role: master, slot_count: 5461, fail_votes: 0, observers: 5 }]
+    expect: [{ node: "h:9002", why: frozen_or_paused }]
+  - name: a ping waits for its pong
+    given:
+      node: [{ node: "h:9002", port: 9002, state: unresponsive }]
+      member: [{ node: "h:9002", role: master, slot_count: 5461, fail_votes: 0, observers: 5 }]
+      bus_silence: [{ node: "h:9002" }]
+    expect: [{ node: "h:9002", why: frozen }]
+  - name: a seed that nobody else names
+    given:
+      node: [{ node: "h:9001", port: 9001, state: unresponsive }]
+    expect: [{ node: "h:9001", role: null, observers: 0 }]
+  - name: dead, busy, loading and healthy nodes are something else
+    given:
+      node:
+        - { node: "h:9001", state: refused }
+        - { node: "h:9002", state: busy }
+        - { node: "h:9003", state: loading }
+        - { node: "h:9004", state: answered }
+        - { node: "h:9005", state: timed_out }
+    expect: []
   - name: a replaced master, while another node sends no pong
     given:
       node: [{ node: "h:1", state: unresponsive }]

@@ -1,4 +1,37 @@
 tests:
+  - name: cut off after 60 bytes
+    given:
+      nodes_conf:
+        - { node: "h:9001", origin: /c/redis.conf, file: /c/nodes.conf, real_path: /c/nodes.conf, state: corrupt,
+            problem: "line 1: 3 fields where a node has at least 8", problems: 3 }
+    expect: [{ node: "h:9001", file: /c/nodes.conf, problems: 3 }]
+  - name: never started
+    given:
+      nodes_conf:
+        - { node: "h:9001", origin: /c/redis.conf, file: /c/nodes.conf, real_path: /c/nodes.conf, state: missing }
+    expect: []
+  - name: a new node
+    given:
+      nodes_conf:
+        - { node: "h:9001", origin: /c/redis.conf, file: /c/nodes.conf, real_path: /c/nodes.conf, state: empty }
+    expect: []
+  - name: in order
+    given:
+      nodes_conf:
+        - { node: "h:9001", origin: /c/redis.conf, file: /c/nodes.conf, real_path: /c/nodes.conf, state: ok,
+            problems: 0 }
+    expect: []
+  - name: a running server is writing it
+    given:
+      nodes_conf: [{ node: "h:1", file: /d/nodes.conf, state: corrupt, age_seconds: 0 }]
+      node: [{ node: "h:1", state: answered, uptime_seconds: 60 }]
+    expect: []
+  - name: stated in pasted text or a log (nodes-conf-corrupt)
+    given:
+      reported_fault:
+        - { node: "h:1", kind: nodes-conf-corrupt, text: x }
+        - { node: "h:9", kind: other, text: x }
+    expect: [{ case: reported, node: "h:1" }]
   - name: the source is the newest intact file of the stopped node's own cluster
     given:
       nodes_conf:

@@ -1,4 +1,27 @@
 tests:
+  - name: two of three masters in one zone, and a whole shard in another
+    given:
+      placement:
+        - { node: "a:1", zone: a, owner: 1 }
+        - { node: "a:2", zone: a, owner: 1 }
+        - { node: "b:1", zone: b, owner: 1 }
+        - { node: "b:2", zone: b, owner: 0 }
+      shard: [{ master: "a:1", replicas: 0 }, { master: "a:2", replicas: 0 }, { master: "b:1", replicas: 1 }]
+      member: [{ node: "b:2", master: "b:1" }]
+    expect: [{ zone: a, here: 2, shards: 0 }, { zone: b, here: 1, shards: 1 }]
+  - name: spread over three zones
+    given:
+      placement:
+        - { node: "a:1", zone: a, owner: 1 }
+        - { node: "b:1", zone: b, owner: 1 }
+        - { node: "c:1", zone: c, owner: 1 }
+        - { node: "b:2", zone: b, owner: 0 }
+      shard: [{ master: "a:1", replicas: 1 }, { master: "b:1", replicas: 0 }, { master: "c:1", replicas: 0 }]
+      member: [{ node: "b:2", master: "a:1" }]
+    expect: []
+  - name: one zone by design
+    given: { placement: [{ node: "a:1", zone: a, owner: 1 }], shard: [{ master: "a:1", replicas: 1 }] }
+    expect: []
   - name: a shard is confined to one zone, another is not, and two masters have no zone
     given:
       placement:

@@ -1,7 +1,6 @@
 title: All pods may be scheduled on the same host
 severity: warning
 harm: later
-applies: ">=3.0"
 key: [deployment]
 subjects: [node]
 sql: |
@@ -24,17 +23,3 @@ references: ["https://kubernetes.io/docs/concepts/scheduling-eviction/topology-s
 fix:
   - advice:
       - text: Add topologySpreadConstraints with topologyKey kubernetes.io/hostname to the pod template at {place}.
-tests:
-  - name: two pods of a cluster
-    given:
-      container:
-        - { node: "a-0:1", deployment: d, workload: a, spread: 0, replicated: 1 }
-        - { node: "a-1:1", deployment: d, workload: a, spread: 0, replicated: 1 }
-    expect: [{ workload: a, pods: 2 }]
-  - name: spread, or on their own
-    given:
-      container:
-        - { node: "a-0:1", deployment: d, spread: 0, replicated: 1 }
-        - { node: "b-0:1", deployment: d, spread: 1, replicated: 1 }
-        - { node: "c-0:1", deployment: d, spread: 0, replicated: 0 }
-    expect: []

@@ -1,7 +1,6 @@
 title: A replica is attached to a failed master or to another replica
 severity: error
 fix_kind: repair
-applies: ">=3.0"
 for: cluster
 key: [node]
 subjects: { node: from, master: to, lacking: shard }
@@ -54,29 +53,3 @@ fix:
         if: [not upstream, not lacking]
         run: CLUSTER NODES
       - run: CLUSTER REPLICATE {NEW_MASTER_ID}
-tests:
-  - name: a chain
-    given:
-      member:
-        - { id: aa, node: "h:9001", role: replica, master: "h:9007", master_id: gg, slot_count: 0, answered: 1,
-            fail_votes: 0, observers: 5 }
-        - { id: dd, node: "h:9004", role: replica, master_id: aa, answered: 1 }
-    expect: [{ node: "h:9004", master: "h:9001", upstream: "h:9007" }]
-  - name: its master was replaced while it was away
-    given:
-      member:
-        - { id: aa, node: "h:9001", role: master, slot_count: 0, answered: 0, fail_votes: 5, observers: 5 }
-        - { id: dd, node: "h:9004", role: replica, master_id: aa, answered: 1 }
-    expect: [{ node: "h:9004", master: "h:9001" }]
-  - name: a dead master that still owns slots waits for its election
-    given:
-      member:
-        - { id: aa, node: "h:9001", role: master, slot_count: 100, answered: 0, fail_votes: 5, observers: 5 }
-        - { id: dd, node: "h:9004", role: replica, master_id: aa, answered: 1 }
-    expect: []
-  - name: an empty master that is alive
-    given:
-      member:
-        - { id: aa, node: "h:9001", role: master, slot_count: 0, answered: 1, fail_votes: 0, observers: 5 }
-        - { id: dd, node: "h:9004", role: replica, master_id: aa, answered: 1 }
-    expect: []

@@ -1,6 +1,5 @@
 title: A replica tries to replicate from itself
 severity: error
-applies: ">=3.0"
 for: cluster
 key: [node]
 subjects: [node]
@@ -33,14 +32,3 @@ fix:
           address.
       - text: Then reconnect the replica to its master.
         run: CLUSTER REPLICATE {master_id}
-tests:
-  - name: it follows its own address
-    given:
-      replication: [{ node: "h:9004", master_host: h, master_port: 9004 }]
-      node: [{ node: "h:9004", host: h, port: 9004 }]
-    expect: [{ node: "h:9004", master_port: 9004 }]
-  - name: it follows its master
-    given:
-      replication: [{ node: "h:9004", master_host: h, master_port: 9001 }]
-      node: [{ node: "h:9004", host: h, port: 9004 }]
-    expect: []

@@ -1,7 +1,6 @@
 title: A replica is attached to a master that is not in the cluster
 severity: error
 fix_kind: repair
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 confirm: 2s
@@ -46,32 +45,3 @@ fix:
       - text: No master owns slots, so this replica may have the only remaining data. Back up its dataset before you
           assign it to another master.
         if: not neediest
-tests:
-  - name: nodes.conf was edited
-    given:
-      member:
-        - { id: aa, node: "h:9001", observers: 1, answered: 1 }
-        - { id: dd, node: "h:9004", master_id: zz, observers: 1, answered: 1 }
-      shard: [{ master: "h:9001", master_id: aa, live_replicas: 0 }]
-      node_view: [{ subject_id: dd, master_id: zz, own: 1 }]
-    expect: [{ node: "h:9004", master_id: zz, neediest: "h:9001", neediest_id: aa }]
-  - name: the replica alone lists it
-    given:
-      member:
-        - { id: aa, node: "h:9001", observers: 5, answered: 1 }
-        - { id: dd, node: "h:9004", master_id: zz, observers: 5, answered: 1 }
-        - { id: zz, observers: 1, answered: 0 }
-      node_view: [{ subject_id: dd, master_id: zz, own: 1 }]
-    expect: [{ node: "h:9004", master_id: zz }]
-  - name: the master is down, but listed
-    given:
-      member:
-        - { id: aa, node: "h:9001", observers: 5, answered: 0 }
-        - { id: dd, node: "h:9004", master_id: aa, observers: 5, answered: 1 }
-      node_view: [{ subject_id: dd, master_id: aa, own: 1 }]
-    expect: []
-  - name: a lone node that nobody else knows
-    given:
-      member: [{ id: dd, node: "h:9004", master_id: zz, observers: 0, answered: 1 }]
-      node_view: [{ subject_id: dd, master_id: zz, own: 1 }]
-    expect: []

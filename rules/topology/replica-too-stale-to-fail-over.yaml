@@ -1,6 +1,5 @@
 title: A replica's data is too old for an automatic failover
 severity: error
-applies: ">=3.0"
 key: [replica]
 subjects: { replica: from, master: to }
 sql: |
@@ -37,17 +36,3 @@ fix:
       - text: If the master and its data are permanently lost, review the plan for promoting the replica with the most
           recent data. All writes since its link went down will be lost.
         rcdoctor: fix {all.seed} --gone {master}
-tests:
-  - name: cut off for ten minutes
-    given:
-      takeover:
-        - { replica: "h:9004", master: "h:9001", obstacle: too-old, data_age_seconds: 600, allowed_age_seconds: 175 }
-    expect: [{ replica: "h:9004", age_seconds: 600, allowed_seconds: 175 }]
-  - name: cut off for a moment
-    given:
-      takeover: [{ replica: "h:9004", master: "h:9001", data_age_seconds: 20, allowed_age_seconds: 175 }]
-    expect: []
-  - name: another obstacle
-    given:
-      takeover: [{ replica: "h:9004", master: "h:9001", obstacle: no-data }]
-    expect: []

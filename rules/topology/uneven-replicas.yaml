@@ -1,7 +1,6 @@
 title: Replicas are unevenly distributed
 severity: notice
 fix_kind: choice
-applies: ">=3.0"
 for: cluster
 key: [master]
 subjects: { master: shard }
@@ -34,22 +33,3 @@ fix:
       - if: donor.replica
         on: donor.replica
         run: CLUSTER REPLICATE {master_id}
-tests:
-  - name: three and one
-    given:
-      shard:
-        - { master: "h:9001", master_id: aa, live_replicas: 3, master_alive: 1 }
-        - { master: "h:9002", master_id: bb, live_replicas: 1, master_alive: 1 }
-    expect: [{ master: "h:9002", donor: "h:9001", donor_replicas: 3 }]
-  - name: two and one
-    given:
-      shard:
-        - { master: "h:9001", live_replicas: 2, master_alive: 1 }
-        - { master: "h:9002", live_replicas: 1, master_alive: 1 }
-    expect: []
-  - name: one has none, which is another finding
-    given:
-      shard:
-        - { master: "h:9001", live_replicas: 2, master_alive: 1 }
-        - { master: "h:9002", live_replicas: 0, master_alive: 1 }
-    expect: []

@@ -1,7 +1,6 @@
 title: New connections stall while established ones work
 severity: error
 client_effect: slow
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 parameters:
@@ -37,12 +36,3 @@ fix:
         read_only: true
       - text: Raise both tcp-backlog and net.core.somaxconn, for example to 4096. They take effect when the server
           restarts.
-tests:
-  - name: only the handshake is late
-    parameters: { minimum: 1 }
-    given: { flow: [{ server: "h:1", handshake_ms: 1020 }, { server: "h:1", replies: 99, retransmissions: 0 }] }
-    expect: [{ late: 1 }]
-  - name: all packets get lost
-    parameters: { minimum: 1 }
-    given: { flow: [{ server: "h:1", handshake_ms: 1020 }, { server: "h:1", replies: 99, retransmissions: 7 }] }
-    expect: []

@@ -1,4 +1,106 @@
 tests:
+  - name: a master was made a replica
+    given:
+      traffic_action:
+        - { client: h5, node: "h1:6379", command: REPLICAOF, target: "h9:6379", at: "2026-12-17T17:40:12Z", frame: 20,
+            stream: 4 }
+      traffic_error:
+        - { client: h7, node: "h1:6379", command: SET, code: READONLY, count: 9, first_at: "2026-12-17T17:40:13Z",
+            first_frame: 30 }
+    expect:
+      - { node: "h1:6379", client: h5, typed: "REPLICAOF h9:6379", outcome: writes_refused, count: 9, first_frame: 30 }
+  - name: trouble from before, another setting, a refused command, a Sentinel, another node
+    given:
+      traffic_action:
+        - { client: h5, node: "h1:6379", command: CONFIG SET, name: maxmemory, value: 1mb, at: "2026-12-17T17:40:12Z",
+            frame: 20 }
+        - { client: h5, node: "h2:6379", command: CONFIG SET, name: maxclients, value: "9", at: "2026-12-17T17:40:12Z",
+            frame: 21 }
+        - { client: h5, node: "h3:6379", command: CONFIG SET, name: maxmemory, value: x, refusal: ERR,
+            at: "2026-12-17T17:40:12Z", frame: 22 }
+        - { client: h6, node: "h4:6379", command: SLAVEOF, target: "h5:6379", by_sentinel: 1,
+            at: "2026-12-17T17:40:12Z", frame: 23 }
+        - { client: h5, node: "h6:6379", command: REPLICAOF, name: no one, at: "2026-12-17T17:40:12Z", frame: 24 }
+      traffic_error:
+        - { client: h7, node: "h1:6379", command: SET, code: OOM, count: 9, first_at: "2026-12-17T17:40:11Z",
+            first_frame: 10 }
+        - { client: h7, node: "h2:6379", command: SET, code: OOM, count: 9, first_at: "2026-12-17T17:40:13Z",
+            first_frame: 30 }
+        - { client: h7, node: "h3:6379", command: SET, code: OOM, count: 9, first_at: "2026-12-17T17:40:13Z",
+            first_frame: 31 }
+        - { client: h7, node: "h4:6379", command: SET, code: READONLY, count: 9, first_at: "2026-12-17T17:40:13Z",
+            first_frame: 32 }
+        - { client: h7, node: "h6:6379", command: SET, code: READONLY, count: 9, first_at: "2026-12-17T17:40:13Z",
+            first_frame: 33 }
+    expect: []
+  - name: slots were deleted, and another node refuses
+    given:
+      traffic_action:
+        - { client: h5, node: "h1:7001", command: CLUSTER DELSLOTS, at: "2026-12-17T17:40:12Z", frame: 20 }
+      traffic_error:
+        - { client: h7, node: "h2:7001", command: SET, code: CLUSTERDOWN, count: 2, first_at: "2026-12-17T17:40:13Z",
+            first_frame: 30 }
+    expect: [{ node: "h1:7001", outcome: cluster_down }]
+  - name: a slot was given away on one node only
+    given:
+      traffic_action:
+        - { client: h5, node: "h1:7001", command: CLUSTER SETSLOT, name: node, value: "5", at: "2026-12-17T17:40:12Z",
+            frame: 20 }
+      redirect:
+        - { client: h7, node: "h1:7001", target: "h2:7001", kind: moved, slot: 5, count: 9,
+            first_at: "2026-12-17T17:40:13Z", first_frame: 30 }
+        - { client: h7, node: "h2:7001", target: "h1:7001", kind: moved, slot: 5, count: 8,
+            first_at: "2026-12-17T17:40:13Z", first_frame: 31 }
+    expect: [{ typed: CLUSTER SETSLOT node 5, outcome: redirect_loop, count: 17 }]
+  - name: all keys were deleted
+    given:
+      traffic_action:
+        - { client: h5, node: "h1:6379", command: FLUSHALL, at: "2026-12-17T17:40:12Z", frame: 20, reads_before: 50,
+            misses_before: 2, reads_after: 60, misses_after: 50 }
+        - { client: h5, node: "h2:6379", command: FLUSHALL, at: "2026-12-17T17:40:12Z", frame: 20, reads_before: 50,
+            misses_before: 20, reads_after: 60, misses_after: 50 }
+        - { client: h5, node: "h3:6379", command: FLUSHALL, at: "2026-12-17T17:40:12Z", frame: 20, reads_before: 50,
+            misses_before: 2, reads_after: 60, misses_after: 20 }
+    expect: [{ case: keys_deleted, node: "h1:6379", outcome: misses, count: 50 }]
+  - name: a script ends everybody's connections, once a second; elsewhere the server closes idle ones
+    given:
+      traffic_action:
+        - { client: h5, node: "h1:6379", command: CLIENT KILL, at: "2026-12-17T17:40:12Z", frame: 20 }
+        - { client: h5, node: "h1:6379", command: CLIENT KILL, at: "2026-12-17T17:40:13Z", frame: 40 }
+        - { client: h5, node: "h2:6379", command: CLIENT KILL, at: "2026-12-17T17:40:12Z", frame: 20 }
+      flow:
+        - { stream: 1, client_host: h7, server: "h1:6379", closed_by: server, said_quit: 0,
+            last_at: "2026-12-17T17:40:12.100000Z", last_frame: 25 }
+        - { stream: 2, client_host: h8, server: "h1:6379", closed_by: server, said_quit: 0,
+            last_at: "2026-12-17T17:40:13.100000Z", last_frame: 45 }
+        - { stream: 3, client_host: h7, server: "h2:6379", closed_by: server, said_quit: 0,
+            last_at: "2026-12-17T17:40:22Z", last_frame: 90 }
+        - { stream: 4, client_host: h8, server: "h2:6379", closed_by: server, said_quit: 0,
+            last_at: "2026-12-17T17:40:23Z", last_frame: 95 }
+    expect: [{ case: clients_killed, node: "h1:6379", typed: CLIENT KILL, count: 2 }]
+  - name: a pause, a stop, a limit
+    given:
+      traffic_action:
+        - { client: h5, node: "h1:6379", command: CLIENT PAUSE, value: "5000", at: "2026-12-17T17:40:12Z", frame: 20 }
+        - { client: h5, node: "h2:6379", command: SHUTDOWN, at: "2026-12-17T17:40:12Z", frame: 21 }
+        - { client: h5, node: "h3:6379", command: CONFIG SET, name: maxclients, value: "9", at: "2026-12-17T17:40:12Z",
+            frame: 22 }
+      slow_request:
+        - { client: h7, node: "h1:6379", command: GET, ms: 4000.0, began_at: "2026-12-17T17:40:13Z", request_frame: 30 }
+        - { client: h8, node: "h1:6379", command: GET, ms: 4000.0, began_at: "2026-12-17T17:40:13Z", request_frame: 31 }
+      traffic_outage: [{ node: "h2:6379", began_at: "2026-12-17T17:40:13Z", was_up: 1, attempts: 7, frame: 40 }]
+      traffic_login:
+        - { client: h7, node: "h3:6379", outcome: too_many_clients, count: 5, first_at: "2026-12-17T17:40:13Z",
+            first_frame: 50 }
+    expect:
+      - { case: interrupted, node: "h1:6379", typed: CLIENT PAUSE 5000, outcome: clients_wait, count: 2 }
+      - { node: "h2:6379", outcome: unreachable }
+      - { node: "h3:6379", typed: CONFIG SET maxclients 9 }
+  - name: a migration was called off after keys had arrived
+    given:
+      traffic_action: [{ client: c, node: "h:2", command: CLUSTER SETSLOT, name: stable, value: "5", frame: 90 }]
+      traffic_command: [{ node: "h:2", command: RESTORE-ASKING, calls: 30, errors: 0, last_frame: 80 }]
+    expect: [{ case: keys_stranded, typed: CLUSTER SETSLOT stable 5, count: 30 }]
   - name: after a pause only one client waits long; a node that was shut down is back at once, or was never up
     given:
       traffic_action:

@@ -1,7 +1,6 @@
 title: A client follows ASK without sending ASKING
 severity: error
 client_effect: requests_fail
-applies: ">=3.0"
 key: [client, slot]
 subjects: { slots: slots, client: about }
 sql: |
@@ -33,29 +32,3 @@ fix:
       - text: >-
           On {client}, use a client library that supports ASK redirects. Until then, migrate slots only while that
           client is idle.
-tests:
-  - name: a naive script
-    given:
-      redirect:
-        - { client: h9, node: "h1:7001", kind: ask, slot: 5, target: "h2:7001", count: 3, first_frame: 5 }
-        - { client: h9, node: "h2:7001", kind: moved, slot: 5, target: "h1:7001", count: 3, first_frame: 7 }
-      traffic_command:
-        - { client: h8, node: "h2:7001", command: ASKING }
-        - { client: h9, node: "h1:7001", command: ASKING }
-        - { client: h9, node: "h2:7001", command: GET }
-    expect: [{ client: h9, node: "h1:7001", target: "h2:7001", slot: 5, count: 3, first_frame: 7 }]
-  - name: one that says ASKING, one that is sent to the new owner, other slots and clients
-    given:
-      redirect:
-        - { client: h9, node: "h1:7001", kind: ask, slot: 5, target: "h2:7001", count: 3, first_frame: 5 }
-        - { client: h9, node: "h2:7001", kind: moved, slot: 5, target: "h1:7001", count: 3, first_frame: 7 }
-        - { client: h8, node: "h1:7001", kind: ask, slot: 6, target: "h2:7001", count: 3, first_frame: 5 }
-        - { client: h8, node: "h1:7001", kind: moved, slot: 6, target: "h2:7001", count: 3, first_frame: 7 }
-        - { client: h8, node: "h2:7001", kind: moved, slot: 7, target: "h1:7001", count: 3, first_frame: 7 }
-        - { client: h8, node: "h2:7001", kind: moved, slot: 6, target: "h3:7001", count: 3, first_frame: 7 }
-        - { client: h8, node: "h2:7001", kind: ask, slot: 6, target: "h1:7001", count: 3, first_frame: 7 }
-        - { client: h7, node: "h2:7001", kind: moved, slot: 6, target: "h1:7001", count: 3, first_frame: 7 }
-      traffic_command:
-        - { client: h9, node: "h2:7001", command: ASKING }
-        - { client: h8, node: "h1:7001", command: ASKING }
-    expect: []

@@ -1,6 +1,5 @@
 title: A client sends AUTH to a node that has no password
 severity: warning
-applies: ">=3.0"
 key: [client, node]
 subjects: { node: node, client: about }
 sql: |
@@ -25,18 +24,3 @@ fix:
           Check whether the other nodes require a password. If they do, set the same password on this node. Otherwise,
           remove the password from the client.
         rcdoctor: scan {node}
-tests:
-  - name: a node that lost its password
-    given:
-      traffic_error:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", reason: "AUTH <password> called without any password configured",
-            count: 3, first_frame: 9 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", reason: "Client sent AUTH, but no password is set", count: 1,
-            first_frame: 8 }
-    expect: [{ client: 10.0.0.9, count: 3 }, { client: 10.0.0.8, count: 1 }]
-  - name: other errors
-    given:
-      traffic_error:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", reason: wrong number of arguments, count: 3 }
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", count: 3 }
-    expect: []

@@ -1,6 +1,5 @@
 title: A reply is very large
 severity: warning
-applies: ">=3.0"
 key: [client, node, command]
 subjects: { node: node, client: about }
 parameters:
@@ -30,14 +29,3 @@ fix:
       - text: Find the large keys. Read them in batches, or split them into several keys.
         if: not command = KEYS
         rcdoctor: keys {node}
-tests:
-  - name: a long list
-    given:
-      traffic_command:
-        - { client: 10.0.0.9, node: "h:1", command: LRANGE, largest_reply: 1048576, largest_reply_frame: 7, calls: 1 }
-    expect: [{ client: 10.0.0.9, node: "h:1", command: LRANGE, bytes: 1048576, frame: 7 }]
-  - name: smaller ones
-    given:
-      traffic_command:
-        - { client: 10.0.0.9, node: "h:1", command: LRANGE, largest_reply: 1048575, largest_reply_frame: 7, calls: 100 }
-    expect: []

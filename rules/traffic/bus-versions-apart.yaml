@@ -1,6 +1,5 @@
 title: Nodes use incompatible bus protocol versions
 severity: critical
-applies: ">=3.0"
 key: [scope]
 subjects: []
 sql: |
@@ -25,22 +24,3 @@ fix:
   - advice:
       - text: Create a separate cluster on the new version, and migrate the data to it. A rolling upgrade from 3.x is
           not possible.
-tests:
-  - name: 3.2 and 4.0
-    given:
-      bus_node:
-        - { node: "10.0.0.1:7001", bus_version: 0, last_frame: 9 }
-        - { node: "10.0.0.2:7001", bus_version: 1, last_frame: 8 }
-    expect: [{ old: 1, new: 1, node: "10.0.0.1:7001" }]
-  - name: all old
-    given:
-      bus_node:
-        - { node: "10.0.0.1:7001", bus_version: 0, last_frame: 9 }
-        - { node: "10.0.0.2:7001", bus_version: 0, last_frame: 8 }
-    expect: []
-  - name: all new
-    given:
-      bus_node:
-        - { node: "10.0.0.1:7001", bus_version: 1, last_frame: 9 }
-        - { node: "10.0.0.2:7001", bus_version: 1, last_frame: 8 }
-    expect: []

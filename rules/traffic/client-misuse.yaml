@@ -1,7 +1,6 @@
 title: A client's requests point to a bug in the application
 severity: error
 data_loss: true
-applies: ">=3.0"
 key: [client, access_pattern]
 subjects: { node: node, client: about }
 tables:
@@ -119,38 +118,3 @@ cases:
     fix:
       - advice:
           - text: "Correct the unit in the application: EXPIREAT takes seconds, and PEXPIREAT takes milliseconds."
-tests:
-  - name: it hangs up again and again
-    given: { traffic_pattern: [{ client: c, node: "h:1", access_pattern: abandons_blocking, count: 18, seconds: 6 }] }
-    expect: [{ case: abandons_blocking, client: c, count: 18 }]
-  - name: workers shut down
-    given: { traffic_pattern: [{ client: c, node: "h:1", access_pattern: abandons_blocking, count: 18, seconds: 0.1 }] }
-    expect: []
-  - name: a reader of an idle stream has no id yet
-    given:
-      traffic_pattern: [{ client: c, node: "h:1", access_pattern: reads_from_now, count: 18, seconds: 6 }]
-      traffic_command: [{ client: c, node: "h:1", command: XREAD, calls: 18, misses: 17 }]
-    expect: []
-  - name: each mistake is reported with its own text
-    given:
-      traffic_pattern:
-        - { client: c, node: "h:1", access_pattern: abandons_pipeline, count: 20, seconds: 6 }
-        - { client: c, node: "h:1", access_pattern: behind_blocking, count: 20, seconds: 6 }
-        - { client: c, node: "h:1", access_pattern: expiry_in_ms, count: 20, seconds: 6 }
-        - { client: c, node: "h:1", access_pattern: expiry_in_past, count: 20, seconds: 6 }
-        - { client: c, node: "h:1", access_pattern: malformed_request, count: 20, seconds: 6 }
-        - { client: c, node: "h:1", access_pattern: open_transaction, count: 20, seconds: 6 }
-        - { client: c, node: "h:1", access_pattern: reads_from_now, count: 20, seconds: 6 }
-        - { client: c, node: "h:1", access_pattern: reads_while_muted, count: 20, seconds: 6 }
-        - { client: c, node: "h:1", access_pattern: split_request, count: 20, seconds: 6 }
-      traffic_command: [{ client: c, node: "h:1", command: XREAD, calls: 20, misses: 0 }]
-    expect:
-      - { case: abandons_pipeline }
-      - { case: behind_blocking }
-      - { case: expiry_in_ms }
-      - { case: expiry_in_past }
-      - { case: malformed_request }
-      - { case: open_transaction }
-      - { case: reads_from_now }
-      - { case: reads_while_muted }
-      - { case: split_request }

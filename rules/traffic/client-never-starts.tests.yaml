@@ -1,4 +1,13 @@
 tests:
+  - name: a wrong master name
+    given: { traffic_command: [{ client: c, node: "h:1", command: SENTINEL, replies: 8, errors: 0, misses: 8 }] }
+    expect: [{ client: c }]
+  - name: it falls back to RESP2
+    given:
+      traffic_command:
+        - { client: c, node: "h:1", command: HELLO, replies: 8, errors: 8, misses: 0 }
+        - { client: c, node: "h:1", command: GET, replies: 8, errors: 0, misses: 0 }
+    expect: []
   - name: HELLO comes before the password, is unknown, or is followed by a wrong password; a pool is filled in advance
     given:
       traffic_command:

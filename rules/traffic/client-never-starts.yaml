@@ -1,6 +1,5 @@
 title: A client connects but never sends a data command
 severity: error
-applies: ">=3.0"
 key: [client]
 subjects: { node: about, client: about }
 optional: [flow]
@@ -66,13 +65,3 @@ fix:
         if: why = client_command
       - text: Configure the client library to use RESP2.
         if: why = no_fallback
-tests:
-  - name: a wrong master name
-    given: { traffic_command: [{ client: c, node: "h:1", command: SENTINEL, replies: 8, errors: 0, misses: 8 }] }
-    expect: [{ client: c }]
-  - name: it falls back to RESP2
-    given:
-      traffic_command:
-        - { client: c, node: "h:1", command: HELLO, replies: 8, errors: 8, misses: 0 }
-        - { client: c, node: "h:1", command: GET, replies: 8, errors: 0, misses: 0 }
-    expect: []

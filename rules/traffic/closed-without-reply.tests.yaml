@@ -1,4 +1,17 @@
 tests:
+  - name: each SET of 2 MB is dropped
+    given:
+      flow: &flows
+        - { client_host: d, server: "h:1", replies: 9 }
+        - &first { client_host: c, server: "h:1", kind: resp, closed_by: server, errors: 0, unanswered: 1, commands: 1,
+            client_bytes: 2000000, first_frame: 1, last_frame: 5 }
+        - *first
+        - { client_host: c, server: "h:1", kind: resp, closed_by: server, errors: 0, commands: 0, client_bytes: 1100000,
+            first_frame: 7, last_frame: 9 }
+    expect: [{ connections: 3, why: big_request }]
+  - name: the server was down
+    given: { flow: *flows, traffic_outage: [{ node: "h:1" }] }
+    expect: []
   - name: two are dropped; the others got an error, did not read, or are replication links
     given:
       flow:

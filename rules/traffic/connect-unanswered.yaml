@@ -1,7 +1,6 @@
 title: Connection attempts get no response
 severity: error
 client_effect: connections_fail
-applies: ">=3.0"
 key: [server]
 subjects: { server: node, client: about }
 sql: |
@@ -69,54 +68,3 @@ fix:
         shell: nc -vz -w 3 {server.host} {server.port}
         where: local
         read_only: true
-tests:
-  - name: a firewall that drops
-    given:
-      connect_failure:
-        - { client: h9, server: "h1:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5, stream: 0 }
-      flow: [{ client_host: h9, server: "h2:7001", handshake: answered, one_sided: 0 }]
-    expect: [{ server: "h1:7001", client: h9, count: 2, others: unreached }]
-  - name: others were served until it died
-    given:
-      connect_failure:
-        - { client: h9, server: "h1:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5,
-            last_frame: 50, stream: 0 }
-      flow:
-        - { client_host: h9, server: "h2:7001", handshake: answered, one_sided: 0 }
-        - { client_host: h8, server: "h2:7001", handshake: answered, first_frame: 55, last_frame: 60, replies: 9,
-            unanswered: 0 }
-        - { client_host: h8, server: "h1:7001", handshake: answered, first_frame: 1, last_frame: 20, replies: 9,
-            unanswered: 0 }
-        - { client_host: h7, server: "h1:7001", handshake: answered, first_frame: 2, last_frame: 60, replies: 9,
-            unanswered: 1 }
-    expect: [{ others: answered }]
-  - name: others connect later, or go on to be served
-    given:
-      connect_failure:
-        - { client: h9, server: "h1:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5,
-            last_frame: 50, stream: 0 }
-        - { client: h9, server: "h3:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5,
-            last_frame: 50, stream: 0 }
-      flow:
-        - { client_host: h9, server: "h2:7001", handshake: answered, one_sided: 0 }
-        - { client_host: h8, server: "h1:7001", handshake: answered, first_frame: 6, last_frame: 20, unanswered: 0 }
-        - { client_host: h8, server: "h3:7001", handshake: missed, first_frame: 1, last_frame: 60, replies: 9,
-            unanswered: 0 }
-    expect: [{ server: "h1:7001", others: dropped }, { server: "h3:7001", others: dropped }]
-  - name: no proof that answers pass, a bus port, refused
-    given:
-      connect_failure:
-        - { client: h9, server: "h1:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5, stream: 0 }
-        - { client: h8, server: "h1:17001", outcome: unanswered, count: 2, syns: 6, bus: 1, first_frame: 5, stream: 0 }
-        - { client: h8, server: "h1:7001", outcome: refused, count: 2, syns: 6, bus: 0, first_frame: 5, stream: 0 }
-      flow:
-        - { client_host: h9, server: "h2:7001", handshake: answered, one_sided: 1 }
-        - { client_host: h9, server: "h2:7001", handshake: missed, one_sided: 0 }
-        - { client_host: h8, server: "h2:7001", handshake: answered, one_sided: 0 }
-    expect: []
-  - name: the capture ends
-    given:
-      connect_failure:
-        - { client: h9, server: "h1:7001", outcome: unanswered, count: 1, syns: 1, bus: 0, first_frame: 5, stream: 0 }
-      flow: [{ client_host: h9, server: "h2:7001", handshake: answered, one_sided: 0 }]
-    expect: []

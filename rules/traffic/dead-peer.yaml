@@ -1,6 +1,5 @@
 title: One end of a connection stopped responding without closing it
 severity: error
-applies: ">=3.0"
 key: [server, client]
 subjects: { server: node, client: about }
 parameters:
@@ -61,39 +60,3 @@ fix:
         if: why = forgotten
         on: server
         set: tcp-keepalive 60
-tests:
-  - name: three probes
-    given:
-      flow:
-        - { kind: resp, client_host: h9, server: "h1:7001", unanswered_probes: 3, one_sided: 0, stream: 2,
-            last_frame: 50 }
-        - { kind: resp, client_host: h9, server: "h1:7001", unanswered_probes: 2, one_sided: 0, stream: 3,
-            last_frame: 40 }
-    expect: [{ server: "h1:7001", client: h9, probes: 3, connections: 2, frame: 40 }]
-  - name: requests go out again and again, while others are answered
-    given:
-      flow:
-        - { kind: resp, client_host: h9, server: "h1:7001", unanswered: 2, client_unheard_s: 6.5, one_sided: 1,
-            stream: 2, last_frame: 50 }
-        - { kind: resp, client_host: h8, server: "h1:7001", one_sided: 0, stream: 3, last_frame: 90 }
-    expect: [{ server: "h1:7001", client: h9, requests: 2, seconds: 6 }]
-  - name: one probe, a packet that was lost, a capture of one direction only
-    given:
-      flow:
-        - { kind: resp, client_host: h9, server: "h1:7001", unanswered_probes: 1, client_unheard_s: 0.4, one_sided: 0,
-            stream: 2, last_frame: 50 }
-        - { kind: resp, client_host: h8, server: "h2:7001", unanswered_probes: 9, client_unheard_s: 9.0, one_sided: 1,
-            stream: 2, last_frame: 50 }
-    expect: []
-  - name: a subscriber that does not read
-    given:
-      flow:
-        - { kind: resp, client_host: h9, server: "h1:7001", unanswered_probes: 3, client_zero_windows: 3, one_sided: 0,
-            stream: 2, last_frame: 50 }
-    expect: []
-  - name: a node that another does not hear
-    given:
-      flow:
-        - { kind: bus, client_host: h9, server: "h1:17001", unanswered_probes: 3, one_sided: 0, stream: 2,
-            last_frame: 50 }
-    expect: []

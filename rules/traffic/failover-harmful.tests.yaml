@@ -1,4 +1,14 @@
 tests:
+  - name: the old master was ahead
+    given:
+      traffic_action: [{ node: "h:4", client: c, command: CLUSTER FAILOVER, name: takeover, frame: 5 }]
+      resync: [{ master: "h:4", frame: 9, asked_offset: 6000, offset: 1000 }]
+    expect: [{ lost_bytes: 5000 }]
+  - name: both were level
+    given:
+      traffic_action: [{ node: "h:4", client: c, command: CLUSTER FAILOVER, name: takeover, frame: 5 }]
+      resync: [{ master: "h:4", frame: 9, asked_offset: 1001, offset: 1000 }]
+    expect: []
   - name: the master pauses its clients for five seconds
     given:
       traffic_action: [{ node: "h:4", command: CLUSTER FAILOVER, frame: 50, seconds: 5.0 }]

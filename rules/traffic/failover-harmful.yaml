@@ -1,7 +1,6 @@
 title: A manual failover did not complete cleanly
 severity: error
 data_loss: true
-applies: ">=3.0"
 key: [node]
 subjects: { node: about, client: about }
 sql: |
@@ -57,14 +56,3 @@ cases:
   repeated:
     title: A node was promoted by repeated manual failovers
     severity: notice
-tests:
-  - name: the old master was ahead
-    given:
-      traffic_action: [{ node: "h:4", client: c, command: CLUSTER FAILOVER, name: takeover, frame: 5 }]
-      resync: [{ master: "h:4", frame: 9, asked_offset: 6000, offset: 1000 }]
-    expect: [{ lost_bytes: 5000 }]
-  - name: both were level
-    given:
-      traffic_action: [{ node: "h:4", client: c, command: CLUSTER FAILOVER, name: takeover, frame: 5 }]
-      resync: [{ master: "h:4", frame: 9, asked_offset: 1001, offset: 1000 }]
-    expect: []

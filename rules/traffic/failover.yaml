@@ -1,7 +1,6 @@
 title: A replica was promoted to master
 severity: notice
 data_loss: true
-applies: ">=3.0"
 key: [node]
 subjects: { node: node, master: node }
 optional: [traffic_action]
@@ -58,26 +57,3 @@ fix:
         if: not reason = automatic
       - text: Check that the old master has rejoined as a replica.
         rcdoctor: status {node}
-tests:
-  - name: planned
-    given:
-      traffic_event:
-        - { kind: manual_failover, node: "h4:7001", epoch: 7, frame: 10 }
-        - { kind: vote, node: "h1:7001", epoch: 7, frame: 11 }
-        - { kind: vote, node: "h1:7001", epoch: 6, frame: 3 }
-        - { kind: promoted, node: "h4:7001", epoch: 7, frame: 12, at: "2026-01-01T00:00:00Z" }
-    expect: [{ node: "h4:7001", epoch: 7, reason: manual, votes: 1 }]
-  - name: after a failure
-    given:
-      traffic_event:
-        - { kind: election, node: "h4:7001", epoch: 7, frame: 10 }
-        - { kind: manual_failover, node: "h5:7001", epoch: 7, frame: 10 }
-        - { kind: manual_failover, node: "h4:7001", epoch: 9, frame: 90 }
-        - { kind: promoted, node: "h4:7001", epoch: 7, frame: 12, at: "2026-01-01T00:00:00Z" }
-    expect: [{ reason: automatic }]
-  - name: a node that joins, and one that steps down
-    given:
-      traffic_event:
-        - { kind: promoted, node: "h4:7001", epoch: 0, frame: 12 }
-        - { kind: demoted, node: "h5:7001", epoch: 7, frame: 12 }
-    expect: []

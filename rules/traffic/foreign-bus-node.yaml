@@ -1,6 +1,5 @@
 title: A cluster bus port receives traffic in another protocol
 severity: warning
-applies: ">=3.0"
 key: [client, server]
 subjects: { server: node, client: about }
 sql: |
@@ -27,24 +26,3 @@ fix:
       - text: >-
           Find the process on {client}, and configure it to use the client port. Allow only cluster nodes to reach the
           bus ports.
-tests:
-  - name: INFO to the bus port
-    given:
-      traffic_unparsed:
-        - { client: h9, server: "h1:17001", node: "h1:7001", kind: text, bus: 1, count: 2, first_frame: 5, stream: 1 }
-        - { client: h9, server: "h2:17001", kind: tls, bus: 1, count: 4, first_frame: 5, stream: 1 }
-      bus_node: [{ node: "h1:7001", host: h1 }]
-    expect: [{ client: h9, server: "h1:7001", kind: text, count: 2 }, { server: "h2:17001" }]
-  - name: a client port, and a node that uses TLS
-    given:
-      traffic_unparsed:
-        - { client: h9, server: "h1:7001", kind: text, bus: 0, count: 2, first_frame: 5, stream: 1 }
-        - { client: h2, server: "h1:17001", node: "h1:7001", kind: tls, bus: 1, count: 3, first_frame: 5, stream: 1 }
-      bus_node: [{ node: "h2:7001", host: h2 }]
-    expect: []
-  - name: somebody on the host of a node tries TLS twice; a node would go on
-    given:
-      traffic_unparsed:
-        - { client: h2, server: "h1:17001", node: "h1:7001", kind: tls, bus: 1, count: 2, first_frame: 5, stream: 1 }
-      bus_node: [{ node: "h2:7001", host: h2 }]
-    expect: [{ client: h2, server: "h1:7001" }]

@@ -1,7 +1,6 @@
 title: "A device on the network path appears to reset connections"
 severity: error
 client_effect: disconnected
-applies: ">=3.0"
 key: [client, node]
 subjects: { node: node, client: about }
 sql: |
@@ -28,14 +27,3 @@ fix:
   - advice:
       - text: Make the firewalls between these hosts pass traffic on the server's ports without inspection. In
           Wireshark, the last data of TCP stream {stream} often shows what triggered the reset.
-tests:
-  - name: a packet filter dislikes a value
-    given:
-      traffic_pattern: [{ client: c, node: "h:1", access_pattern: forged_reset, count: 40 }]
-      capture_file: [{ file: a }]
-    expect: [{ node: "h:1" }]
-  - name: captures of two hosts
-    given:
-      traffic_pattern: [{ client: c, node: "h:1", access_pattern: forged_reset, count: 40 }]
-      capture_file: [{ file: a }, { file: b }]
-    expect: []

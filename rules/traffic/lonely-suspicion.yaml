@@ -1,6 +1,5 @@
 title: A node is flagged as PFAIL by only one other node
 severity: warning
-applies: ">=3.0"
 key: [reporter]
 subjects: { reporter: node, subject: about }
 sql: |
@@ -39,34 +38,3 @@ fix:
         on: reporter
         shell: nc -vz -w 3 {subject.host} {subject.bus_port}
         read_only: true
-tests:
-  - name: one of four
-    given:
-      bus_gossip:
-        - { reporter: "10.0.0.1:7001", subject: "10.0.0.2:7001", state: "fail?", count: 3, first_frame: 5,
-            last_frame: 50 }
-      bus_node:
-        - { node: "10.0.0.1:7001", last_frame: 90 }
-        - { node: "10.0.0.2:7001", last_frame: 90 }
-        - { node: "10.0.0.3:7001", last_frame: 90 }
-        - { node: "10.0.0.4:7001", last_frame: 90 }
-    expect: [{ reporter: "10.0.0.1:7001", subject: "10.0.0.2:7001", subjects: 1, count: 3 }]
-  - name: others suspect it, too, once only, nobody else heard later
-    given:
-      bus_gossip:
-        - { reporter: "10.0.0.1:7001", subject: "10.0.0.2:7001", state: "fail?", count: 3, first_frame: 5,
-            last_frame: 50 }
-        - { reporter: "10.0.0.3:7001", subject: "10.0.0.2:7001", state: "fail", count: 3, first_frame: 5,
-            last_frame: 50 }
-        - { reporter: "10.0.0.1:7001", subject: "10.0.0.4:7001", state: "fail?", count: 1, first_frame: 5,
-            last_frame: 50 }
-        - { reporter: "10.0.0.1:7001", subject: "10.0.0.5:7001", state: "fail?", count: 9, first_frame: 5,
-            last_frame: 99 }
-        - { reporter: "10.0.0.1:7001", subject: "10.0.0.6:7001", state: "handshake", count: 9, first_frame: 5,
-            last_frame: 50 }
-      bus_node:
-        - { node: "10.0.0.1:7001", last_frame: 90 }
-        - { node: "10.0.0.3:7001", last_frame: 90 }
-        - { node: "10.0.0.4:7001", last_frame: 90 }
-        - { node: "10.0.0.2:7001", last_frame: 90 }
-    expect: []

@@ -1,7 +1,6 @@
 title: Two nodes redirect clients to each other in a loop
 severity: critical
 client_effect: wrong_address
-applies: ">=3.0"
 key: [slot]
 subjects: { slots: slots, node: node, other: node }
 sql: |
@@ -42,37 +41,3 @@ fix:
       - text: Do not reassign the slot by hand, because both nodes may hold some of its keys. Preview the repair, which
           gives the slot and its keys to one node.
         rcdoctor: fix {node}
-tests:
-  - name: four rounds
-    given:
-      redirect:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", kind: moved, slot: 5, target: "10.0.0.2:7001", count: 4,
-            first_frame: 5, last_frame: 50 }
-        - { client: 10.0.0.9, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 4,
-            first_frame: 7, last_frame: 52 }
-    expect: [{ slot: 5, node: "10.0.0.1:7001", other: "10.0.0.2:7001", client: 10.0.0.9, count: 8, first_frame: 5 }]
-  - name: there and back, one round, another client, another slot, ASK
-    given:
-      redirect:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", kind: moved, slot: 5, target: "10.0.0.2:7001", count: 4,
-            first_frame: 5, last_frame: 50 }
-        - { client: 10.0.0.9, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 4,
-            first_frame: 60, last_frame: 90 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", kind: moved, slot: 6, target: "10.0.0.2:7001", count: 1,
-            first_frame: 5, last_frame: 50 }
-        - { client: 10.0.0.8, node: "10.0.0.2:7001", kind: moved, slot: 6, target: "10.0.0.1:7001", count: 1,
-            first_frame: 7, last_frame: 52 }
-        - { client: 10.0.0.7, node: "10.0.0.1:7001", kind: ask, slot: 7, target: "10.0.0.2:7001", count: 4,
-            first_frame: 5, last_frame: 50 }
-        - { client: 10.0.0.7, node: "10.0.0.2:7001", kind: moved, slot: 7, target: "10.0.0.1:7001", count: 4,
-            first_frame: 7, last_frame: 52 }
-        - { client: 10.0.0.6, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 4,
-            first_frame: 7, last_frame: 52 }
-    expect: []
-  - name: the target of ASK does not import the slot
-    given:
-      redirect:
-        - { client: c, node: "h:2", kind: ask, slot: 7, target: "h:1", count: 9, first_frame: 1, last_frame: 90 }
-        - { client: c, node: "h:1", kind: moved, slot: 7, target: "h:2", count: 9, first_frame: 2, last_frame: 91 }
-      traffic_command: [{ client: c, node: "h:1", command: ASKING }]
-    expect: [{ node: "h:2", other: "h:1" }]

@@ -1,4 +1,16 @@
 tests:
+  - name: a benchmark against production
+    given:
+      traffic_command:
+        - { client: job, node: "h:1", command: ZADD, calls: 168500, first_frame: 10, p50_us: 310000 }
+        - { client: app, node: "h:1", command: GET, calls: 59, timed: 59, max_frame: 99, max_us: 660000 }
+    expect: [{ client: job, victim: app }]
+  - name: a busy client and one stall
+    given:
+      traffic_command:
+        - { client: job, node: "h:1", command: ZADD, calls: 168500, first_frame: 10, p50_us: 200 }
+        - { client: app, node: "h:1", command: GET, calls: 59, timed: 59, max_frame: 99, max_us: 660000 }
+    expect: []
   - name: a flood delays only itself; others are fast, were slow before it, sent too little, or use another node
     given:
       traffic_command:

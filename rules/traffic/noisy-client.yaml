@@ -1,6 +1,5 @@
 title: "One client floods a node while other clients wait"
 severity: warning
-applies: ">=3.0"
 key: [node, client]
 subjects: { node: shard, client: about }
 sql: |
@@ -36,16 +35,3 @@ references:
 fix:
   - advice:
       - text: Stop the job on {client}, or give it fewer connections, shorter pipelines and a rate limit.
-tests:
-  - name: a benchmark against production
-    given:
-      traffic_command:
-        - { client: job, node: "h:1", command: ZADD, calls: 168500, first_frame: 10, p50_us: 310000 }
-        - { client: app, node: "h:1", command: GET, calls: 59, timed: 59, max_frame: 99, max_us: 660000 }
-    expect: [{ client: job, victim: app }]
-  - name: a busy client and one stall
-    given:
-      traffic_command:
-        - { client: job, node: "h:1", command: ZADD, calls: 168500, first_frame: 10, p50_us: 200 }
-        - { client: app, node: "h:1", command: GET, calls: 59, timed: 59, max_frame: 99, max_us: 660000 }
-    expect: []

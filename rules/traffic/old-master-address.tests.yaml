@@ -1,4 +1,48 @@
 tests:
+  - name: a fixed address
+    given:
+      connect_failure:
+        - { client: i, server: "a:6379", server_host: a, outcome: refused, count: 9, first_frame: 5, stream: 2 }
+        - { client: e, server: "a:6379", server_host: a, outcome: refused, count: 5, first_frame: 4 }
+      traffic_sentinel: [{ sentinel: "e:26379", name: shop, master: "b:6379", config_epoch: 1 }]
+    expect: [{ client: i, server: "a:6379", master: "b:6379", count: 9 }]
+  - name: the old master is a replica now
+    given:
+      traffic_error:
+        - { client: i, node: "a:6379", command: SET, code: READONLY, count: 9, first_frame: 5, last_frame: 60,
+            stream: 2 }
+      traffic_sentinel:
+        - { sentinel: "e:26379", name: shop, master: "b:6380", config_epoch: 1 }
+        - { sentinel: "f:26379", name: shop, master: "b:6380", config_epoch: 1 }
+        - { sentinel: "f:26379", name: cart, master: "d:6380", config_epoch: 1 }
+      resync: [{ replica: a, master: "b:6380", answer: unknown }, { replica: a, master: "b:6380", answer: full }]
+    expect: [{ client: i, server: "a:6379", master: "b:6380", count: 9, state: replica }]
+  - name: a client that finds the new one, a few refusals, no failover
+    given:
+      traffic_error:
+        - { client: i, node: "a:6379", command: SET, code: READONLY, count: 9, first_frame: 5, last_frame: 60 }
+        - { client: h, node: "a:6379", command: SET, code: READONLY, count: 2, first_frame: 5, last_frame: 60 }
+        - { client: h, node: "c:6379", command: SET, code: READONLY, count: 9, first_frame: 5, last_frame: 60 }
+      traffic_command: [{ client: i, node: "b:6379", command: SET, writes: 1, last_frame: 90 }]
+      traffic_sentinel:
+        - { sentinel: "e:26379", name: shop, master: "b:6379", config_epoch: 1 }
+        - { sentinel: "e:26379", name: cart, master: "d:6379", config_epoch: 0 }
+      resync:
+        - { replica: a, replica_port: 6379, master: "b:6379", answer: full }
+        - { replica: c, replica_port: 6379, master: "d:6379", answer: full }
+    expect: []
+  - name: only Sentinels ask, another port
+    given:
+      connect_failure:
+        - { client: e, server: "a:6379", server_host: a, outcome: refused, count: 5, first_frame: 4 }
+        - { client: f, server: "a:6379", server_host: a, outcome: refused, count: 5, first_frame: 4 }
+        - { client: i, server: "c:6380", server_host: c, outcome: refused, count: 9, first_frame: 5 }
+        - { client: g, server: "c:6380", server_host: c, outcome: refused, count: 9, first_frame: 5 }
+      traffic_sentinel:
+        - { sentinel: "e:26379", name: shop, master: "b:6379", config_epoch: 1 }
+        - { sentinel: "f:26379", name: shop, master: "b:6379", config_epoch: 1 }
+        - { sentinel: "g:26379", name: cart, master: "d:6379", config_epoch: 0 }
+    expect: []
   - name: others write to the new master, and this client only before, elsewhere, or reads
     given:
       traffic_error:

@@ -1,7 +1,6 @@
 title: A password is sent in plain text
 severity: warning
 harm: later
-applies: ">=3.0"
 key: [client, node]
 subjects: { node: node, client: about }
 sql: |
@@ -23,13 +22,3 @@ fix:
   - advice:
       - text: Delete the capture, which contains the password. If you have shared the capture, change the password.
       - text: Enable TLS for clients and between nodes, or isolate the network.
-tests:
-  - name: across the network
-    given:
-      clear_password:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: AUTH, count: 3, first_frame: 9, loopback: 0 }
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: HELLO, count: 1, first_frame: 4, loopback: 0 }
-    expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", count: 4, first_frame: 4 }]
-  - name: inside one host
-    given: { clear_password: [{ client: 127.0.0.1, node: "127.0.0.1:7001", command: AUTH, count: 3, loopback: 1 }] }
-    expect: []

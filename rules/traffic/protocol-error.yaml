@@ -1,7 +1,6 @@
 title: A client sends invalid RESP
 severity: error
 client_effect: requests_fail
-applies: ">=3.0"
 key: [client, node]
 subjects: { node: about, client: about }
 tables:
@@ -58,14 +57,3 @@ fix:
       - text: Inspect TCP stream {stream} in Wireshark. Upgrade the client library, and give each thread its own
           connection.
         if: meaning = malformed
-tests:
-  - name: a broken client
-    given:
-      traffic_error:
-        - { client: h9, node: "h1:7001", reason: "Protocol error: invalid bulk length", count: 2, first_frame: 5,
-            stream: 0 }
-    expect: [{ client: h9, node: "h1:7001", count: 2, reason: "Protocol error: invalid bulk length" }]
-  - name: other errors
-    given:
-      traffic_error: [{ client: h9, node: "h1:7001", reason: syntax error, count: 2, first_frame: 5, stream: 0 }]
-    expect: []

@@ -1,7 +1,6 @@
 title: A node's process was down
 severity: error
 client_effect: connections_fail
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 parameters:
@@ -97,57 +96,3 @@ cases:
         AND o.node IN (SELECT c.node FROM connect_failure AS c WHERE c.bus = 1 AND c.outcome = 'refused')
     message: "{node:node} was already down at {at:time}, and the capture shows no restart"
     impact: "The host refused {attempts:plural(connection attempt)}."
-tests:
-  - name: the others had declared it failed before it came back
-    given:
-      traffic_outage:
-        - { node: "h:1", began_at: "2026-12-17T10:00:00.500000Z", ended_at: "2026-12-17T10:00:01.200000Z", seconds: 0.7,
-            was_up: 1, attempts: 9, requests: 0 }
-      traffic_event: [{ kind: fail, subject: "h:1" }]
-    expect: [{ node: "h:1" }]
-  - name: a replica that is restarted in two seconds, and one that a client asks for
-    given:
-      traffic_outage:
-        - { node: "h:1", began_at: "2026-12-17T10:00:00.500000Z", ended_at: "2026-12-17T10:00:02.500000Z", seconds: 2.0,
-            was_up: 1, attempts: 40, requests: 0 }
-        - { node: "h:2", began_at: "2026-12-17T10:00:00.500000Z", ended_at: "2026-12-17T10:00:02.500000Z", seconds: 2.0,
-            was_up: 1, attempts: 40, requests: 0 }
-      connect_failure:
-        - { client: h, server: "h:1", server_host: h, outcome: refused, count: 20 }
-        - { client: a, server: "h:2", server_host: h, outcome: refused, count: 2 }
-    expect: [{ node: "h:2" }]
-  - name: it was down before the capture began
-    given:
-      traffic_outage:
-        - { node: "h:1", began_at: "2026-12-17T10:00:00.500000Z", seconds: 9.0, was_up: 0, attempts: 90, frame: 7 }
-        - { node: "h:2", began_at: "2026-12-17T10:00:00.500000Z", seconds: 9.0, was_up: 0, attempts: 90, frame: 7 }
-      connect_failure:
-        - { client: a, server: "h:10001", server_host: h, node: "h:1", bus: 1, outcome: refused, count: 90 }
-        - { client: a, server: "h:10002", server_host: h, node: "h:2", bus: 1, outcome: refused, count: 90 }
-      bus_node: [{ node: "h:2", last_frame: 50 }]
-    expect: [{ node: "h:1", case: already_down }]
-  - name: a crash, and back after three seconds
-    given:
-      traffic_outage:
-        - { node: "h:1", began_at: "2026-12-17T10:00:00.500000Z", ended_at: "2026-12-17T10:00:03.500000Z", seconds: 3.0,
-            was_up: 1, attempts: 30, connections: 9, requests: 4, frame: 7, stream: 2 }
-    expect: [{ node: "h:1", times: 1, connections: 9, requests: 4, seconds: "3.0", afterwards: back }]
-  - name: of two masters that restart, Sentinel had replaced one before
-    given:
-      traffic_outage:
-        - { node: "h:1", began_at: "2026-12-17T10:00:09.000000Z", ended_at: "2026-12-17T10:00:11.000000Z", began_s: 9.0,
-            seconds: 2.0, was_up: 1, attempts: 12, requests: 2 }
-        - { node: "h:3", began_at: "2026-12-17T10:00:09.000000Z", ended_at: "2026-12-17T10:00:11.000000Z", began_s: 9.0,
-            seconds: 2.0, was_up: 1, attempts: 12, requests: 2 }
-      traffic_sentinel:
-        - { sentinel: "s:1", name: shop, master: "h:1", config_epoch: 0, first_s: 0.0 }
-        - { sentinel: "s:1", name: shop, master: "h:2", config_epoch: 1, first_s: 3.0 }
-        - { sentinel: "s:1", name: cart, master: "h:3", config_epoch: 0, first_s: 0.0 }
-    expect: [{ node: "h:3" }]
-  - name: a quick restart, and a port on which nobody was seen at all
-    given:
-      traffic_outage:
-        - { node: "h:1", began_at: "2026-12-17T10:00:00.500000Z", ended_at: "2026-12-17T10:00:00.900000Z", seconds: 0.4,
-            was_up: 1, attempts: 3 }
-        - { node: "h:2", began_at: "2026-12-17T10:00:00.500000Z", seconds: 9.0, was_up: 0, attempts: 30 }
-    expect: []

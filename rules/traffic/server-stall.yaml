@@ -1,7 +1,6 @@
 title: "A node stalled and delayed its clients"
 severity: error
 client_effect: requests_hang
-applies: ">=3.0"
 key: [node]
 subjects: [node]
 parameters:
@@ -85,77 +84,3 @@ cases:
     evidence:
       - { source: "{node:node}",
           text: "{command}: {ms} ms for a reply of {bytes:plural(byte)}, frames {request_frame} and {reply_frame}" }
-tests:
-  - name: one client, and the other nodes wait with it
-    given:
-      slow_request:
-        - { client: c, node: "h:9001", command: GET, ms: 1481.9, reply_frame: 1150, stream: 1, began_s: 2.0,
-            ended_s: 3.5 }
-      bus_lag: [{ node: "h:9001", max_ms: 1272.0, ended_s: 3.51 }]
-    expect: [{ node: "h:9001", connections: 1 }]
-  - name: it did not come back, and clients gave up at different times
-    given:
-      slow_request:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: GET, ms: 2000.0, began_s: 1.0, ended_s: 3.0,
-            request_frame: 5, reply_frame: 9, stream: 0, unanswered: 1 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", command: GET, ms: 1000.0, began_s: 1.2, ended_s: 2.2,
-            request_frame: 6, reply_frame: 10, stream: 1, unanswered: 1 }
-    expect: [{ node: "10.0.0.1:7001", ms: 2000, connections: 2, outcome: unanswered }]
-  - name: three connections together
-    given:
-      slow_request:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 1.90, request_frame: 5,
-            reply_frame: 9, stream: 0 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", command: SET, ms: 700.0, ended_s: 1.91, request_frame: 6,
-            reply_frame: 10, stream: 1 }
-        - { client: 10.0.0.7, node: "10.0.0.1:7001", command: PING, ms: 500.0, ended_s: 1.92, request_frame: 7,
-            reply_frame: 11, stream: 2 }
-    expect: [{ node: "10.0.0.1:7001", ms: 900, connections: 3, request_frame: 5 }]
-  - name: replicas that wait for the same RDB, and the hello messages of Sentinels
-    given:
-      slow_request:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: PSYNC, ms: 5400.0, ended_s: 6.90, request_frame: 5,
-            reply_frame: 9, stream: 0 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", command: PSYNC, ms: 5000.0, ended_s: 6.91, request_frame: 6,
-            reply_frame: 10, stream: 1 }
-        - { client: 10.0.0.9, node: "10.0.0.2:7001", command: PUBLISH, ms: 700.0, ended_s: 1.90, request_frame: 5,
-            reply_frame: 9, stream: 2 }
-        - { client: 10.0.0.8, node: "10.0.0.2:7001", command: PUBLISH, ms: 700.0, ended_s: 1.90, request_frame: 6,
-            reply_frame: 10, stream: 3 }
-        - { client: 10.0.0.7, node: "10.0.0.2:7001", command: PUBLISH, ms: 700.0, ended_s: 1.90, request_frame: 6,
-            reply_frame: 10, stream: 4 }
-    expect: []
-  - name: two of them, one after the other, other nodes, short ones, one connection
-    given:
-      slow_request:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 1.90, request_frame: 5,
-            reply_frame: 9, stream: 0 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", command: SET, ms: 700.0, ended_s: 1.91, request_frame: 6,
-            reply_frame: 10, stream: 1 }
-        - { client: 10.0.0.7, node: "10.0.0.1:7001", command: GET, ms: 499.0, ended_s: 1.90, request_frame: 5,
-            reply_frame: 9, stream: 2 }
-        - { client: 10.0.0.6, node: "10.0.0.2:7001", command: GET, ms: 900.0, ended_s: 1.90, request_frame: 5,
-            reply_frame: 9, stream: 3 }
-        - { client: 10.0.0.5, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 1.99, request_frame: 5,
-            reply_frame: 9, stream: 4 }
-        - { client: 10.0.0.5, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 1.80, request_frame: 5,
-            reply_frame: 9, stream: 5 }
-        - { client: 10.0.0.4, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 3.90, request_frame: 5,
-            reply_frame: 9, stream: 6 }
-        - { client: 10.0.0.4, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 3.91, request_frame: 5,
-            reply_frame: 9, stream: 6 }
-        - { client: 10.0.0.4, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 3.92, request_frame: 5,
-            reply_frame: 9, stream: 6 }
-    expect: []
-  - name: one client waits while the cluster goes down
-    given:
-      slow_request:
-        - { node: "h:1", stream: 0, command: GET, ms: 3985, began_s: 1, ended_s: 5, unanswered: 0, request_frame: 10,
-            reply_frame: 90 }
-      traffic_error: [{ node: "h:2", code: CLUSTERDOWN, first_frame: 60 }]
-    expect: [{ node: "h:1", connections: 1 }]
-  - name: the only client waits for a small hash
-    given:
-      slow_request:
-        - { node: "h:1", stream: 0, command: HGETALL, ms: 2000, ended_s: 5, unanswered: 0, cheap: 1, reply_bytes: 40 }
-    expect: [{ case: one_client, node: "h:1", ms: 2000, command: HGETALL }]

@@ -1,10 +1,10 @@
 import ArgumentParser
+import Diagnosis
 import RepairPlanning
 import Reports
 import RuleFormat
 import RuleLoading
 import Rules
-import Symptoms
 
 struct ExplainCommand: ParsableCommand {
     static let configuration = CommandConfiguration(

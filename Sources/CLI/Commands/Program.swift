@@ -4,7 +4,7 @@ import Foundation
 import Localization
 import Platform
 import RepairExecution
-import StockRules
+import RuleLoading
 
 /// The entry point: parses a command line, runs the command, and maps errors to an exit status.
 package enum Program {

@@ -1,5 +1,4 @@
 package import ClusterModel
-package import Deployments
 package import Facts
 import Platform
 

@@ -1,5 +1,4 @@
 import ClusterModel
-import Deployments
 import Platform
 
 /// Detects container mounts that the server does not use.

@@ -1,7 +1,5 @@
 package import ClusterModel
-import Deployments
 import Facts
-import PastedText
 package import Platform
 
 /// The node that a config file describes.

@@ -1,5 +1,4 @@
 import ClusterModel
-import Deployments
 package import Facts
 
 /// Follows the addresses in the files of one server to the servers and ports of its deployment.

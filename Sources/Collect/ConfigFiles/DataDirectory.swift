@@ -1,5 +1,4 @@
 import ClusterModel
-import Deployments
 import Platform
 
 /// Where a node keeps its data, according to its settings.

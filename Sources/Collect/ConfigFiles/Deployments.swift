@@ -1,7 +1,5 @@
 import ClusterModel
-import Deployments
 import Facts
-import PastedText
 import Platform
 
 /// Finds out which servers the examined files describe, and what each file is.

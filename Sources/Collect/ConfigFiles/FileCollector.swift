@@ -1,7 +1,5 @@
 package import ClusterModel
-package import Deployments
 package import Facts
-package import PastedText
 import Platform
 
 /// Reads the config files and related files of nodes, running or not, and what starts them.

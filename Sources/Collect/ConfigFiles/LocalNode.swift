@@ -1,5 +1,4 @@
 package import ClusterModel
-import Deployments
 package import Facts
 package import Nodes
 package import Platform

@@ -1,5 +1,4 @@
 import ClusterModel
-import Deployments
 import Facts
 package import Nodes
 import Platform

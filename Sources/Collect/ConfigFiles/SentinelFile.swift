@@ -1,5 +1,4 @@
 import ClusterModel
-import Deployments
 package import Facts
 import Glibc
 import Nodes

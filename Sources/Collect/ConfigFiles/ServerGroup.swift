@@ -1,5 +1,4 @@
 import ClusterModel
-import Deployments
 
 /// The servers of a deployment that a live scan would find together: a cluster, or a master with its replicas and
 /// Sentinels.

@@ -1,5 +1,4 @@
 import ClusterModel
-import Deployments
 import Platform
 import ServerConnection
 

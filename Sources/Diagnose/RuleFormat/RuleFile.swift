@@ -1,4 +1,4 @@
-/// A test inside a rule file: facts given, findings expected.
+/// A test of a rule: facts given, findings expected.
 package struct RuleTest: Sendable, Hashable {
     package var name: String
     /// Table name and its rows, column by column.
@@ -30,6 +30,8 @@ package struct RuleFile: Sendable, Hashable {
     package var rule: Rule
     package var tests: [RuleTest]
     package var source: RuleSource
+    /// The file with the tests: `NAME.tests.yaml`, unless a custom rule contains its tests.
+    package var testSource: RuleSource
 
     /// One variant of the file for each query of its rule.
     package var queries: [RuleFile] { rule.queries.map { applying($0.queryName) } }

@@ -4,7 +4,7 @@ package import Localization
 package enum RuleFileKind: Sendable, Hashable {
     /// `<area>/<name>.yaml`
     case rule
-    /// `<area>/<name>.tests.yaml`: additional tests for the rule of the same name.
+    /// `<area>/<name>.tests.yaml`: the tests of the rule of the same name.
     case tests
     /// `<area>/texts.<language>.yaml`: translations for all rules of the area.
     case texts(Language)
@@ -28,4 +28,9 @@ package enum RuleFileKind: Sendable, Hashable {
     }
 
     package static let testsSuffix = ".tests.yaml"
+
+    /// The path of the tests of the rule at `rulePath`, which ends in `.yaml`.
+    package static func testsPath(ofRule rulePath: String) -> String {
+        rulePath.dropLast(".yaml".count) + testsSuffix
+    }
 }

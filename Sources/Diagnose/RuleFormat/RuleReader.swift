@@ -29,7 +29,7 @@ package enum RuleReader {
             throw InvalidRulesError(problems: context.problems)
         }
         var rule = Rule(id: id, parts: parts(top, of: ""))
-        rule.applies = applies(top)
+        if let versions = applies(top) { rule.applies = versions }
         rule.explain = top.string("explain")
         rule.tables = tables(top)
         rule.words = words(top)
@@ -50,14 +50,19 @@ package enum RuleReader {
         _ = top.required("key")
         let tests = each("tests", in: top, read: test)
         guard context.problems.isEmpty else { throw InvalidRulesError(problems: context.problems) }
-        return RuleFile(rule: rule, tests: tests, source: context.source)
+        return RuleFile(rule: rule, tests: tests, source: context.source, testSource: context.source)
     }
 
-    /// Reads further tests of a rule from a file of their own.
+    /// Reads the `NAME.tests.yaml` of a rule, and returns the rule's file with these tests.
     ///
-    /// - Returns: the rule with only these tests, and with source positions in the test file.
-    /// - Throws: `InvalidRulesError`.
-    package static func readTests(_ text: String, of rule: Rule, file: String) throws(InvalidRulesError) -> RuleFile {
+    /// - Throws: `InvalidRulesError`, also if the rule's own file contains tests.
+    package static func readTests(_ text: String, of ruleFile: RuleFile, file: String) throws(InvalidRulesError)
+        -> RuleFile
+    {
+        guard ruleFile.tests.isEmpty else {
+            let message = "a rule's tests must be in one file; move these tests to \(file)"
+            throw InvalidRulesError(problems: [ruleFile.source.problem("tests", message: message)])
+        }
         let context = YAMLContext(file: file, text: text)
         guard let root = compose(text, in: context), let top = YAMLMapping(root, context: context, known: ["tests"])
         else {
@@ -65,7 +70,7 @@ package enum RuleReader {
         }
         let tests = each("tests", in: top, read: test)
         guard context.problems.isEmpty else { throw InvalidRulesError(problems: context.problems) }
-        return RuleFile(rule: rule, tests: tests, source: context.source)
+        return RuleFile(rule: ruleFile.rule, tests: tests, source: ruleFile.source, testSource: context.source)
     }
 
     static func each<Item>(
@@ -102,12 +107,12 @@ package enum RuleReader {
 
 extension RuleReader {
     /// `>=7.0`, the only form: a rule applies to a version and all that follow.
-    static func applies(_ top: YAMLMapping) -> String {
-        let text = top.string("applies")
+    static func applies(_ top: YAMLMapping) -> String? {
+        guard let text = top.optionalString("applies") else { return nil }
         if let node = top.node("applies"), node.scalar != nil,
             text.wholeMatch(of: #/>=[0-9]{1,3}(\.[0-9]{1,3}){0,2}/#) == nil
         {
-            top.context.report("'\(text)' is not a range of versions; write \">=3.0\"", at: node)
+            top.context.report("'\(text)' is not a range of versions; write, for example, \">=7.0\"", at: node)
         }
         return text
     }

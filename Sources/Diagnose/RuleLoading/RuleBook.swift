@@ -4,10 +4,8 @@ import Facts
 import Foundation
 package import Localization
 import Platform
-import RuleCompiler
 package import RuleFormat
 import Rules
-import StockRules
 
 /// The rules of one run: built-in and custom, with the settings applied.
 package struct RuleBook {
@@ -21,7 +19,7 @@ package struct RuleBook {
     /// What is wrong with rule files and settings, as lines for standard error.
     package private(set) var warnings: [String] = []
     /// Examples for custom rules.
-    private var examples: [String: RuleExample] = [:]
+    private var customFiles: [String: RuleDirectory.File] = [:]
 
     /// Loads the stock rules, without applying any settings.
     package init(language: Language = .english) {
@@ -93,8 +91,12 @@ package struct RuleBook {
 
     /// An example finding of the rule, built from its tests.
     package func example(of rule: Rule) -> Finding? {
-        let example = rule.isCustom ? examples[rule.id] : StockExamples.example(of: rule.id)
-        return withWarningOnFailure("the example of \(rule.id) can't be shown") { try example?.finding(of: rule) }
+        withWarningOnFailure("the example of \(rule.id) can't be shown") {
+            guard let file = customFiles[rule.id] else {
+                return try StockExamples.example(of: rule.id)?.finding(of: rule)
+            }
+            return try RuleExample(file.ruleWithTests().tests)?.finding(of: rule)
+        }
     }
 
     /// Rules from a directory replace those with the same id.
@@ -103,7 +105,7 @@ package struct RuleBook {
             do {
                 let read = try RuleReader.read(file.text(), id: file.id, file: file.path)
                 var rule = StockRules.dependencies.completing(read.rule)
-                examples[rule.id] = RuleExample(read.tests)
+                customFiles[rule.id] = file
                 rule.customFile = file.path
                 rules.removeAll { $0.id == rule.id }
                 rules.append(rule)

@@ -1,14 +1,14 @@
 import Foundation
 import Platform
-import RuleFormat
+package import RuleFormat
 
 /// The rule files below a path.
 package struct RuleDirectory {
-    package struct File {
+    package struct File: Sendable {
         let path: String
         let kind: RuleFileKind
         /// `<area>/<name>`, from the path: that of the rule, or of the texts.
-        let id: String
+        package let id: String
 
         init(_ path: URL) {
             self.path = path.path
@@ -21,6 +21,14 @@ package struct RuleDirectory {
         func text() throws -> String {
             try String(textFile: path)
         }
+
+        /// Parses a rule file, and the tests beside it.
+        package func ruleWithTests() throws -> RuleFile {
+            let ruleFile = try RuleReader.read(text(), id: id, file: path)
+            let testsPath = RuleFileKind.testsPath(ofRule: path)
+            guard FileManager.default.fileExists(atPath: testsPath) else { return ruleFile }
+            return try RuleReader.readTests(String(textFile: testsPath), of: ruleFile, file: testsPath)
+        }
     }
 
     private let root: URL
@@ -30,9 +38,9 @@ package struct RuleDirectory {
     }
 
     /// The rules.
-    func files() throws -> [File] { try all().filter { $0.kind == .rule } }
+    package func files() throws -> [File] { try all().filter { $0.kind == .rule } }
 
-    /// Additional tests for these rules, in separate files.
+    /// The tests of these rules.
     func tests() throws -> [File] { try all().filter { $0.kind == .tests } }
 
     /// The files of `rcdoctor why`.

@@ -1,13 +1,11 @@
 import Foundation
 import Platform
-import RuleCompiler
 package import RuleFormat
+import Rules
 
 /// The parsed rule files below a path, and the errors of those that failed.
 package struct RuleSources {
     package private(set) var files: [RuleFile] = []
-    /// Additional tests, from separate files.
-    package private(set) var furtherTests: [RuleFile] = []
     package private(set) var problems: [RuleFileError] = []
     package private(set) var brokenIDs: [String] = []
     /// Translation files, with their area.
@@ -21,22 +19,15 @@ package struct RuleSources {
         reference = RuleReferenceFile(directory: path)
         for file in try directory.files() {
             do {
-                files.append(try RuleReader.read(file.text(), id: file.id, file: file.path))
+                files.append(try file.ruleWithTests())
             } catch let error as InvalidRulesError {
                 problems += error.problems
                 brokenIDs.append(file.id)
             }
         }
-        for file in try directory.tests() where !brokenIDs.contains(file.id) {
-            do {
-                guard let rule = files.first(where: { $0.rule.id == file.id })?.rule else {
-                    throw InputError("\(file.path) contains tests, but the rule file is not in the same directory")
-                }
-                furtherTests.append(try RuleReader.readTests(file.text(), of: rule, file: file.path))
-            } catch let error as InvalidRulesError {
-                problems += error.problems
-                brokenIDs.append(file.id)
-            }
+        let ruleIDs = Set(files.map(\.rule.id) + brokenIDs)
+        if let orphan = try directory.tests().first(where: { !ruleIDs.contains($0.id) }) {
+            throw InputError("\(orphan.path) contains tests, but the rule file is not in the same directory")
         }
         for file in try directory.texts() {
             do {

@@ -1,5 +1,4 @@
 package import RuleFormat
-import StockRules
 
 extension SymptomBook {
     /// The built-in files, and then those of these directories; a file that can't be read is left out and reported.

@@ -23,10 +23,8 @@ package struct Template: Sendable, Hashable {
         package let offset: Int
     }
 
-    /// All but the first two occur only in plain-text advice written for version 1.1, which is printed as for a host.
-    private static let marks = [
-        "{#cluster}", "{/cluster}", "{#machine}", "{/machine}", "{#container}", "{/container}", "{>volume}",
-    ]
+    private static let clusterStart = "{#cluster}"
+    private static let clusterEnd = "{/cluster}"
 
     package let parts: [Part]
     package let placeholders: [Placeholder]
@@ -46,12 +44,12 @@ package struct Template: Sendable, Hashable {
             if rest.utf8.dropFirst().first == byte {
                 literal.append(character)
                 rest = Substring(rest.utf8.dropFirst(2))
-            } else if let mark = Self.marks.first(where: rest.hasPrefix) {
-                if mark.hasSuffix("container}") || mark.hasSuffix("cluster}") && !inCluster {
-                    if mark.hasPrefix("{/"), let beforeSection { (parts, literal) = beforeSection }
-                    beforeSection = (parts, literal)
-                }
-                rest = rest.dropFirst(mark.count)
+            } else if rest.hasPrefix(Self.clusterStart) {
+                beforeSection = (parts, literal)
+                rest = rest.dropFirst(Self.clusterStart.count)
+            } else if rest.hasPrefix(Self.clusterEnd) {
+                if !inCluster, let beforeSection { (parts, literal) = beforeSection }
+                rest = rest.dropFirst(Self.clusterEnd.count)
             } else if character == "{" {
                 let offset = text.distance(from: text.startIndex, to: rest.startIndex)
                 guard let end = rest.utf8.firstIndex(of: UInt8(ascii: "}")) else {

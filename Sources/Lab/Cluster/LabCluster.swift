@@ -41,7 +41,7 @@ package struct LabCluster: Sendable {
         .compactMap { $0 }
     }
 
-    func reportAction(_ what: String, on member: LabMember) { report("\(member.endpoint)  \(what)") }
+    package func reportAction(_ what: String, on member: LabMember) { report("\(member.endpoint)  \(what)") }
 
     private static func member(_ port: Int, of lab: Lab) async throws -> LabMember? {
         let replies = try await lab.send([RESPCommand("CLUSTER", "NODES")], to: port)
@@ -60,11 +60,6 @@ extension LabCluster {
     /// The masters that own slots.
     package var masters: [LabMember] { members.filter { $0.isMaster && !$0.slots.isEmpty } }
     package var replicas: [LabMember] { members.filter { !$0.isMaster } }
-
-    /// Addresses of the nodes in a role; empty if there are none.
-    package func names(_ place: FaultTarget) -> [String] {
-        (try? FaultRun(self, fault: "", masters: 1, replicas: 1))?.members(place).map(\.endpoint.description) ?? []
-    }
 
     package func replicas(of master: LabMember) -> [LabMember] { replicas.filter { $0.masterID == master.id } }
 
@@ -94,33 +89,13 @@ extension LabCluster {
 }
 
 extension LabCluster {
-    /// Kills a server as a crash would, lets `change` do its work on the files, and starts it again.
-    func restart(_ member: LabMember, change: (Lab) throws -> Void) async throws {
-        crash([member])
-        try await waitForExit(of: member)
-        try change(lab)
-        try await lab.launch(member.port)
-        try await lab.waitForAnswers([member.port])
-        reportAction("restarted", on: member)
-    }
-
-    func waitForExit(of member: LabMember) async throws {
-        let deadline = ContinuousClock.now + .seconds(5)
-        while let process = lab.process(member.port) {
-            guard ContinuousClock.now < deadline else { throw LabError.didNotEnd(pid: process.pid) }
-            try await Task.sleep(for: .milliseconds(20))
-        }
-    }
-}
-
-extension LabCluster {
     /// Kills servers as a crash would, all at the same moment.
-    func crash(_ members: [LabMember]) {
+    package func crash(_ members: [LabMember]) {
         for member in members where lab.signal(SIGKILL, port: member.port) { reportAction("kill -KILL", on: member) }
     }
 
     /// Freezes a server: connections are still accepted, but the server does not reply.
-    func freeze(_ member: LabMember) {
+    package func freeze(_ member: LabMember) {
         if lab.signal(SIGSTOP, port: member.port) { reportAction("kill -STOP", on: member) }
     }
 }

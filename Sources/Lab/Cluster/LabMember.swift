@@ -8,5 +8,13 @@ package struct LabMember: Sendable, Hashable {
     package let masterID: NodeID?
     package let slots: SlotSet
 
+    package init(endpoint: Endpoint, id: NodeID, isMaster: Bool, masterID: NodeID?, slots: SlotSet) {
+        self.endpoint = endpoint
+        self.id = id
+        self.isMaster = isMaster
+        self.masterID = masterID
+        self.slots = slots
+    }
+
     package var port: Int { endpoint.port }
 }

@@ -1,14 +1,14 @@
-import ClusterModel
-import RESP
+package import ClusterModel
+package import RESP
 import ServerConnection
 
 /// A connection to one node of the lab, authenticated with whichever lab password the node accepts.
-struct LabSession: Sendable {
+package struct LabSession: Sendable {
     let endpoint: Endpoint
     private let connection: ServerConnection
 
     /// Connects and tries the lab's passwords in turn, with a timeout for each step.
-    static func open(_ endpoint: Endpoint, configured: Secret?) async throws(LabError) -> LabSession {
+    package static func open(_ endpoint: Endpoint, configured: Secret?) async throws(LabError) -> LabSession {
         let connection = try await connect(endpoint)
         for password in LabPassword.candidates(configured: configured) {
             let ping = RESPCommand("PING")
@@ -27,7 +27,7 @@ struct LabSession: Sendable {
     }
 
     /// Whether a RESP server responds, even if it requires a password.
-    static func answers(_ endpoint: Endpoint) async -> Bool {
+    package static func answers(_ endpoint: Endpoint) async -> Bool {
         guard let connection = try? await connect(endpoint) else { return false }
         let replies = try? await connection.send([RESPCommand("PING")], deadline: .now + timeout)
         await connection.close()
@@ -35,7 +35,7 @@ struct LabSession: Sendable {
     }
 
     /// Sends the commands in one batch; error replies are returned, not thrown.
-    func send(_ commands: [RESPCommand]) async throws(LabError) -> [RESPValue] {
+    package func send(_ commands: [RESPCommand]) async throws(LabError) -> [RESPValue] {
         do {
             return try await connection.send(commands, deadline: .now + Self.batchTimeout, permission: .repair)
         } catch {
@@ -43,7 +43,7 @@ struct LabSession: Sendable {
         }
     }
 
-    func close() async { await connection.close() }
+    package func close() async { await connection.close() }
 
     private static let timeout = Duration.seconds(2)
     /// For hundreds of commands on a busy host, at a node that has responded.

@@ -25,11 +25,11 @@ package struct LabDirectory: Sendable, Hashable {
     package func config(_ port: Int) -> String { node(port) + "/redis.conf" }
     package func log(_ port: Int) -> String { node(port) + "/redis.log" }
 
-    /// The directory for a fault's helper processes: load, proxies.
-    var helpers: String { path + "/helpers" }
+    /// The tasks of the development tool's background processes, which exit when this directory is removed.
+    package var helpers: String { path + "/helpers" }
 
     var exists: Bool { FileManager.default.fileExists(atPath: path) }
-    var hasRecord: Bool { FileManager.default.fileExists(atPath: record) }
+    package var hasRecord: Bool { FileManager.default.fileExists(atPath: record) }
 
     /// Makes the directories and writes the configuration of nodes that have none yet.
     func prepare(_ ports: LabPorts, kind: LabKind = .cluster) throws(LabError) {

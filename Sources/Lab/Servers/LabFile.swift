@@ -1,10 +1,10 @@
 import ClusterModel
-import Foundation
+package import Foundation
 import Platform
 
 /// Files of the lab, with errors that name them.
-enum LabFile {
-    static func makeDirectory(_ path: String) throws(LabError) {
+package enum LabFile {
+    package static func makeDirectory(_ path: String) throws(LabError) {
         do {
             try SafeFile.createDirectory(path, mode: 0o700)
         } catch {
@@ -12,7 +12,7 @@ enum LabFile {
         }
     }
 
-    static func write(_ text: String, to path: String) throws(LabError) {
+    package static func write(_ text: String, to path: String) throws(LabError) {
         do {
             try SafeFile.write(Data(text.utf8), to: path)
         } catch {
@@ -20,7 +20,7 @@ enum LabFile {
         }
     }
 
-    static func write(json value: some Encodable, to path: String, using encoder: JSONEncoder = JSONEncoder())
+    package static func write(json value: some Encodable, to path: String, using encoder: JSONEncoder = JSONEncoder())
         throws(LabError)
     {
         let data: Data
@@ -33,7 +33,7 @@ enum LabFile {
     }
 
     /// Nil if there is no such file.
-    static func read<Value: Decodable>(
+    package static func read<Value: Decodable>(
         json type: Value.Type,
         from path: String,
         using decoder: JSONDecoder = JSONDecoder()
@@ -50,19 +50,7 @@ enum LabFile {
         }
     }
 
-    static func append(_ text: String, to path: String) throws(LabError) {
-        let old = FileManager.default.contents(atPath: path) ?? Data()
-        try write(String(decoding: old, as: UTF8.self) + text, to: path)
-    }
-
-    /// All files below a directory.
-    static func below(_ directory: String) -> [String] {
-        (FileManager.default.enumerator(atPath: directory)?.compactMap { $0 as? String } ?? []).map {
-            directory + "/" + $0
-        }
-    }
-
-    static func remove(_ path: String) throws(LabError) {
+    package static func remove(_ path: String) throws(LabError) {
         guard FileManager.default.fileExists(atPath: path) else { return }
         do {
             try FileManager.default.removeItem(atPath: path)
@@ -72,7 +60,7 @@ enum LabFile {
     }
 
     /// The last line of a text file that is not empty, read from its last 4 kB.
-    static func lastLine(_ path: String) -> String {
+    package static func lastLine(_ path: String) -> String {
         guard let file = FileHandle(forReadingAtPath: path) else { return "" }
         defer { try? file.close() }
         guard let end = try? file.seekToEnd() else { return "" }

@@ -3,7 +3,7 @@ import ClusterModel
 /// The ports of a lab, usually six.
 package struct LabPorts: Sendable, Hashable {
     /// The bus listens this far above the client port.
-    static let busOffset = 10_000
+    package static let busOffset = 10_000
 
     package let all: [Int]
 

@@ -24,7 +24,7 @@ package struct LabRecord: Sendable, Codable, Equatable {
         }
     }
 
-    static func read(_ directory: LabDirectory) throws(LabError) -> LabRecord {
+    package static func read(_ directory: LabDirectory) throws(LabError) -> LabRecord {
         let decoder = JSONDecoder()
         decoder.dateDecodingStrategy = .iso8601
         guard let record = try LabFile.read(json: LabRecord.self, from: directory.record, using: decoder) else {
@@ -33,7 +33,7 @@ package struct LabRecord: Sendable, Codable, Equatable {
         return record
     }
 
-    func write(_ directory: LabDirectory) throws(LabError) {
+    package func write(_ directory: LabDirectory) throws(LabError) {
         let encoder = JSONEncoder()
         encoder.dateEncodingStrategy = .iso8601
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]

@@ -1,5 +1,5 @@
 /// The tutorial's `redis.conf`, plus the settings that a practice cluster needs.
-enum NodeConfig {
+package enum NodeConfig {
     /// The config of a non-cluster server, which is a replica if `master` is given.
     static func server(port: Int, master: Int?) -> String {
         """
@@ -32,7 +32,7 @@ enum NodeConfig {
         logfile redis.log
         """
 
-    static func text(port: Int) -> String {
+    package static func text(port: Int) -> String {
         """
         # A node of rcdoctor's practice cluster (rcdoctor lab). These six lines are the tutorial's:
         port \(port)

@@ -6,11 +6,11 @@ import Platform
 /// A replica without its master's password retries without pause on some versions and wrote 156 MB of log in 40 s.
 /// Limits are set by a shell that then becomes the server, because a script starts with every signal's default
 /// action: an ignored SIGXFSZ would not arrive, and the first write over the limit would kill the server.
-enum ServerLauncher {
+package enum ServerLauncher {
     /// The largest file that a lab server may write.
     static let fileLimit = 64 << 20
     /// Lower priority than interactive work.
-    static let niceness = 10
+    package static let niceness = 10
 
     // POSIX counts `ulimit -f` in 512-byte blocks. If taskset exists, all servers are pinned to the last CPU, which
     // leaves the others to rcdoctor: unpinned, a retry storm used 1.5 of 2 CPUs.
@@ -41,7 +41,9 @@ enum ServerLauncher {
     /// Returns the server's output once it has daemonized or exited.
     ///
     /// - Parameter prelude: shell that runs just before the server, such as a limit of a fault.
-    static func start(_ executable: String, directory: String, prelude: String = "") async throws(LabError) -> String {
+    package static func start(_ executable: String, directory: String, prelude: String = "") async throws(LabError)
+        -> String
+    {
         do {
             return try await ExternalProgram.shell(script, arguments: [directory, executable, prelude]).run().lastError
                 ?? ""

@@ -1,24 +1,24 @@
 import ClusterModel
-import RESP
+package import RESP
 
 /// A fault being injected: the nodes' roles are decided once before the first step.
-struct FaultRun: Sendable {
-    let cluster: LabCluster
-    let fault: String
+package struct FaultRun: Sendable {
+    package let cluster: LabCluster
+    package let fault: String
     /// A slot from the middle of the range of `.master`.
-    let slot: Int
+    package let slot: Int
     /// A hash tag of that slot, with its braces.
-    let tag: String
+    package let tag: String
     private var membersByTarget: [FaultTarget: [LabMember]]
 
-    init(_ cluster: LabCluster, for fault: LabFault) throws(LabError) {
+    package init(_ cluster: LabCluster, for fault: LabFault) throws(LabError) {
         try self.init(cluster, fault: fault.name, masters: fault.needs.masters, replicas: fault.needs.replicas)
     }
 
     /// - Parameters:
     ///   - masters: how many masters with slots must respond.
     ///   - replicas: how many replicas must respond.
-    init(_ cluster: LabCluster, fault: String, masters: Int, replicas: Int) throws(LabError) {
+    package init(_ cluster: LabCluster, fault: String, masters: Int, replicas: Int) throws(LabError) {
         func missing(_ what: String) -> LabError { .noCandidate(fault: fault, missing: what) }
         guard cluster.masters.count >= masters, cluster.replicas.count >= replicas else {
             throw missing("\(masters) masters with slots and \(replicas) replicas that respond")
@@ -47,14 +47,14 @@ struct FaultRun: Sendable {
         ]
     }
 
-    var lab: Lab { cluster.lab }
+    package var lab: Lab { cluster.lab }
 
     /// Registers a server under the `.extra` target.
-    mutating func add(extra member: LabMember) { membersByTarget[.extra, default: []].append(member) }
+    package mutating func add(extra member: LabMember) { membersByTarget[.extra, default: []].append(member) }
 
-    func members(_ place: FaultTarget) -> [LabMember] { membersByTarget[place] ?? [] }
+    package func members(_ place: FaultTarget) -> [LabMember] { membersByTarget[place] ?? [] }
 
-    func first(_ place: FaultTarget) throws(LabError) -> LabMember {
+    package func first(_ place: FaultTarget) throws(LabError) -> LabMember {
         guard let member = members(place).first else {
             throw LabError.noCandidate(fault: fault, missing: "a \(place.rawValue)")
         }
@@ -62,11 +62,11 @@ struct FaultRun: Sendable {
     }
 
     /// A key name that hashes to `slot`; different numbers give different keys.
-    func key(_ number: Int = 0) -> String { "\(tag):\(number)" }
+    package func key(_ number: Int = 0) -> String { "\(tag):\(number)" }
 
     /// Replaces `{slot}`, `{tag}` (a hash tag of that slot), `{key}`, `{master.id}`, `{replica.port}`, `{other.bus}`,
     /// `{last.folder}` and so on.
-    func fill(_ text: String) -> String {
+    package func fill(_ text: String) -> String {
         guard text.contains("{") else { return text }
         var text = text.replacing("{slot}", with: "\(slot)").replacing("{key}", with: key())
             .replacing("{tag}", with: tag)
@@ -81,12 +81,12 @@ struct FaultRun: Sendable {
     }
 
     /// Expands the placeholders in a command and sends it.
-    func send(_ argv: [String], on member: LabMember) async throws {
+    package func send(_ argv: [String], on member: LabMember) async throws {
         try await cluster.run(command(argv.map { $0.replacing("{port}", with: "\(member.port)") }), on: member)
     }
 
     /// Passwords are shown by name, even the lab's own.
-    func command(_ argv: [String]) -> RESPCommand {
+    package func command(_ argv: [String]) -> RESPCommand {
         let argv = argv.map(fill)
         let arguments = argv.indices.dropFirst().map { index -> RESPCommand.Argument in
             let before = argv[index - 1].lowercased()

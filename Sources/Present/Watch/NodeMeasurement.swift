@@ -10,7 +10,6 @@ import Nodes
 import Reports
 import RuleFormat
 import Rules
-import Symptoms
 
 /// The measurement of `why` on one node, with the causes that it confirms.
 struct NodeMeasurement: Sendable {

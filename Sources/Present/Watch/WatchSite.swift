@@ -1,7 +1,6 @@
 import ClusterModel
 import Diagnosis
 import Foundation
-package import HTTP
 package import History
 package import Localization
 package import Platform

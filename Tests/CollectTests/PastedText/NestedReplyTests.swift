@@ -1,7 +1,7 @@
 import RESP
 import Testing
 
-@testable import PastedText
+@testable import ConfigFiles
 
 @Suite struct NestedReplyTests {
     @Test(

@@ -1,5 +1,5 @@
 import ClusterModel
-import PastedText
+import ConfigFiles
 import Testing
 
 @Suite("Pasted text")

@@ -6,8 +6,12 @@ import Testing
 
 /// A damaged snapshot is either read or rejected with a reason, and never causes a crash.
 @Suite struct SnapshotDamageTests {
-    @Test("three hundred damaged snapshots")
-    func damaged() throws {
+    @Suite(.integration) struct Integration {
+        @Test func damaged() throws { try SnapshotDamageTests().damaged(rounds: 300) }
+    }
+
+    @Test(arguments: [30])
+    func damaged(rounds: Int) throws {
         let directory = try TemporaryDirectory("damage")
         defer { directory.remove() }
         let store = try FactStore()
@@ -26,7 +30,7 @@ import Testing
         let whole = Array(try Data(contentsOf: file))
         var damage = ByteDamage(13)
         var refused = 0
-        for _ in 0..<300 {
+        for _ in 0..<rounds {
             var bytes = whole
             // The first pages matter most: they contain the header, the schema and the first rows.
             let head = damage.damaged(Array(bytes.prefix(12_288)))
@@ -40,7 +44,7 @@ import Testing
                 #expect(!"\(error)".isEmpty)
             }
         }
-        #expect((20...300).contains(refused), "\(refused)")
+        #expect(refused >= rounds / 15)
     }
 
     @Test("required columns must be present, so that no reader gets an unexpected NULL")

@@ -1,5 +1,6 @@
 import Foundation
 import Platform
+import SystemPackage
 import TestSupport
 import Testing
 
@@ -16,11 +17,11 @@ import Testing
 
     @Test("a missing executable is an error", arguments: ["/nowhere", "no-such-program"])
     func missing(executable: String) async {
-        let error = await #expect(throws: SystemError.self) {
+        let error = await #expect(throws: Errno.self) {
             try await ExternalProgram([executable], timeout: nil).run()
         }
-        #expect(error?.code == ENOENT)
-        #expect(throws: SystemError.self) { try SystemUtility([executable]).run() }
+        #expect(error == .noSuchFileOrDirectory)
+        #expect(throws: Errno.self) { try SystemUtility([executable]).run() }
     }
 
     @Test("an input may be larger than a pipe, and need not be read")

@@ -1,4 +1,5 @@
 import Platform
+import SystemPackage
 import TestSupport
 import Testing
 
@@ -10,6 +11,6 @@ import Testing
         let lock = try #require(try FileLock.acquire(at: directory.file("lock")))
         defer { withExtendedLifetime(lock) {} }
         for _ in 1...2 { #expect(try FileLock.acquire(at: directory.file("lock")) == nil) }
-        #expect(throws: SystemError.self) { try FileLock.acquire(at: directory.file("missing/lock")) }
+        #expect(throws: Errno.self) { try FileLock.acquire(at: directory.file("missing/lock")) }
     }
 }

@@ -4,9 +4,9 @@ import Examination
 import Facts
 import Foundation
 import RuleFormat
+import RuleLoading
 import Rules
 import SampleCluster
-import StockRules
 import TestSupport
 import Testing
 
@@ -146,7 +146,7 @@ import Testing
                     "\(finding.severity) \(finding.rule.id) \(finding.row[Rule.caseColumn]?.text ?? "")"
                 }.sorted()
             }
-            let plain = try await #require(RecordedCase.all[name]).value.examination
+            let plain = try await RecordedCase.named(name).examination
             let examiner = Examiner(rules: StockRules.all, toolVersion: "test")
             let hidden = try await examiner.anonymize(plain, with: Pseudonyms()).examination
             #expect(kinds(in: hidden) == kinds(in: plain))

@@ -4,7 +4,7 @@ import Examination
 import Facts
 import Foundation
 import RuleFormat
-import StockRules
+import RuleLoading
 import TestSupport
 import Testing
 

@@ -28,12 +28,12 @@ import Testing
     @Test("without the tables of one collector, no error appears that the complete case contradicts")
     func withoutCollector() async throws {
         var count = 0
-        for name in RecordedCase.names {
-            let recorded = try await #require(RecordedCase.all[name]).value
+        for name in selection.of(RecordedCase.names) {
+            let recorded = try await RecordedCase.named(name)
             for (collector, tables) in try Self.collectors(of: recorded.examination) {
                 count += 1
-                let isSampled = count.isMultiple(of: Self.step) && selection.includes(index: count / Self.step)
-                guard try isSampled || selection == .rest && Self.wasMisread(recorded, without: collector) else {
+                let isSampled = count.isMultiple(of: Self.step)
+                guard try isSampled || Self.wasMisread(recorded, without: collector) else {
                     continue
                 }
                 let less = try await recorded.diagnosis { db in
@@ -45,27 +45,27 @@ import Testing
                 }
             }
         }
-        #expect(count > RecordedCase.names.count)
+        #expect(count >= Self.step)
     }
 
     @Test("without what one node has reported, no error appears that the complete case contradicts")
     func withoutNode() async throws {
         var count = 0
-        for name in RecordedCase.names {
-            let recorded = try await #require(RecordedCase.all[name]).value
+        for name in selection.of(RecordedCase.names) {
+            let recorded = try await RecordedCase.named(name)
             let nodes = try recorded.examination.store.read {
                 try String.fetchAll($0, sql: "SELECT node FROM node WHERE state = 'answered' ORDER BY node")
             }
             for node in nodes where nodes.count > 1 {
                 count += 1
-                guard count.isMultiple(of: Self.step), selection.includes(index: count / Self.step) else { continue }
+                guard count.isMultiple(of: Self.step) else { continue }
                 let less = try await recorded.diagnosis { try Self.forget(node: node, in: $0) }
                 for finding in less.findings where Self.isContradicted(finding, by: recorded.examination.diagnosis) {
                     Issue.record("\(name) without \(node): \(finding.rule.id): \(finding.message)")
                 }
             }
         }
-        #expect(count > RecordedCase.names.count)
+        #expect(count >= Self.step)
     }
 
     @Test("a late or missing reply of one node causes no error in a healthy case")
@@ -73,7 +73,7 @@ import Testing
         var count = 0
         for name in RecordedCase.names where name.hasPrefix("healthy-") {
             guard selection == .rest || Self.sampledHealthyCases.contains(name) else { continue }
-            let recorded = try await #require(RecordedCase.all[name]).value
+            let recorded = try await RecordedCase.named(name)
             let known = Set(recorded.examination.diagnosis.findings.filter { $0.severity >= .error }.map(\.id))
             let losses = try recorded.examination.store.read { db in
                 try Self.liveNodes(in: db).flatMap { try MissingReplies.all(of: $0, in: db) }

@@ -3,8 +3,8 @@ import Diagnosis
 import Examination
 import Foundation
 import RuleFormat
+import RuleLoading
 import Rules
-import StockRules
 import TestSupport
 import Testing
 

@@ -5,8 +5,8 @@ import GRDB
 import Keyspace
 import Localization
 import RuleFormat
+import RuleLoading
 import Rules
-import StockRules
 import Testing
 
 @testable import Diagnosis
@@ -18,7 +18,7 @@ struct NodeLabelsTests {
     private let style = TerminalStyle(color: false, unicode: true, width: 120)
 
     private func recorded(_ name: String) async throws -> RecordedCase {
-        try await #require(RecordedCase.all[name]).value
+        try await RecordedCase.named(name)
     }
 
     private func report(of examination: Examination) -> Report {

@@ -23,7 +23,7 @@ import Testing
         arguments: CaseSelection.sample.of(RecordedCase.names)
     )
     func commands(_ name: String) async throws {
-        let recorded = try await #require(RecordedCase.all[name]).value.examination
+        let recorded = try await RecordedCase.named(name).examination
         var commands: Set<String> = []
         for platform in [nil, ServerContainer.Platform.docker, .kubernetes] {
             var adviser = Adviser(try examination(recorded, on: platform))
@@ -47,7 +47,7 @@ import Testing
 
     @Test("a known vulnerability is not part of the plan")
     func vulnerability() async throws {
-        let recorded = try await #require(RecordedCase.all["healthy-sentinel-failover"]).value.examination
+        let recorded = try await RecordedCase.named("healthy-sentinel-failover").examination
         #expect(recorded.diagnosis.findings.map(\.rule.id).contains("auth/known-cve-version"))
         #expect(!RepairPlanner.plan(recorded).advice.map(\.rule).contains("auth/known-cve-version"))
     }

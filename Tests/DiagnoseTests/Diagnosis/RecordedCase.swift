@@ -4,8 +4,9 @@ import Facts
 import Foundation
 import GRDB
 import RuleFormat
+import RuleLoading
 import Rules
-import StockRules
+import Synchronization
 import TestSupport
 
 /// The facts of a real scan and the findings that they must give: a file in `fixtures/cases`, whose README has the format.
@@ -14,10 +15,17 @@ struct RecordedCase {
     static let names = ((try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? [])
         .filter { $0.hasSuffix(".txt") }.map { String($0.dropLast(4)) }.sorted()
 
-    /// Each case is examined once, for all tests.
-    static let all = Dictionary(
-        uniqueKeysWithValues: names.map { name in (name, Task { try await RecordedCase(name) }) }
-    )
+    private static let examined = Mutex<[String: Task<RecordedCase, any Error>]>([:])
+
+    /// Examines a case when a test first needs it; later tests share the result.
+    static func named(_ name: String) async throws -> RecordedCase {
+        let task = examined.withLock { tasks in
+            let task = tasks[name] ?? Task { try await RecordedCase(name) }
+            tasks[name] = task
+            return task
+        }
+        return try await task.value
+    }
 
     let expected: String
     /// Rules whose findings had disappeared when the scan checked them again.

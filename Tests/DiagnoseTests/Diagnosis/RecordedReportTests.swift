@@ -3,8 +3,8 @@ import Examination
 import Facts
 import Localization
 import RuleFormat
+import RuleLoading
 import Rules
-import StockRules
 import TestSupport
 import Testing
 
@@ -29,7 +29,7 @@ import Testing
         arguments: CaseSelection.sample.of(RecordedCase.names)
     )
     func report(_ name: String) async throws {
-        let examination = try await #require(RecordedCase.all[name]).value.examination
+        let examination = try await RecordedCase.named(name).examination
         let outcomes = examination.diagnosis.outcomes.filter { !$0.rows.isEmpty }.map {
             RuleOutcome(rule: Self.chinese[$0.rule.id] ?? $0.rule, status: $0.status)
         }

@@ -1,6 +1,5 @@
 import Diagnosis
 import Facts
-import RuleCompiler
 import RuleFormat
 import Rules
 import Testing
@@ -48,8 +47,7 @@ import Testing
         let checker = try RuleChecker(
             graph: RuleGraph([]),
             dependencies: dependencies,
-            procedures: [:],
-            clusterNodes: nil
+            procedures: [:]
         )
         do {
             return try checker.problems(in: RuleReader.read(text, id: "a/b", file: "b.yaml")).map(\.description)

@@ -3,7 +3,7 @@ import Diagnosis
 import Examination
 import Foundation
 import RuleFormat
-import StockRules
+import RuleLoading
 import TestSupport
 import Testing
 

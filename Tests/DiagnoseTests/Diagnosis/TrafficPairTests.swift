@@ -1,5 +1,5 @@
 import RuleFormat
-import StockRules
+import RuleLoading
 import TestSupport
 import Testing
 

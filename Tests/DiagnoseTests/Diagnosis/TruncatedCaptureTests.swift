@@ -4,8 +4,8 @@ import Diagnosis
 import Examination
 import Foundation
 import RuleFormat
+import RuleLoading
 import Rules
-import StockRules
 import TestSupport
 import Testing
 

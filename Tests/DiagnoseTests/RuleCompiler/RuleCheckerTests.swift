@@ -1,5 +1,6 @@
-import RuleCompiler
 import RuleFormat
+import Rules
+import SampleCluster
 import Testing
 
 @Suite struct RuleCheckerTests {
@@ -38,16 +39,15 @@ import Testing
 
     @Test("a cycle of explains is reported with its path")
     func circle() throws {
-        var rule = try RuleReader.read(CompilerText.good, id: "a/b", file: "b.yaml")
+        var rule = try RuleReader.read(SampleRule.text, id: "a/b", file: "b.yaml")
         rule.rule.explains = ["c/circle"]
-        let second = try RuleReader.read(CompilerText.good, id: "c/circle", file: "c.yaml").rule
+        let second = try RuleReader.read(SampleRule.text, id: "c/circle", file: "c.yaml").rule
         var cause = second
         cause.explains = ["a/b"]
         let checker = try RuleChecker(
             graph: RuleGraph([rule.rule, cause]),
             dependencies: Dependencies(needs: [:]),
-            procedures: [:],
-            clusterNodes: nil
+            procedures: [:]
         )
         #expect(
             try checker.problems(in: rule).first?.description
@@ -59,38 +59,16 @@ import Testing
         )
     }
 
-    @Test("a query that grows with the square of the nodes is over its budget")
-    func slow() throws {
-        let text = CompilerText.good.replacing("explains: [b/other]\n", with: "").replacing(
-            "WHERE n.state = 'refused'",
-            with: """
-                WHERE CASE WHEN (SELECT COUNT(*) FROM info AS i WHERE i.value GLOB '*z*' || n.node || '*y*') = 0
-                    THEN n.state = 'refused' END
-                """
-        )
-        let checker = try RuleChecker(
-            graph: RuleGraph([]),
-            dependencies: Dependencies(needs: [:]),
-            procedures: [:],
-            clusterNodes: 160
-        )
-        let problems = try checker.problems(in: RuleReader.read(text, id: "a/b", file: "b.yaml"))
-        #expect(problems.count == 1)
-        #expect(problems.first?.description.hasPrefix("b.yaml:8:3: error: the query takes ") == true)
-        #expect(problems.first?.message.hasSuffix(" on 160 generated nodes; 20 million are allowed") == true)
-    }
-
     @Test("the commands, settings and columns in advice must exist")
     func advice() throws {
         let checker = try RuleChecker(
             graph: RuleGraph([]),
             dependencies: Dependencies(needs: [:]),
-            procedures: [:],
-            clusterNodes: nil
+            procedures: [:]
         )
         func problems(_ advice: String) throws -> [String] {
             let text =
-                CompilerText.good.replacing("explains: [b/other]\n", with: "")
+                SampleRule.text.replacing("explains: [b/other]\n", with: "")
                 .replacing(/\nfix:\n( .*\n)+/, with: "\n") + "\nfix:\n  - advice: [{ text: A, \(advice) }]\n"
             return try checker.problems(in: RuleReader.read(text, id: "a/b", file: "b.yaml")).map(\.message)
         }
@@ -105,16 +83,15 @@ import Testing
         let two = """
             [{ node: "h:1", state: refused, uptime_seconds: 40 }, { node: "h:2", state: refused, uptime_seconds: 50 }]
             """
-        let text = CompilerText.good.replacing("[{ node: \"h:1\", state: refused, uptime_seconds: 40 }]", with: two)
+        let text = SampleRule.text.replacing("[{ node: \"h:1\", state: refused, uptime_seconds: 40 }]", with: two)
             .replacing(
                 "expect: [{ node: \"h:1\", seconds: 40 }]",
                 with: "expect: [{ state: refused }, { node: \"h:1\" }]"
             )
         let checker = try RuleChecker(
-            graph: RuleGraph([try RuleReader.read(CompilerText.good, id: "b/other", file: "o.yaml").rule]),
+            graph: RuleGraph([try RuleReader.read(SampleRule.text, id: "b/other", file: "o.yaml").rule]),
             dependencies: Dependencies(needs: [:]),
-            procedures: [:],
-            clusterNodes: nil
+            procedures: [:]
         )
         #expect(try checker.problems(in: RuleReader.read(text, id: "a/b", file: "b.yaml")) == [])
     }

@@ -1,19 +1,19 @@
 import Facts
-import RuleCompiler
 import RuleFormat
 import Rules
+import SampleCluster
 import Testing
 
 @Suite struct RuleWorkshopTests {
     @Test("the skeleton of a new rule passes every check")
     func skeleton() throws {
         let text = try #require(RuleSkeleton.text(for: "clients/too-slow"))
-        let file = try RuleReader.read(text, id: "clients/too-slow", file: "too-slow.yaml")
+        let rule = try RuleReader.read(text, id: "clients/too-slow", file: "too-slow.yaml")
+        let file = try RuleReader.readTests(RuleSkeleton.tests, of: rule, file: "too-slow.tests.yaml")
         let checker = try RuleChecker(
             graph: RuleGraph([file.rule]),
             dependencies: Dependencies(needs: [:]),
-            procedures: [:],
-            clusterNodes: 20
+            procedures: [:]
         )
         #expect(try checker.problems(in: file).map(\.description) == [])
     }
@@ -27,8 +27,7 @@ import Testing
         let checker = try RuleChecker(
             graph: RuleGraph([file.rule]),
             dependencies: Dependencies(needs: [:]),
-            procedures: procedures,
-            clusterNodes: nil
+            procedures: procedures
         )
         #expect(try checker.problems(in: file).contains { $0.description.contains("does not return: peer") })
     }
@@ -41,23 +40,9 @@ import Testing
         #expect(RuleSkeleton.text(for: id) == nil)
     }
 
-    @Test("the generated cluster has the rows of a big one, in all big tables", arguments: [6, 50])
-    func generated(nodes: Int) throws {
-        let store = try GeneratedStore.make(nodes: nodes)
-        let counts = try RuleEngine(store: store).query(
-            "SELECT (SELECT count(*) FROM node) AS n, (SELECT count(*) FROM info) / (SELECT count(*) FROM node) AS i, "
-                + "(SELECT count(*) FROM config) / (SELECT count(*) FROM node) AS c, (SELECT count(DISTINCT node) FROM member) "
-                + "AS m, (SELECT sum(slot_count) FROM shard) AS s"
-        ).rows[0].values
-        #expect(
-            counts[0] == .integer(Int64(nodes)) && counts[3] == .integer(Int64(nodes)) && counts[4] == .integer(16384)
-        )
-        #expect((counts[1].integer ?? 0) >= 180 && (counts[2].integer ?? 0) >= 300)
-    }
-
     @Test("a rule lists the tables and columns that it reads, and the queries that they need")
     func sheet() throws {
-        var rule = try RuleReader.read(CompilerText.good, id: "a/b", file: "b.yaml").rule
+        var rule = try RuleReader.read(SampleRule.text, id: "a/b", file: "b.yaml").rule
         rule.sql = """
             SELECT n.node, l.master FROM node AS n JOIN replica_link AS l ON l.node = n.node
             LEFT JOIN secret AS s ON s.node = n.node WHERE l.status = 'down' AND s.is_set IS NOT 1
@@ -72,7 +57,7 @@ import Testing
 
     @Test("the reference names every rule, with its links, and is the same every time")
     func reference() throws {
-        let rule = try RuleReader.read(CompilerText.good, id: "a/b", file: "b.yaml").rule
+        let rule = try RuleReader.read(SampleRule.text, id: "a/b", file: "b.yaml").rule
         var other = rule
         other.id = "c/d-e"
         other.title = "One | other"

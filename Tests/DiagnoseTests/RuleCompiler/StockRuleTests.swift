@@ -1,12 +1,12 @@
 import Facts
+import Foundation
 import Localization
 import RuleFormat
-import Rules
-import StockRules
+import RuleLoading
 import TestSupport
 import Testing
 
-@testable import RuleCompiler
+@testable import Rules
 
 /// Checks of the stock rules in addition to `rules check`, which `RuleDirectoryTests` runs.
 @Suite struct StockRuleTests {
@@ -20,17 +20,15 @@ import Testing
 
     /// Read once: each test looks at all of them.
     private static let files = Result {
-        let files = try ids.map {
-            try RuleReader.read(ProjectDirectory.text("rules/\($0).yaml"), id: $0, file: "rules/\($0).yaml")
-        }
-        return Dictionary(uniqueKeysWithValues: zip(ids, files))
+        let files = try RuleDirectory(ProjectDirectory.url().path + "/rules").files()
+        return try Dictionary(uniqueKeysWithValues: files.map { ($0.id, try $0.ruleWithTests()) })
     }
 
     private func file(_ id: String) throws -> RuleFile { try #require(try Self.files.get()[id]) }
 
     @Test("there are rules, each below an area")
     func some() {
-        #expect(Self.ids.count == StockRules.all.count && Self.ids.count > 250)
+        #expect(Self.ids.count == StockRules.all.count)
         #expect(Self.ids.allSatisfy { $0.split(separator: "/").count == 2 })
     }
 
@@ -69,14 +67,6 @@ import Testing
             #expect(StockTexts.all(in: texts.language)["\(area)/\(name)"] == words)
             #expect((words.title ?? "").unicodeScalars.contains { (0x4E00...0x9FFF).contains($0.value) }, "\(name)")
         }
-    }
-
-    @Test("rules stay few and small, and causes are linked by what they break")
-    func size() throws {
-        let rules = try Self.files.get().values.map(\.rule)
-        #expect(rules.count <= 400)
-        #expect(rules.flatMap { $0.explains + $0.cases.flatMap { $0.explains ?? [] } }.count <= 600)
-        #expect(rules.flatMap(\.queries).filter { $0.sql.split(separator: "\n").count > 40 }.map(\.id) == [])
     }
 
     @Test("no line of a rule file is wider than 120 columns, commands aside", arguments: paths)

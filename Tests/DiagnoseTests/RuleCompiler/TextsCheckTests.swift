@@ -1,6 +1,6 @@
 import Localization
-import RuleCompiler
 import RuleFormat
+import Rules
 import Testing
 
 /// The compiler's checks of translations.

@@ -15,14 +15,21 @@ import Testing
         #expect(file.tests[0].expect == [["node": .text("h:1")]] && file.tests[1].expect.isEmpty)
     }
 
-    @Test("additional tests are in a separate file that contains only tests")
-    func furtherTests() throws {
-        let rule = try read(RuleTexts.good).rule
+    @Test("the file beside a rule contains only tests, and all of the rule's tests")
+    func testsBesideRule() throws {
+        let ruleWithTests = try read(RuleTexts.good)
+        var rule = ruleWithTests
+        rule.tests = []
         let text = "tests:\n  - name: needs a state\n    given: {}\n    expect: []\n"
         let file = try RuleReader.readTests(text, of: rule, file: "name.tests.yaml")
-        #expect(file.rule == rule && file.tests.map(\.name) == ["needs a state"])
+        #expect(file.rule == rule.rule)
+        #expect(file.tests.map(\.name) == ["needs a state"])
+        #expect(file.testSource.file == "name.tests.yaml")
         #expect(throws: InvalidRulesError.self) {
             try RuleReader.readTests("title: another\n" + text, of: rule, file: "name.tests.yaml")
+        }
+        #expect(throws: InvalidRulesError.self) {
+            try RuleReader.readTests(text, of: ruleWithTests, file: "name.tests.yaml")
         }
     }
 

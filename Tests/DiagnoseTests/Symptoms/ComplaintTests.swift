@@ -1,8 +1,8 @@
 import ClusterModel
+import Diagnosis
 import Localization
 import RuleFormat
-import StockRules
-import Symptoms
+import RuleLoading
 import TestSupport
 import Testing
 
@@ -31,10 +31,16 @@ import Testing
     }
 
     @Test("the true cause of each recorded message is a candidate, with and without its chained exceptions")
-    func recorded() throws {
+    func recorded() throws { try expectCandidates(in: .sample) }
+
+    @Suite(.integration) struct Integration {
+        @Test func recorded() throws { try ComplaintTests().expectCandidates(in: .rest) }
+    }
+
+    private func expectCandidates(in selection: CaseSelection) throws {
         let lines = try ProjectDirectory.text("fixtures/messages/exceptions.tsv").split(separator: "\n").dropFirst()
-        #expect(lines.count > 130)
-        for line in lines {
+        #expect(!lines.isEmpty)
+        for line in selection.of(Array(lines)) {
             let cells = line.split(separator: "\t", omittingEmptySubsequences: false)
             let cause = try #require(Self.causes.first { cells[2].hasPrefix($0.key) }?.value)
             for text in [String(cells[5]), cells[4...].joined(separator: ": ")] {

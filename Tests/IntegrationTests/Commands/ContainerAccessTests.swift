@@ -6,8 +6,7 @@ import Testing
 /// Real servers behind a stand-in for kubectl; `make containers` has the real platforms.
 @Suite(.scheduled) struct ContainerAccessTests {
     @Test(
-        "a repair takes the password from the Secret, goes through port-forwards, prints the patch and leaves no process",
-        .tags(.quick)
+        "a repair takes the password from the Secret, goes through port-forwards, prints the patch and leaves no process"
     )
     func repair() async throws {
         try await TestCluster.withDaemons(nodes: 2) { group in
@@ -47,7 +46,7 @@ import Testing
             try kubectl.store("redis", entries: ["password": TestCluster.daemonPassword])
             let refused = try await kubectl.doctor(["ok-to-stop", "redis-0"])
             #expect(refused.exit == 1 && refused.output.contains("redis-0 is a master"), "\(refused.text)")
-            let drain = try await kubectl.doctor(["fix", "--drain", "redis-0", "--wait", "1m", "--apply", "--yes"])
+            let drain = try await kubectl.doctor(["drain", "redis-0", "--wait", "1m", "--apply", "--yes"])
             #expect(
                 drain.exit == 0 && drain.output.contains("rcdoctor ok-to-stop redis-0 --kubernetes"),
                 "\(drain.text)"

@@ -186,7 +186,7 @@ import Testing
         }
     }
 
-    @Test("refused commands are named", .tags(.quick))
+    @Test("refused commands are named")
     func refused() async throws {
         try await TestServer.with(settings: Self.settings) { server in
             try server.execute("SET", "key", "1")
@@ -243,7 +243,7 @@ import Testing
         }
     }
 
-    @Test("counters that were reset rule out no loss of keys", .tags(.quick))
+    @Test("counters that were reset rule out no loss of keys")
     func resetBefore() async throws {
         try await TestServer.with { server in
             _ = try server.askAll([["FLUSHALL"], ["CONFIG", "RESETSTAT"]])

@@ -4,7 +4,7 @@ import Testing
 
 extension RealClusters {
     @Suite struct NamedClusterTests {
-        @Test("a name selects nodes and credentials, and the printed repair works without the list", .tags(.quick))
+        @Test("a name selects nodes and credentials, and the printed repair works without the list")
         func name() async throws {
             try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["user ops on >ops-word ~* &* +@all"] }) {
                 group in

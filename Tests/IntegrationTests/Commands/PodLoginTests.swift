@@ -8,7 +8,7 @@ import Testing
 @Suite(.scheduled) struct PodLoginTests {
     private static let password = "example-password-0123456789"
 
-    @Test("TLS works with the pod's Secret, or with the printed options, and the server is verified", .tags(.quick))
+    @Test("TLS works with the pod's Secret, or with the printed options, and the server is verified")
     func tls() async throws {
         try await TestServer.withTLS(authenticatesClients: true, settings: ["requirepass \(Self.password)"]) {
             server,
@@ -34,7 +34,7 @@ import Testing
         }
     }
 
-    @Test("a Secret that only an init container mounts is named, or used; a client pod is left out", .tags(.quick))
+    @Test("a Secret that only an init container mounts is named, or used; a client pod is left out")
     func aclFile() async throws {
         try await TestServer.with { server in
             try server.execute("ACL", "SETUSER", "default", ">" + Self.password)
@@ -51,7 +51,7 @@ import Testing
         }
     }
 
-    @Test("the servers' replies group the workloads, and a selector only picks the starting point", .tags(.quick))
+    @Test("the servers' replies group the workloads, and a selector only picks the starting point")
     func sets() async throws {
         try await TestCluster.withDaemons(nodes: 2) { group in
             try await TestServer.with(settings: ["requirepass \(Self.password)"]) { other in
@@ -76,7 +76,7 @@ import Testing
         }
     }
 
-    @Test("a changed Secret is the cause, and the repair goes to its new value", .tags(.quick))
+    @Test("a changed Secret is the cause, and the repair goes to its new value")
     func changedSecret() async throws {
         try await TestCluster.withDaemons(nodes: 2) { group in
             var kubectl = try KubectlStandIn(in: group.directory)

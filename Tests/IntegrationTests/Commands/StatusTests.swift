@@ -11,7 +11,7 @@ extension RealClusters {
             return nodes.reduce(into: [:]) { $0[$1["address"]?.string ?? ""] = $1[key]?.string }
         }
 
-        @Test("status and scan list the same nodes", .tags(.quick))
+        @Test("status and scan list the same nodes")
         func agreement() async throws {
             try await TestCluster.withShared { cluster in
                 let status = try await cluster.doctor("status", cluster.names[0], "--json")

@@ -6,8 +6,7 @@ import Testing
 extension RealClusters {
     @Suite struct UncoveredSlotTests {
         @Test(
-            "lost slots go back to the master that holds their keys, else to the one beside them; all views agree",
-            .tags(.quick)
+            "lost slots go back to the master that holds their keys, else to the one beside them; all views agree"
         )
         func uncovered() async throws {
             try await TestCluster.with { cluster in

@@ -8,8 +8,7 @@ extension RealClusters {
         private let password = "right-pass"
 
         @Test(
-            "a wrong masterauth is named as wrong, not as missing; healed; the old one is left to a person by undo",
-            .tags(.quick)
+            "a wrong masterauth is named as wrong, not as missing; healed; the old one is left to a person by undo"
         )
         func wrong() async throws {
             let settings = ["requirepass \(password)", "masterauth \(password)"]
@@ -36,7 +35,7 @@ extension RealClusters {
             }
         }
 
-        @Test("outside a cluster, too, the repair ends only when the link is up", .tags(.quick))
+        @Test("outside a cluster, too, the repair ends only when the link is up")
         func withoutCluster() async throws { try await repairReplica(syncDelaySeconds: 3, expectingSync: true) }
 
         @Test("a replica whose sync outlasts the repair is named")

@@ -6,7 +6,7 @@ import Testing
 /// Which repair `fix --resume` continues with when several have left their journals.
 extension RealClusters {
     @Suite struct ResumeChoiceTests {
-        @Test("the newest interrupted repair is resumed, even if a later repair has finished", .tags(.quick))
+        @Test("the newest interrupted repair is resumed, even if a later repair has finished")
         func cutOff() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 let call = ["fix", cluster.names[0], "--apply", "--yes", "--only", "config/node-timeout-drift"]

@@ -3,6 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
+@testable import DevTool
 @testable import Lab
 
 @Suite(.scheduled) struct LabStartTests {
@@ -13,7 +14,7 @@ import Testing
     @Test func faultNamesAreUnique() throws {
         #expect(Set(LabFaults.all.map(\.name)).count == LabFaults.all.count)
         #expect {
-            try LabFaults.named("nonsense")
+            try PracticeFaults.all.named("nonsense")
         } throws: { error in
             guard case .unknownFault("nonsense", let known) = error as? LabError else { return false }
             return known.contains("masterauth-missing")

@@ -13,14 +13,14 @@ extension RealClusters {
                 topology: sentinels.map { .replication(sentinels: $0) } ?? .cluster
             ) { group in
                 for node in repeatElement(group.members, count: 3).joined() {
-                    let drain = try await group.apply("--drain", node.name, "--wait", "2m")
+                    let drain = try await group.applyMaintenance("drain", node.name, "--wait", "2m")
                     try #require(drain.exit == 0, "\(drain.text)")
                     let check = try await group.doctor("ok-to-stop", group[0].name, node.name, "--wait", "1m")
                     try #require(check.exit == 0, "\(check.text)")
                     node.signal(SIGTERM)
                     try await wait(for: "the shutdown") { node.directory.processIDs.isEmpty }
                     try await node.start()
-                    let spread = try await group.apply("--spread", "--wait", "2m")
+                    let spread = try await group.applyMaintenance("spread", "--wait", "2m")
                     try #require(spread.exit == 0, "\(spread.text)")
                 }
                 let scan = try await group.doctor("scan", group[0].name)

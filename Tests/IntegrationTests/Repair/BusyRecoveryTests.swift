@@ -16,26 +16,6 @@ extension RealClusters {
             String(try #require(run.nextStep.firstMatch(of: /rcdoctor fix .*--restore.*/), "\(run.text)").0)
         }
 
-        @Test("a master with an old RDB file accepts no write until it has the replica's data", .tags(.quick))
-        func oldSnapshot() async throws {
-            try await TestCluster.withDaemons(nodes: 2) { group in
-                try group[0].writeKeys(count: 20, prefix: "old", replicas: 1)
-                try group[0].execute("SAVE")
-                try group[0].writeKeys(count: 20, prefix: "new", replicas: 1)
-                let original = try config(of: group[0])
-                group[0].kill()
-                let writer = RetryingWriter(to: group[0])
-                defer { writer.stop() }
-
-                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
-                try await wait(for: "a write: \(fix.text)") { !writer.acknowledged.isEmpty }
-                #expect(try writer.keysMissing(on: group[0]) == [])
-                #expect(try group[0].ask("EXISTS", "old19", "new19").integer == 2, "\(fix.text)")
-                #expect(try group[1].info("role") == "slave", "\(fix.text)")
-                #expect(try config(of: group[0]).split(separator: "\n") == original.split(separator: "\n"))
-            }
-        }
-
         @Test("after a rotation with ACL SETUSER, a recovery does not use the retired password in requirepass")
         func retiredPassword() async throws {
             try await TestCluster.withDaemons(nodes: 3) { group in

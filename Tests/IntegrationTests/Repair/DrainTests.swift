@@ -13,17 +13,19 @@ extension RealClusters {
                 topology: sentinels.map { .replication(sentinels: $0) } ?? .cluster
             ) { group in
                 let writer = AllTypesWriter(group)
-                let run = try await writer.writing { try await group.apply("--drain", group[0].name, "--wait", "1m") }
+                let run = try await writer.writing {
+                    try await group.applyMaintenance("drain", group[0].name, "--wait", "1m")
+                }
                 try #require(run.exit == 0, "\(run.text)")
                 let check = try await group.shell(String(try #require(run.output.split(separator: "\n").last)))
                 #expect(check.exit == 0 && check.output.hasPrefix("Yes"), "\(check.text)")
                 group[0].kill()
                 try await group[0].start()
                 #expect(try group[0].info("role") == "slave")
-                let spread = try await group.apply("--spread", "--wait", "1m")
+                let spread = try await group.applyMaintenance("spread", "--wait", "1m")
                 try #require(spread.exit == 0, "\(spread.text)")
                 #expect(try writer.lost() == [] && writer.acknowledged.withLock(\.count) > 0)
-                let again = try await group.apply("--drain", group[0].name)
+                let again = try await group.applyMaintenance("drain", group[0].name)
                 #expect(again.exit == 0 && again.output.hasPrefix("The drain of"), "\(again.text)")
             }
         }
@@ -37,12 +39,12 @@ extension RealClusters {
             try await TestCluster.withDaemons(nodes: 5, executables: executables) { group in
                 try group[2].askAll([["CONFIG", "SET", "replica-read-only", "no"], ["SET", "own", "1"]])
                 for node in group.members.prefix(3) { try node.execute("ACL", "SETUSER", "app", "on", ">secret") }
-                let refused = try await group.apply("--drain", group[0].name)
+                let refused = try await group.applyMaintenance("drain", group[0].name)
                 for phrase in ["RDB version", "is writable", #"ACL user "app""#] {
                     #expect(refused.errors.contains(phrase))
                 }
                 try group[4].execute("ACL", "SETUSER", "app", "on", ">secret")
-                let plan = try await group.doctor("fix", group[0].name, "--drain", group[0].name)
+                let plan = try await group.doctor("drain", group[0].name, group[0].name)
                 #expect(plan.output.contains("promote \(group[4].name)"), "\(plan.text)")
             }
         }
@@ -56,7 +58,7 @@ extension RealClusters {
                     return try await group.doctor("ok-to-stop", group[0].name, group[0].name)
                 }
                 #expect(try await check(appending: "maxmemory 1gb").exit == 1)
-                #expect(try await group.apply("--drain", group[0].name, "--wait", "1m").exit == 0)
+                #expect(try await group.applyMaintenance("drain", group[0].name, "--wait", "1m").exit == 0)
                 let line = "replicaof 127.0.0.1 \(group[1].port)"
                 let refused = try await check(appending: "")
                 #expect(refused.exit == 1 && refused.output.contains(line), "\(refused.text)")
@@ -73,7 +75,7 @@ extension RealClusters {
                     let config = try #require(node.directory.read("redis.conf"))
                     try node.directory.write(config + "\nhz 25\n", to: "redis.conf")
                 }
-                let drain = ["fix", group[0].name, "--drain", group[0].name, "--wait", "1m", "--apply", "--yes"]
+                let drain = ["drain", group[0].name, group[0].name, "--wait", "1m", "--apply", "--yes"]
                 // The fourth line of the journal records that the failover was sent.
                 var run = try await group.doctor(drain, environment: isKilled ? ["RCDOCTOR_TEST_DIE_AFTER": "4"] : [:])
                 if isKilled { run = try await group.doctor("fix", "--resume", "--yes") }
@@ -100,7 +102,7 @@ extension RealClusters {
                     }
                 }
                 let drain = try group.startDoctor([
-                    "fix", group[0].name, "--drain", group[0].name, "--wait", "1m", "--apply", "--yes", "--no-host",
+                    "drain", group[0].name, group[0].name, "--wait", "1m", "--apply", "--yes", "--no-host",
                 ])
                 try await wait(for: "the Sentinel's promotion") { try group[1].calls(of: "exists") > 0 }
                 drain.process.signal(SIGINT)
@@ -125,7 +127,7 @@ extension RealClusters {
                 try group[1].execute("CONFIG", "SET", "maxmemory", "1")
                 try await wait(for: "the eviction") { try group[1].info("evicted_keys") == "1" }
                 try group[1].execute("CONFIG", "SET", "maxmemory", "0")
-                let run = try await group.apply("--drain", group[0].name)
+                let run = try await group.applyMaintenance("drain", group[0].name)
                 #expect(run.exit == 3)
                 #expect(run.errors.contains("1 key"), "\(run.text)")
             }
@@ -136,7 +138,7 @@ extension RealClusters {
             try await TestCluster.with(nodeTimeout: 7000) { cluster in
                 let (master, replicas) = try cluster.shards()[0]
                 for node in [master, replicas[0], master] {
-                    let run = try await cluster.apply("--drain", node.name, "--wait", "1m")
+                    let run = try await cluster.applyMaintenance("drain", node.name, "--wait", "1m")
                     #expect(try run.exit == 0 && node.info("role") == "slave", "\(run.text)")
                 }
             }
@@ -147,12 +149,12 @@ extension RealClusters {
             try await TestCluster.withDaemons(nodes: 6, topology: .cluster) { cluster in
                 let (master, replicas) = try cluster.shards()[0]
                 try await replicas[0].lockOut()
-                let refused = try await cluster.apply("--drain", master.name)
+                let refused = try await cluster.applyMaintenance("drain", master.name)
                 #expect(refused.exit == 3 && refused.errors.contains("has not synced"), "\(refused.text)")
                 #expect(try master.info("role") == "master")
                 let check = try cluster.startDoctor(["ok-to-stop", master.name, master.name, "--wait", "2m"])
                 let drain = try cluster.startDoctor([
-                    "fix", master.name, "--drain", master.name, "--wait", "2m", "--apply", "--yes",
+                    "drain", master.name, master.name, "--wait", "2m", "--apply", "--yes",
                 ])
                 #expect(try await cluster.doctor("ok-to-stop", master.name, master.name, "--wait", "2s").exit == 1)
                 try replicas[0].execute("CONFIG", "SET", "masterauth", TestCluster.daemonPassword)
@@ -165,7 +167,7 @@ extension RealClusters {
         func sentinelRefusals() async throws {
             try await TestCluster.withDaemons(nodes: 3, topology: .replication(sentinels: 3)) { group in
                 func expectRefusal(of names: String, because phrase: String) async throws {
-                    let run = try await group.apply("--drain", names)
+                    let run = try await group.applyMaintenance("drain", names)
                     #expect(run.exit == 3 && run.text.contains(phrase), "\(run.text)")
                     try group[0].execute("SET", "key", "value")
                 }
@@ -174,7 +176,7 @@ extension RealClusters {
                 try await expectRefusal(of: group[0].name, because: "NOPERM")
                 for node in group.members { try node.execute("ACL", "SETUSER", "default", "+@all") }
                 group[2].kill()
-                let run = try await group.apply("--drain", group[0].name, "--wait", "1m")
+                let run = try await group.applyMaintenance("drain", group[0].name, "--wait", "1m")
                 #expect(try run.exit == 0 && group[1].info("role") == "master", "\(run.text)")
             }
         }

@@ -102,7 +102,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a master needs no failover, and a host with several servers is ambiguous", .tags(.quick))
+        @Test("a master needs no failover, and a host with several servers is ambiguous")
         func names() async throws {
             try await TestCluster.withDaemons(nodes: 3) { group in
                 let master = try await group.doctor("failover", group[0].name, group[0].name)

@@ -48,7 +48,7 @@ extension RealClusters {
             }
         }
 
-        @Test("equal copies are merged, whatever their encoding and order", .tags(.quick), arguments: [20, 600])
+        @Test("equal copies are merged, whatever their encoding and order", arguments: [20, 600])
         func equal(elements: Int) async throws { try await expectMerged(keysOfEachType(elements: elements, size: 5)) }
 
         @Test(

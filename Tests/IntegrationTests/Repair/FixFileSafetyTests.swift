@@ -7,7 +7,7 @@ import Testing
 extension RealClusters {
     /// A repair changes only the files, and the lines in them, that it has shown.
     @Suite struct FixFileSafetyTests {
-        @Test("a link beside a config file is not written to", .tags(.quick))
+        @Test("a link beside a config file is not written to")
         func link() async throws {
             try await FileClusterDirectory.with { cluster in
                 try cluster.append(9001, line: "appendonyl yes")
@@ -50,7 +50,7 @@ extension RealClusters {
             }
         }
 
-        @Test("the command offered for files keeps --only and quotes the path; the plan is also JSON", .tags(.quick))
+        @Test("the command offered for files keeps --only and quotes the path; the plan is also JSON")
         func offeredCommand() async throws {
             try await FileClusterDirectory.with { cluster in
                 try cluster.append(9001, line: "appendonyl yes")
@@ -155,8 +155,7 @@ extension RealClusters {
         }
 
         @Test(
-            "resume keeps an edit that was made after the interruption, also if it can't read the file",
-            .tags(.quick)
+            "resume keeps an edit that was made after the interruption, also if it can't read the file"
         )
         func resume() async throws {
             try await withServer { group, server in

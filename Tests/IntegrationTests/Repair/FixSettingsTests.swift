@@ -57,7 +57,6 @@ extension RealClusters {
             """
             title: Idle clients are dropped
             severity: error
-            applies: ">=3.0"
             key: [node]
             subjects: [node]
             sql: |

@@ -9,8 +9,7 @@ extension RealClusters {
         private let slot = 100
 
         @Test(
-            "a move that was interrupted is finished with all its keys, big ones too, and undone by undo",
-            .tags(.quick)
+            "a move that was interrupted is finished with all its keys, big ones too, and undone by undo"
         )
         func interrupted() async throws {
             try await TestCluster.with(nodes: 3) { cluster in

@@ -115,7 +115,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a master without a replica gets a spare one; undo moves it back", .tags(.quick))
+        @Test("a master without a replica gets a spare one; undo moves it back")
         func orphan() async throws {
             let settings = ["cluster-allow-replica-migration no"]
             try await TestCluster.with(settings: settings) { cluster in

@@ -50,6 +50,8 @@ extension RealClusters {
                     "cd \(master.path) && mount -t tmpfs -o size=1m none \(master.path) && cp *.conf \(master.path)"
                 try #require(try await cluster.shell(mount).exit == 0)
                 defer {
+                    // After the unmount, the server could not be found by its directory.
+                    master.kill()
                     _ = try? Process.run(URL(filePath: "/bin/umount"), arguments: ["-l", master.path]).waitUntilExit()
                 }
                 try await master.start()

@@ -94,7 +94,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a private config file stays private through a change and its undo", .tags(.quick))
+        @Test("a private config file stays private through a change and its undo")
         func fileMode() async throws {
             try await TestCluster.withDaemons(nodes: 1) { group in
                 let path = group[0].configFile
@@ -122,7 +122,7 @@ extension RealClusters {
             }
         }
 
-        @Test("only --override makes ok-to-stop accept a typo in a config file", .tags(.quick))
+        @Test("only --override makes ok-to-stop accept a typo in a config file")
         func mutedTypo() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 let rule = "config/refused-by-server"

@@ -14,8 +14,7 @@ extension RealClusters {
         }
 
         @Test(
-            "a cut-off replica is the last backup after a flush; its saved copy is whole or refused, and compared by contents",
-            .tags(.quick)
+            "a cut-off replica is the last backup after a flush; its saved copy is whole or refused, and compared by contents"
         )
         func flush() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in

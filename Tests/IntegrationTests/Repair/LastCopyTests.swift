@@ -44,8 +44,7 @@ extension RealClusters {
         }
 
         @Test(
-            "copies that have diverged wait for a person; the one that is given up is saved, and can be brought back",
-            .tags(.quick)
+            "copies that have diverged wait for a person; the one that is given up is saved, and can be brought back"
         )
         func diverged() async throws {
             try await TestCluster.withDaemons(nodes: 2, executables: executables) { group in

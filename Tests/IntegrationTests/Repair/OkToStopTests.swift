@@ -35,7 +35,7 @@ extension RealClusters {
             State("all replicas", outcome: .yes, phrase: "no synced replica left") { _, _, replicas in replicas },
             State("master", outcome: .harmful, phrase: "rcdoctor drain") { _, master, _ in [master] },
             State("drained master", outcome: .yes, phrase: "Yes") { group, master, _ in
-                let drain = try await group.apply("--drain", master.name, "--wait", "1m")
+                let drain = try await group.applyMaintenance("drain", master.name, "--wait", "1m")
                 try #require(drain.exit == 0, "\(drain.text)")
                 return [master]
             },
@@ -245,7 +245,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a host stands for all its nodes, and an unknown name is an error", .tags(.quick))
+        @Test("a host stands for all its nodes, and an unknown name is an error")
         func names() async throws {
             try await TestCluster.withShared { cluster in
                 func ask(_ names: String...) async throws -> ProcessRun {

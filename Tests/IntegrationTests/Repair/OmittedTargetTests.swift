@@ -6,7 +6,7 @@ import Testing
 extension RealClusters {
     /// `fix` without a target or a journal.
     @Suite struct OmittedTargetTests {
-        @Test("a change without a prompt needs a target once a second cluster has been examined", .tags(.quick))
+        @Test("a change without a prompt needs a target once a second cluster has been examined")
         func secondCluster() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 try await group[1].lockOut()
@@ -37,7 +37,7 @@ extension RealClusters {
             }
         }
 
-        @Test("after a refused connection, fix names the missing option instead of itself", .tags(.quick))
+        @Test("after a refused connection, fix names the missing option instead of itself")
         func refusedConnection() async throws {
             try await TestCluster.withDaemons(nodes: 1) { group in
                 let address = "127.0.0.1:\(try Ports.claim())"

@@ -56,7 +56,7 @@ extension RealClusters {
             }
         }
 
-        @Test("the best replica becomes the master", .tags(.quick))
+        @Test("the best replica becomes the master")
         func replication() async throws { try await loseMaster(sentinels: 0) }
 
         @Test("the best replica becomes the master, also if the last Sentinel has no majority")

@@ -110,7 +110,7 @@ extension RealClusters {
             }
         }
 
-        @Test("the printed undo needs no file with the old password, and the new one may have quotes", .tags(.quick))
+        @Test("the printed undo needs no file with the old password, and the new one may have quotes")
         func printedUndo() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 let odd = #" a "b' \c "#

@@ -10,7 +10,7 @@ import Testing
 @testable import RepairPlanning
 
 /// Every action that gives the address of one server to another, for each way in which rcdoctor may reach the two.
-@Suite(.scheduled, .tags(.quick)) struct PeerAddressTests {
+@Suite(.scheduled) struct PeerAddressTests {
     /// How rcdoctor reaches a server; the raw value is the host in the server's name.
     enum Route: String {
         case loopback = "127.0.0.1"

@@ -20,8 +20,7 @@ extension RealClusters {
         }
 
         @Test(
-            "replicas first, then a failover and the former master of each shard; the logs of all nodes in one timeline",
-            .tags(.quick)
+            "replicas first, then a failover and the former master of each shard; the logs of all nodes in one timeline"
         )
         func order() async throws {
             try await TestCluster.with(settings: ["logfile node.log", "loglevel notice"], examinesHost: true) {

@@ -6,8 +6,7 @@ import Testing
 extension RealClusters {
     @Suite struct FormingTests {
         @Test(
-            "six empty nodes: named, planned, refused without a yes, formed, and found healthy by two tools",
-            .tags(.quick)
+            "six empty nodes: named, planned, refused without a yes, formed, and found healthy by two tools"
         )
         func sixNodes() async throws {
             try await TestCluster.with(formed: false) { cluster in

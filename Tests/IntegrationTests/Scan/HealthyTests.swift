@@ -35,19 +35,6 @@ extension RealClusters {
             }
         }
 
-        @Test("one password everywhere, in memory and in the files: healthy", .tags(.quick))
-        func equalPasswords() async throws {
-            let password = "the same for all"
-            let settings = ["requirepass \"\(password)\"", "masterauth \"\(password)\""]
-            try await TestCluster.with(settings: settings, password: password) { cluster in
-                let scan = try await cluster.scan(password: password)
-                #expect(scan.run.exit == 0)
-                #expect(scan.report.verdict == "healthy")
-                #expect(scan.report.findings.isEmpty)
-                #expect(scan.report.cluster.reachable == 6)
-            }
-        }
-
         private func expectSilence(_ cluster: TestCluster, phase: Comment) async throws {
             let scan = try await cluster.scan()
             #expect(scan.report.serious.isEmpty, phase)

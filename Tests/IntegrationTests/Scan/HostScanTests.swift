@@ -178,9 +178,7 @@ struct PracticeHosts: Sendable {
     static func with(_ count: Int, body: (PracticeHosts) async throws -> Void) async throws {
         let directory = try TemporaryDirectory("hosts")
         defer { directory.remove() }
-        let lab = directory.file("lab")
-        let up = try await doctor(["lab", "up", "--hosts", "\(count)", "--dir", lab], in: directory)
-        #expect(up.exit == 0, "\(up.text)")
+        let up = try await manageHosts(["up", "\(count)"], in: directory)
         let node = try #require(up.output.firstMatch(of: /10\.79\.\d+\.1:7000/)).output
         let hosts = PracticeHosts(directory: directory, network: String(node.dropLast("1:7000".count)))
         let result: Result<Void, any Error>
@@ -189,8 +187,7 @@ struct PracticeHosts: Sendable {
         } catch {
             result = .failure(error)
         }
-        let down = try await hosts.doctor(["lab", "down", "--dir", lab])
-        #expect(down.exit == 0, "\(down.text)")
+        try await manageHosts(["down"], in: directory)
         try result.get()
         hosts.expectNoSecrets()
     }
@@ -212,8 +209,19 @@ struct PracticeHosts: Sendable {
     }
 
     func inject(_ fault: String, on host: Int) async throws {
-        let run = try await doctor(["lab", "break", fault, "--host", "\(host)", "--dir", directory.file("lab")])
+        try await Self.manageHosts(["break", fault, "--host", "\(host)"], in: directory)
+    }
+
+    /// Runs a subcommand of `rcdoctor-dev hosts`, which must succeed.
+    @discardableResult
+    private static func manageHosts(_ argv: [String], in directory: TemporaryDirectory) async throws -> ProcessRun {
+        let run = try await ProcessRun.start(
+            BuiltBinary.path(of: BuiltBinary.developmentTool),
+            arguments: ["hosts"] + argv + ["--dir", directory.file("lab")],
+            environment: environment(directory)
+        ).end(within: .seconds(120))
         #expect(run.exit == 0, "\(run.text)")
+        return run
     }
 
     /// Scans made on the hosts themselves.
@@ -245,8 +253,7 @@ struct PracticeHosts: Sendable {
     private static func doctor(_ argv: [String], in directory: TemporaryDirectory) async throws -> ProcessRun {
         let run = try await ProcessRun.start(BuiltBinary.path(), arguments: argv, environment: environment(directory))
             .end(within: .seconds(120))
-        // The lab prints the command that examines it, including the password.
-        if argv.first != "lab" { #expect(!run.text.contains(password), "a password on the screen") }
+        #expect(!run.text.contains(password), "a password on the screen")
         return run
     }
 

@@ -7,7 +7,7 @@ import Testing
 extension RealClusters {
     /// `rcdoctor keys` against real servers and their dumps.
     @Suite struct KeysTests {
-        @Test("the dump has the keys of the live server, with every type and encoding", .tags(.quick))
+        @Test("the dump has the keys of the live server, with every type and encoding")
         func dumpOfSystemServer() async throws { try await Self.compareDump(TestServer.executable) }
 
         @Test(

@@ -18,8 +18,8 @@ extension RealClusters {
                 }
                 let spare = try await lab.inject("isolated-node")
                 #expect(spare.isEmpty, "it does not belong to the six")
-                let heal = try await lab.runLab("heal")
-                #expect(heal.output.contains("stopped 1 background process"), "\(heal.text)")
+                let heal = try await lab.runDevelopmentLab("heal")
+                #expect(heal.output.contains("background processes to stop: 1"), "\(heal.text)")
                 #expect(heal.output.contains("removed"), "\(heal.text)")
                 try await lab.scan(until: \.findings.isEmpty)
                 #expect(try await lab.runLab("heal").output.contains("all six servers are running"))
@@ -35,7 +35,7 @@ extension RealClusters {
                 let node = try await lab.inject("bus-port-refused").first
                 let rule = "network/announce-bus-port-wrong"
                 try await lab.scan(until: { $0.hasFinding(rule, on: node) })
-                try await lab.runLab("heal")
+                try await lab.runDevelopmentLab("heal")
                 try await lab.scan(until: \.findings.isEmpty)
             }
         }

@@ -75,7 +75,7 @@ private struct MCPSession {
 extension RealClusters {
     /// `make clients` does the same with the official clients.
     @Suite struct MCPTests {
-        @Test("the tools name the cause, change nothing, and reach nothing but their target", .tags(.quick))
+        @Test("the tools name the cause, change nothing, and reach nothing but their target")
         func tools() async throws {
             try await TestCluster.with(nodes: 3, password: "s3cr3t-word") { cluster in
                 try cluster.members[0].execute("CLUSTER", "DELSLOTS", "7")

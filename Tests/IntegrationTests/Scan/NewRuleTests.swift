@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// A new rule is one new file, and nothing else.
+    /// A new rule needs no registration.
     @Suite struct NewRuleTests {
         @Test(
             "rules new writes a rule that checks clean; filled in, it fires in a scan with --rules and nowhere is it registered"
@@ -13,11 +13,13 @@ extension RealClusters {
                 let rules = cluster.directory.file("our-rules")
                 let new = try await cluster.doctor("rules", "new", "ours/renamed-dump", "--dir", rules)
                 #expect(new.exit == 0 && new.output.contains("\(rules)/ours/renamed-dump.yaml"), "\(new.text)")
-                let skeleton = try await cluster.doctor("rules", "check", rules, "--nodes", "0")
+                let skeleton = try await cluster.doctor("rules", "check", rules)
                 #expect(skeleton.exit == 0 && skeleton.output == "1 rules, 2 tests: 0 broken\n", "\(skeleton.text)")
 
                 try cluster.directory.write(Self.rule, to: "our-rules/ours/renamed-dump.yaml")
-                let check = try await cluster.doctor("rules", "check", rules, "--nodes", "0")
+                // A custom rule may contain its tests.
+                unlink("\(rules)/ours/renamed-dump.tests.yaml")
+                let check = try await cluster.doctor("rules", "check", rules)
                 #expect(check.exit == 0, "\(check.text)")
                 let odd = cluster.members[1]
                 try odd.execute("CONFIG", "SET", "timeout", "77")
@@ -92,7 +94,6 @@ extension RealClusters {
         private static let rule = """
             title: Idle clients are dropped after an odd time
             severity: critical
-            applies: ">=3.0"
             key: [node]
             sql: |
               SELECT c.node AS node, c.value AS value

@@ -140,7 +140,7 @@ extension RealClusters {
             }
         }
 
-        @Test("Sentinels that the master rejects are given its password", .tags(.quick))
+        @Test("Sentinels that the master rejects are given its password")
         func password() async throws {
             try await TestServer.with(settings: ["requirepass secret"]) { master in
                 try await TestServer.withSentinel(monitoring: master) { sentinel in

@@ -1,4 +1,4 @@
-import PastedText
+import ConfigFiles
 import TestSupport
 import Testing
 

@@ -64,7 +64,6 @@ extension RealClusters {
                 let ownRule = """
                     title: Advice
                     severity: warning
-                    applies: ">=3.0"
                     key: [node]
                     subjects: [node]
                     sql: SELECT MIN(node) AS node FROM node

@@ -76,7 +76,7 @@ extension RealClusters {
                     try node.execute("CONFIG", "SET", "requirepass", Self.new)
                     try node.execute("CONFIG", "REWRITE", password: Self.new)
                 }
-                let command = ["fix", group.sentinels[0].name, "--drain", group[0].name, "--apply", "--yes"]
+                let command = ["drain", group.sentinels[0].name, group[0].name, "--apply", "--yes"]
                 let drain = try await group.doctor(command + (readsFiles ? [] : ["--no-host"]), password: Self.new)
                 #expect(drain.exit != 0, "\(drain.text)")
                 #expect(drain.text.contains("auth-pass"))
@@ -110,7 +110,7 @@ extension RealClusters {
                 #expect(try group[1].askAll(select).last?.error != nil)
                 #expect(try await group.scan().report.subjects(of: "auth/acl-users-drift") == [group[1].name])
 
-                let drain = try await group.apply("--drain", group[0].name)
+                let drain = try await group.applyMaintenance("drain", group[0].name)
                 #expect(try group[2].info("role") == "master", "\(drain.text)")
                 #expect(try group[2].askAll(select).last?.error == nil)
             }

@@ -6,7 +6,6 @@ extension RealClusters {
     @Suite struct TLSClusterTests {
         @Test(
             "formed, scanned and broken over TLS, with and without client certificates",
-            .tags(.quick),
             arguments: Variants.of([true], more: [false])
         )
         func tls(authenticatesClients: Bool) async throws {

@@ -16,8 +16,7 @@ extension RealClusters {
         }
 
         @Test(
-            "one message has different causes; a healthy cluster confirms none, and its scan points here",
-            .tags(.quick)
+            "one message has different causes; a healthy cluster confirms none, and its scan points here"
         )
         func oneMessage() async throws {
             let user = "user app on >secret ~* +@read +@write +cluster|slots"

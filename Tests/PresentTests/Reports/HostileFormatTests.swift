@@ -21,9 +21,13 @@ import Testing
         "\u{2028}\u{2029}\u{FEFF}\u{200B}", "\u{FFFE}\u{FFFF}", "{{7*7}}${x}%n%s",
     ]
 
-    @Test("malicious names are escaped", arguments: Format.allCases, names)
-    func harmless(format: Format, name: String) throws {
-        let text = try text(format, name: name)
+    @Test("malicious names are escaped", arguments: names)
+    func harmless(name: String) throws {
+        let report = try report(naming: name)
+        for format in Format.allCases { try expectHarmless(text(of: report, as: format), as: format) }
+    }
+
+    private func expectHarmless(_ text: String, as format: Format) throws {
         let raw = text.unicodeScalars.filter { $0 != "\n" && TerminalText.isUnsafe($0) }
         #expect(raw.isEmpty, "\(format): \(raw.map { String($0.value, radix: 16) })")
         #expect(
@@ -52,12 +56,12 @@ import Testing
     @Test("JSON preserves the node's text exactly")
     func exact() throws {
         for name in Self.names {
-            let report = try JSON(parsing: Data(text(.json, name: name).utf8))
-            #expect(report["source"]?["targets"]?[0]?.string == name)
+            let json = try JSON(parsing: JSONReport.data(report(naming: name)))
+            #expect(json["source"]?["targets"]?[0]?.string == name)
         }
     }
 
-    private func text(_ format: Format, name: String) throws -> String {
+    private func report(naming name: String) throws -> Report {
         let store = try SampleReport.brokenStore()
         try store.add([NodeFact.sample(name)])
         try store.add([MemberFact.sample(name)])
@@ -78,6 +82,10 @@ import Testing
         ])
         var report = try SampleReport.report(store, targets: [name])
         report.facts = store
+        return report
+    }
+
+    private func text(of report: Report, as format: Format) throws -> String {
         let style = TerminalStyle(color: false, unicode: true, width: 80)
         return switch format {
         case .terminal: TerminalReport(report, style: style, verbose: true).text

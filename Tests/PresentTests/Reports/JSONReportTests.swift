@@ -6,6 +6,8 @@ import TestSupport
 import Testing
 
 @Suite struct JSONReportTests {
+    private static let validDocument = Result { try Self().document(SampleReport.brokenStore()) }
+
     private func schema() throws -> JSONSchema {
         JSONSchema(try JSON(parsing: Data(ProjectDirectory.text("fixtures/schema/report-1.schema.json").utf8)))
     }
@@ -66,7 +68,7 @@ import Testing
         ] as [([String], JSON?)]
     )
     func rejected(path: [String], value: JSON?) throws {
-        let good = try document(SampleReport.brokenStore())
+        let good = try Self.validDocument.get()
         let bad = good.replacing(path[...], with: value)
         try #require(bad != good)
         #expect(try schema().problems(in: bad).count == 1)

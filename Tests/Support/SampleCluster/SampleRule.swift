@@ -2,6 +2,32 @@ package import RuleFormat
 
 /// Minimal valid rules for tests.
 package enum SampleRule {
+    /// The text of a valid rule file with two tests.
+    package static let text = """
+        title: A node is unwell
+        severity: error
+        applies: ">=3.0"
+        key: [node]
+        parameters:
+          limit: { default: 30, unit: seconds, meaning: Longest silence that is fine. }
+        sql: |
+          SELECT n.node AS node, n.state AS state, n.uptime_seconds AS seconds, n.reply_ms AS ms
+          FROM node AS n
+          WHERE n.state = 'refused' AND n.uptime_seconds > :limit
+        message: "{node:node} is {state} since {seconds:duration}"
+        impact: it gets worse
+        explain: because
+        explains: [b/other]
+        fix:
+          - { title: tune it, risk: safe, on: node, run: [CONFIG, SET, timeout, "0"] }
+        tests:
+          - name: unwell
+            given:
+              node: [{ node: "h:1", state: refused, uptime_seconds: 40 }]
+            expect: [{ node: "h:1", seconds: 40 }]
+          - { name: well, given: { node: [{ node: "h:1", state: answered }] }, expect: [] }
+        """
+
     package static func rule(
         _ id: String,
         severity: Severity = .error,

@@ -2,6 +2,9 @@ import Foundation
 
 /// The binaries of this build, next to the test bundle.
 package enum BuiltBinary {
+    /// The name of the binary from `Tests/DevTool`, which `make test` does not build.
+    package static let developmentTool = "rcdoctor-dev"
+
     /// The absolute path.
     package static func path(of name: String = "rcdoctor") throws -> String {
         let bundle = try FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")

@@ -1,6 +1,7 @@
 import Foundation
 package import Glibc
 package import Platform
+import SystemPackage
 
 /// A child process that inherits nothing but its output file.
 package struct SpawnedProcess: Sendable {
@@ -22,7 +23,7 @@ package struct SpawnedProcess: Sendable {
         let files: [Int32] = paths.map { open($0, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600) }
         defer { for file in files where file >= 0 { close(file) } }
         guard !files.contains(-1) else {
-            throw TestError("can't open the output of \(executable): \(SystemError(errno))")
+            throw TestError("can't open the output of \(executable): \(Errno(rawValue: errno))")
         }
         // A child that was built with a sanitizer goes by the same suppressions.
         var all = environment ?? ProcessInfo.processInfo.environment

@@ -1,4 +1,4 @@
-import Glibc
+import Foundation
 
 /// A directory of its own below the system's temporary directory, deleted by `remove`.
 package struct TemporaryDirectory: Sendable {
@@ -34,6 +34,12 @@ package struct TemporaryDirectory: Sendable {
         guard let file = fopen(file(name), "w") else { throw TestError("can't write \(name)") }
         fputs(text, file)
         fclose(file)
+    }
+
+    /// Writes a binary file, and returns its path.
+    package func write(bytes: [UInt8], to name: String) throws -> String {
+        try Data(bytes).write(to: URL(filePath: file(name)))
+        return file(name)
     }
 
     /// What a file in it holds; nil when there is none.

@@ -3,33 +3,27 @@ package import Testing
 
 /// Which tests run: the value of RCDOCTOR_TEST_LEVEL, which `scripts/test` sets.
 enum TestLevel: String {
-    /// `make test`, and the default: the unit tests, and the integration tests that are tagged `.quick`.
+    /// `make test`, and the default: the unit tests, and `ServerTests`.
     case quick
-    /// `make integration`: the other integration tests.
+    /// `make integration`: `IntegrationTests`, and the slow suites among the unit tests.
     case integration
     case all
 
     static let current = ProcessInfo.processInfo.environment["RCDOCTOR_TEST_LEVEL"].flatMap(Self.init) ?? .quick
 }
 
-extension Tag {
-    /// An integration test that runs in `make test`.
-    ///
-    /// It needs only what `.ci/install` installs, and freezes no server.
-    @Tag package static var quick: Self
-}
-
-/// Leaves tests to `make integration`, unless they are tagged `.quick`.
+/// Leaves tests to `make integration`, unless they are in `ServerTests`.
 package struct IntegrationTrait: SuiteTrait, TestTrait {
     package var isRecursive: Bool { true }
 
     package func prepare(for test: Test) async throws {
         guard !test.isSuite else { return }
+        let level: TestLevel = test.id.moduleName == "ServerTests" ? .quick : .integration
         // swift-testing 6.3 can't filter by tag or trait.
-        guard ([test.id.moduleName] + test.id.nameComponents).contains(where: { $0.contains("Integration") }) else {
+        let names = [test.id.moduleName] + test.id.nameComponents
+        guard level == .quick || names.contains(where: { $0.contains("Integration") }) else {
             throw TestError("`make integration` would miss \(test.name): put Integration into the name of its suite")
         }
-        let level: TestLevel = test.tags.contains(.quick) ? .quick : .integration
         let target = level == .quick ? "test" : "integration"
         try await ConditionTrait.enabled(if: [level, .all].contains(.current), "run by `make \(target)`")
             .prepare(for: test)

@@ -112,11 +112,6 @@ struct FixCommand: RepairCommand {
     )
     var promote: String?
 
-    // The predecessors of the commands drain and spread, which scripts still use.
-    @Option(parsing: .singleValue, help: .private) var drain: [String] = []
-    @Flag(help: .private) var forUpgrade = false
-    @Flag(help: .private) var spread = false
-
     @Option(help: ArgumentHelp("With --undo: how long to wait for a safe failback.", valueName: "duration"))
     var wait: TimeSpan?
 
@@ -171,7 +166,7 @@ struct FixCommand: RepairCommand {
 
         var options: [String] {
             let confirming = ["--apply", "--yes", "--allow", "--confirm"]
-            let goals = ["--only", "--gone", "--drain", "--spread"]
+            let goals = ["--only", "--gone"]
             return switch self {
             case .show, .write: goals
             case .apply: confirming + goals + ["--keep-both"]
@@ -196,8 +191,6 @@ struct FixCommand: RepairCommand {
         ConfirmationPolicy(assumesYes: yes, allowsDestructive: allow == .destructive, givenWord: confirm)
     }
 
-    private var movesRoles: Bool { spread || !drain.isEmpty }
-
     private var lostNodes: [String]? { gone?.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) } }
 
     func validate() throws {
@@ -211,8 +204,7 @@ struct FixCommand: RepairCommand {
             ("--resume", resume), ("--restore", !restore.isEmpty), ("--plan-out", planOut != nil),
             ("--plan", plan != nil),
             ("--apply", apply), ("--yes", yes), ("--allow", allow != nil), ("--confirm", confirm != nil),
-            ("--only", only != nil), ("--gone", gone != nil), ("--drain", !drain.isEmpty), ("--spread", spread),
-            ("--keep-both", keepBoth),
+            ("--only", only != nil), ("--gone", gone != nil), ("--keep-both", keepBoth),
             ("--server", server != nil), ("--replace", replace), ("--prefix", prefix != nil),
         ]
         for (option, isGiven) in given where isGiven && option != mode.rawValue && !mode.options.contains(option) {
@@ -227,8 +219,7 @@ struct FixCommand: RepairCommand {
         if promote != nil, gone == nil { throw ValidationError("--promote needs --gone") }
         let goals = given.filter { $1 && Mode.show.options.contains($0) }.map(\.0).sorted()
         if goals.count > 1 { throw ValidationError("\(goals[0]) and \(goals[1]) can't be combined") }
-        if forUpgrade, drain.isEmpty { throw ValidationError("--for-upgrade needs --drain") }
-        if wait != nil, !movesRoles, !undo { throw ValidationError("--wait needs --undo, or a command such as drain") }
+        if wait != nil, !undo { throw ValidationError("--wait needs --undo, or a command such as drain") }
         if lostNodes?.isEmpty == true {
             throw ValidationError("--gone needs addresses or node IDs, separated by commas")
         }
@@ -246,7 +237,7 @@ struct FixCommand: RepairCommand {
         let language = plan == nil && planOut == nil ? flags.languageFlags.language : .english
         let book = try RuleBook(ruleFlags, language: language)
         let only = try only.map { try Selection(parsing: $0) { try book.rule($0).id } }
-        if !resume, plan == nil, !movesRoles, let files = try fileTargets() {
+        if !resume, plan == nil, let files = try fileTargets() {
             guard files.nodes.isEmpty else {
                 throw CommandError(
                     .usage,
@@ -267,7 +258,7 @@ struct FixCommand: RepairCommand {
             let run = FileFixRun(flags: flags, book: book, targets: files)
             return try await run.run(apply: apply, only: only, confirmation: confirmation)
         }
-        if !resume, plan == nil, !movesRoles, let snapshot = try SavedScan.load(from: targets, forRepair: true) {
+        if !resume, plan == nil, let snapshot = try SavedScan.load(from: targets, forRepair: true) {
             guard !apply, planOut == nil else {
                 throw CommandError(
                     .usage,
@@ -289,11 +280,6 @@ struct FixCommand: RepairCommand {
         if resume { return try await run.resume(try JournalFinder.journalToResume(targets.first, for: confirmation)) }
         let saved = try plan.map(Self.loadPlan)
         let seeds = try saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(examining.access)
-        if movesRoles {
-            var poll = Poll(limit: wait)
-            let (plan, examination) = try await poll.plan(seeds, with: examining, for: requestedHandovers)
-            return try await offer(plan, of: examination, to: run, savingTo: planOut)
-        }
         var examination = try await examining.examine(seeds)
         if mode == .apply, only == nil, gone == nil, RepairLoop.shouldAwaitElection(in: examination) {
             Output.error(Language.current.localized("Waiting for the automatic failover."))
@@ -368,12 +354,6 @@ struct FixCommand: RepairCommand {
             }
         }
         if !isComplete { throw incomplete }
-    }
-
-    private func requestedHandovers(in examination: Examination) async throws -> Maintenance {
-        if spread { return .spread }
-        let selection = try await NodeSelection(arguments: drain, in: examination)
-        return forUpgrade ? .drainForUpgrade(selection) : .drain(selection)
     }
 
     /// - Parameter saved: the values from a saved plan, which replace `--gone` and `--promote`.

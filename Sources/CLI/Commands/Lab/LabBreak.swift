@@ -16,18 +16,9 @@ struct LabBreak: AsyncParsableCommand {
     @Argument(help: "Name of the fault, for example masterauth-missing.", completion: Completions.faults)
     var fault: String
 
-    @Option(help: ArgumentHelp("The host to break in a multi-host lab (default: 2).", valueName: "number"))
-    var host: Int?
-
     func run() async throws {
         try await LabConsole.run {
-            if let hosts = try LabHosts.open(lab.directory) {
-                let fault = try HostFault.named(fault)
-                try await hosts.inject(fault, on: host ?? 2)
-                Output.line("\(fault.name): \(fault.summary)")
-                return Output.line(LabConsole.hint(hosts))
-            }
-            let fault = try LabFaults.named(fault)
+            let fault = try PracticeFaults.all.named(fault)
             let lab = try lab.open()
             try await fault.inject(into: LabCluster.read(lab) { Output.line($0) })
             Output.line("\n\(fault.name): \(fault.summary)")

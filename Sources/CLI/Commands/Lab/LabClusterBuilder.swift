@@ -10,10 +10,9 @@ import RuleLoading
 /// Forms a cluster from the lab's six empty servers, by the same procedure that `rcdoctor fix` uses on any cluster.
 struct LabClusterBuilder {
     let nodes: [Endpoint]
-    var password: Secret?
 
     func form() async throws {
-        let access = ClusterAccess(password: password)
+        let access = ClusterAccess()
         let examine = { @Sendable [nodes] in
             try await RuleBook().examiner.examine(Sources(seeds: nodes, access: access))
         }

@@ -17,7 +17,7 @@ enum LabConsole {
         }
     }
 
-    /// Describes an error; for an unknown fault it suggests the closest name, because the full list is too long.
+    /// Describes an error; for an unknown fault it suggests the closest name.
     private static func message(of error: LabError) -> String {
         guard case .unknownFault(let name, let known) = error else { return "\(error)" }
         let hint = didYouMean(name, among: known).map { " Did you mean '\($0)'?" } ?? ""
@@ -30,11 +30,6 @@ enum LabConsole {
         let living = await lab.status().first { $0.condition == .answers }?.port ?? lab.ports.all[0]
         let login = lab.requiresPassword ? "REDISCLI_AUTH=\(LabPassword.usual.reveal()) " : ""
         return "to scan the lab: \(login)rcdoctor scan 127.0.0.1:\(living)"
-    }
-
-    static func hint(_ hosts: LabHosts) -> String {
-        "to scan the lab: REDISCLI_AUTH=\(LabPassword.usual.reveal()) rcdoctor scan \(hosts.endpoints[0]) --ssh "
-            + "--ssh-config \(hosts.sshConfig)"
     }
 
     /// Pads columns to equal width.

@@ -15,10 +15,6 @@ struct LabDown: AsyncParsableCommand {
 
     func run() async throws {
         try await LabConsole.run {
-            if let hosts = try LabHosts.open(lab.directory) {
-                try await hosts.down()
-                return Output.line("stopped \(hosts.endpoints.count) hosts, removed \(lab.directory.path)")
-            }
             let lab = try lab.open()
             let ended = try await lab.down(keepDirectory: keep)
             let servers = ended == 1 ? "1 server" : "\(ended) servers"

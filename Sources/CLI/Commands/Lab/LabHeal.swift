@@ -5,7 +5,7 @@ import Lab
 struct LabHeal: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "heal",
-        abstract: "Undo injected settings and load, and start or unfreeze servers.",
+        abstract: "Undo injected settings, and start or unfreeze servers.",
         discussion: """
             Use rcdoctor fix for any problems that remain in the cluster.
             """
@@ -15,13 +15,9 @@ struct LabHeal: AsyncParsableCommand {
 
     func run() async throws {
         try await LabConsole.run {
-            let broken = try lab.open()
-            let lines = try await broken.healBeforeRestart()
+            let lines = try await lab.open().heal()
             for line in lines { Output.line(line) }
-            let start = try await Lab.start(in: lab.directory)
-            for port in start.resumed { Output.line("127.0.0.1:\(port)  resumed (kill -CONT)") }
-            for port in start.started { Output.line("127.0.0.1:\(port)  started") }
-            if start.resumed.isEmpty, start.started.isEmpty, lines.isEmpty {
+            if lines.isEmpty {
                 Output.line("all six servers are running. For any remaining problems: rcdoctor fix")
             }
         }

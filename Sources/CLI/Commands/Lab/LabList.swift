@@ -9,8 +9,6 @@ struct LabList: AsyncParsableCommand {
     )
 
     func run() async throws {
-        Output.line(LabConsole.table(LabFaults.all.map { [$0.name, $0.summary] }))
-        Output.line("\nIn a multi-host lab (rcdoctor lab up --hosts 6):\n")
-        Output.line(LabConsole.table(HostFault.all.map { [$0.name, $0.summary] }))
+        Output.line(LabConsole.table(PracticeFaults.all.map { [$0.name, $0.summary] }))
     }
 }

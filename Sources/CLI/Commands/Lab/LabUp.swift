@@ -29,13 +29,9 @@ struct LabUp: AsyncParsableCommand {
     )
     var server: String?
 
-    @Option(help: ArgumentHelp("Simulate this many hosts, each with a server. Requires root.", valueName: "number"))
-    var hosts: Int?
-
     private var kind: LabKind? { sentinel ? .sentinel : replicated ? .replicated : nil }
 
     func run() async throws {
-        if let hosts { return try await LabConsole.run { try await start(hosts) } }
         try await LabConsole.run {
             LabConsole.progress("practice servers in \(lab.directory.path)")
             let start = try await Lab.start(
@@ -55,19 +51,6 @@ struct LabUp: AsyncParsableCommand {
             if !isHealthy { Output.line("the lab is not healthy yet. See: rcdoctor lab status") }
             Output.line(await LabConsole.hint(start.lab))
         }
-    }
-
-    private func start(_ count: Int) async throws {
-        LabConsole.progress("\(count) hosts in \(lab.directory.path)")
-        let hosts = try await LabHosts.start(count, in: lab.directory, server: server)
-        LabConsole.progress("forming the cluster")
-        try await LabClusterBuilder(nodes: hosts.endpoints, password: LabPassword.usual).form()
-        let isHealthy = try await hosts.waitUntilHealthy()
-        Output.line(
-            "the lab is up: \(hosts.endpoints[0]) to \(hosts.endpoints[count - 1].host), each a host running sshd"
-        )
-        if !isHealthy { Output.line("the lab is not healthy after 20 s") }
-        Output.line(LabConsole.hint(hosts))
     }
 
     private func summary(_ start: Lab.Start, isFormed: Bool) -> String {

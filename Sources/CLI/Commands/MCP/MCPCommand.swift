@@ -1,5 +1,4 @@
 import ArgumentParser
-import MCP
 
 struct MCPCommand: AsyncParsableCommand, SourceFlags {
     static let configuration = CommandConfiguration(

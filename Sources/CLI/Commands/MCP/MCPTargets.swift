@@ -4,7 +4,6 @@ import Facts
 import Foundation
 import HostAccess
 import Hosts
-import MCP
 import Nodes
 import Reports
 import RuleLoading

@@ -6,14 +6,12 @@ import Foundation
 import History
 import Keyspace
 import Localization
-import MCP
 import Nodes
 import RepairPlanning
 import Reports
 import RuleFormat
 import RuleLoading
 import Rules
-import Symptoms
 import Watch
 
 /// Exposes the read-only commands as MCP tools; each returns the text that its command prints.

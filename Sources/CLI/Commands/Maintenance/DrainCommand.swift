@@ -20,6 +20,11 @@ struct DrainCommand: MaintenanceCommand {
     )
     static let operandNames = ["NAME,..."]
 
+    @OptionGroup(title: "Connection") var connection: ConnectionFlags
+    @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
+    @OptionGroup(title: "Hosts") var hostFlags: HostFlags
+    @OptionGroup(title: "Report") var flags: ReportFlags
+    @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
     @OptionGroup var options: MaintenanceFlags
 
     @Flag(help: "Permit replicas of a newer version, because the masters are upgraded next.")

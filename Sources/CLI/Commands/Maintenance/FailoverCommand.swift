@@ -22,6 +22,11 @@ struct FailoverCommand: MaintenanceCommand {
     )
     static let operandNames = ["REPLICA,..."]
 
+    @OptionGroup(title: "Connection") var connection: ConnectionFlags
+    @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
+    @OptionGroup(title: "Hosts") var hostFlags: HostFlags
+    @OptionGroup(title: "Report") var flags: ReportFlags
+    @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
     @OptionGroup var options: MaintenanceFlags
 
     @Argument(

@@ -34,16 +34,13 @@ extension MaintenanceCommand {
         """
     }
 
-    var connection: ConnectionFlags { options.connection }
-    var containerFlags: ContainerFlags { options.containerFlags }
-    var hostFlags: HostFlags { options.hostFlags }
-    var flags: ReportFlags { options.flags }
-    var ruleFlags: RuleFlags { options.ruleFlags }
     var host: Bool { options.host }
     var apply: Bool { options.apply }
     var isPlainDryRun: Bool { !apply && options.planOut == nil }
 
     static var needsEveryMember: Bool { false }
+
+    func validate() throws { try options.validate(with: flags) }
 
     func validate(operands: [String]) {}
 
@@ -79,14 +76,8 @@ extension MaintenanceCommand {
     }
 }
 
-/// The options of every ``MaintenanceCommand``.
+/// The options of every ``MaintenanceCommand``; the shared groups are not nested here, as ``SourceFlags`` explains.
 struct MaintenanceFlags: ParsableArguments {
-    @OptionGroup(title: "Connection") var connection: ConnectionFlags
-    @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
-    @OptionGroup(title: "Hosts") var hostFlags: HostFlags
-    @OptionGroup(title: "Report") var flags: ReportFlags
-    @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
-
     @Flag(help: "Apply the plan, after confirmation.")
     var apply = false
 
@@ -118,7 +109,8 @@ struct MaintenanceFlags: ParsableArguments {
         ConfirmationPolicy(assumesYes: yes, allowsDestructive: allow == .destructive, givenWord: confirm)
     }
 
-    func validate() throws {
+    /// Throws a usage error for options that contradict each other or the report options.
+    func validate(with flags: ReportFlags) throws {
         guard allow == nil || allow == .destructive else { throw ValidationError("--allow takes only 'destructive'") }
         let showing = [("--dry-run", dryRun), ("-o", flags.output.file != nil), ("--plan-out", planOut != nil)]
         if apply, let (option, _) = showing.first(where: \.1) {

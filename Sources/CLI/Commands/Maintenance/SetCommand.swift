@@ -24,6 +24,11 @@ struct SetCommand: MaintenanceCommand {
     static let operandNames = ["NAME", "VALUE"]
     static let needsEveryMember = true
 
+    @OptionGroup(title: "Connection") var connection: ConnectionFlags
+    @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
+    @OptionGroup(title: "Hosts") var hostFlags: HostFlags
+    @OptionGroup(title: "Report") var flags: ReportFlags
+    @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
     @OptionGroup var options: MaintenanceFlags
 
     @Argument(help: ArgumentHelp("A node or a Sentinel, the setting, and its value.", valueName: "target name value"))

@@ -19,6 +19,11 @@ struct SpreadCommand: MaintenanceCommand {
     )
     static let operandNames: [String] = []
 
+    @OptionGroup(title: "Connection") var connection: ConnectionFlags
+    @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
+    @OptionGroup(title: "Hosts") var hostFlags: HostFlags
+    @OptionGroup(title: "Report") var flags: ReportFlags
+    @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
     @OptionGroup var options: MaintenanceFlags
 
     @Argument(help: ArgumentHelp("A node, or the name of a cluster.", valueName: "target"))

@@ -2,7 +2,7 @@ import ArgumentParser
 import Facts
 import Lab
 import RuleFormat
-import StockRules
+import RuleLoading
 
 /// Shell completions for rule ids, table names and the like.
 ///
@@ -14,7 +14,7 @@ enum Completions {
 
     static let tables = CompletionKind.list(FactCatalogue.tables.map(\.name))
 
-    static let faults = CompletionKind.list(LabFaults.all.map(\.name))
+    static let faults = CompletionKind.list(PracticeFaults.all.map(\.name))
 
     static let snapshot = CompletionKind.file(extensions: ["rcd"])
 

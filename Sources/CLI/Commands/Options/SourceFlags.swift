@@ -1,7 +1,6 @@
 import ArgumentParser
 import ClusterModel
 import ConfigFiles
-import Deployments
 import Examination
 import Facts
 import Foundation

@@ -1,11 +1,10 @@
 import ArgumentParser
+import Diagnosis
 import Foundation
 import RepairPlanning
-import RuleCompiler
 import RuleFormat
 import RuleLoading
-import StockRules
-import Symptoms
+import Rules
 
 struct RulesCheck: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -15,8 +14,8 @@ struct RulesCheck: ParsableCommand {
               rcdoctor rules check
               rcdoctor rules check rules/ours/slow-answers.yaml
 
-            Checks keys, query, placeholders, commands, causes and tests, and measures the
-            query cost on a generated cluster. Errors are shown as file:line:column.
+            Checks keys, query, placeholders, commands, causes and tests. Errors are shown
+            as file:line:column.
 
             Exit status: 0 no errors, 1 errors.
             """
@@ -24,14 +23,6 @@ struct RulesCheck: ParsableCommand {
 
     @Argument(help: ArgumentHelp("A rule file, or a directory of rules.", valueName: "path"), completion: .file())
     var path = "rules"
-
-    @Option(
-        help: ArgumentHelp(
-            "Time the rules on a simulated cluster with this many nodes. Use 0 to skip the timing.",
-            valueName: "nodes"
-        )
-    )
-    var nodes = 1000
 
     /// The rules of an area, by their name.
     private static func named(_ area: String, among rules: [Rule]) -> [String: Rule] {
@@ -63,16 +54,12 @@ struct RulesCheck: ParsableCommand {
         let checker = try RuleChecker(
             graph: graph,
             dependencies: StockRules.dependencies,
-            procedures: Procedures.columns,
-            clusterNodes: nodes > 0 ? nodes : nil
+            procedures: Procedures.columns
         )
         var broken = sources.brokenIDs.count
         for problem in sources.problems { Output.result("\(problem)\n") }
         for file in sources.files {
-            let problems = try checker.problems(
-                in: file,
-                further: sources.furtherTests.first { $0.rule.id == file.rule.id }
-            )
+            let problems = try checker.problems(in: file)
             if !problems.isEmpty { broken += 1 }
             for problem in problems { Output.result("\(problem)\n") }
         }
@@ -86,7 +73,7 @@ struct RulesCheck: ParsableCommand {
             if !problems.isEmpty { brokenTexts += 1 }
             for problem in problems { Output.result("\(problem)\n") }
         }
-        let tests = (sources.files + sources.furtherTests).reduce(0) { $0 + $1.tests.count }
+        let tests = sources.files.reduce(0) { $0 + $1.tests.count }
         Output.result("\(sources.files.count + sources.brokenIDs.count) rules, \(tests) tests: \(broken) broken\n")
         if brokenTexts > 0 { Output.result("\(brokenTexts) translation files: broken\n") }
         let mistakes = try checkSymptoms(rules: Set(graph.explains.keys))

@@ -11,7 +11,6 @@ struct RulesCommand: AsyncParsableCommand {
             """,
         subcommands: [
             RulesList.self, RulesShow.self, RulesCheck.self, RulesTest.self, RulesNew.self, RulesDocs.self,
-            RulesMutate.self,
         ]
     )
 }

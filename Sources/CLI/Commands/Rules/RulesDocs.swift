@@ -2,9 +2,9 @@ import ArgumentParser
 import ClusterModel
 import Foundation
 import Platform
-import RuleCompiler
 import RuleFormat
 import RuleLoading
+import Rules
 
 struct RulesDocs: ParsableCommand {
     static let configuration = CommandConfiguration(

@@ -2,14 +2,14 @@ import ArgumentParser
 import ClusterModel
 import Foundation
 import Platform
-import RuleCompiler
 import RuleFormat
-import StockRules
+import RuleLoading
+import Rules
 
 struct RulesNew: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "new",
-        abstract: "Create a rule file from a working template.",
+        abstract: "Create a rule and its tests from a working template.",
         discussion: """
               rcdoctor rules new ours/slow-answers
               rcdoctor rules check
@@ -30,16 +30,18 @@ struct RulesNew: ParsableCommand {
             )
         }
         let file = URL(fileURLWithPath: dir).appending(path: "\(id).yaml")
-        guard !FileManager.default.fileExists(atPath: file.path) else {
-            throw CommandError(.usage, "\(file.path) already exists")
+        let testsPath = RuleFileKind.testsPath(ofRule: file.path)
+        if let existing = [file.path, testsPath].first(where: FileManager.default.fileExists) {
+            throw CommandError(.usage, "\(existing) already exists")
         }
         do {
             try SafeFile.createDirectory(file.deletingLastPathComponent().path, mode: 0o777)
             try SafeFile.write(Data(text.utf8), to: file.path)
+            try SafeFile.write(Data(RuleSkeleton.tests.utf8), to: testsPath)
         } catch {
             throw CommandError(.unreadableInput, "cannot write \(file.path): \(SystemReason.of(error))")
         }
-        Output.result("wrote \(file.path)\n")
+        Output.result("wrote \(file.path)\nwrote \(testsPath)\n")
         if StockRules.all.contains(where: { $0.id == id }) {
             Output.error("rcdoctor: \(id) is a built-in rule. With --rules, this file overrides it.")
         }

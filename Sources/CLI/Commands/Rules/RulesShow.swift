@@ -1,9 +1,9 @@
 import ArgumentParser
 import Localization
 import Reports
-import RuleCompiler
 import RuleFormat
 import RuleLoading
+import Rules
 
 struct RulesShow: ParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,12 +1,12 @@
 import ArgumentParser
-import RuleCompiler
 import RuleFormat
 import RuleLoading
+import Rules
 
 struct RulesTest: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "test",
-        abstract: "Run the tests inside rule files.",
+        abstract: "Run the tests of rule files.",
         discussion: """
               rcdoctor rules test rules/slots
               rcdoctor rules test rules/slots/slot-uncovered.yaml
@@ -22,7 +22,7 @@ struct RulesTest: ParsableCommand {
         let runner = try RuleTestRunner()
         var failed = 0
         var count = 0
-        for file in sources.files + sources.furtherTests {
+        for file in sources.files {
             for result in try runner.run(file) {
                 count += 1
                 if let problem = result.problem {

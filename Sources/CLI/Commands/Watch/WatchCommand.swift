@@ -3,7 +3,6 @@ import Capture
 import ClusterModel
 import Examination
 import Foundation
-import HTTP
 import History
 import HostAccess
 import Nodes

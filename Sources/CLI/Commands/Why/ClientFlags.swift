@@ -1,8 +1,8 @@
 import ArgumentParser
+import Diagnosis
 import Examination
 import Nodes
 import RuleFormat
-import Symptoms
 
 /// Options that describe the application whose permissions are checked.
 struct ClientFlags: ParsableArguments {

@@ -12,7 +12,6 @@ import RepairPlanning
 import Reports
 import RuleFormat
 import RuleLoading
-import Symptoms
 
 /// Finds the cause of an error message, for `why` and for a `scan` that was given one.
 struct WhyRun {

@@ -1,6 +1,7 @@
 import CPcap
 import Glibc
 import Platform
+import SystemPackage
 
 /// A capture file that is written while packets are read.
 ///
@@ -15,7 +16,7 @@ struct CaptureDump {
         } catch {
             throw CaptureError(
                 .unopenable,
-                description: (error as? SystemError)?.code == EEXIST
+                description: error as? Errno == .fileExists
                     ? "\(path) already exists. Choose another file name"
                     : "\(path) can't be written: \(error)"
             )
@@ -43,7 +44,7 @@ struct CaptureDump {
     mutating func close() -> String? {
         guard let dumper else { return nil }
         let isComplete = pcap_dump_flush(dumper) == 0 && ferror(pcap_dump_file(dumper)) == 0
-        let reason = isComplete ? nil : SystemError(errno).description
+        let reason = isComplete ? nil : Errno(rawValue: errno).description
         pcap_dump_close(dumper)
         self.dumper = nil
         return reason

@@ -1,5 +1,6 @@
 import Glibc
 import Platform
+import SystemPackage
 
 /// A validated capture file, or standard input.
 struct CaptureInput: ~Copyable {
@@ -39,7 +40,7 @@ struct CaptureInput: ~Copyable {
         }
         var descriptor = Glibc.open(path, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else {
-            throw CaptureError(.unopenable, description: "\(name) can't be opened: \(SystemError(errno))")
+            throw CaptureError(.unopenable, description: "\(name) can't be opened: \(Errno(rawValue: errno))")
         }
         var head: [UInt8] = [0, 0, 0, 0]
         let count = pread(descriptor, &head, 4, 0)

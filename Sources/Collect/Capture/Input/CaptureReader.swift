@@ -1,5 +1,6 @@
 import ClusterModel
 import Platform
+import SystemPackage
 
 /// Reads the packets of one capture, pcap or pcapng, from anything that can be read once from start to end.
 ///
@@ -37,7 +38,7 @@ struct CaptureReader: ~Copyable {
             if self.source.failure != 0 {
                 throw CaptureError(
                     .unopenable,
-                    description: "\(name) can't be read: \(SystemError(self.source.failure))"
+                    description: "\(name) can't be read: \(Errno(rawValue: self.source.failure))"
                 )
             }
             throw CaptureError(
@@ -131,7 +132,10 @@ struct CaptureReader: ~Copyable {
     @inline(never)
     private mutating func finish(_ captured: Int? = nil) -> Bool {
         if source.failure != 0 {
-            failure = CaptureError(.unopenable, description: "\(name) can't be read: \(SystemError(source.failure))")
+            failure = CaptureError(
+                .unopenable,
+                description: "\(name) can't be read: \(Errno(rawValue: source.failure))"
+            )
         } else if let captured, captured > 1 << 18 {
             failure = CaptureError(
                 .damaged,
@@ -344,7 +348,10 @@ extension CaptureReader {
 
     private mutating func end() -> Bool {
         if source.failure != 0 {
-            failure = CaptureError(.unopenable, description: "\(name) can't be read: \(SystemError(source.failure))")
+            failure = CaptureError(
+                .unopenable,
+                description: "\(name) can't be read: \(Errno(rawValue: source.failure))"
+            )
         } else if source.available > 0 {
             failure = .cut(name, after: frame)
         }

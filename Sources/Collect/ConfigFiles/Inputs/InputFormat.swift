@@ -1,5 +1,4 @@
 import Foundation
-import PastedText
 
 /// What a file is, by its first bytes.
 enum InputFormat: Equatable {

@@ -2,7 +2,6 @@ package import ClusterModel
 package import Facts
 import Foundation
 package import Nodes
-package import PastedText
 import Platform
 
 /// The user's inputs: files, directories, archives and standard input, each recognized by its content.

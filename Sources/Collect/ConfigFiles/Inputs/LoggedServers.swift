@@ -1,6 +1,5 @@
 import ClusterModel
 import Facts
-import PastedText
 
 /// The servers whose logs were supplied, named consistently with the other inputs.
 struct LoggedServers: Sendable {

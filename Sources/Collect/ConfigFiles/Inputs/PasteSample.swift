@@ -2,7 +2,6 @@ import ClusterModel
 import Facts
 import HostAccess
 import Nodes
-import PastedText
 import Platform
 
 /// The parsed contents of pasted replies and logs, before conversion to facts.

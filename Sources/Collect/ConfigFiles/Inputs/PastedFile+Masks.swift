@@ -1,6 +1,4 @@
 import ClusterModel
-import Deployments
-import PastedText
 
 extension PastedFile {
     /// The content for a temporary copy: with the line numbers of the pasted text, and masked values marked as unknown.

@@ -1,7 +1,6 @@
 import ClusterModel
 import Facts
 import Nodes
-import PastedText
 
 extension PastedServer {
     /// Returns the faults that its replies report about slots and about servers without replies of their own.

@@ -1,7 +1,6 @@
 import ClusterModel
 import Facts
 import Nodes
-import PastedText
 import RESP
 
 /// The pasted replies of one server.

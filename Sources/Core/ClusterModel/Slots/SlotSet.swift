@@ -96,8 +96,7 @@ extension SlotSet {
 extension SlotSet: Codable {
     package init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
-        // Journals of 1.0.0 have a number where there was one slot.
-        let text = try (try? container.decode(Int.self)).map(String.init) ?? container.decode(String.self)
+        let text = try container.decode(String.self)
         guard let slots = SlotSet(text: text) else {
             throw DecodingError.dataCorruptedError(in: container, debugDescription: "invalid slot set")
         }

@@ -1,11 +1,12 @@
 package import Foundation
+import SystemPackage
 
 /// Creates and replaces files in directories that other users may be able to write to.
 ///
 /// A path is resolved one component at a time, through open directories, so that it can't be redirected after it has
 /// been checked. A symbolic link is followed only if no other user controls it.
 ///
-/// All functions throw `SystemError`, or `FileError` for such a link. Callers add the path to the message.
+/// All functions throw `Errno`, or `FileError` for such a link. Callers add the path to the message.
 package enum SafeFile {
     package enum Owner {
         /// This user, root, or the user who ran sudo.
@@ -45,7 +46,7 @@ package enum SafeFile {
         let file = FileHandle(fileDescriptor: try open(path, flags: O_RDONLY | O_NONBLOCK), closeOnDealloc: true)
         let status = try status(of: file)
         guard status.st_mode & S_IFMT == S_IFREG else { throw FileError("\(path) is not a regular file") }
-        guard status.st_size <= FileTree.maxFileBytes else { throw SystemError(EFBIG) }
+        guard status.st_size <= FileTree.maxFileBytes else { throw Errno.fileTooLarge }
         return Contents(data: try file.readToEnd() ?? Data(), status: status)
     }
 
@@ -105,7 +106,7 @@ package enum SafeFile {
                 let entry: FileHandle
                 do {
                     entry = try Self.handle(name, in: directory.fileDescriptor)
-                } catch let error as SystemError where error.code == ENOENT && rest.isEmpty {
+                } catch Errno.noSuchFileOrDirectory where rest.isEmpty {
                     return
                 }
                 let found = try status(of: entry)
@@ -118,10 +119,10 @@ package enum SafeFile {
                 isDescriptor = rest.isEmpty && stat("/proc/self", &processes) == 0 && processes.st_dev == found.st_dev
                 if isDescriptor { return }
                 links += 1
-                guard links <= 40 else { throw SystemError(ELOOP) }
+                guard links <= 40 else { throw Errno.tooManySymbolicLinkLevels }
                 var target = [UInt8](repeating: 0, count: Int(PATH_MAX))
                 let length = readlinkat(entry.fileDescriptor, "", &target, target.count)
-                guard length > 0 else { throw SystemError(errno) }
+                guard length > 0 else { throw Errno(rawValue: errno) }
                 if target[0] == UInt8(ascii: "/") { directory = try Self.handle("/", in: AT_FDCWD) }
                 rest = FilePath.parts(String(decoding: target[..<length], as: UTF8.self)) + rest
                 name = "."
@@ -162,7 +163,7 @@ package enum SafeFile {
             defer { close(descriptor) }
             // EINVAL: the file system does not sync directories.
             guard fsync(descriptor) != 0, errno != EINVAL else { return }
-            let error = SystemError(errno)
+            let error = Errno(rawValue: errno)
             Warnings.report("the directory that contains \(name) can't be synced to disk", error: error)
         }
 
@@ -170,7 +171,7 @@ package enum SafeFile {
             if mkdirat(directory.fileDescriptor, name, mode) == 0 {
                 syncDirectory()
             } else if errno != EEXIST {
-                throw SystemError(errno)
+                throw Errno(rawValue: errno)
             }
         }
 
@@ -200,7 +201,7 @@ package enum SafeFile {
 
     @discardableResult
     private static func check(_ result: CInt) throws -> CInt {
-        guard result >= 0 else { throw SystemError(errno) }
+        guard result >= 0 else { throw Errno(rawValue: errno) }
         return result
     }
 }

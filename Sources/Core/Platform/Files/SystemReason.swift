@@ -1,10 +1,11 @@
 import Foundation
+import SystemPackage
 
 /// The system's error message for a failed file operation.
 package enum SystemReason {
     /// The `strerror` text for the errno behind an error, which is more informative than Foundation's message.
     package static func of(_ error: any Error) -> String {
-        if error is SystemError || error is FileError { return "\(error)" }
+        if error is Errno || error is FileError { return "\(error)" }
         var cause: any Error = error
         while true {
             let plain = cause as NSError
@@ -15,7 +16,7 @@ package enum SystemReason {
         return (error as? CocoaError).flatMap { numbers[$0.code] }.map(message) ?? error.localizedDescription
     }
 
-    private static func message(for number: Int32) -> String { String(cString: strerror(number)) }
+    private static func message(for number: Int32) -> String { Errno(rawValue: number).description }
 
     private static let numbers: [CocoaError.Code: Int32] = [
         .fileNoSuchFile: ENOENT, .fileReadNoSuchFile: ENOENT, .fileReadNoPermission: EACCES,

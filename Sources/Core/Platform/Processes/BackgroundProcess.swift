@@ -1,4 +1,5 @@
 import Glibc
+package import SystemPackage
 
 /// A child process that is killed when this process exits for any reason.
 ///
@@ -12,7 +13,7 @@ package struct BackgroundProcess: Sendable {
     private let output: Int32
 
     /// - Parameter command: an executable in the search path, and its arguments.
-    package init(_ command: [String]) throws(SystemError) {
+    package init(_ command: [String]) throws(Errno) {
         let input = try ChildProcess.pipe()
         let output = try ChildProcess.pipe()
         defer { for descriptor in [input.read, output.write] { close(descriptor) } }

@@ -2,7 +2,7 @@ import Dispatch
 import Glibc
 import Subprocess
 import Synchronization
-import SystemPackage
+package import SystemPackage
 
 /// A process that synchronous code starts and waits for; asynchronous code uses ``ExternalProgram``.
 ///
@@ -34,9 +34,9 @@ package final class ChildProcess: Sendable {
         output: Int32? = nil,
         errors: Int32? = nil,
         signals: SignalPolicy
-    ) throws(SystemError) {
+    ) throws(Errno) {
         let null = open("/dev/null", O_RDWR | O_CLOEXEC)
-        guard null >= 0 else { throw SystemError(errno) }
+        guard null >= 0 else { throw Errno(rawValue: errno) }
         defer { close(null) }
         let launch = ProcessLaunch(command: command, environment: environment, signals: signals)
         let (untilReaping, reaping) = AsyncStream<Void>.makeStream()
@@ -53,7 +53,7 @@ package final class ChildProcess: Sendable {
                     for await _ in untilReaping {}
                 }
             } catch {
-                start.complete(with: .failure(SystemError(ofProcess: error)))
+                start.complete(with: .failure(Errno(ofProcess: error)))
             }
         }
         processID = try start.waitForProcessID()
@@ -64,9 +64,9 @@ package final class ChildProcess: Sendable {
     deinit { reaping.finish() }
 
     /// Creates a pipe; the caller must close both ends.
-    package static func pipe() throws(SystemError) -> (read: Int32, write: Int32) {
+    package static func pipe() throws(Errno) -> (read: Int32, write: Int32) {
         var ends: [Int32] = [-1, -1]
-        guard Glibc.pipe(&ends) == 0 else { throw SystemError(errno) }
+        guard Glibc.pipe(&ends) == 0 else { throw Errno(rawValue: errno) }
         return (ends[0], ends[1])
     }
 
@@ -102,15 +102,15 @@ package final class ChildProcess: Sendable {
 
 /// Passes the result of starting a process from a task to a blocked thread.
 private final class PendingStart: Sendable {
-    private let result = Mutex<Result<Int32, SystemError>>(.failure(SystemError(EINPROGRESS)))
+    private let result = Mutex<Result<Int32, Errno>>(.failure(Errno.nowInProgress))
     private let completion = DispatchSemaphore(value: 0)
 
-    func complete(with result: Result<Int32, SystemError>) {
+    func complete(with result: Result<Int32, Errno>) {
         self.result.withLock { $0 = result }
         completion.signal()
     }
 
-    func waitForProcessID() throws(SystemError) -> Int32 {
+    func waitForProcessID() throws(Errno) -> Int32 {
         completion.wait()
         return try result.withLock { $0 }.get()
     }

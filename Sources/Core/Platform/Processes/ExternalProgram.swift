@@ -1,5 +1,6 @@
 import Foundation
 import Subprocess
+package import SystemPackage
 
 /// An external tool to run to completion, with limits on its time and its output.
 package struct ExternalProgram: Sendable {
@@ -72,7 +73,7 @@ package struct ExternalProgram: Sendable {
     /// Runs the program, without waiting for processes that it leaves running.
     ///
     /// - Throws: if the program can't be started.
-    package func run(clock: any MonotonicClock = ContinuousClock()) async throws(SystemError) -> Result {
+    package func run(clock: any MonotonicClock = ContinuousClock()) async throws(Errno) -> Result {
         let process = Task { try await execute() }
         let timer = Task {
             guard let timeout, await clock.wait(for: timeout) else { return false }
@@ -91,7 +92,7 @@ package struct ExternalProgram: Sendable {
             return result
         case .failure(let error):
             let isOutputTooLarge = (error as? SubprocessError)?.code == .outputLimitExceeded
-            guard isOutputTooLarge || process.isCancelled else { throw SystemError(ofProcess: error) }
+            guard isOutputTooLarge || process.isCancelled else { throw Errno(ofProcess: error) }
             return Result(isTimedOut: await timer.value)
         }
     }
@@ -107,7 +108,7 @@ package struct ExternalProgram: Sendable {
         input: AsyncStream<[UInt8]>,
         output: @escaping @Sendable ([UInt8]) async -> Void,
         errors: @escaping @Sendable ([UInt8]) async -> Void
-    ) async throws(SystemError) {
+    ) async throws(Errno) {
         do {
             let configuration = try await Self(command, timeout: nil).configuration()
             _ = try await Subprocess.run(configuration, input: .inputWriter, output: .sequence, error: .sequence) {
@@ -124,7 +125,7 @@ package struct ExternalProgram: Sendable {
                 }
             }
         } catch {
-            throw SystemError(ofProcess: error)
+            throw Errno(ofProcess: error)
         }
     }
 
@@ -133,7 +134,7 @@ package struct ExternalProgram: Sendable {
         // Descriptors are allocated from the lowest number, so the highest numbers are the last to be used.
         let limit = getdtablesize()
         let highest = (limit - Int32(Self.spareDescriptors))..<limit
-        guard highest.allSatisfy({ fcntl($0, F_GETFD) < 0 }) else { throw SystemError(EMFILE) }
+        guard highest.allSatisfy({ fcntl($0, F_GETFD) < 0 }) else { throw Errno.tooManyOpenFiles }
         return configuration
     }
 

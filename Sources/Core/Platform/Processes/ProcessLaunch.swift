@@ -46,7 +46,7 @@ struct ProcessLaunch: Sendable {
         if !executable.contains("/") {
             executable = try await Executable.name(executable).resolveExecutablePath(in: variables).string
         }
-        guard access(executable, X_OK) == 0 else { throw SystemError(errno) }
+        guard access(executable, X_OK) == 0 else { throw Errno(rawValue: errno) }
         var options = PlatformOptions()
         if !signals.isInterruptible {
             // env would take a path that contains "=" for a variable.
@@ -72,14 +72,14 @@ struct ProcessLaunch: Sendable {
     }
 }
 
-extension SystemError {
+extension Errno {
     /// The system error behind a failure to run a process.
     init(ofProcess error: any Error) {
         switch error {
-        case let error as SystemError: self = error
+        case let error as Errno: self = error
         case let error as SubprocessError:
-            self.init(error.underlyingError?.rawValue ?? (error.code == .executableNotFound ? ENOENT : EIO))
-        default: self.init(EIO)
+            self = error.underlyingError ?? (error.code == .executableNotFound ? .noSuchFileOrDirectory : .ioError)
+        default: self = .ioError
         }
     }
 }

@@ -1,5 +1,6 @@
 import Foundation
 import Glibc
+package import SystemPackage
 
 /// A loopback port that starts a process for each connection, with the socket as its input and output, as inetd does.
 package struct ProcessListener: Sendable {
@@ -7,9 +8,9 @@ package struct ProcessListener: Sendable {
     private let socket: Int32
 
     /// - Parameter command: an executable in the search path that exits on EOF, and its arguments.
-    package init(_ command: [String]) throws(SystemError) {
+    package init(_ command: [String]) throws(Errno) {
         let socket = Glibc.socket(AF_INET, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
-        guard socket >= 0 else { throw SystemError(errno) }
+        guard socket >= 0 else { throw Errno(rawValue: errno) }
         var address = sockaddr_in()
         address.sin_family = sa_family_t(AF_INET)
         address.sin_addr.s_addr = INADDR_LOOPBACK.bigEndian
@@ -21,7 +22,7 @@ package struct ProcessListener: Sendable {
         }
         guard isListening else {
             defer { close(socket) }
-            throw SystemError(errno)
+            throw Errno(rawValue: errno)
         }
         self.socket = socket
         port = Int(address.sin_port.bigEndian)

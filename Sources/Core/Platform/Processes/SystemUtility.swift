@@ -1,4 +1,5 @@
 import Glibc
+package import SystemPackage
 
 /// A system utility whose output is parsed, such as `ss` or `tar`; it gets the C locale and a fixed search path.
 ///
@@ -18,7 +19,7 @@ package struct SystemUtility {
     /// Returns about the first 64 KiB of both output streams, and the exit status, which is nil at a limit.
     ///
     /// - Throws: if the utility can't be started.
-    package func run() throws(SystemError) -> (text: String, status: Int32?) {
+    package func run() throws(Errno) -> (text: String, status: Int32?) {
         var output: [UInt8] = []
         let status = try run(includesErrors: true) { bytes in
             output += bytes
@@ -31,7 +32,7 @@ package struct SystemUtility {
     ///
     /// - Returns: the exit status; nil if the utility was killed.
     /// - Throws: if the utility can't be started.
-    package func run(includesErrors: Bool, sink: (ArraySlice<UInt8>) -> Bool) throws(SystemError) -> Int32? {
+    package func run(includesErrors: Bool, sink: (ArraySlice<UInt8>) -> Bool) throws(Errno) -> Int32? {
         let pipe = try ChildProcess.pipe()
         defer { close(pipe.read) }
         let process = try start(output: pipe.write, includesErrors: includesErrors)
@@ -54,7 +55,7 @@ package struct SystemUtility {
     }
 
     /// Closes `output`, even on failure.
-    private func start(output: Int32, includesErrors: Bool) throws(SystemError) -> ChildProcess {
+    private func start(output: Int32, includesErrors: Bool) throws(Errno) -> ChildProcess {
         defer { close(output) }
         return try ChildProcess(
             command,

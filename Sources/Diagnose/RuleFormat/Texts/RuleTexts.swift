@@ -18,8 +18,6 @@ package struct RuleTexts: Sendable, Hashable {
     fileprivate func translate(_ originals: [RuleFix]) -> [RuleFix] {
         // If the number of texts differs, a sentence could end up beside the wrong command.
         guard fixes.count == originals.flatMap(\.texts).count else { return originals }
-        // In version 1.1 a line ">" stood for commands; the original text has them.
-        if fixes.contains(where: { $0.contains("\n>") }) { return originals }
         var rest = fixes[...]
         return originals.map { $0.translated(taking: &rest) }
     }

@@ -1,8 +1,7 @@
 import ClusterModel
-import Diagnosis
+package import Diagnosis
 package import Foundation
 import RuleFormat
-package import Symptoms
 
 extension JSONReport {
     /// The JSON of `why`: that of the scan, if there was one, with the keys that docs/reference/why.md lists.

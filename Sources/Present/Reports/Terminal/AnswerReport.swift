@@ -1,10 +1,9 @@
 import ClusterModel
-import Diagnosis
+package import Diagnosis
 import Facts
 import Localization
 import RuleFormat
 import Rules
-package import Symptoms
 
 /// The answer of `why` at a terminal: the confirmed or possible causes, then the verdict and the next step.
 ///

@@ -61,6 +61,12 @@ package struct Journal: Sendable {
         return entries.contains { $0.event == .begin }
     }
 
+    /// Whether the journal is too old to be read.
+    var isFromUnsupportedRelease: Bool {
+        guard let data = FileManager.default.contents(atPath: path) else { return false }
+        return UnsupportedRelease(json: data.prefix { $0 != UInt8(ascii: "\n") }) != nil
+    }
+
     /// Uniquely identifies this repair.
     var name: String { URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent }
 
@@ -152,14 +158,16 @@ package struct Journal: Sendable {
 
     private func decode(_ data: Data) throws -> [JournalEntry] {
         let lines = data.split(separator: UInt8(ascii: "\n"))
+        if let release = lines.first.flatMap(UnsupportedRelease.init) {
+            throw JournalError(
+                "the journal \(path) was written by rcdoctor \(release.version), and this version can't resume or undo it. "
+                    + "Use that release, or run rcdoctor fix HOST:PORT for a new plan. Nothing was changed."
+            )
+        }
         let entries: [JournalEntry] = try lines.enumerated().compactMap { index, line in
             do {
                 return try JSONDecoder().decode(JournalEntry.self, from: line)
             } catch {
-                // Version 1.0.0 encoded steps differently. Only resume needs the steps; undo works without them.
-                if let start = try? JSONDecoder().decode(EventOnly.self, from: line), start.event == .planned {
-                    return nil
-                }
                 if index == lines.count - 1, data.last != UInt8(ascii: "\n") { return nil }
                 throw JournalError("\(path) line \(index + 1) is not a journal entry. Nothing was changed.")
             }
@@ -170,10 +178,6 @@ package struct Journal: Sendable {
         }
         return entries
     }
-}
-
-private struct EventOnly: Decodable {
-    let event: JournalEntry.Event
 }
 
 /// Why a journal can't be used.

@@ -45,8 +45,6 @@ package struct JournalEntry: Codable, Sendable {
     package var undoMachine: HostOperation?
     /// The nodes that receive the undo command, if not `node`.
     package var undoNodes: [NodeName]?
-    /// The predecessor of `undoNodes`, in journals up to version 0.1.
-    package var undoNode: NodeName?
     /// How a changed file is restored.
     package var restore: FileRestore?
     /// Whether this undo runs after all others, as CONFIG REWRITE must.
@@ -56,7 +54,7 @@ package struct JournalEntry: Codable, Sendable {
     /// For `undone`: the entries of the node's files that the undo may rewrite.
     package var reverted: [ConfigEntry]?
     package var detail: String?
-    /// For `saved`; nil in journals up to version 1.2.
+    /// For `saved`.
     package var backup: SavedBackup?
     /// Why a step has failed, according to the scan after the repair.
     package var failure: FailedStep?

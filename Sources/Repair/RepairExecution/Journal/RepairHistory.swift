@@ -9,7 +9,8 @@ package struct RepairHistory {
     private static let searchLimit = 20
 
     private let newestFirst: [Journal]
-    private var recent: [Journal] { Array(newestFirst.prefix(Self.searchLimit)) }
+    /// Without the journals of unsupported releases, which would cause a warning in every scan.
+    private var recent: [Journal] { newestFirst.prefix(Self.searchLimit).filter { !$0.isFromUnsupportedRelease } }
 
     /// - Parameter state: the state directory; without one, the history is empty.
     package init(in state: URL? = StateDirectory.url()) {

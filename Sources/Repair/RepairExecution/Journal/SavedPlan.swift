@@ -31,6 +31,7 @@ package struct SavedPlan: Codable, Sendable {
         guard let data = FileManager.default.contents(atPath: path) else {
             throw JournalError("cannot read the plan \(path). Specify a file written by --plan-out.")
         }
+        if let release = UnsupportedRelease(json: data) { throw Self.otherVersion(release.version, path: path) }
         do {
             self = try JSONDecoder().decode(SavedPlan.self, from: data)
         } catch {
@@ -38,9 +39,11 @@ package struct SavedPlan: Codable, Sendable {
                 "\(path) is not a plan from this version of rcdoctor fix --plan-out. Nothing was changed."
             )
         }
-        guard schema == 2 else {
-            throw JournalError("\(path) was written by another version (\(tool)). Recreate the plan with --plan-out.")
-        }
+        guard schema == 2 else { throw Self.otherVersion(tool, path: path) }
+    }
+
+    private static func otherVersion(_ version: String, path: String) -> JournalError {
+        JournalError("\(path) was written by another version (\(version)). Recreate the plan with --plan-out.")
     }
 
     package var cluster: ClusterIdentity { ClusterIdentity(targets: targets, members: members) }
@@ -93,7 +96,7 @@ package struct SavedPlan: Codable, Sendable {
         // Counts and offsets change with every write.
         step.impact.dataAtRisk = nil
         step.impact.backedUpNodes = []
-        // Plans of 1.2.0 lack these fields. A later edit of the file changes the steps themselves.
+        // These fields do not affect the commands. A later edit of the file changes the steps themselves.
         step.parameters.fileRewrite?.wasUnedited = nil
         step.impact.mayChangeFileMode = false
         step.ordering.isDispensable = false

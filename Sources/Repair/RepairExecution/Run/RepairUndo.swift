@@ -204,7 +204,7 @@ package struct UndoStep: Sendable {
     init?(_ entry: JournalEntry, isCertain: Bool, of original: RepairStep? = nil) {
         guard let number = entry.step, let node = entry.node, let argv = entry.undo else { return nil }
         self.number = number
-        nodes = entry.undoNodes ?? [entry.undoNode ?? node]
+        nodes = entry.undoNodes ?? [node]
         self.argv = argv
         action = entry.undoMove.map(Action.move) ?? entry.undoMachine.map(Action.onHost) ?? Action(argv)
         nodesRequiredEmpty = entry.undoNeedsEmpty ?? []

@@ -63,7 +63,7 @@ package struct Condition: Sendable, Hashable, Codable {
         /// The AOF is enabled, its last rewrite has succeeded, and no other one is running or scheduled.
         case aofWritten
 
-        /// Saved plans and journals keep the names of version 1.1.
+        /// The names in saved plans and journals.
         private enum CodingKeys: String, CodingKey {
             case config, linkUp, caughtUp, syncEnded, isReplica, announces, failoverEnded, keysInSlot, noKeys
             case slotClosed, slotOpen, slotsBelong, knows, ownEpoch, forgotten, answers, stateOK

@@ -12,11 +12,10 @@ package struct RepairPlan: Sendable, Hashable, Codable {
         /// Whether the advice concerns an optional choice rather than a fault.
         package var isChoice: Bool?
         package private(set) var text: String
-        /// Nil in plans and journals of version 1.1.
-        private var adviceSteps: [Instruction]?
+        private var adviceSteps: [Instruction]
 
         package var steps: [Instruction] {
-            get { adviceSteps ?? [Instruction(text)] }
+            get { adviceSteps }
             set {
                 adviceSteps = newValue
                 text = newValue.text

@@ -238,7 +238,7 @@ package struct RepairPlanner: Sendable {
                 }
                 result.steps.append(step)
             case .procedure(let name, let title, _):
-                guard !Procedures.recovery.contains(name) else { break }
+                guard name != Procedures.recovery else { break }
                 result +=
                     Procedures.named(name)?.result(for: finding, in: examination)
                     ?? ProcedureResult(advice: ["\(title): this version has no procedure '\(name)'"])

@@ -2,7 +2,7 @@ import ClusterModel
 import RuleFormat
 
 extension RepairStep: Codable {
-    /// A step as plans and journals store it; files of version 1.2 must remain readable.
+    /// A step as plans and journals store it.
     private struct Record: Codable {
         let rule: String
         let findings: [String]

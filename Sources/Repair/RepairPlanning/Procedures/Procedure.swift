@@ -124,15 +124,15 @@ package enum Procedures {
         DivideSlots(), BackUpRDBFile(), EnlargeBuffer(),
     ]
 
-    /// The names by which a rule leaves its absent members to ``Recovery``; the last two are those of version 1.1.
-    static let recovery = ["recover-nodes", "start-server", "promote-replica"]
+    /// The name by which a rule leaves its absent members to ``Recovery``.
+    static let recovery = "recover-nodes"
 
-    package static var names: [String] { all.map { type(of: $0).name } + recovery }
+    package static var names: [String] { all.map { type(of: $0).name } + [recovery] }
 
     /// The alternative column lists of each procedure, by name; a rule must return one list in full.
     package static var columns: [String: [[String]]] {
         Dictionary(
-            uniqueKeysWithValues: all.map { (type(of: $0).name, type(of: $0).columns) } + recovery.map { ($0, [[]]) }
+            uniqueKeysWithValues: all.map { (type(of: $0).name, type(of: $0).columns) } + [(recovery, [[]])]
         )
     }
 

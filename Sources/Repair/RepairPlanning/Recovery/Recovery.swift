@@ -329,8 +329,8 @@ extension Finding {
     /// Whether its rule leaves absent members to ``Recovery``.
     var isForRecovery: Bool { usesProcedure(named: Procedures.recovery) }
 
-    func usesProcedure(named names: [String]) -> Bool {
-        rule.fixes.contains { if case .procedure(let name, _, _) = $0 { names.contains(name) } else { false } }
+    func usesProcedure(named procedure: String) -> Bool {
+        rule.fixes.contains { if case .procedure(let name, _, _) = $0 { name == procedure } else { false } }
     }
 
     func isAbout(_ member: Member) -> Bool {

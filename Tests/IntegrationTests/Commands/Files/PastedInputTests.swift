@@ -20,7 +20,6 @@ import Testing
 
     @Test(
         "each paste gives its cause first",
-        .tags(.quick),
         arguments: [
             ("check-open-slot-as-quote", "slots/slot-migration-interrupted", "812"),
             ("fatal-config-with-colour-codes", "host/server-ends-at-start", "line 4 with sentinel monitor"),
@@ -83,7 +82,7 @@ import Testing
         #expect(run.errors.isEmpty)
     }
 
-    @Test("passwords in a paste reach neither the report nor the snapshot", .tags(.quick))
+    @Test("passwords in a paste reach neither the report nor the snapshot")
     func secrets() async throws {
         let run = try await shell(
             """

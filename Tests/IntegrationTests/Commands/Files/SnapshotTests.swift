@@ -10,8 +10,7 @@ extension RealClusters {
         private let password = "snapshot-pass"
 
         @Test(
-            "a saved scan gives the same findings offline, small, without a password, and answers queries",
-            .tags(.quick)
+            "a saved scan gives the same findings offline, small, without a password, and answers queries"
         )
         func offline() async throws {
             try await TestCluster.with(examinesHost: true) { cluster in

@@ -14,7 +14,6 @@ import Testing
             let rule = """
                 title: A master has slots
                 severity: warning
-                applies: ">=3.0"
                 key: [node]
                 subjects: [node]
                 sql: SELECT m.node AS node FROM member AS m WHERE m.node = '\(owner.name)'

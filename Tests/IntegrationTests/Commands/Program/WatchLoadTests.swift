@@ -2,7 +2,6 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Foundation
-import HTTP
 import History
 import Localization
 import Nodes

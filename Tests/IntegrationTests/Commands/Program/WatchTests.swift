@@ -65,7 +65,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a broken link is reported when it begins and when it ends, and is remembered", .tags(.quick))
+        @Test("a broken link is reported when it begins and when it ends, and is remembered")
         func brokenLink() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 let watch = try group.directory.startDoctor(

@@ -62,7 +62,18 @@ extension TestCluster {
     /// Runs a subcommand of `rcdoctor lab` on the cluster of `withLab`, and throws unless it succeeds.
     @discardableResult
     package func runLab(_ arguments: String...) async throws -> ProcessRun {
-        let run = try await doctor(["lab"] + arguments + ["--dir", labDirectory.path])
+        try await runLab(arguments, binary: BuiltBinary.path())
+    }
+
+    /// Like ``runLab(_:)``, with the development tool.
+    @discardableResult
+    package func runDevelopmentLab(_ arguments: String...) async throws -> ProcessRun {
+        try await runLab(arguments, binary: BuiltBinary.path(of: BuiltBinary.developmentTool))
+    }
+
+    private func runLab(_ arguments: [String], binary: String) async throws -> ProcessRun {
+        let commandLine = ["lab"] + arguments + ["--dir", labDirectory.path]
+        let run = try await ProcessRun.start(binary, arguments: commandLine, environment: environment).end()
         guard run.exit == 0 else { throw TestError("lab \(arguments) exits with \(run.exit): \(run.text)") }
         return run
     }
@@ -70,7 +81,7 @@ extension TestCluster {
     /// Injects a fault of the lab, and returns the names of the members that it touched, in the order of its steps.
     @discardableResult
     package func inject(_ fault: String) async throws -> [String] {
-        try await runLab("break", fault).output.split(separator: "\n").compactMap { line in
+        try await runDevelopmentLab("break", fault).output.split(separator: "\n").compactMap { line in
             names.first { line.hasPrefix($0 + " ") }
         }
     }
@@ -100,6 +111,12 @@ extension TestCluster {
             password: password
         )
         return (run, try ScanReport(run))
+    }
+
+    /// Applies a command such as `drain` or `spread`, with the first member as the target.
+    package func applyMaintenance(_ command: String, _ arguments: String...) async throws -> ProcessRun {
+        let scope = examinesHost ? [] : ["--no-host"]
+        return try await doctor([command, names[0]] + arguments + ["--apply", "--yes"] + scope)
     }
 
     /// `fix … --apply --yes`.

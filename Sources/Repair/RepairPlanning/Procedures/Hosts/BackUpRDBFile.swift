@@ -33,7 +33,7 @@ extension Examination {
     /// A repair may remove the evidence for the finding, so the advice must be kept for the final report.
     package var manualBackup: NextStep? {
         let finding = diagnosis.unfilteredFindings.first { finding in
-            finding.usesProcedure(named: [BackUpRDBFile.name]) && BackUpRDBFile().plan(finding, in: self).steps.isEmpty
+            finding.usesProcedure(named: BackUpRDBFile.name) && BackUpRDBFile().plan(finding, in: self).steps.isEmpty
         }
         return finding.map { manualStep(for: $0) }
     }

@@ -195,7 +195,7 @@ struct MeetNode: Procedure {
         guard counts.values.contains(where: { $0 > 0 }) else { return nil }
         var unassigned: [NodeName] = []
         for finding in examination.diagnosis.findings
-        where !finding.isMuted && finding.usesProcedure(named: [Self.name]) {
+        where !finding.isMuted && finding.usesProcedure(named: Self.name) {
             guard let joining = examination.member(finding.row["node"]?.nodeName), joining.nodes?.nodes.count == 1,
                 joining.info?.databases.isEmpty == true
             else { continue }

@@ -1,0 +1,181 @@
+import ClusterModel
+import Foundation
+import Lab
+import TestSupport
+
+/// The configuration of a stage.
+struct StageSettings: Sendable {
+    var rcdoctor: String
+    var firstPort: Int
+    var server: String?
+    /// Directory with further servers.
+    var servers: String?
+    /// Whether a repair is tried with redis-cli, too.
+    var asksRival = true
+    /// How many databases the server has in cluster mode.
+    var databases = 1
+
+    /// The last server in that directory whose name has this prefix.
+    func server(_ prefix: String) -> String? {
+        guard let servers else { return nil }
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: servers)) ?? []
+        return names.sorted().last { $0.hasPrefix(prefix) }.map { "\(servers)/\($0)/server" }
+    }
+}
+
+/// The targets and options for examining a lab.
+struct View: Sendable {
+    let lab: Lab
+    let cluster: LabCluster
+    let query: FaultQuery
+    /// Nodes to start from only when no other responds.
+    let avoid: Set<String>
+}
+
+/// Where a trial happens: a fresh lab, with a state directory of its own.
+struct Stage: Sendable {
+    private let settings: StageSettings
+    private let directory: TemporaryDirectory
+
+    init(_ settings: StageSettings) throws {
+        self.settings = settings
+        directory = try TemporaryDirectory("faults")
+    }
+
+    private var labDirectory: LabDirectory { LabDirectory(directory.path + "/rcdoctor/lab") }
+
+    func remove() { directory.remove() }
+
+    /// Forms a cluster, runs the body, and removes the cluster.
+    func withLab<Result>(_ body: (Lab) async throws -> Result) async throws -> Result {
+        let ports = "\(settings.firstPort + 1)-\(settings.firstPort + 6)"
+        let up = try await doctor(["lab", "up", "--ports", ports] + (settings.server.map { ["--server", $0] } ?? []))
+        do {
+            guard up.exit == 0 else { throw TestError("lab up: \(up.text)") }
+            let result = try await body(try Lab.open(labDirectory))
+            await down()
+            return result
+        } catch {
+            await down()
+            throw error
+        }
+    }
+
+    /// In a task of its own, so that it happens after a cancellation too.
+    ///
+    /// Leftover servers would block the ports for later trials, so allow time for a busy host.
+    private func down() async {
+        try? await Lab.open(labDirectory).killHelpers()
+        let ended = Task { try? await doctor(["lab", "down"], within: .seconds(300)) }
+        _ = await ended.value
+    }
+
+    func scan(_ view: View) async throws -> ScanResult {
+        let (targets, password) = try await targets(view)
+        var arguments = ["scan"] + targets + ["--format", "json", "--timeout", "3"]
+        if case .remote = view.query { arguments.append("--no-host") }
+        var result = try ScanResult(await doctor(arguments, password: password))
+        let list = try await doctor(["rules", "list"])
+        result.known = Set(
+            list.output.split(whereSeparator: { " \n".contains($0) }).map(String.init).filter { $0.contains("/") }
+        )
+        return result
+    }
+
+    /// What `redis-cli --cluster check` reports: its exit status and its complaints.
+    func check(_ view: View) async throws -> CheckResult? {
+        if case .files = view.query { return nil }
+        // redis-cli takes one node, and an operator would not choose the faulty one.
+        let (target, password) = try await firstTarget(view)
+        var environment = ["PATH": Self.path]
+        if let password { environment["REDISCLI_AUTH"] = password }
+        let running = try ProcessRun.start(
+            "redis-cli",
+            arguments: ["--cluster", "check", target],
+            environment: environment
+        )
+        guard let run = try? await running.end(within: .seconds(25)) else { return .hung }
+        return CheckResult(run)
+    }
+
+    /// `rcdoctor fix` with further arguments.
+    func fix(_ view: View, arguments: [String]) async throws -> ProcessRun {
+        let (targets, password) = try await targets(view)
+        var argv = arguments
+        if case .remote = view.query { argv.append("--no-host") }
+        return try await doctor(["fix"] + targets + argv, password: password, within: .seconds(240))
+    }
+
+    /// A file with the lab's other password.
+    func passwordFile() throws -> String {
+        try directory.write(LabPassword.other.reveal() + "\n", to: "other-password")
+        return directory.file("other-password")
+    }
+
+    /// `redis-cli --cluster fix`, with yes to whatever it asks.
+    func rivalFix(_ view: View) async throws {
+        if case .files = view.query { return }
+        let (target, password) = try await firstTarget(view)
+        var environment = ["PATH": Self.path]
+        if let password { environment["REDISCLI_AUTH"] = password }
+        let argv = ["-c", "yes yes | redis-cli --cluster fix \(target) --cluster-yes"]
+        let running = try ProcessRun.start("sh", arguments: argv, environment: environment)
+        _ = try? await running.end(within: .seconds(60))
+    }
+
+    func doctor(
+        _ arguments: [String],
+        password: String? = nil,
+        within limit: Duration = .seconds(90)
+    ) async throws -> ProcessRun {
+        var environment = ["PATH": Self.path, "XDG_STATE_HOME": directory.path, "HOME": directory.path]
+        if let password { environment["REDISCLI_AUTH"] = password }
+        return try await ProcessRun.start(settings.rcdoctor, arguments: arguments, environment: environment).end(
+            within: limit
+        )
+    }
+
+    /// The targets: a node that responds, and any targets that the query adds.
+    private func targets(_ view: View) async throws -> (names: [String], password: String?) {
+        let lab = view.lab
+        if case .files = view.query { return ([lab.directory.path], nil) }
+        let first = try await firstTarget(view)
+        switch view.query {
+        case .also(.extra): return ([first.name] + lab.extraPorts.map { "\(lab.endpoint($0))" }, first.password)
+        case .also(let place): return ([first.name] + view.cluster.names(place), first.password)
+        case .only(let place): return (view.cluster.names(place), first.password)
+        default: return ([first.name], first.password)
+        }
+    }
+
+    /// The first node that accepts our credentials, preferably one without the fault.
+    private func firstTarget(_ view: View) async throws -> (name: String, password: String?) {
+        let lab = view.lab
+        let running = lab.ports.all.filter { lab.process($0).map { !$0.isFrozen } ?? false }
+        let names = running.map { "\(lab.endpoint($0))" }
+        // An operator passes the cluster's password regardless of which node is queried first.
+        let usual = LabPassword.usual.reveal()
+        var isLocked = lab.requiresPassword
+        for name in names where !isLocked {
+            guard try await !ping(name, password: nil) else { continue }
+            isLocked = try await ping(name, password: usual)
+        }
+        for name in names.filter({ !view.avoid.contains($0) }) + names.filter(view.avoid.contains) {
+            for password in isLocked ? [usual, nil] : [nil] where try await ping(name, password: password) {
+                return (name, isLocked ? usual : nil)
+            }
+        }
+        return ("\(lab.endpoint(lab.ports.all[0]))", nil)
+    }
+
+    private func ping(_ target: String, password: String?) async throws -> Bool {
+        let port = target.split(separator: ":").last.map(String.init) ?? ""
+        var environment = ["PATH": Self.path]
+        if let password { environment["REDISCLI_AUTH"] = password }
+        let run = try? await ProcessRun.start("redis-cli", arguments: ["-p", port, "PING"], environment: environment)
+            .end(within: .seconds(2))
+        return run?.output.contains("PONG") ?? false
+    }
+
+    private static let path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+}

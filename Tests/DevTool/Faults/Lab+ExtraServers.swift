@@ -1,0 +1,35 @@
+import ClusterModel
+import Lab
+import RESP
+
+extension Lab {
+    /// Starts one more empty server of the same kind, with lines of its own in its config file.
+    func startExtra(lines: [String] = []) async throws -> LabMember {
+        var record = try LabRecord.read(directory)
+        let taken = Set(ports.all + (record.extras ?? []))
+        let first = (taken.max() ?? 9006) + 1
+        let free = (first..<min(first + 200, 55_000)).first {
+            PortCheck.isFree($0) && PortCheck.isFree($0 + LabPorts.busOffset)
+        }
+        guard let port = free else { throw LabError.portInUse(port: first, holder: nil) }
+        record.extras = (record.extras ?? []) + [port]
+        try record.write(directory)
+        try LabFile.makeDirectory(directory.node(port))
+        try LabFile.write(NodeConfig.text(port: port) + lines.map { $0 + "\n" }.joined(), to: directory.config(port))
+        try await launch(port)
+        try await waitForAnswers([port])
+        let id = try? await send([RESPCommand("CLUSTER", "MYID")], to: port).first?.string
+        // A standalone server has no node ID, and this placeholder is never used.
+        let none = String(repeating: "0", count: 40)
+        guard let node = NodeID(id ?? none) ?? NodeID(none) else {
+            throw LabError.noAnswer(node: endpoint(port), detail: "CLUSTER MYID returned no node ID")
+        }
+        return LabMember(endpoint: endpoint(port), id: node, isMaster: true, masterID: nil, slots: SlotSet())
+    }
+
+    /// Starts a node with a different binary than the lab's own, as an upgrade does.
+    func launch(_ port: Int, with executable: String) async throws {
+        _ = try await ServerLauncher.start(executable, directory: directory.node(port))
+        try await waitForAnswers([port])
+    }
+}

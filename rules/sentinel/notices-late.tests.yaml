@@ -1,0 +1,21 @@
+tests:
+  - name: ten minutes, and only a replica is down
+    given:
+      node: [{ node: "h:2", state: refused }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 600000, down: 0 }]
+    expect: [{ name: main, master: "h:1", seconds: 600, state: null, nodes: "s:1" }]
+  - name: a minute, and the master is down
+    given:
+      node: [{ node: "h:1", state: refused }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 60000, down: 0 }]
+    expect: [{ name: main, case: master_down }]
+  - name: the default
+    given:
+      node: [{ node: "h:1", state: refused }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 30000, down: 0 }]
+    expect: []
+  - name: a minute, and they have noticed
+    given:
+      node: [{ node: "h:1", state: refused }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 60000, down: 1 }]
+    expect: []

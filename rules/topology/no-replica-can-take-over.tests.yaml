@@ -1,0 +1,35 @@
+tests:
+  - name: its only replica never synced
+    given:
+      takeover: [{ replica: "h:9004", master: "h:9001", eligible: 0, obstacle: no-data }]
+      shard: [{ master: "h:9001", master_alive: 1, live_replicas: 1 }]
+    expect: [{ master: "h:9001", replicas: 1, obstacles: "h:9004 no-data" }]
+  - name: two of them, each for its own reason
+    given:
+      takeover:
+        - { replica: "h:9004", master: "h:9001", eligible: 0, obstacle: no-data }
+        - { replica: "h:9005", master: "h:9001", eligible: 0, obstacle: failover-disabled }
+      shard: [{ master: "h:9001", master_alive: 1, live_replicas: 2 }]
+    expect: [{ master: "h:9001", replicas: 2 }]
+  - name: one of two can
+    given:
+      takeover:
+        - { replica: "h:9004", master: "h:9001", eligible: 0, obstacle: no-data }
+        - { replica: "h:9005", master: "h:9001", eligible: 1 }
+      shard: [{ master: "h:9001", master_alive: 1, live_replicas: 2 }]
+    expect: []
+  - name: only votes are missing, as another master is down
+    given:
+      takeover: [{ replica: "h:9004", master: "h:9001", eligible: 0, obstacle: no-majority }]
+      shard: [{ master: "h:9001", master_alive: 1, live_replicas: 1 }]
+    expect: []
+  - name: a full sync is running
+    given:
+      takeover: [{ replica: "h:9004", master: "h:9001", eligible: 0, obstacle: syncing }]
+      shard: [{ master: "h:9001", master_alive: 1, live_replicas: 1 }]
+    expect: []
+  - name: all replicas are dead, which is orphaned-master
+    given:
+      takeover: [{ replica: "h:9004", master: "h:9001", eligible: 0, obstacle: not-answering }]
+      shard: [{ master: "h:9001", master_alive: 1, live_replicas: 0 }]
+    expect: []
