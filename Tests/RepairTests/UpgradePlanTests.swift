@@ -79,7 +79,7 @@ import Testing
             }
         )
         for server in servers {
-            let settings = server.settings.merging(["daemonize": "yes", "dir": "/data", "dbfilename": "dump.rdb"]) {
+            let settings = server.settings.merging(["dir": "/data", "dbfilename": "dump.rdb"]) {
                 own,
                 _ in own
             }
@@ -118,6 +118,10 @@ import Testing
 
     private func order(_ plan: UpgradePlan) -> [String] { plan.steps.map { "\($0.kind) \($0.node)" } }
 
+    private func movesRDBFile(_ step: UpgradeStep) -> Bool {
+        step.instructions.text.contains("if present: /data/dump.rdb")
+    }
+
     @Test("a binary that INFO reports outside a bin directory may have come from the PATH")
     func programFromPath() throws {
         let plan = try plan("valkey-9.1", servers: cluster) { store in
@@ -125,28 +129,26 @@ import Testing
                 try $0.execute(sql: "INSERT INTO process (node, executable) VALUES ('h:3', '/data/valkey-server')")
             }
         }
-        #expect(plan.steps[0].run.contains("\"$(command -v /data/valkey-server || echo valkey-server)\" /etc/"))
+        #expect(plan.preparation.text.contains("\"$(command -v /data/valkey-server || echo valkey-server)\" FILE"))
     }
 
-    @Test func `replicas come first, then each shard fails over and its former master listsAsReplica`() throws {
+    @Test func `replicas come first, then each shard fails over and its former master restarts`() throws {
         let plan = try plan("valkey-9.1", executable: "/opt/new/valkey-server", servers: cluster)
         #expect(
             order(plan) == [
                 "restart h:3", "restart h:4", "failover h:3", "restart h:1", "failover h:4", "restart h:2",
             ]
         )
+        #expect(plan.preparation.last?.commands == ["/opt/new/valkey-server FILE --end-of-file"])
         #expect(
-            plan.steps[0].run.contains(
-                #/-p 3 SHUTDOWN.*\s+# If .*\s+/opt/new/valkey-server /etc/valkey/3.conf --daemonize yes/#
-            )
+            plan.steps[0].instructions.text == """
+                rcdoctor ok-to-stop h:3 h:3 --wait 2m
+                Restart this server with the binary of Valkey 9.1.
+                """
         )
-        #expect(plan.steps[2].run.contains("rcdoctor drain h:1 h:1 --for-upgrade --apply --yes --wait 60s ||"))
-        #expect(plan.steps[2].wait.hasPrefix("rcdoctor ok-to-stop h:1 h:1 --wait 60s ||"))
-        #expect(
-            plan.steps.map { $0.run.contains("rdb=/data/dump.rdb") } == [
-                false, false, false, true, false, true,
-            ]
-        )
+        #expect(plan.steps[2].instructions.text == "rcdoctor drain h:1 h:1 --wait 2m --for-upgrade --apply --yes")
+        #expect(plan.steps[3].instructions.text.hasPrefix("rcdoctor ok-to-stop h:1 h:1"))
+        #expect(plan.steps.filter(movesRDBFile).map(\.node) == ["h:1", "h:2"])
         #expect(plan.rollback == .sameOrder)
     }
 
@@ -156,10 +158,10 @@ import Testing
         connection.passwordFile = "secret.txt"
         connection.hostOptions = ["--ssh"]
         connection.scopeOptions = ["--ignore", "a/b"]
-        let failover = try plan("valkey-9.1", servers: cluster, connection: connection).steps[2]
-        let options = "--ignore a/b --tls --password-file secret.txt --ssh ||"
-        #expect(failover.run.contains(options))
-        #expect(failover.wait.contains(options))
+        let steps = try plan("valkey-9.1", servers: cluster, connection: connection).steps
+        let options = "--ignore a/b --tls --password-file secret.txt --ssh"
+        #expect(steps[2].instructions.text.contains(options))
+        #expect(steps[3].instructions.text.contains(options))
     }
 
     @Test func `the plan names no successor if the drain has a choice`() throws {
@@ -179,7 +181,7 @@ import Testing
     @Test func `without a replica a master keeps its data and clients wait`() throws {
         let plan = try plan("valkey-9.1", servers: [Server(node: "h:1", slots: 16384)])
         #expect(plan.steps.map(\.reason) == [.alone])
-        #expect(plan.steps[0].run.contains("SHUTDOWN SAVE"))
+        #expect(plan.steps[0].instructions.text.contains(/(?s)CLIENT PAUSE \d+ WRITE.* SAVE\n.*Restart this server/))
     }
 
     @Test func `outside a cluster the master is drained, and roles are written down`() throws {
@@ -189,26 +191,16 @@ import Testing
         ]
         let plan = try plan("redis-8.2", servers: servers)
         #expect(order(plan) == ["restart h:2", "failover h:1", "restart h:1"])
-        #expect(plan.steps[1].run.contains("rcdoctor drain h:1 h:1 --for-upgrade"))
-        #expect(plan.steps[2].run.contains("redis-cli -h h -p 1 CONFIG REWRITE"))
+        #expect(plan.steps[1].instructions.text.contains("rcdoctor drain h:1 h:1"))
+        #expect(plan.steps[2].instructions.text.contains("redis-cli -u redis://h:1 CONFIG REWRITE"))
         #expect(plan.rollback == .backupOnly)
     }
 
-    @Test func `under systemd a lone server without persistence gets a save point before it is stopped`() throws {
-        let server = Server(node: "h:1", cluster: false, settings: ["save": "", "appendonly": "no"])
-        let plan = try plan("valkey-9.1", servers: [server]) { store in
-            try store.add([
-                SupervisorFact(
-                    host: "h",
-                    source: "/lib/systemd/system/valkey.service",
-                    config: "/etc/valkey/1.conf",
-                    type: "notify"
-                )
-            ])
-        }
-        #expect(
-            plan.steps[0].run.contains(/(?s)CONFIG SET save '86400 1'.*systemctl stop valkey.service/)
-        )
+    @Test func `the clients of a lone server that can't pause writes are stopped before it saves`() throws {
+        let settings = ["save": "", "appendonly": "no"]
+        let server = Server(node: "h:1", version: (.redis, 60_016), cluster: false, settings: settings)
+        let plan = try plan("valkey-9.1", servers: [server])
+        #expect(plan.steps[0].instructions.text.contains(/(?s)Stop all writing clients.* SAVE\n.*Restart this server/))
         #expect(plan.notes.first?.hasPrefix("h:1 has no persistence") == true)
     }
 
@@ -224,7 +216,7 @@ import Testing
         var servers = cluster
         servers[0].version = (.valkey, 90_102)
         #expect(
-            try plan("valkey-9.1", servers: servers).steps.prefix(2).map { $0.run.contains(" mv ") } == [true, false]
+            try plan("valkey-9.1", servers: servers).steps.prefix(2).map(movesRDBFile) == [true, false]
         )
     }
 
@@ -249,11 +241,9 @@ import Testing
     @Test func `a rollback converts the config file, the ACL file and nodes conf`() throws {
         let settings = ["aclfile": "/etc/users.acl", "cluster-config-file": "nodes.conf"]
         let server = Server(node: "h:1", version: (.valkey, 90_100), slots: 1, settings: settings)
-        let step = try plan("valkey-9.0", servers: [server]).steps[0].run
-        for file in ["/etc/valkey/1.conf", "/etc/users.acl", "/data/nodes.conf"] {
-            let commands = step.split(separator: "\n").filter { $0.hasSuffix(file) }.map { $0.split(separator: " ")[0] }
-            #expect(commands == ["back_up", "convert"])
-        }
+        let step = try plan("valkey-9.0", servers: [server]).steps[0].instructions.text
+        #expect(step.contains(#/sed -i .*alldbs.* /etc/valkey/1.conf /etc/users.acl\n/#))
+        #expect(step.contains(#/sed -i .*availability-zone.* /data/nodes.conf\n/#))
     }
 
     @Test func `the plan announces the full sync of a replica with an AOF`() throws {
@@ -304,5 +294,12 @@ import Testing
         )
         let alone = try plan("valkey-9.1", servers: servers)
         #expect(alone.steps.last?.reason == .alone && alone.notes.first?.contains("will not be promoted") == true)
+    }
+}
+
+extension [UpgradeInstruction] {
+    /// One line for each sentence and command.
+    fileprivate var text: String {
+        flatMap { instruction in [instruction.text].compactMap(\.self) + instruction.commands }.joined(separator: "\n")
     }
 }

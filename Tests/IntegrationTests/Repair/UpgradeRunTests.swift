@@ -5,80 +5,142 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// Runs the printed plan unchanged.
+    /// Follows the printed plan on real servers.
     @Suite struct UpgradeRunTests {
+        enum Topology: CaseIterable {
+            case cluster, sentinel, replication, singleServer
+
+            var copyCount: Int {
+                switch self {
+                case .singleServer: 1
+                case .cluster: 2
+                case .sentinel, .replication: 3
+                }
+            }
+        }
+
+        /// The raw value is a line of the config file.
+        enum Persistence: String, CaseIterable {
+            case disabled = "appendonly no"
+            case rdb = "save 3600 1"
+            case aof = "appendonly yes"
+        }
+
         struct Case: CustomTestStringConvertible {
-            let topology: String
-            let old: ServerExecutable
-            let new: ServerExecutable
+            let topology: Topology
+            var persistence = Persistence.rdb
+            var old = ServerExecutable.redis72
+            var new = ServerExecutable.valkey91
 
-            var testDescription: String { "\(topology), \(old.name) to \(new.name)" }
+            var testDescription: String { "\(topology), \(persistence), \(old.name) to \(new.name)" }
         }
 
-        private static let all = ["Sentinel", "cluster", "replication"].flatMap { topology in
-            [(ServerExecutable.redis72, ServerExecutable.redis88), (.redis62, .redis72), (.redis72, .valkey91)].map {
-                Case(topology: topology, old: $0, new: $1)
+        private static let upgrades = Variants.of(
+            [Case(topology: .sentinel, new: .redis88)],
+            more: Topology.allCases.map { Case(topology: $0, old: .redis62, new: .redis72) }
+                + [.cluster, .replication, .singleServer].map { Case(topology: $0, new: .redis88) }
+        )
+
+        private static let rollbacks = Variants.of(
+            [Case(topology: .cluster, persistence: .aof), Case(topology: .sentinel)]
+                + Persistence.allCases.map { Case(topology: .singleServer, persistence: $0) },
+            more: [Case(topology: .replication)] + Topology.allCases.map { Case(topology: $0, old: .valkey90) }
+        )
+
+        @Test(
+            "no acknowledged write is lost, and every replica equals its master",
+            .tags(.long),
+            .requires(.server(.redis62), .server(.redis72), .server(.redis88)),
+            arguments: upgrades
+        )
+        func underLoad(_ upgrade: Case) async throws {
+            try await expectNoLostWrites(in: upgrade) { group, _ in
+                try await move(group, to: upgrade.new)
+                try await expectAll(of: group, toRun: upgrade.new)
             }
-        }
-
-        private func script(of plan: ProcessRun) throws -> String {
-            let lines = plan.output.split(separator: "\n").drop { !$0.hasPrefix("  1 ") }.filter {
-                $0.hasPrefix("      ")
-            }
-            try #require(!lines.isEmpty, "\(plan.text)")
-            return lines.joined(separator: "\n")
-        }
-
-        private static let rollbacks = ["Sentinel", "cluster", "single server", "replication"].flatMap { topology in
-            [ServerExecutable.redis72, .valkey90].map { Case(topology: topology, old: $0, new: .valkey91) }
         }
 
         @Test(
-            "the printed rollback starts the old version with the writes from after the upgrade",
+            "an upgrade and its printed rollback lose no acknowledged write",
             .tags(.long),
             .requires(.server(.redis72), .server(.valkey90), .server(.valkey91)),
-            arguments: Variants.of(Array(rollbacks.prefix(5)), more: Array(rollbacks.dropFirst(5)))
+            arguments: rollbacks
         )
         func rollback(_ upgrade: Case) async throws {
-            let isCluster = upgrade.topology == "cluster"
-            let nodes = ["cluster": 6, "single server": 1][upgrade.topology] ?? 2
+            try await expectNoLostWrites(in: upgrade) { group, writer in
+                let person = UpgradeOperator(group: group, target: upgrade.new)
+                let plan = try await person.plan()
+                try await person.follow(plan)
+                try await expectAll(of: group, toRun: upgrade.new)
+                for server in group.members { try server.askAll([["CONFIG", "REWRITE"], ["SAVE"]]) }
+                try await waitForWrites(of: writer)
+
+                let command = try #require(plan.rollbackCommand)
+                let rollback = try PrintedUpgrade(await group.shell(command + " --json"))
+                try #require(!rollback.blocked, "\(rollback.notes)")
+                try await UpgradeOperator(group: group, target: upgrade.old).follow(rollback)
+                try await expectAll(of: group, toRun: upgrade.old)
+                #expect(try group[0].info("aof_enabled") == (upgrade.persistence == .aof ? "1" : "0"))
+            }
+        }
+
+        /// Starts the servers of a case, and runs the body beside a writing client.
+        private func expectNoLostWrites(
+            in upgrade: Case,
+            during body: (TestCluster, AllTypesWriter) async throws -> Void
+        ) async throws {
+            let topology = upgrade.topology
+            let sentinelCount = topology == .sentinel ? 3 : 0
             try await TestCluster.withDaemons(
-                nodes: nodes,
-                topology: isCluster ? .cluster : .replication(sentinels: upgrade.topology == "Sentinel" ? 3 : 0),
+                nodes: topology == .cluster ? 6 : topology.copyCount,
+                topology: topology == .cluster ? .cluster : .replication(sentinels: sentinelCount),
                 executables: [upgrade.old.path],
-                settings: { _ in ["save 3600 1", "slowlog-max-len 200", "appendonly \(isCluster ? "yes" : "no")"] }
+                // Valkey renames slowlog-max-len when it rewrites the file.
+                settings: { _ in [upgrade.persistence.rawValue, "slowlog-max-len 200"] }
             ) { group in
-                let plan = try await group.doctorOnAll(
-                    "upgrade",
-                    "--to",
-                    upgrade.new.name,
-                    "--program",
-                    upgrade.new.path
-                )
-                let command = try #require(plan.output.firstMatch(of: /\n +(rcdoctor upgrade .*)/), "\(plan.text)").1
                 let writer = AllTypesWriter(group)
-                let run = try await writer.writing {
-                    let upgraded = try await group.shell("set -e\n" + script(of: plan))
-                    try #require(upgraded.exit == 0, "\(upgraded.text)")
-                    for server in group.members { _ = try server.askAll([["CONFIG", "REWRITE"], ["SAVE"]]) }
-                    let count = writer.acknowledged.withLock(\.count)
-                    try await wait(for: "writes to the new version") {
-                        writer.acknowledged.withLock(\.count) > count + 9
-                    }
-                    let rollback = try await group.shell(String(command))
-                    return try await group.shell("set -e\n" + script(of: rollback))
+                try await writer.writing {
+                    try await waitForWrites(of: writer)
+                    try await body(group, writer)
+                    try await waitForWrites(of: writer)
                 }
-                try #require(run.exit == 0, "\(run.text)")
-                let left = try await group.shell(String(command))
-                #expect(left.output.contains("All nodes already run"), "\(left.text)")
                 try await wait(for: "the replicas to catch up") {
-                    try writer.copies().allSatisfy { Set($0).count == 1 }
+                    try writer.copies().allSatisfy { copies in
+                        copies.count == topology.copyCount && Set(copies).count == 1
+                    }
                 }
-                #expect(try writer.copies().map(\.count) == Array(repeating: min(nodes, 2), count: 3))
                 #expect(try writer.lost() == [])
-                #expect(try group[0].info("aof_enabled") == (isCluster ? "1" : "0"))
-                let backup = try #require(group[0].directory.read("redis.conf.before-valkey-9.1.0"))
-                #expect(!backup.contains("alldbs"))
+            }
+        }
+
+        private func waitForWrites(of writer: AllTypesWriter) async throws {
+            let count = writer.acknowledged.withLock(\.count)
+            try await wait(for: "more writes") { writer.acknowledged.withLock(\.count) > count + 9 }
+        }
+
+        private func expectAll(of group: TestCluster, toRun target: ServerExecutable) async throws {
+            let remaining = try await group.doctorOnAll("upgrade", "--to", target.name)
+            #expect(remaining.output.contains("All nodes already run"), "\(remaining.text)")
+        }
+
+        private func move(_ group: TestCluster, to target: ServerExecutable) async throws {
+            try await UpgradeOperator(group: group, target: target).upgrade()
+        }
+
+        @Test("the terminal shows every instruction for six nodes in about 50 lines", .requires(.server(.redis72)))
+        func terminal() async throws {
+            let executables = [ServerExecutable.redis72.path]
+            try await TestCluster.withDaemons(nodes: 6, topology: .cluster, executables: executables) { group in
+                let arguments = ["upgrade", group[0].name, "--to", "redis-8.8"]
+                let output = try await group.doctor(arguments).output
+                let plan = try PrintedUpgrade(await group.doctor(arguments + ["--json"]))
+                #expect(plan.steps.count == 9)
+                #expect(output.count(where: \.isNewline) <= 55, "\(output)")
+                let unwrapped = output.replacing(/\s+/, with: " ")
+                for instruction in plan.preparation + plan.steps.flatMap(\.instructions) {
+                    if let text = instruction.text { #expect(unwrapped.contains(text)) }
+                    for command in instruction.commands { #expect(output.contains(command + "\n")) }
+                }
             }
         }
 
@@ -95,24 +157,15 @@ extension RealClusters {
             try await TestCluster.withDaemons(nodes: 1, executables: [ServerExecutable.valkey91.path]) { group in
                 let old = ServerExecutable.redis72
                 let arguments = ["upgrade", group[0].name, "--to", old.name, "--program", old.path]
-                let earlierSteps = try script(of: await group.doctor(arguments))
+                let person = UpgradeOperator(group: group, target: old)
+                let earlierPlan = try await person.plan()
                 _ = try group[0].askAll([change.split(separator: " ").map(String.init), ["CONFIG", "REWRITE"]])
                 let plan = try await group.doctor(arguments)
                 #expect(plan.exit == 1)
                 #expect(plan.output.contains(rule), "\(plan.text)")
-                #expect(try await group.shell(earlierSteps).exit == 1)
+                await #expect(throws: UpgradeOperator.StopError.self) { try await person.follow(earlierPlan) }
                 #expect(try group[0].info("valkey_version") == "9.1.0")
             }
-        }
-
-        /// Plans the move of all servers to another version.
-        private func plan(of group: TestCluster, to target: ServerExecutable) async throws -> ProcessRun {
-            try await group.doctorOnAll("upgrade", "--to", target.name, "--program", target.path)
-        }
-
-        private func move(_ group: TestCluster, to target: ServerExecutable) async throws {
-            let run = try await group.shell("set -e\n" + script(of: plan(of: group, to: target)))
-            try #require(run.exit == 0, "\(run.text)")
         }
 
         @Test(
@@ -172,32 +225,31 @@ extension RealClusters {
         }
 
         @Test(
-            "no write follows the export, and a failed step restores the server",
-            .requires(.server(.redis72), .server(.valkey91))
+            "a rollback does not promote a replica that has rejected a write",
+            .requires(.server(.valkey90), .server(.valkey91))
         )
-        func failedExport() async throws {
-            try await TestCluster.withDaemons(nodes: 1, executables: [ServerExecutable.valkey91.path]) { group in
-                let steps = try await script(of: plan(of: group, to: .redis72))
-                // The step takes any output for a refusal of the shutdown.
-                let run = try await group.shell(steps.replacing("SHUTDOWN SAVE", with: "INFO clients"))
-                #expect(run.exit == 1)
-                #expect(run.output.contains("paused_actions:write"), "\(run.text)")
-                #expect(try group[0].info("paused_actions") == "none")
-                #expect(try group[0].info("aof_enabled") == "0")
-                #expect(group[0].directory.read("redis.conf")?.contains("aof-use-rdb-preamble no") == false)
+        func rejectedWrite() async throws {
+            let executables = [ServerExecutable.valkey91.path, ServerExecutable.valkey90.path]
+            try await TestCluster.withDaemons(nodes: 2, executables: executables) { group in
+                // Both servers have the key, so the key counts do not reveal the rejected write.
+                try group[0].askAll([["SET", "key", "old"], ["MSETEX", "1", "key", "new", "EX", "9000"]])
+                try await wait(for: "the rejection") { try group[1].info("unexpected_error_replies") == "1" }
+                let drain = try await group.doctor("drain", group[0].name, group[0].name, "--for-upgrade")
+                #expect(drain.exit == 3)
+                #expect(drain.errors.contains(/rejected\s+writes/), "\(drain.text)")
             }
         }
 
-        @Test("a step can be continued after its shutdown", .requires(.server(.redis72), .server(.valkey91)))
-        func interruption() async throws {
-            try await TestCluster.withDaemons(nodes: 1, executables: [ServerExecutable.valkey91.path]) { group in
-                try group[0].ask("SET", "key", "value")
-                let steps = try await script(of: plan(of: group, to: .redis72))
-                let parts = try #require(steps.firstMatch(of: /(?s)(.*)# If this step ends[^\n]*(.*)\[ \$\? = 0/))
-                try #require(try await group.shell(parts.1 + ")").exit == 0)
-                let run = try await group.shell(String(parts.2))
-                #expect(run.exit == 0, "\(run.text)")
-                #expect(try group[0].ask("GET", "key").string == "value")
+        @Test(
+            "Sentinels that are all needed for the quorum can be upgraded",
+            .requires(.server(.redis72), .server(.redis88))
+        )
+        func twoSentinels() async throws {
+            let executables = [ServerExecutable.redis88.path, ServerExecutable.redis72.path]
+            try await TestCluster.withDaemons(nodes: 1, topology: .replication(sentinels: 2), executables: executables)
+            { group in
+                try await move(group, to: .redis88)
+                for sentinel in group.sentinels { #expect(try sentinel.info("redis_version") == "8.8.0") }
             }
         }
 
@@ -209,11 +261,10 @@ extension RealClusters {
         func emptyStart(old: ServerExecutable) async throws {
             try await TestCluster.withDaemons(nodes: 1, executables: [ServerExecutable.valkey91.path]) { group in
                 try group[0].ask("SET", "key", "value")
-                let steps = try await script(of: plan(of: group, to: old))
-                let overrides = "--appendonly no --dbfilename other.rdb --daemonize"
-                let run = try await group.shell(steps.replacing("--daemonize", with: overrides))
-                #expect(run.exit == 1)
-                #expect(run.errors.contains("has not loaded all its data"), "\(run.text)")
+                let overrides = "--appendonly no --dbfilename other.rdb"
+                let person = UpgradeOperator(group: group, target: old, startOptions: overrides)
+                let stop = await #expect(throws: UpgradeOperator.StopError.self) { try await person.upgrade() }
+                #expect(stop?.output.hasPrefix("# Keyspace") == true)
             }
         }
 
@@ -228,54 +279,10 @@ extension RealClusters {
         func withheldSteps(change: [String], reason: String) async throws {
             try await TestCluster.withDaemons(nodes: 1, executables: [ServerExecutable.valkey91.path]) { group in
                 _ = try group[0].askAll([change])
-                let plan = try await plan(of: group, to: .redis72)
+                let plan = try await group.doctorOnAll("upgrade", "--to", "redis-7.2", "--json")
                 #expect(plan.exit == 1)
                 #expect(plan.output.contains(reason), "\(plan.text)")
-                #expect(!plan.output.contains("SHUTDOWN"))
-            }
-        }
-
-        @Test("whichever command fails, no master is stopped", arguments: ["bash", "dash", "bash -e", "dash -e"])
-        func eachCommandFails(shell: String) async throws {
-            try await TestCluster.withDaemons(nodes: 3, topology: .replication(sentinels: 2)) { group in
-                try group[0].ask("SAVE")
-                let directory = group.directory
-                let plan = try script(
-                    of: await group.doctorOnAll("upgrade", "--to", "redis-99.0", "--program", "server")
-                )
-                #expect(
-                    plan.split(separator: "\n").allSatisfy { $0.count <= 120 || $0.contains(directory.path) },
-                    "\(plan)"
-                )
-                try directory.write(plan, to: "plan")
-                let standIn = try ProjectDirectory.url().appending(path: "Tests/Support/upgrade-stand-in").path
-                for name in ["rcdoctor", "redis-cli", "server", "mv", "timeout"] {
-                    symlink(standIn, directory.file(name))
-                }
-                let roles = zip(
-                    group.ports + group.sentinels.map(\.port),
-                    ["master", "slave", "slave", "sentinel", "sentinel"]
-                )
-                let start = """
-                    cd '\(directory.path)' && rm -f replaced && echo 1 >count && echo >failing && : >stopped
-                    \(roles.map { "echo \($1) >\($0).role; echo 7.0.0 >\($0).version" }.joined(separator: "\n"))
-                    export PATH=$PWD:$PATH SUCCESSOR=\(group.ports[1]) REPLID=\(try #require(try group[0].info("master_replid")))
-                    """
-                let whole = try await group.shell("\(start)\n\(shell) plan")
-                try #require(
-                    whole.exit == 0 && directory.read("stopped")?.split(separator: "\n").count == 6,
-                    "\(whole.text)"
-                )
-                let calls = try #require(directory.read("count").flatMap { Int($0.dropLast()) })
-                for call in 1..<calls {
-                    let run = try await group.shell("\(start)\nFAIL=\(call) \(shell) plan")
-                    let context: Comment = "\(directory.read("failing") ?? "")\(run.text)"
-                    let versions = roles.map { directory.read("\($0.0).version") }
-                    #expect(directory.read("stopped")?.contains("master") == false, context)
-                    #expect(versions.count { $0 == "down\n" } <= 1, context)
-                    #expect(run.exit != 0 || versions.allSatisfy { $0 == "99.0.0\n" }, context)
-                    if shell.hasSuffix("-e") { #expect(run.errors.ranges(of: "stop here").count <= 1, context) }
-                }
+                #expect(try PrintedUpgrade(plan).steps.isEmpty)
             }
         }
 
@@ -302,7 +309,7 @@ extension RealClusters {
             let executables = [ServerExecutable.redis72.path, ServerExecutable.redis88.path]
             try await TestCluster.withDaemons(nodes: 2, executables: executables) { group in
                 try group[0].writeKeys(count: 10, prefix: "key", replicas: 1)
-                let drain = ["fix", group[0].name, "--drain", group[0].name, "--apply", "--yes"]
+                let drain = ["drain", group[0].name, group[0].name, "--apply", "--yes"]
                 let refused = try await group.doctor(drain)
                 #expect(refused.errors.contains("can't read the data format"), "\(refused.text)")
                 let permitted = try await group.doctor(drain + ["--for-upgrade"])
@@ -316,62 +323,13 @@ extension RealClusters {
             .requires(.server(.redis72), .server(.redis88))
         )
         func sentinelDies() async throws {
-            let (old, new) = (ServerExecutable.redis72, ServerExecutable.redis88)
-            try await TestCluster.withDaemons(
-                nodes: 3,
-                topology: .replication(sentinels: 3),
-                executables: [old.path],
-                settings: { _ in ["save 3600 1"] }
-            ) {
-                group in
-                let script = try script(of: await group.doctorOnAll("upgrade", "--to", new.name, "--program", new.path))
+            try await expectNoLostWrites(in: Case(topology: .sentinel)) { group, _ in
+                let person = UpgradeOperator(group: group, target: .redis88, waitLimit: "1s")
+                let plan = try await person.plan()
+                let process = try group[0].info("run_id")
                 group.sentinels[0].kill()
-                let (writer, process) = (AllTypesWriter(group), try group[0].info("run_id"))
-                let run = try await writer.writing { try await group.shell(script) }
-                #expect(try run.exit != 0 && group[0].info("run_id") == process, "\(run.text)")
-                try await wait(for: "the replicas to catch up") {
-                    try writer.copies().allSatisfy { Set($0).count == 1 }
-                }
-                #expect(try writer.lost() == [] && writer.acknowledged.withLock(\.count) > 0)
-            }
-        }
-
-        @Test(
-            "no acknowledged write is lost, and every replica equals its master",
-            .tags(.long),
-            .requires(.server(.redis72), .server(.redis88)),
-            arguments: Variants.of(Array(all.prefix(1)), more: Array(all.dropFirst()))
-        )
-        func underLoad(_ upgrade: Case) async throws {
-            let isCluster = upgrade.topology == "cluster"
-            let sentinels = upgrade.topology == "Sentinel" ? 3 : 0
-            try await TestCluster.withDaemons(
-                nodes: isCluster ? 6 : 3,
-                topology: isCluster ? .cluster : .replication(sentinels: sentinels),
-                executables: [upgrade.old.path],
-                settings: { _ in ["save 3600 1"] }
-            ) { group in
-                let plan = try await group.doctorOnAll(
-                    "upgrade",
-                    "--to",
-                    upgrade.new.name,
-                    "--program",
-                    upgrade.new.path
-                )
-                let script = try script(of: plan)
-                try group[0].directory.write("earlier backup", to: "dump.rdb.before-upgrade")
-                let writer = AllTypesWriter(group)
-                let run = try await writer.writing { try await group.shell("set -ex\n" + script) }
-                try #require(run.exit == 0, "\(plan.text)\n\(run.text)")
-                #expect(group[0].directory.read("dump.rdb.before-upgrade") == "earlier backup")
-                let left = try await group.doctorOnAll("upgrade", "--to", upgrade.new.name)
-                #expect(left.output.contains("All nodes already run"), "\(left.text)")
-                try await wait(for: "the replicas to catch up") {
-                    try writer.copies().allSatisfy { Set($0).count == 1 }
-                }
-                #expect(try writer.copies().map(\.count) == Array(repeating: isCluster ? 2 : 3, count: 3))
-                #expect(try writer.lost() == [], "of \(writer.acknowledged.withLock(\.count))\n\(run.text)")
-                #expect(writer.acknowledged.withLock(\.count) > 0)
+                await #expect(throws: UpgradeOperator.StopError.self) { try await person.follow(plan) }
+                #expect(try group[0].info("run_id") == process)
             }
         }
     }

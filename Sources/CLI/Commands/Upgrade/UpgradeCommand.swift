@@ -19,7 +19,7 @@ struct UpgradeCommand: ResultCommand {
               rcdoctor upgrade 10.0.0.11:7000 --to redis-8.2.3 --ssh
               rcdoctor upgrade night.rcd --to valkey-9.1      from a snapshot
 
-            Prints the commands for you to run, and makes no changes. Run it again at
+            Prints the steps for you to follow, and makes no changes. Run it again at
             any time to see the remaining steps. With --ssh, it also reads the config
             files on remote hosts. To roll back, specify the old version with --to.
 
@@ -92,7 +92,7 @@ struct UpgradeCommand: ResultCommand {
         try hostFlags.configure(&sources.access)
         sources.access.commandLine.scopeOptions = ruleFlags.arguments
         sources.knownServers = ScanStore.knownServers
-        // The systemd units show how servers are started.
+        // The steps use redis-cli or valkey-cli, whichever is installed.
         sources.tools = ToolCollector()
         return sources
     }

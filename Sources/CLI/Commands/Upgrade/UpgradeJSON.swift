@@ -15,6 +15,7 @@ enum UpgradeJSON {
             "rollback_command": plan.rollbackCommand.map(JSONValue.string) ?? .null,
             "notes": .strings(plan.notes),
             "blocked": .bool(plan.isBlocked),
+            "preparation": .array(plan.preparation.map(instruction)),
             "steps": .array(plan.steps.map(step)),
         ]
         return try JSONReport.data(.object(document))
@@ -22,8 +23,12 @@ enum UpgradeJSON {
 
     private static func step(_ step: UpgradeStep) -> JSONValue {
         [
-            "node": .string(step.node.text), "action": .string(step.kind.rawValue), "run": .strings([step.run]),
-            "wait": .string(step.wait),
+            "node": .string(step.node.text), "action": .string(step.kind.rawValue),
+            "instructions": .array(step.instructions.map(instruction)),
         ]
+    }
+
+    private static func instruction(_ instruction: UpgradeInstruction) -> JSONValue {
+        ["text": instruction.text.map(JSONValue.string) ?? .null, "commands": .strings(instruction.commands)]
     }
 }

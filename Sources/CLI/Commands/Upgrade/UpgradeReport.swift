@@ -23,7 +23,7 @@ struct UpgradeReport {
         text += entry(style.localized("problem"), text: openProblems)
         if report.diagnosis.cluster.service == nil, plan.isPossible {
             text += rollbackEntry
-            text += entry(style.localized("backup"), text: backup)
+            text += entry(style.localized("note\(hint: "label")"), text: rewrittenFilesWarning)
         }
         text += plan.notes.map { entry(style.localized("note\(hint: "label")"), text: report.labels.applied(to: $0)) }
             .joined()
@@ -64,25 +64,15 @@ struct UpgradeReport {
         return entry(style.localized("rollback"), text: rollback) + command
     }
 
-    private var backup: String {
-        let copies =
-            report.labels.isEmpty
-            ? style.localized(
-                """
-                Each restart first copies the config file, the ACL file and nodes.conf to \
-                FILE\(plan.target.backupSuffix) on the node's host. Keep these copies.
-                """
-            )
-            : style.localized("Keep a copy of each config file, ACL file and nodes.conf before the first step.")
+    private var rewrittenFilesWarning: String {
         let rejecting = plan.from.filter { FileConversion(from: plan.target.version, to: $0).isNeeded }
-        guard let version = rejecting.first else { return copies }
-        let warning = style.localized(
+        guard let version = rejecting.first else { return "" }
+        return style.localized(
             """
             \(version.description) may not start with files that \(plan.target) has rewritten, so replacing the binary \
             is not enough for a rollback. CONFIG REWRITE, ACL SAVE and Sentinel all rewrite files.
             """
         )
-        return style.language.sentences([copies, warning])
     }
 
     private var rollback: String {
@@ -114,51 +104,41 @@ struct UpgradeReport {
     }
 
     private var order: String {
-        let restarts = count(.restart)
-        let failovers = count(.failover)
-        let inContainers = !report.labels.isEmpty
-        let lead =
-            inContainers
-            ? style.localized(
-                """
-                The upgrade takes \(restarts, "restart") and \(failovers, "failover"). Upgrade the containers to \
-                \(plan.target) in this order, and wait for each to sync. A StatefulSet needs the update strategy \
-                OnDelete. Data that is not on a volume is lost. Run each failover on this host. Generate this plan \
-                again before each failover, because a restart can change a container's address.
-                """
-            )
-            : style.localized(
-                """
-                The upgrade takes \(restarts, "restart") and \(failovers, "failover"). Install \(plan.target) first. \
-                Run each restart on the node's host, and each failover on this host. Stop if a command fails.
-                """
-            )
-        var text = line(lead, indent: 2)
-        if !inContainers {
-            text += line(
-                style.localized(
-                    """
-                    Save this plan, because rcdoctor can't generate it again while a server is down. If a restart \
-                    leaves a server down, a comment in that step shows where to continue.
-                    """
-                ),
-                indent: 2
-            )
+        var text = line(introduction, indent: 2) + "\n"
+        text += section(0, title: style.localized("Prepare each host"), instructions: plan.preparation)
+        for (number, step) in zip(1..., plan.steps) {
+            let title = describe(step.reason, on: report.labels[step.node])
+            text += section(number, title: title, instructions: step.instructions)
         }
-        if plan.needsPassword {
-            text += line(
-                style.localized("Put the password in REDISCLI_AUTH first."),
-                indent: 2
-            )
-        }
-        for (index, step) in plan.steps.enumerated() {
-            let number = "\(index + 1)"
-            let title = style.bold(TerminalText.clean(describe(step.reason, on: report.labels[step.node])))
-            text += "\n  " + number + String(repeating: " ", count: max(1, 4 - number.count)) + title + "\n"
-            // A container that is shut down starts again with its old image.
-            if inContainers, step.kind == .restart { continue }
+        return text
+    }
+
+    private var introduction: String {
+        let rules = style.localized(
+            """
+            The upgrade takes \(count(.restart), "restart") and \(count(.failover), "failover"). Save this plan, and \
+            stop at any error or refusal. After each restart, wait until INFO on that server shows the new version, \
+            loading:0 and, on a replica, master_link_status:up.
+            """
+        )
+        guard !report.labels.isEmpty else { return rules }
+        let containers = style.localized(
+            """
+            To change a binary, replace the container's image. A StatefulSet needs the update strategy OnDelete, and \
+            an init container to move files. Data that is not on a volume is lost. Generate this plan again before \
+            each failover, because a restart can change a container's address.
+            """
+        )
+        return style.language.sentences([rules, containers])
+    }
+
+    private func section(_ number: Int, title: String, instructions: [UpgradeInstruction]) -> String {
+        let padding = String(repeating: " ", count: max(1, 4 - String(number).count))
+        var text = "  \(number)\(padding)\(style.bold(TerminalText.clean(title)))\n"
+        for instruction in instructions {
+            if let sentence = instruction.text { text += line(sentence, indent: 6) }
             // Never wrapped, so that they can be copied.
-            text += step.script.split(separator: "\n").map { "      \(TerminalText.clean(String($0)))\n" }.joined()
+            for command in instruction.commands { text += "        \(TerminalText.clean(command))\n" }
         }
         return text
     }

@@ -30,9 +30,6 @@ package struct UpgradeTarget: Sendable, Hashable {
 extension UpgradeTarget: CustomStringConvertible {
     package var description: String { "\(version.flavour) \(number)" }
 
-    /// What the plan appends to the names of the files that it backs up, such as `.before-valkey-9.1`.
-    package var backupSuffix: String { ".before-\(version.flavour.rawValue)-\(number)" }
-
     /// `9.1`, or `8.2.3` for one release.
     package var number: String { "\(version.major).\(version.minor)" + (isOneRelease ? ".\(version.patch)" : "") }
 }

@@ -189,6 +189,7 @@ struct HandoverPlanner {
             return .ownKeys(replica)
         }
         if let obstacle = state.contentObstacle(of: replica) { return .service(obstacle) }
+        if hasRejectedWrites(replica, of: master) { return .service(.rejectedWrites(replica)) }
         if let user = state.differingUsers[replica] {
             return .differentUser(user, master: master.name, replica: replica)
         }
@@ -199,6 +200,14 @@ struct HandoverPlanner {
         return examination.member(replica).flatMap { state.writeObstacle(of: $0, replicas: connected) }.map {
             .service($0)
         }
+    }
+
+    /// An older replica skips the commands that it does not know, and its offset advances even then.
+    private func hasRejectedWrites(_ replica: NodeName, of master: NodeSample) -> Bool {
+        guard let reader = gate.state.version(of: replica), let writer = gate.state.version(of: master.name),
+            let errors = examination.member(replica)?.info?.integer("unexpected_error_replies")
+        else { return false }
+        return errors > 0 && writer.mayHaveCommands(unknownTo: reader)
     }
 
     /// The credentials or settings that keep a master from being drained and stopped, however long the operator waits.

@@ -47,6 +47,11 @@ package struct NodeSelection: Sendable, Hashable, Codable {
         nodes = selected.sorted()
     }
 
+    init(node: NodeName) {
+        names = [node.text]
+        nodes = [node]
+    }
+
     /// The selected nodes without Sentinels; throws unless there is one for each name.
     func servers(in examination: Examination) throws(PlanningError) -> [NodeName] {
         let servers = nodes.filter { examination.member($0)?.isSentinel != true }

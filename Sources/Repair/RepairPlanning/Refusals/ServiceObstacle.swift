@@ -20,6 +20,7 @@ enum ServiceObstacle: Refusal, Equatable {
     case lagging(NodeName, bytes: Int, lag: Duration)
     case missingKeys(NodeName, count: Int)
     case evictedKeys(NodeName, count: Int)
+    case rejectedWrites(NodeName)
     case unknownMinReplicas(NodeName)
     case tooFewReplicas(NodeName, required: Int, remaining: Int)
     case unqueriedSentinels
@@ -77,6 +78,13 @@ enum ServiceObstacle: Refusal, Equatable {
                 """
                 The replica \(replica) has evicted \(count, "key") that its master may still have. Restart the \
                 replica without its RDB and AOF files to force a full sync.
+                """
+            )
+        case .rejectedWrites(let replica):
+            language.localized(
+                """
+                The replica \(replica) has rejected writes from its newer master. Stop using new commands, and restart \
+                the replica without its RDB and AOF files to force a full sync.
                 """
             )
         case .unknownMinReplicas(let master):

@@ -25,12 +25,12 @@ package struct UpgradePlan: Sendable {
     package let rollback: Rollback
     /// The command that prints the steps of the rollback; nil if only a backup helps.
     package var rollbackCommand: String?
-    /// Whether the commands need a password.
-    package var needsPassword = false
     /// What a person has to know before the first step, a sentence each.
     package var notes: [String] = []
     /// Something must be done first: a step is withheld, or slots are moving.
     package var isBlocked = false
+    /// What to do on each host before the first step.
+    package var preparation: [UpgradeInstruction] = []
     package var steps: [UpgradeStep] = []
 
     /// A plan without steps yet.

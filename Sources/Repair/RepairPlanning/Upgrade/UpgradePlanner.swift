@@ -10,17 +10,12 @@ import Platform
 import RuleFormat
 import Rules
 
-/// Plans an upgrade as actions that pass the gate, and writes them down for a person or a script.
+/// Plans an upgrade as actions that pass the gate, and writes them down as instructions for the operator.
 ///
 /// The plan ends before the first step that the gate objects to.
 package struct UpgradePlanner {
-    private typealias Check = UpgradeShell.Check
-
-    /// Seconds for a server to load its data or to sync.
-    private static let loadTimeout: Duration = .seconds(900)
-    private static let handoverTimeout: Duration = .seconds(60)
-    /// A pattern, also for `grep -E`, for Lua code that uses Valkey's `server` object.
-    private static let valkeyLuaPattern = #"(^|[^.A-Za-z0-9_])server(\.[A-Za-z]|\[)|= *server *(;|$)"#
+    /// A pattern for Lua code that uses Valkey's `server` object.
+    private static let valkeyLuaPattern = #"(?m)(^|[^.A-Za-z0-9_])server(\.[A-Za-z]|\[)|= *server *(;|$)"#
 
     private var plan: UpgradePlan
     private var gate: Gate
@@ -28,13 +23,10 @@ package struct UpgradePlanner {
     private let sentinels: [Copies.Sentinel]
     private let examination: Examination
     private let files: ConfigEdits
-    private let shell: UpgradeShell
+    private let commands: UpgradeCommands
     private let language: Language
-    private let isInContainers: Bool
     /// The new binary as a shell finds it; nil for the path at which each server's binary is now.
     private let executable: String?
-    /// Checks that the latest restart succeeded; each step begins with them, so that a failure stops all later steps.
-    private var previousChecks: [Check] = []
     private var drainedMasters: [NodeName] = []
 
     /// Plans the rolling upgrade of all servers that don't run the target version yet.
@@ -48,6 +40,7 @@ package struct UpgradePlanner {
         guard planner.plan.isPossible, !planner.plan.from.isEmpty else { return planner.plan }
         planner.addNotes(migratingNodes: try examination.migratingNodes())
         planner.addFileNotes()
+        planner.plan.preparation = planner.preparation
         planner.plan.rollbackCommand = planner.rollbackCommand
         do throws(PlanningError) {
             try planner.checkFeatures()
@@ -69,12 +62,10 @@ package struct UpgradePlanner {
             from: servers.map(\.version),
             hasHashFieldTTLs: servers.contains(where: \.hasHashFieldTTLs)
         )
-        plan.needsPassword = servers.contains(where: \.needsPassword)
         gate = Gate(examination)
         files = ConfigEdits(examination.store, language: examination.language)
-        shell = UpgradeShell(connection: examination.sample.commandLine)
+        commands = UpgradeCommands(examination)
         language = examination.language
-        isInContainers = !examination.diagnosis.labels.isEmpty
         self.executable = executable
     }
 
@@ -115,7 +106,7 @@ package struct UpgradePlanner {
                 language.localized("Each replica with appendonly yes needs a full sync after its restart.")
             )
         }
-        guard isInContainers else { return }
+        guard commands.isInContainers else { return }
         let target = plan.target
         if plan.from.contains(where: { FileConversion(from: $0, to: target.version).isNeeded }) {
             plan.notes.append(
@@ -127,16 +118,18 @@ package struct UpgradePlanner {
                 )
             )
         }
-        if remainingServers.contains(where: { !$0.hasDataFiles(readableBy: target.version) }) {
-            plan.notes.append(
-                language.localized(
-                    """
-                    \(target) can't read the current data files. Start each replica and former master without its RDB \
-                    and AOF files. Do not restart a master that has no replica: add a replica first.
-                    """
-                )
-            )
+    }
+
+    private var preparation: [UpgradeInstruction] {
+        let backUp = UpgradeInstruction(
+            language.localized("Keep a copy of each config file, ACL file and nodes.conf before the first step.")
+        )
+        guard !commands.isInContainers else { return [backUp] }
+        let install = UpgradeInstruction(language.localized("Install \(plan.target), without restarting any server."))
+        let tests = remainingServers.filter { $0.configFile != nil || $0.aclFile != nil }.map { server in
+            UpgradeFiles(server: server, target: plan.target, language: language).test(with: executable(for: server))
         }
+        return [backUp, install] + tests.withoutDuplicates
     }
 
     /// The rollback is planned when it is needed, because its steps depend on the roles and versions at that time.
@@ -145,16 +138,15 @@ package struct UpgradePlanner {
             return nil
         }
         let old = oldest.version
-        var arguments = isInContainers ? [] : servers.filter(\.isSeed).map { ShellWord.quoted($0.node.text) }
-        if arguments.isEmpty, !isInContainers { arguments = [ShellWord.quoted(oldest.node.text)] }
-        arguments += ["--to", "\(old.flavour.rawValue)-\(old.major).\(old.minor).\(old.patch)"]
+        var arguments = ["--to", "\(old.flavour.rawValue)-\(old.major).\(old.minor).\(old.patch)"]
         let keepsPath = executable == nil && old.flavour == plan.target.version.flavour
         // The binary of a Sentinel may be redis-sentinel, which can't start a server.
         let server = remainingServers.first { $0.version == old && $0.role != .sentinel } ?? oldest
-        if !keepsPath, !isInContainers, let path = server.executable {
+        if !keepsPath, !commands.isInContainers, let path = server.executable {
             arguments += ["--program", Self.shellWord(forReportedExecutable: path)]
         }
-        return shell.connection.command("upgrade", arguments: arguments + shell.connection.scopeOptions)
+        let seeds = servers.filter(\.isSeed).map(\.node)
+        return commands.rcdoctor("upgrade", targets: seeds.isEmpty ? [oldest.node] : seeds, arguments: arguments)
     }
 
     /// Throws if a server has ACL rules or functions that the target version would reject at its start.
@@ -165,7 +157,7 @@ package struct UpgradePlanner {
             if server.hasUnsupportedACLRules, reportsRules {
                 throw PlanningError(RequestObstacle.unsupportedACLRules(server.node, target: target))
             }
-            guard server.leavesValkey(for: target.version), let pattern = try? Regex("(?m)" + Self.valkeyLuaPattern)
+            guard server.leavesValkey(for: target.version), let pattern = try? Regex(Self.valkeyLuaPattern)
             else { continue }
             let names = examination.member(server.node)?.details?.libraryNames(matching: pattern) ?? []
             guard names.isEmpty else {
@@ -182,13 +174,13 @@ package struct UpgradePlanner {
         for server in left.filter({ $0.role == .replica }).sorted(by: { depth($0) > depth($1) }) {
             let master = servers.first { $0.node == server.master }
             let followsNewer = master.map { plan.target.isReached(by: $0.version) } ?? false
-            try restart(server, reason: .replica(of: server.master ?? NodeName("?")), syncsInFull: followsNewer)
+            try restart(server, reason: .replica(of: server.master ?? NodeName("?")), forcesFullSync: followsNewer)
         }
         for server in left where server.role == .master {
             if server.inCluster, !server.ownsSlots {
                 try restart(server, reason: .withoutSlots)
             } else if try handOver(server) {
-                try restart(server, reason: .formerMaster, syncsInFull: true)
+                try restart(server, reason: .formerMaster, forcesFullSync: true)
             } else {
                 try restart(server, reason: .alone)
             }
@@ -221,18 +213,17 @@ package struct UpgradePlanner {
 
     /// Whether the config file must be rewritten, so that the restart keeps the role and finds the data.
     private func needsRewrite(_ server: UpgradeServer, loadsOwnData: Bool) -> Bool {
-        guard server.role != .sentinel, !server.configFile.isEmpty else { return false }
+        // The config file of a container is often read-only, or generated at each start.
+        guard server.role != .sentinel, server.configFile != nil, !commands.isInContainers else { return false }
         // A cluster node has its role in nodes.conf.
         guard server.inCluster, !loadsOwnData else { return true }
         let differences = files.differingEntries(of: server.node, for: .rewriteConfig)
-        return !differences.isDisjoint(with: UpgradeFiles.dataSettings.map(ConfigEntry.setting))
+        return !differences.isDisjoint(with: UpgradeServer.dataSettings.map(ConfigEntry.setting))
     }
 
     // MARK: - Restarts
 
-    /// - Parameter syncsInFull: forces a full sync. A replica of a newer master may have skipped commands while its
-    ///   offset advanced.
-    private mutating func restart(_ server: UpgradeServer, reason: UpgradeStep.Reason, syncsInFull: Bool = false)
+    private mutating func restart(_ server: UpgradeServer, reason: UpgradeStep.Reason, forcesFullSync: Bool = false)
         throws(PlanningError)
     {
         let node = server.node
@@ -242,49 +233,45 @@ package struct UpgradePlanner {
         let stop = Action.shutDown(.plain("SHUTDOWN") + (loadsOwnData ? .plain("SAVE") : []))
         if reason != .sentinel { try checkAndApply(stop, on: node) }
         gate.state.nodes[node]?.version = plan.target.version
-        let serverFiles = UpgradeFiles(server: server, target: plan.target, shell: shell)
-        let dataset =
-            loadsOwnData && server.canPauseWrites ? UpgradeDataset(files: serverFiles, timeout: Self.loadTimeout) : nil
-        let exportsData = dataset?.isExported == true
+        let rewritesConfig = needsRewrite(server, loadsOwnData: loadsOwnData)
+        if rewritesConfig { try checkAndApply(.rewriteConfig, on: node) }
+        let restart = UpgradeRestart(
+            server: server,
+            target: plan.target,
+            commands: commands,
+            rewritesConfig: rewritesConfig
+        )
 
-        var run = (previousChecks + preconditions(toStop: server, reason: reason)).map(\.line)
-        run += serverFiles.backUp
-        if needsRewrite(server, loadsOwnData: loadsOwnData) {
-            try checkAndApply(.rewriteConfig, on: node)
-            run += serverFiles.defineSaveConfig + serverFiles.saveConfig
-        }
-        run += serverFiles.check(with: executable(for: server))
-        run += dataset?.pauseWrites ?? []
-        run += usesNoNewFeatures(server).map(\.line)
-        run += dataset?.snapshot ?? []
-        run += stopLines(for: server, by: stop, savesData: loadsOwnData)
-        run += dataset?.removeTrap ?? []
-        if reason == .alone { addNotes(onLoneMaster: server, exportsData: exportsData) }
-
-        // An AOF may hold commands that the older version does not know, and does not spare a replica its full sync.
-        let hasUnreadableFiles = !server.hasDataFiles(readableBy: plan.target.version)
-        let dropsAOF = !loadsOwnData && (hasUnreadableFiles || isDowngrade && server.usesAOF)
-        var whileStopped = serverFiles.convert
-        if syncsInFull || hasUnreadableFiles || dropsAOF {
-            whileStopped += serverFiles.moveData(includingAOF: dropsAOF)
-        }
-        if exportsData, server.configFile.isEmpty { whileStopped.append("# add --appendonly yes to the arguments") }
-
-        let wait = waitUntilReady(server, reason: reason)
-        var startup = [start(server)]
-        // Otherwise `run` must end, so that its caller can start the server.
-        if let dataset, exportsData || server.isStartedByPlan {
-            startup += [wait.line] + dataset.verify + dataset.restoreSettings
-        }
-        if whileStopped.isEmpty {
-            run += ["# If this step ends while \(node) is down, continue with the next command:"] + startup
+        var instructions = loadsOwnData ? [] : restart.saveConfig
+        if reason == .alone {
+            addNotes(onLoneMaster: server)
+        } else if reason == .sentinel, try isNeededForQuorum(node) {
+            let warning = language.localized("No automatic failover is possible while this Sentinel is down.")
+            instructions.append(UpgradeInstruction(warning))
         } else {
-            run += UpgradeShell.resumable([shell.isStopped(node).line] + whileStopped + startup, whileDown: node)
+            instructions.append(commands.okToStop(node))
         }
-        plan.steps.append(shell.step(.restart, node: node, reason: reason, lines: run, wait: wait))
+        if reason == .formerMaster, isDowngrade {
+            // A write may have been rejected during the drain, and then only this server has it.
+            instructions.append(commands.checkForRejectedWrites(on: replicas(of: server).map(\.node)))
+        }
+        instructions += loadsOwnData ? restart.withOwnData : restart.withoutOwnData(forcesFullSync: forcesFullSync)
+        plan.steps.append(UpgradeStep(kind: .restart, node: node, reason: reason, instructions: instructions))
     }
 
-    private mutating func addNotes(onLoneMaster server: UpgradeServer, exportsData: Bool) {
+    /// Whether `ok-to-stop` would never permit the restart of this Sentinel.
+    private func isNeededForQuorum(_ sentinel: NodeName) throws(PlanningError) -> Bool {
+        do {
+            let check = try StopCheck(NodeSelection(node: sentinel), willRestart: false, in: examination)
+            return check.reasons.contains { reason in
+                if case .noQuorum = reason as? StopObstacle { true } else { false }
+            }
+        } catch {
+            throw PlanningError(RequestObstacle.unreadableScan(error))
+        }
+    }
+
+    private mutating func addNotes(onLoneMaster server: UpgradeServer) {
         let node = server.node
         if server.isVolatile {
             plan.notes.append(
@@ -296,7 +283,7 @@ package struct UpgradePlanner {
                 )
             )
         }
-        guard exportsData else { return }
+        guard !server.hasDataFiles(readableBy: plan.target.version) else { return }
         plan.notes.append(
             language.localized(
                 """
@@ -305,128 +292,6 @@ package struct UpgradePlanner {
                 """
             )
         )
-    }
-
-    private func stopLines(for server: UpgradeServer, by shutdown: Action, savesData: Bool) -> [String] {
-        let node = server.node
-        let failure = "\(node) failed to stop"
-        guard let unit = server.unit else {
-            // Only a refusal prints anything.
-            return [Check(command: "! \(shell.command(shutdown, on: node)) | grep .", failure: failure).line]
-        }
-        let stop = Check(command: "systemctl stop \(ShellWord.quoted(unit))", failure: failure)
-        guard savesData, server.isVolatile else { return [stop.line] }
-        // systemd sends SIGTERM, on which a server saves only if it has save points, and then kills it.
-        return [shell.save(node), shell.checked(.set("save", .text("86400 1")), on: node), stop].map(\.line)
-    }
-
-    /// Returns the wait at the end of a restart, and sets the checks with which the next step begins.
-    private mutating func waitUntilReady(_ server: UpgradeServer, reason: UpgradeStep.Reason) -> Check {
-        let node = server.node
-        let listsAsReplica = server.role == .replica || reason == .formerMaster
-        previousChecks = isUpgraded(server) + (listsAsReplica ? [shell.isLinked(node)] : [])
-        var ready =
-            previousChecks
-            + (listsAsReplica ? [] : [shell.replyCheck(node, query: "PING", answer: "PONG", otherwise: "is loading")])
-        if server.inCluster {
-            ready.append(
-                shell.replyCheck(node, query: "CLUSTER INFO", answer: "cluster_state:ok", otherwise: "is down")
-            )
-        }
-        return shell.wait(for: ready, timeout: Self.loadTimeout, failure: "\(node) is not ready")
-    }
-
-    /// Checks that the data has gained nothing since the scan that the target version can't load.
-    private func usesNoNewFeatures(_ server: UpgradeServer) -> [Check] {
-        var checks: [Check] = []
-        if !server.hasDataFiles(readableBy: plan.target.version) {
-            checks.append(
-                shell.absenceCheck(
-                    server.node,
-                    query: "INFO keyspace",
-                    answer: "'volatile_items=[1-9]'",
-                    otherwise: "has hash fields with a TTL"
-                )
-            )
-        }
-        if server.leavesValkey(for: plan.target.version) {
-            checks.append(
-                shell.absenceCheck(
-                    server.node,
-                    query: "FUNCTION LIST WITHCODE",
-                    answer: "-E \(ShellWord.quoted(Self.valkeyLuaPattern))",
-                    otherwise: "has functions that use the Lua object server"
-                )
-            )
-        }
-        return checks
-    }
-
-    private func isUpgraded(_ server: UpgradeServer) -> [Check] {
-        let flavour = plan.target.version.flavour
-        let field = "\(flavour.rawValue)_version:\(plan.target.number)"
-        let failure = "is not running \(plan.target)"
-        let hasVersion = shell.replyCheck(server.node, query: "INFO server", answer: "-w \(field)", otherwise: failure)
-        guard flavour == .redis, server.version.flavour == .valkey else { return [hasVersion] }
-        // Every Valkey also reports redis_version:7.2.4.
-        return [
-            hasVersion,
-            shell.absenceCheck(server.node, query: "INFO server", answer: "valkey_version", otherwise: failure),
-        ]
-    }
-
-    /// What the gate has relied on, to be checked again right before the server is stopped.
-    private func preconditions(toStop server: UpgradeServer, reason: UpgradeStep.Reason) -> [Check] {
-        let node = server.node
-        /// Whether one of these servers still has the replication ID of `origin`, as it was at the scan.
-        func hasHistory(of origin: NodeName, at nodes: [NodeName], field: String) -> Check {
-            let id = gate.state.copies[origin].position?.id.prefix(8) ?? ""
-            let commands = nodes.map {
-                "\(shell.client($0)) INFO replication | grep -q \(ShellWord.quoted("\(field):\(id)"))"
-            }
-            return Check(
-                command: commands.joined(separator: " ||\n  "),
-                failure: "\(node) may have data that no other node has"
-            )
-        }
-        var checks: [Check] =
-            switch reason {
-            case .replica(let master):
-                [
-                    server.isLinked ? shell.isLinked(node) : shell.isReplica(node),
-                    hasHistory(of: master, at: [master], field: "master_replid"),
-                ]
-            // The link may stay down, because the old version can't load the RDB file of a newer master.
-            case .formerMaster:
-                [
-                    shell.isReplica(node),
-                    hasHistory(of: node, at: replicas(of: server).map(\.node), field: "master_replid2"),
-                ]
-            case .withoutSlots:
-                [
-                    shell.replyCheck(
-                        node,
-                        query: "CLUSTER NODES",
-                        answer: "'myself,master.*connected$'",
-                        otherwise: "may own slots"
-                    )
-                ]
-            case .sentinel: [shell.replyCheck(node, query: "ROLE", answer: "^sentinel", otherwise: "does not respond")]
-            case .alone, .takesOver, .replacedInCluster, .replaced: [shell.isMaster(node)]
-            }
-        // A write may have been rejected during the drain, and then only this server has it.
-        if reason == .formerMaster { checks += replicasAreComplete(of: server) }
-        if let unit = server.unit.map(ShellWord.quoted) {
-            // The master's host has a unit of the same name.
-            let process = #""process_id:$(systemctl show -p MainPID --value \#(unit))\b""#
-            checks.append(
-                shell.replyCheck(node, query: "INFO server", answer: process, otherwise: "is not running on this host")
-            )
-        } else if server.runsInBackground, !server.configFile.isEmpty {
-            let command = "\(executable(for: server)) --version | grep -qw v=\(plan.target.number)"
-            checks.append(Check(command: command, failure: "\(plan.target) is not installed"))
-        }
-        return checks
     }
 
     /// The new binary, as a word for the shell.
@@ -443,19 +308,6 @@ package struct UpgradePlanner {
         // For a binary started through PATH, INFO wrongly reports a path in the working directory.
         guard !FilePath.directory(of: path).hasSuffix("bin") else { return quoted }
         return "\"$(command -v \(quoted) || echo \(ShellWord.quoted(FilePath.name(of: path))))\""
-    }
-
-    private func start(_ server: UpgradeServer) -> String {
-        let failure = "\(server.node) failed to start"
-        if let unit = server.unit {
-            return Check(command: "systemctl start \(ShellWord.quoted(unit))", failure: failure).line
-        }
-        let path = executable(for: server)
-        guard !server.configFile.isEmpty else { return "# start \(path) with the same arguments as before" }
-        let start = "\(path) \(ShellWord.quoted(server.configFile))"
-        guard server.runsInBackground else { return "# use the process supervisor to run \(start)" }
-        let command = start + (server.role == .sentinel ? " --sentinel" : "") + " --daemonize yes"
-        return Check(command: command, failure: failure).line
     }
 
     // MARK: - Handovers
@@ -487,68 +339,35 @@ package struct UpgradePlanner {
         if master.inCluster {
             try checkAndApply(.failover(.coordinated), on: best.node)
             if candidates.count(where: { $0.noFailoverSetting == nil }) == 1 {
-                addDrain(of: master, target: master.node, listedAs: best.node, reason: .takesOver(from: master.node))
+                addDrain(of: master, listedAs: best.node, reason: .takesOver(from: master.node))
             } else {
-                addDrain(of: master, target: master.node, listedAs: master.node, reason: .replacedInCluster)
+                addDrain(of: master, listedAs: master.node, reason: .replacedInCluster)
             }
         } else if let sentinel = sentinels.first(where: { $0.master == master.node }) {
             try checkAndApply(.sentinelFailover(sentinel.group), on: sentinel.node)
             if master.canPauseWrites {
-                addDrain(of: master, target: sentinel.node, listedAs: master.node, reason: .replaced)
+                addDrain(of: master, listedAs: master.node, reason: .replaced)
             } else {
                 addUnpausedFailover(of: master, by: sentinel)
             }
         } else if master.canPauseWrites {
             try checkAndApply(.switchOver(address), on: master.node)
             // The drain must be able to save the new roles.
-            for server in replicas + [master] where !server.configFile.isEmpty {
+            for server in replicas + [master] where server.configFile != nil {
                 try checkAndApply(.rewriteConfig, on: server.node)
             }
-            addDrain(of: master, target: master.node, listedAs: master.node, reason: .replaced)
+            addDrain(of: master, listedAs: master.node, reason: .replaced)
         } else {
             return false
         }
-        // The restart of the former master has checks of its own.
-        previousChecks = []
         return true
     }
 
-    /// Adds a step that runs `rcdoctor drain`, and waits for `ok-to-stop`.
-    ///
-    /// - Parameters:
-    ///   - target: the node at which both commands begin their scan.
-    ///   - node: the node that the title of the step names.
-    private mutating func addDrain(
-        of master: UpgradeServer,
-        target: NodeName,
-        listedAs node: NodeName,
-        reason: UpgradeStep.Reason
-    ) {
+    /// - Parameter node: the node that the title of the step names.
+    private mutating func addDrain(of master: UpgradeServer, listedAs node: NodeName, reason: UpgradeStep.Reason) {
         drainedMasters.append(master.node)
-        // Containers are selected by options, and redis-cli may have no route to them.
-        let targets = isInContainers ? [] : [target.text]
-        let checks = isInContainers ? [] : previousChecks + replicasAreComplete(of: master)
-        let timeout = ["--wait", "\(Self.handoverTimeout.components.seconds)s"]
-        let drain = shell.rcdoctor(
-            "drain",
-            arguments: targets + [master.node.text, "--for-upgrade", "--apply", "--yes"] + timeout,
-            otherwise: "the failover from \(master.node) is not complete"
-        )
-        let canStop = shell.rcdoctor(
-            "ok-to-stop",
-            arguments: targets + [master.node.text] + timeout,
-            otherwise: "\(master.node) is not safe to stop"
-        )
-        let lines = (checks + [drain]).map(\.line)
-        plan.steps.append(shell.step(.failover, node: node, reason: reason, lines: lines, wait: canStop))
-    }
-
-    /// Checks that no older replica has rejected a command of its master; its offset advances even then.
-    private func replicasAreComplete(of master: UpgradeServer) -> [Check] {
-        guard master.isDowngraded(by: plan.target.version) else { return [] }
-        return replicas(of: master).map {
-            shell.hasRejectedNothing($0.node, otherwise: "has rejected writes from its master")
-        }
+        let drain = commands.drain(master.node)
+        plan.steps.append(UpgradeStep(kind: .failover, node: node, reason: reason, instructions: [drain]))
     }
 
     /// Throws if a drain or its `ok-to-stop` would be refused, which would leave the upgrade half done.
@@ -570,14 +389,10 @@ package struct UpgradePlanner {
                 """
             )
         )
-        let failover = shell.checked(.sentinelFailover(sentinel.group), on: sentinel.node)
-        let lines = (previousChecks + [shell.isMaster(master.node), failover]).map(\.line)
-        // Sentinel demotes the old master only after it has announced the new one.
-        let wait = shell.wait(
-            for: [shell.isReplica(master.node)],
-            timeout: Self.handoverTimeout,
-            failure: "the failover from \(master.node) is not complete"
+        let failover = commands.client(["SENTINEL", "FAILOVER", sentinel.group], on: sentinel.node)
+        let instructions = [commands.stopWriters, UpgradeInstruction(commands: [failover])]
+        plan.steps.append(
+            UpgradeStep(kind: .failover, node: master.node, reason: .replaced, instructions: instructions)
         )
-        plan.steps.append(shell.step(.failover, node: master.node, reason: .replaced, lines: lines, wait: wait))
     }
 }

@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// One server at a time: what to run, and what to wait for before the next step.
+/// The restart or the failover of one server.
 package struct UpgradeStep: Sendable, Hashable {
     package enum Kind: String, Sendable {
         case restart, failover
@@ -27,19 +27,18 @@ package struct UpgradeStep: Sendable, Hashable {
     package let kind: Kind
     package let node: NodeName
     package let reason: Reason
-    /// One shell command of several lines, which fails without a change if the step is not safe now.
-    package let run: String
-    /// A command that exits when the next step may begin, or fails with a message at its deadline.
-    package let wait: String
-    /// `run` and `wait` as one command.
-    package let script: String
+    package let instructions: [UpgradeInstruction]
+}
 
-    package init(kind: Kind, node: NodeName, reason: Reason, run: String, wait: String, script: String) {
-        self.kind = kind
-        self.node = node
-        self.reason = reason
-        self.run = run
-        self.wait = wait
-        self.script = script
+/// Something that the operator does during an upgrade.
+package struct UpgradeInstruction: Sendable, Hashable {
+    /// What to do by hand, or what to check in the output of the commands; nil if the commands only have to succeed.
+    package let text: String?
+    /// Command lines for a shell, in order.
+    package let commands: [String]
+
+    init(_ text: String? = nil, commands: [String] = []) {
+        self.text = text
+        self.commands = commands
     }
 }

@@ -13,7 +13,7 @@ package final class AllTypesWriter: Sendable {
 
     package init(_ group: TestCluster) { self.group = group }
 
-    package func writing(during body: () async throws -> ProcessRun) async throws -> ProcessRun {
+    package func writing<Value>(during body: () async throws -> Value) async throws -> Value {
         let ended = AsyncStream<Void>.makeStream()
         Thread.detachNewThread { [self] in
             var servers = Self.tags.map { _ in 0 }
@@ -29,7 +29,7 @@ package final class AllTypesWriter: Sendable {
             }
             ended.continuation.finish()
         }
-        let result: Result<ProcessRun, any Error>
+        let result: Result<Value, any Error>
         do { result = .success(try await body()) } catch { result = .failure(error) }
         isRunning.store(false, ordering: .relaxed)
         for await _ in ended.stream {}
