@@ -11,137 +11,357 @@ import Testing
         try ProjectDirectory.url().appending(path: "fixtures/deployments/\(name)").path
     }
 
-    private func scan(_ targets: [String]) async throws -> ScanReport {
-        let directory = try TemporaryDirectory("deployment")
-        defer { directory.remove() }
-        let snapshot = directory.file("scan.rcd")
-        let run = try await directory.run(["scan"] + targets + ["--format", "json", "--save", snapshot])
-        let saved = try #require(FileManager.default.contents(atPath: snapshot), "\(run.text)")
-        #expect(!run.text.contains("fixture-secret") && saved.range(of: Data("fixture-secret".utf8)) == nil)
-        return try ScanReport(run)
+    private func scan(_ targets: [String]) async throws -> ScanReport { try await SavedScan(of: targets).report }
+
+    /// The expected result for a fixture.
+    private struct Case {
+        let name: String
+        /// The number of servers and Sentinels that are examined.
+        let servers: Int
+        /// The files that make the scan incomplete; empty for a complete scan.
+        let skipped: [String]
+        var hasPassword = false
+        /// All rules with errors.
+        var errors: Set<String> = []
+        /// Texts that findings must have.
+        var texts: [String] = []
     }
 
-    /// By fixture: all rules with errors, and texts that findings must have.
-    private static let cases: [(name: String, errors: Set<String>, texts: [String])] = [
-        ("container-paths", [], []),
-        ("password-read-from-file-argument", [], []),
-        ("nodes-conf-edited-at-start", [], []),
-        ("role-chosen-at-start-by-lookup", [], []),
-        ("role-chosen-among-starts", [], []),
-        ("stock-title-line-with-appended-address", [], []),
-        ("master-found-in-a-loop", [], []),
-        ("bitnami-sentinel-host-name", [], []),
-        ("replica-announces-name-with-host-port", ["sentinel/replica-address-wrong"], ["announces copy:7402"]),
-        ("sentinel-file-mounted-alone", [], ["the file itself is mounted into the container"]),
-        ("sentinel-ports-published-no-announce", [], ["a Sentinel has a published port"]),
-        ("sentinel-alone", [], ["The master \"shop\" is monitored by only 1 Sentinel"]),
-        ("compose-with-many-aliases", [], ["cache:6379"]),
-        ("open-server-beside-larger-deployment", [], ["cache:6379 accepts commands from the network"]),
-        ("dump-one-letter-changed/dump.rdb", ["persistence/rdb-corrupt"], ["its checksum is wrong"]),
-        ("dump-with-transfer-mark/dump.rdb", [], []),
-        ("role-by-branch-with-min-replicas", [], []),
-        ("one-container-cluster-without-saving", [], ["have automatic saves disabled"]),
-        ("one-sentinel-quorum-two", [], ["starts only 1 Sentinel"]),
-        ("claim-mounted-beside-data-folder", [], ["volume is mounted at /srv/store"]),
-        ("config-mounted-but-not-passed", [], ["redis.conf is mounted into \"cache\""]),
-        ("configmap-mounted-but-not-passed", [], ["/etc/redis/redis.conf is mounted into \"store\""]),
-        ("unpacked-server-beside-nodes", [], []),
-        ("include-from-working-folder", [], []),
-        ("valkey-file-old-redis-on-path", [], []),
-        ("template", [], []),
-        ("unrelated-servers", [], []),
-        ("nodes-conf-without-vars", [], []),
-        ("aof-line-ends-changed", ["persistence/aof-corrupt"], ["line endings"]),
-        ("sentinel-name-not-resolved", [], ["rejects line 2 of", "s1/sentinel.conf: Sentinel 6.2 and later"]),
-        ("compose-published-ports-no-announce", [], ["docker-compose.yml:4: 3 nodes publish their client ports"]),
-        ("compose-announces-loopback", ["network/announce-ip-wrong"], ["b:6379 announces a loopback address"]),
-        (
-            "compose-containers-fail", ["config/port-used-twice", "config/daemonize-under-supervisor"],
-            [
-                #""b" and "a" both use host port 7001"#, #""d" and "c" both use the address 10.5.0.3"#,
-                #"e:6379 sets "daemonize yes""#,
+    /// The passwords of the fixtures; the second is the first in Base64.
+    private static let passwords = [
+        "fixture-secret", "Zml4dHVyZS1zZWNyZXQ=", "example-Qm7vT2xk9Lw4", "example-secret", "tulip-41", "fern-17",
+    ].map { Data($0.utf8) }
+
+    private static let cases: [Case] = [
+        Case(name: "container-paths", servers: 3, skipped: []),
+        Case(name: "password-read-from-file-argument", servers: 0, skipped: ["store.yaml"], hasPassword: true),
+        Case(name: "nodes-conf-edited-at-start", servers: 6, skipped: [], hasPassword: true),
+        Case(name: "role-chosen-at-start-by-lookup", servers: 0, skipped: ["store.yaml"], hasPassword: true),
+        Case(name: "role-chosen-among-starts", servers: 0, skipped: ["manifest.yaml"], hasPassword: true),
+        Case(name: "stock-title-line-with-appended-address", servers: 0, skipped: ["store.yaml"], hasPassword: true),
+        Case(name: "master-found-in-a-loop", servers: 0, skipped: ["store.yaml"], hasPassword: true),
+        Case(name: "bitnami-sentinel-host-name", servers: 4, skipped: [], hasPassword: true),
+        Case(
+            name: "replica-announces-name-with-host-port",
+            servers: 5,
+            skipped: [],
+            hasPassword: true,
+            errors: ["sentinel/replica-address-wrong"],
+            texts: ["announces copy:7402"]
+        ),
+        Case(
+            name: "sentinel-file-mounted-alone",
+            servers: 5,
+            skipped: [],
+            hasPassword: true,
+            texts: ["the file itself is mounted into the container"]
+        ),
+        Case(
+            name: "sentinel-ports-published-no-announce",
+            servers: 5,
+            skipped: [],
+            hasPassword: true,
+            texts: ["a Sentinel has a published port"]
+        ),
+        Case(
+            name: "sentinel-alone",
+            servers: 3,
+            skipped: [],
+            hasPassword: true,
+            texts: ["The master \"shop\" is monitored by only 1 Sentinel"]
+        ),
+        Case(name: "compose-with-many-aliases", servers: 1, skipped: [], texts: ["cache:6379"]),
+        Case(
+            name: "open-server-beside-larger-deployment",
+            servers: 6,
+            skipped: [],
+            hasPassword: true,
+            texts: ["cache:6379 accepts commands from the network"]
+        ),
+        Case(
+            name: "dump-one-letter-changed/dump.rdb",
+            servers: 0,
+            skipped: [],
+            errors: ["persistence/rdb-corrupt"],
+            texts: ["its checksum is wrong"]
+        ),
+        Case(name: "dump-with-transfer-mark/dump.rdb", servers: 0, skipped: []),
+        Case(name: "role-by-branch-with-min-replicas", servers: 0, skipped: ["store.yaml"], hasPassword: true),
+        Case(
+            name: "one-container-cluster-without-saving",
+            servers: 3,
+            skipped: [],
+            texts: ["have automatic saves disabled"]
+        ),
+        Case(name: "one-sentinel-quorum-two", servers: 2, skipped: ["compose.yaml"]),
+        Case(
+            name: "claim-mounted-beside-data-folder",
+            servers: 1,
+            skipped: [],
+            texts: ["volume is mounted at /srv/store"]
+        ),
+        Case(
+            name: "config-mounted-but-not-passed",
+            servers: 1,
+            skipped: ["cache.conf"],
+            texts: ["redis.conf is mounted into \"cache\""]
+        ),
+        Case(
+            name: "configmap-mounted-but-not-passed",
+            servers: 1,
+            skipped: [],
+            hasPassword: true,
+            texts: ["/etc/redis/redis.conf is mounted into \"store\""]
+        ),
+        Case(name: "unpacked-server-beside-nodes", servers: 3, skipped: []),
+        Case(name: "include-from-working-folder", servers: 2, skipped: []),
+        Case(name: "valkey-file-old-redis-on-path", servers: 1, skipped: []),
+        Case(name: "template", servers: 0, skipped: ["redis.conf.j2"]),
+        Case(name: "unrelated-servers", servers: 2, skipped: [], hasPassword: true),
+        Case(name: "nodes-conf-without-vars", servers: 1, skipped: []),
+        Case(
+            name: "aof-line-ends-changed",
+            servers: 1,
+            skipped: [],
+            errors: ["persistence/aof-corrupt"],
+            texts: ["line endings"]
+        ),
+        Case(
+            name: "sentinel-name-not-resolved",
+            servers: 3,
+            skipped: [],
+            texts: ["rejects line 2 of", "s1/sentinel.conf: Sentinel 6.2 and later"]
+        ),
+        Case(
+            name: "compose-published-ports-no-announce",
+            servers: 3,
+            skipped: [],
+            hasPassword: true,
+            texts: ["docker-compose.yml:4: 3 nodes publish their client ports"]
+        ),
+        Case(
+            name: "compose-announces-loopback",
+            servers: 3,
+            skipped: [],
+            errors: ["network/announce-ip-wrong"],
+            texts: ["b:6379 announces a loopback address"]
+        ),
+        Case(
+            name: "compose-containers-fail",
+            servers: 5,
+            skipped: [],
+            errors: ["config/port-used-twice", "config/daemonize-under-supervisor"],
+            texts: [
+                "\"b\" and \"a\" both use host port 7001", "\"d\" and \"c\" both use the address 10.5.0.3",
+                "e:6379 sets \"daemonize yes\"",
             ]
         ),
-        ("compose-containers-start", [], []),
-        (
-            "kubernetes-configmap", [],
-            [
+        Case(name: "compose-containers-start", servers: 4, skipped: []),
+        Case(
+            name: "kubernetes-configmap",
+            servers: 6,
+            skipped: [],
+            texts: [
                 "cache-5:6379 accepts network connections", "with protected mode disabled",
                 "6 pods may be scheduled on the same host",
             ]
         ),
-        ("unit", ["config/refused-by-server"], ["rejects line 3 of", "redis-7100.service: maxmemory takes"]),
-        (
-            "script-with-loop", ["config/refused-by-server"],
-            ["Line 3 of", "node.conf is invalid: unknown directive", "but not its bus port 17102"]
+        Case(
+            name: "unit",
+            servers: 1,
+            skipped: ["redis-7100.service"],
+            errors: ["config/refused-by-server"],
+            texts: ["rejects line 3 of", "redis-7100.service: maxmemory takes"]
         ),
-        ("script-fills-in-template", [], []),
-        ("sentinels-monitor-a-replica", [], ["monitors the replica 10.60.0.5:6402"]),
-        ("sentinels-one-name-three-masters", [], ["The Sentinels disagree"]),
-        ("open-plain-server-beside-a-pair", [], ["127.0.0.1:6401 accepts network connections"]),
-        ("cluster-on-lan-address-without-password", [], ["192.168.40.9:7301 listens on a network address"]),
-        ("start-script-leaves-out-a-slot-owner", [], ["starts 3 nodes, but not 127.0.0.1:7304"]),
-        ("published-port-that-the-server-does-not-use", [], ["copy:6402 publishes its port 6379"]),
-        ("second-host-announces-the-first-hosts-address", [], ["announce the same address, 10.60.0.5:7301"]),
-        ("sentinel-host-name-with-latest-stack-image", ["config/refused-by-server"], ["resolve-hostnames"]),
-        ("two-replicas-of-an-absent-master", [], []),
-        ("sentinel-master-beside-a-cluster", [], []),
-        ("script-starts-only-the-plain-file", [], ["Assumption: both servers run in the same working directory"]),
-        ("configmap-line-with-variable-and-comment", ["config/refused-by-server"], ["are not expanded"]),
-        ("copied-node-folders-with-absolute-dir", [], ["16001-16383"]),
-        ("sentinels-announce-the-masters-name", ["sentinel/sentinel-address-wrong"], ["announces main:26381"]),
-        ("sentinel-open-beside-protected-servers", [], ["Sentinel 127.0.0.1:26379 has no password"]),
-        (
-            "compose-features",
-            ["config/refused-by-server", "topology/nodes-conf-shared", "persistence/persistence-files-shared"],
-            [
+        Case(
+            name: "script-with-loop",
+            servers: 3,
+            skipped: [],
+            errors: ["config/refused-by-server"],
+            texts: ["Line 3 of", "node.conf is invalid: unknown directive", "but not its bus port 17102"]
+        ),
+        Case(name: "script-fills-in-template", servers: 0, skipped: ["node.conf.tmpl", "start.sh"]),
+        Case(
+            name: "sentinels-monitor-a-replica",
+            servers: 6,
+            skipped: [],
+            hasPassword: true,
+            texts: ["monitors the replica 10.60.0.5:6402"]
+        ),
+        Case(name: "sentinels-one-name-three-masters", servers: 6, skipped: [], texts: ["The Sentinels disagree"]),
+        Case(
+            name: "open-plain-server-beside-a-pair",
+            servers: 3,
+            skipped: [],
+            texts: ["127.0.0.1:6401 accepts network connections"]
+        ),
+        Case(
+            name: "cluster-on-lan-address-without-password",
+            servers: 3,
+            skipped: [],
+            texts: ["192.168.40.9:7301 listens on a network address"]
+        ),
+        Case(
+            name: "start-script-leaves-out-a-slot-owner",
+            servers: 4,
+            skipped: ["nodes-7304.conf"],
+            texts: ["starts 3 nodes, but not 127.0.0.1:7304"]
+        ),
+        Case(
+            name: "published-port-that-the-server-does-not-use",
+            servers: 2,
+            skipped: [],
+            texts: ["copy:6402 publishes its port 6379"]
+        ),
+        Case(
+            name: "second-host-announces-the-first-hosts-address",
+            servers: 3,
+            skipped: [],
+            hasPassword: true,
+            texts: ["announce the same address, 10.60.0.5:7301"]
+        ),
+        Case(
+            name: "sentinel-host-name-with-latest-stack-image",
+            servers: 2,
+            skipped: [],
+            errors: ["config/refused-by-server"],
+            texts: ["resolve-hostnames"]
+        ),
+        Case(name: "two-replicas-of-an-absent-master", servers: 2, skipped: [], hasPassword: true),
+        Case(name: "sentinel-master-beside-a-cluster", servers: 12, skipped: []),
+        Case(
+            name: "script-starts-only-the-plain-file",
+            servers: 4,
+            skipped: [],
+            texts: ["Assumption: both servers run in the same working directory"]
+        ),
+        Case(
+            name: "configmap-line-with-variable-and-comment",
+            servers: 3,
+            skipped: [],
+            hasPassword: true,
+            errors: ["config/refused-by-server"],
+            texts: ["are not expanded"]
+        ),
+        Case(name: "copied-node-folders-with-absolute-dir", servers: 3, skipped: [], texts: ["16001-16383"]),
+        Case(
+            name: "sentinels-announce-the-masters-name",
+            servers: 5,
+            skipped: [],
+            hasPassword: true,
+            errors: ["sentinel/sentinel-address-wrong"],
+            texts: ["announces main:26381"]
+        ),
+        Case(
+            name: "sentinel-open-beside-protected-servers",
+            servers: 4,
+            skipped: [],
+            hasPassword: true,
+            texts: ["Sentinel 127.0.0.1:26379 has no password"]
+        ),
+        Case(
+            name: "compose-features",
+            servers: 4,
+            skipped: [],
+            hasPassword: true,
+            errors: ["config/refused-by-server", "topology/nodes-conf-shared", "persistence/persistence-files-shared"],
+            texts: [
                 "Redis 6.2 does not support the directive \"cluster-port\" on line 4 of", "base.yaml",
                 "\"first\" has a memory limit", "compose.yaml:12)",
                 "\"cache\" sets the environment variable REDIS_PASSWORD", "third:7104 stores its data in",
             ]
         ),
-        (
-            "sentinels-built-here",
-            [
+        Case(
+            name: "sentinels-built-here",
+            servers: 5,
+            skipped: [],
+            hasPassword: true,
+            errors: [
                 "replication/masterauth-missing", "auth/password-not-on-every-node", "sentinel/quorum-too-high",
                 "sentinel/login-refused",
             ],
-            ["\"main\" has a quorum of 4", "sentinel/start.sh:2)"]
+            texts: ["\"main\" has a quorum of 4", "sentinel/start.sh:2)"]
         ),
-        (
-            "kubernetes-init-container", ["config/refused-by-server"],
-            ["rejects line 13 of", "store.yaml: maxmemory-policy takes", "/data, which is not on a persistent volume"]
-        ),
-        ("replicas-within-reach", [], ["127.0.0.1:7101 accepts clients without a password"]),
-        (
-            "replicas-out-of-reach", ["replication/replication-link-down"],
-            ["by-published-port:6379 cannot replicate", "on-other-network:6379 cannot replicate"]
-        ),
-        (
-            "sentinel-file-read-only", ["config/refused-by-server"],
-            ["rejects line 2 of", "compose.yaml: a Sentinel must write to"]
-        ),
-        (
-            "kubernetes-cluster-mistakes", ["config/refused-by-server"],
-            [
-                "rejects line 7 of", "store.yaml: a cluster node must write to",
-                "store-0:6379 listens only on 127.0.0.1",
-                "$(POD_IP) is not defined",
+        Case(
+            name: "kubernetes-init-container",
+            servers: 3,
+            skipped: [],
+            hasPassword: true,
+            errors: ["config/refused-by-server"],
+            texts: [
+                "rejects line 13 of", "store.yaml: maxmemory-policy takes",
+                "/data, which is not on a persistent volume",
             ]
         ),
+        Case(
+            name: "replicas-within-reach",
+            servers: 3,
+            skipped: [],
+            hasPassword: true,
+            texts: ["127.0.0.1:7101 accepts clients without a password"]
+        ),
+        Case(
+            name: "replicas-out-of-reach",
+            servers: 3,
+            skipped: [],
+            errors: ["replication/replication-link-down"],
+            texts: ["by-published-port:6379 cannot replicate", "on-other-network:6379 cannot replicate"]
+        ),
+        Case(
+            name: "sentinel-file-read-only",
+            servers: 1,
+            skipped: [],
+            errors: ["config/refused-by-server"],
+            texts: ["rejects line 2 of", "compose.yaml: a Sentinel must write to"]
+        ),
+        Case(
+            name: "kubernetes-cluster-mistakes",
+            servers: 3,
+            skipped: [],
+            errors: ["config/refused-by-server"],
+            texts: [
+                "rejects line 7 of", "store.yaml: a cluster node must write to",
+                "store-0:6379 listens only on 127.0.0.1", "$(POD_IP) is not defined",
+            ]
+        ),
+        Case(name: "application-image-with-redis-in-its-name", servers: 1, skipped: [], hasPassword: true),
+        Case(name: "file-that-nothing-starts", servers: 1, skipped: []),
+        Case(name: "kubernetes-config-not-mounted", servers: 3, skipped: ["store.yaml"]),
+        Case(name: "manifest-with-own-image-and-argument", servers: 1, skipped: ["store.yaml"]),
+        Case(name: "master-copy-of-config-beside-node-folders", servers: 3, skipped: []),
+        Case(name: "mounts-in-use", servers: 5, skipped: []),
+        Case(name: "one-folder-separate-file-names", servers: 3, skipped: []),
+        Case(name: "replicas-until-one-is-promoted", servers: 2, skipped: []),
+        Case(name: "roles-set-by-another-service", servers: 2, skipped: []),
+        Case(name: "unit-runs-an-unchanged-copy", servers: 1, skipped: []),
+        Case(name: "units-in-node-folders", servers: 3, skipped: []),
+        Case(name: "warning-and-a-skipped-template", servers: 1, skipped: ["other.conf.j2"]),
     ]
 
     @Test(
-        "each fixture has the errors that it should have, and no others",
+        "each fixture has the expected servers, skipped files and errors, and its passwords stay secret",
         arguments: CaseSelection.sample.of(cases).map(\.name)
     )
     func fixtures(_ name: String) async throws {
         let expected = try #require(Self.cases.first { $0.name == name })
-        let report = try await scan([try fixture(name)])
-        let messages = report.findings.map(\.message)
-        #expect(report.serious == expected.errors, "\(messages)")
+        let scan = try await SavedScan(of: [try fixture(name)])
+        let messages = scan.report.findings.map(\.message)
+        #expect(scan.servers.count == expected.servers, "\(scan.servers)")
+        #expect(scan.skipped.keys.sorted() == expected.skipped)
+        #expect(scan.report.serious == expected.errors, "\(messages)")
+        if expected.errors.isEmpty { #expect((scan.report.verdict != "incomplete") == expected.skipped.isEmpty) }
         for text in expected.texts { #expect(messages.contains { $0.contains(text) }, "\(text) in \(messages)") }
+        let files = try ProjectFiles.fixture(Self.directory(of: expected))
+        #expect(files.values.contains(where: Self.hasPassword) == expected.hasPassword)
+        if expected.hasPassword { #expect(!Self.hasPassword(scan.outputAndSnapshot)) }
     }
+
+    private static func directory(of fixture: Case) -> String { String(fixture.name.prefix { $0 != "/" }) }
+
+    private static func hasPassword(_ data: Data) -> Bool { passwords.contains { data.range(of: $0) != nil } }
+
+    @Test("every fixture has a case")
+    func coverage() throws { #expect(try ProjectFiles.fixtureNames() == Self.cases.map(Self.directory).sorted()) }
 
     @Suite(.integration) struct Integration {
         @Test(arguments: CaseSelection.rest.of(cases).map(\.name))
@@ -178,7 +398,6 @@ import Testing
             ("one-folder-separate-file-names", ["config/data-folder-shared"]),
             ("mounts-in-use", ["config/file-not-read", "persistence/no-volume"]),
             ("one-container-cluster-without-saving", ["network/published-without-announce"]),
-            ("role-by-branch-with-min-replicas", ["replication/min-replicas-blocks-writes"]),
         ]
     )
     func lookalikes(_ name: String, rules: [String]) async throws {
@@ -211,23 +430,6 @@ import Testing
         for name in ["dump.rdb", "redis.conf"] { #expect(try await scan([directory.file(name)]).serious == []) }
         try (dump.dropLast(12) + padding).write(to: URL(filePath: directory.file("dump.rdb")))
         #expect(try await scan([directory.file("redis.conf")]).serious == ["persistence/rdb-corrupt"])
-    }
-
-    @Test("a password that a script reads from a file is set, and a local variable ends with its function")
-    func shell() async throws {
-        let read = try await scan([try fixture("password-read-from-file-argument")])
-        #expect(!read.findings.contains { $0.rule.hasPrefix("auth/") }, "\(read.findings)")
-        let directory = try TemporaryDirectory("deployment")
-        defer { directory.remove() }
-        let script = """
-            #!/bin/sh
-            port=7001
-            other() { local port=7002; redis-server --port $port; }
-            other
-            redis-server --port $port
-            """
-        try directory.write(script, to: "start.sh")
-        #expect(try await scan([directory.file("start.sh")]).inputs?.first?.detail == "2 servers")
     }
 
     @Test("advice names what can be edited, and sends no setting to a server that was never queried")
@@ -308,16 +510,17 @@ import Testing
         let aliases = (1...40).map { "a\($0): &a\($0) [*a\($0 - 1), *a\($0 - 1)]" }.joined(separator: "\n")
         let files = [
             "run.sh": "touch \(trace); echo x > \(trace); redis-server --port $(mkdir \(trace); date)",
-            "calls.sh": "f() { f; f; }; f; redis-server",
-            "grows.sh": "x=redis; while true; do x=$x$x; done",
+            "calls.sh": "./calls.sh; ./calls.sh; redis-server",
+            "grows.sh": "x=redis; for n in {1..100}; do x=$x$x; done; redis-server $x",
             "nested.sh": "redis-server " + String(repeating: "$(\"${a:-", count: 5000),
+            "braces.sh": "redis-server " + String(repeating: "{", count: 100_000),
             "aliases.yaml": "image: redis\na0: &a0 x\n\(aliases)",
             "nested.yaml": "image: redis\na: " + String(repeating: "[", count: 100_000),
         ]
         for (name, text) in files {
             try directory.write(text, to: name)
             let run = try await directory.run(["scan", "--conf", directory.file(name)])
-            #expect(run.exit == (name == "run.sh" ? 2 : 66), "\(name): \(run.text)")
+            #expect(run.exit == (name.hasSuffix(".sh") ? 2 : 66), "\(name): \(run.text)")
         }
         #expect(!FileManager.default.fileExists(atPath: trace))
     }

@@ -42,5 +42,38 @@ extension ProjectFiles {
         try await withDirectory { try await $0.run(arguments + [$0.file("project")]) }
     }
 
+    func savedScan() async throws -> SavedScan {
+        try await withDirectory { try await SavedScan(of: [$0.file("project")]) }
+    }
+
     func scan() async throws -> ScanReport { try ScanReport(try await run(["scan", "--format", "json"])) }
+}
+
+/// The report and the snapshot of a scan of files.
+struct SavedScan {
+    let report: ScanReport
+    /// The names of the examined servers and Sentinels, sorted.
+    let servers: [String]
+    let outputAndSnapshot: Data
+
+    init(of targets: [String]) async throws {
+        let directory = try TemporaryDirectory("deployment")
+        defer { directory.remove() }
+        let snapshot = directory.file("scan.rcd")
+        let run = try await directory.run(["scan"] + targets + ["--format", "json", "--save", snapshot])
+        report = try ScanReport(run)
+        outputAndSnapshot = try Data(run.text.utf8) + Data(contentsOf: URL(filePath: snapshot))
+        let query = try await directory.run(["query", snapshot, "SELECT 'name=' || node AS server FROM config_file"])
+        guard query.exit == 0 else { throw TestError(query.text) }
+        servers = query.output.matches(of: #/name=(\S+)/#).map { String($0.output.1) }.sorted()
+    }
+
+    /// Why each file was skipped, by file name.
+    var skipped: [String: String] {
+        var reasons: [String: String] = [:]
+        for input in report.inputs ?? [] where input.skipped != nil {
+            reasons[URL(filePath: input.path).lastPathComponent] = input.skipped
+        }
+        return reasons
+    }
 }

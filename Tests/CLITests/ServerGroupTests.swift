@@ -6,7 +6,7 @@ import Testing
 /// The rules for running servers and Sentinels apply to each group of servers in the files.
 @Suite struct ServerGroupTests {
     /// A master, a replica and three Sentinels without any fault.
-    private static var healthy: [String: String] {
+    static var healthy: [String: String] {
         let common = "requirepass fixture-secret\nmasterauth fixture-secret\n"
         var files = ["main/a.conf": common, "copy/a.conf": common + "replicaof main 6379\n"]
         var compose = "services:\n"

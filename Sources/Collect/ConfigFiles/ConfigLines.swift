@@ -54,6 +54,8 @@ package struct ConfigLines: Sendable {
     private(set) var isExcerpt = false
     /// Which part of the files could not be examined, and why.
     private(set) var gap: InputGap?
+    /// Set if a script writes one of the files.
+    private(set) var omission: Omission?
     /// Settings whose values are known only when the server starts.
     private(set) var unresolvedSettings: Set<String> = []
     /// When the newest of these files was written, Unix time.
@@ -192,13 +194,13 @@ package struct ConfigLines: Sendable {
         }
         filesRead += 1
         if includer != nil { included.insert(real) }
+        if let place = deployed?.change(of: file) {
+            omission = Omission(.changedFile, at: place)
+            return
+        }
         if let source = deployed?.lines(file) {
             if includer == nil { isReadable = true }
             modificationTime = [modificationTime, files.modificationTime(of: file)].compactMap { $0 }.max()
-            if source.map(\.text) == [.unknown] {
-                let name = FilePath.name(of: file).known ?? "a config file"
-                gap = InputGap("a script writes \(name), so its content is unknown", remedy: .scanRunning)
-            }
             return read(source, above: above + [real])
         }
         let config: ConfigFile

@@ -38,8 +38,8 @@ extension ConfigSample {
         return Endpoint(host: arguments[0], port: Int(port))
     }
 
-    /// Whether something that could not be read may make the server a replica.
-    var hasUnknownRole: Bool { !isComplete || lines.unresolvedSettings.contains("replicaof") }
+    /// Whether something that could not be read may make the server a replica, or give it replicas.
+    var hasUnknownRole: Bool { !isComplete || hasUnexaminedPeers || lines.unresolvedSettings.contains("replicaof") }
 
     func path(of directive: String) -> String? { text(directive).map { FilePath.absolute($0, in: dataDirectory) } }
 
@@ -76,7 +76,9 @@ extension ConfigSample {
         let address = Endpoint(host: container?.links[address.host] ?? address.host, port: address.port)
         let others = servers.filter { !$0.isSentinel && $0.file != file }
         // The name of a container with a single server identifies that server, even if the port is wrong.
-        if let named = others.filter({ addresses($0, by: address) }).only { return (named, isDeploymentAssumed) }
+        if !hasUnexaminedPeers, let named = others.filter({ addresses($0, by: address) }).only {
+            return (named, isDeploymentAssumed)
+        }
         let listening = others.filter { $0.listens(on: address.port) }
         // A pod is reached as pod.service.namespace, a Service as service.namespace.
         let names = [address.host, address.hostIsAddress ? "" : String(address.host.prefix { $0 != "." })]
@@ -89,6 +91,7 @@ extension ConfigSample {
             let pod = matching.first { $0.container != nil && $0.master == nil }
             return (matching.only ?? pod).map { ($0, isDeploymentAssumed) }
         }
+        guard !hasUnexaminedPeers else { return nil }
         let possible = others.filter { other in
             guard other.master == nil, other.clusterEnabled == false else { return false }
             // A master with a network address may also listen on loopback, but may be on another host.
@@ -313,6 +316,7 @@ extension ConfigSample {
         }
         let hasPeerElsewhere = servers.contains { $0.clusterEnabled == true && $0.hasOwnLoopback && $0.host != host }
         if HostKind(address) != .network, hasOwnLoopback, hasPeerElsewhere { return "loopback" }
+        if HostKind(address) != .network, hasUnexaminedPeers { return nil }
         let inside = servers.flatMap { [$0.host] + ($0.container?.aliases ?? []) }
         let short = String(address.prefix { $0 != "." })
         return inside.contains(address) || inside.contains(short) || address.hasPrefix("172.") ? "inside" : "outside"

@@ -33,7 +33,8 @@ extension ConfigSample {
             executable: release?.description,
             flavour: release?.version.flavour.rawValue,
             versionNumber: release?.version.number,
-            startFile: start?.place.file,
+            // Rules take the servers with a start file for all servers that are started.
+            startFile: hasUnexaminedPeers ? nil : start?.place.file,
             remoteAccess: remoteAccess
         )
     }

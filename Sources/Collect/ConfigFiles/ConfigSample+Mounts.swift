@@ -12,6 +12,7 @@ extension ConfigSample {
 
     /// The path of a persistent volume that the server does not use, if its data is not on a persistent volume.
     var unusedVolume: String? {
+        guard !hasUnexaminedPeers else { return nil }
         guard let files = start?.files, let container, isComplete, files.mount(of: dataDirectory)?.isKept != true,
             isYes("appendonly") || last("save") == nil || text("save")?.isEmpty == false,
             // The working directory of another image is not known.
@@ -34,6 +35,7 @@ extension ConfigSample {
     ///
     /// - Parameter servers: those of its deployment, which may share a directory of config files.
     func unreadConfig(among servers: [ConfigSample]) -> String? {
+        guard !hasUnexaminedPeers else { return nil }
         // A script may make the server's file from the mounted one.
         guard let start, let container, isComplete, start.config == nil || container.startsServerDirectly else {
             return nil

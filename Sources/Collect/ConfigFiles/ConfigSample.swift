@@ -20,6 +20,8 @@ package struct ConfigSample: Sendable {
     var joinsLayout = false
     /// Whether the server was moved to a neighboring deployment because its master seems to be there.
     var isDeploymentAssumed = false
+    /// Whether its group may have servers that are not examined, so that no server can be called missing.
+    var hasUnexaminedPeers = false
     /// A suffix, from 2, that distinguishes servers with the same address in different deployments.
     var duplicateNumber: Int?
     var release: ServerRelease?

@@ -65,7 +65,7 @@ package struct ConfiguredAddresses {
     private func mayLeadToServer(_ address: Endpoint) -> Bool {
         // On a host, another script may start the master.
         let servers = (config.hasOwnNetwork ? deployment : allServers).filter { !$0.isSentinel }
-        if servers.contains(where: { $0.port == nil }) { return true }
+        if config.hasUnexaminedPeers || servers.contains(where: { $0.port == nil }) { return true }
         if config.hasOwnNetwork {
             guard let names = config.container?.declaredNames, !names.contains(address.host) else { return true }
             if address.isOnlyLocal { return config.listens(on: address.port) }
@@ -143,7 +143,7 @@ package struct ConfiguredAddresses {
         let isUnused = servers.allSatisfy { server in
             server.isComplete && !container.ports.contains { server.listens(on: $0.inside) }
         }
-        guard isUnused else { return [] }
+        guard isUnused, !config.hasUnexaminedPeers else { return [] }
         let address = Endpoint(host: config.host, port: first.inside)
         return [fact(.published, address: address, at: first.place.description, meant: config.node.text)]
     }

@@ -104,12 +104,15 @@ struct Deployments {
         let project = Project(root: visibleRoot(from: areNamed ? first : root + "/.", root: root), disk: disk)
         let configs = kinds[.config] ?? []
         let starts = starts(in: kinds, project: project)
-        let started = starts.compactMap { server($0, configs: configs, in: project) }
+        let (started, unexamined) = examine(starts, configs: configs, in: project)
         let before = servers.count
         servers += Layout.separatingStandalone(
             in: Layout.attaching(kinds[.nodesConf] ?? [], to: Layout.distinct(started).filter { !$0.joinsLayout })
         )
-        let read = Set(started.flatMap(\.sources)).union(project.used)
+        var read = Set(started.flatMap(\.sources))
+        let unstarted = configs.filter { !read.contains($0) }
+        read.formUnion(scriptInputs(among: unstarted, unexamined: unexamined, project: project, root: root))
+        read.formUnion(project.used)
         for path in kinds[.template] ?? [] {
             skip(path, kind: "template", reason: "a template for a config file", remedy: .render)
         }
@@ -118,7 +121,9 @@ struct Deployments {
         }
         let idle = configs.filter { !read.contains($0) }
         arrange(idle, with: started, nodesConfs: kinds[.nodesConf] ?? [], root: root, areNamed: areNamed)
-        if servers.count == before, vendor.allSatisfy({ FilePath.directory(of: $0) == root }) || rows.isEmpty {
+        if servers.count == before, unexamined.starts.isEmpty,
+            vendor.allSatisfy({ FilePath.directory(of: $0) == root }) || rows.isEmpty
+        {
             arrange(vendor, with: [], nodesConfs: [], root: root, areNamed: false)
         } else {
             for path in vendor where !read.contains(path) {
@@ -126,15 +131,25 @@ struct Deployments {
             }
         }
         for path in configs where read.contains(path) && rows[path] == nil {
-            skip(path, kind: "config", reason: "a script changes or uses the file", remedy: .scanRunning)
+            skip(path, kind: "config", reason: "a script may change or use the file", remedy: .scanRunning)
         }
-        addLoose(kinds, areExamined: areNamed || servers.count == before)
+        let hasServers = servers.count > before || !unexamined.starts.isEmpty
+        addLoose(kinds, areExamined: areNamed || !hasServers)
+        for index in servers.indices.dropFirst(before) {
+            let startFileHasGap = servers[index].start.flatMap { project.gaps[$0.place.file] } != nil
+            servers[index].hasUnexaminedPeers = startFileHasGap || unexamined.mayIncludePeer(of: servers[index])
+        }
         for path in project.generators.subtracting(project.used) {
             skip(path, kind: "script", reason: "writes a config file, whose content is unknown", remedy: .scanRunning)
         }
-        for (path, gap) in project.gaps {
+        let gaps = unexamined.gaps.merging(project.gaps) { first, second in
+            InputGap("\(first.reason); \(second.reason)", remedy: first.remedy)
+        }
+        for (path, gap) in gaps {
             if servers.contains(where: { $0.start?.place.file == path }) {
                 note(gap, in: path)
+            } else if let kind = rows[path]?.kind, unexamined.starts.contains(where: { $0.place.file == path }) {
+                skip(path, kind: kind, reason: gap.reason, remedy: gap.remedy)
             } else if areNamed || isRelevant(path) || gap.remedy != nil {
                 skip(path, kind: "unknown", reason: gap.reason, remedy: gap.remedy)
             }
@@ -179,7 +194,7 @@ struct Deployments {
     private mutating func starts(in kinds: [FileKind: [String]], project: Project) -> [ServerStart] {
         // Scripts come first, as they may build the images and write the files that the others use.
         let scripts = (kinds[.script] ?? []).filter(isRelevant).map { path in
-            (path, "script", project.withStepBudget(for: path) { project.starts(script: path) })
+            (path, "script", project.starts(script: path))
         }
         let units = (kinds[.unit] ?? []).map { path in
             (path, "unit", project.withStepBudget(for: path) { project.starts(unit: path) })
@@ -265,12 +280,44 @@ struct Deployments {
         return found
     }
 
+    /// Separates the servers whose start is known exactly from the others.
+    private func examine(_ starts: [ServerStart], configs: [String], in project: Project) -> (
+        servers: [ConfigSample], unexamined: UnexaminedServers
+    ) {
+        var servers: [ConfigSample] = []
+        var unexamined = UnexaminedServers()
+        for var start in starts {
+            // Another script may have prepared its files.
+            start.files.written.merge(project.generated) { own, _ in own }
+            if start.omission == nil, let server = server(start, configs: configs, in: project) {
+                start.omission = server.lines.omission
+                if start.omission == nil { servers.append(server) }
+            }
+            if start.omission != nil { unexamined.starts.append(start) }
+        }
+        return (servers, unexamined)
+    }
+
+    /// The config files that scripts edit, copy or pass to servers that are not examined, and their includes.
+    private func scriptInputs(among paths: [String], unexamined: UnexaminedServers, project: Project, root: String)
+        -> Set<String>
+    {
+        let patterns = project.used.union(project.generated.keys)
+        var inputs = Set(paths.filter { patterns.contains(where: $0.mayBe) })
+        if !unexamined.starts.isEmpty {
+            let others = paths.filter { !inputs.contains($0) }.map { sample($0, root: root) }
+            inputs.formUnion(unexamined.dependentFiles(among: others, disk: disk))
+        }
+        let included = Set(inputs.flatMap { sample($0, root: root).lines.included })
+        return inputs.union(paths.filter { included.contains(disk.identity($0)) })
+    }
+
     /// Builds the sample for a server start; nil if its config file is unavailable and it has no options.
     private func server(_ start: ServerStart, configs: [String], in project: Project) -> ConfigSample? {
         var start = start
-        // Another script may have prepared its files.
-        start.files.written.merge(project.generated) { own, _ in own }
-        if let path = start.config, FileTree(start.files).modificationTime(of: path) == nil {
+        if let path = start.config, start.files.change(of: path) == nil,
+            FileTree(start.files).modificationTime(of: path) == nil
+        {
             // The file is installed somewhere else, or the script is started in another directory.
             if start.container == nil, let copy = Layout.bestMatch(for: path, among: configs) {
                 // An absolute path says nothing about the working directory.

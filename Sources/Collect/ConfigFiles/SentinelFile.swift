@@ -192,7 +192,9 @@ extension SentinelMonitorFact {
         Dictionary(grouping: configs) { $0.deployment ?? "" }.sorted { $0.key < $1.key }.flatMap { deployment, group in
             let watches = group.flatMap { config in (config.sentinel?.monitors ?? []).map { (config, $0) } }
             let unread = group.filter { !$0.isComplete && $0.sentinel?.monitors.isEmpty == true }
+            let areAllExamined = !group.contains(where: \.hasUnexaminedPeers)
             let unnamed = unread.compactMap { config -> SentinelMonitorFact? in
+                guard areAllExamined else { return nil }
                 guard let container = config.container, container.isDescribed, !container.isScalable else { return nil }
                 return SentinelMonitorFact(
                     node: NodeName(container.name),
@@ -225,11 +227,13 @@ extension SentinelMonitorFact {
                         name: name,
                         master: master?.node.text ?? monitor.address?.description ?? name,
                         source: monitor.place,
-                        quorum: monitor.quorum,
+                        // The quorum can be compared only with a complete count of the Sentinels.
+                        quorum: areAllExamined ? monitor.quorum : nil,
                         sentinels: max(sentinels, monitor.peers.count + 1),
                         allKnown: (sentinels > 1 || isSingle) && master?.container?.isDescribed == true
-                            && config.container != nil,
-                        looksAtItself: isLoopback && master == nil && config.container?.isDescribed == true
+                            && config.container != nil && areAllExamined,
+                        looksAtItself: isLoopback && areAllExamined && master == nil
+                            && config.container?.isDescribed == true
                             && !group.contains { $0.host == config.host && !$0.isSentinel && $0.port == nil },
                         fileMountedAlone: config.isFileMountedAlone,
                         publishedAt: master.flatMap { config.publication(ofSentinelFor: $0, at: monitor.host) },

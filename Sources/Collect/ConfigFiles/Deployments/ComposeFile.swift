@@ -241,6 +241,6 @@ package struct ComposeFile {
     }
 
     private static func arguments(_ value: YAMLValue) -> [SourceText] {
-        value.source.map(ShellParser.words) ?? value.items.compactMap(\.source)
+        value.source.map(\.words) ?? value.items.compactMap(\.source)
     }
 }

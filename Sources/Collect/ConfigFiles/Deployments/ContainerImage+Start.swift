@@ -18,31 +18,31 @@ extension ContainerImage {
     }
 
     /// The server that a script of the image starts; nil for any other executable.
-    func start(by commandLine: [SourceText], in state: ShellSimulation.State) -> ServerStart? {
+    func start(by commandLine: [SourceText], variables: Variables, files: DeployedFiles) -> ServerStart? {
         guard let executable = commandLine.first else { return nil }
         let script = FilePath.name(of: executable.text)
         var line = [SourceText("redis-server", at: executable.place)]
         func flags(_ names: String...) -> [SourceText] {
-            names.compactMap { state.variables.values[$0] }.flatMap(ShellParser.words)
+            names.compactMap { variables.values[$0] }.flatMap(\.words)
         }
         if family == .stack, ["entrypoint.sh", "redis-stack-server"].contains(script) {
-            if state.files.mount(of: "/redis-stack.conf") != nil {
+            if files.mount(of: "/redis-stack.conf") != nil {
                 line.append(SourceText("/redis-stack.conf", at: executable.place))
             }
             line += commandLine.dropFirst() + flags("REDIS_ARGS")
-            return ServerStart(line, directory: "/data", files: state.files)
+            return ServerStart(line, directory: "/data", files: files)
         }
         guard family == .bitnami, ["run.sh", "entrypoint.sh"].contains(script) else { return nil }
         line +=
             commandLine.dropFirst().drop { !$0.text.hasPrefix("--") } + flags("REDIS_EXTRA_FLAGS", "VALKEY_EXTRA_FLAGS")
-        guard var start = ServerStart(line, directory: "/", files: state.files) else { return nil }
+        guard var start = ServerStart(line, directory: "/", files: files) else { return nil }
         start.isSentinel = name.hasSuffix("-sentinel")
         // A mounted file replaces some of these settings, in a way that differs between releases.
-        let isOverridden = state.files.mounts.contains {
+        let isOverridden = files.mounts.contains {
             $0.target.hasPrefix("/opt/bitnami") && $0.target.contains("etc")
         }
-        start.isComplete = start.isComplete && !isOverridden && !state.variables.isOpen
-        if !isOverridden { start.defaults = bitnamiSettings(state.variables, at: executable.place) }
+        start.isComplete = start.isComplete && !isOverridden && !variables.isOpen
+        if !isOverridden { start.defaults = bitnamiSettings(variables, at: executable.place) }
         return start
     }
 

@@ -30,6 +30,8 @@ package struct DeployedFiles: FileSource {
     /// What the image copied from the examined files, the latest last.
     var layers: [Mount] = []
     /// By location: files that exist only once a script or Kubernetes has written them.
+    ///
+    /// Unknown content is a single unknown line. A partly unknown location stands for all files that match.
     package var written: [String: [SourceText]] = [:]
 
     package init(disk: FileTree, root: String) {
@@ -66,6 +68,15 @@ package struct DeployedFiles: FileSource {
         if let lines = written[location(path)] { return lines }
         guard let real = onDisk(path), let text = disk.smallText(real) else { return nil }
         return SourceText.lines(text, from: SourcePlace(file: real, line: 1))
+    }
+
+    /// The command that may have given a file an unknown content.
+    package func change(of path: String) -> SourcePlace? {
+        let names = [location(path), onDisk(path)].compactMap(\.self)
+        let changes = written.filter { pattern, lines in
+            lines.count == 1 && lines[0].text == .unknown && names.contains { $0.mayBe(pattern) }
+        }
+        return changes.min { $0.key < $1.key }?.value.first?.place
     }
 
     package func status(_ path: String) throws(FileError) -> FileStatus {

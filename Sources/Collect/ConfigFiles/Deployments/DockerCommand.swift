@@ -32,22 +32,25 @@ struct DockerCommand {
 
     private func values(_ names: String...) -> [SourceText] { options.filter { names.contains($0.name) }.map(\.value) }
 
-    func run(in shell: inout ShellSimulation) {
-        guard shell.container == nil, let verb, let first = operands.first else { return }
+    /// The servers that the command starts; nil unless the command creates a container.
+    func starts(in reader: ScriptReader) -> [ServerStart]? {
+        guard reader.container == nil, let verb, let first = operands.first else { return nil }
         if verb.text == "build" {
-            let context = shell.path(first.text)
-            let file = values("-f", "--file").last.map { shell.path($0.text) } ?? context + "/Dockerfile"
+            let context = reader.scope.path(first.text)
+            let file = values("-f", "--file").last.map { reader.scope.path($0.text) } ?? context + "/Dockerfile"
             for tag in values("-t", "--tag") {
-                shell.project.note(image: tag.text, build: Dockerfile.Reference(file: file, context: context))
+                reader.project.note(image: tag.text, build: Dockerfile.Reference(file: file, context: context))
             }
-        } else if ["run", "create"].contains(verb.text) {
-            let container = container(first, shell: shell)
-            for start in shell.project.starts(in: container, written: shell.state.files.written) { shell.record(start) }
         }
+        guard ["run", "create"].contains(verb.text) else { return nil }
+        let starts = reader.project.starts(in: container(first, reader: reader), written: reader.files.written)
+        let words = (options.map(\.value) + operands).map(\.text).joined(separator: " ")
+        let mayBeServer = !ContainerImage(first.text).name.isKnown && words.contains(#/redis|valkey|sentinel|\.conf/#)
+        return starts.isEmpty && mayBeServer ? [ServerStart(unknownAt: verb.place, files: reader.files)] : starts
     }
 
-    private func container(_ image: SourceText, shell: ShellSimulation) -> Container {
-        let name = values("--name").last?.text.known ?? "container-\(shell.starts.count + 1)"
+    private func container(_ image: SourceText, reader: ScriptReader) -> Container {
+        let name = values("--name").last?.text.known ?? "container-\(reader.starts.count + 1)"
         var container = Container(name: name, at: verb?.place ?? image.place)
         container.image = ContainerImage(image.text)
         container.command = operands.count > 1 ? Array(operands.dropFirst()) : nil
@@ -57,12 +60,15 @@ struct DockerCommand {
         container.usesHostNetwork = values("--net", "--network").last?.text == "host"
         for port in values("-p", "--publish") { container.publish(port) }
         if let size = values("-m", "--memory").last { container.limitMemory(to: size) }
-        for file in values("--env-file") { container.variables.add(Variables(shell.read(file))) }
+        for file in values("--env-file") {
+            let lines = reader.files.lines(reader.scope.path(file.text))
+            container.variables.add(lines.map { Variables($0) } ?? Variables(isOpen: true))
+        }
         for entry in values("-e", "--env") {
             let (name, value) = entry.text.halves(at: "=") ?? (entry.text, .unknown)
             container.variables.values[name] = SourceText(value, at: entry.place)
         }
-        let directory = shell.state.directory
+        let directory = reader.scope.directory
         let project = FilePath.name(of: container.place.file)
         for volume in values("-v", "--volume") { container.mount(volume.text, from: directory, project: project) }
         for mount in values("--mount") {

@@ -40,7 +40,7 @@ package struct Dockerfile {
             let line = SourceText(rest.trimmed, at: instruction.place)
             var scope = arguments
             scope.add(variables)
-            let tokens = ShellParser.words(SourceText(scope.substituting(in: line.text), at: line.place))
+            let tokens = SourceText(scope.substituting(in: line.text), at: line.place).words
             let operands = tokens.map(\.text).filter { !$0.hasPrefix("--") }
             switch keyword.uppercased() {
             case "FROM":
@@ -58,10 +58,16 @@ package struct Dockerfile {
                 guard !line.text.contains("--from") else { continue }
                 copy(Self.list(line)?.map(\.text) ?? operands, from: reference.context, in: project)
             case "RUN":
-                var shell = ShellSimulation(project, files: self.files, directory: workingDirectory, variables: scope)
-                shell.container = Container(name: "", at: line.place)
-                shell.execute(Self.commandLine(line))
-                self.files = shell.state.files
+                let container = Container(name: "", at: line.place)
+                var reader = ScriptReader(
+                    project,
+                    files: self.files,
+                    directory: workingDirectory,
+                    variables: scope,
+                    container: container
+                )
+                reader.execute(Self.commandLine(line))
+                self.files = reader.files
             case "CMD": command = Self.commandLine(line)
             case "ENTRYPOINT": entrypoint = Self.commandLine(line)
             default: break
@@ -128,6 +134,6 @@ package struct Dockerfile {
     }
 
     private static func commandLine(_ line: SourceText) -> [SourceText] {
-        list(line) ?? ShellSimulation.shellCommand(line)
+        list(line) ?? ["sh", "-c", line.text].map { SourceText($0, at: line.place) }
     }
 }

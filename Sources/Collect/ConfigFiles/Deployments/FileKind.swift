@@ -53,7 +53,7 @@ package enum FileKind {
             self = .log
         } else if name.lowercased().contains("dockerfile") {
             self = .dockerfile
-        } else if ShellSimulation.isShebang(lines.first ?? "") || name.hasSuffix(".sh") || name.hasSuffix(".bash") {
+        } else if ScriptReader.isShebang(lines.first ?? "") || name.hasSuffix(".sh") || name.hasSuffix(".bash") {
             self = .script
         } else if name.hasSuffix(".yml") || name.hasSuffix(".yaml") {
             self = .yaml
@@ -66,7 +66,7 @@ package enum FileKind {
         } else if isUsual {
             self = .config
         } else if (Self.otherLauncherEndings + Self.templateEndings).contains(where: name.lowercased().hasSuffix),
-            let text = disk.smallText(path), ShellSimulation.servers.contains(where: text.mentions)
+            let text = disk.smallText(path), ScriptReader.servers.contains(where: text.mentions)
         {
             self = .otherLauncher
         } else {
@@ -93,7 +93,7 @@ package enum FileKind {
         )
         let isSpecific = known.contains(where: ["cluster-enabled", "sentinel", "requirepass", "appendonly"].contains)
         if known.isEmpty || known.count * 2 < names.count, !(isSpecific && hasConfigName) {
-            let startsServer = text.mentions("docker run") || ShellSimulation.servers.contains(where: text.mentions)
+            let startsServer = text.mentions("docker run") || ScriptReader.servers.contains(where: text.mentions)
             return isNamed && startsServer && !name.hasSuffix(".conf") ? .script : nil
         }
         guard !sample.contains(where: { $0.hasSuffix(";") }) || isNamed || isSpecific else { return nil }

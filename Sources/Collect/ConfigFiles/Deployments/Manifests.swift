@@ -89,8 +89,7 @@ package struct Manifests {
         }
         for step in spec["initContainers"]?.items ?? [] {
             let container = container(step, in: pod, volumes: volumes)
-            let shell = project.simulate(container, written: written)
-            written = shell.state.files.written
+            written = project.readCommand(of: container, written: written).files.written
             // Without a command the image's entrypoint runs, which may write anything.
             guard container.entrypoint == nil, container.command == nil else { continue }
             pod.variables.isOpen = true
@@ -223,7 +222,7 @@ package struct Manifests {
         let arguments = ["command", "args"].flatMap { spec[$0]?.items ?? [] }.compactMap(\.source)
         guard let executable = arguments.first?.text, !container.variables.isOpen,
             executable.hasPrefix("-") || executable.hasSuffix(".conf")
-                || ShellSimulation.servers.contains(FilePath.name(of: executable))
+                || ScriptReader.servers.contains(FilePath.name(of: executable))
         else { return [:] }
         var found: [String: SourcePlace] = [:]
         for word in arguments where word.text.hasPrefix("$(") {

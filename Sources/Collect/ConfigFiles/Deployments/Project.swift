@@ -8,6 +8,8 @@ package import Platform
 package final class Project {
     package let files: DeployedFiles
     /// Files that another one uses: entrypoints, Dockerfiles, the sources of generated config files.
+    ///
+    /// A partly unknown path stands for all files that match.
     package private(set) var used: Set<String> = []
     /// The reason why a file was not fully understood, keyed by path.
     package private(set) var gaps: [String: InputGap] = [:]
@@ -38,6 +40,8 @@ package final class Project {
         steps -= count
         return steps > 0
     }
+
+    func exhaustBudget() { steps = 0 }
 
     func note(read path: String) { used.insert(path) }
     func note(image tag: String, build: Dockerfile.Reference) { images[ContainerImage(tag).name] = build }
@@ -76,18 +80,22 @@ package final class Project {
 
     /// The servers that a container starts.
     package func starts(in container: Container, written: [String: [SourceText]] = [:]) -> [ServerStart] {
-        let shell = simulate(container, written: written)
-        guard var container = shell.container else { return [] }
+        let reader = readCommand(of: container, written: written)
+        guard var container = reader.container else { return [] }
         let family = container.image.family
-        if shell.starts.isEmpty, let gap = Self.gap(in: container, missingScript: shell.missingScript) {
+        var starts = reader.starts
+        if starts.isEmpty, container.namesServer, family != .other, !container.runsClient, !container.looksLikeClient {
+            starts = [ServerStart(unknownAt: container.place, files: reader.files)]
+        }
+        if starts.isEmpty, let gap = Self.gap(in: container, missingScript: reader.missingScript) {
             record(gap, in: container.place.file)
         }
-        if family == .official, container.build == nil, container.entrypoint == nil, !shell.starts.isEmpty {
-            let isDirect = container.command?.first.map { ShellSimulation.servers.contains($0.text) } ?? true
+        if family == .official, container.build == nil, container.entrypoint == nil, !reader.starts.isEmpty {
+            let isDirect = container.command?.first.map { ScriptReader.servers.contains($0.text) } ?? true
             let variable = ContainerImage.bitnamiVariables.first { container.variables[$0]?.isEmpty == false }
             if isDirect { container.ignoredVariable = variable }
         }
-        return shell.starts.map { start in
+        return starts.map { start in
             var start = start
             start.container = container
             start.place = container.place
@@ -107,21 +115,16 @@ package final class Project {
     private static func gap(in container: Container, missingScript: String?) -> InputGap? {
         let family = container.image.family
         guard family != .other, !container.looksLikeClient else { return nil }
-        let runsClient = container.command?.contains { $0.text.contains("-cli") } == true
-        if family == .custom, container.entrypoint == nil, !runsClient {
+        if family == .custom, container.entrypoint == nil, !container.runsClient {
             return InputGap("\(container.workload): the startup command of its image is unknown", remedy: .scanRunning)
-        }
-        let words = ((container.entrypoint ?? []) + (container.command ?? [])).map(\.text)
-        if !runsClient, words.contains(where: { ShellSimulation.servers.contains(where: $0.mentions) }) {
-            return InputGap("\(container.workload): its startup command could not be interpreted", remedy: .scanRunning)
         }
         return missingScript.map {
             InputGap("\(container.workload) runs \($0), which is not among the examined files", remedy: .addFile)
         }
     }
 
-    /// Runs a container's command in its image.
-    func simulate(_ container: Container, written: [String: [SourceText]]) -> ShellSimulation {
+    /// Follows a container's command in its image.
+    func readCommand(of container: Container, written: [String: [SourceText]]) -> ScriptReader {
         var container = container
         var files = files
         files.container = container.name
@@ -140,41 +143,48 @@ package final class Project {
         variables.values["HOSTNAME"] = SourceText(.unknown, at: container.place)
         variables.add(container.variables)
         let directory = container.directory ?? image.workingDirectory
-        var shell = ShellSimulation(self, files: files, directory: directory, variables: variables)
-        shell.container = container
         // Overriding the entrypoint discards the image's default command.
         let command = container.command ?? (container.entrypoint == nil ? image.command : nil) ?? []
         let commandLine: [SourceText]
         if let entrypoint = container.entrypoint ?? image.entrypoint {
             commandLine = entrypoint + command
         } else if image.image.family == .official {
-            let flags = variables.values["VALKEY_EXTRA_FLAGS"].map(ShellParser.words) ?? []
+            let flags = variables.values["VALKEY_EXTRA_FLAGS"].map(\.words) ?? []
             commandLine = ContainerImage.officialCommand(command, at: container.place) + flags
         } else {
             commandLine = command.isEmpty ? [SourceText("/entrypoint.sh", at: container.place)] : command
         }
-        shell.container?.startsServerDirectly = ShellSimulation.servers.contains(
+        container.startsServerDirectly = ScriptReader.servers.contains(
             FilePath.name(of: commandLine.first?.text ?? "")
         )
-        shell.execute(commandLine)
-        return shell
+        container.namesServer = commandLine.contains { ScriptReader.servers.contains(where: $0.text.mentions) }
+        var reader = ScriptReader(self, files: files, directory: directory, variables: variables, container: container)
+        reader.execute(commandLine)
+        return reader
     }
 
     /// The servers that a script starts on its own host, and in containers.
     package func starts(script: String) -> [ServerStart] {
+        let isUsedByAnotherFile = used.contains(script)
+        let starts = withStepBudget(for: script) { read(script: script) }
+        // A script may call itself.
+        if !isUsedByAnotherFile { used.remove(script) }
+        return steps > 0 ? starts : [ServerStart(unknownAt: SourcePlace(file: script, line: 1), files: files)]
+    }
+
+    private func read(script: String) -> [ServerStart] {
         guard let lines = lines(script) else { return [] }
         let directory = FilePath.directory(of: script)
-        var shell = ShellSimulation(self, files: files, directory: directory, variables: Variables(isOpen: true))
-        shell.state.arguments = [script]
-        shell.run(ShellParser.script(lines))
-        for (path, lines) in shell.state.files.written where files.disk.modificationTime(of: path) == nil {
+        var reader = ScriptReader(self, files: files, directory: directory, variables: Variables(isOpen: true))
+        reader.read(script: lines, path: script, arguments: [.unknown])
+        for (path, lines) in reader.files.written where path.isKnown && files.disk.modificationTime(of: path) == nil {
             generated[path] = lines
         }
-        let writesConfig = shell.redirectionTargets.contains { path in
+        let writesConfig = reader.effects.redirectionTargets.contains { path in
             FilePath.name(of: path).contains(#/(redis|valkey|sentinel).*\.conf$/#) && self.lines(path) == nil
         }
-        if writesConfig, shell.starts.isEmpty { generators.insert(script) }
-        return shell.starts
+        if writesConfig, reader.starts.isEmpty { generators.insert(script) }
+        return reader.starts
     }
 
     /// The server of a systemd service.
@@ -189,15 +199,15 @@ package final class Project {
                 let setting = SourceText(value.trimmed, at: line.place)
                 last = name.trimmed
                 settings[name.trimmed] = setting
-                if last == "Environment" { variables.add(Variables(ShellParser.words(setting))) }
+                if last == "Environment" { variables.add(Variables(setting.words)) }
             }
         }
         guard var command = settings["ExecStart"] else { return [] }
         command.text = variables.substituting(in: String(command.text.drop { "-+!@:".contains($0) }))
             .replacing("%i", with: String.unknown)
         let directory = settings["WorkingDirectory"]?.text ?? "/"
-        var shell = ShellSimulation(self, files: files, directory: directory, variables: variables)
-        shell.execute(ShellParser.words(command))
-        return shell.starts
+        var reader = ScriptReader(self, files: files, directory: directory, variables: variables)
+        reader.execute(command.words)
+        return reader.starts
     }
 }

@@ -17,14 +17,24 @@ package struct ServerStart: Sendable {
     package var container: Container?
     /// False if unrecognized input may add settings.
     package var isComplete = true
-    /// False if it depends on a condition that could not be decided.
+    /// False if the config file was matched by name only.
     package var isCertain = true
+    /// Set if the server is not examined, in which case the other properties may be inexact.
+    package var omission: Omission?
     package var deployment = ""
 
     package init(at place: SourcePlace, directory: String, files: DeployedFiles) {
         self.place = place
         self.directory = directory
         self.files = files
+    }
+
+    /// A server that a command may start with any config file and any arguments.
+    init(unknownAt place: SourcePlace, files: DeployedFiles) {
+        self.init(at: place, directory: .unknown, files: files)
+        config = .unknown
+        isComplete = false
+        omission = Omission(.otherCommand, at: place)
     }
 
     /// Reads the arguments as `main` in `server.c` does.
@@ -144,6 +154,8 @@ package struct Container: Sendable {
     package var ignoredVariable: String?
     /// Whether its command is the server itself, without a shell or a script around it.
     package var startsServerDirectly = false
+    /// Whether the name of a server binary occurs in its command.
+    var namesServer = false
     /// Whether `--scale` can add instances: a compose service without a fixed name, host port or address.
     package var isScalable = false
     /// Whether profiles or placement constraints may keep it from running beside the other services of its file.
@@ -165,6 +177,8 @@ package struct Container: Sendable {
         return !listening.isEmpty && listening.isSubset(of: Self.webPorts)
             || ["REDIS_HOST", "REDIS_URL", "SPRING_REDIS_HOST"].contains { variables[$0] != nil }
     }
+
+    var runsClient: Bool { command?.contains { $0.text.contains("-cli") } == true }
 
     private static let webPorts: Set = [80, 443, 3000, 4000, 5000, 8000, 8080, 8081, 8443, 8888, 9090]
 

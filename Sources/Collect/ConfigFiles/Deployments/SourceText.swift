@@ -28,6 +28,30 @@ package struct SourceText: Sendable, Hashable, CustomReflectable {
 
     package var customMirror: Mirror { Mirror(self, children: ["place": place]) }
 
+    /// Splits a command line at blanks and removes quotes, as Compose and systemd do; nothing is expanded.
+    var words: [SourceText] {
+        var words: [String] = []
+        var word: String?
+        var quote: Character?
+        var rest = text[...]
+        while let character = rest.popFirst() {
+            if character == quote {
+                quote = nil
+            } else if quote == nil, character.isWhitespace {
+                if let whole = word { words.append(whole) }
+                word = nil
+            } else {
+                if word == nil { word = "" }
+                if quote == nil, character == "\"" || character == "'" {
+                    quote = character
+                } else {
+                    word?.append(character == "\\" && quote != "'" ? rest.popFirst() ?? character : character)
+                }
+            }
+        }
+        return (words + [word].compactMap(\.self)).map { SourceText($0, at: place) }
+    }
+
     /// The lines of a text that begins at a place.
     static func lines(_ text: String, from place: SourcePlace) -> [SourceText] {
         var parts = text.utf8.split(separator: 0x0A, omittingEmptySubsequences: false)
@@ -61,11 +85,17 @@ extension String {
         firstIndex(of: separator).map { (String(self[..<$0]), String(self[index(after: $0)...])) }
     }
 
-    /// Whether the string matches a shell glob pattern.
-    func matchesGlob(_ pattern: String) -> Bool { fnmatch(pattern, self, 0) == 0 }
+    /// Whether the string equals `pattern` for some values of the pattern's unknown parts.
+    package func mayBe(_ pattern: String) -> Bool {
+        pattern.isKnown ? self == pattern : fnmatch(pattern.replacing(Self.unknown, with: "*"), self, 0) == 0
+    }
 
     /// The string without digits, so that sibling names such as node1 and node12 compare equal.
     package var withoutDigits: String { filter { !$0.isNumber } }
+}
+
+extension Character {
+    var isPartOfVariableName: Bool { isASCII && (isLetter || isNumber || self == "_") }
 }
 
 /// Environment variables.
@@ -106,12 +136,10 @@ extension Variables {
         guard text.utf8.contains(UInt8(ascii: "$")) else { return text }
         var result = ""
         var rest = text[...]
-        func isName(_ character: Character) -> Bool {
-            character.isASCII && (character.isLetter || character.isNumber || character == "_")
-        }
         while let character = rest.popFirst() {
             guard result.utf8.count < 1 << 16, depth < 8 else { return .unknown }
-            guard character == "$", let next = rest.first, next == "$" || next == "{" || isName(next), !next.isNumber
+            guard character == "$", let next = rest.first, next == "$" || next == "{" || next.isPartOfVariableName,
+                !next.isNumber
             else {
                 result.append(character)
                 continue
@@ -125,7 +153,7 @@ extension Variables {
                     return level > 0
                 }.dropFirst()
                 rest = rest[inner.endIndex...].dropFirst()
-                let name = inner.prefix(while: isName)
+                let name = inner.prefix(while: \.isPartOfVariableName)
                 var form = inner[name.endIndex...]
                 var value = self[String(name)]
                 if form.first == ":" {
@@ -139,7 +167,7 @@ extension Variables {
                 default: result += self[String(name)] ?? .unknown
                 }
             } else {
-                let name = rest.prefix(while: isName)
+                let name = rest.prefix(while: \.isPartOfVariableName)
                 rest = rest[name.endIndex...]
                 result += self[String(name)] ?? .unknown
             }

@@ -1,0 +1,90 @@
+import Platform
+
+/// The variables and the working directory of a shell, and the expansion of words with them.
+struct ScriptScope {
+    private static let maxWordBytes = 1 << 14
+    /// The start of a longer word is kept, because it may name the variable of an assignment.
+    private static let keptPrefixLength = 200
+
+    /// A variable that is not listed is unknown, since the image or the caller may set it.
+    var variables: Variables
+    var exported: Set<String>
+    var directory: String
+    /// `$0`.
+    var script = String.unknown
+    /// `$@`.
+    var arguments = [String.unknown]
+    var functions: [String: [ScriptStatement]] = [:]
+    var hasExited = false
+    /// Why the remaining commands may not run as they are written, for example after a conditional `exit`.
+    var uncertainty: Omission.Cause?
+
+    init(environment: Variables, directory: String) {
+        variables = environment
+        exported = Set(environment.values.keys)
+        self.directory = directory
+    }
+
+    /// The variables that a child process inherits.
+    var environment: Variables {
+        Variables(values: variables.values.filter { exported.contains($0.key) }, isOpen: variables.isOpen)
+    }
+
+    /// Resolves a file name; the result keeps the unknown parts.
+    func path(_ name: String) -> String {
+        let path = name.hasPrefix(.unknown) ? name : FilePath.absolute(name, in: directory)
+        let leavesUnknownDirectory = !path.isKnown && FilePath.parts(path).contains("..")
+        return leavesUnknownDirectory ? "\(String.unknown)/\(FilePath.name(of: path))" : FilePath.normalized(path)
+    }
+
+    /// The word as one text, as in an assignment.
+    func text(of word: ScriptToken) -> SourceText {
+        var text = ""
+        for part in word.parts {
+            text += value(of: part)
+            guard text.utf8.count < Self.maxWordBytes else {
+                return SourceText(String(text.prefix(Self.keptPrefixLength)) + .unknown, at: word.place)
+            }
+        }
+        return SourceText(text, at: word.place)
+    }
+
+    /// The arguments that a word becomes.
+    func fields(of word: ScriptToken) -> [SourceText] {
+        if [#""$@""#, #""${@}""#].contains(word.source) { return arguments.map { SourceText($0, at: word.place) } }
+        for part in word.parts {
+            guard case .variable(_, isQuoted: false) = part else { continue }
+            let value = value(of: part)
+            let isPattern = FileTree.isPattern(value)
+            if word.parts.count == 1, !isPattern {
+                return value.split(whereSeparator: \.isWhitespace).map { SourceText(String($0), at: word.place) }
+            }
+            if isPattern || value.contains(where: \.isWhitespace) { return [SourceText(.unknown, at: word.place)] }
+        }
+        return [text(of: word)]
+    }
+
+    private func value(of part: ScriptToken.Part) -> String {
+        switch part {
+        case .text(let text): text
+        case .variable("PWD", _), .substitution("pwd"): directory
+        case .variable("0%/*", _): scriptDirectory
+        case .variable("@", _): arguments.joined(separator: " ")
+        case .variable(let name, _): variables[name] ?? .unknown
+        case .substitution(let commands): Self.printsScriptDirectory(commands) ? scriptDirectory : .unknown
+        }
+    }
+
+    private var scriptDirectory: String { script.known.map(FilePath.directory) ?? .unknown }
+
+    /// Whether the commands are one of the usual ways to find the directory of the script.
+    private static func printsScriptDirectory(_ commands: String) -> Bool {
+        guard commands.mentions("dirname") else { return false }
+        let essentials = commands.replacing(#/["{}\s]|--|-P|\[0\]|&?>\s*/dev/null|2>&1/#, with: "")
+        let idioms = [
+            "dirname$0", "dirname$(readlink-f$0)", "dirname$(realpath$0)", "cd$(dirname$0)&&pwd", "cd$(dirname$0);pwd",
+            "cd`dirname$0`;pwd",
+        ]
+        return idioms.contains(essentials.replacing("BASH_SOURCE", with: "0"))
+    }
+}
