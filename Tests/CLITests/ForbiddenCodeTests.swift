@@ -13,7 +13,8 @@ import Testing
     private static let shellPlaces = [
         "Lab/", "Collect/HostAccess/HostAccess.swift", "Repair/RepairExecution/Hosts/ShellCommand.swift",
         "Core/Platform/Processes/ExternalProgram.swift", "Present/Watch/ChangeHook.swift",
-        "Collect/ConfigFiles/Deployments/Scripts/ScriptReader.swift", "Collect/Deployments/Dockerfile.swift",
+        "Collect/ConfigFiles/Deployments/Scripts/ScriptReader.swift",
+        "Collect/ConfigFiles/Deployments/Dockerfile.swift",
         "Core/Platform/Processes/BackgroundProcess.swift",
         "Collect/HostAccess/Containers/Tunnel.swift", "Collect/HostAccess/Containers/FileWriter.swift",
         "Collect/HostAccess/Containers/ContainerStart.swift",

@@ -50,7 +50,7 @@ package struct ConfigFileFact: Fact {
     /// 1 if data_folder relies on the assumption that the server is started in the directory of its file, or on a
     /// default of its image.
     package var directoryAssumed: Bool?
-    /// 1 if unrecognized startup logic may make it a replica.
+    /// 1 if unrecognized startup logic may make it a replica, or if a related server was not examined.
     package var roleUnknown: Bool?
     /// The server that will read it, as an image or --server names it.
     package var executable: PathText?
@@ -58,7 +58,7 @@ package struct ConfigFileFact: Fact {
     package var flavour: PublicText?
     /// The newest version that this name can mean, as a sortable number: 7.2 is 70299.
     package var versionNumber: Int?
-    /// The compose file, manifest, script or unit that starts the server.
+    /// The compose file, manifest, script or unit that starts the server; NULL if a related server was not examined.
     package var startFile: PathText?
     /// How the server treats a client on another host: loopback, authenticated, open, protected or protected_since_7.
     package var remoteAccess: RemoteAccess?

@@ -12,7 +12,7 @@ package struct SentinelMonitorFact: Fact {
     package var master: AddressText
     /// File:line of the monitor directive.
     package var source: PathText
-    /// How many Sentinels must agree that the master is down.
+    /// How many Sentinels must agree that the master is down; NULL if a related server was not examined.
     package var quorum: Int?
     /// Sentinels known to monitor it: those of the deployment, or this one and its known-sentinel lines.
     package var sentinels: Int
