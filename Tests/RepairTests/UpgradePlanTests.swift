@@ -18,6 +18,7 @@ import Testing
         var slots = 0
         var cluster = true
         var link = "up"
+        var hasConfigFile = true
         var settings: [String: String] = [:]
     }
 
@@ -43,7 +44,7 @@ import Testing
                     versionNumber: number,
                     clusterEnabled: server.cluster,
                     role: server.master == nil ? .master : .replica,
-                    configFile: "/etc/valkey/\(server.node.suffix(1)).conf"
+                    configFile: server.hasConfigFile ? "/etc/valkey/\(server.node.suffix(1)).conf" : nil
                 )
             }
         )
@@ -194,6 +195,16 @@ import Testing
         #expect(plan.steps[1].instructions.text.contains("rcdoctor drain h:1 h:1"))
         #expect(plan.steps[2].instructions.text.contains("redis-cli -u redis://h:1 CONFIG REWRITE"))
         #expect(plan.rollback == .backupOnly)
+    }
+
+    @Test func `a former master without a config file gets its role from the start command`() throws {
+        let servers = [
+            Server(node: "h:1", cluster: false, hasConfigFile: false),
+            Server(node: "h:2", master: "h:1", cluster: false, hasConfigFile: false),
+        ]
+        let restart = try #require(try plan("valkey-9.1", servers: servers).steps.last)
+        #expect(restart.reason == .formerMaster)
+        #expect(restart.instructions.text.contains(/(?s)--replicaof.*--no-restart-check/))
     }
 
     @Test func `the clients of a lone server that can't pause writes are stopped before it saves`() throws {

@@ -52,6 +52,10 @@ struct UpgradeOperator {
                 if output.contains(try Regex("\(field)[:=][1-9]")) { throw StopError(output: output) }
             } else if text.contains("no function uses") {
                 if output.contains("server.") { throw StopError(output: output) }
+            } else if text.hasPrefix("If used_memory exceeds") {
+                let used = try #require(try server.info("used_memory").flatMap { Int($0) })
+                let limit = try #require(try server.info("maxmemory").flatMap { Int($0) })
+                if used > limit { try server.execute("CONFIG", "SET", "maxmemory", "\(2 * used)") }
             } else if text.hasPrefix("Note the number of keys") {
                 notedKeyCount = keyCount(in: output)
             } else if text.hasPrefix("Compare the number of keys"), keyCount(in: output) < notedKeyCount {

@@ -84,6 +84,25 @@ extension RealClusters {
             }
         }
 
+        @Test(
+            "a rollback to a version that needs more memory evicts no keys",
+            .requires(.server(.redis72), .server(.valkey91))
+        )
+        func eviction() async throws {
+            try await TestCluster.withDaemons(nodes: 1, executables: [ServerExecutable.valkey91.path]) { group in
+                let fill = "for n = 1, 100000 do redis.call('SET', 'key:' .. n, 'value-' .. n, 'EX', 99999) end"
+                try group[0].execute("EVAL", fill, "0")
+                let limit = try #require(try group[0].info("used_memory").flatMap { Int($0) }) + 1_000_000
+                try group[0].execute("CONFIG", "SET", "maxmemory", "\(limit)", "maxmemory-policy", "volatile-lru")
+                try group[0].execute("CONFIG", "REWRITE")
+
+                try await UpgradeOperator(group: group, target: .redis72).upgrade()
+                #expect(try group[0].info("maxmemory") != "\(limit)")
+                #expect(try group[0].info("maxmemory_policy") == "volatile-lru")
+                #expect(try group[0].keyCount() == 100_000)
+            }
+        }
+
         /// Starts the servers of a case, and runs the body beside a writing client.
         private func expectNoLostWrites(
             in upgrade: Case,

@@ -19,8 +19,8 @@ struct UpgradeCommand: ResultCommand {
               rcdoctor upgrade 10.0.0.11:7000 --to redis-8.2.3 --ssh
               rcdoctor upgrade night.rcd --to valkey-9.1      from a snapshot
 
-            Prints the steps for you to follow, and makes no changes. Run it again at
-            any time to see the remaining steps. With --ssh, it also reads the config
+            Prints the steps for you to follow, and makes no changes. Between steps, run
+            it again to see the remaining steps. With --ssh, it also reads the config
             files on remote hosts. To roll back, specify the old version with --to.
 
             Exit status: 0 ready to upgrade, 1 incompatibilities or existing problems,

@@ -32,6 +32,17 @@ struct UpgradeCommands {
 
     func okToStop(_ node: NodeName) -> UpgradeInstruction { maintenance("ok-to-stop", of: node, options: []) }
 
+    /// Replaces ``okToStop(_:)`` for a replica without a config file, whose next role `ok-to-stop` can't verify.
+    func okToStop(replicaWithoutConfigFile node: NodeName) -> [UpgradeInstruction] {
+        let text = language.localized(
+            "Make sure that the server will start with --replicaof and this master's address:"
+        )
+        return [
+            UpgradeInstruction(text, commands: [client(["CONFIG", "GET", "slaveof"], on: node)]),
+            maintenance("ok-to-stop", of: node, options: ["--no-restart-check"]),
+        ]
+    }
+
     /// Checks that no command from a master or an AOF has failed on these nodes.
     func checkForRejectedWrites(on nodes: [NodeName]) -> UpgradeInstruction {
         UpgradeInstruction(

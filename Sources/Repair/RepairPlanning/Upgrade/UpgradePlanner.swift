@@ -40,6 +40,7 @@ package struct UpgradePlanner {
         guard planner.plan.isPossible, !planner.plan.from.isEmpty else { return planner.plan }
         planner.addNotes(migratingNodes: try examination.migratingNodes())
         planner.addFileNotes()
+        planner.addCommandLineNotes()
         planner.plan.preparation = planner.preparation
         planner.plan.rollbackCommand = planner.rollbackCommand
         do throws(PlanningError) {
@@ -98,6 +99,29 @@ package struct UpgradePlanner {
     }
 
     private var remainingServers: [UpgradeServer] { servers.filter { !plan.target.isReached(by: $0.version) } }
+
+    private func hasOnlyCommandLine(_ server: UpgradeServer) -> Bool {
+        server.configFile == nil && server.role != .sentinel && !commands.isInContainers
+    }
+
+    private mutating func addCommandLineNotes() {
+        let withoutFile = remainingServers.filter(hasOnlyCommandLine).map(\.node.text)
+        if !withoutFile.isEmpty {
+            plan.notes.append(
+                language.localized(
+                    """
+                    Without a config file, a restart discards the settings, passwords and users that were changed at \
+                    run time. Add them to the start command of \(language.names(withoutFile)).
+                    """
+                )
+            )
+        }
+        if remainingServers.contains(where: { $0.role == .replica && !$0.inCluster }) {
+            plan.notes.append(
+                language.localized("After a failover, update or remove any --replicaof in the servers' start commands.")
+            )
+        }
+    }
 
     private mutating func addFileNotes() {
         // An AOF holds no replication ID or offset (Redis 7.2.11, 8.8.0, Valkey 9.1.0).
@@ -248,6 +272,8 @@ package struct UpgradePlanner {
         } else if reason == .sentinel, try isNeededForQuorum(node) {
             let warning = language.localized("No automatic failover is possible while this Sentinel is down.")
             instructions.append(UpgradeInstruction(warning))
+        } else if hasOnlyCommandLine(server), !server.inCluster {
+            instructions += commands.okToStop(replicaWithoutConfigFile: node)
         } else {
             instructions.append(commands.okToStop(node))
         }

@@ -45,8 +45,8 @@ struct UpgradeRestart {
     var withOwnData: [UpgradeInstruction] {
         let keyspace = [command("INFO", "keyspace")]
         var instructions = [waitForPersistence("aof_enabled:\(server.usesAOF ? 1 : 0) \(Self.idleAOFFields)")]
-        instructions += [pauseWrites] + checkFeatures + saveData + saveConfig
-        instructions.append(checkSettings(appendOnly: loadsAOF))
+        instructions += [pauseWrites] + checkFeatures + saveData + suspendEviction + saveConfig
+        instructions.append(checkSettings(startSettings))
         instructions.append(UpgradeInstruction(language.localized("Note the number of keys:"), commands: keyspace))
         instructions += stopAndStart(movingAway: hasUnreadableFiles ? [server.rdbFile] : [])
         let comparison = language.localized(
@@ -55,17 +55,15 @@ struct UpgradeRestart {
         instructions.append(UpgradeInstruction(comparison, commands: keyspace))
         if loadsAOF { instructions.append(commands.checkForRejectedWrites(on: [server.node])) }
         instructions += restoreSettings
+        // A later start would load this file, which the server never updates.
+        if server.isVolatile, !hasUnreadableFiles { instructions.append(moveAway([server.rdbFile])) }
         if server.inCluster { instructions.append(wait(for: "cluster_state:ok", from: command("CLUSTER", "INFO"))) }
         return instructions
     }
 
     private func stopAndStart(movingAway paths: [String]) -> [UpgradeInstruction] {
         var whileStopped: [UpgradeInstruction] = []
-        if !paths.isEmpty {
-            let list = language.names(paths.map(ShellWord.quoted))
-            let text = language.localized("Move to a new backup directory, if present: \(list)")
-            whileStopped.append(UpgradeInstruction(text))
-        }
+        if !paths.isEmpty { whileStopped.append(moveAway(paths)) }
         let files = UpgradeFiles(server: server, target: target, language: language)
         if !commands.isInContainers, let convert = files.convert { whileStopped.append(convert) }
         guard !whileStopped.isEmpty else {
@@ -76,10 +74,32 @@ struct UpgradeRestart {
         return [stop] + whileStopped + [start]
     }
 
+    private func moveAway(_ paths: [String]) -> UpgradeInstruction {
+        let list = language.names(paths.map(ShellWord.quoted))
+        return UpgradeInstruction(language.localized("Move to a new backup directory, if present: \(list)"))
+    }
+
     // MARK: - A master's own data
 
     /// Data in an unreadable RDB format is exported as an AOF of plain commands.
     private var loadsAOF: Bool { server.usesAOF || hasUnreadableFiles }
+
+    /// The settings with which the new binary must start.
+    private var startSettings: [String: String] {
+        var settings = server.settings
+        settings["appendonly"] = loadsAOF ? "yes" : "no"
+        if server.evictionPolicy != nil { settings["maxmemory-policy"] = "noeviction" }
+        return settings
+    }
+
+    /// Another version may need more memory for the same keys, as Redis 7.2.11 does compared with Valkey 9.1.0.
+    private var suspendEviction: [UpgradeInstruction] {
+        guard server.evictionPolicy != nil else { return [] }
+        let text = language.localized(
+            "Suspend eviction. At the memory limit, writes fail until you restore the policy:"
+        )
+        return [UpgradeInstruction(text, commands: [command("CONFIG", "SET", "maxmemory-policy", "noeviction")])]
+    }
 
     private var pauseWrites: UpgradeInstruction {
         guard server.canPauseWrites else { return commands.stopWriters }
@@ -122,10 +142,8 @@ struct UpgradeRestart {
 
     /// CONFIG REWRITE updates a line in place even if a later `include` overrides it, and of the `save` lines after an
     /// `include` only the last takes effect (Redis 7.2.11, Valkey 9.1.0).
-    private func checkSettings(appendOnly: Bool) -> UpgradeInstruction {
-        var values = server.settings
-        values["appendonly"] = appendOnly ? "yes" : "no"
-        let lines = UpgradeServer.dataSettings.compactMap { name in
+    private func checkSettings(_ values: [String: String]) -> UpgradeInstruction {
+        let lines = (UpgradeServer.dataSettings + ["maxmemory", "maxmemory-policy"]).compactMap { name in
             values[name].map { value in "\(name) \"\(value)\"" }
         }
         let list = language.names(lines)
@@ -137,8 +155,28 @@ struct UpgradeRestart {
         )
     }
 
-    /// Restores the settings that an export has changed.
     private var restoreSettings: [UpgradeInstruction] {
+        let changes = restoreEviction + restorePersistence
+        guard !changes.isEmpty else { return [] }
+        // The operator may have raised the limit.
+        let original = server.settings.filter { setting in setting.key != "maxmemory" }
+        return changes + saveConfig + [checkSettings(original)]
+    }
+
+    private var restoreEviction: [UpgradeInstruction] {
+        guard let policy = server.evictionPolicy else { return [] }
+        let check = language.localized(
+            "If used_memory exceeds maxmemory, raise maxmemory now, or keys will be evicted:"
+        )
+        let restore = language.localized("Restore the eviction policy:")
+        return [
+            UpgradeInstruction(check, commands: [command("INFO", "memory")]),
+            UpgradeInstruction(restore, commands: [command("CONFIG", "SET", "maxmemory-policy", policy)]),
+        ]
+    }
+
+    /// Restores the settings that an export has changed.
+    private var restorePersistence: [UpgradeInstruction] {
         guard hasUnreadableFiles else { return [] }
         var lines: [String] = []
         if !server.usesAOF {
@@ -147,8 +185,7 @@ struct UpgradeRestart {
         }
         if server.usesRDBPreamble { lines.append(command("CONFIG", "SET", "aof-use-rdb-preamble", "yes")) }
         guard !lines.isEmpty else { return [] }
-        let restore = UpgradeInstruction(language.localized("Restore the persistence settings:"), commands: lines)
-        return [restore] + saveConfig + [checkSettings(appendOnly: server.usesAOF)]
+        return [UpgradeInstruction(language.localized("Restore the persistence settings:"), commands: lines)]
     }
 
     private func waitForPersistence(_ fields: String) -> UpgradeInstruction {

@@ -30,6 +30,12 @@ struct UpgradeServer {
     /// Whether the server has neither save points nor an AOF.
     var isVolatile: Bool { settings["save"] == "" && !usesAOF }
 
+    /// Nil if the server evicts no keys.
+    var evictionPolicy: String? {
+        let policy = settings["maxmemory-policy"]
+        return settings["maxmemory"] == "0" || policy == "noeviction" ? nil : policy
+    }
+
     var rdbFile: String { path(in: "dbfilename") ?? "dump.rdb" }
     /// A directory, or a file before 7.0.
     var aofPath: String { path(in: "appenddirname") ?? path(in: "appendfilename") ?? "appendonlydir" }
