@@ -41,8 +41,8 @@ demo: ## start a cluster, break it, scan it, repair it, clean up
 test: lint build-tests ## lint, the unit tests, and the main tests on real servers; ONLY=PATTERN selects some
 	scripts/test quick $(if $(ONLY),'$(ONLY)')
 
-integration: tools build-all ## the other tests, with more tools and servers; ONLY=PATTERN selects from both levels
-	scripts/test $(if $(ONLY),all '$(ONLY)',integration)
+integration: tools build-all ## also the slower tests, with more tools and servers; ONLY=PATTERN selects some
+	scripts/test all $(if $(ONLY),'$(ONLY)')
 
 # rcdoctor reads the file itself, so an edit of a rule needs no build.
 test-rule: $(if $(wildcard $(PROGRAM)),,build) ## check one rule and run its tests: RULE=slots/slot-uncovered

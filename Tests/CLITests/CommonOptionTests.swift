@@ -14,16 +14,9 @@ import Testing
         ("scan shop :2 --clusters @list", 64, "only target"), ("scan shop --clusters @broken", 66, "broken"),
     ]
 
-    @Suite(.integration) struct Integration {
-        @Test(arguments: CaseSelection.rest.of(failures))
-        func failure(command: String, exit: Int, message: String) async throws {
-            try await CommonOptionTests().failure(command: command, exit: exit, message: message)
-        }
-    }
-
     @Test(
         "a command that fails says why, and leaves the output file unchanged",
-        arguments: CaseSelection.sample.of(failures)
+        arguments: Sweep.of(failures)
     )
     func failure(command: String, exit: Int, message: String) async throws {
         let directory = try TemporaryDirectory("options")

@@ -340,7 +340,7 @@ import Testing
 
     @Test(
         "each fixture has the expected servers, skipped files and errors, and its passwords stay secret",
-        arguments: CaseSelection.sample.of(cases).map(\.name)
+        arguments: Sweep.of(cases).map(\.name)
     )
     func fixtures(_ name: String) async throws {
         let expected = try #require(Self.cases.first { $0.name == name })
@@ -362,11 +362,6 @@ import Testing
 
     @Test("every fixture has a case")
     func coverage() throws { #expect(try ProjectFiles.fixtureNames() == Self.cases.map(Self.directory).sorted()) }
-
-    @Suite(.integration) struct Integration {
-        @Test(arguments: CaseSelection.rest.of(cases).map(\.name))
-        func fixtures(_ name: String) async throws { try await DeploymentTests().fixtures(name) }
-    }
 
     @Test(
         "a finding that depends on run-time roles is a warning that states its assumption and quotes only files",
@@ -418,7 +413,7 @@ import Testing
 
     @Test(
         "bytes after the checksum of an RDB file are harmless, but an overwritten end is corruption",
-        arguments: zip([0, 0x0A, 0] as [UInt8], [4096, 1, 1_048_556])
+        arguments: Sweep.of([(0, 4096), (0x0A, 1), (0, 1_048_556)] as [(UInt8, Int)])
     )
     func paddedDump(byte: UInt8, count: Int) async throws {
         let directory = try TemporaryDirectory("deployment")

@@ -5,17 +5,11 @@ import Testing
 @testable import Commands
 
 @Suite struct DocumentationTests {
-    var selection = CaseSelection.sample
-
-    @Suite(.integration) struct Integration {
-        @Test func commandLines() throws { try DocumentationTests(selection: .rest).commandLines() }
-    }
-
     @Test("the command lines in the documentation are valid, including those that no test can run")
     func commandLines() throws {
         let documents = try ProjectDirectory.files(below: "docs", ending: ".md").map { "docs/\($0)" }
         var count = 0
-        for page in selection.of(["README.md", "README.zh-CN.md"] + documents) {
+        for page in Sweep.of(["README.md", "README.zh-CN.md"] + documents) {
             for line in try ProjectDirectory.text(page).replacing("\\\n", with: "").split(separator: "\n") {
                 guard line.contains("rcdoctor "),
                     let command = line.wholeMatch(of: /(?:\$ | {4})(?:sudo |.* \| )?rcdoctor (.*?)(?: +[#|>&].*)?/)

@@ -20,7 +20,7 @@ import Testing
 
     @Test(
         "unrelated files and missing files cause no new error",
-        arguments: ["unit"]
+        arguments: Sweep.of(try ProjectFiles.fixtureNames(), sample: ["unit"])
     )
     func unrelatedAndMissingFiles(_ name: String) async throws {
         let original = try ProjectFiles.fixture(name)
@@ -42,16 +42,9 @@ import Testing
             variants.append(("without \(path)", original.filter { $0.key != path }))
         }
         let before = try await errors(in: original)
-        for (change, files) in variants {
+        for (change, files) in Sweep.of(variants) {
             let new = try await errors(in: files).filter { $0.value > before[$0.key, default: 0] }
             #expect(new.isEmpty, "\(name) \(change)")
-        }
-    }
-
-    @Suite(.integration) struct Integration {
-        @Test(arguments: try ProjectFiles.fixtureNames())
-        func unrelatedAndMissingFiles(_ name: String) async throws {
-            try await FileAssumptionTests().unrelatedAndMissingFiles(name)
         }
     }
 
@@ -142,14 +135,14 @@ import Testing
 
     @Test(
         "the addresses, ports, passwords and IDs of Sentinels are checked",
-        arguments: [
+        arguments: Sweep.of([
             ("main 7001", "", "sentinel/address-wrong"),
             ("main 6379", "sentinel announce-ip 192.0.2.7", "sentinel/sentinel-address-wrong"),
             ("main 6379", "sentinel announce-ip 127.0.0.1", "sentinel/sentinel-address-wrong"),
             ("main 6379", "bind 127.0.0.1", "network/bind-loopback-only"),
             ("main 6379", "requirepass fixture-secret-NUMBER", "sentinel/peer-refused"),
             ("main 6379", "sentinel myid " + String(repeating: "a", count: 40), "sentinel/sentinel-id-shared"),
-        ]
+        ])
     )
     func sentinels(master: String, line: String, rule: String) async throws {
         var files = ["compose.yaml": "services:\n  main: {image: redis, ports: ['7001:6379']}\n"]

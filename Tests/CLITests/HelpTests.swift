@@ -10,12 +10,12 @@ import Testing
         let manual = try await run(["manual"]).output.replacing("\\-", with: "-")
         let commands = manual.matches(of: /\.SS "rcdoctor ([a-z-]+(?: [a-z-]+)*)/).map { String($0.1) }
         #expect(Set(commands).isSuperset(of: ["failover", "ok-to-stop", "lab up", "rules check"]))
-        for command in commands + ["", "manual"] { try await checkHelp(of: command) }
+        for command in Sweep.of(["", "manual"] + commands) { try await checkHelp(of: command) }
     }
 
     @Test(
         "a shared option is listed once, and is still completed",
-        arguments: ["cacertdir", "ssh-user", "selector", "baseline"]
+        arguments: Sweep.of(["cacertdir", "ssh-user", "selector", "baseline"])
     )
     func sharedOption(name: String) async throws {
         #expect(try await run(["help", "options"]).output.ranges(of: "--\(name) ").count == 1)
@@ -82,7 +82,7 @@ import Testing
             "clients/shard-unavailable", "sentinel/masters-differ", "slots/keys-deleted-with-slot",
             "host/main-thread-waits",
         ]
-        for id in sample + withCompleteRows {
+        for id in Sweep.of(withCompleteRows + sample) {
             let page = try await run(["explain", id])
             #expect(page.output.contains("\nExample\n"), "\(id): \(page.text)")
         }

@@ -33,11 +33,11 @@ import Testing
 
     @Test(
         "each file is listed, and only one that hides a server is skipped",
-        arguments: [
+        arguments: Sweep.of([
             ("units-in-node-folders", []), ("unit-runs-an-unchanged-copy", []),
             ("application-image-with-redis-in-its-name", []), ("master-copy-of-config-beside-node-folders", []),
             ("manifest-with-own-image-and-argument", ["store.yaml"]),
-        ]
+        ])
     )
     func listed(_ name: String, skipped: [String]) async throws {
         var files = try ProjectFiles.fixture(name)

@@ -17,7 +17,7 @@ import Testing
 
     @Test(
         "each input reports its cause first",
-        arguments: [
+        arguments: Sweep.of([
             ("slowlog-keys-without-prompt", "clients/slow-commands", "keys"),
             ("client-list-monitor-backlog", "clients/monitor-attached", "10.77.0.9"),
             ("memory-stats-client-buffers", "memory/client-buffers-heavy", "Client buffers"),
@@ -47,7 +47,7 @@ import Testing
             ("info-healthy-then-sentinel-error", "sentinel/failover-failing", "10.61.0.13:26379"),
             ("info-every-pod-its-own-master", "replication/unrelated-masters", "3 masters"),
             ("rebalance-six-hosts-unreachable", "topology/node-down", "10.61.0.14:6379"),
-        ]
+        ])
     )
     func cause(_ name: String, rule: String, expectedText: String) async throws {
         let first = try #require(try await scan([try fixture(name)]).findings.first)

@@ -48,7 +48,7 @@ import Testing
         ("compose.yaml", "redis-sentinel a.conf", "redis-sentinel", "config/refused-by-server"),
     ]
 
-    @Test("one change to a healthy deployment is found", arguments: CaseSelection.sample.of(Array(changes.indices)))
+    @Test("one change to a healthy deployment is found", arguments: Sweep.of(Array(changes.indices)))
     func change(_ index: Int) async throws {
         let change = Self.changes[index]
         var files = Self.healthy
@@ -56,11 +56,6 @@ import Testing
         files[change.file] = change.old.isEmpty ? text + change.new : text.replacing(change.old, with: change.new)
         let rules = try await ProjectFiles(texts: files).scan().findings.filter { $0.severity != "notice" }.map(\.rule)
         #expect(change.rule.map(rules.contains) ?? rules.isEmpty, "\(change): \(rules)")
-    }
-
-    @Suite(.integration) struct Integration {
-        @Test(arguments: CaseSelection.rest.of(Array(changes.indices)))
-        func change(_ index: Int) async throws { try await ServerGroupTests().change(index) }
     }
 
     @Test("a Sentinel that has missed a failover adopts the master with the higher epoch")

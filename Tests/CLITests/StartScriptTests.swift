@@ -42,7 +42,7 @@ import Testing
         ("for f in *.conf; do\nsed -i s/later/no/ $f; done; redis-server node.conf", "a config file"),
     ]
 
-    @Test("plain commands are followed", arguments: CaseSelection.sample.of(exactScripts))
+    @Test("plain commands are followed", arguments: Sweep.of(exactScripts))
     func exact(_ script: String) async throws {
         let scan = try await ProjectFiles(texts: ["up.sh": script, "a/node.conf": "appendonly later\n"]).savedScan()
         #expect(scan.servers == ["127.0.0.1:7001"])
@@ -50,7 +50,7 @@ import Testing
         #expect(scan.report.serious == ["config/refused-by-server"])
     }
 
-    @Test("any other start is listed with its line and reason", arguments: CaseSelection.sample.of(inexactScripts))
+    @Test("any other start is listed with its line and reason", arguments: Sweep.of(inexactScripts))
     func inexact(_ script: String, cause: String) async throws {
         let files = ProjectFiles(texts: ["up.sh": script, "node.conf": "port 7000\nappendonly later\n"])
         let scan = try await files.savedScan()
@@ -61,16 +61,6 @@ import Testing
         #expect(scan.servers == [])
         #expect(scan.report.findings.map(\.message) == [])
         #expect(scan.report.verdict == "incomplete")
-    }
-
-    @Suite(.integration) struct Integration {
-        @Test(arguments: CaseSelection.rest.of(exactScripts))
-        func exact(_ script: String) async throws { try await StartScriptTests().exact(script) }
-
-        @Test(arguments: CaseSelection.rest.of(inexactScripts))
-        func inexact(_ script: String, cause: String) async throws {
-            try await StartScriptTests().inexact(script, cause: cause)
-        }
     }
 
     @Test("a config file that has all settings of its server is examined without the script")

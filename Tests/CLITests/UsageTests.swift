@@ -53,14 +53,7 @@ import Testing
         (["rules", "check", "--nodes", "0"], "Omit the option"),
     ]
 
-    @Suite(.integration) struct Integration {
-        @Test(arguments: CaseSelection.rest.of(wrongCalls))
-        func usage(arguments: [String], expectedText: String) async throws {
-            try await UsageTests().usage(arguments: arguments, expectedText: expectedText)
-        }
-    }
-
-    @Test("a usage error exits with 64 and suggests a correction", arguments: CaseSelection.sample.of(wrongCalls))
+    @Test("a usage error exits with 64 and suggests a correction", arguments: Sweep.of(wrongCalls))
     func usage(arguments: [String], expectedText: String) async throws {
         let run = try await run(arguments)
         #expect(run.exit == 64, "\(run.text)")

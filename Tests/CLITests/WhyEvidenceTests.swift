@@ -6,14 +6,14 @@ import Testing
 @Suite struct WhyEvidenceTests {
     @Test(
         "a message is evidence for a cause, but does not confirm the cause",
-        arguments: [
+        arguments: Sweep.of([
             ("Waiting for the cluster to join.......", "bus-broken"),
             ("[ERR] Nodes don't agree about configuration!", "views-disagree"),
             ("[ERR] Node 10.0.0.11:7000 is not empty. Either the node already knows other nodes", "node-not-empty"),
             ("+sdown master main 10.0.0.11 6379", "master-down"),
             ("1:M 04 Mar 2025 08:10:02.114 # Background saving error", "save-fails"),
             ("NOAUTH Authentication required.", "no-password"),
-        ]
+        ])
     )
     func messageAlone(text: String, cause: String) async throws {
         let directory = try TemporaryDirectory("why")

@@ -7,11 +7,7 @@ import Testing
 
 /// A damaged journal is read as far as possible or rejected, and never causes a crash.
 @Suite struct JournalDamageTests {
-    @Suite(.integration) struct Integration {
-        @Test func damaged() throws { try JournalDamageTests().damaged(rounds: 2_000) }
-    }
-
-    @Test(arguments: [200])
+    @Test(arguments: Sweep.of([2_000], sample: [200]))
     func damaged(rounds: Int) throws {
         let directory = try TemporaryDirectory("damage")
         defer { directory.remove() }

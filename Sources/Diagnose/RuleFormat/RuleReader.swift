@@ -112,7 +112,7 @@ extension RuleReader {
         if let node = top.node("applies"), node.scalar != nil,
             text.wholeMatch(of: #/>=[0-9]{1,3}(\.[0-9]{1,3}){0,2}/#) == nil
         {
-            top.context.report("'\(text)' is not a range of versions; write, for example, \">=7.0\"", at: node)
+            top.context.report("'\(text)' is not a range of versions; write \">=3.0\"", at: node)
         }
         return text
     }

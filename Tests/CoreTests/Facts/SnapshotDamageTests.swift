@@ -6,11 +6,7 @@ import Testing
 
 /// A damaged snapshot is either read or rejected with a reason, and never causes a crash.
 @Suite struct SnapshotDamageTests {
-    @Suite(.integration) struct Integration {
-        @Test func damaged() throws { try SnapshotDamageTests().damaged(rounds: 300) }
-    }
-
-    @Test(arguments: [30])
+    @Test(arguments: Sweep.of([300], sample: [30]))
     func damaged(rounds: Int) throws {
         let directory = try TemporaryDirectory("damage")
         defer { directory.remove() }

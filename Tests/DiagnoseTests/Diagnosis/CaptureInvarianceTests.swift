@@ -52,16 +52,9 @@ import Testing
         ("connect-unanswered", ["any", "appended"]),
     ]
 
-    @Test("tunnels, duplicates, several hosts and joined files", arguments: CaseSelection.sample.of(combinations))
+    @Test("tunnels, duplicates, several hosts and joined files", arguments: Sweep.of(combinations))
     func some(_ capture: String, transformations: [String]) async throws {
         try await Self.compare(capture, transformations: transformations)
-    }
-
-    @Suite(.integration) struct Integration {
-        @Test(arguments: CaseSelection.rest.of(combinations))
-        func some(_ capture: String, transformations: [String]) async throws {
-            try await compare(capture, transformations: transformations)
-        }
     }
 
     @Suite(.only(in: .captures), .scheduled) struct FullIntegration {

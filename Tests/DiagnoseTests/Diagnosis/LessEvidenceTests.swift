@@ -15,20 +15,10 @@ import Testing
     /// Only a sample of the reductions is tested, unless RCDOCTOR_TEST_SLOW=variants is set.
     private static let step = SlowRun.current == .variants ? 1 : 60
 
-    var selection = CaseSelection.sample
-
-    @Suite(.integration) struct Integration {
-        private let rest = LessEvidenceTests(selection: .rest)
-
-        @Test func withoutCollector() async throws { try await rest.withoutCollector() }
-        @Test func withoutNode() async throws { try await rest.withoutNode() }
-        @Test func withoutReplies() async throws { try await rest.withoutReplies() }
-    }
-
     @Test("without the tables of one collector, no error appears that the complete case contradicts")
     func withoutCollector() async throws {
         var count = 0
-        for name in selection.of(RecordedCase.names) {
+        for name in Sweep.of(RecordedCase.names) {
             let recorded = try await RecordedCase.named(name)
             for (collector, tables) in try Self.collectors(of: recorded.examination) {
                 count += 1
@@ -51,7 +41,7 @@ import Testing
     @Test("without what one node has reported, no error appears that the complete case contradicts")
     func withoutNode() async throws {
         var count = 0
-        for name in selection.of(RecordedCase.names) {
+        for name in Sweep.of(RecordedCase.names) {
             let recorded = try await RecordedCase.named(name)
             let nodes = try recorded.examination.store.read {
                 try String.fetchAll($0, sql: "SELECT node FROM node WHERE state = 'answered' ORDER BY node")
@@ -70,9 +60,9 @@ import Testing
 
     @Test("a late or missing reply of one node causes no error in a healthy case")
     func withoutReplies() async throws {
+        let healthyCases = RecordedCase.names.filter { $0.hasPrefix("healthy-") }
         var count = 0
-        for name in RecordedCase.names where name.hasPrefix("healthy-") {
-            guard selection == .rest || Self.sampledHealthyCases.contains(name) else { continue }
+        for name in Sweep.of(healthyCases, sample: ["healthy-docker-sentinels"]) {
             let recorded = try await RecordedCase.named(name)
             let known = Set(recorded.examination.diagnosis.findings.filter { $0.severity >= .error }.map(\.id))
             let losses = try recorded.examination.store.read { db in
@@ -91,8 +81,6 @@ import Testing
         }
         #expect(count > 0)
     }
-
-    private static let sampledHealthyCases = ["healthy-tunnels", "healthy-docker-sentinels"]
 
     /// Returns one responding node of each role, or all of them under `make variants`.
     private static func liveNodes(in db: Database) throws -> [String] {

@@ -22,22 +22,24 @@ import Testing
 
     @Test(
         "each capture has exactly the expected problems of severity warning or higher",
-        arguments: [
-            ("acl-lacks-command", ["clients/rights-missing"]),
-            ("failover-files-concatenated", ["traffic/server-gone"]),
-            ("geneve-wrong-password", ["auth/logins-refused"]),
-            ("healthy-host", []), ("healthy-without-setinfo", []), ("ipv6-any-over-a-bridge", []),
-            ("master-dead-before-fail", ["traffic/server-gone"]),
-            ("moved-to-question-mark", ["network/moved-question-mark"]),
-            ("one-failed-login", ["auth/logins-refused"]),
-            ("one-of-two-clients-loses-packets", ["network/packet-loss"]),
-            ("out-of-memory-snap-length-128", ["memory/oom-noeviction"]),
-            ("reconnects-only-during-keys", ["traffic/dangerous-command"]),
-            ("proxy-protocol-v1", ["traffic/proxy-header-unexpected"]),
-            ("three-interfaces-idle", []),
-            ("tls-retry-request-no-client-certificate", ["auth/clients-fail-tls"]),
-            ("vxlan-master-killed", ["traffic/server-gone"]),
-        ] as [(String, [String])]
+        arguments: Sweep.of(
+            [
+                ("acl-lacks-command", ["clients/rights-missing"]),
+                ("failover-files-concatenated", ["traffic/server-gone"]),
+                ("geneve-wrong-password", ["auth/logins-refused"]),
+                ("healthy-host", []), ("healthy-without-setinfo", []), ("ipv6-any-over-a-bridge", []),
+                ("master-dead-before-fail", ["traffic/server-gone"]),
+                ("moved-to-question-mark", ["network/moved-question-mark"]),
+                ("one-failed-login", ["auth/logins-refused"]),
+                ("one-of-two-clients-loses-packets", ["network/packet-loss"]),
+                ("out-of-memory-snap-length-128", ["memory/oom-noeviction"]),
+                ("reconnects-only-during-keys", ["traffic/dangerous-command"]),
+                ("proxy-protocol-v1", ["traffic/proxy-header-unexpected"]),
+                ("three-interfaces-idle", []),
+                ("tls-retry-request-no-client-certificate", ["auth/clients-fail-tls"]),
+                ("vxlan-master-killed", ["traffic/server-gone"]),
+            ] as [(String, [String])]
+        )
     )
     func problems(_ capture: String, rules: [String]) async throws {
         let causes = try await diagnosis(capture).findings.filter { $0.causedBy == nil && $0.severity >= .warning }

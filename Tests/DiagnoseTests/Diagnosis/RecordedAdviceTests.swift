@@ -13,14 +13,9 @@ import Testing
 
 /// The advice for the facts of real faults, on a host, in Docker and in Kubernetes.
 @Suite struct RecordedAdviceTests {
-    @Suite(.integration) struct Integration {
-        @Test(arguments: CaseSelection.rest.of(RecordedCase.names))
-        func commands(_ name: String) async throws { try await RecordedAdviceTests().commands(name) }
-    }
-
     @Test(
         "every command is valid sh, and has placeholders only for what the facts lack",
-        arguments: CaseSelection.sample.of(RecordedCase.names)
+        arguments: Sweep.of(RecordedCase.names)
     )
     func commands(_ name: String) async throws {
         let recorded = try await RecordedCase.named(name).examination

@@ -8,17 +8,9 @@ import TestSupport
 import Testing
 
 @Suite struct RecordedCaseGoldenTests {
-    @Suite(.integration) struct Integration {
-        @Test(arguments: CaseSelection.rest.of(RecordedCase.names))
-        func findings(_ name: String) async throws { try await RecordedCaseGoldenTests().findings(name) }
-
-        @Test(arguments: CaseSelection.rest.of(RecordedCase.names))
-        func impact(_ name: String) async throws { try await RecordedCaseGoldenTests().impact(name) }
-    }
-
     @Test(
         "the facts of a real scan give the same findings and causes",
-        arguments: CaseSelection.sample.of(RecordedCase.names)
+        arguments: Sweep.of(RecordedCase.names)
     )
     func findings(_ name: String) async throws {
         let recorded = try await RecordedCase.named(name)
@@ -28,7 +20,7 @@ import Testing
 
     @Test(
         "the rules and the model of the impact agree on outages",
-        arguments: CaseSelection.sample.of(RecordedCase.names)
+        arguments: Sweep.of(RecordedCase.names)
     )
     func impact(_ name: String) async throws {
         let examination = try await RecordedCase.named(name).examination

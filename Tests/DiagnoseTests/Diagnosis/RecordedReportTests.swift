@@ -19,14 +19,9 @@ import Testing
     )
     private static let texts = StockTexts.all(in: .chinese)
 
-    @Suite(.integration) struct Integration {
-        @Test(arguments: CaseSelection.rest.of(RecordedCase.names))
-        func report(_ name: String) async throws { try await RecordedReportTests().report(name) }
-    }
-
     @Test(
         "the report fits 80 columns, commands aside, and its last screen has a true verdict and the next step",
-        arguments: CaseSelection.sample.of(RecordedCase.names)
+        arguments: Sweep.of(RecordedCase.names)
     )
     func report(_ name: String) async throws {
         let examination = try await RecordedCase.named(name).examination

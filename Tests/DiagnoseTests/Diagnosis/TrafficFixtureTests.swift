@@ -40,15 +40,10 @@ import Testing
         finding.rule.id + (finding.rule.queryName.map { ":\($0)" } ?? "")
     }
 
-    @Test("exactly these rules fire", arguments: CaseSelection.sample.of(expected).map(\.capture))
+    @Test("exactly these rules fire", arguments: Sweep.of(expected).map(\.capture))
     func exact(_ capture: String) async throws {
         let rules = try #require(Self.expected.first { $0.capture == capture }).rules
         #expect(try await fired(capture) == rules.sorted())
-    }
-
-    @Suite(.integration) struct Integration {
-        @Test(arguments: CaseSelection.rest.of(expected).map(\.capture))
-        func exact(_ capture: String) async throws { try await TrafficFixtureTests().exact(capture) }
     }
 
     @Test("every capture is in the list, and every one is small")

@@ -99,7 +99,7 @@ import Testing
     func skippedQueries() throws {
         let bench = try TestBench()
         let all = Set(FactCatalogue.tables.map(\.name))
-        for file in try Self.files.get().values.flatMap(\.queries) {
+        for file in try Sweep.of(Self.ids).map(file).flatMap(\.queries) {
             let usage = TableUsage(file.rule)
             for table in Set(usage.rowSources.joined()) {
                 for test in file.tests where !test.expect.isEmpty {
@@ -118,7 +118,7 @@ import Testing
     func anonymous() throws {
         let bench = try TestBench()
         let collected = Set(FactCatalogue.collected.map(\.name))
-        for file in try Self.files.get().values {
+        for file in try Sweep.of(Self.ids).map(file) {
             let firing = file.tests.first { test in
                 !test.expect.isEmpty && test.parameters.isEmpty
                     && test.given.allSatisfy { collected.contains($0.table) }

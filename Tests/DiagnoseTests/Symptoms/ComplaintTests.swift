@@ -31,16 +31,10 @@ import Testing
     }
 
     @Test("the true cause of each recorded message is a candidate, with and without its chained exceptions")
-    func recorded() throws { try expectCandidates(in: .sample) }
-
-    @Suite(.integration) struct Integration {
-        @Test func recorded() throws { try ComplaintTests().expectCandidates(in: .rest) }
-    }
-
-    private func expectCandidates(in selection: CaseSelection) throws {
+    func recorded() throws {
         let lines = try ProjectDirectory.text("fixtures/messages/exceptions.tsv").split(separator: "\n").dropFirst()
         #expect(!lines.isEmpty)
-        for line in selection.of(Array(lines)) {
+        for line in Sweep.of(Array(lines)) {
             let cells = line.split(separator: "\t", omittingEmptySubsequences: false)
             let cause = try #require(Self.causes.first { cells[2].hasPrefix($0.key) }?.value)
             for text in [String(cells[5]), cells[4...].joined(separator: ": ")] {

@@ -6,8 +6,6 @@ package import Testing
 package struct Scheduling: SuiteTrait, TestTrait, TestScoping {
     package var isRecursive: Bool { true }
 
-    package func prepare(for test: Test) async throws { try await IntegrationTrait().prepare(for: test) }
-
     package func provideScope(
         for test: Test,
         testCase: Test.Case?,
