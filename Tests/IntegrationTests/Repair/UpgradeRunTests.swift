@@ -90,7 +90,8 @@ extension RealClusters {
         )
         func eviction() async throws {
             try await TestCluster.withDaemons(nodes: 1, executables: [ServerExecutable.valkey91.path]) { group in
-                let fill = "for n = 1, 100000 do redis.call('SET', 'key:' .. n, 'value-' .. n, 'EX', 99999) end"
+                let fill =
+                    "for n = 1, 100000 do redis.call('SET', 'key:' .. n, 'value-' .. n, 'EX', 99999) end return 1"
                 try group[0].execute("EVAL", fill, "0")
                 let limit = try #require(try group[0].info("used_memory").flatMap { Int($0) }) + 1_000_000
                 try group[0].execute("CONFIG", "SET", "maxmemory", "\(limit)", "maxmemory-policy", "volatile-lru")
