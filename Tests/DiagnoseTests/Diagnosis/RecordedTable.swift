@@ -37,7 +37,8 @@ struct RecordedTable {
                 continue
             }
             let targets = parameters.dropFirst(nodes.isEmpty ? 0 : 1)
-            let hasValuePerNode = nodes.count > 1 && cells.count == targets.count - 1 + nodes.count
+            let sharedCellCount = targets.count - 1
+            let hasValuePerNode = nodes.count > 1 && cells.count - sharedCellCount == nodes.count
             guard cells.count == targets.count || hasValuePerNode else {
                 throw TestError("wrong number of cells: \(String(decoding: line, as: UTF8.self))")
             }
@@ -45,7 +46,7 @@ struct RecordedTable {
             if nodes.isEmpty { try execute(for: line) }
             for (index, node) in nodes.enumerated() {
                 try bind(node, to: parameters[0])
-                if hasValuePerNode { try bind(cells[targets.count - 1 + index], to: parameters[targets.count]) }
+                if hasValuePerNode { try bind(cells[sharedCellCount + index], to: parameters[targets.count]) }
                 try execute(for: line)
             }
         }

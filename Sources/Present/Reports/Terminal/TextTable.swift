@@ -2,9 +2,12 @@
 package enum TextTable {
     /// One line for each row, sanitized and aligned to the left; columns without any text are omitted.
     package static func lines(_ rows: [[String]]) -> [String] {
-        let columns = (0..<(rows.map(\.count).max() ?? 0))
-            .map { column in padded(rows.map { column < $0.count ? TerminalText.clean($0[column]) : "" }) }
-            .filter { $0.first != "" }
+        let columnCount = rows.map(\.count).max() ?? 0
+        var columns: [[String]] = []
+        for column in 0..<columnCount {
+            let cells = padded(rows.map { row in row.indices.contains(column) ? TerminalText.clean(row[column]) : "" })
+            if cells.first != "" { columns.append(cells) }
+        }
         return rows.indices.map { row in line(columns.map { $0[row] }) }
     }
 

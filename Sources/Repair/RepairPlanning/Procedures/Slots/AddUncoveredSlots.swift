@@ -66,8 +66,8 @@ struct AddUncoveredSlots: Procedure {
         let slotCount = node.nodes?.myself?.slots.count ?? 0
         // Isolated nodes would each claim some slots without learning of each other. A node that has lost its
         // nodes.conf looks like a single-node cluster, but claims only the slots of its keys.
-        let isComplete =
-            examination.namesWithClusterView.count == 1 && slotCount > HashSlot.count * 2 / 3
+        let ownsMostSlots = slotCount > HashSlot.count * 2 / 3
+        let isComplete = examination.namesWithClusterView.count == 1 && ownsMostSlots
         let nodeCount = node.nodes?.nodes.count ?? 0
         guard nodeCount > 1 || isComplete else {
             guard RejoinNodes(finding, examination: examination).stepsForAll().isEmpty else { return ProcedureResult() }
