@@ -83,7 +83,8 @@ package enum RuleReader {
 
     static func compose(_ text: String, in context: YAMLContext) -> Node? {
         do {
-            if let node = try Yams.compose(yaml: text) { return node }
+            // The readers know the type of each value. The default resolver would match every key against its patterns.
+            if let node = try Yams.compose(yaml: text, .basic) { return node }
             context.report("the file is empty", line: 1, column: 1)
         } catch let error as YamlError {
             switch error {
@@ -112,7 +113,7 @@ extension RuleReader {
         if let node = top.node("applies"), node.scalar != nil,
             text.wholeMatch(of: #/>=[0-9]{1,3}(\.[0-9]{1,3}){0,2}/#) == nil
         {
-            top.context.report("'\(text)' is not a range of versions; write \">=3.0\"", at: node)
+            top.context.report("'\(text)' is not a range of versions; write, for example, \">=7.0\"", at: node)
         }
         return text
     }

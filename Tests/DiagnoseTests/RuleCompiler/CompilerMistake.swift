@@ -145,7 +145,7 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
     private static let noNumber = "'node.uptime_seconds' is integer, but the value is 'yes please'"
 
     private static let head = [
-        Self("\">=3.0\"", "\"3.0\"", "3:10", "'3.0' is not a range of versions; write \">=3.0\""),
+        Self("\">=3.0\"", "\"3.0\"", "3:10", "'3.0' is not a range of versions; write, for example, \">=7.0\""),
         Self("key: [node]", "key: [node]\nconfirm: 2m", "5:10", "the delay before the second check must not exceed 1m"),
         Self(
             "key: [node]",
