@@ -73,6 +73,24 @@ import Testing
         #expect(scan.skipped.keys.sorted() == ["up.sh"])
     }
 
+    @Test(
+        "a config file is not examined if a script may write the file or one of its includes",
+        arguments: ["echo masterauth secret > auth.inc", "python3 add-password.py"]
+    )
+    func writtenConfigFile(command: String) async throws {
+        var files = ProjectFiles(texts: [
+            "up.sh": "redis-server master.conf\nredis-server replica.conf",
+            "master.conf": "port 7001\nrequirepass secret\n",
+            "replica.conf": "port 7002\ndbfilename replica.rdb\nreplicaof 127.0.0.1 7001\ninclude auth.inc\n",
+            "auth.inc": "",
+        ])
+        #expect(try await files.scan().serious.contains("replication/masterauth-missing"))
+        files["up.sh"]?.insert(contentsOf: "\(command)\n".utf8, at: 0)
+        let report = try await files.scan()
+        #expect(report.serious == [])
+        #expect(report.verdict == "incomplete")
+    }
+
     @Test("servers that are not examined are not reported as missing", arguments: [["main"], ["copy"], ["s1", "s2"]])
     func peers(hidden: [String]) async throws {
         var files = ServerGroupTests.healthy

@@ -66,7 +66,7 @@ struct UnexaminedServers {
     private static func usesOnlyConfigFile(_ start: ServerStart) -> Bool {
         guard let path = start.config, start.container == nil, start.isComplete else { return false }
         let addsSettings = start.options.contains { $0.text != "daemonize yes" }
-        let mayBeTemplates = !path.isKnown && start.files.change(of: path) != nil
-        return !addsSettings && !mayBeTemplates && FilePath.name(of: path) != .unknown
+        let isWrittenByScript = ConfigLines(start).omission != nil
+        return !addsSettings && !isWrittenByScript && FilePath.name(of: path) != .unknown
     }
 }
