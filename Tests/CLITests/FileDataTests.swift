@@ -50,6 +50,13 @@ import Testing
         }
     }
 
+    @Test("servers in one directory may have separate AOF directories", arguments: ["aof", "aof-$port"])
+    func aofDirectories(name: String) async throws {
+        let options = "--port $port --dbfilename $port.rdb --appendonly yes --appenddirname \(name)"
+        let files = ProjectFiles(texts: ["up.sh": "for port in 7001 7002; do redis-server \(options) & done"])
+        #expect(try await files.scan().serious == (name == "aof" ? ["persistence/persistence-files-shared"] : []))
+    }
+
     @Test("logs show why a node did not start; a failure before the last start is ignored")
     func logs() async throws {
         try await FileClusterDirectory.with { cluster in

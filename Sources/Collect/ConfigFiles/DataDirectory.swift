@@ -23,7 +23,12 @@ package struct DataDirectory: Sendable {
         aofName = config.text("appendfilename") ?? aofName
         aofDirectoryName = config.text("appenddirname") ?? aofDirectoryName
         writesAOF = config.text("appendonly").map { $0.lowercased() == "yes" } ?? (config.isComplete ? false : nil)
-        hasAOFDirectory = config.release.map { $0.version.number >= 70_000 }
+        if let release = config.release {
+            hasAOFDirectory = release.version.number >= 70_000
+        } else if config.text("appenddirname") != nil {
+            // An older server would not start with this setting.
+            hasAOFDirectory = true
+        }
     }
 
     package var rdb: String { FilePath.absolute(rdbName, in: directory) }
