@@ -11,7 +11,17 @@ import Testing
         try ProjectDirectory.url().appending(path: "fixtures/deployments/\(name)").path
     }
 
-    private func scan(_ targets: [String]) async throws -> ScanReport { try await SavedScan(of: targets).report }
+    private func scan(_ targets: [String]) async throws -> ScanReport {
+        let directory = try TemporaryDirectory("deployment")
+        defer { directory.remove() }
+        return try ScanReport(try await directory.jsonScan(targets))
+    }
+
+    private func scan(arguments: [String]) async throws -> ScanReport {
+        let directory = try TemporaryDirectory("deployment")
+        defer { directory.remove() }
+        return try ScanReport(try await directory.run(["scan", "--json"] + arguments))
+    }
 
     /// The expected result for a fixture.
     private struct Case {
@@ -462,15 +472,16 @@ import Testing
     func server() async throws {
         let directory = try fixture("valkey-file-old-redis-on-path")
         #expect(
-            try await scan([directory, "--server", "redis-7.2"]).findings(of: "config/refused-by-server").count == 2
+            try await scan(arguments: [directory, "--server", "redis-7.2"]).findings(of: "config/refused-by-server")
+                .count == 2
         )
-        #expect(try await scan([directory, "--server", "valkey-8"]).serious.isEmpty)
+        #expect(try await scan(arguments: [directory, "--server", "valkey-8"]).serious.isEmpty)
     }
 
     @Test("an explicitly named file is examined according to its type")
     func named() async throws {
         func errors(_ name: String) async throws -> Set<String> {
-            try await scan(["--conf", try fixture(name)]).serious
+            try await scan(arguments: ["--conf", try fixture(name)]).serious
         }
         #expect(try await errors("nodes-conf-without-vars/nodes.conf").isEmpty)
         #expect(try await errors("aof-line-ends-changed/appendonly.aof") == ["persistence/aof-corrupt"])
@@ -478,7 +489,7 @@ import Testing
         defer { directory.remove() }
         try directory.write("REDIS0009cut", to: "copy")
         try directory.write("user app on nopas\n", to: "users")
-        let loose = try await scan(["--conf", directory.file("copy"), directory.file("users")])
+        let loose = try await scan(arguments: ["--conf", directory.file("copy"), directory.file("users")])
         #expect(loose.serious == ["persistence/rdb-corrupt", "config/bad-acl-file"])
         #expect(try await errors("kubernetes-init-container/store.yaml").contains("config/refused-by-server"))
     }

@@ -11,7 +11,7 @@ import Testing
 
     /// The number of error and critical findings of each rule.
     private func errors(in files: ProjectFiles) async throws -> [String: Int] {
-        let run = try await files.run(["scan", "--format", "json"])
+        let run = try await files.jsonScan()
         // No file that describes a server is left.
         if run.exit == 66 { return [:] }
         let serious = try ScanReport(run).findings.filter { ["error", "critical"].contains($0.severity) }

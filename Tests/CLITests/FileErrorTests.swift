@@ -94,7 +94,7 @@ import Testing
         ]
         for (lines, starts) in cases {
             try directory.write("port 7100\n\(lines)\n", to: "node/redis.conf")
-            let run = try await directory.run(["scan", directory.file("node/redis.conf"), "--format", "json"])
+            let run = try await directory.jsonScan([directory.file("node/redis.conf")])
             #expect(try ScanReport(run).serious == (starts ? [] : ["config/refused-by-server"]), "\(lines)")
         }
     }

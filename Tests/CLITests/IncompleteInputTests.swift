@@ -23,7 +23,7 @@ import Testing
             "redis.conf": "port 7001\n", "old/users.acl": "user app on nopass\n", "a.conf": "appendonly yes\n",
         ]
         try await ProjectFiles(texts: texts).withDirectory { directory in
-            let first = try ScanReport(try await directory.run(["scan", directory.file("project"), "--json"]))
+            let first = try ScanReport(try await directory.jsonScan([directory.file("project")]))
             #expect(first.verdict == "incomplete")
             let arguments = try #require(first.next).command.split(separator: " ").dropFirst().map(String.init)
             let second = try await directory.run(arguments)

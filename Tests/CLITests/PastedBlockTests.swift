@@ -11,7 +11,7 @@ import Testing
         let directory = try TemporaryDirectory("pastes")
         defer { directory.remove() }
         try directory.write(text, to: "post.txt")
-        return try ScanReport(try await directory.run(["scan", directory.file("post.txt"), "--format", "json"]))
+        return try ScanReport(try await directory.jsonScan([directory.file("post.txt")]))
     }
 
     @Test(

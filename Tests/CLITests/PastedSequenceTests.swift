@@ -12,7 +12,7 @@ import Testing
         defer { directory.remove() }
         for (index, text) in texts.enumerated() { try directory.write(text, to: "\(index).txt") }
         let files = texts.indices.map { directory.file("\($0).txt") }
-        return try ScanReport(try await directory.run(["scan"] + files + ["--format", "json"]))
+        return try ScanReport(try await directory.jsonScan(files))
     }
 
     @Test(

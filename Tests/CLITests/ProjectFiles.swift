@@ -46,7 +46,11 @@ extension ProjectFiles {
         try await withDirectory { try await SavedScan(of: [$0.file("project")]) }
     }
 
-    func scan() async throws -> ScanReport { try ScanReport(try await run(["scan", "--format", "json"])) }
+    func jsonScan() async throws -> ProcessRun {
+        try await withDirectory { try await $0.jsonScan([$0.file("project")]) }
+    }
+
+    func scan() async throws -> ScanReport { try ScanReport(try await jsonScan()) }
 }
 
 /// The report and the snapshot of a scan of files.
@@ -60,7 +64,7 @@ struct SavedScan {
         let directory = try TemporaryDirectory("deployment")
         defer { directory.remove() }
         let snapshot = directory.file("scan.rcd")
-        let run = try await directory.run(["scan"] + targets + ["--format", "json", "--save", snapshot])
+        let run = try await directory.jsonScan(targets, saveAs: snapshot)
         report = try ScanReport(run)
         outputAndSnapshot = try Data(run.text.utf8) + Data(contentsOf: URL(filePath: snapshot))
         let query = try await directory.run(["query", snapshot, "SELECT 'name=' || node AS server FROM config_file"])

@@ -18,9 +18,7 @@ import Testing
         let directory = try TemporaryDirectory("logs")
         defer { directory.remove() }
         for (name, text) in files { try directory.write(text, to: name) }
-        let run = try await directory.run(
-            ["scan"] + files.keys.sorted().map { directory.file($0) } + ["--format", "json"]
-        )
+        let run = try await directory.jsonScan(files.keys.sorted().map { directory.file($0) })
         return try ScanReport(run).findings.filter { $0.rule != "host/overcommit-off" }
     }
 

@@ -125,7 +125,7 @@ import Testing
         try await ProjectFiles(texts: texts).withDirectory { directory in
             let run = try await directory.run(["fix", directory.file("project"), "--apply", "--yes"])
             #expect(run.output.contains("1 edit in 1 file"), "\(run.text)")
-            let after = try ScanReport(try await directory.run(["scan", directory.file("project"), "--json"]))
+            let after = try ScanReport(try await directory.jsonScan([directory.file("project")]))
             #expect(after.serious == [])
         }
     }

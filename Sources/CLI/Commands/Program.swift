@@ -12,6 +12,8 @@ package enum Program {
     @TaskLocal static var ownsProcess = true
     /// The name of the operator's command; nil in an MCP tool, which starts on a thread of its own.
     @TaskLocal static var subcommand: String?
+    /// The parser of command lines; tests that repeat the same options replace it, as it is slow in a debug build.
+    @TaskLocal static var parse: @Sendable ([String]) throws -> any ParsableCommand = Suggestion.parseCommand
 
     /// Whether rcdoctor was started as `kubectl rcdoctor`.
     static var isKubectlPlugin: Bool { CommandLine.arguments.first?.hasSuffix("kubectl-rcdoctor") == true }
@@ -87,7 +89,7 @@ package enum Program {
         if let script = Completions.script(arguments) { return Output.result(script) }
         // Most commands need the rules, and decoding them takes about as long as parsing the arguments.
         if arguments.first != "status" { Task.detached { _ = StockRules.all } }
-        var command = try Suggestion.parseCommand(arguments)
+        var command = try parse(arguments)
         if var writer = command as? any ResultCommand, let file = writer.outputFile {
             guard (command as? any SourceFlags)?.privacy.anonymize != true else {
                 throw CommandError(.usage, "--anonymize does not apply to -o. Use --report FORMAT=FILE.")

@@ -69,9 +69,4 @@ package struct FileClusterDirectory {
     package func doctor(_ arguments: String...) async throws -> ProcessRun { try await doctor(arguments) }
 
     package func doctor(_ arguments: [String]) async throws -> ProcessRun { try await directory.run(arguments) }
-
-    package func scan() async throws -> (run: ProcessRun, report: ScanReport) {
-        let run = try await doctor("scan", path, "--format", "json")
-        return (run, try ScanReport(run))
-    }
 }
