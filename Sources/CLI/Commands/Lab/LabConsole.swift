@@ -21,7 +21,10 @@ enum LabConsole {
     private static func message(of error: LabError) -> String {
         guard case .unknownFault(let name, let known) = error else { return "\(error)" }
         let hint = didYouMean(name, among: known).map { " Did you mean '\($0)'?" } ?? ""
-        return "\(error).\(hint) To see all \(known.count) faults, run: rcdoctor lab list"
+        return """
+            \(error).\(hint) To see all \(known.count) faults, run: rcdoctor lab list
+            The other faults of version 1 are now in rcdoctor-dev; run 'make dev-tool' in rcdoctor's source directory.
+            """
     }
 
     /// What to type next; the lab's password is not a secret.

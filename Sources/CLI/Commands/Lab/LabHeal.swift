@@ -7,7 +7,8 @@ struct LabHeal: AsyncParsableCommand {
         commandName: "heal",
         abstract: "Undo injected settings, and start or unfreeze servers.",
         discussion: """
-            Use rcdoctor fix for any problems that remain in the cluster.
+            Passwords, roles and slots are not restored. Use rcdoctor fix for any
+            problems that remain in the cluster.
             """
     )
 
