@@ -153,6 +153,12 @@ import Testing
         #expect(plan.rollback == .sameOrder)
     }
 
+    @Test func `an upgrade that can't be rolled back begins with a backup of the data`() throws {
+        let redis = [Server(node: "h:1", version: (.redis, 70_200), cluster: false)]
+        #expect(try plan("redis-8.8", servers: redis).preparation.text.contains("Run BGSAVE on each master"))
+        #expect(try !plan("valkey-9.1", servers: redis).preparation.text.contains("Run BGSAVE on each master"))
+    }
+
     @Test func `a failover has the options of the upgrade command`() throws {
         var connection = ConnectionArguments()
         connection.options = ["--tls", "--askpass"]

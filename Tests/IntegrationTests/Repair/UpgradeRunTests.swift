@@ -90,9 +90,9 @@ extension RealClusters {
         )
         func eviction() async throws {
             try await TestCluster.withDaemons(nodes: 1, executables: [ServerExecutable.valkey91.path]) { group in
-                let fill =
-                    "for n = 1, 100000 do redis.call('SET', 'key:' .. n, 'value-' .. n, 'EX', 99999) end return 1"
-                try group[0].execute("EVAL", fill, "0")
+                let fill = "for n = 1, 100000 do redis.call('SET', 'key:' .. n, 'value-' .. n, 'EX', 99999) end"
+                try group[0].ask("EVAL", fill, "0")
+                try #require(try group[0].keyCount() == 100_000)
                 let limit = try #require(try group[0].info("used_memory").flatMap { Int($0) }) + 1_000_000
                 try group[0].execute("CONFIG", "SET", "maxmemory", "\(limit)", "maxmemory-policy", "volatile-lru")
                 try group[0].execute("CONFIG", "REWRITE")
@@ -321,6 +321,22 @@ extension RealClusters {
                 let plan = try await group.doctorOnAll("upgrade", "--to", "redis-8.8", "--json")
                 #expect(plan.exit == 1)
                 #expect(plan.output.contains(reason), "\(plan.text)")
+            }
+        }
+
+        @Test(
+            "there is no plan while a server rejects the password",
+            .requires(.server(.redis72)),
+            arguments: ["redis-8.8", "redis-7.2"]
+        )
+        func unqueriedServer(target: String) async throws {
+            try await TestCluster.withDaemons(nodes: 2, executables: [ServerExecutable.redis72.path]) { group in
+                try group[1].execute("CONFIG", "SET", "requirepass", "another-password")
+                let plan = try await group.doctor("upgrade", group[0].name, "--to", target)
+                #expect(plan.exit == 1)
+                #expect(plan.output.contains(/could\s+not\s+query/), "\(plan.text)")
+                #expect(!plan.output.contains("Restart"))
+                #expect(!plan.output.contains("All nodes already run"))
             }
         }
 

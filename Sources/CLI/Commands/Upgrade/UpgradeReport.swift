@@ -16,17 +16,16 @@ struct UpgradeReport {
     var text: String {
         let head = TerminalHead(report: report, style: style, verbose: false).line + "\n"
         guard !plan.from.isEmpty else {
-            return head
-                + line(style.localized("All nodes already run \(plan.target)."), indent: 2)
+            if plan.isBlocked { return head + notes }
+            return head + line(style.localized("All nodes already run \(plan.target)."), indent: 2)
         }
         var text = head + "  " + style.bold("\(old) \(style.arrow) \(plan.target)") + "\n"
         text += entry(style.localized("problem"), text: openProblems)
-        if report.diagnosis.cluster.service == nil, plan.isPossible {
+        if report.diagnosis.cluster.service == nil, !plan.preparation.isEmpty {
             text += rollbackEntry
             text += entry(style.localized("note\(hint: "label")"), text: rewrittenFilesWarning)
         }
-        text += plan.notes.map { entry(style.localized("note\(hint: "label")"), text: report.labels.applied(to: $0)) }
-            .joined()
+        text += notes
         for problem in report.diagnosis.problems where Self.isAboutUpgrades(problem) {
             text += "\n" + ProblemBlock(problem, in: report, style: style, verbose: verbose).text
         }
@@ -46,6 +45,11 @@ struct UpgradeReport {
     }
 
     private var old: String { plan.from.map(\.description).joined(separator: ", ") }
+
+    private var notes: String {
+        let label = style.localized("note\(hint: "label")")
+        return plan.notes.map { note in entry(label, text: report.labels.applied(to: note)) }.joined()
+    }
 
     /// What has to be repaired before anything is restarted.
     private var openProblems: String {
@@ -95,9 +99,8 @@ struct UpgradeReport {
         case .backupOnly:
             return style.localized(
                 """
-                not possible once a master is upgraded, because \(old) can't read data from \(plan.target). Before \
-                you upgrade, run BGSAVE on each master and back up dump.rdb. Restoring that backup loses all later \
-                writes.
+                not possible once a master is upgraded, because \(old) can't read data from \(plan.target). \
+                Restoring a backup loses all later writes.
                 """
             )
         }

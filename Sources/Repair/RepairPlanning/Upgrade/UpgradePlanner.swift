@@ -37,7 +37,8 @@ package struct UpgradePlanner {
         -> UpgradePlan
     {
         var planner = try UpgradePlanner(to: target, executable: executable, examination: examination)
-        guard planner.plan.isPossible, !planner.plan.from.isEmpty else { return planner.plan }
+        planner.blockForUnqueriedMembers()
+        guard !planner.plan.isBlocked, planner.plan.isPossible, !planner.plan.from.isEmpty else { return planner.plan }
         planner.addNotes(migratingNodes: try examination.migratingNodes())
         planner.addFileNotes()
         planner.addCommandLineNotes()
@@ -68,6 +69,21 @@ package struct UpgradePlanner {
         commands = UpgradeCommands(examination)
         language = examination.language
         self.executable = executable
+    }
+
+    /// A plan without such a member could skip its upgrade, or restart a master as if it had no replica.
+    private mutating func blockForUnqueriedMembers() {
+        let unqueried = UnqueriedMembers(examination).nodes.map(\.text)
+        guard !unqueried.isEmpty else { return }
+        plan.isBlocked = true
+        plan.notes.append(
+            language.localized(
+                """
+                A plan needs all servers and Sentinels, but rcdoctor could not query \(language.names(unqueried)). \
+                Run rcdoctor scan with the same options to see the cause.
+                """
+            )
+        )
     }
 
     private mutating func addNotes(migratingNodes moving: [NodeName]) {
@@ -145,15 +161,23 @@ package struct UpgradePlanner {
     }
 
     private var preparation: [UpgradeInstruction] {
-        let backUp = UpgradeInstruction(
-            language.localized("Keep a copy of each config file, ACL file and nodes.conf before the first step.")
-        )
-        guard !commands.isInContainers else { return [backUp] }
+        var backups = [
+            UpgradeInstruction(
+                language.localized("Keep a copy of each config file, ACL file and nodes.conf before the first step.")
+            )
+        ]
+        if plan.rollback == .backupOnly {
+            let text = language.localized(
+                "Run BGSAVE on each master, wait until the save has succeeded, and keep a copy of the RDB file."
+            )
+            backups.append(UpgradeInstruction(text))
+        }
+        guard !commands.isInContainers else { return backups }
         let install = UpgradeInstruction(language.localized("Install \(plan.target), without restarting any server."))
         let tests = remainingServers.filter { $0.configFile != nil || $0.aclFile != nil }.map { server in
             UpgradeFiles(server: server, target: plan.target, language: language).test(with: executable(for: server))
         }
-        return [backUp, install] + tests.withoutDuplicates
+        return backups + [install] + tests.withoutDuplicates
     }
 
     /// The rollback is planned when it is needed, because its steps depend on the roles and versions at that time.

@@ -10,7 +10,7 @@ import Nodes
 /// Such a Sentinel would revert a change of role, and such a server may have newer data or be a master itself.
 struct UnqueriedMembers: Sendable {
     /// The addresses of the members, without those that are seen to be stopped or are declared lost.
-    private var nodes: [NodeName] = []
+    private(set) var nodes: [NodeName] = []
     /// By server: the hosts of Sentinels that are connected to the server, and whose ports are unknown.
     private var sentinelHosts: [NodeName: Set<String>] = [:]
     /// The datasets at the time of the scan.
