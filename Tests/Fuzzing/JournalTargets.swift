@@ -8,14 +8,11 @@ enum JournalTargets {
     static func journal(_ bytes: [UInt8]) {
         FuzzFile.with(bytes) { file in
             let journal = Journal(path: file.path)
-            _ = journal.hasSteps
-            if let state = try? JournalState(journal) {
-                precondition(!(state.isResumable && state.isFinished), "resumable and finished")
-                _ = state.targets.compactMap { Endpoint($0) }
-                check(state.plan)
-            }
-            guard let undo = try? RepairUndo(journal) else { return }
-            for step in undo.steps { _ = (step.argv.shown, step.needsOldPassword) }
+            guard let state = try? JournalState(journal) else { return }
+            precondition(!(state.isUnfinished && state.isAchieved), "unfinished and achieved")
+            _ = (state.cluster.targets.compactMap { Endpoint($0) }, state.canBeUndone, state.current.goal.master)
+            _ = state.changes.flatMap { $0.step.inverse(backupSuffix: $0.backupSuffix) }.map(\.command.shown)
+            for plan in (try? journal.entries().compactMap(\.plan)) ?? [] { check(plan) }
         }
     }
 

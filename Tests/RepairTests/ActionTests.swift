@@ -42,7 +42,7 @@ import Testing
         let others: [(String, Action)] = [
             ("move slots or keys", .move(SlotMove(.slots, slots: .all, source: node, target: node))),
             ("edit a config file", .onHost(.edit(edit, backup: nil))), ("start a server", .onHost(.start(server))),
-            ("stop a server", .onHost(.stop(server))), ("save a copy", .saveCopy),
+            ("save a copy", .saveCopy),
             ("any other command: destructive", .unknown([])),
         ]
         let actions = Self.commands.map { ("`\($0.shown.replacing(Self.id, with: "ID"))`", Action($0)) } + others

@@ -51,15 +51,12 @@ import Testing
         var entry = journal.entry(.begin)
         entry.step = 1
         entry.node = "127.0.0.1:9004"
-        entry.undo = .plain("CONFIG", "SET", "masterauth", "")
-        entry.undoLast = false
-        entry.undoNeedsEmpty = ["127.0.0.1:9001"]
         try journal.append(entry)
         try journal.append(journal.entry(.finished))
         let read = try Journal(path: journal.path).entries()
         #expect(read.map(\.event) == [.started, .begin, .finished])
         #expect(read[0].targets == ["127.0.0.1:9001"] && read[0].tool == "1.3.0")
-        #expect(read[1].undo == entry.undo && read[1].undoNeedsEmpty == ["127.0.0.1:9001"] && read[1].step == 1)
+        #expect(read[1].node == entry.node && read[1].step == 1)
     }
 
     @Test("file and directory are private to their owner, and no journal overwrites another")
@@ -128,10 +125,11 @@ import Testing
         defer { directory.remove() }
         let journal = try journal()
         let made = try Examining(passwords())
-        for step in made.plan(AlignPasswords()).steps {
+        let steps = made.plan(AlignPasswords()).steps
+        try journal.write(RepairPlan(steps: steps))
+        for step in steps {
             var entry = journal.entry(.begin)
             entry.run = step.command.shown
-            entry.undo = step.undo?.action.argv
             try journal.append(entry)
         }
         let text = try content(journal)

@@ -31,6 +31,7 @@ import Testing
             in: URL(filePath: directory.file("journals")),
             targets: ["127.0.0.1:9001"],
             members: ["another node"],
+            request: "fix",
             tool: ""
         )
         try journal.write(plan)
@@ -42,31 +43,30 @@ import Testing
         return journal
     }
 
-    @Test(arguments: [JournalEntry.Event.harmful, .undone, .finished])
+    @Test(arguments: [JournalEntry.Event.harmful, .superseded, .achieved])
     func `a repair that has ended is not resumed`(end: JournalEntry.Event) throws {
         let journal = try journal(with: [.begin, end])
         #expect(throws: PreflightError.self) {
-            try JournalState(journal).requireUnfinished(journal, connection: ConnectionArguments())
+            try JournalState(journal).requireUnfinished(connection: ConnectionArguments())
         }
     }
 
     @Test func `the journal of another cluster is neither resumed nor undone, even on named nodes`() throws {
         let journal = try journal(with: [.begin])
         let examination = try Examining(SampleCluster()).examination
-        #expect(throws: PreflightError.self) {
-            try Resumption(of: journal, state: JournalState(journal), passwordRequest: nil, in: examination)
-        }
-        #expect(throws: PreflightError.self) {
-            try RepairUndo(journal).requireSafe(in: examination, hasNamedNodes: true, passwordRequest: nil)
+        let state = try JournalState(journal)
+        for request in [state.current, state.inverse] {
+            #expect(throws: PreflightError.self) {
+                try state.requireSameSubject(as: request, in: examination, hasNamedNodes: true)
+            }
         }
     }
 
-    @Test func `a refused repair does not hide the earlier journals`() throws {
-        let interrupted = try journal(with: [.begin])
-        let finished = try journal(with: [.begin, .finished])
-        _ = try journal(with: [])
+    @Test func `a request is unfinished until its goal is verified, even if all steps have run`() throws {
+        let interrupted = try journal(with: [.begin, .finished])
+        let achieved = try journal(with: [.begin, .finished, .achieved])
         let history = RepairHistory(in: URL(filePath: directory.path))
-        #expect(history.latest?.path == finished.path)
+        #expect(history.lastRequest?.journal == achieved.path)
         #expect(history.latestResumable?.path == interrupted.path)
     }
 

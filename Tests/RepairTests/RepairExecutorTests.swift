@@ -22,7 +22,7 @@ import Testing
                 (cluster[9001].slots, cluster[9001].requirepass, cluster[9004].linkStatus) = (
                     "0-16383", "s3cr3t", "down"
                 )
-                return (cluster, RepairPlan(steps: try Examining(cluster).plan(AlignPasswords()).steps))
+                return (cluster, RepairPlan(steps: try repairs(of: cluster)))
             case .lostMaster:
                 cluster.members.removeAll { [9004, 9006].contains($0.endpoint.port) }
                 (cluster[9002].answers, cluster[9002].failure) = (false, "fail")
@@ -31,10 +31,20 @@ import Testing
                 cluster = try SampleCluster(replicas: false)
                 (cluster[9001].keys, cluster[9001].openSlots) = (3, ["[7->-\(cluster[9002].id.text)]"])
                 (cluster[9002].keys, cluster[9002].openSlots) = (2, ["[7-<-\(cluster[9001].id.text)]"])
+                return (cluster, RepairPlan(steps: try repairs(of: cluster)))
+            }
+        }
+
+        /// The steps for the findings that a scan would still report.
+        func repairs(of cluster: SampleCluster) throws -> [RepairStep] {
+            switch self {
+            case .missingMasterauth: return try Examining(cluster).plan(AlignPasswords()).steps
+            case .lostMaster: return []
+            case .openSlot:
                 let row: [(String, FactValue)] = [
                     ("node", .text(cluster[9001].name)), ("peer", .text(cluster[9002].name)), ("slots", .text("7")),
                 ]
-                return (cluster, RepairPlan(steps: try Examining(cluster, row: row).plan(FinishMigration()).steps))
+                return try Examining(cluster, row: row).plan(FinishMigration()).steps
             }
         }
 
@@ -87,7 +97,7 @@ import Testing
     }
 
     @Test(
-        "after a failed step no later step runs, and resume finishes the plan once the fault is over",
+        "after a failed step no later step runs, and resume reaches the goal once the fault is over",
         arguments: Scenario.allCases,
         [SimulatedServers.Fault.errorReply, .requestLost, .replyLost]
     )
@@ -95,26 +105,13 @@ import Testing
         try await failEachStep(of: scenario, with: fault) { repair, number in
             #expect(repair.servers.writes.count == number, "no command is sent twice")
             repair.clearFault()
-            let resumed = try await repair.resume()
-            #expect(resumed.passed == Array(number...repair.plan.steps.count), "\(resumed.failures)")
-            #expect(resumed.isComplete)
+            let resumed = try await repair.resume(repairs: scenario.repairs)
+            #expect(resumed.isComplete, "\(resumed.failures)")
+            let saves = repair.plan.steps.filter(\.action.rewritesFile).lines
+            #expect(Set(repair.servers.writes).isSuperset(of: saves))
             scenario.expectRepaired(repair.servers.cluster)
             #expect(try await repair.undo() == [])
             scenario.expectUndone(repair.servers.cluster)
-        }
-    }
-
-    @Test(
-        "resume stops at a step that still fails",
-        arguments: Scenario.allCases,
-        [SimulatedServers.Fault.errorReply, .requestLost, .noEffect]
-    )
-    func stillFailing(scenario: Scenario, fault: SimulatedServers.Fault) async throws {
-        try await failEachStep(of: scenario, with: fault) { repair, number in
-            let resumed = try await repair.resume()
-            #expect(Array(resumed.failures.keys) == [number])
-            #expect(resumed.passed == [])
-            #expect(try repair.lastJournalledStep == number)
         }
     }
 
@@ -140,8 +137,8 @@ import Testing
             repair.servers.state.withLock {
                 ($0.cluster[9005].master, $0.cluster[9005].slots, $0.cluster[9002].slots) = (nil, "5461-10922", "")
             }
-            #expect(try await repair.resume().isComplete)
-            #expect(repair.servers.writes == plan.steps.lines)
+            #expect(try await repair.resume { _ in [] }.isComplete)
+            #expect(repair.servers.writes.count { $0.contains("FAILOVER") } == 1)
         }
     }
 
@@ -151,21 +148,18 @@ import Testing
         try await SimulatedRepair.with(cluster, plan: plan) { repair throws in
             #expect(try await !repair.apply(fault: .noEffect).isComplete)
             repair.clearFault()
-            #expect(try await repair.resume().isComplete)
+            #expect(try await repair.resume { _ in [] }.isComplete)
             Scenario.lostMaster.expectRepaired(repair.servers.cluster)
         }
     }
 
-    @Test("resume checks again that the problem is resolved")
+    @Test("a repair fails if its problem remains")
     func remainingProblem() async throws {
         var (cluster, plan) = try Scenario.openSlot.make()
         plan.steps[0].verification.resolutionTimeout = .seconds(0)
         try await SimulatedRepair.with(cluster, plan: plan) { repair throws in
             repair.findingRemains = true
-            #expect(try await !repair.apply().isComplete)
-            #expect(try await repair.resume().failures[1]?.contains("the problem remains") == true)
-            repair.findingRemains = false
-            #expect(try await repair.resume().isComplete)
+            #expect(try await repair.apply().failures[1]?.contains("the problem remains") == true)
         }
     }
 
@@ -186,7 +180,7 @@ import Testing
             plan: RepairPlan(steps: [step(.set("masterauth", .text("x")), on: 9004)])
         ) { repair throws in
             #expect(try await repair.apply().failures[1]?.contains("made the state of the cluster worse") == true)
-            #expect(try !JournalState(repair.journal).isResumable)
+            #expect(try !JournalState(repair.journal).isUnfinished)
         }
     }
 

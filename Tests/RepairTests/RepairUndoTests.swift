@@ -12,58 +12,85 @@ import Testing
 @testable import RepairPlanning
 
 @Suite struct RepairUndoTests {
-    /// Steps of a repair as the executor journals them; a step without an end was cut by a crash.
-    private func undo(_ lines: [(JournalEntry.Event, Int, [CommandWord]?, Bool)]) throws -> RepairUndo {
-        let directory = try TemporaryDirectory("undo")
-        defer { directory.remove() }
-        let journal = try Journal(in: URL(fileURLWithPath: directory.path), targets: ["h:1", "h:2"], tool: "1.3.0")
-        for (event, step, argv, isLast) in lines {
-            var entry = journal.entry(event)
-            entry.step = step
-            entry.node = "h:\(step)"
-            entry.undo = argv
-            entry.undoLast = argv == nil ? nil : isLast
-            try journal.append(entry)
+    private func setting(_ name: String, on port: Int, from old: CommandWord, to new: String) -> RepairStep {
+        var step = RepairStep(
+            request: .rule(id: "a/b"),
+            on: "127.0.0.1:\(port)",
+            title: "",
+            action: .set(name, .text(new))
+        )
+        step.undo = Undo(.set(name, old))
+        return step
+    }
+
+    private func save(on port: Int) -> RepairStep {
+        var step = RepairStep(request: .rule(id: "a/b"), on: "127.0.0.1:\(port)", title: "", action: .rewriteConfig)
+        step.undo = Undo(.rewriteConfig, runsLast: true)
+        return step
+    }
+
+    /// The undo of steps on a cluster whose nodes all run with `masterauth new`.
+    private func undo(_ steps: [(RepairStep, RecordedStep.Progress)]) throws -> RepairPlan {
+        var cluster = try SampleCluster()
+        for index in cluster.members.indices { cluster.members[index].masterauth = "new" }
+        let changes = steps.map { step, progress in
+            var recorded = RecordedStep(step, backupSuffix: "")
+            recorded.progress = progress
+            return recorded
         }
-        return try RepairUndo(journal)
+        return try RepairRequest().inverse(after: changes, reversals: []).plan(in: Examining(cluster).examination)
     }
 
-    private let set = [CommandWord].plain("CONFIG", "SET", "masterauth", "")
-    private let rewrite = [CommandWord].plain("CONFIG", "REWRITE")
-
-    @Test("steps are undone in reverse order, REWRITE last of all")
+    @Test("settings are restored in reverse order, and then saved")
     func order() throws {
-        let undo = try undo([
-            (.begin, 1, set, false), (.done, 1, nil, false), (.begin, 2, set, false), (.done, 2, nil, false),
-            (.begin, 3, rewrite, true), (.done, 3, nil, false), (.begin, 4, rewrite, true), (.done, 4, nil, false),
-            (.begin, 5, set, false), (.done, 5, nil, false), (.finished, 0, nil, false),
-        ])
-        #expect(undo.steps.map(\.number) == [5, 2, 1, 4, 3] && undo.cluster.targets == ["h:1", "h:2"])
-        #expect(undo.steps.map(\.argv.shown).suffix(2) == ["CONFIG REWRITE", "CONFIG REWRITE"])
+        let steps = [9004, 9005].flatMap { [setting("masterauth", on: $0, from: .text(""), to: "new"), save(on: $0)] }
+        let plan = try undo(steps.map { ($0, .verified) })
+        #expect(plan.steps.map(\.node) == [9005, 9004, 9005, 9004].map { "127.0.0.1:\($0)" })
+        #expect(plan.steps.map(\.action.rewritesFile) == [false, false, true, true])
     }
 
-    @Test("a step that was interrupted may have happened and is undone; one that failed or is undone is not")
-    func which() throws {
-        let undo = try undo([
-            (.begin, 1, set, false), (.done, 1, nil, false), (.begin, 2, set, false), (.done, 2, nil, false),
-            (.undone, 2, nil, false), (.begin, 3, set, false), (.failed, 3, nil, false), (.begin, 4, set, false),
+    @Test("a setting that was changed twice gets its first original value")
+    func firstOriginal() throws {
+        let plan = try undo([
+            (setting("masterauth", on: 9004, from: .text(""), to: "half"), .begun),
+            (setting("masterauth", on: 9004, from: .text("half"), to: "new"), .verified),
         ])
-        #expect(undo.steps.map(\.number) == [4, 1])
+        #expect(plan.steps.map(\.action) == [.set("masterauth", .text(""))])
     }
 
-    @Test("a step without a rollback is skipped")
-    func noRollback() throws {
-        #expect(try undo([(.begin, 1, nil, false), (.done, 1, nil, false)]).steps.isEmpty)
+    @Test(
+        "only a step that may have run is undone",
+        arguments: [(.begun, 1), (.unverified, 1), (.notRun, 0), (.dropped, 0), (.reverted, 0)]
+            as [(RecordedStep.Progress, Int)]
+    )
+    func progress(progress: RecordedStep.Progress, count: Int) throws {
+        #expect(
+            try undo([(setting("masterauth", on: 9004, from: .text(""), to: "new"), progress)]).steps.count == count
+        )
     }
 
-    @Test("a step that needs the old password is distinguished")
-    func oldPassword() throws {
-        let secret = CommandWord.secret(node: "h:2", name: "masterauth", shown: "old masterauth")
-        let undo = try undo([
-            (.begin, 1, set, false), (.begin, 2, .plain("CONFIG", "SET", "masterauth") + [secret], false),
+    @Test("a value that someone has changed since, or an old password, is left to the operator")
+    func obstacles() throws {
+        let secret = CommandWord.secret(node: "127.0.0.1:9005", name: "masterauth", shown: "old masterauth")
+        let plan = try undo([
+            (setting("masterauth", on: 9004, from: .text(""), to: "other"), .verified),
+            (setting("masterauth", on: 9005, from: secret, to: "new"), .verified),
         ])
-        #expect(undo.steps.map(\.number) == [2, 1] && undo.steps.map(\.needsOldPassword) == [true, false])
-        #expect(undo.steps[0].argv.shown == "CONFIG SET masterauth <old masterauth>")
+        #expect(plan.steps.isEmpty)
+        #expect(plan.advice.map(\.finding) == [UndoPlanner.obstacleLabel, UndoPlanner.obstacleLabel])
+    }
+
+    @Test("a start that release 1.3 has recorded with an undo is read, and is irreversible")
+    func startOfEarlierRelease() throws {
+        let server = ServerStart(executable: "redis-server", config: "/redis.conf", directory: "/")
+        var start = RepairStep(request: .rule(id: "a/b"), on: "h:1", title: "", action: .onHost(.start(server)))
+        let stop = #"{"machine":{"stop":{"_0":{"program":"redis-server","config":"/redis.conf","folder":"/"}}}}"#
+        start.undo = Undo(try JSONDecoder().decode(Action.self, from: Data(stop.utf8)))
+        var recorded = RecordedStep(start, backupSuffix: "")
+        recorded.progress = .verified
+        let request = UndoRequest(changes: [recorded])
+        #expect(!request.hasReversibleChanges)
+        #expect(request.irreversibleNodes == ["h:1"])
     }
 
     @Test("a file that does not begin as a journal does is refused")
@@ -73,7 +100,7 @@ import Testing
         try directory.write("", to: "empty")
         try directory.write("{\"at\":\"x\",\"event\":\"done\"}\n", to: "headless")
         for name in ["empty", "headless"] {
-            #expect(throws: JournalError.self) { try RepairUndo(Journal(path: directory.file(name))) }
+            #expect(throws: JournalError.self) { try JournalState(Journal(path: directory.file(name))) }
         }
     }
 

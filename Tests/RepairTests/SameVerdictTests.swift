@@ -156,11 +156,13 @@ import Testing
             return verdict.refusal == nil ? Outcome(RepairPlan(steps: [step])) : .refused
         }
         step.undo = Undo(change.action)
-        func warnings(allowsDestructive: Bool) -> [String]? {
-            try? UndoReview.warnings(forUndoOf: [step], allowsDestructive: allowsDestructive, in: examination)
-        }
-        if let warnings = warnings(allowsDestructive: false) { return warnings.isEmpty ? .safe : .disruptive }
-        return warnings(allowsDestructive: true) == nil ? .refused : .destructive
+        // Several words can't be compared with the running value, so the setting does not count as changed since.
+        step.action = .set(step.setting ?? "", .text("another value"))
+        step.origin = .rule(id: Self.proposingRule)
+        var recorded = RecordedStep(step, backupSuffix: "")
+        recorded.progress = .verified
+        let plan = try? UndoPlanner.plan(UndoRequest(changes: [recorded]), in: examination)
+        return plan.map(Outcome.init) ?? .refused
     }
 
     private func advice(_ change: Change, in examination: Examination) throws -> Outcome {

@@ -56,20 +56,26 @@ struct SimulatedRepair {
 
     func clearFault() { servers.state.withLock { $0.fault = nil } }
 
-    func resume() async throws -> Outcome {
-        try await outcome { try await $0.resume(JournalState(journal), report: $1) }
+    /// Plans the request of the journal again, and runs the plan.
+    ///
+    /// - Parameter repairs: plans the repair of the current findings, because the simulation evaluates no rules.
+    func resume(repairs: (SampleCluster) throws -> [RepairStep]) async throws -> Outcome {
+        let request = try JournalState(journal).current
+        var rest = try request.lost == nil ? RepairPlan(steps: repairs(servers.cluster)) : request.plan(in: examine())
+        request.goal.complete(&rest, in: try examine())
+        return try await run(rest)
     }
 
     /// - Returns: the problems that were reported.
     func undo() async throws -> [String] {
-        let examination = try examine()
-        let problems = Mutex<[String]>([])
-        _ = try await RepairUndo(journal).run(over: connections(for: examination), examination: examination) {
-            _,
-            problem in
-            if let problem { problems.withLock { $0.append(problem.description) } }
-        }
-        return problems.withLock { $0 }
+        let state = try JournalState(journal)
+        guard state.canBeUndone else { return [] }
+        let inverse = try state.inverse.plan(in: examine())
+        return try await run(inverse).failures.values + inverse.advice.map(\.text)
+    }
+
+    private func run(_ plan: RepairPlan) async throws -> Outcome {
+        try await outcome { try await $0.run(plan, after: journal.stepCount, report: $1) }
     }
 
     private func outcome(of work: (RepairRun, @escaping RepairRun.Report) async throws -> Bool) async throws -> Outcome

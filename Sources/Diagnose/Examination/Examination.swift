@@ -43,8 +43,8 @@ package struct Examination: Sendable {
     package var lost: Set<NodeName>?
     /// The steps that have recently failed on these nodes, the newest first.
     package var failedSteps: [FailedStep] = []
-    /// The path of the journal of a recovery that has demoted a master, and has yet to hand the role back.
-    package var unfinishedHandBack: String?
+    /// The recommendation to resume an interrupted change of these nodes; nil if there is no such change.
+    package var unfinishedChange: NextStep?
     private let cache = Cache()
 
     private final class Cache: Sendable {

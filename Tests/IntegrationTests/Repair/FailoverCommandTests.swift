@@ -60,45 +60,56 @@ extension RealClusters {
             }
         }
 
-        @Test("the priorities are checked again right before SENTINEL FAILOVER")
+        @Test("a resumed failover passes the checks of a new one")
         func lateRival() async throws {
             try await TestCluster.withDaemons(
                 nodes: 3,
                 topology: .replication(sentinels: 3),
                 settings: { $0 == 1 ? ["replica-priority 0"] : [] }
             ) { group in
-                // The third line of the journal precedes the command, and a resumed plan is not planned again.
+                // The third line of the journal precedes the command.
                 _ = try await group.doctor(
                     ["failover", group[0].name, group[2].name] + Self.applying,
                     environment: ["RCDOCTOR_TEST_DIE_AFTER": "3"]
                 )
                 try group[1].execute("CONFIG", "SET", "replica-priority", "1")
-                let run = try await group.doctor("fix", "--resume", "--yes")
+                let run = try await group.doctor("fix", "--resume", "--yes", "--wait", "1s")
                 #expect(run.exit == 3)
-                #expect(run.output.contains("could now promote \(group[1].name)"), "\(run.text)")
+                #expect(run.errors.contains("could promote \(group[1].name)"), "\(run.text)")
                 try group[0].execute("SET", "key", "value")
             }
         }
 
-        @Test("a Sentinel failover that is resumed after the promotion demotes the paused master")
-        func resumedAfterPromotion() async throws {
+        @Test("after a kill, the old master rejects writes, and fix removes the fence that Sentinel has saved")
+        func fence() async throws {
             try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
-                // Only rcdoctor can change roles, so that the test decides when the promotion happens.
-                for sentinel in group.sentinels {
-                    try sentinel.execute("SENTINEL", "SET", "main", "down-after-milliseconds", "60000")
-                    for command in ["SLAVEOF", "REPLICAOF"] {
-                        try sentinel.execute("SENTINEL", "SET", "main", "rename-command", command, "EXISTS")
-                    }
-                }
                 let failover = try group.startDoctor(["failover", group[0].name, group[1].name] + Self.applying)
-                try await wait(for: "the Sentinel's promotion") { try group[1].calls(of: "exists") > 0 }
+                try await wait(for: "the fence") { try group[0].info("min_slaves_good_slaves") != nil }
                 failover.process.signal(SIGKILL)
                 _ = try await failover.end()
-                try group[0].execute("CLIENT", "PAUSE", "180000", "WRITE")
-                try group[1].execute("REPLICAOF", "NO", "ONE")
-                let run = try await group.doctor("fix", "--resume", "--yes")
-                #expect(run.exit == 0, "\(run.text)")
-                #expect(try group[0].info("role") == "slave")
+                // The kill may have come before this command; otherwise the Sentinel rejects it.
+                try await wait(for: "the promotion") {
+                    if try group[1].info("role") == "master" { return true }
+                    try group.sentinels[0].ask("SENTINEL", "FAILOVER", "main")
+                    return false
+                }
+                try await wait(for: "the replica to leave") { try group[0].info("connected_slaves") == "0" }
+                try group[0].execute("CLIENT", "UNPAUSE")
+                #expect(try group[0].ask("SET", "key", "value").error?.code == "NOREPLICAS")
+                try await wait(for: "the demotion") {
+                    group[0].directory.read("redis.conf")?.contains("min-replicas-max-lag 1770000010") == true
+                }
+
+                group.dropJournals()
+                let scan = try await group.doctor("scan", group.sentinels[0].name)
+                #expect(scan.output.contains("sentinel/fence-left-behind"), "\(scan.text)")
+                let fix = try await group.doctor("fix", group.sentinels[0].name, "--apply", "--yes")
+                #expect(group[0].directory.read("redis.conf")?.contains("1770000010") == false, "\(fix.text)")
+                let back = try await group.doctor(["failover", group.sentinels[0].name, group[0].name] + Self.applying)
+                try #require(back.exit == 0, "\(back.text)")
+                group[1].kill()
+                try await wait(for: "the replica to be gone") { try group[0].info("connected_slaves") == "0" }
+                try group[0].execute("SET", "key", "value")
             }
         }
 
@@ -115,19 +126,20 @@ extension RealClusters {
             }
         }
 
-        @Test("repeating an interrupted failover does not report success while the roles are unsaved")
+        @Test("repeating an interrupted failover without its journal saves the roles, and moves the other replica")
         func repeated() async throws {
-            try await TestCluster.withDaemons(nodes: 2) { group in
+            try await TestCluster.withDaemons(nodes: 3) { group in
                 let failover = ["failover", group[0].name, group[1].name] + Self.applying
                 // The fourth line of the journal records that the failover was sent.
                 _ = try await group.doctor(failover, environment: ["RCDOCTOR_TEST_DIE_AFTER": "4"])
                 try await wait(for: "the promotion") { try group[1].info("role") == "master" }
-                let refused = try await group.doctor(failover)
-                #expect(refused.exit == 3)
-                #expect(refused.errors.contains("rcdoctor fix --resume"))
-                let resumed = try await group.doctor("fix", "--resume", "--yes")
-                #expect(group[0].directory.read("redis.conf")?.contains("replicaof") == true, "\(resumed.text)")
-                #expect(try await group.doctor(failover).exit == 0)
+                group.dropJournals()
+                let run = try await group.doctor(failover)
+                #expect(run.exit == 0, "\(run.text)")
+                let files = group.members.map { $0.directory.read("redis.conf") ?? "" }
+                #expect(files.map { $0.contains("replicaof 127.0.0.1 \(group[1].port)") } == [true, false, true])
+                #expect(!files[1].contains("replicaof"))
+                #expect(try await group.doctor("failover", group[0].name, group[1].name).exit == 0)
             }
         }
 

@@ -13,18 +13,24 @@ import RuleFormat
 import RuleLoading
 import Rules
 
-/// Runs or resumes a plan: confirms, locks, runs each step, rescans.
+/// Carries out a request: confirms its plan, locks, runs each step, and verifies the goal.
 struct ApplyRun {
+    /// How long to wait for a sync or for the Sentinels, before the remaining steps of a goal can be planned.
+    private static let goalTimeout = TimeSpan(seconds: 90)
 
     /// How the cluster is scanned before, between and after the steps.
-    private(set) var scanner: ExaminationRun
+    var scanner: ExaminationRun
     let flags: ReportFlags
     let confirmation: ConfirmationPolicy
-    var scope = RepairScope.exactPlan
+    /// Whether the operator has supplied the plan as a file, so that no other step may run.
+    var isReviewed = false
+    private var scope = RepairScope.exactPlan
     var options = RepairOptions()
-    /// The steps that were confirmed so far, and their journals.
+    /// The steps that were confirmed so far.
     private var confirmed: [RepairStep] = []
-    private var finishedJournals: [Journal] = []
+    /// The journal of the request; nil until its first step, unless it continues an earlier run.
+    private var journal: Journal?
+    private var finishedJournals: [Journal] { [journal].compactMap(\.self) }
     /// See `Examination.manualBackup`.
     private var manualBackup: NextStep?
 
@@ -38,7 +44,56 @@ struct ApplyRun {
     private var language: Language { flags.languageFlags.language }
     private var style: TerminalStyle { ReportWriter(flags: flags).style }
 
-    mutating func apply(_ plan: RepairPlan, in examination: Examination, seeds: [Endpoint]) async throws {
+    var continuesJournal: Bool { journal != nil }
+
+    /// Returns the request with the goal of the unfinished request that it repeats, if there is one.
+    mutating func begin(_ request: RepairRequest, in examination: Examination, isDryRun: Bool) -> RepairRequest {
+        let history = RepairHistory()
+        guard let earlier = history.continued(by: request, in: examination) else {
+            if !isDryRun { history.recordAsLast(request, in: examination) }
+            return request
+        }
+        var request = request
+        request.goal = earlier.request.goal
+        journal = earlier.journal
+        if !isDryRun { earlier.journal.markAsLastRequest() }
+        return request
+    }
+
+    /// Prepares for `--resume` or `--undo`, which append to the journal of an earlier run.
+    mutating func adopt(_ state: JournalState, as request: RepairRequest) {
+        journal = state.journal
+        state.journal.markAsLastRequest()
+        scanner.lost = request.lost.map { Set($0.addresses) }
+        // Outside a cluster, no server lists a stopped replica or Sentinel.
+        if request.maintenance?.isHandover != true {
+            let nodes = state.changes.map(\.step.node).filter { scanner.lost?.contains($0) != true }
+            scanner.knownMembers = Set(nodes.compactMap(\.endpoint))
+        }
+        // The last step may have run a moment ago.
+        scanner.memory.recordChange()
+    }
+
+    /// Shows a plan, runs it once it is confirmed, and reports the result.
+    mutating func showAndApply(_ plan: RepairPlan, in examination: Examination, seeds: [Endpoint]) async throws {
+        scope = RepairScope(of: plan, isReviewed: isReviewed)
+        if !plan.steps.isEmpty || plan.maintenance != nil && !plan.advice.isEmpty {
+            let options = scanner.access.commandLine.allOptions + scanner.access.commandLine.scopeOptions
+            Output.result(
+                PlanText(plan, of: examination, style: style, for: .apply, rules: scanner.book.rules, options: options)
+                    .text
+            )
+        }
+        guard plan.steps.isEmpty else { return try await apply(plan, in: examination, seeds: seeds) }
+        try RepairSession.mappingErrors {
+            try RepairHistory().supersede(by: plan.request, except: journal, in: examination)
+            // The journal must show that its request has been replaced by the undo.
+            if plan.maintenance?.isUndo == true { try journal?.write(plan) }
+        }
+        try await reachGoal(of: plan, from: examination, seeds: seeds)
+    }
+
+    private mutating func apply(_ plan: RepairPlan, in examination: Examination, seeds: [Endpoint]) async throws {
         var plan = plan
         var examination = examination
         scanner.lost = plan.lost.map { Set($0.addresses) } ?? scanner.lost
@@ -92,13 +147,19 @@ struct ApplyRun {
         try await finish(plan, seeds: remainingSeeds, asksAgain: later != nil && !confirmation.assumesYes)
     }
 
-    /// Runs a plan with a new journal.
     private mutating func run(_ plan: RepairPlan, from examination: Examination, seeds: [Endpoint]) async throws {
         let directory = try RepairSession.stateDirectory().appending(path: "journals")
-        finishedJournals += try await execute(examination, seeds: seeds) {
-            // Created under the locks, so that a refused run leaves no journal.
-            let members = ClusterIdentity(examination).members
-            return try Journal(in: directory, targets: examination.targets, members: members, tool: Version.text)
+        journal = try await execute(examination, seeds: seeds) { [journal] in
+            // This runs under the locks, so that a refused run leaves no journal.
+            try RepairHistory().supersede(by: plan.request, except: journal, in: examination)
+            return try journal
+                ?? Journal(
+                    in: directory,
+                    targets: examination.targets,
+                    members: ClusterIdentity(examination).members,
+                    request: plan.request.arguments(for: examination.targets).joined(separator: " "),
+                    tool: Version.text
+                )
         } run: { [self] first, journal, report in
             try await loop(journal: journal, seeds: seeds).run(
                 plan,
@@ -120,11 +181,38 @@ struct ApplyRun {
             try await scanner.examine(seeds)
         }
         if asksAgain, let further = scope.nextRound(after: confirmed, in: after) {
-            Output.result(language.localized("\n  Steps for remaining or new problems:\n\n"))
-            Output.result(PlanText(further, of: after, style: style, for: .apply, rules: scanner.book.rules).steps)
-            return try await apply(further, in: after, seeds: seeds)
+            return try await applyFurther(further, in: after, seeds: seeds)
         }
-        try await report(after, of: plan)
+        try await reachGoal(of: plan, from: after, seeds: seeds)
+    }
+
+    /// Plans the request again until its goal holds, or until no new step is left; then reports the result.
+    private mutating func reachGoal(of plan: RepairPlan, from first: Examination, seeds: [Endpoint]) async throws {
+        let request = currentRequest(of: plan)
+        var examination = first
+        var poll = Poll(limit: Self.goalTimeout)
+        while !isReviewed, let unmet = request.unmetGoal(in: examination) {
+            if let rest = try? request.plan(in: examination), rest.hasSteps(besides: confirmed),
+                rest.risk < .destructive
+            {
+                return try await applyFurther(rest, in: examination, seeds: seeds)
+            }
+            guard unmet.mayNeedTime, await poll.waits(because: unmet.description) else { break }
+            examination = try await poll.examine(seeds, with: scanner)
+        }
+        try await report(examination, of: plan)
+    }
+
+    private mutating func applyFurther(_ plan: RepairPlan, in examination: Examination, seeds: [Endpoint]) async throws
+    {
+        Output.result(language.localized("\n  Steps for remaining or new problems:\n\n"))
+        Output.result(PlanText(plan, of: examination, style: style, for: .apply, rules: scanner.book.rules).steps)
+        try await apply(plan, in: examination, seeds: seeds)
+    }
+
+    /// The request of a plan, with the progress that the journal has recorded since the plan was made.
+    private func currentRequest(of plan: RepairPlan) -> RepairRequest {
+        journal?.readableState?.current.using(plan.maintenance?.passwordRequest) ?? plan.request
     }
 
     private func show(_ step: NextStep, labels: NodeLabels) { Output.result(step.text(style, labels: labels)) }
@@ -134,49 +222,6 @@ struct ApplyRun {
             [scanner] settling in
             try await scanner.rescan(seeds, settling: settling)
         }
-    }
-
-    /// Resumes the plan of a journal.
-    ///
-    /// - Parameter passwordRequest: set to resume a password change.
-    mutating func resume(_ journal: Journal, passwordRequest: PasswordRequest? = nil) async throws {
-        if passwordRequest == nil {
-            try JournalFinder.requireNoPasswordChange(
-                in: journal,
-                mode: "--resume",
-                commandLine: scanner.access.commandLine
-            )
-        }
-        let state = try JournalFinder.state(of: journal)
-        try state.requireUnfinished(journal, connection: scanner.access.commandLine)
-        let seeds = state.targets.compactMap { Endpoint($0) }
-        scanner.lost = state.plan.lost.map { Set($0.addresses) }
-        if passwordRequest != nil { scanner.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
-        if case .set = state.plan.maintenance {
-            scanner.knownMembers = Set(state.plan.steps.compactMap(\.node.endpoint))
-        }
-        // The last step may have run a moment ago.
-        scanner.memory.recordChange()
-        let examination = try await scanner.examine(seeds)
-        let resumption = try Resumption(of: journal, state: state, passwordRequest: passwordRequest, in: examination)
-        scanner.access.learnPasswords(from: examination, for: state.plan)
-        let left = resumption.remainingSteps
-        Output.result(
-            language.localized(
-                "Resuming the plan recorded in \(journal.path), with \(left.count, "step") left.\n\n"
-            )
-        )
-        let later = try await RepairSession.confirm(resumption.consent) {
-            try ask(left, target: state.targets.first, labels: examination.diagnosis.labels)
-        } reexamine: { [scanner] in
-            try await scanner.examine(seeds, isOnlyForPlan: true)
-        }
-        finishedJournals += try await execute(later ?? examination, seeds: seeds) {
-            journal
-        } run: { [self] examination, journal, report in
-            try await loop(journal: journal, seeds: seeds).resume(resumption, from: examination, report: report)
-        }
-        try await report(try await scanner.examine(seeds), of: resumption.plan)
     }
 
     /// Throws unless the steps are confirmed, and returns whether there was a prompt.
@@ -192,7 +237,7 @@ struct ApplyRun {
         seeds: [Endpoint],
         journal makeJournal: @escaping @Sendable () throws -> Journal,
         run: @escaping @Sendable (Examination, Journal, @escaping RepairRun.Report) async throws -> Bool
-    ) async throws -> [Journal] {
+    ) async throws -> Journal? {
         let style = style
         let isVerbose = flags.verbose
         let session = RepairSession(access: scanner.access)
@@ -232,9 +277,8 @@ struct ApplyRun {
             if let resume { show(resume, labels: labels) }
             throw ExitCode(ExitStatus.interrupted.rawValue)
         }
-        let written = [journals.journal].compactMap(\.self)
-        if complete { return written }
-        let review = try await BackupReview(of: finishedJournals + written, in: nil, access: scanner.access)
+        if complete { return journals.journal }
+        let review = try await BackupReview(of: [journals.journal].compactMap(\.self), in: nil, access: scanner.access)
         if let restore = review.restoreStep(target: target, in: language) { remind(of: restore, labels: labels) }
         if let option = journals.neededOption {
             // The usual advice for an open slot would fail at the same keys.
@@ -283,17 +327,19 @@ struct ApplyRun {
     /// - Returns: the recommendation to resume the repair; nil if it can't be resumed.
     private func showJournal(of result: RepairResultBox, in examination: Examination) -> NextStep? {
         guard let journal = result.journal else { return nil }
-        let state = journal.readableState
+        guard let state = journal.readableState else {
+            Output.result(StepText.journal(journal.path, undo: nil))
+            return nil
+        }
         let connection = scanner.access.commandLine.allOptions
-        let canUndo = state?.plan.canBeUndone ?? true
-        let plan = state?.plan ?? .empty
-        var undo = plan.command("--undo", journal: journal.path, options: connection)
-        if case .password(let request) = plan.maintenance, request.needsOldFile(toUndo: plan.steps, in: examination) {
+        var undo = state.request.command("--undo", journal: journal.path, options: connection)
+        let password = state.request.maintenance?.passwordRequest
+        if password?.needsOldFile(toUndo: state.changes.map(\.step), in: examination) == true {
             undo += " --old-password-file FILE"
         }
-        Output.result(StepText.journal(journal.path, undo: canUndo ? undo : nil))
-        guard state?.isResumable == true else { return nil }
-        let command = plan.command("--resume", journal: journal.path, options: connection + options.arguments)
+        Output.result(StepText.journal(journal.path, undo: state.canBeUndone ? undo : nil))
+        guard state.isUnfinished else { return nil }
+        let command = state.current.command("--resume", journal: journal.path, options: connection + options.arguments)
         return NextStep(language.localized("Resume the plan:"), command: command)
     }
 
@@ -317,12 +363,27 @@ struct ApplyRun {
         if flags.format == .terminal { Output.result(text + "\n") } else { Output.error(text) }
     }
 
+    private func failure(_ unmet: UnmetGoal, in examination: Examination) -> CommandError {
+        let reason = examination.diagnosis.labels.applied(to: unmet.description)
+        return CommandError(
+            .fixFailed,
+            localized: "the change is incomplete. \(reason) To finish it, run the command again."
+        )
+    }
+
     /// Reports the state after a repair, and throws the exit status.
     private func report(_ after: Examination, of plan: RepairPlan) async throws {
         var reports = ReportWriter(flags: flags)
+        var after = after
+        let unmet = currentRequest(of: plan).unmetGoal(in: after)
+        if unmet == nil, let journal {
+            try RepairSession.mappingErrors(journal.markAsAchieved)
+            RepairHistory().add(to: &after)
+        }
         // Other problems of the cluster must not stop a rolling restart; ok-to-stop decides that.
         if let maintenance = plan.maintenance {
-            let result = maintenance.result(in: after, style: style)
+            if let unmet { throw failure(unmet, in: after) }
+            let result = maintenance.result(in: after, style: style, hasChanged: !confirmed.isEmpty)
             if flags.format == .terminal { reports.customOutput = { _ in Data(result.utf8) } }
             return try await reports.write(after, with: scanner.book)
         }
@@ -353,7 +414,7 @@ struct ApplyRun {
         try await reports.write(after, with: scanner.book)
         // Running the command again would be refused; exit with the same status now.
         if followUp.withheld?.risk == .destructive { throw ExitCode(ExitStatus.fixFailed.rawValue) }
-        if restore != nil { throw ExitCode(ExitStatus.findings.rawValue) }
+        if restore != nil || unmet != nil { throw ExitCode(ExitStatus.findings.rawValue) }
         try reports.exit(after.diagnosis)
         if plan.selection == nil, after.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
     }

@@ -27,7 +27,7 @@ struct FixCommand: RepairCommand {
               rcdoctor fix --only RULE            one rule's repair, even if optional
               rcdoctor fix --gone NODE,NODE       restore service without these lost nodes
               rcdoctor fix --resume               resume an interrupted change
-              rcdoctor fix --undo                 undo the last change
+              rcdoctor fix --undo                 undo the last request
               rcdoctor fix --restore BACKUP       restore the keys from a backup
               rcdoctor fix --plan-out plan.json   save the plan for review
               rcdoctor fix --plan plan.json --apply   apply exactly the reviewed plan
@@ -112,10 +112,10 @@ struct FixCommand: RepairCommand {
     )
     var promote: String?
 
-    @Option(help: ArgumentHelp("With --undo: how long to wait for a safe failback.", valueName: "duration"))
+    @Option(help: ArgumentHelp("With --undo or --resume: how long to wait for a safe failover.", valueName: "duration"))
     var wait: TimeSpan?
 
-    @Flag(help: "Undo a change, by default the last one.")
+    @Flag(help: "Undo a change, by default the last request.")
     var undo = false
 
     @Flag(help: "Resume an interrupted change, by default the last.")
@@ -171,7 +171,7 @@ struct FixCommand: RepairCommand {
             case .show, .write: goals
             case .apply: confirming + goals + ["--keep-both"]
             case .saved, .resume: confirming + ["--keep-both"]
-            case .undo: ["--yes", "--allow", "--confirm"]
+            case .undo: ["--yes", "--allow", "--confirm", "--keep-both"]
             case .restore: confirming + ["--server", "--replace", "--prefix"]
             }
         }
@@ -188,7 +188,13 @@ struct FixCommand: RepairCommand {
     var isPlainDryRun: Bool { mode == .show }
 
     private var confirmation: ConfirmationPolicy {
-        ConfirmationPolicy(assumesYes: yes, allowsDestructive: allow == .destructive, givenWord: confirm)
+        // Scripts confirm an undo with this word whatever its risk, unless data may be lost.
+        let confirmsUndo = undo && confirm == ConfirmationPolicy.plainWord
+        return ConfirmationPolicy(
+            assumesYes: yes || confirmsUndo,
+            allowsDestructive: allow == .destructive,
+            givenWord: confirmsUndo ? nil : confirm
+        )
     }
 
     private var lostNodes: [String]? { gone?.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) } }
@@ -219,7 +225,9 @@ struct FixCommand: RepairCommand {
         if promote != nil, gone == nil { throw ValidationError("--promote needs --gone") }
         let goals = given.filter { $1 && Mode.show.options.contains($0) }.map(\.0).sorted()
         if goals.count > 1 { throw ValidationError("\(goals[0]) and \(goals[1]) can't be combined") }
-        if wait != nil, !undo { throw ValidationError("--wait needs --undo, or a command such as drain") }
+        if wait != nil, !undo, !resume {
+            throw ValidationError("--wait needs --undo or --resume, or a command such as drain")
+        }
         if lostNodes?.isEmpty == true {
             throw ValidationError("--gone needs addresses or node IDs, separated by commas")
         }
@@ -231,13 +239,13 @@ struct FixCommand: RepairCommand {
     }
 
     func run() async throws {
-        if undo { return try await undoJournal() }
+        if undo || resume { return try await continueJournal() }
         if mode == .restore { return try await restoreBackups() }
         // A saved plan is later compared verbatim with a fresh one.
         let language = plan == nil && planOut == nil ? flags.languageFlags.language : .english
         let book = try RuleBook(ruleFlags, language: language)
         let only = try only.map { try Selection(parsing: $0) { try book.rule($0).id } }
-        if !resume, plan == nil, let files = try fileTargets() {
+        if plan == nil, let files = try fileTargets() {
             guard files.nodes.isEmpty else {
                 throw CommandError(
                     .usage,
@@ -258,7 +266,7 @@ struct FixCommand: RepairCommand {
             let run = FileFixRun(flags: flags, book: book, targets: files)
             return try await run.run(apply: apply, only: only, confirmation: confirmation)
         }
-        if !resume, plan == nil, let snapshot = try SavedScan.load(from: targets, forRepair: true) {
+        if plan == nil, let snapshot = try SavedScan.load(from: targets, forRepair: true) {
             guard !apply, planOut == nil else {
                 throw CommandError(
                     .usage,
@@ -270,15 +278,14 @@ struct FixCommand: RepairCommand {
                 )
             }
             let examination = try await ExaminationRun.examine(Sources(snapshot), with: book)
-            let plan = try self.plan(for: examination, only: only)
+            let plan = try RepairSession.refusing { try self.request(only: only).plan(in: examination) }
             try show(plan, of: examination, for: .snapshot, rules: book.rules)
             return try exit(leaving: plan, of: examination)
         }
-        let examining = ExaminationRun(access: try await access(resume ? [] : targets), book: book, examinesHost: host)
+        let examining = ExaminationRun(access: try await access(targets), book: book, examinesHost: host)
         var run = ApplyRun(examining: examining, flags: flags, confirmation: confirmation)
         run.options.keepsDuplicates = keepBoth
-        if resume { return try await run.resume(try JournalFinder.journalToResume(targets.first, for: confirmation)) }
-        let saved = try plan.map(Self.loadPlan)
+        let saved = try plan.map { path in try JournalFinder.reading { try SavedPlan(path: path) } }
         let seeds = try saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(examining.access)
         var examination = try await examining.examine(seeds)
         if mode == .apply, only == nil, gone == nil, RepairLoop.shouldAwaitElection(in: examination) {
@@ -288,42 +295,25 @@ struct FixCommand: RepairCommand {
                 return try await examining.examine(seeds)
             }
         }
-        let selection = saved?.plan.selection ?? only
-        let maintenance = saved?.plan.maintenance
-        let fresh = try plan(for: examination, only: selection, saved: saved?.plan.lost, maintenance: maintenance)
+        let request = run.begin(saved?.plan.request ?? self.request(only: only), in: examination, isDryRun: !apply)
+        let fresh = try RepairSession.refusing { try request.plan(in: examination) }
         if let saved, let plan { try saved.requireMatch(with: fresh, in: examination, path: plan) }
-        run.scope = RepairScope(of: fresh, isReviewed: saved != nil)
+        run.isReviewed = saved != nil
         try await offer(fresh, of: examination, to: run, savingTo: planOut)
     }
 
-    private func undoJournal() async throws {
+    private func continueJournal() async throws {
         let nodes = Array(targets.dropFirst())
-        let access = try await access(nodes)
-        let named = try connection.endpoints(nodes)
-        let journal = try JournalFinder.journal(targets.first, for: confirmation)
         let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
-        let scanner = ExaminationRun(access: access, book: book, examinesHost: host)
-        guard let failback = Failback(journal) else {
-            let run = UndoRun(scanner: scanner, confirmation: confirmation)
-            return try await run.run(journal, on: named)
-        }
-        guard !failback.masters.isEmpty else { return UndoRun.reportNothingToUndo(in: journal) }
-
-        let seeds = named.isEmpty ? failback.cluster.targets.compactMap { Endpoint($0) } : named
-        // The Sentinels need up to ten seconds to list a former master as a replica.
-        var poll = Poll(limit: wait ?? TimeSpan(seconds: 15))
-        let (plan, examination) = try await poll.plan(seeds, with: scanner) {
-            try RepairUndo(journal).requireSafe(in: $0, hasNamedNodes: !named.isEmpty, passwordRequest: nil)
-            return .failback(failback.masters)
-        }
-        try requireFinishedHandover(before: plan, in: examination)
-        try show(plan, of: examination, for: .apply, rules: book.rules)
-        if !plan.steps.isEmpty {
-            let policy = ConfirmationPolicy(assumesYes: confirmation.routineDecision == .confirmed)
-            var run = ApplyRun(examining: scanner, flags: flags, confirmation: policy)
-            try await run.apply(plan, in: examination, seeds: seeds)
-        }
-        try RepairSession.mappingErrors(failback.recordCompletion)
+        let scanner = ExaminationRun(access: try await access(nodes), book: book, examinesHost: host)
+        var applying = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)
+        applying.options.keepsDuplicates = keepBoth
+        var run = JournalRun(applying, wait: wait)
+        if resume { return try await run.resume(try JournalFinder.journalToResume(targets.first, for: confirmation)) }
+        try await run.undo(
+            try JournalFinder.journal(targets.first, for: confirmation),
+            on: try connection.endpoints(nodes)
+        )
     }
 
     /// Restores each backup in turn; keys that one backup has to skip don't stop the others.
@@ -356,28 +346,10 @@ struct FixCommand: RepairCommand {
         if !isComplete { throw incomplete }
     }
 
-    /// - Parameter saved: the values from a saved plan, which replace `--gone` and `--promote`.
-    private func plan(
-        for examination: Examination,
-        only: Selection?,
-        saved: RepairPlan.DeclaredLoss? = nil,
-        maintenance: Maintenance? = nil
-    ) throws
-        -> RepairPlan
-    {
-        let promoted = saved?.promoted ?? promote?.split(separator: ",").map { NodeName(String($0)) }
-        return try RepairSession.refusing {
-            try maintenance?.plan(in: examination)
-                ?? RepairPlanner.plan(examination, only: only, lost: saved?.names ?? lostNodes, promoting: promoted)
-        }
-    }
-
-    private static func loadPlan(at path: String) throws -> SavedPlan {
-        do {
-            return try SavedPlan(path: path)
-        } catch {
-            throw CommandError(.unreadableInput, "\(error)")
-        }
+    private func request(only selection: Selection?) -> RepairRequest {
+        let promoted = promote?.split(separator: ",").map { NodeName(String($0)) }
+        let lost = lostNodes.map { RepairPlan.DeclaredLoss(names: $0, promoted: promoted) }
+        return RepairRequest(selection: selection, lost: lost)
     }
 
     /// Announces that the last scan supplies the targets; throws if the operator may have meant another cluster.

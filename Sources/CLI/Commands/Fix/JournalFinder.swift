@@ -10,22 +10,13 @@ import Synchronization
 
 /// Finds the journals of earlier repairs, for `--resume` and `--undo`.
 enum JournalFinder {
-    /// Reads the progress of a repair.
-    static func state(of journal: Journal) throws -> JournalState {
+    /// Runs `work`, and rethrows any error with the exit status of unreadable input.
+    static func reading<Value>(_ work: () throws -> Value) throws -> Value {
         do {
-            return try JournalState(journal)
+            return try work()
         } catch {
             throw CommandError(.unreadableInput, "\(error)")
         }
-    }
-
-    /// Throws if the journal records a password change, which `fix` can't continue without the password files.
-    ///
-    /// - Parameter mode: `--resume` or `--undo`.
-    static func requireNoPasswordChange(in journal: Journal, mode: String, commandLine: ConnectionArguments) throws {
-        guard let plan = try? JournalState(journal).plan, case .password = plan.maintenance else { return }
-        let command = plan.command(mode, journal: journal.path, options: commandLine.allOptions)
-        throw CommandError(.usage, localized: "the journal records a password change. Use this command: \(command)")
     }
 
     /// Returns the journal at `path`, or else the newest unfinished one of the most recently repaired cluster.
@@ -34,7 +25,7 @@ enum JournalFinder {
         return try journal(path, for: policy)
     }
 
-    /// The journal at the path, or else the newest journal in which a step was begun.
+    /// Returns the journal at `path`, or else that of the last request.
     static func journal(_ path: String?, for policy: ConfirmationPolicy) throws -> Journal {
         if let path, !path.contains("/"), path.contains(":"), !FileManager.default.fileExists(atPath: path) {
             guard let journal = RepairHistory().latest(of: try Target(path).endpoint.description) else {
@@ -50,7 +41,8 @@ enum JournalFinder {
             )
         }
         if let path { return Journal(path: path) }
-        guard let newest = RepairHistory().latest else {
+        let history = RepairHistory()
+        guard let last = history.lastRequest else {
             throw CommandError(
                 .unreadableInput,
                 localized:
@@ -61,13 +53,24 @@ enum JournalFinder {
                     """
             )
         }
-        return try assume(newest, for: policy)
+        guard let journal = last.journal else {
+            let earlier = history.newest?.path ?? "FILE"
+            throw CommandError(
+                .fixFailed,
+                localized:
+                    """
+                    the last request (rcdoctor \(last.arguments ?? "fix")) changed nothing. For an earlier change, \
+                    specify its journal, such as \(earlier)
+                    """
+            )
+        }
+        return try assume(Journal(path: journal), for: policy)
     }
 
     /// Returns a journal that the operator has not named; throws if another cluster may have been meant.
     private static func assume(_ journal: Journal, for policy: ConfirmationPolicy) throws -> Journal {
         // The caller reports a journal that can't be read.
-        if let cluster = try? RepairUndo(journal).cluster {
+        if let cluster = journal.cluster {
             try RecentClusters.requireNoOther(than: cluster, selectedBy: ShellWord.quoted(journal.path), for: policy)
         }
         return journal

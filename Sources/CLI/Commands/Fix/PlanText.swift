@@ -185,8 +185,7 @@ struct PlanText {
     }
 
     private func undoText(of step: RepairStep) -> String? {
-        if case .failback = plan.maintenance { return nil }
-        guard let undo = step.undo else { return nil }
+        guard let undo = step.undo, plan.maintenance?.isUndo != true else { return nil }
         if undo.runsLast { return style.localized("restore the old values, then rewrite the file") }
         var text = StepText.shortened(undo.action.argv)
         if undo.action == step.action, let nodes = undo.nodes {

@@ -33,12 +33,15 @@ extension RepairCommand {
         async throws
     {
         try SnapshotWriter.remember(examination, planned: plan)
-        try present(plan, of: examination, with: run.scanner)
-        if let path { try write(plan, of: examination, to: path) }
-        guard apply, !plan.steps.isEmpty else { return try exit(leaving: plan, of: examination) }
         var run = run
         // The seeds may differ from the given targets, if those are down.
-        try await run.apply(plan, in: examination, seeds: try examination.targets.map { try Target($0).endpoint })
+        let seeds = try examination.targets.map { try Target($0).endpoint }
+        if apply, !plan.steps.isEmpty || plan.maintenance != nil || run.continuesJournal {
+            return try await run.showAndApply(plan, in: examination, seeds: seeds)
+        }
+        try show(plan, of: examination, for: apply ? .apply : .offer, with: run.scanner)
+        if let path { try write(plan, of: examination, to: path) }
+        try exit(leaving: plan, of: examination)
     }
 
     private func write(_ plan: RepairPlan, of examination: Examination, to path: String) throws {
@@ -53,11 +56,14 @@ extension RepairCommand {
         Output.result("  \(lead)  \(examination.sample.commandLine.command("fix", arguments: arguments))\n")
     }
 
-    private func present(_ plan: RepairPlan, of examination: Examination, with scanner: ExaminationRun) throws {
-        try requireFinishedHandover(before: plan, in: examination)
-        Self.warnAboutUnfinishedRepair(in: examination)
+    private func show(
+        _ plan: RepairPlan,
+        of examination: Examination,
+        for purpose: PlanText.Purpose,
+        with scanner: ExaminationRun
+    ) throws {
         let options = scanner.access.commandLine.allOptions + scanner.access.commandLine.scopeOptions
-        try show(plan, of: examination, for: apply ? .apply : .offer, rules: scanner.book.rules, options: options)
+        try show(plan, of: examination, for: purpose, rules: scanner.book.rules, options: options)
     }
 
     func show(
@@ -110,39 +116,6 @@ extension RepairCommand {
     func namedSeeds(_ targets: [String], access: ClusterAccess) throws -> [Endpoint]? {
         let named = try connection.endpoints(targets)
         return named.isEmpty ? access.containers?.seeds : named
-    }
-
-    /// Throws if the plan is empty only because an interrupted run of the same request has switched the roles.
-    ///
-    /// Outside of a cluster, later steps save the roles. Without those steps, a restart would revert the failover.
-    func requireFinishedHandover(before plan: RepairPlan, in examination: Examination) throws {
-        guard plan.isEmpty, let nodes = plan.maintenance?.namedNodes,
-            examination.sample.nodes.allSatisfy({ $0.nodes == nil }),
-            let (journal, state) = RepairHistory().unfinished(in: examination),
-            state.plan.maintenance?.namedNodes == nodes
-        else { return }
-        let options = examination.sample.commandLine.allOptions
-        let resume = state.plan.command("--resume", journal: journal.path, options: options)
-        throw CommandError(
-            .fixFailed,
-            localized: "an earlier failover was interrupted, so the new roles may not be saved. Finish it: \(resume)"
-        )
-    }
-
-    private static func warnAboutUnfinishedRepair(in examination: Examination) {
-        guard let (journal, state) = RepairHistory().unfinished(in: examination) else { return }
-        let options = examination.sample.commandLine.allOptions
-        let resume = state.plan.command("--resume", journal: journal.path, options: options)
-        let undo = state.plan.command("--undo", journal: journal.path, options: options)
-        Output.error(
-            Language.current.localized(
-                """
-                rcdoctor: an earlier change of this cluster did not finish. The new plan replaces it.
-                          To resume it instead: \(resume)
-                          To undo it: \(undo)
-                """
-            )
-        )
     }
 }
 

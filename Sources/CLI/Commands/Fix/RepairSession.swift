@@ -77,8 +77,10 @@ struct RepairSession {
         }
     }
 
-    static func refusal(_ error: any Error) -> CommandError {
-        CommandError(.fixFailed, localized: "\(error) Nothing was changed.")
+    static func refusal(_ error: any Error) -> CommandError { refusal(because: "\(error)") }
+
+    static func refusal(because reason: String) -> CommandError {
+        CommandError(.fixFailed, localized: "\(reason) Nothing was changed.")
     }
 
     /// Runs `work`, and rethrows any error with the exit status of a failed repair.

@@ -10,8 +10,28 @@ import Rules
 extension Maintenance {
     /// What is printed once everything is as requested.
     func result(in examination: Examination, style: TerminalStyle, hasChanged: Bool = true) -> String {
-        if case .password(let request) = self { return request.result(in: examination, style: style) }
-        if case .set(let request) = self { return request.result(in: examination, style: style) }
+        switch self {
+        case .password(let request): return request.result(in: examination, style: style)
+        case .set(let request):
+            let setting = request.arguments.map(ShellWord.quoted).joined(separator: " ")
+            return TerminalText.paragraph(
+                style.localized("All servers run with \(setting)."),
+                indent: 0,
+                width: style.width
+            )
+        case .undo(let request): return request.result(in: examination, style: style)
+        case .drain, .drainForUpgrade, .spread, .failover, .failback:
+            let unread = hasChanged ? [] : serversWithUnreadRoles(in: examination)
+            guard !unread.isEmpty else { return roles(in: examination, style: style, hasChanged: hasChanged) }
+            let doubt = style.localized(
+                "rcdoctor can't verify that the roles are saved in the config files. Add --ssh to check the files."
+            )
+            return TerminalText.paragraph(doubt, indent: 0, width: style.width)
+                + roles(in: examination, style: style, hasChanged: hasChanged)
+        }
+    }
+
+    private func roles(in examination: Examination, style: TerminalStyle, hasChanged: Bool) -> String {
         if drainedNodes == nil, let nodes = namedNodes {
             let servers = examination.sample.nodes.filter { nodes.contains($0.name) && !$0.isSentinel }
             let lines = examination.diagnosis.labels[servers.map(\.name)].map {
@@ -41,19 +61,16 @@ extension Maintenance {
     }
 }
 
-extension SettingRequest {
+extension UndoRequest {
     fileprivate func result(in examination: Examination, style: TerminalStyle) -> String {
-        let setting = arguments.map(ShellWord.quoted).joined(separator: " ")
-        let text =
-            isInEffect(in: examination)
-            ? style.localized("All servers run with \(setting).")
-            : style.localized(
-                """
-                The steps are done, but rcdoctor can't confirm that all servers still run with \(setting). Run the \
-                command again.
-                """
-            )
-        return TerminalText.paragraph(text, indent: 0, width: style.width)
+        if password != nil { return style.localized("The password change was undone.\n") }
+        if isIndivisible { return style.localized("The change was undone.\n") }
+        let scan = examination.sample.commandLine.command("scan", arguments: examination.targets.map(ShellWord.quoted))
+        let summary =
+            irreversibleNodes.isEmpty
+            ? style.localized("The repair was undone, so the original problems may have returned. To check:")
+            : style.localized("The other steps were undone, so some problems may have returned. To check:")
+        return "\(summary)  \(scan)\n"
     }
 }
 

@@ -51,11 +51,12 @@ extension MaintenanceCommand {
         var scanner = ExaminationRun(access: try await access(targets), book: book, examinesHost: host)
         let seeds = try namedSeeds(targets, access: scanner.access) ?? []
         if Self.needsEveryMember { scanner.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
+        var run = ApplyRun(examining: scanner, flags: flags, confirmation: options.confirmation)
         var poll = Poll(limit: options.wait)
         let (plan, examination) = try await poll.plan(seeds, with: scanner) {
-            try await maintenance(for: operands, in: $0)
+            let request = RepairRequest(maintenance: try await maintenance(for: operands, in: $0))
+            return run.begin(request, in: $0, isDryRun: !apply)
         }
-        let run = ApplyRun(examining: scanner, flags: flags, confirmation: options.confirmation)
         try await offer(plan, of: examination, to: run, savingTo: options.planOut)
     }
 

@@ -109,8 +109,9 @@ struct PasswordCommand: RepairCommand {
         scanner.knownMembers = Set(ScanStore.neighbours(of: seeds))
         let examination = try await scanner.examine(seeds)
         request.unsavedRuns = RepairHistory().unsavedRuns(for: request.user)
-        let plan = try RepairSession.refusing { try Maintenance.password(request).plan(in: examination) }
-        let run = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)
+        var run = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)
+        let change = run.begin(RepairRequest(maintenance: .password(request)), in: examination, isDryRun: !apply)
+        let plan = try RepairSession.refusing { try change.plan(in: examination) }
         try await offer(plan, of: examination, to: run)
     }
 
@@ -119,7 +120,8 @@ struct PasswordCommand: RepairCommand {
             try undo
             ? JournalFinder.journal(targets.first, for: confirmation)
             : JournalFinder.journalToResume(targets.first, for: confirmation)
-        guard case .password(let recorded)? = try JournalFinder.state(of: journal).plan.maintenance else {
+        let state = try JournalFinder.reading { try JournalState(journal) }
+        guard let recorded = state.request.maintenance?.passwordRequest else {
             throw CommandError(.usage, "\(journal.path) does not record a password change. Use rcdoctor fix instead.")
         }
         if resume, let file = recorded.oldFileNeededToResume, oldPasswordFile == nil {
@@ -128,12 +130,9 @@ struct PasswordCommand: RepairCommand {
         var request = request(for: recorded.user, retires: recorded.retires)
         request.unsavedRuns = recorded.unsavedRuns
         let scanner = try await scanner([], for: request)
-        if undo {
-            let run = UndoRun(scanner: scanner, confirmation: confirmation, passwordRequest: request)
-            return try await run.run(journal, on: [])
-        }
-        var run = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)
-        try await run.resume(journal, passwordRequest: request)
+        var run = JournalRun(ApplyRun(examining: scanner, flags: flags, confirmation: confirmation), password: request)
+        if undo { return try await run.undo(journal, on: []) }
+        try await run.resume(journal)
     }
 
     private func request(for user: String, retires: Bool) -> PasswordRequest {

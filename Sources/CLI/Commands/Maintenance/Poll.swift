@@ -34,13 +34,13 @@ struct Poll {
     mutating func plan(
         _ seeds: [Endpoint],
         with scanner: ExaminationRun,
-        for request: (Examination) async throws -> Maintenance
+        for request: (Examination) async throws -> RepairRequest
     ) async throws -> (RepairPlan, Examination) {
         while true {
             let examination = try await examine(seeds, with: scanner)
-            let maintenance = try await request(examination)
+            let request = try await request(examination)
             do {
-                return (try maintenance.plan(in: examination), examination)
+                return (try request.plan(in: examination), examination)
             } catch {
                 if await waits(because: examination.diagnosis.labels.applied(to: error.description)) { continue }
                 throw RepairSession.refusal(error)

@@ -8,7 +8,6 @@ package enum HandoverError: Error {
     case noLongerMaster(NodeName)
     case replicaLags(replica: NodeName, master: NodeName, timeout: Duration)
     case noPromotion(sentinel: NodeName)
-    case diverged(master: NodeName, successor: NodeName)
     case rival(NodeName, of: NodeName)
     case pauseLimitReached(Gate.Pause)
     case pauseNotRenewed(NodeName)
@@ -20,15 +19,13 @@ extension HandoverError: CustomStringConvertible {
     package var description: String {
         switch self {
         case .leftPaused(let master, let cause):
-            "\(cause). Writes to \(master) stay paused for up to 30 s. A later failover would lose new writes"
+            "\(cause). Writes to \(master) stay paused for up to 30 s, unless you resume the change"
         case .noLongerMaster(let node):
             "\(node) is no longer a master"
         case .replicaLags(let replica, let master, let timeout):
             "\(replica) did not catch up with \(master) within \(Int(timeout.milliseconds)) ms"
         case .noPromotion(let sentinel):
             "Sentinel \(sentinel) did not promote any of the synced replicas"
-        case .diverged(let master, let successor):
-            "\(master) may have writes that the new master \(successor) lacks"
         case .rival(let rival, let replica):
             "Sentinel could now promote \(rival) instead of \(replica). Compare their replica-priority"
         case .pauseLimitReached(let pause):

@@ -18,7 +18,6 @@ package enum NodeError: Error {
     case rejected(NodeName, command: String, reply: RESPServerError)
     case rejectedPassword(NodeName, reply: RESPServerError)
     case roleNotReported(NodeName)
-    case processIDNotReported(NodeName)
     case noOwnEntry(NodeName)
     case errorReply(NodeName, reply: RESPServerError)
     case noLongerQueried(NodeName)
@@ -55,8 +54,6 @@ extension NodeError: CustomStringConvertible {
             "\(node) rejected the password: \(reply)"
         case .roleNotReported(let node):
             "\(node) does not report its role"
-        case .processIDNotReported(let node):
-            "\(node) does not report its process ID"
         case .noOwnEntry(let node):
             "CLUSTER NODES on \(node) has no myself entry"
         case .errorReply(let node, let reply):

@@ -11,6 +11,7 @@ package enum PreflightError: Error {
     case harmfulStep(number: Int, journal: Journal, planCommand: String)
     case alreadyUndone(Journal, planCommand: String)
     case alreadyFinished(Journal)
+    case superseded(Journal, planCommand: String)
     case slotOwnersChanged
     case refusedChange(PlanningError)
 }
@@ -43,6 +44,10 @@ extension PreflightError: CustomStringConvertible {
             return language.localized("the plan in \(journal.path) was undone. Create a new plan: \(command)")
         case .alreadyFinished(let journal):
             return language.localized("the plan in \(journal.path) was completed. There is nothing to resume.")
+        case .superseded(let journal, let command):
+            return language.localized(
+                "a later request has replaced the one in \(journal.path). To make that change anyway, run: \(command)"
+            )
         case .slotOwnersChanged:
             return language.localized(
                 "the keys have moved to other masters. Run the command again. Nothing was changed."

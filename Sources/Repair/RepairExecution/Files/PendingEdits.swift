@@ -8,7 +8,7 @@ import RepairPlanning
 ///
 /// Each file is backed up on its host, so that `--resume` can put the file back if rcdoctor is killed.
 struct PendingEdits: Sendable {
-    private struct File {
+    struct File {
         let node: NodeName
         let path: String
         let suffix: String
@@ -36,8 +36,6 @@ struct PendingEdits: Sendable {
         for file in files {
             do throws(RepairError) {
                 let shell = try await connections.shell(at: file.node)
-                // After an interrupted attempt, only the backup may still have the edits.
-                guard try await shell.contents(ofOptional: file.backup) == nil else { continue }
                 let contents = try await shell.contents(of: file.path)
                 try await shell.run(.replace(file.path, from: contents, to: contents, backup: file.backup))
             } catch {
@@ -75,7 +73,7 @@ struct PendingEdits: Sendable {
         var failures: [RepairError] = []
         for file in files {
             do {
-                try await putBack(file)
+                try await Self.putBack(file, over: connections)
             } catch {
                 failures += [error, advice(for: file)]
             }
@@ -83,10 +81,11 @@ struct PendingEdits: Sendable {
         return failures
     }
 
-    private func putBack(_ file: File) async throws(RepairError) {
+    /// Replaces a file with its backup and the current role; does nothing if there is no backup.
+    static func putBack(_ file: File, over connections: RepairConnections) async throws(RepairError) {
         let shell = try await connections.shell(at: file.node)
         guard let edited = try await shell.contents(ofOptional: file.backup) else { return }
-        let wanted = FileEditor.settingRole(in: edited, master: try await master(of: file.node))
+        let wanted = FileEditor.settingRole(in: edited, master: try await master(of: file.node, over: connections))
         let current = try await shell.contents(of: file.path)
         if current != wanted {
             // The replaced file is kept, because someone may have edited it since the failover.
@@ -96,7 +95,9 @@ struct PendingEdits: Sendable {
     }
 
     /// Nil if the node is a master.
-    private func master(of node: NodeName) async throws(RepairError) -> Endpoint? {
+    private static func master(of node: NodeName, over connections: RepairConnections) async throws(RepairError)
+        -> Endpoint?
+    {
         let info = InfoText(try await connections.send(RESPCommand("INFO", "replication"), to: node).string ?? "")
         if info.role == .master { return nil }
         guard let host = info["master_host"], let port = info.integer("master_port") else {

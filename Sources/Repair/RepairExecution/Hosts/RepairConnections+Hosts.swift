@@ -38,16 +38,8 @@ extension RepairConnections {
             let answer = try await shell.call([ShellCommand.start(server)])[0]
             if await waitForStartup(of: node) { return }
             throw .host(await startupFailure(of: server, output: answer.text, in: shell))
-        case .stop(let server):
-            if let unit = server.unit {
-                try await shell.run(.stop(unit: unit))
-                return
-            }
-            let reply = try await send(RESPCommand("INFO", "server"), to: node)
-            guard let process = reply.string.flatMap({ InfoText($0).integer("process_id") }) else {
-                throw .node(.processIDNotReported(node))
-            }
-            try await shell.run(.stop(process: process))
+        case .putBackEdits(let path, let suffix):
+            try await PendingEdits.putBack(.init(node: node, path: path, suffix: suffix), over: self)
         }
     }
 

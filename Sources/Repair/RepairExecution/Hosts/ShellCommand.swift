@@ -41,7 +41,7 @@ struct ShellCommand: ShellCall {
     static func discard(backup: String) -> ShellCommand { ShellCommand("r_discard", backup) }
 
     static func start(_ server: ServerStart) -> ShellCommand {
-        if let unit = server.unit { return ShellCommand("r_unit", "start", unit) }
+        if let unit = server.unit { return ShellCommand("r_unit", unit) }
         return ShellCommand("r_start", server.user ?? "", server.directory, server.executable, more: server.arguments)
     }
 
@@ -69,9 +69,6 @@ struct ShellCommand: ShellCall {
 
     /// Stops the server that `load` has started, and removes its directory.
     static func unload(_ directory: String) -> ShellCommand { ShellCommand("r_unload", directory) }
-
-    static func stop(unit: String) -> ShellCommand { ShellCommand("r_unit", "stop", unit) }
-    static func stop(process: Int) -> ShellCommand { ShellCommand("r_stop", "\(process)") }
 
     /// The sh functions that implement the commands, for GNU and BusyBox utilities on Linux.
     ///
@@ -167,7 +164,7 @@ struct ShellCommand: ShellCall {
           [ $mode = $((0${now#*:})) ] || chmod "$(printf %o $mode)" /proc/self/fd/3
         )
         r_discard() ( r_enter "${1%/*}/." && rm -f "./${1##*/}" )
-        r_unit() { if [ "$1" = start ]; then systemctl reset-failed "$2"; fi; systemctl "$1" "$2"; }
+        r_unit() { systemctl reset-failed "$1"; systemctl start "$1"; }
         r_start() {
           user=$1 && cd "$2" && shift 2 || return 1
           if [ -z "$user" ] || [ "$user" = "$(id -un)" ]; then "$@"
@@ -210,15 +207,6 @@ struct ShellCommand: ShellCall {
           case $(r_start "$1" / "$2" --version) in *" v=$3"[!0-9]*) return 0 ;; esac
           echo "the server ran version $3, but $2 is missing or a different version. Start the correct binary manually"
           return 1
-        }
-        r_stop() {
-          kill "$1" || return 1
-          left=60
-          while kill -0 "$1" 2>/dev/null; do
-            left=$((left - 1))
-            if [ $left -eq 0 ]; then echo "the server did not exit within 60 s"; return 1; fi
-            sleep 1
-          done
         }
 
         """

@@ -1,5 +1,4 @@
 import ClusterModel
-import Derivations
 package import Examination
 package import Foundation
 import Nodes
@@ -15,39 +14,6 @@ extension Journal {
         var entry = entry(.failed)
         entry.failure = failure
         try append(entry)
-    }
-
-    /// The journal of a recovery without Sentinel that stopped while the clients' master was a replica, if it still is.
-    ///
-    /// The servers look healthy in that state, and only the journal shows which address the clients use.
-    ///
-    /// - Parameter journals: the newest first.
-    package static func unfinishedHandBack(in journals: [Journal], for examination: Examination) -> Journal? {
-        guard examination.sample.isOutsideCluster else { return nil }
-        func isHandover(_ step: RepairStep) -> Bool { if case .switchOver = step.action { true } else { false } }
-        for journal in journals {
-            guard let state = try? JournalState(journal), !state.cluster.isReplaced(in: examination),
-                state.plan.steps.contains(where: isHandover)
-            else { continue }
-            guard state.isResumable, state.plan.maintenance == nil else { return nil }
-            let copies = examination.copies
-            guard let step = state.remainingSteps.first(where: isHandover),
-                let master = step.verification.checks.first(where: { $0.kind == .isMaster })?.node
-            else {
-                let edit = state.remainingSteps.first { $0.edit?.edit == .startAsMaster }
-                return edit.flatMap { copies[$0.node].process }?.isMaster == true ? journal : nil
-            }
-            // The repair may have stopped right after its FAILOVER.
-            if copies[step.node].master == master, copies[master].process?.isMaster == true {
-                return state.remainingSteps.first == step ? journal : nil
-            }
-            let areRunning = copies[master].process != nil && copies[step.node].process != nil
-            // If the master has restarted as a replica after the FAILOVER, the group first needs a master again.
-            let number = state.plan.steps.lastIndex(of: step).map { $0 + 1 } ?? 0
-            let isPending = state.steps[number] != .unverified || copies[step.node].process?.isMaster == true
-            return areRunning && isPending && copies[master].master == step.node ? journal : nil
-        }
-        return nil
     }
 
     /// The steps that have recently failed on the examined nodes and have not succeeded since, the newest first.

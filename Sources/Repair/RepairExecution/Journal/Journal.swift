@@ -4,9 +4,10 @@ import Platform
 package import RepairPlanning
 import Synchronization
 
-/// The record of a repair: one JSON line for each event, synced to disk before the command is sent.
+/// The record of a request: one JSON line for each event, synced to disk before the command is sent.
 ///
-/// Even if the process is killed, the file records what was done and how to undo it.
+/// Even if the process is killed, the file records the request, the original values and the backups. A resumed or
+/// repeated request appends to its journal, and so does its undo.
 ///
 /// The format is JSON Lines, one ``JournalEntry`` each. A file that can't be created, written or parsed throws
 /// ``JournalError``.
@@ -17,16 +18,19 @@ package struct Journal: Sendable {
     private static let minCachedBytes = 64 << 10
 
     package let path: String
+    private let stateDirectory: URL
     /// Where the keys of running nodes are backed up.
-    private let backupDirectory: URL
+    private var backupDirectory: URL { stateDirectory.appending(path: "copies") }
 
     /// Starts a new journal, readable by its owner alone.
-    package init(in directory: URL, targets: [String], members: [String]? = nil, tool: String) throws {
+    package init(in directory: URL, targets: [String], members: [String]? = nil, request: String? = nil, tool: String)
+        throws
+    {
         let stamp = Date.now.formatted(.iso8601.dateSeparator(.omitted).timeSeparator(.omitted))
         try StateDirectory.create(directory)
         let name = StateDirectory.stem(stamp, after: StateDirectory.stems(in: directory, suffix: ".journal"))
         path = directory.appending(path: "\(name).journal").path
-        backupDirectory = directory.deletingLastPathComponent().appending(path: "copies")
+        stateDirectory = directory.deletingLastPathComponent()
         do {
             close(try SafeFile.create(path))
         } catch {
@@ -35,11 +39,26 @@ package struct Journal: Sendable {
         var entry = entry(.started)
         entry.targets = targets
         entry.members = members
+        entry.request = request
         entry.tool = tool
         try append(entry)
+        markAsLastRequest()
     }
 
-    /// Records the plan, so that it can be resumed.
+    /// Makes this the journal that a bare `--undo` refers to.
+    package func markAsLastRequest() {
+        LastRequest(journal: URL(fileURLWithPath: path).path, arguments: nil).write(in: stateDirectory)
+    }
+
+    /// Records that the servers are as requested.
+    package func markAsAchieved() throws { try append(entry(.achieved)) }
+
+    /// The number of steps in all plans so far.
+    var stepCount: Int {
+        get throws { try entries().compactMap(\.plan).reduce(0) { $0 + $1.steps.count } }
+    }
+
+    /// Records the plan of a round.
     package func write(_ plan: RepairPlan) throws {
         var entry = entry(.planned)
         entry.plan = plan
@@ -49,16 +68,13 @@ package struct Journal: Sendable {
     /// Opens an existing journal, which may have been copied out of the state directory.
     package init(path: String) {
         self.path = path
-        let state = StateDirectory.url() ?? URL(fileURLWithPath: path).deletingLastPathComponent()
-        backupDirectory = state.appending(path: "copies")
+        stateDirectory = StateDirectory.url() ?? URL(fileURLWithPath: path).deletingLastPathComponent()
     }
 
-    /// Whether any step was begun.
-    ///
-    /// True if the journal can't be read, since it may hold steps.
-    package var hasSteps: Bool {
-        guard let entries = try? entries() else { return true }
-        return entries.contains { $0.event == .begin }
+    /// The nodes or files that the journal is about; nil if it can't be read.
+    package var cluster: ClusterIdentity? {
+        guard let first = try? entries().first, let targets = first.targets else { return nil }
+        return ClusterIdentity(targets: targets, members: first.members ?? [])
     }
 
     /// Whether the journal is too old to be read.
@@ -69,6 +85,9 @@ package struct Journal: Sendable {
 
     /// Uniquely identifies this repair.
     var name: String { URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent }
+
+    /// The suffix of the backups that a step makes of files on hosts.
+    func backupSuffix(step: Int) -> String { "\(name)-\(step)" }
 
     /// The name of the backup that a step saves for a node.
     func copyName(step: Int, node: NodeName) -> String {

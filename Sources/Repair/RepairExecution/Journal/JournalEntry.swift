@@ -8,7 +8,7 @@ import RuleFormat
 /// It holds no password: commands contain `<masterauth>` instead.
 package struct JournalEntry: Codable, Sendable {
     package enum Event: String, Codable, Sendable {
-        /// The plan as it was confirmed; one for each round of the repair.
+        /// The plan as it was confirmed, with the request and the original values; one for each round or run.
         case planned
         /// First line: what this repair is about.
         case started
@@ -24,11 +24,16 @@ package struct JournalEntry: Codable, Sendable {
         case harmful
         /// The step was not needed any more.
         case dropped
-        /// The step was undone.
+        /// The step was reverted at once, because its checks failed.
         case undone
         /// The backup of `node` was saved; `detail` says where.
         case saved
+        /// All steps of a round have run.
         case finished
+        /// The servers were examined afterwards, and are as requested.
+        case achieved
+        /// A later request has decided the same thing otherwise; `detail` has its arguments.
+        case superseded
     }
 
     package var event: Event
@@ -38,21 +43,8 @@ package struct JournalEntry: Codable, Sendable {
     package var rule: String?
     package var node: NodeName?
     package var run: String?
-    /// The undo command; a password is named, never written.
-    package var undo: [CommandWord]?
-    package var undoMove: SlotMove?
-    /// The undo action on the host of `node`.
-    package var undoMachine: HostOperation?
-    /// The nodes that receive the undo command, if not `node`.
-    package var undoNodes: [NodeName]?
     /// How a changed file is restored.
     package var restore: FileRestore?
-    /// Whether this undo runs after all others, as CONFIG REWRITE must.
-    package var undoLast: Bool?
-    /// Nodes that must hold no keys before this step is undone.
-    package var undoNeedsEmpty: [NodeName]?
-    /// For `undone`: the entries of the node's files that the undo may rewrite.
-    package var reverted: [ConfigEntry]?
     package var detail: String?
     /// For `saved`.
     package var backup: SavedBackup?
@@ -62,6 +54,8 @@ package struct JournalEntry: Codable, Sendable {
     package var plan: RepairPlan?
     /// Only in the first line: targets of the repair, and the tool's version.
     package var targets: [String]?
+    /// Only in the first line: the subcommand and its arguments.
+    package var request: String?
     /// The node IDs at the time of the repair, because another cluster may reuse the addresses.
     package var members: [String]?
     package var tool: String?

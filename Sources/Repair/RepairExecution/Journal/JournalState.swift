@@ -1,40 +1,39 @@
+package import Examination
+package import Nodes
 package import RepairPlanning
 
-/// How far a repair got, read from its journal.
+/// A request and its progress, read from its journal.
 package struct JournalState: Sendable {
-    package enum Step: Sendable, Hashable {
-        /// Started, outcome unknown: it may have happened.
-        case begun
-        /// Executed, but its checks have failed or were interrupted.
-        case unverified
-        case verified
-        case failed
-        case harmful
-        case dropped
-
-        /// Whether a resumed repair skips the step.
-        package var isComplete: Bool { self == .verified || self == .dropped }
-    }
-
+    package let journal: Journal
     package let cluster: ClusterIdentity
-    package let plan: RepairPlan
-    /// The state of each step by its number, from 1; steps that were never reached are absent.
-    package let steps: [Int: Step]
-    package let isFinished: Bool
-    package let isUndone: Bool
-
-    /// Whether anything is left to resume.
-    package var isResumable: Bool { !isFinished && !isUndone && !steps.isEmpty && harmfulStep == nil }
-
+    /// The request, with the goal that its steps have set.
+    package private(set) var request: RepairRequest
+    /// The request that undoes `request`.
+    package let inverse: RepairRequest
+    /// Whether an undo has begun, and has thereby replaced the request.
+    package let isUndoing: Bool
+    /// Whether the goal of ``current`` was verified on the servers.
+    package let isAchieved: Bool
+    package let isSuperseded: Bool
     /// The number of the step that made the cluster worse, if any.
-    package var harmfulStep: Int? { steps.first { $0.value == .harmful }?.key }
+    let harmfulStep: Int?
+    /// The steps of the request, without those of its undo.
+    package let changes: [RecordedStep]
 
-    /// The steps that a resumed repair runs or checks again.
-    package var remainingSteps: [RepairStep] {
-        plan.steps.enumerated().filter { steps[$0.offset + 1]?.isComplete != true }.map(\.element)
+    /// The request that `--resume` plans again.
+    package var current: RepairRequest { isUndoing ? inverse : request }
+
+    /// Whether anything may be left to resume.
+    package var isUnfinished: Bool { !isAchieved && !isSuperseded && (harmfulStep == nil || isUndoing) }
+
+    /// Whether an undo would restore anything.
+    package var canBeUndone: Bool {
+        switch inverse.maintenance {
+        case .undo(let undo): !isUndoing && request.lost == nil && undo.hasReversibleChanges
+        case .failback(let masters): !isUndoing && !masters.isEmpty
+        default: false
+        }
     }
-
-    package var targets: [String] { cluster.targets }
 
     /// - Throws: `JournalError` if the file can't be read, is not a journal, or holds no plan.
     package init(_ journal: Journal) throws {
@@ -44,30 +43,80 @@ package struct JournalState: Sendable {
                 "\(journal.path) is not an rcdoctor journal. Specify the path that rcdoctor fix printed."
             )
         }
-        // Steps of later rounds continue the numbering.
-        guard let last = entries.lastIndex(where: { $0.event == .planned }), var plan = entries[last].plan else {
+        guard let lastRound = entries.lastIndex(where: { $0.plan != nil }) else {
             throw JournalError(
-                "\(journal.path) has no plan, so there is nothing to resume. Run rcdoctor fix to create a new plan."
+                "\(journal.path) has no plan, so there is nothing to resume or undo. Run rcdoctor fix for a new plan."
             )
         }
-        plan.steps = entries.compactMap(\.plan).flatMap(\.steps)
+        self.journal = journal
         cluster = ClusterIdentity(targets: targets, members: first.members ?? [])
-        self.plan = plan
-        var steps: [Int: Step] = [:]
+        harmfulStep = entries.first { $0.event == .harmful }?.step
+        isSuperseded = entries[lastRound...].contains { $0.event == .superseded }
+        // Release 1.3 recorded neither the request nor its result.
+        let end: JournalEntry.Event = first.request == nil ? .finished : .achieved
+        isAchieved = entries[lastRound...].contains { $0.event == end || $0.event == .achieved }
+
+        let plans = entries.compactMap(\.plan)
+        let forward = plans.prefix { $0.maintenance?.isUndo != true }
+        let steps = Self.recordedSteps(of: entries, in: journal)
+        changes = Array(steps.prefix(forward.reduce(0) { $0 + $1.steps.count }))
+        isUndoing = forward.count < plans.count
+        // The further rounds of a recovery with --gone are ordinary repairs.
+        request = (forward.last { $0.lost != nil } ?? forward.last ?? plans[0]).request
+        request.goal = RepairGoal(after: changes)
+        inverse = request.inverse(after: changes, reversals: Array(steps.dropFirst(changes.count)))
+    }
+
+    /// The steps of all rounds, which are numbered consecutively.
+    private static func recordedSteps(of entries: [JournalEntry], in journal: Journal) -> [RecordedStep] {
+        var steps = zip(1..., entries.compactMap(\.plan).flatMap(\.steps)).map { number, step in
+            RecordedStep(step, backupSuffix: journal.backupSuffix(step: number))
+        }
         for entry in entries {
-            guard let number = entry.step else { continue }
+            guard let number = entry.step, number > 0, number <= steps.count else { continue }
             switch entry.event {
-            case .begin: steps[number] = .begun
-            case .done: steps[number] = .unverified
-            case .verified: steps[number] = .verified
-            case .harmful: steps[number] = .harmful
-            case .failed: steps[number] = .failed
-            case .dropped: steps[number] = .dropped
-            case .started, .planned, .undone, .saved, .finished: break
+            case .begin: steps[number - 1].progress = .begun
+            case .done: steps[number - 1].progress = .unverified
+            case .verified: steps[number - 1].progress = .verified
+            case .failed: steps[number - 1].progress = .notRun
+            case .dropped: steps[number - 1].progress = .dropped
+            case .undone: steps[number - 1].progress = .reverted
+            case .started, .planned, .harmful, .saved, .finished, .achieved, .superseded: break
             }
         }
-        self.steps = steps
-        isFinished = entries[last...].contains { $0.event == .finished }
-        isUndone = entries.contains { $0.event == .undone }
+        return steps
+    }
+
+    /// Throws unless the request may be resumed.
+    package func requireUnfinished(connection: ConnectionArguments) throws(PreflightError) {
+        guard !isUnfinished else { return }
+        let command = request.command(for: cluster.targets, options: connection.allOptions)
+        if isSuperseded { throw .superseded(journal, planCommand: command) }
+        if isUndoing { throw .alreadyUndone(journal, planCommand: command) }
+        if let harmfulStep { throw .harmfulStep(number: harmfulStep, journal: journal, planCommand: command) }
+        throw .alreadyFinished(journal)
+    }
+
+    /// Throws if the examined nodes are not those of the journal, or if the password files don't match its steps.
+    ///
+    /// - Parameters:
+    ///   - request: `current` or `inverse`, with the password files of this run.
+    ///   - hasNamedNodes: whether the operator has named the nodes, instead of using the journal's targets.
+    package func requireSameSubject(as request: RepairRequest, in examination: Examination, hasNamedNodes: Bool)
+        throws(PreflightError)
+    {
+        // Standalone servers get a new ID at each start, so naming them explicitly skips the identity check.
+        // A password change recognizes them by the password that it has set.
+        let password = request.maintenance?.passwordRequest
+        let isCluster = examination.sample.nodes.contains { $0.nodes != nil }
+        if isCluster || !hasNamedNodes && password == nil {
+            try cluster.requireMatch(in: examination, for: journal.path)
+        }
+        guard let password, case .undo(let undo) = inverse.maintenance else { return }
+        do {
+            try password.requireSamePassword(asIn: undo.stepsInEffect, in: examination)
+        } catch {
+            throw .refusedChange(error)
+        }
     }
 }

@@ -1,19 +1,30 @@
+import ClusterModel
+import Diagnosis
 package import Examination
 package import Foundation
+import Localization
+import Nodes
 import Platform
-import RepairPlanning
+package import RepairPlanning
 
 /// The journals of earlier repairs on this host.
 package struct RepairHistory {
     /// How many journals are searched, newest first.
     private static let searchLimit = 20
 
+    /// How long an unfinished request is continued or recommended, unless the operator names its journal.
+    ///
+    /// Later, the clients may have adapted to the current state.
+    private static let continuationPeriod: Duration = .seconds(24 * 3600)
+
+    private let state: URL?
     private let newestFirst: [Journal]
     /// Without the journals of unsupported releases, which would cause a warning in every scan.
     private var recent: [Journal] { newestFirst.prefix(Self.searchLimit).filter { !$0.isFromUnsupportedRelease } }
 
     /// - Parameter state: the state directory; without one, the history is empty.
     package init(in state: URL? = StateDirectory.url()) {
+        self.state = state
         guard let directory = state?.appending(path: "journals") else {
             newestFirst = []
             return
@@ -23,30 +34,68 @@ package struct RepairHistory {
         }
     }
 
-    /// The newest journal in which a step was begun, or else the newest one.
-    ///
-    /// A repair that was refused before its first step also leaves a journal, which must not hide an earlier repair.
-    package var latest: Journal? { newestFirst.first(where: \.hasSteps) ?? newestFirst.first }
-
-    /// The newest journal with this target in which a step was begun.
-    package func latest(of target: String) -> Journal? { repairs(of: [target]).first { $0.journal.hasSteps }?.journal }
-
-    /// The newest unfinished journal of the most recently repaired cluster.
-    package var latestResumable: Journal? {
-        guard let latest, let state = try? JournalState(latest) else { return nil }
-        return repairs(of: state.targets).first { $0.state.isResumable }?.journal
+    /// The last request from this host; nil if there has been none.
+    package var lastRequest: LastRequest? {
+        // Release 1.3 did not record it.
+        state.flatMap(LastRequest.read) ?? newest.map { LastRequest(journal: $0.path, arguments: nil) }
     }
 
-    /// The newest repair of the examined nodes, if it was neither finished nor undone.
-    package func unfinished(in examination: Examination) -> (journal: Journal, state: JournalState)? {
-        let newest = repairs(of: examination.targets).first { !$0.state.cluster.isReplaced(in: examination) }
-        return newest?.state.isResumable == true ? newest : nil
+    /// The journal that was created last.
+    package var newest: Journal? { newestFirst.first }
+
+    /// The newest journal with this target.
+    package func latest(of target: String) -> Journal? { recent.first { $0.cluster?.targets.contains(target) == true } }
+
+    /// The journal of the last request if that is unfinished, or else the newest unfinished one of the same cluster.
+    package var latestResumable: Journal? {
+        guard let last = lastRequest?.journal.map(Journal.init(path:)) ?? newest, let cluster = last.cluster else {
+            return nil
+        }
+        return ([last] + recent).first { journal in
+            guard let state = journal.readableState else { return false }
+            return state.isUnfinished && !Set(state.cluster.targets).isDisjoint(with: cluster.targets)
+        }
+    }
+
+    /// The recent requests for the examined nodes that have not reached their goal, newest first.
+    package func unfinished(in examination: Examination, now: Date = .now) -> [JournalState] {
+        let oldest = Int(now.timeIntervalSince1970) - Int(Self.continuationPeriod.components.seconds)
+        return recent.filter { FileTree().modificationTime(of: $0.path).map { $0 >= oldest } == true }
+            .compactMap(\.readableState).filter { $0.isUnfinished && $0.cluster.isSame(as: examination) }
+    }
+
+    /// The unfinished request that this one repeats; nil if there is none.
+    package func continued(by request: RepairRequest, in examination: Examination) -> JournalState? {
+        unfinished(in: examination).first { !$0.isUndoing && request.continues($0.request) }
+    }
+
+    /// Records a request that has no journal yet, unless it only repeats the last one.
+    package func recordAsLast(_ request: RepairRequest, in examination: Examination) {
+        guard let state else { return }
+        let last = lastRequest?.journal.flatMap { try? JournalState(Journal(path: $0)) }
+        if let last, last.cluster.isSame(as: examination), request.continues(last.request) { return }
+        let arguments = request.arguments(for: examination.targets).map(ShellWord.quoted).joined(separator: " ")
+        LastRequest(journal: nil, arguments: arguments).write(in: state)
+    }
+
+    /// Closes the unfinished requests that this one replaces, so that `--resume` can't bring them back.
+    ///
+    /// - Parameter own: the journal of the request itself.
+    package func supersede(by request: RepairRequest, except own: Journal?, in examination: Examination) throws {
+        let states = recent.filter { $0.name != own?.name }.compactMap(\.readableState)
+        for earlier in states where earlier.isUnfinished && earlier.cluster.isSame(as: examination) {
+            let undoesSameThing = earlier.isUndoing && request.supersedes(earlier.request)
+            guard undoesSameThing || request.supersedes(earlier.current) else { continue }
+            var entry = earlier.journal.entry(.superseded)
+            entry.detail = request.arguments(for: examination.targets).joined(separator: " ")
+            try earlier.journal.append(entry)
+        }
     }
 
     /// The `PasswordRequest.unsavedRuns` of the recent changes of a user's password, in any cluster.
     package func unsavedRuns(for user: String) -> [String] {
         recent.flatMap { journal -> [String] in
-            guard case .password(let request)? = journal.readableState?.plan.maintenance else { return [] }
+            guard case .password(let request)? = journal.readableState?.request.maintenance else { return [] }
             return request.user == user ? request.unsavedRuns : []
         }
     }
@@ -54,15 +103,43 @@ package struct RepairHistory {
     /// Adds what the journals record about the examined nodes.
     package func add(to examination: inout Examination) {
         examination.failedSteps = Journal.failedSteps(in: recent, for: examination)
-        examination.unfinishedHandBack = Journal.unfinishedHandBack(in: recent, for: examination)?.path
+        examination.unfinishedChange =
+            unfinished(in: examination).lazy.compactMap { [examination] in
+                $0.recommendation(in: examination)
+            }.first
     }
+}
 
-    /// Returns the readable journals that involve any of `targets`, newest first.
-    private func repairs(of targets: [String]) -> some Sequence<(journal: Journal, state: JournalState)> {
-        recent.lazy.compactMap { journal in
-            guard let state = journal.readableState, !Set(state.targets).isDisjoint(with: targets) else { return nil }
-            return (journal, state)
+extension JournalState {
+    /// The recommendation to resume the request; nil if the findings show everything that is left.
+    fileprivate func recommendation(in examination: Examination) -> NextStep? {
+        guard current.goal.hasBegun else { return nil }
+        let language = Language.current
+        let change = current.command(for: cluster.targets, options: [])
+        var sentences = [language.localized("An earlier change did not finish: \(change).")]
+        if current.maintenance == nil {
+            guard let unmet = current.unmetGoal(in: examination) else { return nil }
+            sentences.append(unmet.text(in: language))
         }
+        sentences.append(language.localized("Resolve any error that it reported, then resume it:"))
+        let line = examination.sample.commandLine
+        let needsShell = !line.hasRemoteShell && current.goal.needsRemoteShell(in: examination)
+        return NextStep(
+            language.sentences(sentences),
+            command: current.command(
+                "--resume",
+                journal: journal.path,
+                options: line.allOptions + (needsShell ? ["--ssh"] : [])
+            )
+        )
+    }
+}
+
+extension ClusterIdentity {
+    /// Whether the examination has one of these targets, and the same servers.
+    fileprivate func isSame(as examination: Examination) -> Bool {
+        let addresses = examination.targets + examination.sample.nodes.map(\.name.text)
+        return !Set(targets).isDisjoint(with: addresses) && !isReplaced(in: examination)
     }
 }
 

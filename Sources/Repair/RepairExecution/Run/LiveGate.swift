@@ -30,27 +30,21 @@ actor LiveGate {
         scanTime = examination.answeredAt ?? connections.clock.now
     }
 
-    func evaluate(_ step: RepairStep) async -> Gate.Verdict {
-        await evaluate(step.action, on: step.node) { $0.evaluate(step) }
-    }
-
-    func evaluate(_ action: Action, on node: NodeName) async -> Gate.Verdict {
-        await evaluate(action, on: node) { $0.evaluate(action, on: node) }
-    }
-
     /// Reads the modes of the files that an action is about to replace.
     func fileModes(before action: Action, on node: NodeName) async -> FileModes {
         await FileModes(of: gate.evaluate(action, on: node).rewrittenFiles, connections: connections)
     }
 
-    private func evaluate(_ action: Action, on node: NodeName, judge: (Gate) -> Gate.Verdict) async -> Gate.Verdict {
+    func evaluate(_ step: RepairStep) async -> Gate.Verdict {
+        let action = step.action
+        let node = step.node
         var verdict = Gate.Verdict()
         // Nodes reply at different times, so query again if a node has just changed its role.
         for attempt in 0..<2 {
             if attempt > 0 { await connections.clock.wait(for: .milliseconds(300)) }
             await refresh(gate.nodesToRefresh(for: action, on: node))
             await countKeys(for: action, on: node)
-            verdict = judge(gate)
+            verdict = gate.evaluate(step)
             do {
                 if case .move(let move) = action, !verdict.mayLoseData, try await hasStaleCopies(move) {
                     verdict.risk = .destructive

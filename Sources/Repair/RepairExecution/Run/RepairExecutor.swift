@@ -114,18 +114,15 @@ package struct RepairExecutor: Sendable {
         try journal.append(entry(.dropped, step: step, number: number))
     }
 
-    /// - Parameters:
-    ///   - mayLose: whether the operator confirmed the step as destructive.
-    ///   - before: what the journal of an interrupted repair records about this step.
+    /// - Parameter mayLose: whether the operator confirmed the step as destructive.
     func run(
         _ step: RepairStep,
         number: Int,
         mayLose: Bool,
-        before: JournalState.Step? = nil,
         report: @escaping @Sendable (Event) -> Void
     ) async throws -> Outcome {
         let started = connections.clock.now
-        if step.action.rewritesFile, before != .unverified {
+        if step.action.rewritesFile {
             do {
                 guard
                     try await gate.permitsRewrite(
@@ -145,25 +142,24 @@ package struct RepairExecutor: Sendable {
         }
         var merged = 0
         let fileModes = await gate.fileModes(before: step.action, on: step.node)
-        if await hasRun(step, before: before) {
-            if before != .unverified { try journal.append(entry(.done, step: step, number: number)) }
+        // A second failover would change the master again.
+        if step.action.replacesMaster, await holds(step.postconditions) {
+            try journal.append(entry(.done, step: step, number: number))
         } else {
-            let result = try await attempt(step, number: number, mayLose: mayLose, before: before, report: report)
+            let result = try await attempt(step, number: number, mayLose: mayLose, report: report)
             await fileModes.restore()
             switch result {
             case .success(let count): merged = count
             case .failure(let failure):
                 guard !failure.mayHaveSideEffects, await holds(step.postconditions) else {
-                    await pendingEdits(of: step, number: number)?.abandon(
-                        mayHaveFailedOver: failure.mayHaveSideEffects || before != nil
-                    )
+                    await pendingEdits(of: step, number: number)?.abandon(mayHaveFailedOver: failure.mayHaveSideEffects)
                     report(.failed(number: number, step, reason: failure, wasRun: false))
                     return failure.mayHaveSideEffects ? .stopped : .failedCleanly
                 }
                 try journal.append(entry(.done, step: step, number: number))
             }
         }
-        let failure = try await failure(after: step, number: number, merged: merged, isResumed: before != nil)
+        let failure = try await failure(after: step, number: number, merged: merged)
         // A Sentinel makes the other replicas rewrite their files while the checks wait.
         if case .sentinelFailover = step.action { await fileModes.restore() }
         if let failure {
@@ -176,37 +172,18 @@ package struct RepairExecutor: Sendable {
         return .done
     }
 
-    /// Whether the step has been executed already, so that only its checks are left.
-    private func hasRun(_ step: RepairStep, before: JournalState.Step?) async -> Bool {
-        switch step.action {
-        // These commands time out on the server, so they pass the gate and are sent again if they had no effect.
-        case .meet, .failover, .switchOver: break
-        default: if before == .unverified { return true }
-        }
-        // Checks can't show that a migration has ended, or that a file was rewritten.
-        if before == .begun || before == .unverified, step.move == nil, !step.action.rewritesFile,
-            await holds(step.verification.checks + step.postconditions)
-        {
-            return true
-        }
-        // A second failover would change the master again.
-        return step.action.replacesMaster ? await holds(step.postconditions) : false
-    }
-
     /// Checks the guards and the gate, then runs the step; the result is that of `execute`.
     private func attempt(
         _ step: RepairStep,
         number: Int,
         mayLose: Bool,
-        before: JournalState.Step?,
         report: @escaping @Sendable (Event) -> Void
     )
         async throws -> Result<Int, RepairError>
     {
         var pause: WritePause?
         do throws(RepairError) {
-            // An interrupted migration no longer meets its guards, and determines the remaining work itself.
-            if before == nil || step.move == nil { try await checkGuards(of: step) }
+            try await checkGuards(of: step)
             try await pendingEdits(of: step, number: number)?.backUp()
             // Back up before the pause too, so that clients wait for a second backup only if they have written since.
             let verdict = try await checkGate(step, number: number, mayLose: mayLose, during: nil, report: report)
@@ -305,8 +282,7 @@ package struct RepairExecutor: Sendable {
     ///
     /// The step is undone if it did harm, was a MEET that produced no link, or gave a replica a password that doesn't
     /// work.
-    private func failure(after step: RepairStep, number: Int, merged: Int, isResumed: Bool) async throws -> RepairError?
-    {
+    private func failure(after step: RepairStep, number: Int, merged: Int) async throws -> RepairError? {
         if let failure = await pendingEdits(of: step, number: number)?.putBack() { return failure }
         if let failure = await failedCheck(step) {
             if await abortStalledFailover(step) { return .rolledBack(failure, .failoverAborted(master: step.node)) }
@@ -316,7 +292,7 @@ package struct RepairExecutor: Sendable {
             guard step.isUndoneIfCheckFails, !isProved, step.undo != nil, !Task.isCancelled else {
                 return .check(failure)
             }
-            return .rolledBack(failure, try await rollBack(step, number: number, isResumed: isResumed))
+            return .rolledBack(failure, try await rollBack(step, number: number))
         }
         let regressions = await vitalSigns.regressions(
             after: step.action,
@@ -326,7 +302,7 @@ package struct RepairExecutor: Sendable {
         )
         if regressions.isEmpty { return nil }
         try journal.append(entry(.harmful, step: step, number: number))
-        return .rolledBack(.harm(regressions), try await rollBack(step, number: number, isResumed: isResumed))
+        return .rolledBack(.harm(regressions), try await rollBack(step, number: number))
     }
 
     /// Aborts a FAILOVER whose target has not become the master, and returns whether it did so.
@@ -379,7 +355,7 @@ package struct RepairExecutor: Sendable {
             try journal.append(entry(.done, step: step, number: number))
             return .success(merged)
         }
-        if let work = step.hostOperation?.withBackup(suffix: backupSuffix(forStep: number)) {
+        if let work = step.hostOperation?.withBackup(suffix: journal.backupSuffix(step: number)) {
             try journal.append(entry(.begin, step: step, number: number))
             do throws(RepairError) {
                 try await connections.execute(work, at: step.node)
@@ -390,11 +366,9 @@ package struct RepairExecutor: Sendable {
             try journal.append(entry(.done, step: step, number: number))
             return .success(0)
         }
-        var commands: [RESPCommand] = []
+        let commands: [RESPCommand]
         do throws(RepairError) {
-            for arguments in try await currentActions(of: step).flatMap(\.commands) {
-                commands.append(try await connections.command(arguments))
-            }
+            commands = try await self.commands(of: step)
         } catch {
             return .failure(error)
         }
@@ -413,10 +387,7 @@ package struct RepairExecutor: Sendable {
             // The command may have run anyway, so the journal keeps it as begun, for undo.
             return .failure(.step(.outcomeUnknown(cause: error)))
         }
-        // Two errors count as success: forgetting an unknown ID, and starting a failover that is already running.
-        if let error = reply.error, error.kind != .failoverInProgress,
-            !(step.isForget && error.kind == .unknownNode)
-        {
+        if let error = reply.error, !step.tolerates(error) {
             var entry = entry(.failed, step: step, number: number)
             entry.detail = error.description
             try journal.append(entry)
@@ -424,6 +395,14 @@ package struct RepairExecutor: Sendable {
         }
         try journal.append(entry(.done, step: step, number: number))
         return .success(0)
+    }
+
+    private func commands(of step: RepairStep) async throws(RepairError) -> [RESPCommand] {
+        var commands: [RESPCommand] = []
+        for arguments in try await currentActions(of: step).flatMap(\.commands) {
+            commands.append(try await connections.command(arguments))
+        }
+        return commands
     }
 
     /// The step's actions; FAILOVER TO accepts only the address under which the master lists the replica now.
@@ -482,19 +461,17 @@ package struct RepairExecutor: Sendable {
         return nil
     }
 
-    private func rollBack(_ step: RepairStep, number: Int, isResumed: Bool) async throws -> Rollback {
-        guard let undoStep = UndoStep(entry(.begin, step: step, number: number), isCertain: true),
-            step.undo?.runsLast != true
-        else {
-            return .impossible
-        }
-        do {
-            try await undoStep.run(
-                over: connections,
-                gate: gate,
-                mayEndPersistence: true,
-                remembersPasswords: !isResumed
-            )
+    /// Reverts a step at once, while the passwords from before the step are still in memory.
+    private func rollBack(_ step: RepairStep, number: Int) async throws -> Rollback {
+        let inverse = step.inverse(backupSuffix: journal.backupSuffix(step: number))
+        guard !inverse.isEmpty, !step.action.rewritesFile else { return .impossible }
+        do throws(RepairError) {
+            for undo in inverse {
+                try await checkGuards(of: undo)
+                let verdict = await gate.evaluate(undo)
+                if verdict.mayLoseData, !verdict.onlyEndsPersistence { throw .undo(.mayLoseData(verdict)) }
+            }
+            for undo in inverse { try await revert(by: undo) }
         } catch {
             return .failed(cause: error)
         }
@@ -502,12 +479,20 @@ package struct RepairExecutor: Sendable {
         return .undone
     }
 
-    private func pendingEdits(of step: RepairStep, number: Int) -> PendingEdits? {
-        PendingEdits(of: step, backupSuffix: backupSuffix(forStep: number), connections: connections)
+    private func revert(by undo: RepairStep) async throws(RepairError) {
+        if let move = undo.move {
+            try await SlotMigrator(connections: connections, move: move) { _ in }.run()
+        } else if let work = undo.hostOperation {
+            try await connections.execute(work, at: undo.node)
+        } else if let error = try await send(commands(of: undo), of: undo).error, !undo.tolerates(error) {
+            throw .node(.errorReply(undo.node, reply: error))
+        }
+        await gate.apply(undo.action, on: undo.node)
     }
 
-    /// The suffix of a step's backup file on a host.
-    private func backupSuffix(forStep number: Int) -> String { "\(journal.name)-\(number)" }
+    private func pendingEdits(of step: RepairStep, number: Int) -> PendingEdits? {
+        PendingEdits(of: step, backupSuffix: journal.backupSuffix(step: number), connections: connections)
+    }
 
     private func entry(_ event: JournalEntry.Event, step: RepairStep, number: Int) -> JournalEntry {
         var entry = journal.entry(event)
@@ -515,14 +500,16 @@ package struct RepairExecutor: Sendable {
         entry.rule = step.origin.label
         entry.node = step.node
         entry.run = step.command.shown
-        guard event == .begin, let undo = step.undo else { return entry }
-        entry.undo = undo.action.argv
-        if case .move(let move) = undo.action { entry.undoMove = move }
-        entry.undoMachine = step.hostOperation?.withBackup(suffix: backupSuffix(forStep: number)).reversed
-        entry.undoNodes = undo.nodes
-        entry.undoLast = undo.runsLast
-        entry.undoNeedsEmpty = undo.nodesRequiredEmpty.isEmpty ? nil : undo.nodesRequiredEmpty
         return entry
+    }
+}
+
+extension RepairStep {
+    /// Whether an error reply only means that the step's work is done already, or is under way.
+    fileprivate func tolerates(_ error: RESPServerError) -> Bool {
+        if parameters.mayHaveNothingToUndo, setting == nil, !action.rewritesFile { return true }
+        if origin == .request(.undo), error.kind == .slotAlreadyUnassigned { return true }
+        return error.kind == .failoverInProgress || isForget && error.kind == .unknownNode
     }
 }
 

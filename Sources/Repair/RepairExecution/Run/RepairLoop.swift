@@ -52,7 +52,7 @@ package struct RepairLoop: Sendable {
         var tried: [RepairStep] = []
         // Numbers of the steps that were skipped: a later round may need them after all.
         let skipped = Mutex<Set<Int>>([])
-        var count = 0
+        var count = try journal.stepCount
         for number in 1...Self.maxRounds {
             let isComplete = try await round(from: view).run(plan, after: count) { event in
                 switch event {
@@ -76,21 +76,6 @@ package struct RepairLoop: Sendable {
             announceRound()
         }
         return true
-    }
-
-    /// Finishes the plan of an interrupted repair, without further rounds; the result is that of `run`.
-    package func resume(
-        _ resumption: Resumption,
-        from examination: Examination,
-        report: @escaping RepairRun.Report
-    )
-        async throws -> Bool
-    {
-        let state = resumption.state
-        guard let replacement = resumption.replacement else {
-            return try await round(from: examination).resume(state, report: report)
-        }
-        return try await round(from: examination).run(replacement, after: state.plan.steps.count, report: report)
     }
 
     private func round(from examination: Examination) -> RepairRun {

@@ -45,23 +45,10 @@ package struct RepairRun: Sendable {
         self.reexamine = reexamine
     }
 
-    /// - Parameter count: how many steps earlier rounds of the same repair had.
+    /// - Parameter count: how many steps earlier rounds and runs of the same request had.
     func run(_ plan: RepairPlan, after count: Int = 0, report: @escaping Report) async throws -> Bool {
         try journal.write(plan)
-        return try await runGroups(plan.groups(after: count), selection: plan.selection, before: [:], report: report)
-    }
-
-    /// Resumes an interrupted repair: skips the steps whose checks have passed, and checks or runs the others.
-    func resume(_ state: JournalState, report: @escaping Report) async throws -> Bool {
-        try await runGroups(state.plan.groups(), selection: state.plan.selection, before: state.steps, report: report)
-    }
-
-    private func runGroups(
-        _ groups: [[(number: Int, step: RepairStep)]],
-        selection: Selection?,
-        before: [Int: JournalState.Step],
-        report: @escaping Report
-    ) async throws -> Bool {
+        let groups = plan.groups(after: count)
         var view = examination
         // Whether a step has run since the last scan.
         var isStale = false
@@ -74,29 +61,27 @@ package struct RepairRun: Sendable {
         await executor.begin()
         for group in groups {
             let numbers = group.map(\.number)
-            let isNew = numbers.allSatisfy { before[$0] == nil }
-            for (number, step) in group where before[number] == .verified { pendingFindings.record(step) }
             if group.allSatisfy({ failed.isSuperset(of: $0.step.findings) }) { continue }
             let settling = Self.settling(before: group.map(\.step), plannedFrom: examination.diagnosis)
-            if isStale || isUnsettled && settling == .awaited, isNew {
+            if isStale || isUnsettled && settling == .awaited {
                 guard let fresh = try await scan(settling) else { return await stop() }
                 view = fresh
                 isStale = false
                 isUnsettled = settling == .skipped
                 await executor.use(view)
             }
-            let wanted =
-                isNew && (hasActed || !before.isEmpty) ? RepairPlanner.plan(view, only: selection) : nil
+            let isRequested = group.allSatisfy(\.step.origin.isRequest)
+            let wanted = hasActed && !isRequested ? RepairPlanner.plan(view, only: plan.selection) : nil
             let obsolete = wanted.map { $0.obsoleteSteps(in: group) } ?? []
             let dropsMeet = group.contains { $0.step.isMeet && obsolete.contains($0.number) }
             var wasRefused = false
-            for (number, planned) in group where before[number]?.isComplete != true {
+            for (number, planned) in group {
                 // A step that several findings share may rely on the earlier steps of any of them.
                 guard failed.isDisjoint(with: planned.findings) else {
                     failed.formUnion(planned.findings)
                     continue
                 }
-                if planned.ordering.isFallback, !wasRefused, before[number] != .unverified {
+                if planned.ordering.isFallback, !wasRefused {
                     try executor.drop(planned, number: number)
                     report(.dropped(number: number, planned))
                     continue
@@ -131,7 +116,6 @@ package struct RepairRun: Sendable {
                     step,
                     number: number,
                     mayLose: planned.risk == .destructive,
-                    before: before[number],
                     report: report
                 ) {
                 case .done: wasRefused = false
@@ -157,7 +141,8 @@ package struct RepairRun: Sendable {
             }
         }
         if Task.isCancelled || !failed.isEmpty { return await stop() }
-        let replicas = examination.replicas(reconnectingAfter: groups.joined().map(\.step))
+        // An undo may break a link on purpose.
+        let replicas = examination.replicas(reconnectingAfter: plan.steps.filter { $0.origin != .request(.undo) })
         await executor.awaitLinks(of: replicas, report: report)
         try await executor.finish()
         return true

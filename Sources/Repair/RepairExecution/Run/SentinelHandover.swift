@@ -7,7 +7,7 @@ import RepairPlanning
 /// Runs SENTINEL FAILOVER without losing an acknowledged write.
 ///
 /// Sentinel leaves the old master writable for about 11 seconds. So writes are paused, the replicas catch up, and the
-/// old master becomes a replica before the pause ends.
+/// old master becomes a replica before the pause ends. If rcdoctor is killed, a ``WriteFence`` outlasts the pause.
 struct SentinelHandover {
     private static let pause: Duration = .seconds(30)
     /// A Sentinel gives up a promotion only after failover-timeout, but usually needs a fraction of a second.
@@ -28,21 +28,18 @@ struct SentinelHandover {
         let query = RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
         let announced = try await connections.send(query, to: sentinel)
         let start = connections.clock.now
-        let wasUnderWay = try await isUnderWay()
-        if !wasUnderWay, let refusal = try await begin() { return refusal }
+        if let refusal = try await begin() { return refusal }
         let result: RESPValue
         let successor: (node: NodeName, address: PeerAddress)
         do throws(RepairError) {
-            if wasUnderWay { try await pauseWrites() }
             successor = try await awaitPromotion(until: start + Self.promotionTimeout)
-            if wasUnderWay { try await requireAllWrites(on: successor.node) }
             let address = successor.address
             result = try await send(RESPCommand("REPLICAOF", .text(address.host), .number(address.port)))
         } catch {
             throw .handover(.leftPaused(master: plan.master, cause: error))
         }
         let wasAnnounced = announced.array?.map(\.string) == [successor.address.host, "\(successor.address.port)"]
-        await sendOrWarn(RESPCommand("CLIENT", "UNPAUSE"))
+        await releaseOldMaster()
         // Clients ask for the master's address only when they reconnect. Sentinel disconnects them when it demotes a
         // server, which it has no reason to do now.
         while !wasAnnounced, (try? await connections.send(query, to: sentinel)) == announced,
@@ -54,49 +51,42 @@ struct SentinelHandover {
         return result
     }
 
-    /// Whether the failover has begun already, as after a killed run; the old master must then stay paused.
-    private func isUnderWay() async throws(RepairError) -> Bool {
-        let master = try await connections.send(RESPCommand("SENTINEL", "MASTER", .text(group)), to: sentinel)
-        if SentinelEntry(master)?.hasFlag("failover_in_progress") == true { return true }
-        for replica in plan.successors.keys where try await connections.holds(Condition(replica, kind: .isMaster)) {
-            return true
-        }
-        return false
-    }
-
     /// Pauses writes and requests the failover; returns the Sentinel's reply if that is a refusal.
     private func begin() async throws(RepairError) -> RESPValue? {
         if let choice = plan.choice { try await requireNoRival(to: choice) }
         do throws(RepairError) {
             try await pauseUntilCaughtUp()
         } catch {
-            await sendOrWarn(RESPCommand("CLIENT", "UNPAUSE"))
+            await releaseOldMaster()
             throw error
         }
         // Without a reply the Sentinel may have begun anyway, so only a refusal ends the pause.
         let reply = try? await connections.send(RESPCommand("SENTINEL", "FAILOVER", .text(group)), to: sentinel)
         guard let error = reply?.error, error.kind != .failoverInProgress else { return nil }
-        await sendOrWarn(RESPCommand("CLIENT", "UNPAUSE"))
+        await releaseOldMaster()
         return reply
     }
 
-    /// Throws if the old master has advanced since the promotion, because an earlier pause has expired.
-    private func requireAllWrites(on successor: NodeName) async throws(RepairError) {
-        let old = try await replicationInfo(of: plan.master)
-        guard old.role == .master else { return }
-        let new = try await replicationInfo(of: successor)
-        // second_repl_offset is the first offset that the successor did not receive.
-        guard new["master_replid2"] == old["master_replid"], let written = old.integer("master_repl_offset"),
-            let missing = new.integer("second_repl_offset"), written < missing
-        else { throw .handover(.diverged(master: plan.master, successor: successor)) }
+    private func raiseFence() async throws(RepairError) {
+        guard let fence = plan.fence else { return }
+        // The marker comes first, so that a fence is never left without it.
+        try await send(RESPCommand("CONFIG", "SET", .text(WriteFence.lagSetting), .number(fence.marker)))
+        let replicas = ReplicationInfo(try await replicationInfo(of: plan.master))?.replicas ?? []
+        let required = max(replicas.count { $0.state == "online" }, fence.originalCount, 1)
+        try await send(RESPCommand("CONFIG", "SET", .text(WriteFence.countSetting), .number(required)))
+    }
+
+    /// Removes the fence, and ends the pause.
+    private func releaseOldMaster() async {
+        if let fence = plan.fence {
+            await sendOrWarn(RESPCommand("CONFIG", "SET", .text(WriteFence.countSetting), .number(fence.originalCount)))
+            await sendOrWarn(RESPCommand("CONFIG", "SET", .text(WriteFence.lagSetting), .number(fence.originalLag)))
+        }
+        await sendOrWarn(RESPCommand("CLIENT", "UNPAUSE"))
     }
 
     private func replicationInfo(of node: NodeName) async throws(RepairError) -> InfoText {
         InfoText(try await send(RESPCommand("INFO", "replication"), to: node).string ?? "")
-    }
-
-    private func pauseWrites() async throws(RepairError) {
-        try await send(RESPCommand("CLIENT", "PAUSE", .number(Int(Self.pause.milliseconds)), "WRITE"))
     }
 
     private func requireNoRival(to choice: SentinelChoice) async throws(RepairError) {
@@ -116,7 +106,8 @@ struct SentinelHandover {
         }
         // On a master this changes nothing, and shows that REPLICAOF is neither renamed nor denied.
         try await send(RESPCommand("REPLICAOF", "NO", "ONE"))
-        try await pauseWrites()
+        try await raiseFence()
+        try await send(RESPCommand("CLIENT", "PAUSE", .number(Int(Self.pause.milliseconds)), "WRITE"))
         let deadline = connections.clock.now + plan.catchUpTimeout
         for replica in plan.successors.keys.sorted()
         where try await !connections.catchesUp(replica, with: plan.master, until: deadline) {

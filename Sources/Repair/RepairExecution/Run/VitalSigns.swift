@@ -183,8 +183,10 @@ struct VitalSigns: Sendable {
 extension RepairStep {
     /// Vital signs that the step necessarily worsens for a while.
     var expectedRegressions: Set<VitalSigns.Sign> {
+        // An undo brings the fault back, possibly several steps after its cause.
+        if origin == .request(.undo) { return [.links, .slots, .members] }
         // The first takeover gives the survivors the majority that marks the other lost masters as failed.
-        origin == .request(.replaceLostNodes) || ordering.isPartOfRecovery
+        return origin == .request(.replaceLostNodes) || ordering.isPartOfRecovery
             ? regressionsOfAction.union([.slots]) : regressionsOfAction
     }
 

@@ -1,4 +1,4 @@
-package import ClusterModel
+import ClusterModel
 import Derivations
 import Diagnosis
 package import Examination
@@ -8,18 +8,12 @@ import RuleFormat
 /// The actions that the operator has confirmed, and the state of the cluster at that time.
 package struct Consent {
     package let shown: Examination
-    private let actions: [(action: Action, node: NodeName)]
-    /// The plan of the actions, if it was made from `shown`.
-    private var plan: RepairPlan?
+    /// Nil for a restore, which has no plan.
+    private let plan: RepairPlan?
 
-    package init(to actions: [(action: Action, node: NodeName)] = [], in shown: Examination) {
-        self.actions = actions
-        self.shown = shown
-    }
-
-    package init(to plan: RepairPlan, in shown: Examination) {
-        self.init(to: plan.steps.map { ($0.action, $0.node) }, in: shown)
+    package init(to plan: RepairPlan? = nil, in shown: Examination) {
         self.plan = plan
+        self.shown = shown
     }
 
     /// A change since `shown` that invalidates the consent; nil if the actions may still run.
@@ -33,6 +27,7 @@ package struct Consent {
     private func newDanger(in now: Examination) -> ConsentChange? {
         var old = Gate(shown)
         var new = Gate(now)
+        let actions = plan?.steps.map { ($0.action, $0.node) } ?? []
         for (action, node) in actions where action != .saveCopy {
             if let id = shown.member(node)?.id, now.member(node)?.id != id {
                 return .missingNode(node)
@@ -61,16 +56,7 @@ package struct Consent {
     private func change(of plan: RepairPlan, in now: Examination) -> ConsentChange? {
         let fresh: RepairPlan
         do {
-            if let maintenance = plan.maintenance {
-                fresh = try maintenance.plan(in: now)
-            } else {
-                fresh = try RepairPlanner.plan(
-                    now,
-                    only: plan.selection,
-                    lost: plan.lost?.names,
-                    promoting: plan.lost?.promoted
-                )
-            }
+            fresh = try plan.request.plan(in: now)
         } catch {
             return .planningFailed(error)
         }

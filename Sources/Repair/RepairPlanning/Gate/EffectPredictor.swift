@@ -25,11 +25,11 @@ struct EffectPredictor {
         effects.givenAddress = action.address.map { .init(endpoint: $0.endpoint, receiver: node) }
         switch action {
         case .saveCopy: effects.changesServer = false
-        case .saveNodesConf, .openSlots, .setEpoch, .onHost(.restore): break
+        case .saveNodesConf, .openSlots, .setEpoch, .onHost(.restore), .onHost(.putBackEdits): break
         case .deleteUser, .flushSlots, .killScript, .flushScripts, .deleteLibrary: effects.disruptsClients = true
         case .rewriteConfig, .saveUsers: effects.rewrites = [(node, action)]
         case .loadLibrary(let code): effects.exposesSecret = code.isSecret
-        case .unpause: resumeWrites(on: node)
+        case .unpause: if nodes[node]?.lacksRequiredReplicas != true { resumeWrites(on: node) }
         case .set(let name, let value): set(ConfigName.canonical(name), to: value)
         case .setUser(_, let rules): setUser(rules: rules)
         case .unknown(let argv):
@@ -62,9 +62,6 @@ struct EffectPredictor {
 
         case .onHost(.edit(let step, _)): edit(step.edit)
         case .onHost(.start(let server)): start(server)
-        case .onHost(.stop):
-            effects.stopsServer = true
-            effects.removal = .stopped
         case .shutDown(let argv):
             effects.disruptsClients = true
             effects.exposesSecret = argv.contains(where: \.isSecret)

@@ -97,8 +97,6 @@ struct Effects {
     var replacedMaster: NodeName?
     /// Whether a master's role or slots go to another node.
     var replacesMaster = false
-    /// Whether the server stays down after the action.
-    var stopsServer = false
     /// Whether the config file of a server that should be stopped gets a `replicaof` line.
     var savesReplicaRole = false
     /// A server of the replication group whose master the action decides, outside a cluster.

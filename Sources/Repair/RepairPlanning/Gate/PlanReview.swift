@@ -117,7 +117,10 @@ struct PlanReview {
 extension RepairStep {
     /// The entries that the step or its findings are about, and that a rewrite is therefore meant to replace.
     fileprivate func intendedEntries(given findingsByID: [String: Finding]) -> [ConfigEntry] {
-        let changesRoles = origin.isRequest && origin != .request(.set) && ordering.passwordStage == nil
+        // An undo must not replace an entry that someone has edited since.
+        if origin == .request(.undo) { return parameters.fileRewrite?.changes ?? [] }
+        let roleOrigins: [StepOrigin.Request] = [.replaceLostNodes, .drain, .spread, .failover]
+        let changesRoles = roleOrigins.contains { origin == .request($0) }
         let names = changesRoles ? ["replicaof"] : findings.compactMap { findingsByID[$0]?.row["name"]?.text }
         let changes = actions + names.map { .set($0, .text("")) }
         return changes.flatMap(\.changedEntries) + (parameters.fileRewrite?.changes ?? [])

@@ -3,7 +3,6 @@ import Derivations
 import Diagnosis
 import Examination
 import Facts
-import GRDB
 import HostAccess
 import Hosts
 import Localization
@@ -20,7 +19,7 @@ struct HandoverPlanner {
     var isForUpgrade = false
     private let gate: Gate
     private let files: ConfigEdits
-    private let withoutSavedRole: [NodeName]
+    private let roles: SavedRoles
     private let origin: StepOrigin
     private let finding: String
 
@@ -31,11 +30,11 @@ struct HandoverPlanner {
     init(_ examination: Examination, origin: StepOrigin, finding: String) throws(PlanningError) {
         do {
             state = try ServiceState(examination)
-            withoutSavedRole = try examination.store.read { try NodeName.fetchAll($0, sql: RestartCheck.withoutRole) }
         } catch {
             throw PlanningError(RequestObstacle.unreadableScan(error))
         }
         gate = Gate(examination)
+        roles = SavedRoles(examination)
         files = ConfigEdits(examination.store, language: state.language)
         self.origin = origin
         self.finding = finding
@@ -100,6 +99,27 @@ struct HandoverPlanner {
             guard let index = shard.candidates.firstIndex(of: shard.host), index > 0 else { return [] }
             return clusterHandover(from: nodes[0], to: nodes[index])
         }
+    }
+
+    /// The steps that an interrupted handover has left in the replication groups of these nodes.
+    func finishEarlierHandovers(of nodes: [NodeName]) -> [RepairStep] {
+        let servers = roles.groups(of: nodes)
+        let formerMasters = servers.filter { server in
+            server.hasHandedOver && (nodes.contains(server.name) || nodes.contains { replicates(server, from: $0) })
+        }
+        let changed = Set(formerMasters.flatMap { [$0.name, state.copies[$0.name].master].compactMap(\.self) })
+        let unsaved = servers.filter {
+            roles.isUnsaved($0) || changed.contains($0.name) && roles.hasUnreadFile($0.name)
+        }
+        let following = formerMasters.flatMap { former -> [RepairStep] in
+            guard let master = examination.member(state.copies[former.name].master) else { return [] }
+            return follow(master, replicas: replicas(of: former))
+        }
+        return unsaved.map { persistRole(of: $0.name) } + following
+    }
+
+    private func replicates(_ server: NodeSample, from master: NodeName) -> Bool {
+        state.copies[server.name].master == master && state.masters.contains(master)
     }
 
     // MARK: - Which replica can be promoted
@@ -234,7 +254,7 @@ struct HandoverPlanner {
         if examination.member(replica)?.info?["slave_read_only"] == "0" {
             caveats.append(language.localized("\(replica) is writable, so its values may differ from the master's."))
         }
-        if withoutSavedRole.contains(replica), examination.startsFromFile(replica), !hasUnreadFile(replica) {
+        if roles.lacksMaster(replica), examination.startsFromFile(replica), !roles.hasUnreadFile(replica) {
             caveats.append(
                 language.localized(
                     """
@@ -333,8 +353,14 @@ struct HandoverPlanner {
         )
         handover.guards = [Condition(successor.name, kind: .caughtUp(with: master.name))]
         handover.verification.checks = [Condition(successor.name, kind: .isMaster), demotion(of: master)]
-        let others = replicas(of: master).filter { $0 != successor.name && state.links[$0] != nil }
-        let following = others.compactMap(examination.member).flatMap { replica in
+        let following = follow(successor, replicas: replicas(of: master).filter { $0 != successor.name })
+        return [handover, persistRole(of: successor.name), persistRole(of: master.name)] + following
+    }
+
+    /// The steps that point the connected replicas of a former master at its successor.
+    private func follow(_ successor: NodeSample, replicas: [NodeName]) -> [RepairStep] {
+        let connected = replicas.compactMap(examination.member).filter { $0.info?["master_link_status"] == "up" }
+        return connected.flatMap { replica in
             let address = examination.peerAddress(of: successor, for: replica.name, purpose: .replication)
             var step = step(
                 on: replica.name,
@@ -344,7 +370,6 @@ struct HandoverPlanner {
             step.verification.checks = [Condition(replica.name, kind: .linkUp)]
             return [step, persistRole(of: replica.name)]
         }
-        return [handover, persistRole(of: successor.name), persistRole(of: master.name)] + following
     }
 
     /// The Sentinel chooses the successor, so each replica that it may choose must be ready.
@@ -391,7 +416,7 @@ struct HandoverPlanner {
                 )
             )
         }
-        if rewritten.contains(where: { hasUnreadFile($0) }) {
+        if rewritten.contains(where: { roles.hasUnreadFile($0) }) {
             notes.append(
                 language.localized(
                     """
@@ -411,6 +436,17 @@ struct HandoverPlanner {
                 )
             )
         }
+        let fence = WriteFence(for: master)
+        if fence == nil {
+            notes.append(
+                language.localized(
+                    """
+                    rcdoctor can't change min-replicas-to-write on \(master.name). If rcdoctor is killed during this \
+                    step, writes may be lost.
+                    """
+                )
+            )
+        }
         var step = step(
             on: sentinel.node,
             title: language.localized("pause writes on \(master.name), and promote a fully synced replica"),
@@ -421,7 +457,8 @@ struct HandoverPlanner {
             master: master.name,
             successors: successors,
             catchUpTimeout: min(.seconds(1), .milliseconds(sentinel.downAfterMilliseconds / 5)),
-            editedFiles: editedFiles.isEmpty ? nil : editedFiles
+            editedFiles: editedFiles.isEmpty ? nil : editedFiles,
+            fence: fence
         )
         step.guards = [Condition(master.name, kind: .isMaster)]
         let switches = state.copies.sentinels.filter { $0.master == master.name }.map(examination.endOfFailover)
@@ -436,13 +473,9 @@ struct HandoverPlanner {
         examination.startsFromFile(node) && examination.hosts.canAccessHost(of: node)
     }
 
-    private func hasUnreadFile(_ node: NodeName) -> Bool {
-        examination.startsFromFile(node) && !files.hasReadFile(of: node, for: .rewriteConfig)
-    }
-
     /// Why Sentinel's CONFIG REWRITE on a replica could erase edits that rcdoctor can't put back.
     private func obstacle(toRewritingFileOf replica: NodeName) -> ServiceObstacle? {
-        if hasUnreadFile(replica), examination.sample.commandLine.hasRemoteShell {
+        if roles.hasUnreadFile(replica), examination.sample.commandLine.hasRemoteShell {
             return .unreadConfigFile(replica)
         }
         let rewrite = files.rewrite(by: .rewriteConfig, on: replica, changing: [.role])

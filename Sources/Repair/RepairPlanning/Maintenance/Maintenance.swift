@@ -21,6 +21,33 @@ package enum Maintenance: Sendable, Hashable, Codable {
     case password(PasswordRequest)
     /// Changes and persists a setting on all servers.
     case set(SettingRequest)
+    /// Undoes a repair, or a change of a setting or a password.
+    case undo(UndoRequest)
+
+    /// Whether the change moves master roles.
+    package var isHandover: Bool {
+        switch self {
+        case .drain, .drainForUpgrade, .spread, .failover, .failback: true
+        case .password, .set, .undo: false
+        }
+    }
+
+    /// Whether the change is the undo of an earlier one.
+    package var isUndo: Bool {
+        switch self {
+        case .failback, .undo: true
+        case .drain, .drainForUpgrade, .spread, .failover, .password, .set: false
+        }
+    }
+
+    /// The password change that is made or undone.
+    package var passwordRequest: PasswordRequest? {
+        switch self {
+        case .password(let request): request
+        case .undo(let request): request.password
+        default: nil
+        }
+    }
 
     /// The nodes that give up their master roles; nil unless the change is a drain.
     package var drainedNodes: NodeSelection? {
@@ -38,6 +65,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
         case .failover, .failback: "failover"
         case .password: "password"
         case .set: "set"
+        case .undo: "fix"
         }
     }
 
@@ -59,6 +87,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
         case .failback(let nodes): [nodes.joined(separator: ",")]
         case .password(let request): request.arguments
         case .set(let request): request.arguments
+        case .undo: ["--undo"]
         }
     }
 
@@ -66,19 +95,17 @@ package enum Maintenance: Sendable, Hashable, Codable {
     ///
     /// - Throws: if the change is not safe now; the description has one obstacle on each line.
     package func plan(in examination: Examination) throws(PlanningError) -> RepairPlan {
-        let plan =
-            switch self {
-            case .drain, .drainForUpgrade, .spread, .failover, .failback: try handovers(in: examination)
-            case .password(let request): try PasswordPlanner(request, in: examination).plan()
-            case .set(let request): try SettingPlanner(request, in: examination).plan()
-            }
+        let plan: RepairPlan
+        switch self {
+        case .drain, .drainForUpgrade, .spread, .failover, .failback: plan = try handovers(in: examination)
+        case .password(let request): plan = try PasswordPlanner(request, in: examination).plan()
+        case .set(let request): plan = try SettingPlanner(request, in: examination).plan()
+        case .undo(let request): return try UndoPlanner.plan(request, in: examination)
+        }
         let review = PlanReview(of: plan, in: examination)
         try PlanningError.requireNone(of: review.refusals)
-        switch self {
-        case .password, .set: try PlanningError.requireNone(of: review.pendingEdits)
-        // The plan says which role the operator has to save.
-        case .drain, .drainForUpgrade, .spread, .failover, .failback: break
-        }
+        // The plan of a handover says which role the operator has to save.
+        if !isHandover { try PlanningError.requireNone(of: review.pendingEdits) }
         if case .password = self, review.plan.risk == .destructive {
             throw PlanningError(PasswordObstacle.mayLoseData(steps: review.plan.steps))
         }
@@ -87,11 +114,16 @@ package enum Maintenance: Sendable, Hashable, Codable {
 
     private func handovers(in examination: Examination) throws(PlanningError) -> RepairPlan {
         let origin = StepOrigin.request(self == .spread ? .spread : drainedNodes == nil ? .failover : .drain)
+        var plan = RepairPlan(maintenance: self)
+        // An interrupted handover ends first. The request is then planned again.
+        let builder = SettingSteps(origin: origin, finding: origin.label, title: "")
+        plan.steps = examination.servers.flatMap { RemoveFence.steps(on: $0, in: examination, builder: builder) }
+        guard plan.steps.isEmpty else { return plan }
+
         var planner = try HandoverPlanner(examination, origin: origin, finding: origin.label)
         if case .drainForUpgrade = self { planner.isForUpgrade = true }
         let state = planner.state
         try PlanningError.requireNone(of: state.obstacles)
-        var plan = RepairPlan(maintenance: self)
         if let selection = drainedNodes {
             plan.steps = try planner.drain(selection.nodes)
         } else if case .failover(let selection) = self {
@@ -107,6 +139,36 @@ package enum Maintenance: Sendable, Hashable, Codable {
             )
             plan.steps = planner.spread()
         }
+        if plan.steps.isEmpty { plan.steps = planner.finishEarlierHandovers(of: namedNodes ?? []) }
         return plan
+    }
+
+    // MARK: - The result
+
+    /// Whether a refusal to plan the change again leaves its result in doubt.
+    ///
+    /// A handover is also refused for problems elsewhere, and a retired password can no longer be identified.
+    var isVerifiedByPlanning: Bool { !isHandover && passwordRequest?.retires != true }
+
+    /// A role that differs from the requested one, in a running server or in its config file; nil if there is none.
+    func unmetRoles(in examination: Examination) -> UnmetGoal? {
+        guard isHandover else { return nil }
+        if let server = examination.servers.first(where: { WriteFence(on: $0) != nil }) { return .fenced(server.name) }
+        let nodes = (namedNodes ?? []).filter { !examination.isSentinel($0) }
+        for node in nodes {
+            let server = examination.member(node)
+            let servesKeys = server?.info?.role == .master && server?.nodes?.myself?.slots.isEmpty != true
+            if drainedNodes != nil, servesKeys { return .stillMaster(node) }
+            if drainedNodes == nil, !servesKeys { return server == nil ? .stoppedMaster(node) : .notMaster(node) }
+        }
+        let roles = SavedRoles(examination)
+        let unsaved = roles.groups(of: nodes).filter(roles.isUnsaved)
+        return unsaved.isEmpty ? nil : .unsavedRoles(unsaved.map(\.name))
+    }
+
+    /// The servers whose saved roles can't be verified, because their config files were not read.
+    package func serversWithUnreadRoles(in examination: Examination) -> [NodeName] {
+        let roles = SavedRoles(examination)
+        return roles.groups(of: namedNodes ?? []).map(\.name).filter(roles.hasUnreadFile)
     }
 }

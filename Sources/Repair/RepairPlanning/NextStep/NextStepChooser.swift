@@ -44,7 +44,7 @@ struct NextStepChooser {
             { requests.first(where: \.endsOutage)?.step },
             { recovery.outages.isEmpty ? nil : apply(plan) },
             { apply(safe) },
-            { examination.handBack },
+            { examination.unfinishedChange },
             { choice(among: causes.filter { $0.ownSeverity == .critical || $0.clientEffect != .unproved }) },
             { causes.first { $0.clientEffect == .writesFail && !hasSteps($0) }.map(manualStep) },
             { requests.first?.step },
@@ -263,22 +263,6 @@ extension Examination {
         return step
     }
 
-    /// The recommendation to resume the repair in `unfinishedHandBack`.
-    var handBack: NextStep? {
-        guard let journal = unfinishedHandBack else { return nil }
-        let text = language.localized(
-            """
-            An unfinished repair has left the former master configured as a replica, which accepts no writes. Point \
-            the clients at the current master, or resume the repair. To resume, resolve any error that the repair \
-            reported, then run:
-            """
-        )
-        // The last steps edit the config file of the former master.
-        let needsShell = !sample.commandLine.hasRemoteShell && !servers.allSatisfy { hosts.canAccessHost(of: $0.name) }
-        let arguments = ["--resume", ShellWord.quoted(journal)] + (needsShell ? ["--ssh"] : [])
-        return NextStep(text, command: sample.commandLine.command("fix", arguments: arguments))
-    }
-
     /// Advice for the first unmet condition of a full recovery; nil if all conditions are met.
     ///
     /// The goal is that all members run and belong to the cluster, all slots are served and closed, and all replicas are
@@ -288,7 +272,6 @@ extension Examination {
         func first(of nodes: [NodeSample], where condition: (NodeSample) -> Bool = { _ in true }) -> NodeName? {
             nodes.first { !muted.contains($0.name) && condition($0) }?.name
         }
-        if let handBack { return handBack.text }
         let members = clusterMembers
         if let member = Recovery(self).absent.first {
             return language.localized("Find out why \(member.name) does not respond.")

@@ -88,7 +88,7 @@ package struct PasswordRequest: Sendable, Hashable, Codable {
     }
 
     /// Throws if the undo of these steps would lock out a client, a replica or a Sentinel.
-    package func requireSafeUndo(of steps: [RepairStep], in examination: Examination) throws(PlanningError) {
+    func requireSafeUndo(of steps: [RepairStep], in examination: Examination) throws(PlanningError) {
         try PlanningError.requireNone(of: try PasswordPlanner(self, in: examination).obstacles(toUndoing: steps))
     }
 }

@@ -20,10 +20,10 @@ extension Action {
     package var scope: Scope {
         switch self {
         case .set(let name, _): Self.scope(ofSetting: name)
-        case .rewriteConfig, .saveUsers, .saveNodesConf, .onHost(.restore): .files
+        case .rewriteConfig, .saveUsers, .saveNodesConf, .onHost(.restore), .onHost(.putBackEdits): .files
         case .setUser: [.access, .data]
         case .deleteUser: .access
-        case .sentinelSet, .sentinelReset, .unpause, .erase, .shutDown, .deleteLibrary, .onHost(.stop): .data
+        case .sentinelSet, .sentinelReset, .unpause, .erase, .shutDown, .deleteLibrary: .data
         case .failover, .replicate, .promote, .replicaOf, .switchOver, .sentinelFailover, .meet, .reset, .addSlots,
             .addSlotRange, .deleteSlots, .assignSlot, .closeSlots, .bumpEpoch, .move, .sentinelMonitor:
             [.data, .roles]

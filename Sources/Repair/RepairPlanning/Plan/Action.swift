@@ -242,8 +242,9 @@ extension Action: Codable {
             self.init(try [CommandWord](from: decoder))
             return
         }
-        let work = try Work(from: decoder)
-        self = work.move.map(Action.move) ?? work.machine.map(Action.onHost) ?? .unknown([])
+        // Journals of 1.3 have an action that stops a server, as the undo of its start.
+        let work = try? Work(from: decoder)
+        self = work?.move.map(Action.move) ?? work?.machine.map(Action.onHost) ?? .unknown([])
     }
 
     package func encode(to encoder: any Encoder) throws {

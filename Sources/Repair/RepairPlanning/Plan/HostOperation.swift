@@ -8,7 +8,8 @@ package enum HostOperation: Sendable, Hashable, Codable {
     /// Reverts an edit, unless somebody has changed the file since.
     case restore(FileStep, backup: String)
     case start(ServerStart)
-    case stop(ServerStart)
+    /// Restores the pending edits that an interrupted Sentinel handover has left in a backup with this suffix.
+    case putBackEdits(file: String, suffix: String)
 
     /// The same operation with a backup name.
     package func withBackup(suffix name: String) -> HostOperation {
@@ -20,8 +21,7 @@ package enum HostOperation: Sendable, Hashable, Codable {
     package var reversed: HostOperation? {
         switch self {
         case .edit(let step, let backup?): .restore(step, backup: backup)
-        case .start(let server): .stop(server)
-        case .edit, .restore, .stop: nil
+        case .edit, .restore, .start, .putBackEdits: nil
         }
     }
 
@@ -31,7 +31,7 @@ package enum HostOperation: Sendable, Hashable, Codable {
         case .edit(let step, _): Self.argv("edit \(step.file) \(step.summary)")
         case .restore(let step, _): Self.argv("restore \(step.file)")
         case .start(let server): Self.argv(server.unit.map { "systemctl start \($0)" } ?? server.command)
-        case .stop(let server): Self.argv("stop \(server.unit ?? server.command)")
+        case .putBackEdits(let file, let suffix): Self.argv("restore \(file) from \(file).edited-\(suffix)")
         }
     }
 

@@ -46,6 +46,12 @@ package struct RepairPlan: Sendable, Hashable, Codable {
         package let addresses: [NodeName]
         /// The replicas that were chosen with `--promote`.
         package var promoted: [NodeName]?
+
+        package init(names: [String], addresses: [NodeName] = [], promoted: [NodeName]?) {
+            self.names = names
+            self.addresses = addresses
+            self.promoted = promoted
+        }
     }
 
     package var lost: DeclaredLoss?
@@ -57,6 +63,8 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     package var selection: Selection?
     package var steps: [RepairStep] = []
     package var advice: [Advice] = []
+    /// See `RepairRequest.goal`; it is derived from the journal, and so is not saved.
+    var goal = RepairGoal()
 
     private enum CodingKeys: String, CodingKey {
         case lost = "gone"
@@ -70,33 +78,17 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     package var hasOnlyChoices: Bool { steps.isEmpty && advice.allSatisfy { $0.isChoice == true } }
     package var risk: Risk { steps.map(\.risk).max() ?? .safe }
 
-    /// The shell command that makes this plan again; `options` must be quoted already.
-    ///
-    /// It names the targets, because the last scan may change in the meantime.
-    package func command(for targets: [String], options: [String]) -> String {
-        var arguments = ["rcdoctor", maintenance?.subcommand ?? "fix"]
-        arguments += maintenance?.namedNodes != nil ? Array(targets.prefix(1)) : targets
-        arguments += selection.map { ["--only", $0.description] } ?? []
-        arguments += maintenance?.arguments ?? []
-        arguments += lost.map { ["--gone", $0.names.joined(separator: ",")] } ?? []
-        arguments += lost?.promoted.map { ["--promote", $0.joined(separator: ",")] } ?? []
-        return (arguments.map(ShellWord.quoted) + options).joined(separator: " ")
+    /// The request that this plan was made for.
+    package var request: RepairRequest {
+        var request = RepairRequest(maintenance: maintenance, selection: selection, lost: lost)
+        request.goal = goal
+        return request
     }
 
-    /// The shell command that continues this plan from its journal; `options` must be quoted already.
-    ///
-    /// - Parameter mode: `--resume` or `--undo`.
-    package func command(_ mode: String, journal path: String, options: [String]) -> String {
-        var arguments = ["rcdoctor", "fix", mode, path]
-        if case .password(let request) = maintenance {
-            arguments = ["rcdoctor", "password", mode, path] + request.fileArguments
-        }
-        return (arguments.map(ShellWord.quoted) + options).joined(separator: " ")
-    }
-
-    /// The same command with the options that apply the plan.
+    /// The shell command that makes this plan again and applies it; `options` must be quoted already.
     package func applyCommand(for targets: [String], options: [String] = []) -> String {
-        command(for: targets, options: ["--apply"] + options + (risk == .destructive ? ["--allow destructive"] : []))
+        let permission = risk == .destructive ? ["--allow destructive"] : []
+        return request.command(for: targets, options: ["--apply"] + options + permission)
     }
 
     /// The part that concerns each finding, by its ID, as reports show it.
@@ -160,20 +152,6 @@ extension RepairPlan {
         return plan
     }
 
-    /// Whether an undo is offered; after a recovery with `--gone`, the previous masters no longer exist.
-    package var canBeUndone: Bool {
-        if case .failback = maintenance { return false }
-        return isUndoneByFailback || lost == nil && steps.contains { $0.undo != nil }
-    }
-
-    /// Whether the undo is a new handover, with all checks of a plan, instead of the undo of each step.
-    package var isUndoneByFailback: Bool {
-        switch maintenance {
-        case .drain, .spread, .failover: true
-        default: false
-        }
-    }
-
     /// Removes the steps whose findings a later examination no longer has.
     package mutating func removeResolvedSteps(in examination: Examination) {
         let open = Set(examination.diagnosis.findings.map(\.id))
@@ -192,7 +170,12 @@ extension RepairPlan {
         plan.steps.removeAll { step in tried.contains { step.undoes($0) } }
         plan.steps.removeAll { step in step.action == .saveCopy && tried.contains { $0.isSameWork(as: step) } }
         plan = plan.withoutDestructive(examination)
-        return plan.steps.contains { step in !tried.contains { $0.isSameWork(as: step) } } ? plan : nil
+        return plan.hasSteps(besides: tried) ? plan : nil
+    }
+
+    /// Whether the plan has a step that is not among these.
+    package func hasSteps(besides tried: [RepairStep]) -> Bool {
+        steps.contains { step in !tried.contains { $0.isSameWork(as: step) } }
     }
 
     /// Records the gate's verdict in each step, and replaces the repairs that have a refused step with advice.

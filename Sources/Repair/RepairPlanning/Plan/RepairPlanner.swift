@@ -1,4 +1,4 @@
-package import ClusterModel
+import ClusterModel
 import Derivations
 import Diagnosis
 package import Examination
@@ -117,21 +117,6 @@ package struct RepairPlanner: Sendable {
                 isBackupUrgent: pendingSyncs.isImminent
             ).step
         return plan
-    }
-
-    /// Plans the recovery from the loss of the nodes in `lost`, or the usual repairs if `lost` is nil.
-    ///
-    /// - Throws: if a named node is unknown or still alive, or the recovery needs more input from the operator.
-    package static func plan(
-        _ examination: Examination,
-        only selection: Selection?,
-        lost: [String]?,
-        promoting: [NodeName]?
-    )
-        throws(PlanningError) -> RepairPlan
-    {
-        guard let lost else { return plan(examination, only: selection) }
-        return try LostNodes.plan(lost: lost, promoting: promoting ?? [], in: examination)
     }
 
     /// What a person can do about findings whose steps have failed.

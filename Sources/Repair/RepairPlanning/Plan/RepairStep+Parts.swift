@@ -60,6 +60,8 @@ extension RepairStep {
         package var handover: Handover?
         /// For a failover: whether the old master is restarted with a newer version right afterwards.
         var isForUpgrade = false
+        /// For an undo: whether the original step may never have run, so that an error reply is no failure.
+        package var mayHaveNothingToUndo = false
     }
 
     /// The servers whose roles a SENTINEL FAILOVER exchanges while writes are paused.
@@ -71,11 +73,13 @@ extension RepairStep {
         @EncodedAsMilliseconds package var catchUpTimeout: Duration
         /// The paths of the config files whose pending edits are put back after the failover, by server.
         package var editedFiles: [NodeName: String]?
+        /// Nil if the settings of the master can't be changed.
+        package var fence: WriteFence?
         /// Nil if any of the successors may be promoted.
         package var choice: SentinelChoice?
 
         private enum CodingKeys: String, CodingKey {
-            case master, successors, editedFiles, choice
+            case master, successors, editedFiles, fence, choice
             case catchUpTimeout = "catchUpMilliseconds"
         }
     }

@@ -94,7 +94,9 @@ package struct RepairStep: Sendable, Hashable {
     package var isUndoneIfCheckFails: Bool { isMeet || setting == "masterauth" }
 
     /// The name of the setting that the step changes.
-    var setting: String? { if case .set(let name, _) = action { name } else { nil } }
+    package var setting: String? { if case .set(let name, _) = action { name } else { nil } }
+
+    var isSentinelSetting: Bool { if case .sentinelSet = action { true } else { false } }
 
     var isReplicate: Bool { if case .replicate = action { true } else { false } }
 
@@ -123,6 +125,11 @@ extension RepairStep {
             action: action,
             risk: risk
         )
+    }
+
+    /// A step of a request, which has no finding.
+    init(request origin: StepOrigin, on node: NodeName, title: String, action: Action) {
+        self.init(origin: origin, findings: [origin.label], title: title, node: node, action: action, risk: .safe)
     }
 
     /// A step that changes a setting, guarded by the value that it had in the scan.
@@ -161,7 +168,7 @@ extension [RepairStep] {
 
     /// The same steps as one batch: all run first, and their checks wait for gossip together.
     ///
-    /// Each step keeps the checks on its own node, so that a resumed repair can detect whether the step has run.
+    /// Each step keeps the checks on its own node, so that a failure is reported at the step that caused it.
     func checkedTogether() -> [RepairStep] {
         guard var last else { return [] }
         last.verification.checks += dropLast().flatMap { step in

@@ -9,6 +9,9 @@ package enum StepOrigin: Sendable, Hashable {
         case set
         case setPassword = "--new-password-file"
         case retirePassword = "--retire"
+        /// The step finishes what an interrupted run has begun.
+        case resume = "--resume"
+        case undo = "--undo"
     }
 
     /// The step repairs a finding of this rule.

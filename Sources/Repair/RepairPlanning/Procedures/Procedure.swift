@@ -121,7 +121,7 @@ package enum Procedures {
         LowerMinReplicas(), SetSentinelPassword(),
         CloseOrphanedSlot(), SwapReplicas(), SpreadMasters(), CorrectFile(), ForceFullSync(),
         PromoteNewestReplica(), EnableClusterMode(), CompletePasswords(), RebuildNodesConf(), ChooseMaster(),
-        DivideSlots(), BackUpRDBFile(), EnlargeBuffer(),
+        DivideSlots(), BackUpRDBFile(), EnlargeBuffer(), RemoveFence(),
     ]
 
     /// The name by which a rule leaves its absent members to ``Recovery``.

@@ -176,7 +176,6 @@ enum Startup {
             title: "start the server the same way as before",
             action: .onHost(.start(server))
         )
-        step.undo = Undo(.onHost(.stop(server)))
         guard let appendonly = server.appendonly else { return [step] }
         step.title =
             "start the server from its \(appendonly ? "AOF" : "RDB file"), which it would otherwise ignore"

@@ -9,7 +9,6 @@ package enum GateRefusal: Refusal {
     case loopbackAddress(Endpoint, receiver: NodeName)
     case lostNodeResponds(NodeName)
     case unloadedFile(NodeName, file: DataCopy.Place)
-    case stopsMaster(NodeName)
     case impossibleBackup(DataCopy)
     case startedAsMaster(NodeName)
     case mayMergeClusters(NodeName)
@@ -51,8 +50,6 @@ package enum GateRefusal: Refusal {
         case .unloadedFile(let node, let file):
             "\(node) would overwrite its \(file == .aof ? "AOF" : "RDB file"), which contains data that "
                 + "the server has not loaded. Move that file to another directory first."
-        case .stopsMaster(let node):
-            language.localized("\(node) is a master, so stopping it would cause an outage.")
         case .impossibleBackup(let copy):
             language.localized(
                 """

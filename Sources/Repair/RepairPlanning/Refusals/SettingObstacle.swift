@@ -8,7 +8,6 @@ import Rules
 package enum SettingObstacle: Refusal, Equatable {
     case otherSetting
     case misspelledSetting(meant: String)
-    case undoEndsPersistence(warning: String)
     case noRoomForBacklog(NodeName, bytes: Int)
     case secretSetting
     case invalidValue(ChangeableSetting, expectation: String)
@@ -41,8 +40,6 @@ package enum SettingObstacle: Refusal, Equatable {
             )
         case .misspelledSetting(let meant):
             language.localized("set does not accept that setting. Did you mean '\(meant)'?")
-        case .undoEndsPersistence(let warning):
-            language.localized("This undo may lose data (\(warning)). To continue, add --allow destructive.")
         case .noRoomForBacklog(let node, let bytes):
             language.localized(
                 """

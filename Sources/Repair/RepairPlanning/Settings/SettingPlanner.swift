@@ -41,7 +41,7 @@ struct SettingPlanner {
     }
 
     /// Throws if the CONFIG REWRITE for a setting would also persist the appendonly of someone else's change.
-    static func requireFinishedAOF(on node: NodeName, toSave name: String, in examination: Examination)
+    private static func requireFinishedAOF(on node: NodeName, toSave name: String, in examination: Examination)
         throws(PlanningError)
     {
         guard name != "appendonly", let server = examination.member(node), examination.isWritingFirstAOF(server) else {

@@ -1,6 +1,4 @@
 import ClusterModel
-package import Examination
-import Nodes
 import RuleFormat
 
 /// What `rcdoctor set` was asked to do.
@@ -29,9 +27,4 @@ package struct SettingRequest: Sendable, Hashable, Codable {
 
     /// The operands of `rcdoctor set`, not quoted.
     package var arguments: [String] { [setting.rawValue, value] }
-
-    /// Whether all members respond, and all servers run with the value.
-    package func isInEffect(in examination: Examination) -> Bool {
-        (try? SettingPlanner(self, in: examination))?.changes.contains(where: \.isNeeded) == false
-    }
 }

@@ -13,8 +13,6 @@ struct RoleCheck: SafetyCheck {
         verdict.pause = effects.replacedMaster.map(pause)
         guard copies[node].process?.isMaster == true else { return }
         if effects.savesReplicaRole { verdict.refuse(.startedAsMaster(node)) }
-        let servesKeys = nodes[node]?.id == nil || nodes[node]?.slots.isEmpty == false
-        if effects.stopsServer, servesKeys { verdict.refuse(.stopsMaster(node)) }
     }
 
     private func judge(_ promotion: Effects.Promotion, into verdict: inout Gate.Verdict) {

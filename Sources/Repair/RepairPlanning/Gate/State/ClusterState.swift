@@ -149,11 +149,11 @@ package struct ClusterState: Sendable {
         case .addSlotRange(let slots): nodes[node]?.slots.formUnion(SlotSet(range: slots))
         case .flushSlots: nodes[node]?.giveUp(.all)
         // A server that is stopped may be restarted at once, so it keeps its role.
-        case .shutDown, .onHost(.stop): break
+        case .shutDown: break
         case .rewriteConfig, .setUser, .deleteUser, .saveUsers, .sentinelSet, .sentinelReset, .sentinelRemove,
             .sentinelMonitor, .meet, .forget, .reset, .deleteSlots, .assignSlot, .openSlots, .closeSlots, .setEpoch,
             .bumpEpoch, .saveNodesConf, .unpause, .killScript, .flushScripts, .loadLibrary, .deleteLibrary,
-            .onHost(.restore), .saveCopy, .unknown:
+            .onHost(.restore), .onHost(.putBackEdits), .saveCopy, .unknown:
             break
         }
     }

@@ -1,0 +1,138 @@
+import ArgumentParser
+import ClusterModel
+import Diagnosis
+import Examination
+import Foundation
+import Localization
+import Nodes
+import RepairExecution
+import RepairPlanning
+import Reports
+import RuleFormat
+import Rules
+
+/// `--resume` and `--undo`: plans the request of a journal, or its inverse, from a new scan.
+struct JournalRun {
+    private var run: ApplyRun
+    private let wait: TimeSpan
+    private let password: PasswordRequest?
+
+    /// - Parameters:
+    ///   - wait: how long to wait until a failover is safe.
+    ///   - password: the password files of this run; nil for `rcdoctor fix`.
+    init(_ run: ApplyRun, wait: TimeSpan? = nil, password: PasswordRequest? = nil) {
+        self.run = run
+        // The Sentinels need up to ten seconds to list a former master as a replica.
+        self.wait = wait ?? TimeSpan(seconds: 15)
+        self.password = password
+    }
+
+    private var language: Language { .current }
+
+    mutating func resume(_ journal: Journal) async throws {
+        let state = try state(of: journal, mode: "--resume")
+        try state.requireUnfinished(connection: run.scanner.access.commandLine)
+        let change = state.current.command(for: state.cluster.targets, options: [])
+        Output.result(language.localized("Resuming \(change)\n\n"))
+        if let master = state.current.goal.unfencedMaster {
+            Output.error(
+                language.localized(
+                    "Warning: \(master) may have accepted writes after the failover was interrupted. Such writes are lost."
+                )
+            )
+        }
+        try await plan(state.current, of: state, on: [])
+    }
+
+    /// - Parameter named: the nodes given on the command line; if empty, the journal's targets.
+    mutating func undo(_ journal: Journal, on named: [Endpoint]) async throws {
+        if let files = try? FileUndo(journal), !files.restores.isEmpty { return try restoreFiles(files, of: journal) }
+        let hasPlan = try JournalFinder.reading(journal.entries).contains { $0.plan != nil }
+        guard hasPlan else { return reportNothingToUndo(in: journal) }
+        let state = try state(of: journal, mode: "--undo")
+        if state.isUndoing, state.isAchieved { return reportNothingToUndo(in: journal) }
+
+        var irreversible: [NodeName] = []
+        if case .undo(let undo) = state.inverse.maintenance { irreversible = undo.irreversibleNodes }
+        let warning = language.localized(
+            """
+            The start or promotion of \(language.names(irreversible)) has no undo, because clients may depend on it. \
+            Use rcdoctor failover to choose another master.
+            """
+        )
+        guard state.canBeUndone || state.isUndoing else {
+            guard !irreversible.isEmpty else { return reportNothingToUndo(in: journal) }
+            throw RepairSession.refusal(because: warning)
+        }
+        let change = state.request.command(for: state.cluster.targets, options: [])
+        Output.result(language.localized("Undoing \(change)\n\n"))
+        if !irreversible.isEmpty { Output.result(warning + "\n\n") }
+        try await plan(state.inverse, of: state, on: named)
+        if !irreversible.isEmpty { throw ExitCode(ExitStatus.findings.rawValue) }
+    }
+
+    /// Reads a journal; throws for a password change, unless this run has the password files.
+    private func state(of journal: Journal, mode: String) throws -> JournalState {
+        let state = try JournalFinder.reading { try JournalState(journal) }
+        guard password == nil, state.request.maintenance?.passwordRequest != nil else { return state }
+        let options = run.scanner.access.commandLine.allOptions
+        let command = state.request.command(mode, journal: journal.path, options: options)
+        throw CommandError(.usage, localized: "the journal records a password change. Use this command: \(command)")
+    }
+
+    private mutating func plan(_ recorded: RepairRequest, of state: JournalState, on named: [Endpoint]) async throws {
+        let request = recorded.using(password)
+        let seeds = named.isEmpty ? state.cluster.targets.compactMap { Endpoint($0) } : named
+        run.adopt(state, as: request)
+        if password != nil { run.scanner.knownMembers.formUnion(ScanStore.neighbours(of: seeds)) }
+        if let password, request.maintenance?.isUndo == true,
+            let old = password.oldPassword(in: try await run.scanner.rescan(seeds))
+        {
+            run.scanner.access.addOldPassword(old, of: password.user)
+        }
+        var poll = Poll(limit: request.maintenance?.isHandover == true ? wait : nil)
+        let (plan, examination) = try await poll.plan(seeds, with: run.scanner) {
+            try state.requireSameSubject(as: request, in: $0, hasNamedNodes: !named.isEmpty)
+            return request
+        }
+        try await run.showAndApply(plan, in: examination, seeds: seeds)
+    }
+
+    private func reportNothingToUndo(in journal: Journal) {
+        Output.result(
+            language.localized("Nothing to undo in \(journal.path). Its steps are irreversible or already undone.\n")
+        )
+    }
+
+    private func restoreFiles(_ files: FileUndo, of journal: Journal) throws {
+        Output.result(language.localized("Undoing the steps recorded in \(journal.path), in reverse order.\n\n"))
+        if !run.confirmation.assumesYes {
+            for (_, restore) in files.restores {
+                Output.result("  \(restore.file)   \(language.localized("from\(hint: "source")")) \(restore.backup)\n")
+            }
+        }
+        let count = language.localized("\(files.restores.count, "file")")
+        try run.confirmation.routineDecision.ask(language.localized("\(count) will be restored."))
+        Output.ignoreBrokenPipe()
+        let complete = try files.run { restore, problem in
+            let mark = problem == nil ? language.localized("done") : language.localized("failed")
+            Output.result("  \(mark)  \(restore.file)\(problem.map { "   " + $0.description } ?? "")\n")
+        }
+        if !complete { throw ExitCode(ExitStatus.fixFailed.rawValue) }
+    }
+}
+
+extension RepairRequest {
+    /// The same request with the password files of this run, which may have other paths than the recorded ones.
+    func using(_ password: PasswordRequest?) -> RepairRequest {
+        guard let password else { return self }
+        var request = self
+        if case .undo(var undo) = maintenance {
+            undo.password = password
+            request.maintenance = .undo(undo)
+        } else {
+            request.maintenance = .password(password)
+        }
+        return request
+    }
+}

@@ -1,0 +1,207 @@
+package import ClusterModel
+import Derivations
+import Diagnosis
+package import Examination
+import Hosts
+import Localization
+import Nodes
+import RuleFormat
+
+/// The part of a request's goal that no finding shows once the request has begun.
+///
+/// For example, the servers look healthy halfway through a ``RoleSwap``, and a setting looks repaired before it is
+/// saved. The earlier steps determine only the desired state; a new scan determines the steps that lead there.
+package struct RepairGoal: Sendable, Hashable {
+    private static let origin = StepOrigin.request(.resume)
+
+    /// The steps of all earlier runs, in order.
+    private let recorded: [RecordedStep]
+
+    package init(after recorded: [RecordedStep] = []) { self.recorded = recorded }
+
+    /// Whether an earlier run may have changed a running server.
+    package var hasBegun: Bool {
+        recorded.contains { $0.mayHaveRun && !$0.step.action.rewritesFile && $0.step.action != .saveCopy }
+    }
+
+    /// The server that the clients use, and that has to be the master again at the end of a ``RoleSwap``.
+    package var master: NodeName? {
+        let handBack = recorded.first { entry in
+            guard case .switchOver = entry.step.action, !entry.step.origin.isRequest else { return false }
+            return begunSteps(sharingFindingWith: entry.step).contains { $0.action != .saveCopy }
+        }
+        return handBack?.step.verification.checks.first { $0.kind == .isMaster }?.node
+    }
+
+    /// Whether an earlier run has read or changed a file on a host that this examination can't access.
+    package func needsRemoteShell(in examination: Examination) -> Bool {
+        recorded.map(\.step).contains { step in
+            let usesFiles = step.hostOperation != nil || step.parameters.fileRewrite?.wasRead == true
+            return usesFiles && !examination.hosts.canAccessHost(of: step.node)
+        }
+    }
+
+    /// The master of an interrupted Sentinel handover that had no ``WriteFence``, and so may have lost writes.
+    package var unfencedMaster: NodeName? {
+        let handover = recorded.last { $0.mayHaveRun && $0.step.parameters.handover != nil }
+        guard handover?.progress == .begun, let plan = handover?.step.parameters.handover else { return nil }
+        return plan.fence == nil ? plan.master : nil
+    }
+
+    /// Whether the step only saves a state, and its latest attempt has succeeded.
+    ///
+    /// A planner repeats such a step if it can't read the file.
+    func hasSaved(like step: RepairStep) -> Bool {
+        guard step.action.rewritesFile || step.isSentinelSetting else { return false }
+        return recorded.last { $0.step.isSameWork(as: step) }?.isComplete == true
+    }
+
+    /// Adds the steps that the goal needs to a plan that has passed the gate.
+    func complete(_ plan: inout RepairPlan, in examination: Examination) {
+        guard hasBegun else { return }
+        var steps = plan.steps
+        if plan.maintenance == nil, let handBack = handBack(in: examination) {
+            // The other repairs would take the current roles for the intended ones.
+            steps = handBack
+            plan.advice = []
+        }
+        let migrations = migrations(in: examination)
+        // The repair of an open slot might close the slot in the other direction.
+        if !migrations.isEmpty { steps = [] }
+        let ending = restoredSettings(in: examination) + savedFiles(in: examination)
+        let missing = ending.filter { step in !steps.contains { $0.isSameWork(as: step) } }
+        steps = migrations + monitoredGroups(in: examination) + pendingEdits(in: examination) + steps + missing
+        guard steps != plan.steps else { return }
+
+        let advice = plan.advice
+        plan.steps = steps
+        plan.advice = []
+        plan.next = nil
+        plan = PlanReview(of: plan, in: examination).plan
+        plan.advice = advice + plan.advice.filter { !advice.contains($0) }
+    }
+
+    // MARK: - Roles
+
+    /// The next steps towards making ``master`` the master again; nil if there are none now.
+    private func handBack(in examination: Examination) -> [RepairStep]? {
+        guard let master, examination.member(master)?.info?.role == .replica else { return nil }
+        let loop = examination.diagnosis.unfilteredFindings.first {
+            $0.usesProcedure(named: ChooseMaster.name) && $0.nodes.contains(master)
+        }
+        if let loop { return ChooseMaster().plan(loop, in: examination).options.first?.steps }
+        return try? Maintenance.failback([master]).plan(in: examination).steps
+    }
+
+    // MARK: - Other states
+
+    /// The slot migrations that were cut short, while their slots are still with their two masters.
+    private func migrations(in examination: Examination) -> [RepairStep] {
+        unfinished.filter(\.mayHaveRun).map(\.step).compactMap { step in
+            guard let move = step.move, move.kind == .slots,
+                let source = examination.member(move.source.node)?.nodes?.myself,
+                let target = examination.member(move.target.node)?.nodes?.myself,
+                move.slots.subtracting(source.slots.union(target.slots)).isEmpty
+            else { return nil }
+            let hasOpenSlot = (source.openSlots + target.openSlots).contains { move.slots.contains($0.slot) }
+            return hasOpenSlot || !source.slots.intersection(move.slots).isEmpty ? goalStep(like: step) : nil
+        }
+    }
+
+    /// The groups that a Sentinel was told to remove, in order to monitor them at another address.
+    private func monitoredGroups(in examination: Examination) -> [RepairStep] {
+        unfinished.map(\.step).compactMap { step in
+            guard let sentinel = examination.member(step.node)?.sentinel else { return nil }
+            let removed = begunSteps(sharingFindingWith: step).filter { $0.node == step.node }.map(\.action)
+            switch step.action {
+            case .sentinelMonitor(let group, _, _) where sentinel.masters.contains { $0.line.text("name") == group }:
+                return nil
+            case .sentinelMonitor(let group, _, _), .sentinelSet(let group, _, _), .sentinelReset(let group):
+                return removed.contains(.sentinelRemove(group: group)) ? goalStep(like: step) : nil
+            default: return nil
+            }
+        }
+    }
+
+    /// The settings that still have a value which the repair needed only for a while.
+    private func restoredSettings(in examination: Examination) -> [RepairStep] {
+        unfinished.map(\.step).compactMap { step in
+            guard let name = step.setting, let running = examination.member(step.node)?.config?[name]?.text else {
+                return nil
+            }
+            let temporary = Action.set(name, .text(running))
+            let isTemporary = begunSteps(sharingFindingWith: step).contains {
+                $0.node == step.node && $0.action == temporary
+            }
+            return isTemporary && step.action != temporary ? goalStep(like: step) : nil
+        }
+    }
+
+    /// The edits of config files that a Sentinel handover has moved into backups.
+    private func pendingEdits(in examination: Examination) -> [RepairStep] {
+        // Until the failover has ended, a Sentinel may rewrite the files again.
+        let guards = examination.copies.sentinels.map(\.runsNoFailover)
+        guard examination.replacedMasters.isEmpty else { return [] }
+        return recorded.filter { $0.progress != .verified }.flatMap { entry -> [RepairStep] in
+            let files = entry.step.parameters.handover?.editedFiles ?? [:]
+            return files.sorted { $0.key < $1.key }.compactMap { node, path in
+                let action = Action.onHost(.putBackEdits(file: path, suffix: entry.backupSuffix))
+                if recorded.contains(where: { $0.isComplete && $0.step.node == node && $0.step.action == action }) {
+                    return nil
+                }
+                var step = goalStep(action, on: node, title: "put the pending edits back, and save the current role")
+                step.guards = guards
+                return step
+            }
+        }
+    }
+
+    /// The files of the servers whose settings or roles have changed.
+    private func savedFiles(in examination: Examination) -> [RepairStep] {
+        unfinished.map(\.step).compactMap { step in
+            // The removal of a fence saves the file.
+            guard let server = examination.member(step.node), WriteFence(on: server) == nil else { return nil }
+            let hasChanged = begunSteps(sharingFindingWith: step).contains {
+                $0.node == step.node || $0.action.scope.contains(.roles)
+            }
+            guard hasChanged else { return nil }
+            if step.action.rewritesFile { return goalStep(like: step) }
+            guard step.edit?.edit == .startAsMaster, server.info?.role == .master else { return nil }
+            if examination.hosts.canAccessHost(of: step.node) {
+                return SavedRoles(examination).isSaved(step.node) ? nil : goalStep(like: step)
+            }
+            var rewrite = goalStep(.rewriteConfig, on: step.node, title: step.title)
+            rewrite.parameters.fileRewrite = FileRewrite(changes: [.role])
+            return hasSaved(like: rewrite) ? nil : rewrite
+        }
+    }
+
+    // MARK: - The earlier steps
+
+    /// The latest attempt of each step, unless that attempt is complete.
+    private var unfinished: [RecordedStep] {
+        let attempts = recorded.grouped { [CommandWord.text($0.step.node.text)] + $0.step.command }
+        return attempts.compactMap { attempts in
+            guard var latest = attempts.last, !latest.isComplete else { return nil }
+            if attempts.contains(where: \.mayHaveRun) { latest.progress = .begun }
+            return latest
+        }
+    }
+
+    /// The steps that may have run, and that serve the same finding as any attempt of this step.
+    private func begunSteps(sharingFindingWith step: RepairStep) -> [RepairStep] {
+        let findings = Set(recorded.map(\.step).filter { $0.isSameWork(as: step) }.flatMap(\.findings))
+        return recorded.filter { $0.mayHaveRun && !findings.isDisjoint(with: $0.step.findings) }.map(\.step)
+    }
+
+    private func goalStep(like earlier: RepairStep) -> RepairStep {
+        var step = goalStep(earlier.action, on: earlier.node, title: earlier.title)
+        step.parameters.fileRewrite = earlier.parameters.fileRewrite
+        step.undo = earlier.undo
+        return step
+    }
+
+    private func goalStep(_ action: Action, on node: NodeName, title: String) -> RepairStep {
+        RepairStep(request: Self.origin, on: node, title: title, action: action)
+    }
+}
