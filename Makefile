@@ -4,7 +4,7 @@ SWIFT_PATHS = Package.swift Plugins Sources Tests Benchmarks
 PROGRAM = $(CURDIR)/.build/debug/rcdoctor
 DEV_TOOL = $(CURDIR)/.build/debug/rcdoctor-dev
 PREFIX = /usr/local
-SLOW = variants clients applications containers deployments captures scale faults repairs watched histories chaos hosts fuzz sanitizers try-deb
+SLOW = variants clients applications containers deployments captures scale faults repairs watched histories chaos procedures hosts fuzz sanitizers try-deb
 
 .PHONY: build build-tests build-all dev-tool tools help demo test integration test-rule golden format lint clean test-full $(SLOW) bench \
 	reference dist install release image
@@ -67,7 +67,7 @@ clean: ## remove build products
 ## Slow tests; with SHORT=1 each runs a sample
 
 # The cases of Tests/Support/TestSupport/SlowRun.swift.
-variants captures scale watched chaos hosts: export RCDOCTOR_TEST_SLOW = $@
+variants captures scale watched procedures hosts: export RCDOCTOR_TEST_SLOW = $@
 
 test-full: test integration $(SLOW) ## make test, make integration and all slow tests; takes hours
 
@@ -130,9 +130,15 @@ histories: $(if $(RCDOCTOR),,build) ## random faults, then a repair that must do
 	$(if $(HISTORIES),,Benchmarks/histories/run --events busy-sentinel --seeds $(if $(SHORT),1,1-10))
 	$(if $(HISTORIES),,Benchmarks/histories/run --diagnosis $(if $(SHORT),--seeds 1-2))
 
+# CHAOS takes the cases and options of Benchmarks/histories/sweep, such as "sentinel/drain --jobs 2".
+chaos: $(if $(RCDOCTOR),,build) ## kill rcdoctor after each kind of step, continue in four ways, restart all servers
+	.ci/install iproute2
+	$(if $(findstring --servers,$(CHAOS)),,.ci/servers)
+	Benchmarks/histories/sweep $(if $(SHORT),--sample) $(CHAOS)
+
 # The second server has several databases in cluster mode.
-chaos: export RCDOCTOR_TEST_CASES ?= $(if $(SHORT),config drift)
-chaos: build-all ## kill rcdoctor before and after every step of a repair
+procedures: export RCDOCTOR_TEST_CASES ?= $(if $(SHORT),config drift)
+procedures: build-all ## kill rcdoctor at every step of the repairs of slots and cluster members
 	.ci/servers
 	scripts/test all $(if $(SHORT),FixChaosEverywhereTests/frozen,FixChaos)
 	RCDOCTOR_TEST_SERVER="$(CURDIR)/.build/servers/valkey-9.1.0/server" \

@@ -12,7 +12,7 @@ jobs:
       matrix:
         # All of make test-full but `containers`, which needs cgroup v1.
         target: [variants, clients, applications, deployments, captures, scale, faults, repairs, watched, histories, chaos,
-          hosts, fuzz, sanitizers, try-deb]
+          procedures, hosts, fuzz, sanitizers, try-deb]
     runs-on: ubuntu-24.04
     container:
       # Debian has Chromium as an ordinary package. Some tests create namespaces and mounts.

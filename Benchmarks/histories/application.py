@@ -21,6 +21,9 @@ Write = namedtuple("Write", "number key host time")
 class Application:
     """Writes during a `with` block. Keeps its connection until an error, and reconnects for the very next write."""
 
+    key_prefix = "order:"
+    timeout = 5
+
     def __init__(self, deployment):
         self.deployment = deployment
         self.acknowledged = []
@@ -62,7 +65,7 @@ class Application:
                 self.write_until_error(*self.master_address())
 
     def write_until_error(self, host, port):
-        with socket.create_connection((host, port), timeout=5) as link, link.makefile("rb") as stream:
+        with socket.create_connection((host, port), self.timeout) as link, link.makefile("rb") as stream:
             def call(*command):
                 link.sendall(encode(command))
                 return read_reply(stream)
@@ -71,7 +74,7 @@ class Application:
             while True:
                 number = next(self.numbers)
                 overwrites = self.acknowledged and self.rng.random() < SHARE_OF_OVERWRITES
-                key = self.rng.choice(self.acknowledged).key if overwrites else f"order:{number}"
+                key = self.rng.choice(self.acknowledged).key if overwrites else f"{self.key_prefix}{number}"
                 if call("SET", key, number) != "OK":
                     return
                 self.acknowledged.append(Write(number, key, host, time.time()))

@@ -98,35 +98,46 @@ class Faults:
 class Operator:
     """Scans, runs the command of each next step, and confirms every plan."""
 
+    subcommands = "scan|fix"
+
     def __init__(self, deployment, seconds, transcript):
         self.deployment = deployment
         self.seconds = seconds
         self.transcript = transcript
 
     def run(self, command):
-        return doctor.transcribe(self.deployment, ["sh", "-c", command], self.seconds, self.transcript, command)
+        # With exec, a timeout kills rcdoctor and not only the shell.
+        words = ["sh", "-c", f"exec env {command}"]
+        return doctor.transcribe(self.deployment, words, self.seconds, self.transcript, command)
 
-    def repair(self, command, ledger):
-        discarded = ledger.discarded()
+    def confirm(self, command):
         status, output = self.run(f"{command} --yes")
         if prompt := re.search(r"then\s+add\s+--confirm\s+(\S+)", output):
             status, output = self.run(f"{command} --confirm {shlex.quote(prompt[1])}")
+        return status, output
+
+    def repair(self, command, ledger):
+        discarded = ledger.discarded()
+        status, output = self.confirm(command)
         if status == 0:
             ledger.record_success(output, discarded)
         return status, output
 
     def recover(self, target, ledger):
-        """Returns the exit status and the output of the last command."""
         scan = f"rcdoctor scan {target.address}"
         # If no server runs, a scan has nothing to examine, and its error recommends fix with --ssh.
         command = scan if target.state == "running" else f"rcdoctor fix {target.address} --ssh --apply"
+        return self.follow(command, scan, ledger)
+
+    def follow(self, command, scan, ledger):
+        """Runs the command and then each next step. Returns the exit status and the output of the last command."""
         for _ in range(MAX_COMMANDS):
-            changes_servers = any(option in command for option in ("--apply", "--resume", "--restore"))
+            changes_servers = any(option in command for option in ("--apply", "--resume", "--undo", "--restore"))
             status, output = self.repair(command, ledger) if changes_servers else self.run(command)
-            text, printed = doctor.next_step(output)
+            text, printed = doctor.next_step(output, self.subcommands)
             # No host is permanently lost in these histories, so the condition of --gone is never met.
             if printed and "--gone" not in printed:
-                command = printed.replace("=FILE", f"={doctor.new_password_file(self.deployment)}")
+                command = re.sub(r"(?<=[= ])FILE\b", str(doctor.new_password_file(self.deployment)), printed)
             elif wait := re.search(r"\bWait (?:(\d+) s)?", text):
                 time.sleep(int(wait[1] or 5))
                 command = scan
@@ -182,24 +193,32 @@ def play(deployment, operator, records, log):
             "says": any(doctor.next_step(output))}
 
 
+def logger(records):
+    def log(text):
+        with (records / "events.txt").open("a") as file:
+            print(time.strftime("%H:%M:%S"), text, file=file)
+
+    return log
+
+
+def keep_server_logs(deployment, records):
+    for server in deployment.servers:
+        if server.log.exists():
+            shutil.copy(server.log, records / f"{server.host}-{server.port}.log")
+
+
 def main(seed, mix, servers, root, records, seconds, program, *_):
     history = events.draw(int(seed), mix)
     records = Path(records)
     deployment = HostedDeployment(history, (Path(servers) / history.server / "server").resolve(), Path(root))
     (deployment.root / "bin/rcdoctor").symlink_to(program)
-
-    def log(text):
-        with (records / "events.txt").open("a") as file:
-            print(time.strftime("%H:%M:%S"), text, file=file)
-
+    log = logger(records)
     try:
         log(history._replace(events=len(history.events)))
         deployment.build()
         result = play(deployment, Operator(deployment, float(seconds), records / "fix.txt"), records, log)
     finally:
-        for server in deployment.servers:
-            if server.log.exists():
-                shutil.copy(server.log, records / f"{server.host}-{server.port}.log")
+        keep_server_logs(deployment, records)
     print(json.dumps(result))
 
 

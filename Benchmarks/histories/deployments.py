@@ -33,6 +33,7 @@ def sentinel_id(sentinel):
 
 class Deployment:
     timeout_ms = 1500
+    cluster_settings = []
 
     def __init__(self, history, program, root):
         self.history, self.program, self.root, self.topology = history, program, root, history.topology
@@ -72,6 +73,7 @@ class Deployment:
             elif self.topology == "cluster":
                 lines += ["cluster-enabled yes", f"cluster-node-timeout {self.timeout_ms}",
                           f"cluster-replica-no-failover {'no' if history.automatic_failover else 'yes'}"]
+                lines += self.cluster_settings
             elif server is not first:
                 lines += [f"replicaof {first.host} {first.port}"]
             server.configure(lines)

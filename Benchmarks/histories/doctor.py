@@ -42,10 +42,10 @@ def transcribe(deployment, command, seconds, path, title):
     return status, output
 
 
-def next_step(output):
-    """The text of the last next step, and its `scan` or `fix` command. Either may be empty."""
+def next_step(output, subcommands="scan|fix"):
+    """The text of the last next step, and its command if that is one of the subcommands. Either may be empty."""
     steps = re.findall(r"^Next step: (.*(?:\n +.*)*)", output, re.MULTILINE) or [""]
-    commands = re.findall(r"^ {4,}(rcdoctor (?:scan|fix)\b.*)", steps[-1], re.MULTILINE) or [""]
+    commands = re.findall(rf"^ {{4,}}(rcdoctor (?:{subcommands})\b.*)", steps[-1], re.MULTILINE) or [""]
     return " ".join(steps[-1].split()), commands[-1]
 
 

@@ -71,7 +71,7 @@ class HostedDeployment(Deployment):
 
     def create_servers(self):
         ip("link add name switch type bridge", f"address add {NETWORK}.1/24 dev switch", "link set switch up")
-        hosts = [Host(self.root, number) for number in (11, 12, 13)]
+        hosts = [Host(self.root, 11 + index) for index in range(max(3, self.history.nodes))]
         self.install_ssh(hosts)
         nodes = [HostedServer(self.program, host, NODE_PORT) for host in hosts[:self.history.nodes]]
         if self.topology != "sentinel":

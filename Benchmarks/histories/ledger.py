@@ -56,9 +56,10 @@ class Ledger:
         at_stake = self.writes() - discarded_before
         self.successes.append(Success(output, at_stake, self.unreadable()))
 
-    def judge(self):
+    def judge(self, state_homes=("state",)):
         """Maps verdicts to writes. The application must have stopped."""
-        backups = oracle.saved_copies(self.deployment, self.deployment.root / "state/rcdoctor/copies")
+        backups = [backup for home in state_homes
+                   for backup in oracle.saved_copies(self.deployment, self.deployment.root / home / "rcdoctor/copies")]
         unreadable = self.unreadable() - self.destroyed_by_faults
         discarded = self.discarded() - self.destroyed_by_faults
         lost = missing(discarded, [backup.keys for backup in backups])

@@ -8,9 +8,9 @@ import Testing
 /// Every procedure, killed before and after each of its steps and each of its commands; and with a node frozen or crashed
 /// meanwhile.
 ///
-/// These tests are slow, so only `make chaos` runs them.
+/// These tests are slow, so only `make procedures` runs them.
 extension RealClusters {
-    @Suite(.serialized, .only(in: .chaos))
+    @Suite(.serialized, .only(in: .procedures))
     struct FixChaosEverywhereTests {
         /// Side effects of the tests that no repair can remove: slow KEYS and MIGRATE calls, broken links, and DEBUG
         /// being enabled.
@@ -42,7 +42,6 @@ extension RealClusters {
                             break
                         }
                         kills += 1
-                        ChaosKills.add()
                         try await recover(cluster, call: call, byResume: point.isMultiple(of: 2))
                         try await expectWell(
                             cluster,
@@ -51,7 +50,7 @@ extension RealClusters {
                         )
                     }
                 }
-                print("chaos: \(kills) kills of \(chaos.name); \(ChaosKills.soFar) so far")
+                print("chaos: \(kills) kills of \(chaos.name)")
                 #expect(kills >= chaos.minKills)
             }
         }
@@ -113,12 +112,6 @@ extension RealClusters {
                     try await expectWell(cluster, keys: keys, message: "\(victim.name) crashed")
                 }
             }
-        }
-
-        @Test("there were at least a hundred kills")
-        func total() {
-            print("chaos: \(ChaosKills.soFar) kills so far")
-            if ChaosCase.wanted.count == ChaosCase.all.count { #expect(ChaosKills.soFar >= 100) }
         }
 
         // MARK: -

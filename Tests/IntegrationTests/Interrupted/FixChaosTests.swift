@@ -7,14 +7,14 @@ import Testing
 
 /// Kills rcdoctor repeatedly: at its first journal line, at its second, and after timed delays.
 ///
-/// `make chaos` multiplies the rounds.
+/// `make procedures` multiplies the rounds.
 extension RealClusters {
     @Suite struct FixChaosTests {
-        private static let rounds = SlowRun.current == .chaos ? 10 : 1
+        private static let rounds = SlowRun.current == .procedures ? 10 : 1
 
         @Test(
             "forming a cluster, killed before and after each of its first steps, ends healthy by --resume",
-            .only(in: .chaos)
+            .only(in: .procedures)
         )
         func forming() async throws {
             try await TestCluster.with(nodes: Self.rounds > 1 ? 6 : 3, formed: false) { cluster in
@@ -22,27 +22,6 @@ extension RealClusters {
                 #expect(kills >= 8)
                 try await cluster.waitUntilSettled()
                 #expect(try await cluster.scan().report.serious.isEmpty)
-            }
-        }
-
-        @Test("a password repair that is killed before and after each step leaves all nodes consistent")
-        func passwords() async throws {
-            let password = "s3cr3t-chaos"
-            try await TestCluster.with { cluster in
-                let keys = try cluster.writeKeys(count: 200)
-                try await cluster.lockMasters(password: password)
-                cluster.dropJournals()
-                let kills = try await killAndResume(
-                    cluster,
-                    first: ["fix", cluster.names[0]],
-                    kills: 6 * Self.rounds,
-                    password: password
-                )
-                #expect(kills >= 6)
-                #expect(try cluster.settings("masterauth", password: password) == Array(repeating: password, count: 6))
-                #expect(try cluster.settings("requirepass", password: password) == Array(repeating: password, count: 6))
-                #expect(try cluster.lostKeys(keys, password: password).isEmpty)
-                #expect(!(try cluster.journals().contains(password)))
             }
         }
 
@@ -90,24 +69,14 @@ extension RealClusters {
         // MARK: -
 
         /// Kills a repair at its third journal line and resumed runs at their first and second, then lets one finish.
-        private func killAndResume(
-            _ cluster: TestCluster,
-            first: [String],
-            kills wanted: Int,
-            password: String? = nil
-        ) async throws -> Int {
+        private func killAndResume(_ cluster: TestCluster, first: [String], kills wanted: Int) async throws -> Int {
             var kills = 0
-            let name = first.count > 2 ? "forming" : "passwords"
-            defer { print("chaos: \(kills) kills of \(name)") }
+            defer { print("chaos: \(kills) kills of forming") }
             var argv = first + ["--apply", "--yes"]
             while kills < wanted {
                 // The third line of a new journal is the begin of its first step.
                 let lines = kills == 0 ? 3 : 1 + kills % 2
-                let run = try await cluster.doctor(
-                    argv,
-                    password: password,
-                    environment: ["RCDOCTOR_TEST_DIE_AFTER": "\(lines)"]
-                )
+                let run = try await cluster.doctor(argv, environment: ["RCDOCTOR_TEST_DIE_AFTER": "\(lines)"])
                 guard run.exit == -Int(SIGKILL) else {
                     // The last kill may have come right after the last line.
                     #expect(run.exit == 0 || run.errors.contains("was completed"), "\(run.text)")
@@ -116,9 +85,9 @@ extension RealClusters {
                 kills += 1
                 argv = ["fix", "--resume", "--yes"]
             }
-            let reminder = try await cluster.doctor(["fix"] + cluster.names, password: password)
+            let reminder = try await cluster.doctor(["fix"] + cluster.names)
             #expect(reminder.errors.contains("rcdoctor fix --resume"), "\(reminder.text)")
-            let run = try await cluster.doctor(argv, password: password)
+            let run = try await cluster.doctor(argv)
             #expect(run.exit == 0, "after \(kills) kills: \(run.text)")
             return kills
         }
