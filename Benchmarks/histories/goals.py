@@ -102,6 +102,8 @@ class Recovery(Request):
         self.original_roles = self.roles()
 
     def roles(self):
+        if self.deployment.topology == "cluster":
+            return {node: role(node) for node in self.deployment.nodes}
         return {node: f"{role(node)}, saved as {saved_role(node)}" for node in self.deployment.nodes}
 
     def is_continued_by(self, command):

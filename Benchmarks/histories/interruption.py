@@ -25,6 +25,9 @@ from hosts import HostedDeployment
 from ledger import Ledger
 
 OTHER_STATE_HOME = "other-state"
+# Sentinel reconnects to a paused master after 15 s. With 3 s or 30 s, it then queues the demotion, which runs as soon as
+# the pause ends and so hides a missing fence. It does not do so for a server that has only just been marked as down.
+HANDOVER_DOWN_AFTER_MS = 10000
 
 
 class SweptDeployment(HostedDeployment):
@@ -218,6 +221,8 @@ def play(deployment, request_name, point, continuation, records, seconds):
 def main(topology, request, server, root, records, seconds, program, point=None, continuation=None):
     server, root, records = Path(server), Path(root), Path(records)
     deployment = SweptDeployment(history_of(topology, request, server.name), (server / "server").resolve(), root)
+    if (topology, request) == ("sentinel", "drain"):
+        deployment.timeout_ms = HANDOVER_DOWN_AFTER_MS
     (root / "bin/rcdoctor").symlink_to(program)
     try:
         deployment.build()
