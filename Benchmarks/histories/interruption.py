@@ -25,8 +25,8 @@ from hosts import HostedDeployment
 from ledger import Ledger
 
 OTHER_STATE_HOME = "other-state"
-# Sentinel reconnects to a paused master after 15 s. With 3 s or 30 s, it then queues the demotion, which runs as soon as
-# the pause ends and so hides a missing fence. It does not do so for a server that has only just been marked as down.
+# Sentinel reconnects to a paused master after 15 s. With 3 s or 30 s, it then queues the demotion, which runs as soon
+# as the pause ends and so hides a missing fence. It does not demote a server that has only just been marked as down.
 HANDOVER_DOWN_AFTER_MS = 10000
 
 

@@ -68,4 +68,5 @@ def handover_points(kinds):
     if "replicaof" in kinds[failover:]:
         counts["replicaof"] = kinds.index("replicaof", failover) + 1
     points = [Point(f"handover-{kind}", AFTER_COMMANDS, count, kind) for kind, count in counts.items()]
-    return points + [Point("handover-pause-expired", AFTER_COMMANDS, failover, "sentinel-failover", PAUSE_EXPIRY_SECONDS)]
+    expired = Point("handover-pause-expired", AFTER_COMMANDS, failover, "sentinel-failover", PAUSE_EXPIRY_SECONDS)
+    return points + [expired]
