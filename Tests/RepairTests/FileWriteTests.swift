@@ -140,7 +140,7 @@ import Testing
         #expect(try String(contentsOfFile: copy + "/redis.conf", encoding: .utf8) == original)
         #expect(try names(in: "private") == ["redis.conf"])
         let error = await #expect(throws: RepairError.self) {
-            try await RepairShell().run(.load(self.directory.file("shared"), with: "false"))
+            try await RepairShell().run(.openRDB(in: self.directory.file("shared"), with: "false"))
         }
         #expect(error?.description.hasPrefix("another user can change") == true)
     }

@@ -80,6 +80,15 @@ tests:
       config: [{ node: "h:1", name: save, value: "", origin: live }]
       replica_link: [{ node: "h:2", master: "h:1", status: up }]
     expect: [{ case: restarted_empty, keys: 3, replicas: 1, replica: "h:2", uptime_seconds: 12 }]
+  - name: the keys were restored after the restart
+    given:
+      node: [{ node: "h:1", keys: 203, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 900 }]
+      member: [{ id: aa, node: "h:1", role: master }, { id: bb, node: "h:2", role: replica, master: "h:1" }]
+      persistence: [{ node: "h:1", aof_enabled: 0 }]
+      config: [{ node: "h:1", name: save, value: "", origin: live }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+      command_stat: [{ node: "h:1", command: restore, calls: 200, failed: 0 }]
+    expect: []
   - name: all were started together
     given:
       node: [{ node: "h:1", keys: 3, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 13 }]

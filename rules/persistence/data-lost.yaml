@@ -133,7 +133,9 @@ cases:
       JOIN node AS q ON q.node = r.node AND q.uptime_seconds > n.uptime_seconds + IIF(e.node IS NULL, 10, 0)
       -- If the server restarted as a replica and was promoted later, a full sync has restored its data.
       LEFT JOIN log_event AS s ON s.node = m.node AND s.kind = 'full-sync' AND s.since_start = 1
-      WHERE m.role = 'master' AND s.node IS NULL
+      -- RESTORE commands since the restart show that the keys were restored from a backup.
+      LEFT JOIN command_stat AS b ON b.node = m.node AND b.command = 'restore' AND b.calls > COALESCE(b.failed, 0)
+      WHERE m.role = 'master' AND s.node IS NULL AND b.node IS NULL
         AND NOT EXISTS (SELECT 1 FROM replication AS h WHERE h.node = m.node AND h.replid2 GLOB '*[^0]*' AND n.keys > 0)
         -- Report no data loss while any disconnected replica still has the data that the master lacks.
         AND NOT EXISTS (SELECT 1 FROM copy AS k WHERE k.in_master = 'lacking')
@@ -220,8 +222,11 @@ cases:
     sql: |
       SELECT s.peer AS node, s.node AS replica, s.first_at AS at, s.first_frame AS frame, s.file AS file
       FROM sequence AS s
+      -- RESTORE commands on the master show that the keys were restored from a backup.
+      LEFT JOIN command_stat AS b ON b.node = s.peer AND b.command = 'restore' AND b.calls > COALESCE(b.failed, 0)
       -- A sync from over a day ago is no longer relevant, unless the user pasted the log to have it explained.
-      WHERE s.kind = 'empty-copy' AND (COALESCE(s.age_seconds, 0) < 86400 OR (SELECT kind FROM run) = 'pasted')
+      WHERE s.kind = 'empty-copy' AND b.node IS NULL
+        AND (COALESCE(s.age_seconds, 0) < 86400 OR (SELECT kind FROM run) = 'pasted')
     message: "{replica:node} synced an empty dataset from {node:node} at {at:time}. That master had a new replication ID
       and no keys"
     impact: "The previous data exists only in backups, and in RDB or AOF files that have not been overwritten yet."

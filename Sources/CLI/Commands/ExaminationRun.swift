@@ -109,6 +109,7 @@ struct ExaminationRun {
         var examination = try await work.value
         RecentClusters.record(sources.seeds, nodes: examination.sample.nodes)
         RepairHistory().add(to: &examination)
+        await BackupRecords().add(to: &examination, access: sources.access)
         if !allowsUnreachable { try requireAnswer(examination) }
         return examination
     }

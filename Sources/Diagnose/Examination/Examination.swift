@@ -45,6 +45,8 @@ package struct Examination: Sendable {
     package var failedSteps: [FailedStep] = []
     /// The recommendation to resume an interrupted change of these nodes; nil if there is no such change.
     package var unfinishedChange: NextStep?
+    /// The backups that repairs on this host have made of writes which the masters lacked, the oldest first.
+    package var backups: [KnownBackup] = []
     private let cache = Cache()
 
     private final class Cache: Sendable {

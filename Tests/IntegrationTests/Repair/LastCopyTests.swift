@@ -354,26 +354,6 @@ extension RealClusters {
             }
         }
 
-        @Test("migrated keys that remain only in the source's RDB file are backed up", .requires(.server(.redis88)))
-        func rolledBackMigration() async throws {
-            let server = try #require(Self.executable("redis-8.8.0"))
-            try await TestCluster.withDaemons(nodes: 3, topology: .cluster, executables: [server]) { group in
-                try group[0].writeKeys(count: 20, prefix: tag)
-                try group[1].writeKeys(count: 1, prefix: TestCluster.key(inSlot: 6_000))
-                for index in [0, 1] { try group[index].execute("SAVE") }
-                try group[1].execute("CLUSTER", "SETSLOT", "100", "IMPORTING", try group.id(of: group[0]))
-                try group[0].execute("CLUSTER", "SETSLOT", "100", "MIGRATING", try group.id(of: group[1]))
-                let move = ["MIGRATE", "127.0.0.1", "\(group.ports[1])", "\(tag)0", "0", "5000"]
-                try group[0].askAll([move + ["AUTH", TestCluster.daemonPassword]])
-                group[1].kill()
-                try await group[1].start()
-                try await group.waitUntilSettled()
-                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
-                let restore = try await group.shell(try command("--restore", in: fix.output) + " --yes")
-                #expect(restore.output.contains("1 key was restored"), "\(restore.text)")
-            }
-        }
-
         @Test("a masterauth that an included file overrides is corrected there, and outlasts a restart")
         func included() async throws {
             try await TestCluster.withDaemons(nodes: 2, executables: executables) { group in

@@ -278,8 +278,6 @@ struct ApplyRun {
             throw ExitCode(ExitStatus.interrupted.rawValue)
         }
         if complete { return journals.journal }
-        let review = try await BackupReview(of: [journals.journal].compactMap(\.self), in: nil, access: scanner.access)
-        if let restore = review.restoreStep(target: target, in: language) { remind(of: restore, labels: labels) }
         if let option = journals.neededOption {
             // The usual advice for an open slot would fail at the same keys.
             let repeated = examination.command(adding: options.arguments)
@@ -387,10 +385,10 @@ struct ApplyRun {
             if flags.format == .terminal { reports.customOutput = { _ in Data(result.utf8) } }
             return try await reports.write(after, with: scanner.book)
         }
-        let target = after.targets.map(ShellWord.quoted) + scanner.access.commandLine.allOptions
+        var after = after
         let labels = after.diagnosis.labels
-        let review = try await BackupReview(of: finishedJournals, in: after, access: scanner.access)
-        let restore = review.restoreStep(target: target, in: language)
+        let review = try await BackupReview(of: finishedJournals, in: &after, access: scanner.access)
+        let restore = after.restoreStep
         if let doubt = review.undecidedNotice(in: language) { remind(of: doubt, labels: labels) }
         if let restore, after.diagnosis.unmutedFindings.isEmpty, after.diagnosis.isComplete, flags.format == .terminal {
             reports.customOutput = { _ in
@@ -400,7 +398,7 @@ struct ApplyRun {
                 return Data((headline + restore.text(style, labels: labels)).utf8)
             }
         }
-        let followUp = RepairFollowUp(restore: restore, manualBackup: manualBackup, scope: scope, in: after)
+        let followUp = RepairFollowUp(manualBackup: manualBackup, scope: scope, in: after)
         if let left = followUp.withheld {
             let text = PlanText(left, of: after, style: style, for: .offer, rules: scanner.book.rules)
             Output.result(
@@ -414,27 +412,13 @@ struct ApplyRun {
         try await reports.write(after, with: scanner.book)
         // Running the command again would be refused; exit with the same status now.
         if followUp.withheld?.risk == .destructive { throw ExitCode(ExitStatus.fixFailed.rawValue) }
-        if restore != nil || unmet != nil { throw ExitCode(ExitStatus.findings.rawValue) }
+        if restore != nil || manualBackup != nil || unmet != nil { throw ExitCode(ExitStatus.findings.rawValue) }
         try reports.exit(after.diagnosis)
         if plan.selection == nil, after.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
     }
 }
 
 extension BackupReview {
-    /// One command for all backups with lost writes; nil if there is no such backup.
-    fileprivate func restoreStep(target: [String], in language: Language) -> NextStep? {
-        guard !withLostWrites.isEmpty else { return nil }
-        let nodes = language.names(withLostWrites.map(\.node).withoutDuplicates)
-        let text = language.localized(
-            """
-            Some writes that \(nodes) had received are missing on the master, but are in a backup. The following \
-            command restores the missing keys, and replaces no current value. It also brings back any keys that \
-            clients have deleted since:
-            """
-        )
-        return NextStep(text, command: StepText.restoreCommand(for: withLostWrites, target: target))
-    }
-
     /// Names the backups that may have lost writes; nil if there is no such backup.
     fileprivate func undecidedNotice(in language: Language) -> NextStep? {
         guard !undecided.isEmpty else { return nil }

@@ -135,9 +135,12 @@ struct FixCommand: RepairCommand {
     var restore: [String] = []
 
     @Option(
-        help: ArgumentHelp("With --restore: the server binary that loads RDB and AOF backups.", valueName: "binary")
+        help: ArgumentHelp("With --restore: the server binary that loads the backup of an AOF.", valueName: "binary")
     )
     var server: String?
+
+    @Option(help: ArgumentHelp("With --restore: restore only the keys of these slots.", valueName: "ranges"))
+    var slots: SlotSet?
 
     @Flag(help: "With --restore: overwrite keys whose values differ from the backup.")
     var replace = false
@@ -172,7 +175,7 @@ struct FixCommand: RepairCommand {
             case .apply: confirming + goals + ["--keep-both"]
             case .saved, .resume: confirming + ["--keep-both"]
             case .undo: ["--yes", "--allow", "--confirm", "--keep-both"]
-            case .restore: confirming + ["--server", "--replace", "--prefix"]
+            case .restore: confirming + ["--server", "--slots", "--replace", "--prefix"]
             }
         }
     }
@@ -211,7 +214,7 @@ struct FixCommand: RepairCommand {
             ("--plan", plan != nil),
             ("--apply", apply), ("--yes", yes), ("--allow", allow != nil), ("--confirm", confirm != nil),
             ("--only", only != nil), ("--gone", gone != nil), ("--keep-both", keepBoth),
-            ("--server", server != nil), ("--replace", replace), ("--prefix", prefix != nil),
+            ("--server", server != nil), ("--slots", slots != nil), ("--replace", replace), ("--prefix", prefix != nil),
         ]
         for (option, isGiven) in given where isGiven && option != mode.rawValue && !mode.options.contains(option) {
             let needed = Mode.apply.options.contains(option) ? "--apply" : "--restore"
@@ -316,34 +319,15 @@ struct FixCommand: RepairCommand {
         )
     }
 
-    /// Restores each backup in turn; keys that one backup has to skip don't stop the others.
     private func restoreBackups() async throws {
-        let access = try await access(targets)
-        let incomplete = ExitCode(ExitStatus.findings.rawValue)
-        var isComplete = true
-        for path in restore {
-            let run = RestoreRun(
-                path: path,
-                conflict: replace ? .replace : prefix.map { .prefixed(prefix: $0) } ?? .keep,
-                executable: server ?? "redis-server",
-                access: access,
-                examinesHost: host,
-                confirmation: confirmation
-            )
-            do {
-                try await run.run(to: try connection.endpoints(targets))
-            } catch let status as ExitCode where status == incomplete {
-                isComplete = false
-            }
-        }
-        // The restore may have been the next step of a repair that is not finished.
-        if case let seeds = try connection.endpoints(targets), !seeds.isEmpty {
-            let now = try await ExaminationRun(access: access, examinesHost: host).rescan(seeds)
-            if !now.needsUrgentBackup, let next = RepairPlanner.plan(now).next, next.command != nil {
-                Output.result(next.text(ReportWriter(flags: flags).style, labels: now.diagnosis.labels))
-            }
-        }
-        if !isComplete { throw incomplete }
+        let run = RestoreRun(
+            conflict: replace ? .replace : prefix.map { .prefixed(prefix: $0) } ?? .keep,
+            slots: slots,
+            executable: server,
+            examining: ExaminationRun(access: try await access(targets), examinesHost: host),
+            confirmation: confirmation
+        )
+        try await run.run(restore, to: try connection.endpoints(targets), style: ReportWriter(flags: flags).style)
     }
 
     private func request(only selection: Selection?) -> RepairRequest {

@@ -92,6 +92,7 @@ extension RepairCommand {
 
     /// Throws the exit status of a run that executed no step; with `--apply` it is that of a scan, as after a repair.
     func exit(leaving plan: RepairPlan, of examination: Examination) throws {
+        if plan.maintenance == nil, examination.needsRestore { throw ExitCode(ExitStatus.findings.rawValue) }
         if plan.isEmpty {
             if plan.maintenance == nil, !examination.diagnosis.isComplete {
                 throw ExitCode(ExitStatus.incomplete.rawValue)

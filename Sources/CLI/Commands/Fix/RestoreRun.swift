@@ -13,27 +13,57 @@ import Rules
 
 /// `fix --restore`: compares a backup with the cluster, asks for confirmation, and restores the missing keys.
 struct RestoreRun {
-    let path: String
     let conflict: BackupRestore.Conflict
-    /// The server that loads saved data files.
-    let executable: String
-    let access: ClusterAccess
-    let examinesHost: Bool
+    /// Limits the restore to the keys of these slots.
+    let slots: SlotSet?
+    /// The server that loads a saved AOF.
+    let executable: String?
+    let examining: ExaminationRun
     let confirmation: ConfirmationPolicy
 
     private var language: Language { .current }
-    private var examining: ExaminationRun { ExaminationRun(access: access, examinesHost: examinesHost) }
+    private var access: ClusterAccess { examining.access }
 
-    /// - Parameter named: the nodes given on the command line; if empty, the nodes that the backup came from.
-    func run(to named: [Endpoint]) async throws {
+    /// Restores each backup in turn, and prints the next step; keys that one backup has to skip don't stop the others.
+    ///
+    /// - Parameter named: the nodes given on the command line; if empty, the nodes that each backup came from.
+    func run(_ paths: [String], to named: [Endpoint], style: TerminalStyle) async throws {
+        var isComplete = true
+        var seeds = named
+        for path in paths {
+            let result = try await restore(path, to: named)
+            isComplete = isComplete && result.isComplete
+            seeds = try result.examination.targets.map { try Target($0).endpoint }
+        }
+        // The restore may have been the next step of a repair that is not finished.
+        let now = try await examining.examine(seeds, isOnlyForPlan: true)
+        let completion = CompletionStep(for: now.diagnosis, arguments: target(now), language: language)
+        if let next = RepairPlanner.plan(now).next ?? completion.step {
+            Output.result(next.text(style, labels: now.diagnosis.labels))
+        }
+        if !isComplete || now.needsRestore { throw ExitCode(ExitStatus.findings.rawValue) }
+    }
+
+    /// - Returns: the examination of the target, and whether no key was skipped.
+    private func restore(_ path: String, to named: [Endpoint]) async throws -> (
+        examination: Examination, isComplete: Bool
+    ) {
         do {
-            let file = try await loadBackup()
+            let file = try await loadBackup(at: path)
             defer { withExtendedLifetime(file) {} }
-            let examination = try await examine(named, for: file)
-            let restore = BackupRestore(file, conflict: conflict, access: access, examination: examination)
-            let result = await Task { [self] in try await run(restore, on: examination) }.result
+            let examination = try await examine(named, for: file, at: path)
+            let restore = BackupRestore(
+                file,
+                conflict: conflict,
+                slots: slots,
+                access: access,
+                examination: examination
+            )
+            let result = await Task { [self] in try await run(restore, of: path, on: examination) }.result
             await restore.close()
-            try result.get()
+            let isComplete = try result.get()
+            BackupRecords().markRestored(path, slots: slots, in: examination)
+            return (examination, isComplete)
         } catch let error as JournalError {
             throw CommandError(.unreadableInput, "\(error) " + language.localized("Nothing was changed."))
         } catch let error as RepairError {
@@ -42,7 +72,7 @@ struct RestoreRun {
     }
 
     /// Handles Ctrl-C while the backup loads, so that no temporary server is left running.
-    private func loadBackup() async throws -> BackupFile {
+    private func loadBackup(at path: String) async throws -> BackupFile {
         let work = Task { try await BackupFile.load(from: path, executable: executable, access: access) }
         let interrupt = InterruptHandler { work.cancel() }
         let result = await work.result
@@ -51,7 +81,7 @@ struct RestoreRun {
         return try result.get()
     }
 
-    private func examine(_ named: [Endpoint], for file: BackupFile) async throws -> Examination {
+    private func examine(_ named: [Endpoint], for file: BackupFile, at path: String) async throws -> Examination {
         if file.origin == nil {
             Output.error(
                 language.localized(
@@ -77,7 +107,8 @@ struct RestoreRun {
         )
     }
 
-    private func run(_ restore: BackupRestore, on examination: Examination) async throws {
+    /// - Returns: whether no key was skipped.
+    private func run(_ restore: BackupRestore, of path: String, on examination: Examination) async throws -> Bool {
         let planned = try await restore.compare()
         let name = examination.targets.joined(separator: " ")
         let different = planned.different + planned.prefixed
@@ -97,7 +128,8 @@ struct RestoreRun {
             )
         }
         guard let request = restore.confirmationRequest(for: planned) else {
-            return try requireNoConflicts(planned, in: examination)
+            reportConflicts(planned, of: path, in: examination)
+            return planned.different == 0
         }
         let later = try await RepairSession.confirm(Consent(in: examination)) {
             try confirmation.decision(on: request).ask(language.localized("Keys will be written to \(name)."))
@@ -106,7 +138,7 @@ struct RestoreRun {
         }
         if let later { try restore.requireSameSlotOwners(in: later) }
         let directory = try RepairSession.stateDirectory().appending(path: "journals")
-        _ = try await RepairSession(access: access).withLocks(for: examination) { [self] in
+        return try await RepairSession(access: access).withLocks(for: examination) { [self] in
             let journal = try RepairSession.mappingErrors {
                 try Journal(
                     in: directory,
@@ -136,9 +168,8 @@ struct RestoreRun {
                     )
                 )
             }
-            if conflict != .replace { try requireNoConflicts(planned, in: examination) }
-            if done.skipped > 0 { throw ExitCode(ExitStatus.findings.rawValue) }
-            return true
+            if conflict != .replace { reportConflicts(planned, of: path, in: examination) }
+            return done.skipped == 0 && (conflict == .replace || planned.different == 0)
         }
     }
 
@@ -146,11 +177,11 @@ struct RestoreRun {
         examination.targets.map(ShellWord.quoted) + access.commandLine.allOptions
     }
 
-    /// Prints the ways to resolve conflicts and exits with 1 if keys with different values were not restored.
-    private func requireNoConflicts(_ tally: BackupRestore.Tally, in examination: Examination) throws {
+    /// Prints the ways to restore the keys that were skipped because their values differ.
+    private func reportConflicts(_ tally: BackupRestore.Tally, of path: String, in examination: Examination) {
         guard tally.different > 0 else { return }
-        let server = executable == "redis-server" ? [] : ["--server", ShellWord.quoted(executable)]
-        let command = (["  rcdoctor fix"] + target(examination) + ["--restore", ShellWord.quoted(path)] + server)
+        let options = SavedBackup.restoreOptions(executable: executable, slots: slots)
+        let command = (["  rcdoctor fix"] + target(examination) + ["--restore", ShellWord.quoted(path)] + options)
             .joined(separator: " ")
         Output.result(
             TerminalText.clean(
@@ -164,6 +195,12 @@ struct RestoreRun {
                     + "\(command) --replace --allow destructive\n"
             )
         )
-        throw ExitCode(ExitStatus.findings.rawValue)
+    }
+}
+
+extension SlotSet: ExpressibleByArgument {
+    package init?(argument: String) {
+        guard let slots = SlotSet(text: argument), !slots.isEmpty else { return nil }
+        self = slots
     }
 }

@@ -36,10 +36,9 @@ enum StepText {
         return "\n  \(language.localized("undo"))       \(undo)\n\n"
     }
 
-    static func restoreCommand(for backups: [SavedBackup], target: [String]) -> String {
-        let locations = backups.flatMap { ["--restore", ShellWord.quoted($0.location)] }
-        let server = backups.compactMap(\.executable).prefix(1).flatMap { ["--server", ShellWord.quoted($0)] }
-        return (["rcdoctor fix"] + target + locations + server).joined(separator: " ")
+    private static func restoreCommand(for backup: SavedBackup, target: [String]) -> String {
+        let arguments = target + ["--restore", ShellWord.quoted(backup.location)] + backup.restoreOptions
+        return (["rcdoctor fix"] + arguments).joined(separator: " ")
     }
 
     /// The progress line for an event.
@@ -77,7 +76,7 @@ enum StepText {
             let size =
                 (copy.keys.map { language.localized("\($0, "key")") + ", " } ?? "")
                 + Rules.Formatter.bytes(Int64(copy.bytes))
-            let command = restoreCommand(for: [copy], target: target)
+            let command = restoreCommand(for: copy, target: target)
             return TerminalText.clean(
                 "  \(number)     \(labels[copy.node])   "
                     + language.localized("backup saved (\(size))") + "\n       "

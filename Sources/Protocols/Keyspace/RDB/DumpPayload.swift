@@ -2,6 +2,16 @@
 ///
 /// Source: `createDumpPayload` in `cluster.c`; `listpack.c` and `intset.c`.
 package enum DumpPayload {
+    /// The payload for a value from an RDB file of this version.
+    package static func make(type: UInt8, value: some Sequence<UInt8>, version: Int) -> [UInt8] {
+        var payload = [type]
+        payload += value
+        payload += withUnsafeBytes(of: UInt16(truncatingIfNeeded: version).littleEndian, Array.init)
+        let checksum = payload.withUnsafeBytes { CRC64.update(0, with: $0) }
+        payload += withUnsafeBytes(of: checksum.littleEndian, Array.init)
+        return payload
+    }
+
     /// Whether two payloads hold the same value.
     ///
     /// The order of a set or hash depends on the process and on the history of the key, and so does its encoding.

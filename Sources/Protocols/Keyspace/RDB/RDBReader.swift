@@ -17,6 +17,12 @@ package struct RDBReader: ~Copyable {
     package let header: RDBHeader
     /// The name of the key that `next` returned last.
     package private(set) var name: [UInt8] = []
+    /// The RDB type of the key that `next` returned last, and the offsets of its value in the file.
+    package private(set) var value: (type: UInt8, range: Range<Int>) = (0, 0..<0)
+    /// Whether `next` collects `libraries`, whose memory is not limited.
+    package var keepsLibraries = false
+    /// The code of the function libraries that were read so far.
+    package private(set) var libraries: [[UInt8]] = []
     /// Whether the file has a checksum and it matched; valid after the last key.
     package private(set) var isVerified = false
     private var input: RDBInput
@@ -80,6 +86,10 @@ package struct RDBReader: ~Copyable {
                     _ = try RDBValueReader.skipModuleData(&input)
                 }
             case 244: try input.skipNumbers(3)  // A slot and its sizes.
+            case 245 where keepsLibraries:
+                var library: [UInt8] = []
+                try input.read(try input.stringForm(), into: &library)
+                libraries.append(library)
             case 245: try input.skipString()  // A library of functions.
             case 247:
                 // Data of a module that belongs to no key.
@@ -119,7 +129,9 @@ package struct RDBReader: ~Copyable {
         let form = try input.stringForm()
         guard form.length <= Self.maxName else { throw input.error(.nameTooLong) }
         try input.read(form, into: &name)
+        let start = input.offset
         try values.read(code, from: &input, nameLength: name.count, into: &record)
+        value = (code, start..<input.offset)
     }
 
     private mutating func verify() throws(RDBError) {

@@ -26,7 +26,14 @@ package struct BackupFile: Sendable {
         /// Unix time in milliseconds; 0 for none.
         let expiry: Int
         let payload: [UInt8]
+
+        func restoreCommand(options: [RESPCommand.Argument] = []) -> RESPCommand {
+            RESPCommand("RESTORE", arguments: [.bytes(name), .number(expiry), .bytes(payload), "ABSTTL"] + options)
+        }
     }
+
+    /// How many bytes are read or written at a time, unless a key is larger.
+    static let batchBytes = 1 << 20
 
     private static let startMark = "rcdoctor-copy "
     private static let endMark = "rcdoctor-copy-end "
@@ -77,7 +84,8 @@ package struct BackupFile: Sendable {
 
         let corruptionError: JournalError
         private let file: FileHandle
-        private var parser = RESPParser(limits: .server)
+        /// The size of the file limits the size of a key.
+        private var parser = RESPParser(limits: RESPLimits(bulkLength: 1 << 40, totalBytes: 1 << 40))
         private var database = 0
 
         init(path: String) throws {
@@ -112,7 +120,7 @@ package struct BackupFile: Sendable {
         mutating func nextKeys() throws -> [Key] {
             var keys = [Key]()
             var bytes = 0
-            while keys.count < 200, bytes < 1 << 20, let entry = try next() {
+            while keys.count < 200, bytes < batchBytes, let entry = try next() {
                 guard case .key(let key) = entry else { continue }
                 keys.append(key)
                 bytes += key.payload.count
@@ -130,7 +138,7 @@ package struct BackupFile: Sendable {
                     }
                     return arguments
                 }
-                guard let chunk = try file.read(upToCount: 1 << 20), !chunk.isEmpty else {
+                guard let chunk = try file.read(upToCount: batchBytes), !chunk.isEmpty else {
                     guard parser.pendingBytes == 0 else { throw corruptionError }
                     return nil
                 }

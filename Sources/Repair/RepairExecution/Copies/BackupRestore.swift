@@ -30,7 +30,9 @@ package struct BackupRestore: Sendable {
         package var differingNodes: Set<NodeName> = []
         /// Keys that have the same value but expire sooner than in the backup.
         package var expiringSooner = 0
-        /// The state of each key that needs a write, by its position in the file.
+        /// The positions in the file of the missing keys; as ranges, because a whole dataset may be missing.
+        fileprivate var missingPositions = RangeSet<Int>()
+        /// The state of each other key that needs a write, by its position in the file.
         fileprivate var states: [Int: KeyState] = [:]
         /// The libraries that are missing or different, each with the code that it would replace.
         fileprivate var libraries: [(node: NodeName, code: [UInt8], present: [UInt8]?)] = []
@@ -51,9 +53,9 @@ package struct BackupRestore: Sendable {
         /// Whether the state is that of the prefixed name.
         var isPrefixed = false
         /// The hash of the DUMP payload, valid only within this process.
-        let hash: Int
+        var hash = 0
         /// Unix time in milliseconds; `Int.max` if the key never expires.
-        let expiry: Int
+        var expiry = Int.max
     }
 
     /// Expiration times come from PTTL and the local clock, so they differ by up to this much.
@@ -64,8 +66,17 @@ package struct BackupRestore: Sendable {
     private let cluster: ClusterIdentity
     private let file: BackupFile
     private let conflict: Conflict
+    private let slots: SlotSet?
 
-    package init(_ file: BackupFile, conflict: Conflict, access: ClusterAccess, examination: Examination) {
+    /// - Parameter slots: limits the restore to the keys of these slots, without functions.
+    package init(
+        _ file: BackupFile,
+        conflict: Conflict,
+        slots: SlotSet?,
+        access: ClusterAccess,
+        examination: Examination
+    ) {
+        self.slots = slots
         self.file = file
         self.conflict = conflict
         connections = RepairConnections(access: access, examination: examination)
@@ -96,7 +107,7 @@ package struct BackupRestore: Sendable {
                     states[number] = state
                 }
             }
-            for (number, key) in batch {
+            for (number, key) in batch.sorted(by: { $0.key < $1.key }) {
                 guard let state = states[number] else { continue }
                 switch state.relation {
                 case .missing where state.isPrefixed: tally.prefixed += 1
@@ -107,12 +118,14 @@ package struct BackupRestore: Sendable {
                     tally.different += 1
                     tally.differingNodes.insert(try place(of: key).node)
                 }
-                if state.relation != .equal, state.relation != .different || conflict == .replace {
+                if state.relation == .missing, !state.isPrefixed {
+                    tally.missingPositions.insert(contentsOf: number..<number + 1)
+                } else if state.relation != .equal, state.relation != .different || conflict == .replace {
                     tally.states[number] = state
                 }
             }
         }
-        for code in file.libraries {
+        for code in file.libraries where slots == nil {
             for node in masters.keys {
                 let present = try await library(like: code, at: node)
                 switch present {
@@ -201,11 +214,10 @@ package struct BackupRestore: Sendable {
                 throw RepairError.backup(.restoreInterrupted)
             }
             let now = Self.now
-            let unexpired = Batch(
-                uniqueKeysWithValues: zip(count..., keys).filter { $1.expiry == 0 || $1.expiry > now }
-            )
+            let selected = zip(count..., keys).filter { slots?.contains(HashSlot.of(key: $1.name)) ?? true }
+            let unexpired = Batch(uniqueKeysWithValues: selected.filter { $1.expiry == 0 || $1.expiry > now })
             count += keys.count
-            expired += keys.count - unexpired.count
+            expired += selected.count - unexpired.count
             try await body(unexpired)
         }
         return expired
@@ -282,13 +294,15 @@ package struct BackupRestore: Sendable {
         func count(isRestored: Bool) { if isRestored { outcome.restored += 1 } else { outcome.skipped += 1 } }
         _ = try await forEachBatch { batch in
             let wanted = batch.compactMap { number, key in
-                planned.states[number].map { (key: $0.isPrefixed ? prefixed(key) : key, shown: $0) }
+                let isMissing = planned.missingPositions.contains(number)
+                let state = isMissing ? KeyState(relation: .missing) : planned.states[number]
+                return state.map { (key: $0.isPrefixed ? prefixed(key) : key, shown: $0) }
             }
             for (place, entries) in try Dictionary(grouping: wanted, by: { try self.place(of: $0.key) }) {
                 let bytes = entries.reduce(0) { $0 + 2 * ($1.key.name.count + $1.key.payload.count) }
                 try await connections.requireRoom(for: bytes, at: place.node)
                 // Without REPLACE the server itself refuses a key that has been written since.
-                let missing = entries.filter { $0.shown.relation == .missing }.map { Self.restore($0.key) }
+                let missing = entries.filter { $0.shown.relation == .missing }.map { $0.key.restoreCommand() }
                 if !missing.isEmpty {
                     for reply in try await send(missing, to: place) { count(isRestored: reply.isOK) }
                 }
@@ -309,13 +323,6 @@ package struct BackupRestore: Sendable {
         return outcome
     }
 
-    private static func restore(_ key: BackupFile.Key, options: [RESPCommand.Argument] = []) -> RESPCommand {
-        RESPCommand(
-            "RESTORE",
-            arguments: [.bytes(key.name), .number(key.expiry), .bytes(key.payload), "ABSTTL"] + options
-        )
-    }
-
     /// Replaces a key in a transaction of its own, unless it has changed since the comparison.
     ///
     /// A cluster rejects transactions that span slots, and one modified key would abort the writes of all the others.
@@ -324,7 +331,7 @@ package struct BackupRestore: Sendable {
         guard let now = try await states(of: [0: key], after: watch)[0], now.hash == shown.hash,
             .milliseconds(abs(now.expiry - shown.expiry)) <= Self.expiryTolerance
         else { return false }
-        let write = Self.restore(key, options: ["REPLACE"])
+        let write = key.restoreCommand(options: ["REPLACE"])
         return try await send([RESPCommand("MULTI"), write, RESPCommand("EXEC")], to: place).last?.array?.count == 1
     }
 }

@@ -2,27 +2,30 @@ package import Examination
 package import Nodes
 import RepairPlanning
 
-/// Decides which backups of a repair hold writes that the servers have lost.
+/// Compares the backups of a repair with the data that the servers have afterwards.
 ///
-/// The gate's verdict at the time of the backup decides, because clients keep changing the live data. The live data
-/// can only clear a backup, if every key is still there with the same value.
+/// The gate's verdict at the time of the backup decides whether writes were lost, because clients keep changing the
+/// live data. The live data can only clear a backup, if every key is still there.
 package struct BackupReview: Sendable {
-    /// The backups that have writes which the remaining dataset lacked.
-    package private(set) var withLostWrites: [SavedBackup] = []
-    /// The backups for which that can't be decided.
+    /// The backups that may have lost writes, although that is not known.
     package private(set) var undecided: [SavedBackup] = []
 
-    /// - Parameter examination: the state after the repair; nil if no node could be examined.
+    /// - Parameter examination: the state after the repair; the backups that need no restore are marked in it.
     /// - Throws: `JournalError` if a journal can't be read.
-    package init(of journals: [Journal], in examination: Examination?, access: ClusterAccess) async throws {
+    package init(of journals: [Journal], in examination: inout Examination, access: ClusterAccess) async throws {
         for backup in try Self.discardedDatasets(in: journals) where backup.loss != .nothing {
-            let isPresent = await Self.isPresent(backup, in: examination, access: access)
-            // If all keys are present, the missing writes were pings or deletions.
-            if backup.loss == .certain, !isPresent {
-                withLostWrites.append(backup)
-            } else if backup.loss == .certain || !isPresent {
-                undecided.append(backup)
+            let tally = await Self.compare(backup, with: examination, access: access)
+            let isIdentical = tally?.missing == 0 && tally?.different == 0
+            // A rolled-back migration loses whole keys, and clients keep changing the others.
+            let isPresent = backup.slots == nil ? isIdentical : tally?.missing == 0
+            let known = examination.backups.firstIndex { $0.location == backup.location }
+            if isPresent, let known {
+                BackupRecords().markRestored(backup.location, slots: nil, in: examination)
+                examination.backups[known].isRestored = true
             }
+            // If all keys are present despite a certain loss, the missing writes were pings or deletions.
+            let isInDoubt = backup.loss == .certain ? isPresent : !isIdentical && (known == nil || isPresent)
+            if isInDoubt { undecided.append(backup) }
         }
     }
 
@@ -46,14 +49,22 @@ package struct BackupReview: Sendable {
         return saved.map(\.backup)
     }
 
-    /// Whether the masters have every key of a backup with the same value; false if they can't be compared.
-    private static func isPresent(_ backup: SavedBackup, in examination: Examination?, access: ClusterAccess) async
-        -> Bool
+    /// Compares a backup with the masters; nil if that fails, or if the backup is too costly to read.
+    private static func compare(_ backup: SavedBackup, with examination: Examination, access: ClusterAccess) async
+        -> BackupRestore.Tally?
     {
-        guard let examination, backup.keys != nil, let file = try? BackupFile(path: backup.path) else { return false }
-        let restore = BackupRestore(file, conflict: .keep, access: access, examination: examination)
+        guard backup.keys != nil || backup.slots != nil,
+            let file = try? await BackupFile.load(from: backup.location, executable: nil, access: access)
+        else { return nil }
+        let restore = BackupRestore(
+            file,
+            conflict: .keep,
+            slots: backup.slots,
+            access: access,
+            examination: examination
+        )
         let tally = try? await restore.compare()
         await restore.close()
-        return tally?.missing == 0 && tally?.different == 0
+        return tally
     }
 }

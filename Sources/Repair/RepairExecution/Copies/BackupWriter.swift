@@ -9,20 +9,33 @@ import Rules
 
 /// A backup that was saved before a step could overwrite the data.
 package struct SavedBackup: Sendable, Codable {
+    /// The server that loads an AOF if its binary is unknown.
+    package static let defaultExecutable = "redis-server"
+
     package let node: NodeName
     /// A file on this host or, for a stopped node, a directory on the node's host.
     package let path: String
     package let bytes: Int
     /// The number of keys; nil for the data files of a stopped node.
     package let keys: Int?
-    /// The server binary that can load the data files; nil for the backup of a running node.
+    /// The server binary that can load the AOF; nil for a backup that needs no server.
     package let executable: String?
     /// Whether `path` is on another host than rcdoctor.
     package var isRemote = false
     package var loss = WriteLoss.unknown
+    /// The slots that the node had migrated, if the backup was made for their keys alone.
+    package var slots: SlotSet?
 
     /// The value for `--restore`.
     package var location: String { isRemote ? "\(node)=\(path)" : path }
+
+    /// The other options that `--restore` needs, quoted for a shell.
+    package var restoreOptions: [String] { Self.restoreOptions(executable: executable, slots: slots) }
+
+    /// The options `--server` and `--slots`, quoted for a shell.
+    package static func restoreOptions(executable: String?, slots: SlotSet?) -> [String] {
+        (executable.map { ["--server", ShellWord.quoted($0)] } ?? []) + (slots.map { ["--slots", "\($0)"] } ?? [])
+    }
 }
 
 /// Saves the keys and functions of a running node as a ``BackupFile``.
@@ -68,7 +81,11 @@ struct BackupWriter {
     }
 
     private func write(to file: FileHandle) async throws -> Int {
-        let (before, after) = try await readAccessCommands()
+        let isInCluster =
+            try await connections.send(RESPCommand("CLUSTER", "INFO"), to: node, lane: .backup).error == nil
+        let (before, after) = try await readAccessCommands(isInCluster: isInCluster)
+        // A node serves the keys of a slot that it imports only after ASKING.
+        let asking = isInCluster ? [RESPCommand("ASKING")] : []
         var count = 0
         try file.write(contentsOf: RESPEncoder.encode([try BackupFile.start(origin)]))
         let list = RESPCommand("FUNCTION", "LIST", "WITHCODE")
@@ -85,14 +102,16 @@ struct BackupWriter {
             func ask(_ commands: [RESPCommand]) async throws(RepairError) -> [RESPValue] {
                 try await pause?.renew()
                 let all = try await connections.sendAll(
-                    before + commands + after,
+                    before + commands.flatMap { asking + [$0] } + after,
                     to: node,
                     lane: .backup,
                     database: database,
                     within: .seconds(120)
                 )
-                let replies = Array(all.dropFirst(before.count).prefix(commands.count))
-                guard let error = replies.lazy.compactMap(\.error).first else { return replies }
+                let replies = commands.indices.map { all[before.count + $0 * (asking.count + 1) + asking.count] }
+                // ASK means that the key has expired or was migrated since the SCAN.
+                guard let error = replies.compactMap(\.error).first(where: { $0.kind != .ask }) else { return replies }
+                if case .moved = error.kind { throw .backup(.keysInForeignSlot(node)) }
                 throw .backup(.unreadableKeys(node, errorCode: error.code))
             }
             var cursor = "0"
@@ -137,11 +156,13 @@ struct BackupWriter {
     }
 
     /// Commands that make a node serve reads while its link or its cluster is down, and commands that revert them.
-    private func readAccessCommands() async throws(RepairError) -> (before: [RESPCommand], after: [RESPCommand]) {
+    private func readAccessCommands(isInCluster: Bool) async throws(RepairError) -> (
+        before: [RESPCommand], after: [RESPCommand]
+    ) {
         var before: [RESPCommand] = []
         var after: [RESPCommand] = []
         var settings = ["replica-serve-stale-data"]
-        if try await connections.send(RESPCommand("CLUSTER", "INFO"), to: node, lane: .backup).error == nil {
+        if isInCluster {
             before.append(RESPCommand("READONLY"))
             settings.append("cluster-allow-reads-when-down")
             var hidden = 0

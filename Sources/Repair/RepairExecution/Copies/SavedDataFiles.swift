@@ -1,6 +1,7 @@
 import ClusterModel
 import Foundation
 import HostAccess
+import Keyspace
 package import Nodes
 import Platform
 import RESP
@@ -10,62 +11,94 @@ extension BackupFile {
     /// Opens the backup at a location.
     ///
     /// - Parameters:
-    ///   - location: a file of keys, a directory with the data files of a stopped node, or `NODE=DIRECTORY` for such a
+    ///   - location: a file of keys, a directory with the data files of a node, or `NODE=DIRECTORY` for such a
     ///     directory on the host of a node.
-    ///   - executable: the server that loads such a directory on its host, so that the keys can be read.
+    ///   - executable: the server that converts an AOF in such a directory to an RDB file.
     /// - Throws: `JournalError` if the backup can't be read, and `CancellationError`.
-    package static func load(from location: String, executable: String, access: ClusterAccess) async throws
+    package static func load(from location: String, executable: String?, access: ClusterAccess) async throws
         -> BackupFile
     {
-        guard let files = try SavedDataFiles(location: location, executable: executable, access: access) else {
+        guard let files = try SavedDataFiles(location: location, access: access) else {
             return try BackupFile(path: location)
         }
-        let scratch = try ScratchDirectory(inMemory: false)
-        let path = scratch.path + "/keys"
-        try await files.export(to: path)
-        var file = try BackupFile(path: path)
-        file.scratchDirectory = scratch
-        return file
+        do {
+            let scratch = try ScratchDirectory(inMemory: false)
+            let rdb = scratch.path + "/dump.rdb"
+            let keys = scratch.path + "/keys"
+            try await files.downloadRDB(to: rdb, executable: executable ?? SavedBackup.defaultExecutable)
+            try convertRDB(at: rdb, to: keys, source: location)
+            unlink(rdb)
+            var file = try BackupFile(path: keys)
+            file.scratchDirectory = scratch
+            return file
+        } catch let error as RDBError {
+            throw JournalError(
+                "the RDB file in \(location) can't be read at byte \(error.offset). Check it with redis-check-rdb."
+            )
+        } catch let error as ShellError {
+            throw JournalError("\(location) can't be read: \(error).")
+        } catch let error as UnreadableInputError {
+            throw JournalError("\(location) can't be read: \(error.reason).")
+        } catch  where !(error is JournalError || error is CancellationError) {
+            throw JournalError(
+                "\(location) can't be copied to a temporary file: \(SystemReason.of(error)). Set TMPDIR to a "
+                    + "directory with enough space."
+            )
+        }
+    }
+
+    /// Writes the keys and functions of an RDB file as a backup, with one key in memory at a time.
+    private static func convertRDB(at path: String, to destination: String, source: String) throws {
+        let stream = try FileHandle(forReadingFrom: URL(fileURLWithPath: path))
+        let values = try FileHandle(forReadingFrom: URL(fileURLWithPath: path))
+        let output = FileHandle(fileDescriptor: try SafeFile.create(destination), closeOnDealloc: true)
+        var reader = try RDBReader { read(stream.fileDescriptor, $0.baseAddress, $0.count) }
+        reader.keepsLibraries = true
+        let origin = Origin(node: NodeName(source), cluster: ClusterIdentity(targets: [], members: []))
+        var pending = RESPEncoder.encode([try start(origin)])
+        var database = 0
+        var count = 0
+        while let record = try reader.next() {
+            if record.database != database {
+                database = record.database
+                RESPEncoder.append(RESPCommand("SELECT", .number(database)), to: &pending)
+            }
+            try values.seek(toOffset: UInt64(reader.value.range.lowerBound))
+            let key = Key(
+                database: database,
+                name: reader.name,
+                expiry: record.expiry.map { max($0, 1) } ?? 0,
+                payload: DumpPayload.make(
+                    type: reader.value.type,
+                    value: try values.read(upToCount: reader.value.range.count) ?? Data(),
+                    version: reader.header.version
+                )
+            )
+            RESPEncoder.append(key.restoreCommand(), to: &pending)
+            count += 1
+            if pending.count >= batchBytes {
+                try Task.checkCancellation()
+                try output.write(contentsOf: pending)
+                pending = []
+            }
+        }
+        let libraries = reader.libraries.map { RESPCommand("FUNCTION", "LOAD", .bytes($0)) }
+        try output.write(contentsOf: pending + RESPEncoder.encode(libraries + [end(keys: count)]))
     }
 }
 
-/// The backup of a stopped node: a directory on its host, with an RDB file or an AOF.
+/// A backup of data files: a directory on the host of a node, with an RDB file or an AOF.
 ///
-/// A temporary server on that host loads the files, because an AOF consists of commands, which must not run elsewhere.
+/// A temporary server on that host converts an AOF, because it consists of commands, which must not run elsewhere.
 private struct SavedDataFiles: Sendable {
-    /// Continues a SCAN for about 4 MB.
-    ///
-    /// The arguments are the cursor, and the current Unix time in milliseconds. The reply is a line with the next cursor
-    /// and the number of keys, followed by one RESTORE command for each key.
-    private static let exportScript = #"""
-        local cursor, commands, bytes = ARGV[1], {}, 0
-        local function bulk(text) return '$' .. #text .. '\r\n' .. text .. '\r\n' end
-        repeat
-          local page = redis.call('SCAN', cursor, 'COUNT', 1)
-          cursor = page[1]
-          for _, key in ipairs(page[2]) do
-            local ttl, payload = redis.call('PTTL', key), redis.call('DUMP', key)
-            if payload then
-              local expiry = string.format('%.0f', ttl < 0 and 0 or ARGV[2] + ttl)
-              local arguments = bulk(key) .. bulk(expiry) .. bulk(payload) .. bulk('ABSTTL')
-              commands[#commands + 1] = '*5\r\n' .. bulk('RESTORE') .. arguments
-              bytes = bytes + #arguments
-            end
-          end
-        until cursor == '0' or bytes > 4000000
-        return cursor .. ' ' .. #commands .. '\n' .. table.concat(commands)
-        """#
-    private static let loadTimeout: Duration = .seconds(600)
+    private static let sessionTimeout: Duration = .seconds(86_400)
+    private static let idleTimeout: Duration = .seconds(600)
 
     private var shell = RepairShell()
     private var directory: String
-    private let executable: String
-    private let clock: any MonotonicClock
 
     /// Nil if the location is not such a directory.
-    init?(location: String, executable: String, access: ClusterAccess) throws {
-        self.executable = executable
-        clock = access.clock
+    init?(location: String, access: ClusterAccess) throws {
         directory = location
         if FileManager.default.fileExists(atPath: location + "/redis.conf") { return }
         guard let separator = location.firstRange(of: "=/"),
@@ -79,82 +112,19 @@ private struct SavedDataFiles: Sendable {
         directory = "/" + location[separator.upperBound...]
     }
 
-    /// Writes the keys and functions as a ``BackupFile``; stops the temporary server even if the task is cancelled.
-    func export(to path: String) async throws {
-        let server: String
-        do {
-            server = try await Uninterruptible.run {
-                try await shell.run(.load(directory, with: executable), within: Self.loadTimeout)
-            }
-        } catch {
-            throw JournalError("\(executable) failed to load \(directory): \(error)")
-        }
-        do {
-            try await write(from: server, to: path)
-        } catch {
-            await Uninterruptible.run { await stop(server) }
-            throw error
-        }
-        await Uninterruptible.run { await stop(server) }
-    }
-
-    private func stop(_ server: String) async {
-        do {
-            try await shell.run(.unload(server))
-        } catch {
-            Warnings.report("the temporary server in \(server) may still be running", error: error)
-        }
-    }
-
-    private func write(from server: String, to path: String) async throws {
+    /// Copies the dataset to a local RDB file.
+    func downloadRDB(to path: String, executable: String) async throws {
         let file = FileHandle(fileDescriptor: try SafeFile.create(path), closeOnDealloc: true)
-        let info = try await infoAfterLoading(of: server)
-        let origin = BackupFile.Origin(node: NodeName(directory), cluster: ClusterIdentity(targets: [], members: []))
-        try file.write(contentsOf: RESPEncoder.encode([try BackupFile.start(origin)]))
-        if (info.integer("number_of_libraries") ?? 0) > 0 {
-            let json = Data(try await ask(server, "--json", "FUNCTION", "LIST", "WITHCODE"))
-            let libraries = try JSONSerialization.jsonObject(with: json) as? [[String: Any]] ?? []
-            let codes = libraries.compactMap { $0["library_code"] as? String }
-            try file.write(contentsOf: RESPEncoder.encode(codes.map { RESPCommand("FUNCTION", "LOAD", .text($0)) }))
+        let transport = try shell.access.command(for: shell.node, routes: shell.routes)
+        try await ShellSession.with(transport, within: Self.sessionTimeout, silence: Self.idleTimeout) { session in
+            func output(of command: ShellCommand, functions: String = "") async throws -> [UInt8] {
+                let reply = try await session.ask([command], functions: functions)[0]
+                try Task.checkCancellation()
+                guard reply.status == 0 else { throw ShellError(reply.lastLine) }
+                return reply.bytes
+            }
+            _ = try await output(of: .openRDB(in: directory, with: executable), functions: ShellCommand.functions)
+            while case let part = try await output(of: .readRDB), !part.isEmpty { try file.write(contentsOf: part) }
         }
-        var total = 0
-        for database in info.databases.keys.sorted() {
-            try file.write(contentsOf: RESPEncoder.encode([RESPCommand("SELECT", .number(database))]))
-            var cursor = "0"
-            repeat {
-                let now = Int(Date.now.timeIntervalSince1970 * 1000)
-                let reply = try await ask(server, "-n", "\(database)", "EVAL", Self.exportScript, "0", cursor, "\(now)")
-                let header = reply.prefix { $0 != UInt8(ascii: "\n") }
-                let fields = String(decoding: header, as: UTF8.self).split(separator: " ")
-                guard fields.count == 2, let count = Int(fields[1]) else {
-                    throw JournalError("the keys in \(directory) can't be read: \(fields.joined(separator: " ")).")
-                }
-                // The client ends its output with a newline.
-                try file.write(contentsOf: reply.dropFirst(header.count + 1).dropLast())
-                cursor = String(fields[0])
-                total = total.plus(count)
-            } while cursor != "0"
-        }
-        try file.write(contentsOf: RESPEncoder.encode([BackupFile.end(keys: total)]))
-    }
-
-    private func infoAfterLoading(of server: String) async throws -> InfoText {
-        let deadline = clock.now + Self.loadTimeout
-        while clock.now < deadline {
-            let info = InfoText(String(decoding: try await ask(server, "INFO"), as: UTF8.self))
-            if info["loading"] == "0" { return info }
-            await clock.wait(for: .milliseconds(500))
-        }
-        throw JournalError("\(executable) did not finish loading \(directory) within ten minutes.")
-    }
-
-    private func ask(_ server: String, _ arguments: String...) async throws -> [UInt8] {
-        try Task.checkCancellation()
-        let command = ShellCommand.ask(server, arguments: arguments, executable: executable)
-        let reply = try await Uninterruptible.run { try await shell.call([command])[0] }
-        guard reply.status == 0 else {
-            throw JournalError("the keys in \(directory) can't be read: \(reply.lastLine).")
-        }
-        return Array(reply.bytes)
     }
 }

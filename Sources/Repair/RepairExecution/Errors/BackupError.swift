@@ -15,6 +15,8 @@ package enum BackupError: Error {
     case unreadableKeys(NodeName, errorCode: String)
     case keysNotListed(NodeName)
     case hiddenKeys(NodeName, count: Int)
+    case keysInForeignSlot(NodeName)
+    case snapshotFailed(NodeName)
     case dataFilesNotFound
     case failed(NodeName, cause: RepairError)
     case syncedMeanwhile(NodeName)
@@ -44,6 +46,11 @@ extension BackupError: CustomStringConvertible {
             "cannot list the keys of \(node)"
         case .hiddenKeys(let node, let count):
             "\(node) has \(count.plural("unreadable key")) in slots that it does not own"
+        case .keysInForeignSlot(let node):
+            "\(node) replies MOVED for keys in a slot that its shard does not own. For a replica, add --ssh, so that "
+                + "rcdoctor can back up its RDB file instead"
+        case .snapshotFailed(let node):
+            "BGSAVE failed on \(node). Its log has the reason"
         case .dataFilesNotFound:
             "the data files could not be located"
         case .failed(let node, let cause):

@@ -43,11 +43,11 @@ extension RepairConnections {
         }
     }
 
-    /// Copies the data files of a stopped node into a directory next to them.
+    /// Copies the data files of a node into a directory next to them.
     func save(_ copy: DataCopy, as name: String, executable: String?) async throws(RepairError) -> SavedBackup {
-        let files = copy.place == .aof ? copy.files.aof : [copy.files.rdb].compactMap(\.self)
-        let main = files.first { ["aof-manifest", "aof", "rdb"].contains($0.kind) }
-        guard let main, let rdb = copy.files.facts.first(where: { $0.kind == "rdb" }) else {
+        guard let rdb = copy.files.facts.first(where: { $0.kind == "rdb" }) else { throw .backup(.dataFilesNotFound) }
+        let files = copy.place == .aof ? copy.files.aof : [rdb]
+        guard let main = files.first(where: { ["aof-manifest", "aof", "rdb"].contains($0.kind) }) else {
             throw .backup(.dataFilesNotFound)
         }
         let prefix = FilePath.absolute("rcdoctor-copy-\(name)", in: FilePath.directory(of: rdb.path))
@@ -66,7 +66,7 @@ extension RepairConnections {
             path: directory,
             bytes: bytes,
             keys: nil,
-            executable: executable ?? "redis-server",
+            executable: main.kind == "rdb" ? nil : executable ?? SavedBackup.defaultExecutable,
             isRemote: !nodesOnThisHost.contains(copy.node)
         )
     }

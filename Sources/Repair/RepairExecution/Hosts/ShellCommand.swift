@@ -57,18 +57,15 @@ struct ShellCommand: ShellCall {
         ShellCommand("r_save", prefix, String(bytes / 1024), config, more: files)
     }
 
-    /// Starts a server on a Unix socket with a copy of such a directory, and prints the directory of that socket.
-    static func load(_ directory: String, with executable: String) -> ShellCommand {
-        ShellCommand("r_load", directory, executable)
+    /// Opens the dataset in such a directory as an RDB file, for `readRDB` in the same shell.
+    ///
+    /// - Parameter executable: the server that converts an AOF; it runs on a copy of the files, without a TCP port.
+    static func openRDB(in directory: String, with executable: String) -> ShellCommand {
+        ShellCommand("r_open_rdb", directory, executable)
     }
 
-    /// Runs the command-line client that belongs to a server binary against the server that `load` has started.
-    static func ask(_ directory: String, arguments: [String], executable: String) -> ShellCommand {
-        ShellCommand("r_ask", directory, executable, more: arguments)
-    }
-
-    /// Stops the server that `load` has started, and removes its directory.
-    static func unload(_ directory: String) -> ShellCommand { ShellCommand("r_unload", directory) }
+    /// Prints the next 16 MiB of the file that `openRDB` has opened; nothing at its end.
+    static let readRDB = ShellCommand("r_read_rdb")
 
     /// The sh functions that implement the commands, for GNU and BusyBox utilities on Linux.
     ///
@@ -81,6 +78,8 @@ struct ShellCommand: ShellCall {
     /// - `r_private PREFIX` creates a private directory and changes to it.
     /// - `r_sync PATH…` writes files and directories to disk, where the host supports that.
     /// - `r_put PATH` replaces a name with standard input, with the attributes of the file on descriptor 3.
+    /// - `r_convert SERVER` loads the backup in the current directory, and prints the path of an RDB file in `$work`.
+    /// - `r_find_rdb DIRECTORY SERVER` prints the path of an RDB file with the dataset of a backup.
     static let functions = """
         r_fail() { echo "$1"; exit "${2:-1}"; }
         r_cd() {
@@ -186,23 +185,47 @@ struct ShellCommand: ShellCall {
           r_sync ./* aof/* . ..
           echo "$here"
         )
-        r_load() (
+        r_convert() (
+          trap 'kill -9 $pid 2>/dev/null; rm -rf "$work"' EXIT
+          trap 'exit 1' HUP INT PIPE TERM
+          cp -R ./* "$work" && cd "$work" || exit
+          # An AOF does not record how many databases its server had, and each costs up to 6 kB of memory.
+          for databases in 1024 32768 1048576; do
+            : >log
+            "$1" ./redis.conf --port 0 --unixsocket socket --databases $databases --dbfilename converted.rdb \\
+              --save 86400 1 >>log 2>&1 &
+            pid=$! stopped=
+            while kill -0 $pid 2>/dev/null; do
+              if grep -q 'Error trying to save' log; then kill -9 $pid
+              # SIGTERM makes the server save its dataset and exit.
+              elif [ -z "$stopped" ] && grep -qi 'ready to accept' log; then kill $pid; stopped=1; fi
+              # The output keeps the connection alive, and ends this function if rcdoctor has gone.
+              echo >&2; sleep 0.2 2>/dev/null || sleep 1
+            done
+            pid=
+            grep -qE 'DB index is out of range|more than [0-9]+ databases' log || break
+            rm -f converted.rdb
+          done
+          [ -f converted.rdb ] || r_fail "$1 failed to load the files: $(grep . log | tail -n 3 | tr '\\n' ' ')"
+          trap - EXIT
+          readlink -f converted.rdb
+        )
+        r_find_rdb() (
           r_enter "$1/."
-          # The server runs with the config file of this directory.
+          # A server may run with the config file of this directory.
           r_trusted . && [ ! -k . ] && ! r_shared || r_fail "another user can change $here. Run this as its owner"
-          dir=$(mktemp -d) && cp -R ./* "$dir" && cd "$dir" || return 1
-          "$2" ./redis.conf --port 0 --unixsocket "$dir/socket" --save '' --daemonize yes --logfile log --pidfile pid &&
-            for try in 1 2 3 4 5 6 7 8 9 10; do if [ -S socket ]; then echo "$dir"; return; fi; sleep 1; done
-          tail -n 1 log 2>/dev/null; rm -rf "$dir"; return 1
+          name=$(sed -n 's/^dbfilename "\\(.*\\)"$/\\1/p' redis.conf) || exit
+          if [ -z "$name" ]; then r_convert "$2"; else r_open "$name" && echo "$here/$name"; fi
         )
-        r_ask() (
-          client=$(command -v "${2%-server}-cli" || command -v redis-cli || command -v valkey-cli) ||
-            r_fail "neither redis-cli nor valkey-cli is installed on this host"
-          socket=$1/socket && shift 2
-          unset REDISCLI_AUTH VALKEYCLI_AUTH
-          "$client" -s "$socket" --raw "$@" </dev/null
-        )
-        r_unload() { [ -S "$1/socket" ] || return 0; kill -9 "$(cat "$1/pid")"; rm -rf "$1"; }
+        r_open_rdb() {
+          work=$(mktemp -d) || return
+          rdb=$(r_find_rdb "$@") && exec 5<"$rdb" &&
+            rdb=$([ "$(readlink /proc/self/fd/5)" = "$rdb" ] || r_fail "$rdb has just been replaced")
+          # The open file outlasts its name, so nothing is left behind if rcdoctor is killed.
+          failed=$? && rm -rf "$work"
+          printf '%s\\n' "$rdb"; return $failed
+        }
+        r_read_rdb() { dd bs=1048576 count=16 <&5 2>/dev/null; }
         r_version() {
           case $(r_start "$1" / "$2" --version) in *" v=$3"[!0-9]*) return 0 ;; esac
           echo "the server ran version $3, but $2 is missing or a different version. Start the correct binary manually"

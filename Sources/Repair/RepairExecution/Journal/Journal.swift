@@ -20,7 +20,7 @@ package struct Journal: Sendable {
     package let path: String
     private let stateDirectory: URL
     /// Where the keys of running nodes are backed up.
-    private var backupDirectory: URL { stateDirectory.appending(path: "copies") }
+    var backupDirectory: URL { stateDirectory.appending(path: "copies") }
 
     /// Starts a new journal, readable by its owner alone.
     package init(in directory: URL, targets: [String], members: [String]? = nil, request: String? = nil, tool: String)

@@ -3,7 +3,6 @@ import Derivations
 import Examination
 import Facts
 import Foundation
-import Hosts
 import Localization
 import Nodes
 import Platform
@@ -65,8 +64,7 @@ package struct RepairExecutor: Sendable {
     private let vitalSigns: VitalSignsMonitor
     private let gate: LiveGate
     private let journal: Journal
-    private let hosts: HostSample
-    private let cluster: ClusterIdentity
+    private let backups: StepBackups
     private let saved = BackedUpDatasets()
     private let options: RepairOptions
 
@@ -76,8 +74,7 @@ package struct RepairExecutor: Sendable {
         vitalSigns = VitalSignsMonitor(connections: connections, examination: examination)
         gate = LiveGate(connections: connections, examination: examination)
         self.journal = journal
-        hosts = examination.hosts
-        cluster = ClusterIdentity(examination)
+        backups = StepBackups(connections: connections, examination: examination, journal: journal)
     }
 
     /// Records the baseline of the vital signs; call it before the first step.
@@ -160,6 +157,7 @@ package struct RepairExecutor: Sendable {
             }
         }
         let failure = try await failure(after: step, number: number, merged: merged)
+        await backups.records.forgetPromoted(by: step, connections: connections)
         // A Sentinel makes the other replicas rewrite their files while the checks wait.
         if case .sentinelFailover = step.action { await fileModes.restore() }
         if let failure {
@@ -237,45 +235,17 @@ package struct RepairExecutor: Sendable {
         let datasets =
             step.parameters.backsUpDataFiles ? verdict.datasetsToBackUp.map(\.onDisk) : verdict.datasetsToBackUp
         for copy in datasets where !saved.contains(copy) {
-            let backup = try await save(copy, loss: verdict.loss(of: copy), number: number, during: pause)
+            let backup = try await backups.save(
+                copy,
+                loss: verdict.loss(of: copy),
+                for: step,
+                number: number,
+                during: pause
+            )
             report(.saved(number: number, backup))
             saved.insert(copy)
         }
         return verdict
-    }
-
-    private func save(_ copy: DataCopy, loss: WriteLoss, number: Int, during pause: WritePause?)
-        async throws(RepairError) -> SavedBackup
-    {
-        do throws(RepairError) {
-            var result: SavedBackup
-            if copy.place == .memory {
-                let saver = BackupWriter(
-                    connections: connections,
-                    origin: BackupFile.Origin(node: copy.node, cluster: cluster),
-                    pause: pause
-                )
-                result = try await saver.save(
-                    to: journal.copyPath(step: number, node: copy.node),
-                    estimate: copy.bytes ?? 0
-                )
-            } else {
-                let name = journal.copyName(step: number, node: copy.node)
-                result = try await connections.save(
-                    copy,
-                    as: name,
-                    executable: hosts.executable(of: copy.node)
-                )
-            }
-            result.loss = loss
-            // If the failure persists, the next write to the journal stops the repair.
-            withWarningOnFailure("the backup \(result.path) could not be recorded in the journal") {
-                try journal.append(journal.entry(saved: result, step: number))
-            }
-            return result
-        } catch {
-            throw .backup(.failed(copy.node, cause: error))
-        }
     }
 
     /// Verifies a step that has run, and returns nil if all is well.

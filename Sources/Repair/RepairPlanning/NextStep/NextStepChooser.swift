@@ -43,8 +43,10 @@ struct NextStepChooser {
             { causes.first(where: deniesFailover).map(manualStep) },
             { requests.first(where: \.endsOutage)?.step },
             { recovery.outages.isEmpty ? nil : apply(plan) },
+            { restore(before: safe) },
             { apply(safe) },
             { examination.unfinishedChange },
+            { finalSync },
             { choice(among: causes.filter { $0.ownSeverity == .critical || $0.clientEffect != .unproved }) },
             { causes.first { $0.clientEffect == .writesFail && !hasSteps($0) }.map(manualStep) },
             { requests.first?.step },
@@ -56,9 +58,9 @@ struct NextStepChooser {
             { examination.unmetGoal.map { NextStep($0) } },
         ]
         for candidate in candidates {
-            if let step = candidate() { return step }
+            if let step = candidate() { return examination.namingBackups(in: step) }
         }
-        return nil
+        return examination.restoreStep
     }
 
     /// The functions of rules/dependencies.yaml that resume by themselves after a server has returned.
@@ -102,12 +104,30 @@ struct NextStepChooser {
     }
 
     private var urgentBackup: NextStep? {
-        guard examination.failure(repeatedBy: plan) == nil else { return nil }
-        let replicas = language.names(plan.steps.filter { $0.action == .saveCopy }.map(\.node))
+        let saved = examination.backups.filter { $0.original == .awaitingSync }.map(\.node)
+        let unsaved = plan.steps.filter { $0.action == .saveCopy && !saved.contains($0.node) }.map(\.node)
+        guard !unsaved.isEmpty, examination.failure(repeatedBy: plan) == nil else { return nil }
+        let replicas = language.names(unsaved)
         let text = language.localized(
             "A full sync is about to overwrite the data of \(replicas). Unless you have a backup, run the repair now:"
         )
         return NextStep(text, command: examination.command())
+    }
+
+    /// The restore of lost writes, unless it would fail, or the safe steps may still rescue the original dataset.
+    private func restore(before safe: RepairPlan) -> NextStep? {
+        let mayBeRescued = examination.backups.contains { $0.needsRestore && $0.original == .awaitingSync }
+        guard examination.needsRestore, examination.canRestore, !mayBeRescued || safe.steps.isEmpty else { return nil }
+        return examination.restoreStep
+    }
+
+    /// The wait for replicas whose own writes have been restored on their master.
+    private var finalSync: NextStep? {
+        waitForSync(of: examination.backups.filter { $0.isRestored && $0.original == .awaitingSync }.map(\.node))
+    }
+
+    private func waitForSync(of replicas: [NodeName]) -> NextStep? {
+        replicas.isEmpty ? nil : NextStep(language.localized("Wait for the full sync of \(language.names(replicas))."))
     }
 
     /// The repair of the failure's cause, or else another part of the plan that repeats no failed step.
@@ -218,8 +238,7 @@ struct NextStepChooser {
             )
         }
         let syncing = examination.unsyncedReplicas.filter { $0.info?["master_sync_in_progress"] == "1" }.map(\.name)
-        return syncing.isEmpty
-            ? nil : NextStep(language.localized("Wait for the full sync of \(language.names(syncing))."))
+        return waitForSync(of: syncing)
     }
 
     private func manualStep(for finding: Finding) -> NextStep {

@@ -11,19 +11,11 @@ package struct RepairFollowUp {
     /// What has to be done later.
     package private(set) var reminders: [NextStep] = []
 
-    /// - Parameters:
-    ///   - restore: the restore of the backups that have lost writes, if any.
-    ///   - manualBackup: see `Examination.manualBackup`.
-    package init(restore: NextStep?, manualBackup: NextStep?, scope: RepairScope, in examination: Examination) {
+    /// - Parameter manualBackup: see `Examination.manualBackup`.
+    package init(manualBackup: NextStep?, scope: RepairScope, in examination: Examination) {
         withheld = scope.withheldSteps(in: examination)
-        // A restore needs running masters. It comes before other repairs, because no later scan knows of the backups.
-        if let restore, examination.hasOutage || withheld?.risk == .destructive {
-            reminders.append(restore)
-        } else {
-            next = restore
-        }
         guard let manualBackup else { return }
-        if restore != nil || RepairPlanner.plan(examination).next != nil {
+        if RepairPlanner.plan(examination).next != nil {
             reminders.append(manualBackup)
         } else {
             next = manualBackup

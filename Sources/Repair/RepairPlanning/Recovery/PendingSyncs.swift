@@ -50,7 +50,7 @@ struct PendingSyncs {
 
 extension NodeSample {
     /// Whether a replica of this server has requested a full sync that has not ended.
-    fileprivate var hasWaitingReplica: Bool {
+    var hasWaitingReplica: Bool {
         info.flatMap { ReplicationInfo($0) }?.replicas.contains { $0.state != "online" } ?? false
     }
 }

@@ -1,0 +1,53 @@
+package import ClusterModel
+import Derivations
+package import Diagnosis
+package import Examination
+import Localization
+import Nodes
+
+extension Examination {
+    /// Whether some writes are known to exist only in a backup.
+    package var needsRestore: Bool { backups.contains(where: \.needsRestore) }
+
+    /// The recommendation to restore the writes that exist only in backups; nil if there are none.
+    ///
+    /// One command restores all backups that need the same options as the oldest one.
+    package var restoreStep: NextStep? {
+        guard let oldest = backups.first(where: \.needsRestore) else { return nil }
+        let restored = backups.filter { $0.needsRestore && $0.options == oldest.options }
+        let nodes = language.names(restored.map(\.node).withoutDuplicates)
+        let text = language.localized(
+            """
+            Some writes that \(nodes) had received are missing on the master, but are in a backup. The following \
+            command restores the missing keys, and replaces no current value. It also brings back any keys that \
+            clients have deleted since:
+            """
+        )
+        let arguments =
+            targets.map(ShellWord.quoted) + sample.commandLine.allOptions
+            + restored.flatMap { ["--restore", ShellWord.quoted($0.location)] } + oldest.options
+        return NextStep(text, command: (["rcdoctor fix"] + arguments).joined(separator: " "))
+    }
+
+    /// Whether a full sync of this replica has begun, or its master has accepted one.
+    package func hasAcceptedSync(of replica: NodeName) -> Bool {
+        let copy = copies[replica]
+        return copy.process?.isSyncing == true || member(copy.master)?.hasWaitingReplica == true
+    }
+
+    /// Whether each key has one master that serves it, which a restore requires.
+    var canRestore: Bool { !hasOutage && masters.allSatisfy { $0.nodes?.myself?.openSlots.isEmpty != false } }
+
+    /// The step, preceded by the names of the backups that have to be restored after it.
+    func namingBackups(in step: NextStep) -> NextStep {
+        let later = backups.filter { $0.needsRestore && step.command?.contains(ShellWord.quoted($0.location)) != true }
+        guard !later.isEmpty else { return step }
+        let locations = later.map(\.location).joined(separator: ", ")
+        let reminder = language.localized(
+            "Some writes are in a backup (\(locations)). After this step, scan again for the command that restores them."
+        )
+        var step = step
+        step.text = language.sentences([reminder, step.text])
+        return step
+    }
+}
