@@ -30,7 +30,6 @@ struct ApplyRun {
     private var confirmed: [RepairStep] = []
     /// The journal of the request; nil until its first step, unless it continues an earlier run.
     private var journal: Journal?
-    private var finishedJournals: [Journal] { [journal].compactMap(\.self) }
     /// See `Examination.manualBackup`.
     private var manualBackup: NextStep?
 
@@ -385,9 +384,8 @@ struct ApplyRun {
             if flags.format == .terminal { reports.customOutput = { _ in Data(result.utf8) } }
             return try await reports.write(after, with: scanner.book)
         }
-        var after = after
         let labels = after.diagnosis.labels
-        let review = try await BackupReview(of: finishedJournals, in: &after, access: scanner.access)
+        let review = try await BackupReview(of: [journal].compactMap(\.self), in: &after, access: scanner.access)
         let restore = after.restoreStep
         if let doubt = review.undecidedNotice(in: language) { remind(of: doubt, labels: labels) }
         if let restore, after.diagnosis.unmutedFindings.isEmpty, after.diagnosis.isComplete, flags.format == .terminal {

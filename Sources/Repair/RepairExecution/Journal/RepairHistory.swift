@@ -113,7 +113,11 @@ package struct RepairHistory {
 extension JournalState {
     /// The recommendation to resume the request; nil if the findings show everything that is left.
     fileprivate func recommendation(in examination: Examination) -> NextStep? {
-        guard current.goal.hasBegun else { return nil }
+        let hasFailed = changes.contains { change in
+            examination.failedSteps.contains { $0.node == change.step.node && $0.command == change.step.command.shown }
+        }
+        // Resuming would repeat the failure, but the operator must know if the clients' master is still a replica.
+        guard current.goal.hasBegun, !hasFailed || current.goal.master != nil else { return nil }
         let language = Language.current
         let change = current.command(for: cluster.targets, options: [])
         var sentences = [language.localized("An earlier change did not finish: \(change).")]
