@@ -86,7 +86,7 @@ extension RealClusters {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 let backup = try await backUpDivergedReplica(in: group)
                 try group[1].execute("REPLICAOF", "NO", "ONE")
-                try group[1].execute("DEL", "old0")
+                try group[1].ask("DEL", "old0")
                 try group[0].execute("REPLICAOF", "127.0.0.1", "\(group.ports[1])")
                 try await sync(group[0])
                 let scan = try await group.doctorOnAll("scan")
@@ -161,7 +161,7 @@ extension RealClusters {
                 try group[0].execute("SET", deleted, "value")
                 try group[1].writeKeys(count: 1, prefix: TestCluster.key(inSlot: 6_000))
                 for index in [0, 1] { try group[index].execute("SAVE") }
-                try group[0].execute("DEL", deleted)
+                try group[0].ask("DEL", deleted)
                 try beginMigration(in: group)
                 group[1].kill()
                 try await group[1].start()
@@ -179,35 +179,34 @@ extension RealClusters {
 
         @Test(
             "the backup of a replica has the keys of a slot that its master was importing",
+            .requires(.server(.redis72)),
             .requires(.server(.redis88)),
             .requires(.server(.valkey91)),
-            arguments: ["redis-8.8.0", "valkey-9.1.0"]
+            arguments: ["redis-7.2.11", "redis-8.8.0", "valkey-9.1.0"]
         )
         func importingReplica(server: String) async throws {
-            try await TestCluster.withDaemons(
-                nodes: 6,
-                topology: .cluster,
-                executables: [try executable(server)],
-                settings: { _ in ["appendonly yes", "cluster-node-timeout 60000"] }
-            ) { group in
+            let path = try executable(server)
+            try await TestCluster.withDaemons(nodes: 6, topology: .cluster, executables: [path]) { group in
                 try group[0].writeKeys(count: 20, prefix: TestCluster.key(inSlot: 100))
                 try beginMigration(in: group)
                 let replica = try #require(
                     try group.members.first { try $0.info("master_port") == "\(group.ports[1])" }
                 )
                 try await wait(for: "the migrated key") { try replica.keyCount() == 1 }
-                // Without a majority of the masters, the replica can't be elected.
-                for index in [1, 2] { group[index].kill() }
+                try await replica.lockOut()
+                try group[1].execute("FLUSHALL")
 
-                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
-                let saved = try Regex(#"\#(replica.port) +backup saved[^\n]*\n[^\n]*\n[^\n]*--restore (\S+)"#)
-                let backup = try #require(fix.output.firstMatch(of: saved)?[1].substring, "\(fix.text)")
-                try await TestServer.with(executable: try executable(server)) { other in
-                    _ = try await group.shell(
-                        "env -u REDISCLI_AUTH rcdoctor fix \(other.name) --restore \(backup) --yes"
-                    )
-                    #expect(try other.keyCount() == 1, "\(fix.text)")
-                }
+                let fix = try await group.doctorOnAll(
+                    "fix",
+                    "--apply",
+                    "--allow",
+                    "destructive",
+                    "--confirm",
+                    replica.name
+                )
+                let backup = try #require(fix.output.firstMatch(of: /--restore (\S+)/), "\(fix.text)").1
+                let restore = try await group.doctorOnAll("fix", "--restore", String(backup), "--yes")
+                #expect(restore.output.contains("1 key was restored"), "\(fix.text)\(restore.text)")
             }
         }
     }

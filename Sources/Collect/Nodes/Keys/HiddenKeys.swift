@@ -11,6 +11,11 @@ package enum HiddenKeys {
         [RESPCommand("MULTI"), RESPCommand("DBSIZE"), RESPCommand("CLUSTER", "INFO")]
         + (0..<HashSlot.count).map { RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number($0)) } + [RESPCommand("EXEC")]
 
+    /// Whether an atomic slot migration hides keys on purpose, until it has ended and its source has deleted them.
+    package static func areExpected(clusterInfo: RESPValue) -> Bool {
+        InfoText(clusterInfo.string ?? "").entries.contains { $0.field.contains("migration_active") && $0.value != "0" }
+    }
+
     /// Returns the number of keys that are not counted in any slot; nil if a command was refused.
     ///
     /// - Parameter reply: the reply to the EXEC that ends `commands`.
@@ -18,9 +23,7 @@ package enum HiddenKeys {
         guard let replies = reply.array, replies.count == HashSlot.count + 2, let total = replies[0].integer else {
             return nil
         }
-        // An atomic slot migration hides keys on purpose, until it has ended and its source has deleted them.
-        let activity = InfoText(replies[1].string ?? "").entries.filter { $0.field.contains("migration_active") }
-        if activity.contains(where: { $0.value != "0" }) { return 0 }
+        if areExpected(clusterInfo: replies[1]) { return 0 }
         let counts = replies.dropFirst(2).compactMap(\.integer)
         return counts.count == HashSlot.count ? max(0, counts.reduce(Int(total)) { $0.minus(Int($1)) }) : nil
     }

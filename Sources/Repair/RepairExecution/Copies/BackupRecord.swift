@@ -56,17 +56,16 @@ struct BackupRecord: Codable, Sendable {
             && servers.allSatisfy { $0.nodes == nil && $0.info.map(hasStartedSinceBackup) == true }
     }
 
-    /// Whether a master was promoted with this dataset, so that the backup was only a precaution.
+    /// Whether a master was promoted or started with this dataset, so that the backup was only a precaution.
     func isContinued(by info: InfoText) -> Bool {
-        guard isFromMemory, info["role"] == "master", let replicationID, let offset else { return false }
+        guard backup.slots == nil, info["role"] == "master", let replicationID, let offset else { return false }
         return info["master_replid2"] == replicationID && (info.integer("second_repl_offset") ?? -1) > offset
     }
 
-    /// What has become of the dataset; nil if the node is a member that does not respond.
+    /// What has become of the dataset; nil if the examination does not show that.
     func original(in examination: Examination) -> KnownBackup.Original? {
-        guard !isOverwritten, let node = examination.sample.nodes.first(where: { $0.name == backup.node }) else {
-            return .lost
-        }
+        if isOverwritten { return .lost }
+        guard let node = examination.sample.nodes.first(where: { $0.name == backup.node }) else { return nil }
         guard let info = node.info else { return isFromMemory ? nil : .intact }
         let copy = examination.copies[node.name]
         let isInSameStream = info["master_replid"] == replicationID

@@ -2,6 +2,7 @@ package import ClusterModel
 import Derivations
 import Foundation
 import Localization
+import Nodes
 import Platform
 import RESP
 package import RepairPlanning
@@ -81,8 +82,8 @@ struct BackupWriter {
     }
 
     private func write(to file: FileHandle) async throws -> Int {
-        let isInCluster =
-            try await connections.send(RESPCommand("CLUSTER", "INFO"), to: node, lane: .backup).error == nil
+        let clusterInfo = try await connections.send(RESPCommand("CLUSTER", "INFO"), to: node, lane: .backup)
+        let isInCluster = clusterInfo.error == nil
         let (before, after) = try await readAccessCommands(isInCluster: isInCluster)
         // A node serves the keys of a slot that it imports only after ASKING.
         let asking = isInCluster ? [RESPCommand("ASKING")] : []
@@ -113,6 +114,14 @@ struct BackupWriter {
                 guard let error = replies.compactMap(\.error).first(where: { $0.kind != .ask }) else { return replies }
                 if case .moved = error.kind { throw .backup(.keysInForeignSlot(node)) }
                 throw .backup(.unreadableKeys(node, errorCode: error.code))
+            }
+            if isInCluster, !HiddenKeys.areExpected(clusterInfo: clusterInfo) {
+                // A replica of Redis 8.8 leaves the slots that its master imports out of SCAN and DBSIZE, but not INFO.
+                let size = RESPCommand("DBSIZE")
+                let replies = try await ask([size, RESPCommand("INFO", "keyspace"), size])
+                let visible = replies.compactMap(\.integer).max() ?? 0
+                let held = InfoText(replies[1].string ?? "").databases[database] ?? 0
+                if held > visible { throw RepairError.backup(.keysInForeignSlot(node)) }
             }
             var cursor = "0"
             repeat {

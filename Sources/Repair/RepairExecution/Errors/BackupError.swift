@@ -47,8 +47,8 @@ extension BackupError: CustomStringConvertible {
         case .hiddenKeys(let node, let count):
             "\(node) has \(count.plural("unreadable key")) in slots that it does not own"
         case .keysInForeignSlot(let node):
-            "\(node) replies MOVED for keys in a slot that its shard does not own. For a replica, add --ssh, so that "
-                + "rcdoctor can back up its RDB file instead"
+            "\(node) has keys in a slot that its shard does not own, and does not serve them. For a replica, add "
+                + "--ssh, so that rcdoctor can back up its RDB file instead"
         case .snapshotFailed(let node):
             "BGSAVE failed on \(node). Its log has the reason"
         case .dataFilesNotFound:
