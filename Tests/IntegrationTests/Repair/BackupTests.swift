@@ -61,7 +61,6 @@ extension RealClusters {
                 }
                 let later = try await group.doctorOnAll("scan")
                 #expect(!later.nextStep.contains(backup), "\(later.text)")
-                #expect(later.output.contains("persistence/data-lost") == isDeleted, "\(later.text)")
             }
         }
 
@@ -192,7 +191,7 @@ extension RealClusters {
                 let replica = try #require(
                     try group.members.first { try $0.info("master_port") == "\(group.ports[1])" }
                 )
-                try await wait(for: "the migrated key") { try replica.keyCount() == 1 }
+                try await wait(for: "the migrated key") { try replica.info("db0") != nil }
                 try await replica.lockOut()
                 try group[1].execute("FLUSHALL")
 

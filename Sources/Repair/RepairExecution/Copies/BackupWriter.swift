@@ -119,9 +119,10 @@ struct BackupWriter {
                 // A replica of Redis 8.8 leaves the slots that its master imports out of SCAN and DBSIZE, but not INFO.
                 let size = RESPCommand("DBSIZE")
                 let replies = try await ask([size, RESPCommand("INFO", "keyspace"), size])
-                let visible = replies.compactMap(\.integer).max() ?? 0
                 let held = InfoText(replies[1].string ?? "").databases[database] ?? 0
-                if held > visible { throw RepairError.backup(.keysInForeignSlot(node)) }
+                if let visible = replies.compactMap(\.integer).max(), visible < held {
+                    throw RepairError.backup(.keysInForeignSlot(node))
+                }
             }
             var cursor = "0"
             repeat {

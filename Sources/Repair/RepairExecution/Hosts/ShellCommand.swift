@@ -215,6 +215,7 @@ struct ShellCommand: ShellCall {
           # A server may run with the config file of this directory.
           r_trusted . && [ ! -k . ] && ! r_shared || r_fail "another user can change $here. Run this as its owner"
           name=$(sed -n 's/^dbfilename "\\(.*\\)"$/\\1/p' redis.conf) || exit
+          if [ -z "$name" ] && [ -f dump.rdb ] && ! grep -q '^appendonly yes' redis.conf; then name=dump.rdb; fi
           if [ -z "$name" ]; then r_convert "$2"; else r_open "$name" && echo "$here/$name"; fi
         )
         r_open_rdb() {
