@@ -136,7 +136,8 @@ class Operator:
             status, output = self.repair(command, ledger) if changes_servers else self.run(command)
             text, printed = doctor.next_step(output, self.subcommands)
             # No host is permanently lost in these histories, so the condition of --gone is never met.
-            if printed and "--gone" not in printed:
+            # Nor has the application switched to a new password, which is the condition of --retire.
+            if printed and "--gone" not in printed and "--retire" not in printed:
                 command = re.sub(r"(?<=[= ])FILE\b", str(doctor.new_password_file(self.deployment)), printed)
             elif wait := re.search(r"\bWait (?:(\d+) s)?", text):
                 time.sleep(int(wait[1] or 5))

@@ -10,7 +10,7 @@ from servers import NEW_PASSWORD, PASSWORD, pairs, wait_for
 
 # Enough for a server that is just changing its role, and too little for Sentinel to correct a role by itself.
 GRACE_SECONDS = 2
-FENCE_DEFAULTS = {"min-replicas-to-write": "0", "min-replicas-max-lag": "10"}
+FENCE_DEFAULTS = {"min-replicas-to-write": "0", "cluster-migration-barrier": "1"}
 
 
 def setting(node, name):

@@ -90,7 +90,7 @@ import Testing
         recorded.progress = .verified
         let request = UndoRequest(changes: [recorded])
         #expect(!request.hasReversibleChanges)
-        #expect(request.irreversibleNodes == ["h:1"])
+        #expect(request.includesRecovery)
     }
 
     @Test("a file that does not begin as a journal does is refused")

@@ -123,8 +123,8 @@ fence-left-behind:
   message: "{node:node} 仍保留着一次中断的 rcdoctor 故障转移所用的临时 min-replicas 设置"
   impact: 这台服务器作为主节点时，只要缺少一个从节点，就会拒绝所有写入。
   explain: "在 Sentinel 下进行计划内故障转移之前，rcdoctor 会调高旧主节点的 min-replicas-to-write，使它在某个从节点被提升后不再接受写入。\
-    原来的值记录在 min-replicas-max-lag 中，故障转移结束时恢复。如果 rcdoctor 中途被终止，这些值就会保留，Sentinel 还可能把它们写入配置文件。\
-    手动查看：CONFIG GET min-replicas-max-lag 返回以 177 开头的十位数字。"
+    原来的值记录在集群之外不起作用的 cluster-migration-barrier 中，故障转移结束时恢复。如果 rcdoctor 中途被终止，这些值就会保留，Sentinel 还可能把它们写入配置文件。\
+    手动查看：CONFIG GET cluster-migration-barrier 返回以 177 开头的十位数字。"
   fix:
     - 完成中断的故障转移，并恢复原来的设置
     - 等到该组只有一个主节点后，恢复原来的值。

@@ -54,7 +54,7 @@ struct ExaminationRun {
         sources.knownServers = ScanStore.knownServers
         sources.recordedGroups = ScanStore.recordedGroups
         sources.lostNodes = ScanStore.lostNodes(alsoOnThisHost: examinesHost, watched: HistoryCommand.addresses)
-        sources.lostNodes.knownMembers = knownMembers
+        sources.lostNodes.knownMembers = knownMembers.union(RepairHistory().handoverMembers(near: seeds))
         return sources
     }
 

@@ -83,7 +83,7 @@ extension RealClusters {
             }
         }
 
-        @Test("after a failover that gets no votes, resume forgets no node", .tags(.long))
+        @Test("a recovery is not resumed after the loss of a further master, and forgets no node", .tags(.long))
         func failedFailover() async throws {
             try await TestCluster.with(nodeTimeout: 2_000, settings: ["cluster-replica-no-failover yes"]) { cluster in
                 let shards = try cluster.shards()
@@ -101,12 +101,10 @@ extension RealClusters {
                 let killed = try await cluster.doctor(arguments, environment: ["RCDOCTOR_TEST_DIE_AFTER": "3"])
                 try #require(killed.exit == -Int(SIGKILL), "\(killed.text)")
                 voter.kill()
-                for _ in 1...2 {
-                    let resumed = try await cluster.doctor("fix", "--resume", "--yes")
-                    #expect(resumed.exit == 3)
-                    #expect(resumed.output.contains("CLUSTER FAILOVER FORCE   check failed"), "\(resumed.text)")
-                    #expect(!resumed.output.contains("CLUSTER FORGET"), "\(resumed.text)")
-                }
+                let resumed = try await cluster.doctor("fix", "--resume", "--yes")
+                #expect(resumed.exit == 3)
+                #expect(resumed.errors.contains("\(voter.name) is unreachable"), "\(resumed.text)")
+                #expect(!resumed.output.contains("CLUSTER FORGET"), "\(resumed.text)")
                 #expect(try cluster.view(of: seed)[id]?.slots.isEmpty == false)
             }
         }

@@ -58,7 +58,8 @@ extension RealClusters {
                     return try await group.doctor("ok-to-stop", group[0].name, group[0].name)
                 }
                 #expect(try await check(appending: "maxmemory 1gb").exit == 1)
-                #expect(try await group.applyMaintenance("drain", group[0].name, "--wait", "1m").exit == 0)
+                // The pending edit keeps the new role from being saved.
+                #expect(try await group.applyMaintenance("drain", group[0].name, "--wait", "1m").exit == 3)
                 let line = "replicaof 127.0.0.1 \(group[1].port)"
                 let refused = try await check(appending: "")
                 #expect(refused.exit == 1 && refused.output.contains(line), "\(refused.text)")

@@ -97,7 +97,7 @@ extension RealClusters {
                 try group[0].execute("CLIENT", "UNPAUSE")
                 #expect(try group[0].ask("SET", "key", "value").error?.code == "NOREPLICAS")
                 try await wait(for: "the demotion") {
-                    group[0].directory.read("redis.conf")?.contains("min-replicas-max-lag 1770000010") == true
+                    group[0].directory.read("redis.conf")?.contains("cluster-migration-barrier 1770000010") == true
                 }
 
                 group.dropJournals()
@@ -110,6 +110,35 @@ extension RealClusters {
                 group[1].kill()
                 try await wait(for: "the replica to be gone") { try group[0].info("connected_slaves") == "0" }
                 try group[0].execute("SET", "key", "value")
+            }
+        }
+
+        @Test("a fence stays in place if the scan finds only the paused master")
+        func hiddenSuccessor() async throws {
+            try await TestCluster.withDaemons(nodes: 1) { group in
+                try group[0].execute("CONFIG", "SET", "cluster-migration-barrier", "1770000010")
+                try group[0].execute("CONFIG", "SET", "min-replicas-to-write", "1")
+                let fix = try await group.doctor("fix", group[0].name, "--apply", "--yes")
+                #expect(fix.exit != 0, "\(fix.text)")
+                let set = try await group.doctor("set", group[0].name, "min-replicas-to-write", "0", "--apply", "--yes")
+                #expect(set.exit == 3, "\(set.text)")
+                #expect(try group[0].ask("SET", "key", "value").error?.code == "NOREPLICAS")
+            }
+        }
+
+        @Test("a failover is neither resumed nor undone after the old master has restarted as a second master")
+        func restartedOldMaster() async throws {
+            try await TestCluster.withDaemons(nodes: 3) { group in
+                let drain = ["drain", group[0].name, group[0].name] + Self.applying
+                _ = try await group.doctor(drain, environment: ["RCDOCTOR_TEST_DIE_AFTER": "4"])
+                try await wait(for: "the demotion") { try group[0].info("master_link_status") == "up" }
+                group[0].kill()
+                try await group[0].start()
+                for mode in ["--resume", "--undo"] {
+                    let run = try await group.doctor("fix", mode, "--yes", "--wait", "1s", "--no-host")
+                    #expect(run.exit == 3)
+                    #expect(run.errors.contains("are masters now"), "\(run.text)")
+                }
             }
         }
 
@@ -171,7 +200,7 @@ extension RealClusters {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 let drain = try await group.doctor(["drain", group[0].name, group[0].name] + Self.applying)
                 #expect(try group[0].info("role") == "slave", "\(drain.text)")
-                let spread = try await group.doctor(["spread", group[0].name] + Self.applying)
+                let spread = try await group.doctor("spread", group[0].name, "--wait", "1m")
                 #expect(spread.exit == 0, "\(spread.text)")
                 let undo = try await group.doctor("fix", "--undo", "--confirm", "yes")
                 #expect(try group[0].info("role") == "master", "\(undo.text)")

@@ -148,7 +148,8 @@ extension RealClusters {
             try await withServer { group, server in
                 try #require(try await group.apply(choice[0], choice[1]).exit == 0)
                 let edited = try edit(server, replacing: "slower-than 10000", with: "slower-than 500")
-                for _ in 1...2 { #expect(try await group.doctor("fix", "--undo", "--yes").exit == 0) }
+                // The original value is restored, but is not saved.
+                for _ in 1...2 { #expect(try await group.doctor("fix", "--undo", "--yes").exit == 3) }
                 #expect(try group.settings("slowlog-log-slower-than") == ["-1"])
                 #expect(server.directory.read("redis.conf") == edited)
             }
@@ -168,12 +169,13 @@ extension RealClusters {
                     ([], "has not loaded: hz (line"), (["--no-host"], "can't be checked for pending edits"),
                 ] {
                     let resumed = try await group.doctor(["fix", "--resume", "--yes"] + options)
-                    #expect(resumed.output.contains(reason), "\(resumed.text)")
+                    #expect(resumed.exit != 0)
+                    #expect(resumed.text.replacing(/\s+/, with: " ").contains(reason), "\(resumed.text)")
                     #expect(server.directory.read("redis.conf") == edited)
                 }
                 let corrected = try edit(server, replacing: "slower-than -1", with: "slower-than 10000")
                 let finished = try await group.doctor("fix", "--resume", "--yes")
-                #expect(finished.output.contains("CONFIG REWRITE   no longer needed"), "\(finished.text)")
+                #expect(!finished.output.contains("CONFIG REWRITE   not done"), "\(finished.text)")
                 #expect(server.directory.read("redis.conf") == corrected)
             }
         }

@@ -42,7 +42,8 @@ extension RealClusters {
 
                 // After the undo, a config file with appendonly yes would load an outdated AOF.
                 #expect(try await group.doctor("fix", "--undo", "--yes").exit == 3)
-                let undo = try await group.doctor("fix", "--undo", "--yes", "--allow", "destructive")
+                let nodes = "\(group[0].name),\(group[1].name)"
+                let undo = try await group.doctor("fix", "--undo", "--allow", "destructive", "--confirm", nodes)
                 #expect(try group.settings("appendonly") == ["no", "no", "yes"], "\(undo.text)")
                 #expect(group[0].directory.read("redis.conf")?.contains("appendonly yes") == false)
             }

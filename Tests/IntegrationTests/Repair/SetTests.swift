@@ -50,7 +50,7 @@ extension RealClusters {
                     let before = try group.settings(name)
                     try await group.run("set", group.sentinels[0].name, name, value, "--apply", "--yes")
                     #expect(try Set(group.settings(name)).isDisjoint(with: before), "\(name)")
-                    try await group.run("fix", "--undo", "--yes", "--allow", "destructive")
+                    try await group.undo()
                     #expect(try group.settings(name) == before)
                 }
                 try writer.expectNoLoss(on: group[0])
@@ -133,7 +133,7 @@ extension RealClusters {
                 #expect(try group[1].info("aof_rewrite_in_progress") == "0")
                 #expect(group.written("appendonly") == ["yes", "yes"])
                 try await group.run("fix", "--undo", "--yes", expecting: 3)
-                try await group.run("fix", "--undo", "--yes", "--allow", "destructive")
+                try await group.undo()
                 #expect(try group.settings("appendonly") == ["no", "no"])
                 #expect(!group.written("appendonly").contains("yes"))
             }
@@ -252,6 +252,14 @@ extension RealClusters {
 }
 
 extension TestCluster {
+    /// Undoes the last change, and confirms the loss of persistence if that is asked for.
+    fileprivate func undo() async throws {
+        let first = try await doctor("fix", "--undo", "--yes")
+        guard first.exit != 0 else { return }
+        let nodes = try #require(first.errors.firstMatch(of: /--confirm (\S+)/)?.1, "\(first.text)")
+        try await run("fix", "--undo", "--allow", "destructive", "--confirm", String(nodes))
+    }
+
     @discardableResult
     fileprivate func run(_ arguments: String..., expecting exit: Int = 0) async throws -> ProcessRun {
         let run = try await doctor(arguments)

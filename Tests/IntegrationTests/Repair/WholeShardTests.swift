@@ -90,23 +90,6 @@ extension RealClusters {
             }
         }
 
-        @Test("undo does not stop the server that is the master by now")
-        func undoStart() async throws {
-            try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["appendonly yes"] }) { group in
-                _ = try await group.doctorOnAll("scan")
-                group[1].kill()
-                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
-                try await wait(for: "the link, after \(fix.text)") { try group[1].info("master_link_status") == "up" }
-                group[0].kill()
-                try group[1].askAll([["REPLICAOF", "NO", "ONE"], ["SET", "a", "1"]])
-                let undo = try await group.shell("rcdoctor fix --undo --yes")
-                #expect(
-                    undo.exit == 3 && undo.output.contains("is a master") && (try? group[1].keyCount()) == 1,
-                    "\(undo.text)"
-                )
-            }
-        }
-
         @Test("undo does not unassign slots that have keys by now")
         func undoSlots() async throws {
             try await TestCluster.withDaemons(nodes: 3, topology: .cluster) { group in

@@ -65,10 +65,9 @@ struct ApplyRun {
         state.journal.markAsLastRequest()
         scanner.lost = request.lost.map { Set($0.addresses) }
         // Outside a cluster, no server lists a stopped replica or Sentinel.
-        if request.maintenance?.isHandover != true {
-            let nodes = state.changes.map(\.step.node).filter { scanner.lost?.contains($0) != true }
-            scanner.knownMembers = Set(nodes.compactMap(\.endpoint))
-        }
+        let changed = request.maintenance?.isHandover == true ? [] : state.changes.map(\.step.node)
+        let members = request.goal.handoverMembers.union(changed).subtracting(scanner.lost ?? [])
+        scanner.knownMembers = Set(members.compactMap(\.endpoint))
         // The last step may have run a moment ago.
         scanner.memory.recordChange()
     }
@@ -190,15 +189,17 @@ struct ApplyRun {
         let request = currentRequest(of: plan)
         var examination = first
         var poll = Poll(limit: Self.goalTimeout)
+        var refusal: PlanningError?
         while !isReviewed, let unmet = request.unmetGoal(in: examination) {
-            if let rest = try? request.plan(in: examination), rest.hasSteps(besides: confirmed),
-                rest.risk < .destructive
-            {
+            let rest = Result { () throws(PlanningError) in try request.plan(in: examination) }
+            if case .success(let rest) = rest, rest.hasSteps(besides: confirmed), rest.risk < .destructive {
                 return try await applyFurther(rest, in: examination, seeds: seeds)
             }
-            guard unmet.mayNeedTime, await poll.waits(because: unmet.description) else { break }
+            refusal = if case .failure(let error) = rest, unmet.mayNeedTime { error } else { nil }
+            guard unmet.mayNeedTime, await poll.waits(because: refusal?.description ?? unmet.description) else { break }
             examination = try await poll.examine(seeds, with: scanner)
         }
+        if let refusal, request.unmetGoal(in: examination) != nil { Output.error(refusal.description) }
         try await report(examination, of: plan)
     }
 
@@ -248,15 +249,19 @@ struct ApplyRun {
             complete = try await session.withLocks(for: examination) {
                 let journal = try RepairSession.mappingErrors(makeJournal)
                 journals.journal = journal
+                let earlierSteps = try journal.stepCount
                 return try await run(examination, journal) { event in
                     if case .progress(let number, let step, let message) = event {
-                        Output.progress("  \(number)  \(labels[step.node])   \(labels.applied(to: message))")
+                        Output.progress(
+                            "  \(number - earlierSteps)  \(labels[step.node])   \(labels.applied(to: message))"
+                        )
                     } else {
                         if case .needsOption(let option) = event { journals.neededOption = option }
                         if case .failed(_, let step, let reason, _) = event { journals.failed.append((step, reason)) }
                         Output.result(
                             StepText.line(
                                 event,
+                                after: earlierSteps,
                                 unicode: style.unicode,
                                 target: target,
                                 labels: labels,
@@ -377,6 +382,7 @@ struct ApplyRun {
             try RepairSession.mappingErrors(journal.markAsAchieved)
             RepairHistory().add(to: &after)
         }
+        if let unmet, plan.maintenance == nil { Output.error(unmet.description) }
         // Other problems of the cluster must not stop a rolling restart; ok-to-stop decides that.
         if let maintenance = plan.maintenance {
             if let unmet { throw failure(unmet, in: after) }

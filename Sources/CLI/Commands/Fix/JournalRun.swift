@@ -32,8 +32,7 @@ struct JournalRun {
     mutating func resume(_ journal: Journal) async throws {
         let state = try state(of: journal, mode: "--resume")
         try state.requireUnfinished(connection: run.scanner.access.commandLine)
-        let change = state.current.command(for: state.cluster.targets, options: [])
-        Output.result(language.localized("Resuming \(change)\n\n"))
+        Output.result(language.localized("Resuming \(state.summary)\n\n"))
         if let master = state.current.goal.unfencedMaster {
             Output.error(
                 language.localized(
@@ -52,23 +51,27 @@ struct JournalRun {
         let state = try state(of: journal, mode: "--undo")
         if state.isUndoing, state.isAchieved { return reportNothingToUndo(in: journal) }
 
-        var irreversible: [NodeName] = []
-        if case .undo(let undo) = state.inverse.maintenance { irreversible = undo.irreversibleNodes }
+        var includesRecovery = false
+        if case .undo(let undo) = state.inverse.maintenance { includesRecovery = undo.includesRecovery }
         let warning = language.localized(
             """
-            The start or promotion of \(language.names(irreversible)) has no undo, because clients may depend on it. \
-            Use rcdoctor failover to choose another master.
+            The start of a server and a promotion in an outage have no undo, because clients may depend on them. To \
+            finish a recovery, run rcdoctor fix. To choose another master afterwards, run rcdoctor failover.
             """
         )
         guard state.canBeUndone || state.isUndoing else {
-            guard !irreversible.isEmpty else { return reportNothingToUndo(in: journal) }
-            throw RepairSession.refusal(because: warning)
+            if includesRecovery { throw RepairSession.refusal(because: warning) }
+            guard state.isUnfinished else { return reportNothingToUndo(in: journal) }
+            try RepairSession.mappingErrors(journal.markAsSuperseded)
+            return Output.result(
+                language.localized("Nothing to undo in \(journal.path). The unfinished request has been cancelled.\n")
+            )
         }
         let change = state.request.command(for: state.cluster.targets, options: [])
         Output.result(language.localized("Undoing \(change)\n\n"))
-        if !irreversible.isEmpty { Output.result(warning + "\n\n") }
+        if includesRecovery { Output.result(warning + "\n\n") }
         try await plan(state.inverse, of: state, on: named)
-        if !irreversible.isEmpty { throw ExitCode(ExitStatus.findings.rawValue) }
+        if includesRecovery { throw ExitCode(ExitStatus.findings.rawValue) }
     }
 
     /// Reads a journal; throws for a password change, unless this run has the password files.

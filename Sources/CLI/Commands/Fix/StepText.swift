@@ -44,17 +44,20 @@ enum StepText {
     /// The progress line for an event.
     ///
     /// - Parameters:
+    ///   - earlierSteps: the number of steps that the journal had before this plan, whose steps are shown from 1.
     ///   - target: the command-line arguments that connect to this cluster.
     ///   - isVerbose: whether a completed step shows its duration and its first check.
     static func line(
         _ event: RepairExecutor.Event,
+        after earlierSteps: Int = 0,
         unicode: Bool,
         target: [String] = [],
         labels: NodeLabels = NodeLabels(),
         isVerbose: Bool = false
     ) -> String {
         func head(_ number: Int, mark: String, step: RepairStep) -> String {
-            "\(number < 10 ? "  " : " ")\(number)  \(mark) \(labels[step.node])   \(command(step, labels: labels))"
+            let shown = number - earlierSteps
+            return "\(shown < 10 ? "  " : " ")\(shown)  \(mark) \(labels[step.node])   \(command(step, labels: labels))"
         }
         switch event {
         case .done(let number, let step, let elapsed, let checks):
@@ -78,12 +81,12 @@ enum StepText {
                 + Rules.Formatter.bytes(Int64(copy.bytes))
             let command = restoreCommand(for: copy, target: target)
             return TerminalText.clean(
-                "  \(number)     \(labels[copy.node])   "
+                "  \(number - earlierSteps)     \(labels[copy.node])   "
                     + language.localized("backup saved (\(size))") + "\n       "
                     + language.localized("to restore the keys:") + "\n         \(command)\n"
             )
         case .progress(let number, let step, let message):
-            return TerminalText.clean("  \(number)     \(labels[step.node])   \(message)\n")
+            return TerminalText.clean("  \(number - earlierSteps)     \(labels[step.node])   \(message)\n")
         case .needsOption: return ""
         case .linkPending(let replica):
             let text = language.localized(

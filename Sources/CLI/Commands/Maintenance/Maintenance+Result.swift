@@ -67,7 +67,7 @@ extension UndoRequest {
         if isIndivisible { return style.localized("The change was undone.\n") }
         let scan = examination.sample.commandLine.command("scan", arguments: examination.targets.map(ShellWord.quoted))
         let summary =
-            irreversibleNodes.isEmpty
+            !includesRecovery
             ? style.localized("The repair was undone, so the original problems may have returned. To check:")
             : style.localized("The other steps were undone, so some problems may have returned. To check:")
         return "\(summary)  \(scan)\n"

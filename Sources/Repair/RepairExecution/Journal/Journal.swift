@@ -53,8 +53,11 @@ package struct Journal: Sendable {
     /// Records that the servers are as requested.
     package func markAsAchieved() throws { try append(entry(.achieved)) }
 
+    /// Records that a later request has replaced or cancelled this one.
+    package func markAsSuperseded() throws { try append(entry(.superseded)) }
+
     /// The number of steps in all plans so far.
-    var stepCount: Int {
+    package var stepCount: Int {
         get throws { try entries().compactMap(\.plan).reduce(0) { $0 + $1.steps.count } }
     }
 

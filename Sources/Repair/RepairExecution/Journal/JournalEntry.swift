@@ -32,7 +32,7 @@ package struct JournalEntry: Codable, Sendable {
         case finished
         /// The servers were examined afterwards, and are as requested.
         case achieved
-        /// A later request has decided the same thing otherwise; `detail` has its arguments.
+        /// A later request has decided the same thing otherwise, or has cancelled this one.
         case superseded
     }
 

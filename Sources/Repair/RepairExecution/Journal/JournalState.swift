@@ -1,4 +1,5 @@
 package import Examination
+import Localization
 package import Nodes
 package import RepairPlanning
 
@@ -22,6 +23,12 @@ package struct JournalState: Sendable {
 
     /// The request that `--resume` plans again.
     package var current: RepairRequest { isUndoing ? inverse : request }
+
+    /// ``current`` as the operator has typed it, without the options for connecting.
+    package var summary: String {
+        let command = request.command(for: cluster.targets, options: [])
+        return isUndoing ? Language.current.localized("the undo of \(command)") : command
+    }
 
     /// Whether anything may be left to resume.
     package var isUnfinished: Bool { !isAchieved && !isSuperseded && (harmfulStep == nil || isUndoing) }

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import Diagnosis
 package import Examination
 package import Foundation
@@ -58,10 +58,20 @@ package struct RepairHistory {
     }
 
     /// The recent requests for the examined nodes that have not reached their goal, newest first.
-    package func unfinished(in examination: Examination, now: Date = .now) -> [JournalState] {
-        let oldest = Int(now.timeIntervalSince1970) - Int(Self.continuationPeriod.components.seconds)
-        return recent.filter { FileTree().modificationTime(of: $0.path).map { $0 >= oldest } == true }
-            .compactMap(\.readableState).filter { $0.isUnfinished && $0.cluster.isSame(as: examination) }
+    private func unfinished(in examination: Examination) -> [JournalState] {
+        recentlyUnfinished().filter { $0.cluster.isSame(as: examination) }
+    }
+
+    private func recentlyUnfinished() -> [JournalState] {
+        let oldest = Int(Date.now.timeIntervalSince1970) - Int(Self.continuationPeriod.components.seconds)
+        let journals = recent.filter { FileTree().modificationTime(of: $0.path).map { $0 >= oldest } == true }
+        return journals.compactMap(\.readableState).filter(\.isUnfinished)
+    }
+
+    /// The members of the interrupted handovers that involve any of these addresses.
+    package func handoverMembers(near seeds: [Endpoint]) -> Set<Endpoint> {
+        let groups = recentlyUnfinished().map { Set($0.current.goal.handoverMembers.compactMap(\.endpoint)) }
+        return Set(groups.filter { !$0.isDisjoint(with: seeds) }.joined())
     }
 
     /// The unfinished request that this one repeats; nil if there is none.
@@ -86,9 +96,7 @@ package struct RepairHistory {
         for earlier in states where earlier.isUnfinished && earlier.cluster.isSame(as: examination) {
             let undoesSameThing = earlier.isUndoing && request.supersedes(earlier.request)
             guard undoesSameThing || request.supersedes(earlier.current) else { continue }
-            var entry = earlier.journal.entry(.superseded)
-            entry.detail = request.arguments(for: examination.targets).joined(separator: " ")
-            try earlier.journal.append(entry)
+            try earlier.journal.markAsSuperseded()
         }
     }
 
@@ -111,18 +119,29 @@ package struct RepairHistory {
 }
 
 extension JournalState {
-    /// The recommendation to resume the request; nil if the findings show everything that is left.
-    fileprivate func recommendation(in examination: Examination) -> NextStep? {
+    /// Whether `--resume` would run a step that the findings alone don't lead to, and that has not just failed.
+    private func isWorthResuming(in examination: Examination) -> Bool {
         let hasFailed = changes.contains { change in
             examination.failedSteps.contains { $0.node == change.step.node && $0.command == change.step.command.shown }
         }
-        // Resuming would repeat the failure, but the operator must know if the clients' master is still a replica.
-        guard current.goal.hasBegun, !hasFailed || current.goal.master != nil else { return nil }
+        // The operator must know if the clients' master is still a replica.
+        guard current.goal.hasBegun, !hasFailed || current.goal.master != nil else { return false }
+        if current.lost == nil {
+            // An outage comes first, and `fix` continues an unfinished repair anyway.
+            guard examination.absentMembers.isEmpty else { return false }
+            // A scan has no password files to plan with.
+            if current.maintenance?.passwordRequest != nil { return true }
+            guard current.unmetGoal(in: examination) != nil else { return false }
+        }
+        return (try? current.plan(in: examination))?.steps.isEmpty == false
+    }
+
+    /// The recommendation to resume the request; nil if that would not help.
+    fileprivate func recommendation(in examination: Examination) -> NextStep? {
+        guard isWorthResuming(in: examination) else { return nil }
         let language = Language.current
-        let change = current.command(for: cluster.targets, options: [])
-        var sentences = [language.localized("An earlier change did not finish: \(change).")]
-        if current.maintenance == nil {
-            guard let unmet = current.unmetGoal(in: examination) else { return nil }
+        var sentences = [language.localized("An earlier change did not finish: \(summary).")]
+        if let unmet = current.unmetGoal(in: examination), current.maintenance == nil {
             sentences.append(unmet.text(in: language))
         }
         sentences.append(language.localized("Resolve any error that it reported, then resume it:"))

@@ -69,18 +69,18 @@ struct SentinelHandover {
 
     private func raiseFence() async throws(RepairError) {
         guard let fence = plan.fence else { return }
-        // The marker comes first, so that a fence is never left without it.
-        try await send(RESPCommand("CONFIG", "SET", .text(WriteFence.lagSetting), .number(fence.marker)))
         let replicas = ReplicationInfo(try await replicationInfo(of: plan.master))?.replicas ?? []
-        let required = max(replicas.count { $0.state == "online" }, fence.originalCount, 1)
-        try await send(RESPCommand("CONFIG", "SET", .text(WriteFence.countSetting), .number(required)))
+        for action in fence.installation(connectedReplicas: replicas.count { $0.state == "online" }) {
+            try await send(connections.command(action.argv))
+        }
     }
 
     /// Removes the fence, and ends the pause.
     private func releaseOldMaster() async {
-        if let fence = plan.fence {
-            await sendOrWarn(RESPCommand("CONFIG", "SET", .text(WriteFence.countSetting), .number(fence.originalCount)))
-            await sendOrWarn(RESPCommand("CONFIG", "SET", .text(WriteFence.lagSetting), .number(fence.originalLag)))
+        do throws(RepairError) {
+            for action in plan.fence?.removal ?? [] { try await send(connections.command(action.argv)) }
+        } catch {
+            Warnings.report("\(plan.master) still has temporary min-replicas settings. Run rcdoctor fix", error: error)
         }
         await sendOrWarn(RESPCommand("CLIENT", "UNPAUSE"))
     }

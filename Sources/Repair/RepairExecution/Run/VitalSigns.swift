@@ -198,6 +198,8 @@ extension RepairStep {
         case .failover(.force), .failover(.takeover), .replicaOf, .promote, .sentinelFailover, .switchOver:
             [.keys, .links]
         case .erase: [.keys]
+        // The Sentinels' demotion of a replaced master waits for the end of its pause.
+        case .unpause: [.keys, .links]
         case .reset: [.slots]
         default: []
         }

@@ -23,12 +23,23 @@ struct PlanReview {
         self.plan = plan
         self.examination = examination
         guard !plan.isEmpty else { return }
-        let gate = Gate(examination)
+        var gate = Gate(examination)
+        deferKeyCounts(in: &gate)
         adviseOnContainerSettings()
         dropRewritesWithoutFile()
         protectPendingEdits(known: gate.state.facts)
         refusals = self.plan.assessRisks(with: gate)
         renderAdvice(with: gate)
+    }
+
+    /// A scan counts only the keys of doubtful slots. For an undo, the executor counts them right before the step.
+    private func deferKeyCounts(in gate: inout Gate) {
+        for step in plan.steps where step.origin == .request(.undo) {
+            guard case .deleteSlots(let slots) = step.action else { continue }
+            for (owner, _) in gate.state.masters {
+                gate.state.nodes[owner]?.counts.merge(slots.map { ($0, 0) }) { counted, _ in counted }
+            }
+        }
     }
 
     private var findingsByID: [String: Finding] {
@@ -88,13 +99,15 @@ struct PlanReview {
         for var step in plan.steps {
             if step.action.rewritesFile {
                 let entries = stepsByNode[step.node, default: []].flatMap { $0.intendedEntries(given: findings) }
-                let rewrite = files.rewrite(by: step.action, on: step.node, changing: entries)
+                var rewrite = files.rewrite(by: step.action, on: step.node, changing: entries)
                 if let edits = files.objection(to: step.action, on: step.node, permitting: rewrite) {
                     guard !pendingEdits.contains(edits) else { continue }
                     pendingEdits.append(edits)
                     plan.advice.append(RepairPlan.Advice(about: step, text: edits.text(in: examination.language)))
                     continue
                 }
+                // If an earlier run could check the file, the step must not run without that check.
+                if step.parameters.fileRewrite?.wasRead == true { rewrite.wasRead = true }
                 step.parameters.fileRewrite = rewrite
                 let note = rewrite.wasRead ? files.note(on: step.action, at: step.node) : unreadFileWarning
                 step.impact.warning = note ?? step.impact.warning

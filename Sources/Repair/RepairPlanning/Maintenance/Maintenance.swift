@@ -153,7 +153,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
     /// A role that differs from the requested one, in a running server or in its config file; nil if there is none.
     func unmetRoles(in examination: Examination) -> UnmetGoal? {
         guard isHandover else { return nil }
-        if let server = examination.servers.first(where: { WriteFence(on: $0) != nil }) { return .fenced(server.name) }
+        if let fenced = examination.fencedServer { return .fenced(fenced) }
         let nodes = (namedNodes ?? []).filter { !examination.isSentinel($0) }
         for node in nodes {
             let server = examination.member(node)

@@ -37,6 +37,8 @@ struct NextStepChooser {
             { examination.diagnosis.blockers.first { $0.blocks(.repairs) }.map(manualStep) },
             { isBackupUrgent ? urgentBackup : nil },
             { requests.map(\.step).first { $0.waitSeconds != nil } },
+            // Other repairs would work against the goal of the interrupted change.
+            { examination.unfinishedChange },
             { safe.steps.contains { $0.ordering.isPartOfRecovery } ? apply(safe) : nil },
             { guessedServers },
             { passwords },
@@ -45,7 +47,6 @@ struct NextStepChooser {
             { recovery.outages.isEmpty ? nil : apply(plan) },
             { restore(before: safe) },
             { apply(safe) },
-            { examination.unfinishedChange },
             { finalSync },
             { choice(among: causes.filter { $0.ownSeverity == .critical || $0.clientEffect != .unproved }) },
             { causes.first { $0.clientEffect == .writesFail && !hasSteps($0) }.map(manualStep) },

@@ -134,8 +134,9 @@ enum Startup {
         guard let master else {
             return config.master == nil ? [] : [restoreMasterRole(of: node, in: config.file)]
         }
+        // After an interrupted recovery the file has the line already, but the gate still takes the server for the master.
         if let configured = config.listedPeers.first.map({ copies.node(at: $0) }),
-            configured == master || !copies.contains(configured)
+            configured == master && copies[node].master == master || !copies.contains(configured)
         {
             return []
         }

@@ -2,6 +2,7 @@ package import ClusterModel
 import Derivations
 import Diagnosis
 package import Examination
+import Facts
 import Hosts
 import Localization
 import Nodes
@@ -31,6 +32,11 @@ package struct RepairGoal: Sendable, Hashable {
             return begunSteps(sharingFindingWith: entry.step).contains { $0.action != .saveCopy }
         }
         return handBack?.step.verification.checks.first { $0.kind == .isMaster }?.node
+    }
+
+    /// The servers and Sentinels of the handovers outside a cluster, which no longer list each other halfway through.
+    package var handoverMembers: Set<NodeName> {
+        Set(handovers.flatMap { [$0.step.node, $0.former] + $0.successors })
     }
 
     /// Whether an earlier run has read or changed a file on a host that this examination can't access.
@@ -82,6 +88,28 @@ package struct RepairGoal: Sendable, Hashable {
     }
 
     // MARK: - Roles
+
+    /// The planned failovers outside a cluster that may have begun.
+    private var handovers: [(step: RepairStep, former: NodeName, successors: [NodeName])] {
+        recorded.filter(\.mayHaveRun).map(\.step).compactMap { step in
+            if let plan = step.parameters.handover { return (step, plan.master, plan.successors.keys.sorted()) }
+            guard case .switchOver = step.action else { return nil }
+            return (step, step.node, step.verification.checks.filter { $0.kind == .isMaster }.map(\.node))
+        }
+    }
+
+    /// Set if both sides of an earlier handover accept writes, for example after a restart with an unsaved role.
+    func twoMasters(in examination: Examination) -> UnmetGoal? {
+        func isWritable(_ node: NodeName) -> Bool {
+            examination.member(node).map { $0.info?.role == .master && WriteFence(on: $0) == nil } == true
+        }
+        for handover in handovers where isWritable(handover.former) {
+            if let successor = handover.successors.first(where: isWritable) {
+                return .twoMasters(former: handover.former, successor: successor)
+            }
+        }
+        return nil
+    }
 
     /// The next steps towards making ``master`` the master again; nil if there are none now.
     private func handBack(in examination: Examination) -> [RepairStep]? {
@@ -141,7 +169,7 @@ package struct RepairGoal: Sendable, Hashable {
     private func pendingEdits(in examination: Examination) -> [RepairStep] {
         // Until the failover has ended, a Sentinel may rewrite the files again.
         let guards = examination.copies.sentinels.map(\.runsNoFailover)
-        guard examination.replacedMasters.isEmpty else { return [] }
+        guard examination.fencedServer == nil, examination.replacedMasters.isEmpty else { return [] }
         return recorded.filter { $0.progress != .verified }.flatMap { entry -> [RepairStep] in
             let files = entry.step.parameters.handover?.editedFiles ?? [:]
             return files.sorted { $0.key < $1.key }.compactMap { node, path in
@@ -165,7 +193,7 @@ package struct RepairGoal: Sendable, Hashable {
                 $0.node == step.node || $0.action.scope.contains(.roles)
             }
             guard hasChanged else { return nil }
-            if step.action.rewritesFile { return goalStep(like: step) }
+            if step.action.rewritesFile { return isSaved(step, in: examination) ? nil : goalStep(like: step) }
             guard step.edit?.edit == .startAsMaster, server.info?.role == .master else { return nil }
             if examination.hosts.canAccessHost(of: step.node) {
                 return SavedRoles(examination).isSaved(step.node) ? nil : goalStep(like: step)
@@ -174,6 +202,16 @@ package struct RepairGoal: Sendable, Hashable {
             rewrite.parameters.fileRewrite = FileRewrite(changes: [.role])
             return hasSaved(like: rewrite) ? nil : rewrite
         }
+    }
+
+    /// Whether the file is known to have the entries that a save was planned for.
+    private func isSaved(_ save: RepairStep, in examination: Examination) -> Bool {
+        let files = ConfigEdits(examination.store, language: examination.language)
+        guard let entries = save.parameters.fileRewrite?.changes, !entries.isEmpty, !entries.contains(.role) else {
+            return false
+        }
+        return files.hasReadFile(of: save.node, for: save.action)
+            && files.hasPersisted(entries, on: save.node, for: save.action)
     }
 
     // MARK: - The earlier steps

@@ -28,6 +28,9 @@ package struct RepairRequest: Sendable, Hashable {
     ///
     /// - Throws: if the request is not safe now; the description has one obstacle on each line.
     package func plan(in examination: Examination) throws(PlanningError) -> RepairPlan {
+        if maintenance?.isHandover == true, let rivals = goal.twoMasters(in: examination) {
+            throw PlanningError(rivals)
+        }
         var plan = if let maintenance { try maintenance.plan(in: examination) } else { try repairs(in: examination) }
         if maintenance == nil || maintenance?.isHandover == true { goal.complete(&plan, in: examination) }
         plan.goal = goal
@@ -57,6 +60,7 @@ package struct RepairRequest: Sendable, Hashable {
         if let master = goal.master, maintenance == nil, examination.member(master)?.info?.role != .master {
             return examination.member(master) == nil ? .stoppedMaster(master) : .notMaster(master)
         }
+        if let rivals = goal.twoMasters(in: examination) { return rivals }
         if let roles = maintenance?.unmetRoles(in: examination) { return roles }
         var rest = RepairPlan()
         if maintenance == nil {
@@ -69,7 +73,8 @@ package struct RepairRequest: Sendable, Hashable {
             }
         }
         if let step = rest.steps.first(where: { !goal.hasSaved(like: $0) }) { return .stepLeft(step) }
-        guard case .undo = maintenance, !rest.advice.isEmpty else { return nil }
+        // The gate has replaced a step of the goal with advice.
+        if maintenance == nil, let advice = rest.advice.first { return .unsaved(reason: advice.text) }
         return rest.advice.contains { $0.finding == UndoPlanner.obstacleLabel } ? .incompleteUndo : nil
     }
 

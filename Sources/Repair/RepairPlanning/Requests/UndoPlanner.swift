@@ -88,7 +88,7 @@ struct UndoPlanner {
             }
             step.parameters.mayHaveNothingToUndo = !change.hasRun
             if step.action.rewritesFile {
-                save(step)
+                save(step, wasRead: change.step.parameters.fileRewrite?.wasRead == true)
             } else if let name = step.setting {
                 restoreSetting(name, by: step, after: change, on: server)
             } else {
@@ -185,14 +185,14 @@ struct UndoPlanner {
     }
 
     /// Adds a save, unless the files of the server have the original values already.
-    private mutating func save(_ step: RepairStep) {
+    private mutating func save(_ step: RepairStep, wasRead: Bool) {
         guard let entries = restoredEntries[step.node] else { return }
         let hasChanges = steps.contains {
             $0.node == step.node && !$0.action.rewritesFile && $0.ordering.passwordStage == step.ordering.passwordStage
         }
         guard hasChanges || isNeeded(step) else { return }
         var step = step
-        step.parameters.fileRewrite = FileRewrite(changes: entries)
+        step.parameters.fileRewrite = FileRewrite(changes: entries, wasRead: wasRead)
         steps.append(step)
     }
 }

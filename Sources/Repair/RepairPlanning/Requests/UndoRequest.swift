@@ -1,4 +1,4 @@
-package import ClusterModel
+import ClusterModel
 import RuleFormat
 
 /// The inverse of a repair, of `rcdoctor set` or of `rcdoctor password`: the servers get their original values.
@@ -25,10 +25,8 @@ package struct UndoRequest: Sendable, Hashable, Codable {
         }
     }
 
-    /// The nodes that the request has started, or promoted in an outage.
-    package var irreversibleNodes: [NodeName] {
-        changes.filter { $0.mayHaveRun && $0.step.isIrreversible }.map(\.step.node).withoutDuplicates
-    }
+    /// Whether the request has begun a recovery, which has no undo.
+    package var includesRecovery: Bool { changes.contains { $0.mayHaveRun && $0.step.isIrreversible } }
 
     /// The steps that may have run, and that have an undo.
     var reversibleChanges: [RecordedStep] {
@@ -67,15 +65,16 @@ extension RepairRequest {
 }
 
 extension RepairStep {
-    /// Whether the step starts a server or promotes a replica without a handover.
+    /// Whether the step starts a server or changes roles without a handover, or prepares for that.
     ///
     /// Clients depend on the result at once, so stopping or demoting the server would cause another outage.
     fileprivate var isIrreversible: Bool {
         switch action {
-        case .onHost(.start), .promote, .failover(.force), .failover(.takeover): true
+        case .saveCopy: false
+        case .onHost(.start), .replicaOf, .promote, .failover(.force), .failover(.takeover): true
         case .sentinelFailover: parameters.handover == nil
         case .failover(.coordinated): undo == nil
-        default: origin == .request(.replaceLostNodes)
+        default: ordering.isPartOfRecovery
         }
     }
 

@@ -7,6 +7,8 @@ package enum UnmetGoal: Refusal {
     case stoppedMaster(NodeName)
     case stillMaster(NodeName)
     case fenced(NodeName)
+    case twoMasters(former: NodeName, successor: NodeName)
+    case unsaved(reason: String)
     case unsavedRoles([NodeName])
     case stepLeft(RepairStep)
     case incompleteUndo
@@ -16,7 +18,7 @@ package enum UnmetGoal: Refusal {
     package var mayNeedTime: Bool {
         switch self {
         case .notMaster, .stillMaster, .fenced: true
-        case .stoppedMaster, .unsavedRoles, .stepLeft, .incompleteUndo, .unverified: false
+        case .stoppedMaster, .twoMasters, .unsaved, .unsavedRoles, .stepLeft, .incompleteUndo, .unverified: false
         }
     }
 
@@ -27,7 +29,17 @@ package enum UnmetGoal: Refusal {
         case .stillMaster(let node):
             language.localized("\(node) is still a master.")
         case .fenced(let node):
-            language.localized("\(node) still has the temporary min-replicas settings of a failover.")
+            language.localized(
+                "\(node) still has the temporary min-replicas settings of a failover. To remove them, run rcdoctor fix."
+            )
+        case .twoMasters(let former, let successor):
+            language.localized(
+                """
+                Both \(former) and its successor \(successor) are masters now, and each may have writes that the other \
+                lacks. Scan both servers, and follow the advice.
+                """
+            )
+        case .unsaved(let reason): reason
         case .unsavedRoles(let nodes):
             language.localized(
                 "A restart would revert the role of \(language.names(nodes)). Correct replicaof in the config file."

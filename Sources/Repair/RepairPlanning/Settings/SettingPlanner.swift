@@ -54,6 +54,10 @@ struct SettingPlanner {
     ///
     /// - Throws: if the value can't be saved, or a restart would undo it.
     func plan() throws(PlanningError) -> RepairPlan {
+        // The removal of a fence would revert the change.
+        if [WriteFence.countSetting, WriteFence.lagSetting].contains(name), let fenced = examination.fencedServer {
+            throw PlanningError(UnmetGoal.fenced(fenced))
+        }
         var open: [SettingChange] = []
         for change in changes {
             let saved = try savedState(of: change.node)

@@ -21,10 +21,10 @@ struct SettingCheck: SafetyCheck {
     }
 
     func judge(_ change: SettingChange, into verdict: inout Gate.Verdict) {
-        verdict.refuse(change.obstacle(in: state).map(GateRefusal.setting))
         // The removal of a fence restores the operator's own value.
-        let lag = nodes[change.node]?.value(of: WriteFence.lagSetting)
-        if WriteFence(marker: lag)?.removal.contains(.set(change.name, .text(change.new))) == true { return }
+        let marker = nodes[change.node]?.value(of: WriteFence.markerSetting)
+        if WriteFence(marker: marker)?.removal.contains(.set(change.name, .text(change.new))) == true { return }
+        verdict.refuse(change.obstacle(in: state).map(GateRefusal.setting))
         if let warning = change.warning(in: language) { verdict.warn(warning) }
         if let relaxation = change.relaxation {
             verdict.relaxations.insert(relaxation)
