@@ -38,3 +38,20 @@ tests:
   - name: a log in which the server replicates from its own address
     given: { reported_fault: [{ node: a, kind: follows-itself, peer: m }, { node: b, kind: exits }] }
     expect: [{ node: a }]
+  - name: the files of a master and its replica name each other, once by a host name
+    given:
+      member: [{ node: "h:1", role: master }, { node: "h:2", role: replica, master: "h:1" }]
+      alias: [{ node: "h:1", address: "name:1" }]
+      runs_from: [{ node: "h:1", origin: /1.conf }, { node: "h:2", origin: /2.conf }]
+      config:
+        - { node: "h:1", origin: /1.conf, file: /1.conf, name: replicaof, value: h 2 }
+        - { node: "h:2", origin: /2.conf, file: /2.conf, name: replicaof, value: name 1 }
+    expect: [{ case: after_restart, one: "h:1", other: "h:2", file: /1.conf }]
+  - name: after an unsaved failover, a restart of both servers only reverts their roles
+    given:
+      member: [{ node: "h:1", role: master }, { node: "h:2", role: replica, master: "h:1" }]
+      runs_from: [{ node: "h:1", origin: /1.conf }, { node: "h:2", origin: /2.conf }]
+      config:
+        - { node: "h:1", origin: /1.conf, name: replicaof, value: h 2 }
+        - { node: "h:2", origin: live, name: replicaof, value: h 1 }
+    expect: []

@@ -75,6 +75,32 @@ cases:
             optional: true
           - on: one
             run: CONFIG REWRITE
+  after_restart:
+    title: Two servers will be replicas of each other after a restart
+    severity: error
+    fix_kind: repair
+    client_effect: none
+    breaks: []
+    optional: [runs_from, alias]
+    sql: |
+      WITH saved AS MATERIALIZED (
+        SELECT c.node AS node, c.name AS name, c.file AS file, COALESCE(a.node, replace(c.value, ' ', ':')) AS master
+        FROM runs_from AS r
+        JOIN config AS c ON c.node = r.node AND c.origin = r.origin AND c.name = 'replicaof'
+        LEFT JOIN alias AS a ON a.address = replace(c.value, ' ', ':')
+      )
+      SELECT s.node AS one, o.node AS other, s.name AS name, s.file AS file
+      FROM saved AS s
+      JOIN saved AS o ON o.node = s.master AND o.master = s.node
+      JOIN member AS m ON m.node = s.node AND m.role = 'master'
+      JOIN member AS r ON r.node = o.node AND r.master = s.node
+    message: "{one:node} is the master of {other:node}, but its config file makes it a replica of that server"
+    impact: "After a restart of the master, there will be no master, and all writes will fail with READONLY."
+    evidence: [{ node: one, info: role }, { source: "{file}", text: "replicaof names {other}" }]
+    fix:
+      - { title: "save the role of {one}", risk: safe, on: one, run: [CONFIG, REWRITE] }
+      - advice:
+          - text: Remove the replicaof line from {file}.
   reported:
     client_effect: none
     title: A replica's master is itself a disconnected replica

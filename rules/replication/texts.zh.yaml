@@ -239,6 +239,13 @@ masters-follow-each-other:
     - 比较两台服务器的数据，并备份将要放弃的那一份。
     - 提升数据正确的服务器 NEW_MASTER。它的数据会替换另一台服务器的数据。
   cases:
+    after_restart:
+      title: 重启之后，两个服务器将互相跟随
+      message: "{one:node} 是 {other:node} 的主节点，但它的配置文件却让它成为后者的从节点"
+      impact: 主节点重启之后将没有主节点，写入都会得到 READONLY。
+      fix:
+        - 保存 {one} 的角色
+        - 从 {file} 中删除 replicaof 这一行。
     logged_itself:
       title: 服务器是它自己的从节点
       message: "{node:node} 是它自己的从节点：它跟随的 {peer:node} 就是它自己的地址"

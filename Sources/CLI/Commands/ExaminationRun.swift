@@ -54,7 +54,7 @@ struct ExaminationRun {
         sources.knownServers = ScanStore.knownServers
         sources.recordedGroups = ScanStore.recordedGroups
         sources.lostNodes = ScanStore.lostNodes(alsoOnThisHost: examinesHost, watched: HistoryCommand.addresses)
-        sources.lostNodes.knownMembers = knownMembers.union(RepairHistory().handoverMembers(near: seeds))
+        sources.lostNodes.knownMembers = knownMembers
         return sources
     }
 
@@ -95,8 +95,11 @@ struct ExaminationRun {
             sources.memory = memory
             return try await examiner.examine(sources) { Output.progress($0) }
         }
-        let work = Task {
-            try await search.examine(sources, keepsSeeds: allowsUnreachable) { failed, others in
+        let history = RepairHistory()
+        var widened = sources
+        widened.lostNodes.knownMembers.formUnion(history.handoverMembers(near: sources.seeds))
+        let work = Task { [widened] in
+            try await search.examine(widened, keepsSeeds: allowsUnreachable) { failed, others in
                 Output.error(
                     "rcdoctor: \(reasons(failed))\n          "
                         + Language.current.localized("Trying other nodes from the last scan: ")
@@ -108,7 +111,7 @@ struct ExaminationRun {
         defer { interrupt.end() }
         var examination = try await work.value
         RecentClusters.record(sources.seeds, nodes: examination.sample.nodes)
-        RepairHistory().add(to: &examination)
+        history.add(to: &examination)
         await BackupRecords().add(to: &examination, access: sources.access)
         if !allowsUnreachable { try requireAnswer(examination) }
         return examination

@@ -37,7 +37,11 @@ package struct RepairHistory {
     /// The last request from this host; nil if there has been none.
     package var lastRequest: LastRequest? {
         // Release 1.3 did not record it.
-        state.flatMap(LastRequest.read) ?? newest.map { LastRequest(journal: $0.path, arguments: nil) }
+        guard let last = state.flatMap(LastRequest.read) else {
+            return newest.map { LastRequest(journal: $0.path, arguments: nil) }
+        }
+        let isDeleted = last.journal.map { !FileManager.default.fileExists(atPath: $0) } == true
+        return isDeleted ? nil : last
     }
 
     /// The journal that was created last.

@@ -58,7 +58,9 @@ package struct RepairGoal: Sendable, Hashable {
     ///
     /// A planner repeats such a step if it can't read the file.
     func hasSaved(like step: RepairStep) -> Bool {
-        guard step.action.rewritesFile || step.isSentinelSetting else { return false }
+        // Before it saves appendonly, `set` repeats the running value in order to wait for the AOF.
+        let keepsValue = step.origin == .request(.set) && step.undo == nil
+        guard step.action.rewritesFile || step.isSentinelSetting || keepsValue else { return false }
         return recorded.last { $0.step.isSameWork(as: step) }?.isComplete == true
     }
 
