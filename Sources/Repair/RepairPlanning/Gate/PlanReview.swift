@@ -32,7 +32,7 @@ struct PlanReview {
         renderAdvice(with: gate)
     }
 
-    /// A scan counts only the keys of doubtful slots. For an undo, the executor counts them right before the step.
+    /// Leaves the key counts of an undo to the executor, because a scan counts only the keys of doubtful slots.
     private func deferKeyCounts(in gate: inout Gate) {
         for step in plan.steps where step.origin == .request(.undo) {
             guard case .deleteSlots(let slots) = step.action else { continue }

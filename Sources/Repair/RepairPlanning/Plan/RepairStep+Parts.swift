@@ -60,7 +60,7 @@ extension RepairStep {
         package var handover: Handover?
         /// For a failover: whether the old master is restarted with a newer version right afterwards.
         var isForUpgrade = false
-        /// For an undo: whether the original step may never have run, so that an error reply is no failure.
+        /// For an undo: whether the original step may never have run, so that an error reply is not a failure.
         package var mayHaveNothingToUndo = false
     }
 
