@@ -30,7 +30,7 @@ extension RealClusters {
 
                 let undo = try await cluster.doctor("fix", "--undo", "--yes", password: password)
                 #expect(undo.exit == 3)
-                #expect(undo.output.contains("the old password is not in the journal"))
+                #expect(undo.output.contains("The old password is not in the journal"))
                 #expect(try cluster.settings("masterauth", password: password) == Array(repeating: password, count: 6))
             }
         }

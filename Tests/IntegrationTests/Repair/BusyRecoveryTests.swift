@@ -34,7 +34,7 @@ extension RealClusters {
             }
         }
 
-        @Test("after a kill before the hand-back, the next step resumes the repair")
+        @Test("after a kill before the hand-back, repeating the repair gives the master its role back")
         func interrupted() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 try group[0].writeKeys(count: 20, prefix: "key", replicas: 1)
@@ -43,10 +43,8 @@ extension RealClusters {
                 _ = try await group.shell("RCDOCTOR_TEST_DIE_AFTER=11 rcdoctor fix \(group.names[1]) --apply --yes")
                 try await wait(for: "the sync") { try group[0].info("master_link_status") == "up" }
                 let again = try await group.doctorOnAll("fix", "--apply", "--yes")
-                #expect(again.exit == 1, "\(again.text)")
-                let command = try #require(again.nextStep.firstMatch(of: /rcdoctor fix --resume.*/), "\(again.text)").0
-                let resumed = try await group.shell(command + " --yes")
-                #expect(try group[0].info("role") == "master", "\(resumed.text)")
+                #expect(again.exit == 0, "\(again.text)")
+                #expect(try group[0].info("role") == "master")
                 #expect(try group[0].keyCount() == 20)
             }
         }

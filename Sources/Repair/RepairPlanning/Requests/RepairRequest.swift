@@ -49,7 +49,9 @@ package struct RepairRequest: Sendable, Hashable {
         var plan =
             names.isEmpty
             ? RepairPlanner.plan(examination) : try LostNodes.plan(lost: names, promoting: promoted, in: examination)
-        if goal.hasBegun { plan.lost = lost }
+        // The request keeps the names of the nodes that an earlier run has removed.
+        let addresses = Set(lost.addresses + (plan.lost?.addresses ?? [])).sorted()
+        plan.lost = RepairPlan.DeclaredLoss(names: lost.names, addresses: addresses, promoted: lost.promoted)
         return plan
     }
 
