@@ -22,11 +22,17 @@ import Testing
         var cluster = try SampleCluster()
         cluster[9002].answers = false
         cluster[9002].failure = "fail"
-        let base = try Examining(cluster, states: [9002: .timedOut]).examination
         var rule = SampleRule.rule("a/cause", severity: .error, key: ["node"], message: "something")
         rule.breaks = functions
+        let base = try Examining(cluster, states: [9002: .timedOut]).examination
+        return try examination(withFindings: functions.isEmpty ? [] : [rule], in: base)
+    }
+
+    /// A cluster, by default a healthy one, in which each rule has a finding about the replica.
+    private func examination(withFindings rules: [Rule], in base: Examination? = nil) throws -> Examination {
+        let base = try base ?? Examining(SampleCluster()).examination
         let row = ResultRow(columns: ["node"], values: [.text(Self.replica)])
-        let outcomes = functions.isEmpty ? [] : [RuleOutcome(rule: rule, status: .fired([row]))]
+        let outcomes = rules.map { RuleOutcome(rule: $0, status: .fired([row])) }
         return Examination(
             store: base.store,
             diagnosis: try Diagnosis(outcomes: outcomes, store: base.store),
@@ -62,6 +68,46 @@ import Testing
         #expect(next.command == nil)
         #expect(next.text.hasSuffix("NOPERM"))
         #expect(try LostNodes.plan(lost: [Self.master], in: now).steps.first?.action == .failover(.force))
+    }
+
+    @Test("a step that has succeeded is not recommended again if its finding still needs the same step")
+    func ineffectiveStep() throws {
+        var now = try examination(withFindings: [repairable(by: ["CONFIG", "SET", "maxmemory-samples", "5"])])
+        let plan = RepairPlanner.plan(now)
+        #expect(plan.next?.command != nil)
+
+        now.failedSteps = now.ineffectiveSteps(among: plan.steps)
+        let next = try #require(RepairPlanner.plan(now).next)
+        #expect(next.command == nil)
+        #expect(next.text.contains("the problem has remained or returned"))
+    }
+
+    @Test("a step that a cause would defeat is planned only if it is selected", arguments: ["bus", "balance"])
+    func defeatedStep(brokenFunction: String) throws {
+        var cause = SampleRule.rule("a/cause", severity: .error, key: ["node"], message: "something")
+        cause.breaks = [brokenFunction]
+        let ghost = String(repeating: "ab", count: 20)
+        let now = try examination(withFindings: [cause, repairable(by: ["CLUSTER", "FORGET", ghost])])
+        let plan = RepairPlanner.plan(now)
+        #expect(plan.steps.isEmpty == (brokenFunction == "bus"))
+        #expect(plan.next?.text.hasPrefix("Manually fix") == (brokenFunction == "bus"))
+        #expect(RepairPlanner.plan(now, only: Selection(rule: "a/repairable")).steps.count == 1)
+    }
+
+    private func repairable(by command: [String]) -> Rule {
+        var rule = SampleRule.rule("a/repairable", severity: .error, key: ["node"], message: "something else")
+        let fix = RuleCommand(
+            title: "repair",
+            risk: .safe,
+            node: "node",
+            run: command,
+            undo: [],
+            resolvedWithinMilliseconds: nil,
+            loses: nil
+        )
+        rule.fixes = [.command(fix)]
+        rule.fixKind = .repair
+        return rule
     }
 
     @Test("a failure is remembered for an hour, or until the step succeeds")

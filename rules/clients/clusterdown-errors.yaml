@@ -26,6 +26,7 @@ explain: |
   returns the error for two seconds after startup. The counter proves that clients received the error. After a master
   fails, the errors continue until a replica is promoted, or indefinitely if the master has no replica. To check
   manually, read errorstat_CLUSTERDOWN in INFO errorstats and cluster_state in CLUSTER INFO.
+symptom: true
 symptom_of: [service]
 evidence:
   - { node: node, info: errorstat_CLUSTERDOWN }

@@ -162,6 +162,7 @@ explain: |
   command is newer than the server, belongs to a module that is not loaded, or was renamed. Other errors usually come
   with a new version of the application, or with an application that was written for another kind of server. Keys,
   values and words that are not known commands are never shown.
+symptom: true
 symptom_of: [commands]
 evidence:
   - source: "{node:node} INFO errorstats"

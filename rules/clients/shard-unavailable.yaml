@@ -30,6 +30,7 @@ explain: |
   rcdoctor determines from the state of the nodes which slots and replication groups can be read and written. This rule
   reports an outage if no other rule has found an error, so that a scan never exits with status 0 during an outage.
   To see the state of every shard: rcdoctor query "SELECT * FROM client_impact".
+symptom: true
 symptom_of: [responses]
 evidence:
   - { source: "table client_impact", text: "reason: {reason}" }
@@ -38,4 +39,7 @@ falsepositives:
 references: ["https://redis.io/docs/latest/commands/info/"]
 fix:
   - advice:
-      - text: If the master is starting or a failover is running, wait and scan again. Otherwise, read the master's log.
+      - text: Wait until the master has loaded its dataset, then scan again.
+        if: reason = loading
+      - text: Find the cause in the facts that the report lists for this problem, or in the logs of the servers.
+        if: not reason = loading

@@ -531,7 +531,8 @@ shard-unavailable:
   explain: "rcdoctor 根据节点状态判断哪些槽和复制组可读、可写。如果其他规则都没有发现错误，此规则会报告服务中断，\
     因此扫描不会在服务中断期间以状态 0 退出。各分片的状态见 client_impact 表。"
   fix:
-    - 如果主节点正在启动或正在进行故障转移，请稍后再次扫描。否则请查看主节点的日志。
+    - 等待主节点加载完数据集，然后重新扫描。
+    - 请从报告为此问题列出的事实或服务器日志中查找原因。
 slot-map-storm:
   title: 客户端不停地查询槽映射
   message: "{node:node} 被查询槽映射 {calls:number} 次，每秒 {per_second} 次"

@@ -40,6 +40,7 @@ explain: |
   of cluster-node-timeout, after which the other nodes reopen the link. If only the links to a node are new, the problem
   is the path to its bus port.
   To check manually: CLUSTER LINKS shows the time at which each link was created.
+symptom: true
 symptom_of: [bus]
 evidence:
   - { source: "{node:node} CLUSTER LINKS", text: "{young} of {links} links are new; the newest is

@@ -7,35 +7,11 @@ tests:
   - name: a status that isn't ok
     given: { anomaly: [{ node: "h:1", name: some_new_status, source: "h:1 INFO x", text: "some_new_status:err" }] }
     expect: [{ node: "h:1", name: some_new_status }]
-  - name: a replica whose master is down
+  - name: a replica that its master rejects
     given:
       anomaly: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication,
           text: "master_link_status:down" }]
-      replica_link: [{ node: "h:2", master: "h:1" }]
-      node: [{ node: "h:1", state: refused }]
-    expect: []
-  - name: a replica that looks for its master where nobody is
-    given:
-      anomaly: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication,
-          text: "master_link_status:down" }]
-      replication: [{ node: "h:2", master_host: h, master_port: 9 }]
-      node: [{ node: "h:1", state: answered }]
-    expect: []
-  - name: a new replica gets its first copy
-    given:
-      anomaly: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication,
-          text: "master_link_status:down" }]
-      replica_link: [{ node: "h:2", master: "h:1" }]
-      replication: [{ node: "h:2", syncing: 1 }]
-      node: [{ node: "h:1", state: answered }]
-    expect: []
-  - name: a replica whose master answers
-    given:
-      anomaly: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication,
-          text: "master_link_status:down" }]
-      replica_link: [{ node: "h:2", master: "h:1" }]
-      node: [{ node: "h:1", state: answered }, { node: "h:3", state: refused }]
-    expect: [{ node: "h:2" }]
+    expect: [{ node: "h:2", severity: warning }]
   - name: every MGET of a short capture fails
     given:
       traffic_error:
@@ -47,13 +23,6 @@ tests:
       traffic_error: [{ client: c, node: "h:1", command: MGET, code: TRYAGAIN, count: 20, last_frame: 41 }]
       traffic_command: [{ client: c, node: "h:1", command: MGET, calls: 25, last_frame: 50 }]
     expect: []
-  - name: a link is down for no reason, while one replica syncs and another has lost its master
-    given:
-      anomaly: [{ node: "h:2", name: master_link_status, text: "master_link_status:down" }]
-      replication: [{ node: "h:4", syncing: 1 }]
-      replica_link: [{ node: "h:6", master: "h:5", status: down }]
-      node: [{ node: "h:5", state: refused }]
-    expect: [{ node: "h:2" }]
   - name: a few errors, a small share of errors, and what libraries try when they connect
     given:
       traffic_error:

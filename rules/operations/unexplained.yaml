@@ -11,18 +11,9 @@ tables:
     rows: [[sync], [transfer], [election], [vote], [cluster], [identity], [tilt], [file-limit], [node-failing],
       [marked-down], [backlog-too-short], [replica-timeout], [handshake-timeout], [manual-failover-timeout]]
 sql: |
-  SELECT o.node AS node, o.name AS name, o.source AS source, o.text AS text
+  SELECT o.node AS node, o.name AS name, o.source AS source, o.text AS text,
+    IIF(o.name = 'master_link_status', 'warning', NULL) AS severity
   FROM anomaly AS o
-  LEFT JOIN replication AS p ON p.node = o.node
-  LEFT JOIN node AS s ON s.node = p.master_host || ':' || p.master_port
-  -- The status master_link_status:down is expected during a sync, and while the master does not respond.
-  WHERE NOT (o.name = 'master_link_status' AND (
-    COALESCE(p.syncing, 0) = 1 OR p.master_host IS NOT NULL AND COALESCE(s.state, '') <> 'answered'
-    OR EXISTS (
-      SELECT 1 FROM replica_link AS l JOIN node AS m ON m.node = l.master AND m.state <> 'answered'
-      WHERE l.node = o.node
-    )
-  ))
   GROUP BY o.node, o.name
 message: "{node:node} reports an abnormal status, \"{text}\""
 impact: "The impact is unknown. No rule covers this status, so it needs manual review."
@@ -36,6 +27,7 @@ explain: |
   that clients are still receiving during the scan or at the end of a capture, or a warning in a log that is not known
   to be harmless.
 fallback: true
+symptom: true
 evidence: [{ source: "{source}", text: "{text}" }]
 falsepositives:
   - "Another finding already covers the symptom, so it is not repeated here."
@@ -71,6 +63,7 @@ cases:
             rcdoctor: scan {node}
   logged:
     title: A server has logged warnings that no other finding explains
+    symptom: false
     severity: warning
     key: [node, form]
     optional: [node]

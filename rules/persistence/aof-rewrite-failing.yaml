@@ -17,6 +17,7 @@ explain: |
   after failures.
   To check manually: aof_last_bgrewrite_status in INFO persistence is err. Also compare aof_current_size with
   aof_base_size.
+symptom: true
 symptom_of: [disk]
 evidence:
   - { node: node, info: aof_last_bgrewrite_status }

@@ -23,6 +23,7 @@ explain: |
   automatically as soon as an append succeeds.
   To check manually: aof_last_write_status in INFO persistence is err, and the log shows "Error writing to the AOF file:
   No space left on device".
+symptom: true
 symptom_of: [disk]
 breaks: [commands]
 explains: [persistence/aof-rewrite-failing, persistence/aof-fsync-stall]

@@ -72,6 +72,7 @@ explain: |
   leaves the data at risk, so use it only as a temporary workaround.
   To check manually: rdb_last_bgsave_status in INFO persistence is err, and the log shows the reason ("Failed opening
   the temp RDB file", "Can't save in background: fork: Cannot allocate memory").
+symptom: true
 symptom_of: [disk]
 breaks: [commands]
 explains: [config/refused-by-server, sentinel/failover-failing, persistence/last-save-too-old]

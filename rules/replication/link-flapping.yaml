@@ -31,6 +31,7 @@ explain: |
   KILL. A single large value can exceed the buffer limit. An idle master pings every repl-ping-replica-period seconds
   (10 by default). A replica with a shorter repl-timeout mistakes the pause for a dead link.
   To check manually: read sync_partial_ok and sync_full in INFO stats, and the logs of both sides.
+symptom: true
 symptom_of: [replication]
 breaks: [redundancy]
 explains: [replication/repl-backlog-too-small]

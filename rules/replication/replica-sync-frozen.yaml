@@ -16,6 +16,7 @@ explain: |
   The replica is in the middle of a full sync and has stopped receiving data. Either the master is frozen or writing to
   a slow disk, or the network delivers small packets but drops large ones (an MTU problem).
   To check manually: master_sync_last_io_seconds_ago in INFO replication grows.
+symptom: true
 symptom_of: [full_sync]
 breaks: [replication]
 evidence:

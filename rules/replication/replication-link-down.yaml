@@ -33,6 +33,9 @@ sql: |
       WHEN c.text LIKE '% only on a loopback address' THEN 'loopback'
       WHEN c.text LIKE '% listens on port %' THEN 'wrong_port' ELSE c.text END AS obstacle,
     c.text AS logged, c.count AS attempts,
+    -- A timeout or a refusal says how the connection fails, but not why. Files state the reason.
+    c.layer <> 'tls' AND c.result <> 'refused_step'
+      AND c.origin NOT IN (SELECT n.node FROM node AS n WHERE n.origin = 'predicted') AS symptom,
     -- A link that has been down for a minute is unlikely to recover by itself.
     -- The exception is a new or restarted master, to which the replica may still be connecting.
     c.since_seconds >= 60 AND r.never_connected = 0 AND m.uptime_seconds > c.since_seconds AS lasting,
@@ -88,6 +91,7 @@ explain: |
   To check manually: INFO replication on the replica shows master_link_status:down, INFO replication on the master does
   not list the replica, and the replica's log shows the reason for each attempt. CLUSTER NODES does not show the
   problem, because it describes the cluster bus, not replication.
+symptom: true
 symptom_of: [replication]
 breaks: [redundancy]
 evidence:

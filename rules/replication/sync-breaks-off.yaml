@@ -36,6 +36,7 @@ explain: |
   A full sync starts over whenever it is interrupted. The reason is in the log of the master or of the replica. The
   master closes the link when the replica's output buffer overflows or its child process fails; the replica closes it
   when nothing arrives for repl-timeout.
+symptom: true
 symptom_of: [full_sync]
 breaks: [replication]
 explains: [replication/full-sync-loop]

@@ -58,3 +58,13 @@ tests:
       member: [{ node: "h:2", master: "h:1" }, { node: "g:2", master: "g:1" }]
       sentinel_replica: [{ node: "s:1", name: main, replica: "h:2" }]
     expect: [{ server: "h:2", master: "h:1", case: renamed }]
+  - name: a renamed command aborts the promotion of a replica whose master is down
+    given:
+      node: [{ node: "h:2" }, { node: "g:2" }]
+      missing_command: [{ node: "h:2", command: config }, { node: "g:2", command: config }]
+      member: [{ node: "h:2", master: "h:1" }, { node: "g:2", master: "g:1" }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 1 },
+        { node: "s:1", name: b, master: "g:1", down: 0 }]
+      sentinel_replica: [{ node: "s:1", name: main, replica: "h:2" }, { node: "s:1", name: b, replica: "g:2" }]
+      error_stat: [{ node: "h:2", error: EXECABORT }, { node: "g:2", error: EXECABORT }]
+    expect: [{ server: "g:2", severity: warning }, { server: "h:2", severity: null }]

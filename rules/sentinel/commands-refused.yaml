@@ -3,7 +3,7 @@ severity: error
 for: replication
 key: [server]
 subjects: { server: node, master: shard }
-optional: [client]
+optional: [client, error_stat]
 sql: |
   WITH gone AS (
     SELECT c.node AS node, GROUP_CONCAT(UPPER(c.command), ', ') AS commands, MAX(UPPER(c.command)) AS command
@@ -27,9 +27,12 @@ sql: |
     (SELECT GROUP_CONCAT(o.node, ' ') FROM lacking AS o
       WHERE o.user = l.user AND o.permissions = l.permissions) AS servers,
     -- A Sentinel can learn the new name of a command from "sentinel rename-command" in its config file.
-    -- If rcdoctor has not read that file, a renamed command is only a warning.
-    IIF(l.node IS NULL AND NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node IN (m.node, r.node)), 'warning',
-      NULL) AS severity,
+    -- If rcdoctor has not read that file, a renamed command is only a warning, unless a promotion is failing.
+    -- A Sentinel promotes a replica in one transaction, which an unknown command aborts with EXECABORT.
+    IIF(l.node IS NULL AND NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node IN (m.node, r.node))
+      AND NOT (b.master IN (SELECT d.master FROM sentinel_master AS d WHERE d.down)
+        AND n.node IN (SELECT e.node FROM error_stat AS e WHERE e.error = 'EXECABORT')) IS 1,
+      'warning', NULL) AS severity,
     CASE WHEN g.node IS NOT NULL THEN 'renamed' WHEN l.permissions = 'allchannels' THEN 'no_channels' END AS "case"
   FROM node AS n
   LEFT JOIN gone AS g ON g.node = n.node
@@ -77,6 +80,10 @@ cases:
       - { source: "{server:node} COMMAND INFO {command}", text: "unknown" }
     fix:
       - advice:
+          - text: Save the datasets, because a restart loses the data that is only in memory.
+            if: not in files
+            on: all.servers
+            run: SAVE
           - text: Remove the rename-command lines for {commands} from the config files, and restart the servers one at a
               time, replicas first.
           - text: If the master is down, also remove the replicaof line of exactly one replica, so that it starts as the

@@ -44,6 +44,7 @@ explain: |
   next attempt begins only after twice the failover-timeout. The election needs more than half of all Sentinels,
   including those that are down, regardless of the quorum.
   To check manually: look for "-failover-abort-…" in the logs of the Sentinels.
+symptom: true
 symptom_of: [sentinel_failover]
 breaks: [sessions]
 explains: [replication/master-down, traffic/server-gone, traffic/connect-unanswered,

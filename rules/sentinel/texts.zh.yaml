@@ -31,6 +31,7 @@ commands-refused:
       cause: "它没有 {commands}（rename-command）"
       impact: 除非已把新名称告诉它们，否则每次故障转移都会中止。
       fix:
+        - 先保存数据集，因为重启会丢失仅存在于内存中的数据。
         - 从配置文件中删除针对 {commands} 的 rename-command 配置，然后逐台重启服务器，先重启从节点。
         - 如果主节点已宕机，还要删除其中一个（且仅一个）从节点的 replicaof 配置，使它以主节点身份启动。
         - 如果要保留改名，则把命令的新名称 NEW_NAME 告知各 Sentinel。每个改名的命令都要这样设置。

@@ -18,6 +18,7 @@ explain: |
   cluster-require-full-coverage no means that nodes keep serving their own slots while other slots are down. This is
   often desirable, because most of the data stays available. However, cluster_state remains ok even when slots are
   unavailable, so monitor cluster_slots_ok in CLUSTER INFO as well.
+symptom: true
 symptom_of: [slot_owners]
 breaks: [saved_settings]
 evidence:

@@ -28,6 +28,7 @@ explain: |
   messages until a replica is promoted.
   To check manually: CLUSTER INFO shows cluster_slots_assigned below 16384 on every node, and CLUSTER COUNTKEYSINSLOT on
   each master shows which of them holds keys of the slot.
+symptom: true
 symptom_of: [slot_owners]
 breaks: [service]
 explains: [slots/partial-coverage-served, slots/keys-in-unowned-slot, operations/manual-slot-edit-in-history]

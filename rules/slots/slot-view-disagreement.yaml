@@ -22,6 +22,7 @@ explain: |
   Increasing the real owner's config epoch resolves the conflict. redis-cli --cluster check shows only "Nodes don't
   agree about configuration".
   To check manually: compare CLUSTER SLOTS of the two nodes.
+symptom: true
 symptom_of: [agreement]
 explains: [operations/manual-slot-edit-in-history]
 evidence:

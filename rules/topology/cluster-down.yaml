@@ -19,6 +19,7 @@ explain: |
   A node refuses every command with a key while its cluster_state is fail. This finding appears only if no other error
   explains the state, so that a cluster that is down is never reported as healthy.
   To check manually: CLUSTER INFO on each node.
+symptom: true
 symptom_of: [slot_owners, bus]
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_state:fail, cluster_slots_assigned:{assigned}" }

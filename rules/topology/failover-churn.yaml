@@ -52,6 +52,7 @@ explain: |
   To check manually: cluster_stats_messages_auth-req_sent in CLUSTER INFO counts vote requests (one per peer in each
   election), and cluster_current_epoch increases with each election. The log shows "Starting a failover election" and
   "Failover election won".
+symptom: true
 symptom_of: [agreement]
 explains: [network/link-flapping]
 evidence:

@@ -52,6 +52,7 @@ explain: |
   no-majority (too few masters are left to vote), failed-in-view (the other nodes do not see it), no-election (the
   replica is eligible, but another process responds at the master's address, so the master is never marked as failed).
   To check manually: the log of a replica shows why it does not start an election.
+symptom: true
 symptom_of: [election]
 breaks: [slot_owners]
 explains: [topology/node-down, replication/replication-link-down, topology/machine-unreachable,

@@ -19,6 +19,7 @@ explain: |
   can't be reached (by default the client port plus 10000), or a removed node keeps being reintroduced, by an operator's
   retry loop or because the node is still running. CLUSTER MEET replies OK before the handshake takes place.
   To check manually: CLUSTER NODES shows the flag handshake for this address, each time with a different ID.
+symptom: true
 symptom_of: [bus]
 replaces: [traffic/handshake-stuck, traffic/meet-unanswered]
 evidence:

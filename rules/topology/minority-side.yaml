@@ -34,6 +34,7 @@ explain: |
   determine whether the other nodes are down or only unreachable. A host that refuses connections is up, but its server
   is not. A host that does not respond may be on the other side.
   To check manually: try the unreachable addresses from another host.
+symptom: true
 symptom_of: [connections]
 breaks: [replication, election, service]
 explains: [topology/node-unresponsive, topology/shard-down, network/partition]

@@ -98,7 +98,9 @@ package struct Diagnosis: Sendable {
             if let reason = capture.reason(for: outcome.rule) { outcomes[index].status = .notEvaluated(reason) }
         }
         self.outcomes = outcomes
-        problems = Problem.group(findings.filter { !$0.isMuted }, impact: cluster.impact)
+        var problems = Problem.group(findings.filter { !$0.isMuted }, impact: cluster.impact)
+        try ClueFinder.addClues(to: &problems, from: store, labels: labels)
+        self.problems = problems
         // All reports use one order: each cause with its consequences, then muted findings.
         self.findings = problems.flatMap { $0.findings + $0.consequences } + findings.filter(\.isMuted)
         unfilteredFindings = if let unfiltered { unfiltered.findings } else { self.findings }
@@ -135,6 +137,11 @@ package struct Diagnosis: Sendable {
 
     /// The findings that neither a mute nor the baseline covers.
     package var unmutedFindings: [Finding] { findings.filter { !$0.isMuted } }
+
+    /// The first finding in the chain of causes that leads to this finding, which may be the finding itself.
+    package func rootCause(of finding: Finding) -> Finding {
+        findings.first { $0.id == finding.causedBy }.map(rootCause) ?? finding
+    }
 
     package var mutedCount: Int { findings.count(where: \.isMuted) }
 

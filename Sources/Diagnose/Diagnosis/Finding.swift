@@ -42,6 +42,21 @@ package struct Finding: Sendable {
     /// The observation and its cause, as one sentence.
     package var message: String { cause.map { observation + rule.language.localized(": ") + $0 } ?? observation }
 
+    /// The evidence that the message does not already quote.
+    package var additionalEvidence: [Evidence] {
+        evidence.filter { !(message.hasPrefix($0.source) && message.hasSuffix($0.text)) }
+    }
+
+    /// The evidence that a short report has room for; a rule lists its most important evidence first.
+    package var mainEvidence: [Evidence] { Array(additionalEvidence.prefix(2)) }
+
+    /// Whether the finding is a symptom whose cause neither the finding itself nor another finding names.
+    package var isUnexplained: Bool {
+        guard causedBy == nil else { return false }
+        if let isSymptom = row["symptom"]?.integer { return isSymptom != 0 }
+        return rule.isSymptom && cause == nil
+    }
+
     /// Whether the finding says that data has been lost or may be lost.
     package var warnsOfDataLoss: Bool { rule.warnsOfDataLoss || rule.harm == .loss }
 

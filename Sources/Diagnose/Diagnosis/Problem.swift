@@ -9,6 +9,11 @@ package struct Problem: Sendable {
     package let findings: [Finding]
     /// Everything that follows from these findings, direct or not.
     package let consequences: [Finding]
+    /// The facts that may explain the problem, the most telling first; empty unless its cause is unknown.
+    package var clues: [Clue] = []
+
+    /// Whether the findings are only symptoms, so that the root cause is unknown.
+    package var isUnexplained: Bool { findings.allSatisfy(\.isUnexplained) }
 
     /// The highest severity among the findings and their consequences.
     package var severity: Severity { (findings + consequences).map(\.severity).max() ?? rule.severity }

@@ -47,6 +47,8 @@ package struct Rule: Sendable, Hashable {
     package var breaks: [String] = []
     /// The functions whose failure, whatever its cause, produces this finding.
     package var symptomOf: [String] = []
+    /// Whether its findings describe an effect with many possible causes, and so are never called the root cause.
+    package var isSymptom = false
     /// Something unusual that may be harmless: reported only with a consequence that nothing else explains.
     package var isSuspect = false
     /// Reported only if no other finding covers the same observation.
@@ -165,6 +167,7 @@ extension Rule {
         breaks = new.breaks ?? breaks
         blocks = new.blocks ?? blocks
         symptomOf = new.symptomOf ?? symptomOf
+        isSymptom = new.isSymptom ?? isSymptom
         isSuspect = new.isSuspect ?? isSuspect
         explains = new.explains ?? explains
         topics = new.topics ?? topics

@@ -24,6 +24,7 @@ package struct RuleCase: Sendable, Hashable {
     package var breaks: [String]?
     package var blocks: [BlockedWork]?
     package var symptomOf: [String]?
+    package var isSymptom: Bool?
     package var isSuspect: Bool?
     package var explains: [String]?
     package var topics: [String]?

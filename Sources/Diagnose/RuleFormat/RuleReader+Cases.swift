@@ -29,6 +29,7 @@ extension RuleReader {
             map.items(key).compactMap { map.choice(at: $0, noun: "kind of work") }
         }
         parts.symptomOf = given("symptom_of", read: map.strings)
+        parts.isSymptom = map.flag("symptom")
         parts.isSuspect = map.flag("suspect")
         parts.explains = given("explains", read: map.strings)
         parts.topics = given("topics", read: map.strings)

@@ -7,9 +7,8 @@ package enum RuleReader {
     /// Keys that are valid both at the top level and in a case.
     static let caseKeys = [
         "title", "severity", "harm", "for", "key", "subjects", "confirm", "optional", "sql", "message", "cause",
-        "impact",
-        "client_effect", "breaks", "symptom_of", "suspect", "explains", "topics", "evidence", "fix", "fix_kind",
-        "parameters", "blocks",
+        "impact", "client_effect", "breaks", "symptom", "symptom_of", "suspect", "explains", "topics", "evidence",
+        "fix", "fix_kind", "parameters", "blocks",
     ]
     private static let keys =
         caseKeys + [

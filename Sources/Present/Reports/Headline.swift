@@ -55,22 +55,21 @@ private struct Headline {
         guard let (problem, finding) = affecting else {
             guard let outage else { return nil }
             let breaking = diagnosis.problems.first { $0.findings.contains { $0.rule.breaks.contains("service") } }
-            let reason = breaking.map { rootCause(title(of: $0)) } ?? firstProblem
-            return [sourcePrefix(for: nil) + outage.text, reason]
+            let reason = breaking.map { language.explanation(titled: title(of: $0), isKnown: !$0.isUnexplained) }
+            return [sourcePrefix(for: nil) + outage.text] + (reason ?? [firstProblem].compactMap(\.self))
         }
         let alike = (problem.findings + problem.consequences).filter { $0.clientEffect == finding.clientEffect }
         let places = distinct(alike.compactMap(\.affectedServer))
         let effect = outage?.text ?? describe(finding.clientEffect, at: places)
         let named = outage?.named ?? (finding.clientEffect.namesNodes ? places : [])
-        let root = root(of: finding)
+        let root = diagnosis.rootCause(of: finding)
         let other = diagnosis.problems.prefix(1).first { $0.rule.id != problem.rule.id }
-        return [
-            sourcePrefix(for: outage == nil ? finding : nil) + effect,
-            root.rule.isFallback
-                ? language.localized("The root cause is unknown")
-                : rootCause(title(of: root, in: problem, named: named)),
-            other.map { language.localized("Another problem: \(title(of: $0))") },
-        ]
+        // The title of a fallback rule only repeats the effect.
+        let rootTitle = root.rule.isFallback ? nil : title(of: root, in: problem, named: named)
+        var sentences: [String?] = [sourcePrefix(for: outage == nil ? finding : nil) + effect]
+        sentences += language.explanation(titled: rootTitle, isKnown: !root.isUnexplained).map(Optional.some)
+        if let other { sentences.append(language.localized("Another problem: \(title(of: other))")) }
+        return sentences
     }
 
     private struct Outage {
@@ -137,10 +136,6 @@ private struct Headline {
         if diagnosis.isFromPastedText { return language.localized("according to this text, ") }
         if !isLive || finding?.rule.readsTraffic == true { return language.localized("in this capture, ") }
         return report.source.kind == "snapshot" ? language.localized("in this snapshot, ") : ""
-    }
-
-    private func root(of finding: Finding) -> Finding {
-        diagnosis.findings.first { $0.id == finding.causedBy }.map(root) ?? finding
     }
 
     // MARK: - No evidence of client impact
@@ -214,8 +209,6 @@ private struct Headline {
 
     // MARK: - Causes
 
-    private func rootCause(_ title: String) -> String { language.localized("Root cause: \(title)") }
-
     /// The worst problem, without the claim that it affects clients.
     private var firstProblem: String? {
         guard let problem = diagnosis.problems.first, !problem.isAdvisory else { return nil }
@@ -248,6 +241,14 @@ private struct Headline {
     private func names(_ nodes: [String]) -> String { language.shortList(of: nodes) }
 
     private func distinct(_ names: [String]) -> [String] { Set(report.labels[names]).sorted() }
+}
+
+extension Language {
+    /// The sentences that name a root cause, or that name a symptom and say that its cause is unknown.
+    func explanation(titled title: String?, isKnown: Bool) -> [String] {
+        if isKnown, let title { return [localized("Root cause: \(title)")] }
+        return [title, localized("The root cause is unknown")].compactMap(\.self)
+    }
 }
 
 extension ClientEffect {

@@ -42,13 +42,6 @@ extension Language {
     func seconds(_ number: String) -> String { localized("\(number) s") }
     func addingFullStop(to sentence: String) -> String { localized("\(sentence).") }
 
-    /// `a`, `a and b`, or `a and 2 others`.
-    func shortList(of names: [String]) -> String {
-        guard let first = names.first, let last = names.last, names.count > 1 else { return names.joined() }
-        return names.count > 2
-            ? localized("\(first) and \(names.count - 1) others") : localized("\(first) and \(last)\(hint: "names")")
-    }
-
     func tally(_ whole: String, parts: [String]) -> String {
         whole + localized(": ") + list(parts)
     }

@@ -44,8 +44,6 @@ struct ProblemOutline {
     /// The limit for findings that differ only in nodes and numbers, if one can't stand for the others.
     static let maxSimilar = 3
     private static let maxIfFull = 100
-    /// A rule lists its most important evidence first.
-    private static let maxEvidence = 2
 
     var statements: [Statement] {
         guard detail > .name else { return [] }
@@ -57,6 +55,9 @@ struct ProblemOutline {
         let omitted = groups.dropFirst(shown.count).joined().count
         return shown.flatMap(statements) + (omitted > 0 ? [Statement(text: language.moreLikeIt(omitted))] : [])
     }
+
+    /// The clues to an unknown cause, one line each.
+    var clues: [String] { detail > .name ? problem.clues.map { $0.line(in: language) } : [] }
 
     var impact: String? {
         problem.findings.first { detail >= .essential || $0.warnsOfDataLoss }?.impact
@@ -138,12 +139,9 @@ struct ProblemOutline {
     }
 
     private func evidence(for finding: Finding) -> [Evidence] {
-        let unquoted = finding.evidence.filter {
-            !(finding.message.hasPrefix($0.source) && finding.message.hasSuffix($0.text))
-        }
-        if detail == .full { return unquoted }
+        if detail == .full { return finding.additionalEvidence }
         guard detail == .essential, finding.id == problem.findings.first?.id else { return [] }
-        return Array(unquoted.prefix(Self.maxEvidence))
+        return finding.mainEvidence
     }
 
     /// The file or the node that the message is about.
@@ -151,6 +149,24 @@ struct ProblemOutline {
         let file = [finding.row["file"]?.text].compactMap(\.self)
         return (file + report.labels[finding.nodes] + finding.nodes.map(\.text)).first { finding.message.contains($0) }
     }
+}
+
+extension Clue {
+    /// The age as a phrase such as `5 s ago`; nil if the clue has no time.
+    func age(in language: Language) -> String? {
+        secondsAgo.map { language.localized("\(Formatter.duration(Int64($0), in: language)) ago") }
+    }
+
+    /// The text, followed by the age if that is known.
+    func line(in language: Language) -> String {
+        guard let age = age(in: language) else { return text }
+        return text + language.localized(" (\(age))")
+    }
+}
+
+extension Language {
+    /// The sentences that introduce the clues of a problem.
+    var cluesIntroduction: String { localized("The cause is unknown. These facts may explain it:") }
 }
 
 extension Report {

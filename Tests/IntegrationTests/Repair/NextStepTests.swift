@@ -85,16 +85,43 @@ extension RealClusters {
             servers.map { " --map \($0.name)=224.0.0.1:\($0.port)" }.joined() + " --no-host"
         }
 
-        @Test("the next step says that its repair does not end the failure of writes")
-        func partialRepair() async throws {
+        @Test("the cause of failing writes comes before the start of a replica, although only a person can remove it")
+        func worstImpactFirst() async throws {
             try await withCluster { cluster in
                 try cluster[0].execute("CONFIG", "SET", "maxmemory", "1mb")
                 cluster[4].kill()
-                let run = try await scan(cluster.names[0], in: cluster, until: "Run the repair")
-                #expect(
-                    run.nextStep.contains("which makes writes fail. Follow the advice for that problem"),
-                    "\(run.text)"
-                )
+                let first = try await scan(cluster.names[0], in: cluster, until: "maxmemory")
+                #expect(first.output.contains("topology/replica-node-down"), "\(first.text)")
+
+                try cluster[0].execute("CONFIG", "SET", "maxmemory", "0")
+                let fix = try await follow(scan(cluster.names[0], in: cluster, until: "Run the repair"), in: cluster)
+                #expect(try cluster[4].info("role") == "slave", "\(fix.text)")
+            }
+        }
+
+        @Test("if the replicas lack CONFIG, the next step does not wait for a promotion that the Sentinels can't make")
+        func renamedConfig() async throws {
+            let renamed = ["rename-command CONFIG other-name"]
+            try await TestCluster.withDaemons(
+                nodes: 2,
+                topology: .replication(sentinels: 3),
+                settings: { $0 == 1 ? renamed : [] }
+            ) { group in
+                try group[0].writeKeys(count: 20, prefix: "key", replicas: 1)
+                for sentinel in group.sentinels {
+                    try sentinel.execute("SENTINEL", "SET", "main", "failover-timeout", "5000")
+                }
+                group[0].kill()
+                let run = try await scan(group.sentinels[0].name + " --no-host", in: group, until: "rename-command")
+                #expect(run.output.contains("Root cause: A server rejects commands that Sentinels need"))
+                #expect(!run.nextStep.contains("Wait"), "\(run.text)")
+
+                let advice = run.output.components(separatedBy: "\nNext step: ").last ?? ""
+                let commands = advice.split(separator: "\n").filter { $0.contains("SENTINEL SET") }
+                try #require(commands.count == 3, "\(run.text)")
+                _ = try await group.shell("NEW_NAME=other-name\n" + commands.joined(separator: "\n"))
+                try await wait(for: "the promotion") { try group[1].info("role") == "master" }
+                #expect(try group[1].keyCount() == 20)
             }
         }
 

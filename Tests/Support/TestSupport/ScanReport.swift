@@ -42,6 +42,12 @@ package struct ScanReport: Decodable {
     package struct Problem: Decodable {
         package let rule, severity: String
         package let findings, consequences: [String]
+        package let causeKnown: Bool
+        package let clues: [Clue]
+    }
+
+    package struct Clue: Decodable {
+        package let kind, text: String
     }
 
     package struct Finding: Decodable {

@@ -644,8 +644,8 @@ flushed:
 
 restarted-empty:
   title:
-    en: A master was restarted without its data
-    zh: 主节点重启时没有加载数据
+    en: A master has lost its data, for example in a restart
+    zh: 主节点丢失了数据，例如在重启时
   confirmed_by:
     - persistence/data-lost
     - persistence/dump-not-loaded

@@ -309,10 +309,7 @@ struct ApplyRun {
             return
         }
         let failures = result.failed.map { now.failure(of: $0.step, reason: $0.reason.description) }
-        withWarningOnFailure("the failure could not be recorded in the journal") {
-            for failure in failures { try result.journal?.record(failure) }
-        }
-        now.failedSteps.insert(contentsOf: failures, at: 0)
+        record(failures, in: result.journal, and: &now)
         if let command = resume?.command {
             Output.result(language.localized("  To resume after the error is resolved:  \(command)\n\n"))
         }
@@ -322,6 +319,14 @@ struct ApplyRun {
             Output.result(finding.summary(style))
         }
         if let last = failures.last { show(now.nextStep(after: last), labels: labels) }
+    }
+
+    /// Keeps this report and later scans from recommending the same steps again.
+    private func record(_ failures: [FailedStep], in journal: Journal?, and examination: inout Examination) {
+        withWarningOnFailure("the failure could not be recorded in the journal") {
+            for failure in failures { try journal?.record(failure) }
+        }
+        examination.failedSteps.insert(contentsOf: failures, at: 0)
     }
 
     /// Prints the journal's path and commands.
@@ -390,6 +395,7 @@ struct ApplyRun {
             if flags.format == .terminal { reports.customOutput = { _ in Data(result.utf8) } }
             return try await reports.write(after, with: scanner.book)
         }
+        record(after.ineffectiveSteps(among: confirmed), in: journal, and: &after)
         let labels = after.diagnosis.labels
         let review = try await BackupReview(of: [journal].compactMap(\.self), in: &after, access: scanner.access)
         let restore = after.restoreStep

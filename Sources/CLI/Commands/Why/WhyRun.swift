@@ -141,7 +141,7 @@ struct WhyRun {
         let events = HistoryCommand.readHistory(of: examination) { try $0.events((Date.now - span)..<Date.now) }
         guard let events else { return answer }
         answer.events += events.filter { $0.kind == .changed }.suffix(5).map {
-            Answer.Event(secondsAgo: Int(-$0.time.timeIntervalSinceNow), text: $0.text)
+            Clue(.event, text: $0.text, secondsAgo: Int(-$0.time.timeIntervalSinceNow))
         }
         answer.events.sort { $0.isOlder(than: $1) }
         return answer

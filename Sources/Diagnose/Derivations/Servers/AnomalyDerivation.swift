@@ -13,8 +13,14 @@ package enum AnomalyDerivation: Derivation {
         """
         SELECT node, field AS name, node || ' INFO ' || section AS source, field || ':' || value AS text
         FROM info WHERE field GLOB '*_status' AND value NOT IN ('ok', 'up', '')
-            -- A replica that syncs says so, too, and one that can't has findings of its own.
+            -- A link is also down during a sync. The next query has the links that a master rejects.
             AND field <> 'master_link_status'
+        """,
+        """
+        SELECT origin AS node, 'master_link_status' AS name, origin || ' INFO replication' AS source,
+            'master_link_status:down' AS text
+        FROM broken_connection WHERE purpose = 'replication' AND layer IN ('login', 'permissions')
+            AND origin IN (SELECT node FROM replica_link WHERE status = 'down')
         """,
         """
         SELECT node, 'tracking' AS name, node || ' CLIENT LIST' AS source,

@@ -34,18 +34,6 @@ package struct Answer: Sendable {
         package var isImplied = false
     }
 
-    /// Something that happened shortly before.
-    package struct Event: Sendable {
-        /// Nil if the time is unknown.
-        package let secondsAgo: Int?
-        package let text: String
-
-        package init(secondsAgo: Int?, text: String) {
-            self.secondsAgo = secondsAgo
-            self.text = text
-        }
-    }
-
     package let complaint: Complaint
     package let language: Language
     /// Causes in the order confirmed, possible with evidence, possible, ruled out; the likeliest first in each group.
@@ -54,8 +42,10 @@ package struct Answer: Sendable {
     package var otherProblems: [Problem] = []
     /// The scan's first problem, if it is critical and no cause is confirmed.
     package var urgentProblem: Problem?
-    /// The oldest first.
-    package var events: [Event] = []
+    /// What has happened to the servers, the oldest first.
+    package var events: [Clue] = []
+    /// The other facts that no printed finding quotes, the most telling first.
+    package var clues: [Clue] = []
     /// The values of the settings that affect the symptom, such as `cluster-node-timeout 5000`.
     package var settings: [String] = []
     /// The measured nodes, the busiest first.
@@ -70,13 +60,4 @@ package struct Answer: Sendable {
     package var failures: [String] = []
 
     package func causes(_ status: Status) -> [Cause] { causes.filter { $0.status == status } }
-}
-
-extension Answer.Event {
-    /// Orders events by time; an event without a time is the oldest.
-    package func isOlder(than other: Self) -> Bool {
-        let age = secondsAgo ?? .max
-        let otherAge = other.secondsAgo ?? .max
-        return age > otherAge
-    }
 }

@@ -16,7 +16,7 @@ package struct Inquiry {
         "seed",
     ]
     private static let maxEvidence = 3
-    private static let maxEvents = 8
+    private static let maxGaps = 8
 
     /// The evidence and findings that one list of proofs produced.
     private struct Support {
@@ -150,10 +150,12 @@ package struct Inquiry {
             answer.urgentProblem = problems.first
         }
         answer.otherProblems = problems(notAmong: causes).filter { $0.rule.id != answer.urgentProblem?.rule.id }
-        answer.events = events()
+        let clues = try clues(beside: answer.urgentProblem)
+        answer.events = clues.filter { $0.kind == .event }.prefix(Clue.limit).sorted { $0.isOlder(than: $1) }
+        answer.clues = ClueFinder.selection(of: clues.filter { $0.kind != .event })
         answer.settings = try settings()
         answer.load = load
-        answer.gaps = notes(.gaps, rowsEach: Self.maxEvents).map(\.text)
+        answer.gaps = notes(.gaps, rowsEach: Self.maxGaps).map(\.text)
         answer.coversAllNodes = try store.map(NodeLoad.coversAllNodes) ?? false
         answer.observations = observations.map(\.text)
         answer.failures = failures
@@ -358,11 +360,12 @@ package struct Inquiry {
         }
     }
 
-    private mutating func events() -> [Answer.Event] {
-        let events = notes(.events, rowsEach: Self.maxEvents).map {
-            Answer.Event(secondsAgo: $0.row["ago"]?.integer.map { Int($0) }, text: $0.text)
+    private func clues(beside urgent: Problem?) throws -> [Clue] {
+        guard let store else { return [] }
+        let shown = [urgent].compactMap(\.self)
+        return try store.read { db in
+            try ClueFinder(db: db, labels: labels, language: language, shown: shown).clues(about: nil)
         }
-        return Array(events.sorted { $0.isOlder(than: $1) }.suffix(Self.maxEvents))
     }
 
     private func settings() throws -> [String] {

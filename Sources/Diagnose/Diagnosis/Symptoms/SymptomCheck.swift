@@ -172,9 +172,6 @@ package struct SymptomCheck {
     private func note(_ note: NoteQuery) -> [RuleFileError] {
         var problems: [RuleFileError] = []
         let columns = query(note.sql, path: "\(note.name).sql", source: note.source, into: &problems)
-        if note.part == .events, columns?.contains("ago") == false {
-            problems.append(note.source.problem("\(note.name).sql", message: "the result has no column 'ago'"))
-        }
         if let candidate = note.candidate, book.candidates[candidate] == nil {
             problems.append(note.source.problem("\(note.name).suggests", message: "unknown candidate '\(candidate)'"))
         }

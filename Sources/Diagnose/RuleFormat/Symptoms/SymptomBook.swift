@@ -4,13 +4,13 @@ import Yams
 package struct SymptomBook: Sendable {
     /// The kind of a file, determined by its path.
     package enum Part: String, Sendable, Hashable {
-        case symptoms, candidates, libraries, events, observations, gaps
+        case symptoms, candidates, libraries, observations, gaps
 
         /// Nil for a file that is not in one of these places.
         package init?(path: String) {
             let steps = Array(path.split(separator: "/").suffix(3))
             let file = steps.suffix(2).joined(separator: "/")
-            if let part = [Self.events, .observations, .gaps].first(where: { file == "why/\($0.rawValue).yaml" }) {
+            if let part = [Self.observations, .gaps].first(where: { file == "why/\($0.rawValue).yaml" }) {
                 self = part
             } else if steps.count == 3, steps[0] == "why", let part = Part(rawValue: String(steps[1])) {
                 self = part
@@ -23,7 +23,7 @@ package struct SymptomBook: Sendable {
     package private(set) var symptoms: [String: Symptom] = [:]
     package private(set) var candidates: [String: Candidate] = [:]
     package private(set) var libraries: [String: ClientLibrary] = [:]
-    /// The entries of events.yaml, observations.yaml and gaps.yaml, in the order in which they were added.
+    /// The entries of observations.yaml and gaps.yaml, in the order in which they were added.
     package private(set) var notes: [NoteQuery] = []
 
     package init() {}
@@ -43,7 +43,7 @@ package struct SymptomBook: Sendable {
                 for (name, node) in Self.entries(root, in: context) {
                     book.candidates[name] = Self.candidate(name, node: node, in: context)
                 }
-            case .events, .observations, .gaps:
+            case .observations, .gaps:
                 for (name, node) in Self.entries(root, in: context) {
                     book.notes.removeAll { $0.part == part && $0.name == name }
                     if let note = Self.note(name, part: part, node: node, in: context) { book.notes.append(note) }

@@ -61,7 +61,8 @@ struct FindingsSection {
             <article class="problem \(severity)" data-severity="\(severity)">
             <h3><span class="label">\(language.name(of: problem.severity))</span> \(HTML.text(problem.rule.title)) \
             <code class="rule">\(HTML.text(problem.rule.id))</code></h3>
-            <p class="message">\(HTML.text(first.message))</p>\(evidence(first))\(others(problem.findings.dropFirst()))
+            <p class="message">\(HTML.text(first.message))</p>\(evidence(first))\(others(problem.findings.dropFirst()))\
+            \(clues(problem))
             <p><strong>\(language.localized("Impact:"))</strong> \(HTML.text(first.impact))</p>
             \(remedy(problem))
             \(consequences(problem))
@@ -89,6 +90,12 @@ struct FindingsSection {
         }
         return
             "<table class=\"evidence\" aria-label=\"\(language.localized("Evidence"))\"><tbody>\(rows.joined())</tbody></table>"
+    }
+
+    private func clues(_ problem: Problem) -> String {
+        guard !problem.clues.isEmpty else { return "" }
+        let items = problem.clues.map { "<li>\(HTML.text($0.line(in: language)))</li>" }
+        return "<p>\(language.cluesIntroduction)</p><ul>\(items.joined())</ul>"
     }
 
     private func remedy(_ problem: Problem) -> String {

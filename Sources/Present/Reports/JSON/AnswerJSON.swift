@@ -16,9 +16,8 @@ extension JSONReport {
         members["candidates"] = .array((answer?.causes ?? []).map(candidate))
         members["observations"] = .strings(answer?.observations ?? [])
         members["gaps"] = .strings(answer?.gaps ?? [])
-        members["events"] = .array(
-            (answer?.events ?? []).map { ["secondsAgo": number($0.secondsAgo), "text": .string($0.text)] }
-        )
+        members["events"] = .array((answer?.events ?? []).map(clue))
+        members["clues"] = .array((answer?.clues ?? []).map(clue))
         return try data(JSONValue.object(members))
     }
 

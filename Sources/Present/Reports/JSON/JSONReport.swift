@@ -89,6 +89,17 @@ package enum JSONReport {
             "title": .string(problem.rule.title),
             "findings": .strings(problem.findings.map(\.id)),
             "consequences": .strings(problem.consequences.map(\.id)),
+            "causeKnown": .bool(!problem.isUnexplained),
+            "clues": .array(problem.clues.map(clue)),
+        ]
+    }
+
+    static func clue(_ clue: Clue) -> JSONValue {
+        [
+            "kind": .string(clue.kind.rawValue),
+            "nodes": .strings(clue.nodes.map(\.text)),
+            "text": .string(clue.text),
+            "secondsAgo": clue.secondsAgo.map { .integer($0) } ?? .null,
         ]
     }
 

@@ -62,6 +62,7 @@ package struct MarkdownReport {
         var blocks = ["## \(Markdown.escaped(heading))", list(statements.map(\.text))]
         let evidence = statements.flatMap(\.evidence).withoutDuplicates.map { "\($0.source): \($0.text)" }
         if !evidence.isEmpty { blocks.append(Markdown.code(evidence.joined(separator: "\n"))) }
+        if !outline.clues.isEmpty { blocks += [language.cluesIntroduction, list(outline.clues)] }
         if let impact = outline.impact {
             blocks.append("**\(language.localized("Impact:"))** \(Markdown.escaped(impact))")
         }

@@ -34,7 +34,7 @@ package struct AnswerReport {
         let head = report.map { TerminalHead(report: $0, style: style, verbose: verbose).title } ?? ""
         let sections = [
             head, symptomDetails, connectionFailure, confirmed, urgent, dataLoss, load, observations, gaps, events,
-            open, ruledOut, remarks, footer,
+            clues, open, ruledOut, remarks, footer,
         ]
         return sections.joined()
     }
@@ -49,10 +49,9 @@ package struct AnswerReport {
     /// The conclusion; nil if it would only repeat a heading.
     private var verdict: String? {
         if let cause = answer.causes(.confirmed).first {
-            return cause.summary
-                ?? problems(of: cause).first.map {
-                    style.language.addingFullStop(to: style.localized("Root cause: \($0.rule.title)"))
-                }
+            guard cause.summary == nil, let problem = problems(of: cause).first else { return cause.summary }
+            let sentences = style.language.explanation(titled: problem.rule.title, isKnown: !problem.isUnexplained)
+            return style.language.sentences(sentences.map(style.language.addingFullStop))
         }
         guard answer.complaint.symptom.measures == .load, let busiest = answer.load.first, answer.coversAllNodes,
             answer.load.allSatisfy(\.isIdleAndQuick), busiest.seconds >= 2
@@ -222,17 +221,29 @@ package struct AnswerReport {
         return section(style.localized("The scan also found a risk of data loss"), blocks: blocks)
     }
 
+    /// The clues that are printed below a problem.
+    private var printedClues: Set<Clue> {
+        let printed = confirmedCauses.flatMap(\.problems) + [answer.urgentProblem].compactMap(\.self)
+        return Set(printed.flatMap(\.clues))
+    }
+
     private var events: String {
         guard showsDetails else { return "" }
-        let lines =
-            answer.events.map { event in
-                let time = event.secondsAgo.map { Formatter.duration(Int64($0), in: style.language) }
-                return entry(
-                    time.map { style.localized("\($0) ago") } ?? style.localized("earlier"),
-                    text: event.text
-                )
-            } + (report?.recentProblems ?? []).map { entry(style.localized("watch"), text: $0.text) }
-        return section(style.localized("Recent events"), blocks: lines)
+        let printed = printedClues
+        let events = answer.events.filter { !printed.contains($0) }.map { event in
+            entry(event.age(in: style.language) ?? style.localized("earlier"), text: event.text)
+        }
+        let watched = (report?.recentProblems ?? []).map { entry(style.localized("watch"), text: $0.text) }
+        return section(style.localized("Recent events"), blocks: events + watched)
+    }
+
+    private var clues: String {
+        guard showsDetails else { return "" }
+        let printed = printedClues
+        let items = answer.clues.filter { !printed.contains($0) }.map {
+            TerminalText.entry("-", text: $0.line(in: style.language), indent: 2, column: 2, width: style.width)
+        }
+        return section(style.localized("Other facts that may explain the symptom"), blocks: items)
     }
 
     private var ruledOut: String {

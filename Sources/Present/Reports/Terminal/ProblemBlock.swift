@@ -30,6 +30,7 @@ package struct ProblemBlock {
         for statement in outline.statements {
             text += line(statement.text, indent: 2) + evidence(statement.evidence)
         }
+        text += clues
         if let impact = outline.impact { text += entry(style.localized("impact"), text: impact) }
         return text + remedy + consequences
     }
@@ -61,6 +62,21 @@ package struct ProblemBlock {
             }
             return TerminalText.entry(source, text: proof.text, indent: 4, column: width + 2, width: style.width)
         }.joined()
+    }
+
+    /// The clues that fit into `Clue.limit` lines, or all clues in a verbose report.
+    private var clues: String {
+        guard !outline.clues.isEmpty else { return "" }
+        var text = line(style.language.cluesIntroduction, indent: 2)
+        var linesLeft = outline.detail == .full ? Int.max : Clue.limit
+        for clue in outline.clues {
+            let item = TerminalText.entry("-", text: clue, indent: 2, column: 2, width: style.width)
+            let lineCount = item.count(where: \.isNewline)
+            guard lineCount <= linesLeft else { continue }
+            text += item
+            linesLeft -= lineCount
+        }
+        return text
     }
 
     private var remedy: String {

@@ -8,9 +8,9 @@ import Localization
 import RuleFormat
 import Rules
 
-/// Keeps a failed step from being recommended again while its cause remains.
+/// Keeps a failed or ineffective step from being recommended again while its cause remains.
 ///
-/// The step stays in the plan, so that the operator can repeat it: a cause is inferred, and may be wrong or unknown.
+/// A step that has failed stays in the plan, so that the operator can repeat it: a cause is inferred, and may be wrong or unknown.
 extension Examination {
     /// The record of a step that has just failed, with the finding of this examination that explains the failure.
     package func failure(of step: RepairStep, reason: String) -> FailedStep {
@@ -34,6 +34,18 @@ extension Examination {
             wasDestructive: step.risk == .destructive,
             cause: cause?.id
         )
+    }
+
+    /// The records of the steps that have succeeded, but that the plan needs again for the same findings.
+    package func ineffectiveSteps(among completed: [RepairStep]) -> [FailedStep] {
+        let remaining = Set(diagnosis.unmutedFindings.map(\.id))
+        let suspects = completed.filter { $0.action != .saveCopy && !remaining.isDisjoint(with: $0.findings) }
+        guard !suspects.isEmpty else { return [] }
+        let repeated = RepairPlanner.plan(self).steps.filter { step in
+            suspects.contains { $0.isSameWork(as: step) && $0.findings.first == step.findings.first }
+        }
+        let reason = language.localized("The server accepted the command, but the problem has remained or returned.")
+        return repeated.map { failure(of: $0, reason: reason) }
     }
 
     /// The finding that explains a failure; nil if it is resolved, or if there was none.
@@ -76,6 +88,29 @@ extension Examination {
     }
 }
 
+extension RepairPlan {
+    /// Replaces the repairs that would fail, because of a cause that only a person can remove, with advice.
+    mutating func postponeDefeatedRepairs(in examination: Examination) {
+        let diagnosis = examination.diagnosis
+        let repaired = Set(steps.flatMap(\.findings))
+        let causes = diagnosis.unmutedFindings.filter { $0.isStandingCause && !repaired.contains($0.id) }
+        guard !causes.isEmpty else { return }
+        for finding in diagnosis.unmutedFindings where repaired.contains(finding.id) {
+            let own = steps.filter { $0.findings.contains(finding.id) }
+            let root = diagnosis.rootCause(of: finding)
+            let obstacle = causes.first { cause in
+                own.contains { $0.isDefeated(by: cause, isItsRootCause: cause.id == root.id) }
+            }
+            guard let obstacle else { continue }
+            steps.removeAll { $0.findings.contains(finding.id) }
+            let message = examination.language.localized(
+                "This repair can't succeed until the problem \(obstacle.rule.id) is resolved."
+            )
+            advise(finding, message: message)
+        }
+    }
+}
+
 extension RepairStep {
     /// Functions of rules/dependencies.yaml that must work on some nodes.
     fileprivate struct Need {
@@ -90,24 +125,47 @@ extension RepairStep {
         return guards.compactMap { try? String(decoding: encoder.encode($0), as: UTF8.self) }
     }
 
+    /// The node of the step, and the nodes that the step makes it connect to.
+    private var parties: [NodeName] {
+        [node] + [action.address.map { NodeName($0.endpoint) }, move?.target.node].compactMap(\.self)
+    }
+
+    /// The functions that connect the parties, without which the step can't have its effect.
+    private var requiredLinks: [String] {
+        switch action {
+        case .failover(.coordinated): ["bus", "replication"]
+        case .failover, .meet, .forget, .addSlots, .addSlotRange: ["bus"]
+        case .move: ["migration"]
+        case .replicaOf, .replicate, .switchOver: ["replication_login", "full_sync"]
+        case .sentinelFailover: ["sentinel_failover"]
+        default: []
+        }
+    }
+
+    /// The resources that the step uses; whether it needs more than is left shows only when the step runs.
+    private var usedResources: [String] {
+        switch action {
+        case .onHost: ["startup", "disk"]
+        case .rewriteConfig, .saveUsers, .saveNodesConf, .replicaOf, .replicate, .switchOver: ["disk"]
+        case .move: ["memory", "disk"]
+        default: []
+        }
+    }
+
+    /// - Parameter isItsRootCause: whether the finding that the step repairs is a consequence of the cause.
+    fileprivate func isDefeated(by cause: Finding, isItsRootCause: Bool) -> Bool {
+        guard cause.rule.breaks.contains(where: requiredLinks.contains) else { return false }
+        let concernsParty = cause.nodes.first.map(parties.contains) == true
+        // A failover is the way to serve clients despite a fault of the master.
+        if case .failover = action { return concernsParty }
+        return concernsParty || isItsRootCause
+    }
+
     fileprivate func needs(in examination: Examination) -> [Need] {
-        let peers = [action.address.map { NodeName($0.endpoint) }, move?.target.node].compactMap(\.self)
-        let parties = [node] + peers
         let stopped = impact.backedUpNodes.filter { examination.member($0) == nil }
-        let functions: [String] =
-            switch action {
-            case .onHost: ["startup", "disk"]
-            case .rewriteConfig, .saveUsers, .saveNodesConf: ["disk"]
-            case .failover(.coordinated): ["bus", "replication"]
-            case .failover, .meet, .forget: ["bus"]
-            case .move: ["migration", "memory", "disk"]
-            case .replicaOf, .replicate, .switchOver: ["replication_login", "full_sync", "disk"]
-            case .sentinelFailover: ["sentinel_failover"]
-            default: []
-            }
         return [
             Need(functions: ["disk"], nodes: stopped),
-            Need(functions: functions + ["process", "responses"], nodes: parties),
+            Need(functions: requiredLinks + usedResources + ["process", "responses"], nodes: parties),
             Need(functions: ["connections"], nodes: parties + verification.checks.map(\.node)),
         ]
     }

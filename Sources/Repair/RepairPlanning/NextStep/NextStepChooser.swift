@@ -9,71 +9,137 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Chooses the one recommendation for running nodes.
+/// Derives the one recommendation for running nodes from the diagnosis.
 ///
-/// A command is recommended only if its plan has steps, or if it supplies something that rcdoctor lacks.
+/// The first concern is data that is about to be overwritten. The next is the problem with the worst impact on clients,
+/// and its root cause, whether a repair or a person has to remove that cause. A command is recommended only if its plan
+/// has steps, or if it supplies something that rcdoctor lacks.
 struct NextStepChooser {
-    let plan: RepairPlan
-    let recovery: Recovery
-    let requests: [OperatorRequests.Request]
-    /// The options of each choice, by the ID of its finding.
-    let choices: [String: [RepairOption]]
-    /// See `PendingSyncs.isImminent`.
-    let isBackupUrgent: Bool
+    /// The functions of rules/dependencies.yaml that resume by themselves after a server has returned.
+    private static let settling = ["service", "replication", "redundancy", "failover"]
+
+    private let plan: RepairPlan
+    /// The part of the plan that can't lose data.
+    private let safePlan: RepairPlan
+    private let recovery: Recovery
+    private let requests: [OperatorRequests.Request]
+    private let choices: [String: [RepairOption]]
 
     private var examination: Examination { recovery.examination }
     private var language: Language { examination.language }
 
-    /// Prefers restoring service to restoring redundancy, and safe steps to steps that may lose data.
-    var step: NextStep? {
-        let problems = examination.diagnosis.problems
-        let errors = problems.filter { $0.severity >= .error }.flatMap { $0.findings + $0.consequences }
-        let requested = Set(requests.flatMap(\.step.findings))
-        let causes = errors.filter { $0.causedBy == nil && !requested.contains($0.id) }
-        var safe = plan.withoutDestructive(examination)
+    /// - Parameter choices: the options of each choice, by the ID of its finding.
+    init(plan: RepairPlan, recovery: Recovery, requests: [OperatorRequests.Request], choices: [String: [RepairOption]])
+    {
+        self.plan = plan
+        self.recovery = recovery
+        self.requests = requests
+        self.choices = choices
+        var safePlan = plan.withoutDestructive(recovery.examination)
         // Saving a backup again changes nothing.
-        safe.steps.removeAll { $0.action == .saveCopy }
-        let candidates: [() -> NextStep?] = [
-            { examination.diagnosis.blockers.first { $0.blocks(.repairs) }.map(manualStep) },
-            { isBackupUrgent ? urgentBackup : nil },
-            { requests.map(\.step).first { $0.waitSeconds != nil } },
-            // Other repairs would work against the goal of the interrupted change.
-            { examination.unfinishedChange },
-            { safe.steps.contains { $0.ordering.isPartOfRecovery } ? apply(safe) : nil },
-            { guessedServers },
-            { passwords },
-            { causes.first(where: deniesFailover).map(manualStep) },
-            { requests.first(where: \.endsOutage)?.step },
-            { recovery.outages.isEmpty ? nil : apply(plan) },
-            { restore(before: safe) },
-            { apply(safe) },
-            { finalSync },
-            { choice(among: causes.filter { $0.ownSeverity == .critical || $0.clientEffect != .unproved }) },
-            { causes.first { $0.clientEffect == .writesFail && !hasSteps($0) }.map(manualStep) },
-            { requests.first?.step },
-            { plan.risk == .destructive ? apply(plan) : nil },
-            { choice(among: causes) },
-            { causes.allSatisfy { $0.rule.symptomOf.contains(where: Self.settling.contains) } ? settle : nil },
-            { causes.first { !examination.isPastExit($0) }.map(manualStep) },
-            { causes.first.map(manualStep) },
-            { examination.unmetGoal.map { NextStep($0) } },
+        safePlan.steps.removeAll { $0.action == .saveCopy }
+        self.safePlan = safePlan
+    }
+
+    /// - Parameter isBackupUrgent: see `PendingSyncs.isImminent`.
+    func step(isBackupUrgent: Bool) -> NextStep? {
+        let stages = [
+            { precaution(isBackupUrgent: isBackupUrgent) }, { returnOfMembers }, { restore }, { endOfClientImpact },
+            { repairOfErrors }, { remainingWork },
         ]
-        for candidate in candidates {
-            if let step = candidate() { return examination.namingBackups(in: step) }
+        for stage in stages {
+            if let step = stage() { return examination.namingBackups(in: step) }
         }
         return examination.restoreStep
     }
 
-    /// The functions of rules/dependencies.yaml that resume by themselves after a server has returned.
-    private static let settling = ["service", "replication", "redundancy", "failover"]
+    // MARK: - Stages
 
-    private func hasSteps(_ finding: Finding) -> Bool { plan.steps.contains { $0.findings.contains(finding.id) } }
-
-    /// Whether the finding names ACL permissions that the Sentinels need to replace a master that is down.
-    private func deniesFailover(_ finding: Finding) -> Bool {
-        !recovery.outages.isEmpty && !finding.consequenceIDs.isEmpty && finding.row["permissions"]?.text != nil
-            && finding.rule.breaks.contains { $0.hasPrefix("sentinel_") }
+    /// What has to happen before any repair, because a repair or a delay could lose data.
+    private func precaution(isBackupUrgent: Bool) -> NextStep? {
+        if let blocker = examination.diagnosis.blockers.first(where: { $0.blocks(.repairs) }) {
+            return manualStep(for: blocker)
+        }
+        if isBackupUrgent, let urgentBackup { return urgentBackup }
+        if let election = requests.map(\.step).first(where: { $0.waitSeconds != nil }) { return election }
+        // Other repairs would work against the goal of an interrupted change.
+        return examination.unfinishedChange
     }
+
+    /// The step that brings back the shards that are down, or that lets rcdoctor examine all members.
+    private var returnOfMembers: NextStep? {
+        let hasOutage = !recovery.outages.isEmpty
+        // Starting a server restores service whatever has stopped it, but starting a mere replica can wait.
+        let canRecoverSafely = safePlan.steps.contains { $0.ordering.isPartOfRecovery }
+        if canRecoverSafely, hasOutage || problemsAffectingClients.isEmpty { return apply(safePlan) }
+        if let missingInput = guessedServers ?? passwords { return missingInput }
+        if let request = requests.first(where: \.endsOutage) { return step(for: request) }
+        return hasOutage ? apply(plan) : nil
+    }
+
+    private var endOfClientImpact: NextStep? { problemsAffectingClients.lazy.compactMap(remedy).first }
+
+    /// Among errors that clients don't notice, those that rcdoctor can repair come first.
+    private var repairOfErrors: NextStep? {
+        if errors.contains(where: { safePlan.addresses($0.findings + $0.consequences) }) { return apply(safePlan) }
+        if let finalSync { return finalSync }
+        let remedies = errors.compactMap { problem in remedy(for: problem).map { (problem: problem, step: $0) } }
+        if let command = remedies.first(where: { $0.step.command != nil }) { return command.step }
+        return requests.first.map(step) ?? remedies.first { !isOver($0.problem) }?.step
+    }
+
+    /// The repairs of warnings, the advice for past errors, and whatever else a full recovery lacks.
+    private var remainingWork: NextStep? {
+        if let repair = apply(safePlan) ?? apply(plan.risk == .destructive ? plan : .empty) { return repair }
+        return errors.lazy.compactMap(remedy).first ?? examination.unmetGoal.map { NextStep($0) }
+    }
+
+    // MARK: - Problems and their causes
+
+    /// The worst problem comes first.
+    private var errors: [Problem] { examination.diagnosis.problems.filter { $0.severity >= .error } }
+
+    private var problemsAffectingClients: [Problem] {
+        errors.filter { problem in
+            !isOver(problem) && (problem.findings + problem.consequences).contains(where: \.affectsClients)
+        }
+    }
+
+    /// Whether the problem is an event in the past, which no step can end.
+    private func isOver(_ problem: Problem) -> Bool {
+        problem.rule.harm == .loss || problem.findings.allSatisfy(examination.isPastExit)
+    }
+
+    /// The step for the root cause of a problem, unless a safe repair serves clients despite that cause.
+    private func remedy(for problem: Problem) -> NextStep? {
+        let causes = problem.findings.filter { $0.severity >= .error }
+        let findings = causes + problem.consequences
+        if safePlan.addresses(causes + findings.filter(\.affectsClients)) { return apply(safePlan) }
+        let ids = Set(findings.map(\.id))
+        if let request = requests.first(where: { !ids.isDisjoint(with: $0.step.findings) }) {
+            return step(for: request)
+        }
+        if !causes.contains(where: \.isStandingCause), safePlan.addresses(findings) { return apply(safePlan) }
+        if let choice = choice(among: causes) { return choice }
+        if plan.addresses(causes + findings.filter(\.affectsClients)) { return apply(plan) }
+        let mayEndByItself = causes.allSatisfy { $0.rule.symptomOf.contains(where: Self.settling.contains) }
+        if mayEndByItself, let waitForRecovery { return waitForRecovery }
+        return causes.first.map(manualStep)
+    }
+
+    /// The request, unless it would work around a cause that can be removed.
+    private func step(for request: OperatorRequests.Request) -> NextStep {
+        guard request.isLastResort else { return request.step }
+        let diagnosis = examination.diagnosis
+        let causes = diagnosis.findings.filter { request.step.findings.contains($0.id) }.map(diagnosis.rootCause)
+        guard let cause = causes.first(where: { $0.isStandingCause && !request.step.findings.contains($0.id) }) else {
+            return request.step
+        }
+        let repair = safePlan.addresses([cause]) ? apply(safePlan) : choice(among: [cause])
+        return repair ?? manualStep(for: cause)
+    }
+
+    // MARK: - Steps
 
     private func apply(_ plan: RepairPlan) -> NextStep? {
         guard !plan.steps.isEmpty else { return nil }
@@ -81,27 +147,10 @@ struct NextStepChooser {
             return remedy(avoiding: failure, in: plan) ?? examination.manualStep(after: failure)
         }
         var step = NextStep(applying: plan, command: examination.command(applying: plan), in: language)
-        let caveats = [ReplicationRecovery(recovery).unlistedReplicas, writeFailure(leftBy: plan)]
-        step.text = language.sentences(caveats.compactMap(\.self) + [step.text])
+        if let caveat = ReplicationRecovery(recovery).unlistedReplicas {
+            step.text = language.sentences([caveat, step.text])
+        }
         return step
-    }
-
-    /// A sentence on failing writes that the plan does not address, although the verdict above the step names them.
-    private func writeFailure(leftBy plan: RepairPlan) -> String? {
-        let addressed = Set(plan.steps.flatMap(\.findings))
-        let problem = examination.diagnosis.problems.first { problem in
-            let findings = problem.findings + problem.consequences
-            return findings.contains { $0.clientEffect == .writesFail }
-                && addressed.isDisjoint(with: findings.map(\.id))
-        }
-        return problem.map {
-            language.localized(
-                """
-                The repair has no step for the problem \($0.rule.id), which makes writes fail. Follow the advice for \
-                that problem too.
-                """
-            )
-        }
     }
 
     private var urgentBackup: NextStep? {
@@ -116,9 +165,11 @@ struct NextStepChooser {
     }
 
     /// The restore of lost writes, unless it would fail, or the safe steps may still rescue the original dataset.
-    private func restore(before safe: RepairPlan) -> NextStep? {
+    private var restore: NextStep? {
         let mayBeRescued = examination.backups.contains { $0.needsRestore && $0.original == .awaitingSync }
-        guard examination.needsRestore, examination.canRestore, !mayBeRescued || safe.steps.isEmpty else { return nil }
+        guard examination.needsRestore, examination.canRestore, !mayBeRescued || safePlan.steps.isEmpty else {
+            return nil
+        }
         return examination.restoreStep
     }
 
@@ -227,7 +278,8 @@ struct NextStepChooser {
         return nil
     }
 
-    private var settle: NextStep? {
+    /// The wait for masters that are rejoining, or for a running sync; nil if neither is under way.
+    private var waitForRecovery: NextStep? {
         if let delay = examination.rejoinDelay {
             return NextStep(
                 language.localized(
@@ -245,6 +297,24 @@ struct NextStepChooser {
     private func manualStep(for finding: Finding) -> NextStep {
         let advice = plan.advice.filter { $0.finding == finding.id }
         return examination.manualStep(for: finding, advice: advice.isEmpty ? nil : advice)
+    }
+}
+
+extension RepairPlan {
+    fileprivate func addresses(_ findings: [Finding]) -> Bool {
+        !Set(steps.flatMap(\.findings)).isDisjoint(with: findings.map(\.id))
+    }
+}
+
+extension Finding {
+    fileprivate var affectsClients: Bool { clientEffect != .unproved }
+
+    /// Whether the finding names a fault that stays until a repair or a person removes it.
+    ///
+    /// That excludes symptoms, and the reasons why a server has stopped: `Recovery` decides how such a server returns.
+    var isStandingCause: Bool {
+        let hasStoppedServer = isForRecovery || rule.breaks.contains("process")
+        return causedBy == nil && severity >= .error && !isUnexplained && !hasStoppedServer && rule.harm != .loss
     }
 }
 
@@ -297,6 +367,9 @@ extension Examination {
             return language.localized("Find out why \(member.name) does not respond.")
         }
         if let node = first(of: members, where: { $0.clusterInfo?.state == "fail" }) {
+            guard rejoinDelay != nil else {
+                return language.localized("Scan again. If \(node) still reports cluster_state:fail, read its log.")
+            }
             return language.localized("\(node) reports cluster_state:fail. Wait a few seconds, and scan again.")
         }
         if let node = first(of: masters, where: { $0.nodes?.myself?.openSlots.isEmpty == false }) {
@@ -310,6 +383,9 @@ extension Examination {
             )
         }
         if let node = first(of: unsyncedReplicas) {
+            guard hasAcceptedSync(of: node) else {
+                return language.localized("Scan again. If \(node) is still not connected to its master, read its log.")
+            }
             return language.localized("\(node) has not synced with its master yet. Wait a few seconds, and scan again.")
         }
         return first(of: members.isEmpty ? [] : sample.nodes) { $0.nodes?.nodes.count == 1 }.map {

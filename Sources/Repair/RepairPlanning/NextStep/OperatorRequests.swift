@@ -14,6 +14,8 @@ struct OperatorRequests {
         var step: NextStep
         /// Whether the request concerns a shard that is down.
         var endsOutage: Bool
+        /// Whether the request only works around the absence, so that the removal of a known cause comes first.
+        var isLastResort = false
     }
 
     private let recovery: Recovery
@@ -46,6 +48,7 @@ struct OperatorRequests {
     /// The requests, the safest first; during an election, the only one is to wait.
     var all: [Request] {
         guard recovery.elections.isEmpty else { return [request(wait, for: recovery.absent)] }
+        if let newAddresses { return [newAddresses] }
         var remote = [Member]()
         var denied = [Member]()
         var lost = [Member]()
@@ -72,12 +75,12 @@ struct OperatorRequests {
         if !unqueried.isEmpty { return requests + unqueried }
         // Name only the lost members if that is enough, because the others just need to be started.
         if !lost.isEmpty, let offer = LostNodes.offer(for: lost, in: examination) {
-            requests.append(request(bringBack(lost, or: offer), for: lost))
+            requests.append(lastResort(bringBack(lost, or: offer), for: lost))
             lost = []
         }
         if case let rest = lost + manual, !rest.isEmpty {
             let step = forcedPromotion(over: manual) ?? bringBack(rest, or: LostNodes.offer(for: rest, in: examination))
-            requests.append(request(step, for: rest))
+            requests.append(lastResort(step, for: rest))
         }
         return requests + missingSuccessors
     }
@@ -88,6 +91,37 @@ struct OperatorRequests {
         let shards = down.flatMap { [$0] + recovery.replicas(of: $0) }
         let needsAll = !down.isEmpty && recovery.isCluster && !examination.hasMajority
         return Request(step: step, endsOutage: needsAll || members.contains(where: shards.contains))
+    }
+
+    private func lastResort(_ step: NextStep, for members: [Member]) -> Request {
+        var request = request(step, for: members)
+        request.isLastResort = true
+        return request
+    }
+
+    /// Asks for the addresses of the silent members, if all members that respond have restarted at new addresses.
+    ///
+    /// This precedes the repair of the members that respond, because that repair removes the evidence of the move.
+    private var newAddresses: Request? {
+        let moves = examination.diagnosis.unfilteredFindings.filter { finding in
+            finding.rule.symptomOf.contains("address") && finding.usesProcedure(named: MeetNode.name)
+        }
+        let moved = Set(moves.compactMap(\.nodes.first))
+        let silent = pending.filter { $0.signOfLife == nil && !$0.isGhost }
+        guard !moved.isEmpty, !silent.isEmpty, examination.clusterMembers.allSatisfy({ moved.contains($0.name) }) else {
+            return nil
+        }
+        let text = language.localized(
+            """
+            Every node that responds has a new address, so the nodes that were at \(names(silent)) probably have new \
+            addresses too. Don't declare a node lost before you have looked for it. Replace NEW_ADDRESSES with the \
+            current addresses of these nodes, separated by spaces:
+            """
+        )
+        let known = examination.clusterMembers.map(\.name.text).filter { !examination.targets.contains($0) }
+        let options = examination.sample.commandLine.allOptions + examination.sample.commandLine.scopeOptions
+        let command = RepairPlan().applyCommand(for: examination.targets + known + ["NEW_ADDRESSES"], options: options)
+        return request(NextStep(text, command: command), for: silent)
     }
 
     private func names(_ members: [Member]) -> String { language.names(members.map(\.name)) }
@@ -111,7 +145,7 @@ struct OperatorRequests {
         down.compactMap { master in
             let replica = master.line.flatMap { examination.successor(among: examination.liveReplicas(of: $0.id)) }
             return replica.flatMap { ClusterRecovery(recovery).blockedVoters(of: $0.name, replacing: master) }
-                .map { request(NextStep($0.text(in: language)), for: [master]) }
+                .map { lastResort(NextStep($0.text(in: language)), for: [master]) }
         }
     }
 

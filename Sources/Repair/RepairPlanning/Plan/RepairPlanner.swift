@@ -80,6 +80,7 @@ package struct RepairPlanner: Sendable {
         plan.steps = RepairStage.allCases.flatMap { stage in
             steps.filter { $0.stage == stage }.flatMap(\.steps)
         }
+        if selection == nil { plan.postponeDefeatedRepairs(in: examination) }
         plan.steps = restoring.steps + plan.steps
         plan.advice += restoring.advice
         for blocker in examination.diagnosis.blockers.filter({ $0.blocks(.repairs) }).prefix(1) {
@@ -108,14 +109,8 @@ package struct RepairPlanner: Sendable {
                 if finding.causedBy == nil, finding.isForRecovery { plan.advise(finding, steps: request.step.advice) }
             }
         }
-        plan.next =
-            NextStepChooser(
-                plan: plan,
-                recovery: recovery,
-                requests: requests,
-                choices: choices,
-                isBackupUrgent: pendingSyncs.isImminent
-            ).step
+        let chooser = NextStepChooser(plan: plan, recovery: recovery, requests: requests, choices: choices)
+        plan.next = chooser.step(isBackupUrgent: pendingSyncs.isImminent)
         return plan
     }
 
