@@ -1,4 +1,5 @@
 import Foundation
+import RESP
 import TestSupport
 import Testing
 
