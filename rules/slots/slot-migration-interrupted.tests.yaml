@@ -43,15 +43,25 @@ tests:
             keys_there: 1 }
       node: [{ node: "h:1", role: master }]
     expect: [{ case: many, slot: 42, slots: "42,44", keys_here: 4 }]
-  - name: a replica repeats the open slot, and ASKING and renamed commands are unrelated
+  - name: a replica repeats the open slot, and the commands of other nodes are unrelated
     given:
       open_slot:
         - { node: "h:1", slot: 42, direction: migrating, peer: "h:2", partner_open: 1, keys_here: 5, keys_there: 7 }
         - { node: "h:4", slot: 42, direction: migrating, peer: "h:2", partner_open: 1, keys_here: 5, keys_there: 7 }
       node: [{ node: "h:1", role: master }, { node: "h:4", role: replica }]
       missing_command: [{ node: "h:1", command: flushall }, { node: "h:3", command: migrate }]
-      command_stat: [{ node: "h:3", command: asking, calls: 9 }]
-    expect: [{ node: "h:1", keys_there: 7, severity: null, case: null }]
+      command_stat: [{ node: "h:3", command: migrate, calls: 9 }]
+    expect: [{ node: "h:1", progress: 5/7, severity: null, case: null }]
+  - name: only the commands that have moved keys count as progress
+    given:
+      open_slot:
+        - { node: "h:1", slot: 42, direction: migrating, peer: "h:2", partner_open: 1, keys_here: 5, keys_there: 7 }
+      node: [{ node: "h:1", role: master }]
+      command_stat:
+        - { node: "h:1", command: migrate, calls: 9, failed: 2 }
+        - { node: "h:1", command: del, calls: 100 }
+        - { node: "h:2", command: restore, calls: 1 }
+    expect: [{ progress: 8 }]
   - name: requests fail with TRYAGAIN
     given:
       open_slot:

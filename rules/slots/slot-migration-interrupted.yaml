@@ -2,23 +2,26 @@ title: A slot migration has stalled
 severity: warning
 fix_kind: repair
 client_effect: requests_fail
-key: [node, slot, keys_here, keys_there]
+key: [node, slot, progress]
 subjects: [node, peer]
 confirm: 2s
 sql: |
   SELECT o.node AS node, MIN(o.slot) AS slot, GROUP_CONCAT(o.slot) AS slots, COUNT(*) AS slot_count,
     o.peer AS peer, o.peer_id AS peer_id, SUM(o.keys_here) AS keys_here,
-    -- Clients that follow ASK redirects can create keys on the target.
-    -- A growing key count on the target therefore does not prove that the migration is running.
-    IIF(a.calls > 0, NULL, SUM(o.keys_there)) AS keys_there, SUM(o.keys_there) AS target_keys,
+    SUM(o.keys_there) AS keys_there,
+    -- Clients change the key counts too, so the commands that move keys are a better measure of progress.
+    COALESCE(
+      (SELECT SUM(IIF(t.command IN ('migrate', 'restore', 'restore-asking'), t.calls - COALESCE(t.failed, 0), 0))
+        FROM command_stat AS t WHERE t.node IN (o.node, o.peer)),
+      SUM(o.keys_here) || '/' || SUM(o.keys_there)
+    ) AS progress,
     s.id AS node_id, p.host AS peer_host, p.port AS peer_port, IIF(o.fails_requests, 'error', NULL) AS severity,
     CASE WHEN c.node IS NOT NULL THEN 'migrate_disabled' WHEN COUNT(*) > 1 THEN 'many' END AS "case"
   FROM open_slot AS o
   JOIN node AS s ON s.node = o.node AND s.role = 'master'
   LEFT JOIN missing_command AS c ON c.node = o.node AND c.command = 'migrate'
-  LEFT JOIN command_stat AS a ON a.node = o.peer AND a.command = 'asking'
   LEFT JOIN node AS p ON p.node = o.peer
-  -- A migration counts as stalled only if its key counts are the same in two scans, so the counts must be known.
+  -- A migration counts as stalled only if its progress is the same in two scans. The repair needs the key counts.
   WHERE o.direction = 'migrating' AND o.partner_open = 1 AND o.keys_here IS NOT NULL AND o.keys_there IS NOT NULL
   GROUP BY o.node, o.peer_id
 message: "The migration of slot {slot} from {node:node} to {peer:node} has stalled: no keys are moving"
@@ -26,16 +29,16 @@ impact: "Requests for migrated keys need an extra round trip (ASK redirect), and
   TRYAGAIN."
 explain: |
   The slot is open on both nodes: the source is migrating, the target is importing. During a reshard that is normal, and
-  keys move from the source to the target. Here the key counts on both sides were the same two seconds later: the tool
-  that migrated them has exited, or is busy with one very big key.
-  To check manually: run CLUSTER COUNTKEYSINSLOT twice on both nodes, and compare the counts.
+  keys move from the source to the target. Here no MIGRATE or RESTORE succeeded on either node in two seconds: the tool
+  that migrated the keys has exited, or is busy with one very big key.
+  To check manually: run INFO commandstats twice on the source, and compare the calls of cmdstat_migrate.
 symptom_of: [migration]
 explains: [clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}->-{peer_id}]" }
-  - { source: "CLUSTER COUNTKEYSINSLOT {slots:slots}", text: "{keys_here} on {node}, {target_keys} on {peer}" }
+  - { source: "CLUSTER COUNTKEYSINSLOT {slots:slots}", text: "{keys_here} on {node}, {keys_there} on {peer}" }
 falsepositives:
-  - "A reshard is running: the numbers change between samples."
+  - "A reshard is running: keys are migrated between the two scans."
   - "A very big key is in transit, which takes seconds."
 references: ["redis/redis#1616", "redis/redis#3796", "redis/redis#5528"]
 fix:

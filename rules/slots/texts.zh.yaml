@@ -141,8 +141,8 @@ slot-migration-interrupted:
   message: "槽 {slot} 正从 {node:node} 迁往 {peer:node}，但没有键在移动"
   impact: 客户端访问它的键要多一次往返（ASK），涉及其中多个键的命令会以 TRYAGAIN 失败。
   explain: "移动的两半都处于打开状态：源节点为 migrating，目标节点为 importing。在 reshard 期间这是正常的，键会从一\
-    边流向另一边。这里两边的键数在两秒后没有变化：执行移动的程序已经不在，或正忙于一个非常大的键。手动查看：在两边两次\
-    执行 CLUSTER COUNTKEYSINSLOT。"
+    边流向另一边。这里两秒内两个节点上都没有成功的 MIGRATE 或 RESTORE：执行移动的程序已经不在，或正忙于一个非常大\
+    的键。手动查看：在源节点上执行两次 INFO commandstats，比较 cmdstat_migrate 的调用次数。"
   fix:
     - 完成迁移：先迁剩下的键，再迁槽本身
     - 确认没有仍在运行的 reshard。不要手动关闭该槽，否则已迁移的键将无法访问。
