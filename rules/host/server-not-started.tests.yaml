@@ -51,3 +51,16 @@ tests:
         - { node: "h:2", kind: last-word, since_start: 1, text: Configuration loaded }
         - { node: "h:3", kind: last-word, since_start: 1, text: "Redis version=6.2.6, pid=7, just started" }
     expect: [{ what: killed }, { what: killed }, { what: killed }]
+  - name: a data file was damaged, belonged to another user, or was too new
+    given:
+      stopped_server:
+        - { node: "h:1", machine: m, silent_seconds: 50 }
+        - { node: "h:2", machine: m, silent_seconds: 50 }
+        - { node: "h:3", machine: m, silent_seconds: 50 }
+      host: [{ machine: m, uptime_seconds: 600 }]
+      log_event:
+        - { node: "h:1", kind: aof-corrupt, since_start: 1, text: Bad file format }
+        - { node: "h:2", kind: aof-corrupt, since_start: 1, text: Permission denied }
+        - { node: "h:3", kind: rdb-corrupt, since_start: 1, text: x }
+        - { node: "h:3", kind: rdb-version-too-new, since_start: 1, text: x }
+    expect: [{ node: "h:1", what: not_loaded }]

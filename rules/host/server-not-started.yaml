@@ -8,23 +8,27 @@ sql: |
   SELECT s.node AS node, s.machine AS machine, s.log_file AS log_file, s.silent_seconds AS silent_seconds,
     h.uptime_seconds AS uptime_seconds, e.text AS text, MIN(s.silent_seconds, h.uptime_seconds) AS seconds,
     CASE WHEN s.silent_seconds + 3 > h.uptime_seconds THEN 'booted' WHEN e.kind IS NOT NULL THEN 'shut_down'
-      ELSE 'killed' END AS what,
+      WHEN d.kind IS NOT NULL THEN 'not_loaded' ELSE 'killed' END AS what,
     IIF(s.unit_enabled = 'enabled', NULL, s.unit) AS disabled_unit, a.lasting AS lasting
   FROM stopped_server AS s
   JOIN host AS h ON h.machine = s.machine
   LEFT JOIN absent_member AS a ON a.node = s.node
   LEFT JOIN log_event AS e ON e.node = s.node AND e.file = s.log_file AND e.kind = 'stopped' AND e.since_start = 1
-  WHERE what <> 'killed'
-    -- Assume that the server was killed only if the log gives no reason for the exit.
+  -- The log still has this error after the damaged file has been repaired or moved away.
+  LEFT JOIN log_event AS d ON d.node = s.node AND d.kind IN ('rdb-corrupt', 'aof-corrupt') AND d.since_start = 1
+    AND d.text NOT LIKE '%permission denied%'
+  WHERE what IN ('booted', 'shut_down')
+    -- Other rules report the other reasons for an exit.
     OR s.silent_seconds IS NOT NULL AND s.node IN (SELECT l.node FROM log_event AS l) AND NOT EXISTS (
-      SELECT 1 FROM log_event AS o WHERE o.node = s.node AND o.since_start IS NOT 0
+      SELECT 1 FROM log_event AS o WHERE o.node = s.node AND o.since_start IS NOT 0 AND o.kind IS NOT d.kind
         AND o.kind IN ('crash', 'signal', 'assertion', 'out-of-memory', 'config-file-error', 'acl-error',
           'module-error', 'port-too-high', 'port-in-use', 'listen-failed', 'nodes-conf-corrupt', 'nodes-conf-in-use',
           'nodes-conf-unwritable', 'rdb-corrupt', 'aof-corrupt', 'aof-write-failed', 'disk-full', 'last-word',
-          'stopped')
+          'rdb-version-too-new', 'stopped')
         AND o.text NOT LIKE 'Server initialized%' AND o.text NOT LIKE 'Configuration loaded%'
         AND o.text NOT LIKE '%just started'
     )
+  GROUP BY s.node
 message: '{node:node} is not running on host "{machine}"'
 cause: "{what}"
 impact: "The server is unavailable to clients, and one fewer node holds its data."
@@ -32,6 +36,7 @@ words:
   what:
     booted: "the server has not been started since the host booted {seconds:duration} ago"
     shut_down: "the server was shut down {seconds:duration} ago"
+    not_loaded: "the server could not load a data file at its last start, {seconds:duration} ago"
     # A server may log nothing for days, so the time of the last log entry is not the time of the kill.
     killed: "the process was probably killed (its last log entry was {seconds:duration} ago)"
 explain: |

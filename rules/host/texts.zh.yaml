@@ -145,6 +145,7 @@ server-not-started:
     what:
       booted: "主机在 {seconds:duration}前重启，此后它没有再启动"
       shut_down: "它在 {seconds:duration}前被关闭"
+      not_loaded: "它在 {seconds:duration}前最后一次启动时无法加载数据文件"
       killed: "进程很可能被杀死了（最后一条日志在 {seconds:duration} 前）"
   explain: "正常退出的服务器会在日志中写下 “Redis is now ready to exit, bye bye”；如果是主机重启过，主机的运行时间会比\
     日志沉默的时间短。多半是服务没有设为开机自启（systemctl enable），或者有人为维护主机而停止了它，之后忘了启动。"

@@ -22,3 +22,8 @@ tests:
         - { node: "h:60000", use: bus, port: 70000 }
         - { node: "h:60001", use: bus, port: 7001 }
     expect: [{ node: "h:60000", bus_port: 70000 }]
+  - name: the config file has been corrected since
+    given:
+      log_event: [{ node: "h:60000", kind: port-too-high, since_start: 1 }]
+      config_port: [{ node: "h:60000", use: bus, port: 65535 }]
+    expect: []

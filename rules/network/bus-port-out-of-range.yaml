@@ -10,6 +10,8 @@ sql: |
   LEFT JOIN node AS n ON n.node = e.node
   WHERE e.kind = 'port-too-high' AND COALESCE(e.since_start, 1) = 1
     AND (COALESCE(n.state, '') <> 'answered' OR n.uptime_seconds = 0)
+    -- The log is out of date if cluster-port has been set since. A low port in the file may have been overridden.
+    AND (p.port <= 65535 AND port_of(e.node) > 55535) IS NOT 1
 message: "{node:node} did not start"
 cause: "its cluster bus port (client port + 10000) is above 65535"
 impact: "The node is missing from the cluster. The error is easy to miss, because a daemonized server reports it only in

@@ -111,3 +111,21 @@ tests:
       member: [{ node: a, master: m }, { node: b, master: o }]
       node: [{ node: m, state: answered, keys: 9 }, { node: o, state: answered, keys: 0 }]
     expect: [{ node: a, live_master: m, aof_path: /a/aof }, { node: b, live_master: null, aof_path: /b.aof }]
+  - name: since the failed start, one file was moved away, one was replaced, one is unchanged, and one was not read
+    given:
+      stopped_server:
+        - { node: "h:1", silent_seconds: 60 }
+        - { node: "h:2", silent_seconds: 60 }
+        - { node: "h:3", silent_seconds: 60 }
+        - { node: "h:4", silent_seconds: 60 }
+      log_event:
+        - { node: "h:1", kind: aof-corrupt, since_start: 1, text: x }
+        - { node: "h:2", kind: aof-corrupt, since_start: 1, text: x }
+        - { node: "h:3", kind: aof-corrupt, since_start: 1, text: x }
+        - { node: "h:4", kind: aof-corrupt, since_start: 1, text: x }
+      data_file:
+        - { node: "h:1", kind: aof, state: missing }
+        - { node: "h:2", kind: aof, state: ok, age_seconds: 5 }
+        - { node: "h:3", kind: aof, state: ok, age_seconds: 60 }
+        - { node: "h:3", kind: rdb, state: ok, age_seconds: 5 }
+    expect: [{ node: "h:3" }, { node: "h:4" }]

@@ -42,6 +42,12 @@ sql: |
     AND NOT EXISTS (
       SELECT 1 FROM data_file AS d WHERE d.node = e.node AND d.kind LIKE 'aof%' AND d.state IN ('corrupt', 'truncated')
     )
+    -- The log is out of date if the AOF has been moved away, repaired or replaced since.
+    AND NOT EXISTS (
+      SELECT 1 FROM stopped_server AS s JOIN data_file AS d ON d.node = s.node
+      WHERE s.node = e.node
+        AND (COALESCE(f.state, 'missing') = 'missing' OR d.kind LIKE 'aof%' AND d.age_seconds < s.silent_seconds)
+    )
 message: "{node:node} has a corrupt append-only file ({path}): {problem}"
 impact: "{effect}. Writes after the point of corruption are lost on this node."
 words:

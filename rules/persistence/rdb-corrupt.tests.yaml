@@ -71,3 +71,20 @@ tests:
       member: [{ node: a, master: m }, { node: b, master: o }]
       node: [{ node: m, state: answered, keys: 9 }, { node: o, state: answered, keys: 0 }]
     expect: [{ node: a, live_master: m }, { node: b, live_master: null }]
+  - name: since the failed start, one file was moved away, one was replaced, one is unchanged, and one was not read
+    given:
+      stopped_server:
+        - { node: "h:1", silent_seconds: 60 }
+        - { node: "h:2", silent_seconds: 60 }
+        - { node: "h:3", silent_seconds: 60 }
+        - { node: "h:4", silent_seconds: 60 }
+      log_event:
+        - { node: "h:1", kind: rdb-corrupt, since_start: 1, text: x }
+        - { node: "h:2", kind: rdb-corrupt, since_start: 1, text: x }
+        - { node: "h:3", kind: rdb-corrupt, since_start: 1, text: x }
+        - { node: "h:4", kind: rdb-corrupt, since_start: 1, text: x }
+      data_file:
+        - { node: "h:1", kind: rdb, state: missing }
+        - { node: "h:2", kind: rdb, state: ok, age_seconds: 5 }
+        - { node: "h:3", kind: rdb, state: ok, age_seconds: 60 }
+    expect: [{ node: "h:3" }, { node: "h:4" }]

@@ -27,6 +27,11 @@ sql: |
   LEFT JOIN data_file AS f ON f.node = e.node AND f.kind = 'rdb'
   WHERE e.text NOT LIKE '%permission denied%' AND v.kind IS NULL AND e.node NOT IN (SELECT r.node FROM running AS r)
     AND COALESCE(f.state, 'ok') NOT IN ('corrupt', 'empty')
+    -- The log is out of date if the file has been moved away or replaced since.
+    AND NOT EXISTS (
+      SELECT 1 FROM stopped_server AS s
+      WHERE s.node = e.node AND (f.state = 'missing' OR f.age_seconds < s.silent_seconds)
+    )
 message: "{node:node} can't load its RDB file {path}: {problem}"
 impact: "{effect}. If the file is corrupt, its data can be recovered only from a replica or a backup."
 words:

@@ -59,6 +59,9 @@ package struct HostCollector: Sendable {
         sample.files = await localFiles(nodes, sample: sample)
         let seconds = sample.sampledAt.now - first.sampledAt.now
         for index in sample.cachedFiles.dataFiles.indices { sample.cachedFiles.dataFiles[index].age(by: seconds) }
+        for (index, server) in sample.system.stopped.enumerated() {
+            sample.system.stopped[index].silentSeconds = server.silentSeconds?.plus(seconds)
+        }
         for index in sample.cachedFiles.logs.indices { sample.cachedFiles.logs[index].secondsSinceRead += seconds }
         return sample
     }
