@@ -207,6 +207,9 @@ package struct HostSample: Sendable {
             ?? system.processes.first { $0.node == node }?.executable.map(StoppedServers.server)
     }
 
+    /// The binary that a stopped server probably ran, if rcdoctor must not run that file.
+    package func replaceableBinary(of node: NodeName) -> ReplaceableBinary? { system.replaceableBinaries[node] }
+
     /// The config file from which a stopped server would be started; nil if that file is unknown or only a guess.
     package func config(ofStopped node: NodeName) -> ConfigSample? { configsOfStoppedServers.first { $0.node == node } }
 

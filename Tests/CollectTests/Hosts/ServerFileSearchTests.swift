@@ -62,6 +62,8 @@ import Testing
         cluster[9002].infoLines = ["executable:/bin/\(name)"]
         let search = ServerFileSearch(for: cluster.samples[0], in: FileTree(root.path), peers: [cluster.samples[1]])
         #expect(search.binary(for: Int(geteuid())) == expected)
+        let unprotectedPart = directoryMode != 0o755 ? "/bin" : fileMode != 0o755 ? "/bin/redis-server" : nil
+        #expect(search.replaceableBinary(for: Int(geteuid()))?.unprotectedPart == unprotectedPart)
     }
 
     @Test("outside a cluster, the config file with a log wins against that of an unused package")

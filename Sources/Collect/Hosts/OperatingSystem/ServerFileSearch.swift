@@ -4,6 +4,13 @@ import Facts
 import Nodes
 import Platform
 
+/// A server binary that someone other than root and the server's user can replace.
+package struct ReplaceableBinary: Sendable, Equatable {
+    package let path: String
+    /// The file itself, or one of its directories.
+    package let unprotectedPart: String
+}
+
 /// Finds the config file and the binary of a stopped server.
 struct ServerFileSearch {
     struct Match {
@@ -105,21 +112,35 @@ struct ServerFileSearch {
 
     /// The other nodes' binary: its path if only root or this user can change that file here, otherwise its name.
     func binary(for user: Int?) -> String? {
-        // For a binary that the shell found on its PATH, INFO has its name in the working directory.
-        let paths = peers.compactMap { $0.info?["executable"] }.filter {
-            ["redis-server", "valkey-server"].contains(FilePath.name(of: $0))
-        }
-        let installed = paths.first { files.isFile($0) && isProtected($0, user: user) }
-        return installed ?? paths.first.map(FilePath.name)
+        installedBinaries.first { unprotectedPart(of: $0, user: user) == nil }
+            ?? reportedBinaries.first.map(FilePath.name)
     }
 
-    /// Checks the directories too, because whoever can write to one of them can replace the file.
-    private func isProtected(_ path: String, user: Int?) -> Bool {
-        guard path.hasPrefix("/") else { return false }
+    /// The other nodes' binary, if it exists here but can't be trusted; its name may then stand for a different one.
+    func replaceableBinary(for user: Int?) -> ReplaceableBinary? {
+        let installed = installedBinaries
+        let replaceable = installed.compactMap { path in
+            unprotectedPart(of: path, user: user).map { ReplaceableBinary(path: path, unprotectedPart: $0) }
+        }
+        return replaceable.count == installed.count ? replaceable.first : nil
+    }
+
+    private var reportedBinaries: [String] {
+        peers.compactMap { $0.info?["executable"] }.filter {
+            ["redis-server", "valkey-server"].contains(FilePath.name(of: $0))
+        }
+    }
+
+    /// For a binary that the shell found on its PATH, INFO has its name in the working directory, where no file is.
+    private var installedBinaries: [String] { reportedBinaries.filter { $0.hasPrefix("/") && files.isFile($0) } }
+
+    /// The first directory of a path, or else the file itself, through which another user can replace the file.
+    private func unprotectedPart(of path: String, user: Int?) -> String? {
         let parts = FilePath.parts(path)
+        let prefixes = parts.indices.map { "/" + parts[...$0].joined(separator: "/") }
         // Not lazy, so that a remote host gets all queries in one round.
-        let statuses = parts.indices.map { try? files.status("/" + parts[...$0].joined(separator: "/")) }
-        return statuses.allSatisfy { $0?.isWritableOnlyByRoot(or: user) == true }
+        let statuses = prefixes.map { try? files.status($0) }
+        return zip(prefixes, statuses).first { $1?.isWritableOnlyByRoot(or: user) != true }?.0
     }
 
     /// The user ID to run the server as: the owner of its config file or, if that is root, of its data.

@@ -73,6 +73,8 @@ struct StoppedServers {
                 of: [node.endpoint.port, config?.busPort ?? search.entries.first?.busPort].compactMap(\.self),
                 files: files
             )
+            let executable = unit?.executable ?? before?.executable.map(Self.server)
+            if executable == nil { system.replaceableBinaries[node.name] = search.replaceableBinary(for: owner) }
             system.stopped.append(
                 StoppedServerFact(
                     node: node.name,
@@ -82,7 +84,7 @@ struct StoppedServers {
                     directory: directory,
                     startDirectory: mayStart ? startDirectory(directory, config: config) : nil,
                     user: user,
-                    executable: unit?.executable ?? before?.executable.map(Self.server) ?? search.binary(for: owner),
+                    executable: executable ?? search.binary(for: owner),
                     version: sample.logs.compactMap(\.version).first,
                     daemonize: config.map { $0.text("daemonize")?.lowercased() == "yes" },
                     appendonly: config.map { hasAOF($0, in: directory) },

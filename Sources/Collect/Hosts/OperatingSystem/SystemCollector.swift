@@ -117,6 +117,8 @@ package struct SystemSample: Sendable {
     var listeners: [ListenerFact] = []
     var holders: [ConnectionHolderFact] = []
     var stopped: [StoppedServerFact] = []
+    /// By the name of the stopped server that would need the binary.
+    var replaceableBinaries: [NodeName: ReplaceableBinary] = [:]
     var kills: [KernelKillFact] = []
     var firewall: [FirewallRuleFact] = []
     var kernelErrors: [KernelTroubleFact] = []
@@ -140,6 +142,7 @@ package struct SystemSample: Sendable {
         listeners += other.listeners
         holders += other.holders
         stopped += other.stopped
+        replaceableBinaries.merge(other.replaceableBinaries) { first, _ in first }
         kills += other.kills
         firewall += other.firewall
         kernelErrors += other.kernelErrors

@@ -12,8 +12,8 @@ import RepairPlanning
 extension RepairConnections {
     /// How long to wait for a server; one that is still loading its data by then counts as started.
     private static let startupTimeout: Duration = .seconds(60)
-    /// A server that still refuses connections this long after starting has exited.
-    private static let noReplyTimeout: Duration = .seconds(3)
+    /// A server that still refuses connections this long has exited.
+    static let noReplyTimeout: Duration = .seconds(3)
 
     func execute(_ work: HostOperation, at node: NodeName) async throws(RepairError) {
         try await ClusterLock.current?.confirm()
@@ -31,10 +31,6 @@ extension RepairConnections {
             }
             try await shell.run(.restore(step.file, from: backup))
         case .start(let server):
-            // Without systemd the binary is only our guess.
-            if server.unit == nil, let version = server.version {
-                try await shell.run(.require(version, of: server.executable, as: server.user))
-            }
             let answer = try await shell.call([ShellCommand.start(server)])[0]
             if await waitForStartup(of: node) { return }
             throw .host(await startupFailure(of: server, output: answer.text, in: shell))
@@ -82,6 +78,12 @@ extension RepairConnections {
     }
 
     // MARK: - Starting
+
+    /// Throws unless the binary has the version that the server last ran; without systemd, the binary is a guess.
+    func requireBinary(of server: ServerStart, at node: NodeName) async throws(RepairError) {
+        guard server.unit == nil, let version = server.version else { return }
+        try await shell(at: node).run(.require(version, of: server.executable, as: server.user))
+    }
 
     private func waitForStartup(of node: NodeName) async -> Bool {
         let deadline = clock.now + Self.startupTimeout

@@ -206,10 +206,13 @@ package struct RepairExecutor: Sendable {
         return result
     }
 
-    /// Throws if the step's reason no longer holds, or if it would leave slots without an owner.
+    /// Throws if the step's reason no longer holds, if its binary is wrong, or if it would leave slots without an owner.
     private func checkGuards(of step: RepairStep) async throws(RepairError) {
         for condition in step.guards where try await !connections.holds(condition) {
             throw .step(.guardFailed(condition))
+        }
+        if case .start(let server)? = step.hostOperation {
+            try await connections.requireBinary(of: server, at: step.node)
         }
         if case .forget(let id) = step.action {
             try await gate.requireNoSlots(of: id, at: step.node, successor: step.parameters.newSlotOwner)

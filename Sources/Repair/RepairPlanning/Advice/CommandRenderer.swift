@@ -241,6 +241,9 @@ struct CommandRenderer {
             if let node,
                 let start = Startup.startCommand(of: node, in: facts.examination, copies: facts.examination.copies)
             {
+                if let obstacle = Startup.objection(toBinaryOf: start, for: node, in: facts.examination) {
+                    return notes.append(obstacle.text(in: language))
+                }
                 return writeShell(start.shellCommand, on: node, in: .server)
             }
             if !hasUnit, let file = facts.value(.configFile, of: node),

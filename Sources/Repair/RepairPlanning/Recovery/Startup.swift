@@ -36,6 +36,7 @@ enum Startup {
             let objection =
                 Self.objection(to: server, of: node, isReplica: master != nil, in: examination)
                 ?? Self.objection(toRoleOf: node, needsEdit: !edits.isEmpty, in: examination)
+                ?? Self.objection(toBinaryOf: server, for: node, in: examination)
             let correction = Self.roleCorrection(for: node, in: examination)
             self =
                 objection.map { .manual($0, correction: correction) }
@@ -86,6 +87,14 @@ enum Startup {
         // An AOF that was switched off is out of date, which does not matter if a sync replaces it.
         if lacking == ["appendonly"], isReplica, examination.copies[node].files.readsAOF { return nil }
         return .missingSettings(node, file: server.config, names: lacking)
+    }
+
+    /// Why neither the binary of the other nodes nor the one with the same name in PATH may be started.
+    static func objection(toBinaryOf server: ServerStart, for node: NodeName, in examination: Examination)
+        -> StartupObstacle?
+    {
+        guard server.unit == nil else { return nil }
+        return examination.hosts.replaceableBinary(of: node).map { .replaceableBinary($0, file: server.config) }
     }
 
     // MARK: - Roles outside a cluster
@@ -172,14 +181,11 @@ enum Startup {
     // MARK: - The command
 
     private static func steps(_ server: ServerStart, on node: NodeName) -> [RepairStep] {
-        var step = Recovery.step(
-            on: node,
-            title: "start the server the same way as before",
-            action: .onHost(.start(server))
-        )
+        let isBinaryKnown = server.unit != nil || server.executable.contains("/")
+        let manner = isBinaryKnown ? "the same way as before" : "with the \(server.executable) in PATH"
+        var step = Recovery.step(on: node, title: "start the server \(manner)", action: .onHost(.start(server)))
         guard let appendonly = server.appendonly else { return [step] }
-        step.title =
-            "start the server from its \(appendonly ? "AOF" : "RDB file"), which it would otherwise ignore"
+        step.title += ", but from its \(appendonly ? "AOF" : "RDB file"), which it would otherwise ignore"
         let action: Action = appendonly ? .rewriteConfig : .set("appendonly", .text("yes"))
         return [
             step, Recovery.step(on: node, title: "keep AOF enabled from now on", action: action, risk: .safe),

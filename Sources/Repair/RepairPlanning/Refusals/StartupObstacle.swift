@@ -1,4 +1,5 @@
 import ClusterModel
+import Hosts
 import Localization
 
 /// Why a person has to start a server.
@@ -7,6 +8,7 @@ enum StartupObstacle: Refusal, Equatable {
     case unknownConfigFile(NodeName)
     case noHostAccess
     case foreground(file: String)
+    case replaceableBinary(ReplaceableBinary, file: String)
     case missingSettings(NodeName, file: String, names: [String])
     case partialConfig(NodeName, file: String)
     case duplicateTarget(NodeName, other: NodeName)
@@ -24,6 +26,13 @@ enum StartupObstacle: Refusal, Equatable {
             language.localized("rcdoctor can't start servers without access to their host.")
         case .foreground(let file):
             language.localized("\(file) runs the server in the foreground, and rcdoctor found no systemd unit for it.")
+        case .replaceableBinary(let binary, let file):
+            language.localized(
+                """
+                rcdoctor does not run \(binary.path), the binary of the other nodes, because another user can change \
+                \(binary.unprotectedPart). If you trust that binary, run it with \(file).
+                """
+            )
         case .missingSettings(let node, let file, let names):
             language.localized(
                 """
