@@ -4,6 +4,7 @@ import Facts
 import RuleFormat
 import SampleCluster
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import RepairExecution
@@ -125,6 +126,24 @@ import Testing
             repair.clearFault()
             #expect(try await repair.undo() == [])
             scenario.expectUndone(repair.servers.cluster)
+        }
+    }
+
+    @Test("a check stops waiting once its own node or another required node has exited", arguments: [9001, 9004])
+    func exitedNode(port: Int) async throws {
+        var cluster = try SampleCluster()
+        cluster[9004].linkStatus = "down"
+        let examination = try Examining(cluster).examination
+        cluster[port].answers = false
+        try await SimulatedRepair.with(cluster, plan: RepairPlan()) { repair in
+            let start = repair.servers.clock.now
+            let failure = await repair.connections(for: examination).failure(
+                waitingFor: Condition("127.0.0.1:9004", kind: .linkUp),
+                within: .seconds(90),
+                needing: ["127.0.0.1:9001"]
+            )
+            #expect(failure?.description.contains("127.0.0.1:\(port) refuses connections now") == true)
+            #expect(repair.servers.clock.now - start < .seconds(5))
         }
     }
 

@@ -96,7 +96,7 @@ struct SimulatedRepair {
         return outcome
     }
 
-    private func connections(for examination: Examination) -> RepairConnections {
+    func connections(for examination: Examination) -> RepairConnections {
         var access = ClusterAccess()
         access.options.clock = servers.clock
         return RepairConnections(access: access, examination: examination) { _, endpoint, _ in

@@ -1,3 +1,4 @@
+package import ClusterModel
 package import Diagnosis
 package import RepairPlanning
 
@@ -5,6 +6,7 @@ package import RepairPlanning
 package enum CheckError: Error {
     case interrupted(Condition)
     case timedOut(Condition, timeout: Duration)
+    case nodeExited(NodeName)
     case effectReverted(Condition, period: Duration)
     case findingRemains(Finding, timeout: Duration)
     case harm([Regression])
@@ -17,6 +19,8 @@ extension CheckError: CustomStringConvertible {
             "the step ran, but rcdoctor was interrupted before confirming that \(condition)"
         case .timedOut(let condition, let timeout):
             "the step ran, but rcdoctor could not confirm within \(timeout.components.seconds) s that \(condition)"
+        case .nodeExited(let node):
+            "the step ran, but \(node) refuses connections now, so its process has probably exited"
         case .effectReverted(let condition, let period):
             "the step ran, but its effect was reverted within \(period.components.seconds) s: expected that \(condition)"
         case .findingRemains(let finding, let timeout):

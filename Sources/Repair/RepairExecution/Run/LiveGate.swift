@@ -99,7 +99,9 @@ actor LiveGate {
             case let info = InfoText(text), info.isRewritingAOF,
             ConfigEdits.isWritingFirstAOF(node, info: info, files: try await configEdits(of: node))
         else { return }
-        guard await connections.wait(for: written, within: .seconds(10)) else { throw .step(.guardFailed(written)) }
+        guard await connections.failure(waitingFor: written, within: .seconds(10)) == nil else {
+            throw .step(.guardFailed(written))
+        }
     }
 
     private func configEdits(of node: NodeName) async throws(RepairError) -> ConfigEdits? {

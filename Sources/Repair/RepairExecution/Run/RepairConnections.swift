@@ -271,16 +271,37 @@ actor RepairConnections {
         return condition.holds(reply, vault: vault)
     }
 
-    /// Waits until the condition holds, up to a timeout.
+    /// Waits until the condition holds, and returns nil; gives up after the timeout, or once a node has exited.
     ///
     /// Failed queries count as "not yet". The time of an AOF rewrite, which depends on the dataset, does not count.
-    func wait(for condition: Condition, within: Duration) async -> Bool {
-        var deadline = clock.now + within
-        while true {
-            if (try? await holds(condition)) == true { return true }
-            if await isProgressing(towards: condition) { deadline = clock.now + within }
-            guard clock.now < deadline, !Task.isCancelled else { return false }
+    ///
+    /// - Parameter others: the nodes that must be running besides that of the condition.
+    func failure(waitingFor condition: Condition, within timeout: Duration, needing others: [NodeName] = []) async
+        -> CheckError?
+    {
+        let nodes = ([condition.node] + others).withoutDuplicates.filter { endpoints[$0] != nil }
+        var deadline = clock.now + timeout
+        var refusingSince: [NodeName: ContinuousClock.Instant] = [:]
+        while (try? await holds(condition)) != true {
+            if Task.isCancelled { return .interrupted(condition) }
+            if await isProgressing(towards: condition) { deadline = clock.now + timeout }
+            for node in nodes {
+                refusingSince[node] = await refusesConnections(node) ? refusingSince[node] ?? clock.now : nil
+                if let since = refusingSince[node], clock.now - since > Self.noReplyTimeout { return .nodeExited(node) }
+            }
+            guard clock.now < deadline else { return .timedOut(condition, timeout: timeout) }
             await clock.wait(for: .milliseconds(100))
+        }
+        return nil
+    }
+
+    private func refusesConnections(_ node: NodeName) async -> Bool {
+        do throws(RepairError) {
+            _ = try await send(RESPCommand("PING"), to: node, lane: .vitalSigns, within: .seconds(1))
+            return false
+        } catch {
+            guard case .node(.connection(let cause)) = error else { return false }
+            return cause.kind == .refused
         }
     }
 

@@ -92,11 +92,11 @@ package struct RepairExecutor: Sendable {
     func awaitLinks(of replicas: [NodeName], report: (Event) -> Void) async {
         let deadline = connections.clock.now + .seconds(10)
         for replica in replicas {
-            let isUp = await connections.wait(
-                for: Condition(replica, kind: .linkUp),
+            let failure = await connections.failure(
+                waitingFor: Condition(replica, kind: .linkUp),
                 within: deadline - connections.clock.now
             )
-            if !isUp { report(.linkPending(replica: replica)) }
+            if failure != nil { report(.linkPending(replica: replica)) }
         }
     }
 
@@ -403,6 +403,7 @@ package struct RepairExecutor: Sendable {
         while step.isMeet || step.action == .failover(.coordinated), failure != nil, connections.clock.now < end,
             !Task.isCancelled
         {
+            if case .nodeExited? = failure { break }
             guard let command = try? await connections.command(step.command) else { break }
             let isDue = step.isMeet ? true : await holds(step.guards)
             if isDue { _ = try? await connections.send(command, to: step.node) }
@@ -413,12 +414,13 @@ package struct RepairExecutor: Sendable {
 
     private func failedCheckOnce(_ step: RepairStep) async -> CheckError? {
         if let delay = step.verification.delay { await connections.clock.wait(for: delay) }
-        for condition in step.verification.checks
-        where await !connections.wait(for: condition, within: step.verification.timeout) {
-            if Task.isCancelled {
-                return .interrupted(condition)
-            }
-            return .timedOut(condition, timeout: step.verification.timeout)
+        for condition in step.verification.checks {
+            let failure = await connections.failure(
+                waitingFor: condition,
+                within: step.verification.timeout,
+                needing: step.requiredNodes
+            )
+            if let failure { return failure }
         }
         guard let lasting = step.verification.recheckDelay else { return nil }
         await connections.clock.wait(for: lasting)
@@ -478,6 +480,15 @@ package struct RepairExecutor: Sendable {
 }
 
 extension RepairStep {
+    /// The nodes that must keep running for the step to take effect.
+    var requiredNodes: [NodeName] {
+        switch action {
+        case .shutDown, .onHost(.edit), .onHost(.restore), .onHost(.putBackEdits), .saveCopy: []
+        case .meet(let peer, _): [node, NodeName(peer.endpoint)]
+        default: [node]
+        }
+    }
+
     /// Whether an error reply only means that the step's work is done already, or is under way.
     fileprivate func tolerates(_ error: RESPServerError) -> Bool {
         if parameters.mayHaveNothingToUndo, setting == nil, !action.rewritesFile { return true }

@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 package import Examination
 import Facts
@@ -129,14 +130,17 @@ package struct RepairRun: Sendable {
             pendingFindings.release(failed)
             let due = pendingFindings.removeDue(at: numbers.last ?? 0)
             guard let last = group.last, let limit = due.values.max() else { continue }
-            guard let fresh = try await scan(until: due, within: limit) else { return await stop() }
+            let required = last.step.requiredNodes
+            guard let fresh = try await scan(until: due, within: limit, needing: required) else { return await stop() }
             view = fresh
             isStale = false
             isUnsettled = true
             await executor.use(view)
             for left in fresh.diagnosis.findings where due[left.id] != nil {
-                let reason = RepairError.check(.findingRemains(left, timeout: limit))
-                report(.failed(number: last.number, last.step, reason: reason, wasRun: true))
+                let reason =
+                    fresh.exitedNode(among: required).map(CheckError.nodeExited)
+                    ?? .findingRemains(left, timeout: limit)
+                report(.failed(number: last.number, last.step, reason: .check(reason), wasRun: true))
                 failed.insert(left.id)
             }
         }
@@ -159,14 +163,16 @@ package struct RepairRun: Sendable {
         return isIndependent ? .skipped : .awaited
     }
 
-    /// Rescans until these findings are resolved or their time is up.
+    /// Rescans until these findings are resolved, their time is up, or one of the nodes has exited.
     ///
     /// - Returns: the last scan; nil if interrupted.
-    private func scan(until resolved: [String: Duration], within limit: Duration) async throws -> Examination? {
+    private func scan(until resolved: [String: Duration], within limit: Duration, needing nodes: [NodeName])
+        async throws -> Examination?
+    {
         let deadline = clock.now + limit
         while let view = try await scan(.skipped) {
             let isDone = !view.diagnosis.findings.contains { resolved[$0.id] != nil }
-            if isDone { return view }
+            if isDone || view.exitedNode(among: nodes) != nil { return view }
             if clock.now > deadline { return try await scan(.awaited) }
             await clock.wait(for: .milliseconds(300))
         }
@@ -188,6 +194,12 @@ package struct RepairRun: Sendable {
     private func stop() async -> Bool {
         await executor.close()
         return false
+    }
+}
+
+extension Examination {
+    fileprivate func exitedNode(among nodes: [NodeName]) -> NodeName? {
+        sample.nodes.first { $0.state == .refused && nodes.contains($0.name) }?.name
     }
 }
 
