@@ -57,6 +57,27 @@ extension AdviceGate {
         return try gate.render(yaml: yaml, node: node, cells: cells)
     }
 
+    @Test("a setting replaces the CONFIG commands on the nodes that refuse them", arguments: ["renamed", "denied"])
+    func refusedConfig(status: String) throws {
+        let advice = try render(
+            "[{ text: t, on: node.shard, set: maxmemory-samples 7 }]",
+            after: "UPDATE collection SET status = '\(status)' WHERE collector = 'CONFIG GET' AND node LIKE '%9004'"
+        )
+        let commands = advice.flatMap(\.commands)
+        #expect(commands.first == "\(client) CONFIG SET maxmemory-samples 7")
+        #expect(commands.filter { $0.contains("9004") } == ["# 127.0.0.1:9004: maxmemory-samples 7"])
+    }
+
+    @Test("the rest of a sequence is commented out if the server lacks one of its commands")
+    func refusedCommand() throws {
+        let advice = try render(
+            "[{ text: t, run: CLIENT UNPAUSE }, { run: CLUSTER SAVECONFIG }]",
+            after: "INSERT INTO missing_command (node, command) VALUES ('127.0.0.1:9001', 'client')"
+        )
+        #expect(advice.flatMap(\.commands) == ["# \(client) CLUSTER SAVECONFIG"])
+        #expect(advice.text.contains("This step needs CLIENT, which is disabled on the server."))
+    }
+
     @Test("SENTINEL MONITOR is followed by the timeouts, and by auth-pass if needed", arguments: [false, true])
     func sentinelOptions(requiresPassword: Bool) throws {
         let advice = try render(

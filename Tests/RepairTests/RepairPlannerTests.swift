@@ -80,6 +80,31 @@ import Testing
         #expect(RepairPlanner.plan(made.examination, only: Selection(rule: "a/c")).isEmpty)
     }
 
+    @Test("a notice is planned only when its rule is named, but reports still show its advice")
+    func notice() throws {
+        let fixes = [command(["CONFIG", "SET", "slowlog-max-len", "1"]), .advice([AdviceStep("or leave it")])]
+        let made = try Examining(SampleCluster(), fixes: fixes, severity: .notice)
+        let plan = RepairPlanner.plan(made.examination)
+        #expect(plan.isEmpty)
+        let summary = try #require(plan.summaries(of: [made.finding])[made.finding.id])
+        #expect(summary.advice.text.contains("--only a/b --apply"))
+        let chosen = RepairPlanner.plan(made.examination, only: Selection(rule: "a/b"))
+        #expect(chosen.steps.lines == ["9001: CONFIG SET slowlog-max-len 1"])
+    }
+
+    @Test(
+        "with CONFIG disabled, a plan names the setting instead of changing it",
+        arguments: [FixKind.repair, .choice]
+    )
+    func disabledConfig(kind: FixKind) throws {
+        let fixes = [command(["CONFIG", "SET", "slowlog-max-len", "1"]), command(["CONFIG", "REWRITE"])]
+        let made = try Examining(SampleCluster(), fixes: fixes, kind: kind)
+        try made.examination.store.add([MissingCommandFact(node: "127.0.0.1:9001", command: "config")])
+        let plan = RepairPlanner.plan(made.examination)
+        #expect(plan.steps.isEmpty)
+        #expect(plan.advice.flatMap(\.steps).flatMap(\.commands) == ["# 127.0.0.1:9001: slowlog-max-len 1"])
+    }
+
     @Test("no command of a rule removes a limit", arguments: ["0", "0mb"])
     func limit(value: String) throws {
         let (plan, _) = try plan([command(["CONFIG", "SET", "maxmemory", value])])

@@ -125,6 +125,9 @@ struct RepairTrial: Codable, Sendable {
         }
         trial.steps = Self.commands(plan.output)
         var isRepairOffered = !trial.steps.isEmpty
+        // A plan does not offer the repairs of notices.
+        let found = try await scene.stage.scan(scene.view).findings
+        var notices = Set(found.filter { $0.severity == "notice" && rules.contains($0.rule) }.map(\.rule)).sorted()
         let watch = Watch(scene.witness, before: scene.unreadableBefore)
         let watching = Task { await watch.run() }
         defer { watching.cancel() }
@@ -153,13 +156,14 @@ struct RepairTrial: Codable, Sendable {
             }
             trial.runs += 1
             words = ["--apply", "--yes"]
-            if let rule = last.output.firstMatch(of: /rcdoctor fix .*--only '?([^\s']+)'? --apply/)?.1 {
+            let offer = last.output.firstMatch(of: /rcdoctor fix .*--only '?([^\s']+)'? --apply/).map { String($0.1) }
+            if let rule = offer ?? notices.popLast() {
                 // A choice is not in the first plan, but its settings must be saved, too.
-                let choice = ["--only", String(rule)]
-                trial.steps += Self.commands(
-                    try await scene.stage.fix(scene.view, arguments: choice + passwords).output
-                )
-                if rules.contains(where: { rule.hasPrefix($0) }) { isRepairOffered = true }
+                let choice = ["--only", rule]
+                let steps = Self.commands(try await scene.stage.fix(scene.view, arguments: choice + passwords).output)
+                trial.steps += steps
+                let hasRepair = offer != nil || !steps.isEmpty
+                if hasRepair, rules.contains(where: { rule.hasPrefix($0) }) { isRepairOffered = true }
                 words += choice
                 continue
             }

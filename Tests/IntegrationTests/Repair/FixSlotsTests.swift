@@ -188,7 +188,7 @@ extension RealClusters {
             try await TestCluster.with(nodes: 3) { cluster in
                 try cluster.writeKeys(count: 4_000)
                 try await cluster.unbalance(slots: 2_500)
-                let before = try await cluster.doctor("fix", cluster.names[0])
+                let before = try await cluster.doctor("scan", cluster.names[0])
                 #expect(before.output.contains("slots/slots-unbalanced"))
 
                 let port = cluster.members[2].port

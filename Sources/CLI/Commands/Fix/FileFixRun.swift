@@ -93,6 +93,7 @@ struct FileFixRun {
         guard !plan.isEmpty else { return language.localized("Nothing to repair in \(name).\n") }
         let style = ReportWriter(flags: flags).style
         var text = PlanText.title(name, isUnchanged: isOffer, style: style)
+        if !plan.advice.isEmpty { text += "\n" + PlanText.advice(plan, style: style) }
         var rule = ""
         for (index, planned) in plan.steps.enumerated() {
             guard let step = planned.edit else { continue }
@@ -117,7 +118,6 @@ struct FileFixRun {
                 text += TerminalText.entry(label, text: detail, indent: 10, column: 6, width: style.width)
             }
         }
-        if !plan.advice.isEmpty { text += "\n" + PlanText.advice(plan, style: style) }
         guard !plan.steps.isEmpty else { return text }
         let files = language.localized("\(Set(plan.steps.map(\.edit?.file)).count, "file")")
         let edits = language.localized("\(plan.steps.count, "edit")")

@@ -79,8 +79,10 @@ struct PlanText {
     }
 
     /// The plan without its title and its next step.
+    ///
+    /// The manual steps come first, so that the steps to confirm are still on the screen at the prompt.
     var steps: String {
-        var text = ""
+        var text = plan.advice.isEmpty ? "" : "\n" + advice
         var previous: StepGroup?
         for group in StepGroup.group(plan.steps) {
             if group.first.origin != previous?.first.origin {
@@ -91,7 +93,7 @@ struct PlanText {
             text += block(group, repeatsNodes: group.nodes.count > 1 && group.nodes == previous?.nodes)
             previous = group
         }
-        return text + (plan.advice.isEmpty ? "" : "\n" + advice) + totals
+        return text + totals
     }
 
     /// The errors, if there are no steps: with `--ssh`, this run may have found a root cause that no scan has shown.

@@ -14,6 +14,7 @@ import RuleFormat
 struct AdviceFacts {
     let examination: Examination
     let language: Language
+    let refusedCommands: RefusedCommands
     /// The addresses of all nodes, the seeds first.
     private(set) var nodes: [NodeName] = []
     /// The addresses of the nodes that responded.
@@ -27,6 +28,7 @@ struct AdviceFacts {
     init(_ examination: Examination, language: Language? = nil) {
         self.examination = examination
         self.language = language ?? examination.language
+        refusedCommands = RefusedCommands(examination)
         let found = withWarningOnFailure("node details could not be added to the advice") {
             try examination.store.read {
                 try Row.fetchAll($0, sql: examination.kind == .capture ? Self.captureQuery : Self.query)

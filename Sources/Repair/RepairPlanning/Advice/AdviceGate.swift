@@ -66,18 +66,22 @@ struct AdviceGate {
             result.notes = [facts.language.localized("Risk: \(warning).")]
         }
         var renderer = CommandRenderer(facts: facts)
-        let actions = restoringSentinelOptions(instruction.actions, notes: &result.notes)
+        var refused = RefusedActions(facts: facts)
+        let actions = refused.remove(from: restoringSentinelOptions(instruction.actions, notes: &result.notes))
         if let settings = setCommand.operands(replacing: actions, of: finding) {
             renderer.writeSetCommands(for: settings)
         } else {
-            renderer.write(persisting(actions, notes: &result.notes))
+            // The command that persists a change may be refused too.
+            renderer.write(refused.remove(from: persisting(actions, notes: &result.notes)))
         }
-        let isWithheld = result.risk == .destructive || renderer.isIncomplete || instruction.isOptional
+        let isWithheld =
+            result.risk == .destructive || renderer.isIncomplete || refused.breaksSequence || instruction.isOptional
         if instruction.isOptional, result.risk != .destructive, !renderer.commands.isEmpty {
             result.notes.append(facts.language.localized("Uncomment the command only if this applies to you."))
         }
         result.commands += renderer.commands.map { isWithheld && !$0.hasPrefix("#") ? "# " + $0 : $0 }
-        result.notes = (result.notes + renderer.notes).withoutDuplicates
+        result.commands += refused.comments
+        result.notes = (result.notes + renderer.notes + refused.notes).withoutDuplicates
         result.actions = []
         result.isOptional = false
         if !isWithheld { assumeExecuted(instruction.actions) }

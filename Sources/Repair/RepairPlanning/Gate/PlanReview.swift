@@ -27,8 +27,9 @@ struct PlanReview {
         deferKeyCounts(in: &gate)
         adviseOnContainerSettings()
         dropRewritesWithoutFile()
+        replaceRefusedCommands()
         protectPendingEdits(known: gate.state.facts)
-        refusals = self.plan.assessRisks(with: gate)
+        refusals += self.plan.assessRisks(with: gate)
         renderAdvice(with: gate)
     }
 
@@ -52,6 +53,30 @@ struct PlanReview {
         let findings = findingsByID
         for (index, advice) in plan.advice.enumerated() {
             plan.advice[index].steps = adviceGate.render(advice.steps, for: findings[advice.finding])
+        }
+    }
+
+    /// Replaces the steps that a server would refuse with advice, and drops the steps that depend on them.
+    private mutating func replaceRefusedCommands() {
+        guard !plan.steps.isEmpty else { return }
+        let commands = RefusedCommands(examination)
+        let refused = plan.steps.compactMap { step in commands.refusal(of: step).map { (step: step, reason: $0) } }
+        for (step, reason) in refused {
+            if step.action.rewritesFile {
+                // The running values can still change, even if they can't be saved.
+                plan.steps.removeAll { $0.node == step.node && $0.action == step.action }
+                let followsRefusedChange = refused.contains {
+                    $0.step.node == step.node && !$0.step.action.rewritesFile
+                }
+                if followsRefusedChange { continue }
+            } else {
+                plan.steps.removeAll { $0.isDropped(with: step) }
+                refusals.append(.refusedCommand(step.node, name: reason.name))
+            }
+            let advice = Instruction(replacing: step, in: examination.language)
+            plan.advice.append(
+                RepairPlan.Advice(rule: step.origin.label, finding: step.findings.first ?? "", steps: [advice])
+            )
         }
     }
 

@@ -13,8 +13,16 @@ import RuleFormat
 struct ProposalReview {
     private let examination: Examination
     private lazy var gate = Gate(examination)
+    private lazy var refusedCommands = RefusedCommands(examination)
+    /// The IDs of the notices that are not part of a more severe problem.
+    private let notices: Set<String>
 
-    init(in examination: Examination) { self.examination = examination }
+    init(in examination: Examination) {
+        self.examination = examination
+        let problems = examination.diagnosis.problems
+        let all = problems.flatMap { $0.findings + ($0.severity == .notice ? $0.consequences : []) }
+        notices = Set(all.filter { $0.severity == .notice }.map(\.id))
+    }
 
     mutating func reviewed(_ proposal: ProcedureResult, for finding: Finding) -> ProcedureResult {
         var result = proposal
@@ -30,6 +38,13 @@ struct ProposalReview {
             if verdict.relaxations.contains(.removesLimit) { continue }
             if let refusal = verdict.refusal {
                 if index == 0 { result.advice.append(refusal.text(in: examination.language)) }
+                continue
+            }
+            let refused = option.steps.filter { !$0.action.rewritesFile && refusedCommands.refusal(of: $0) != nil }
+            if !refused.isEmpty {
+                if index == 0 {
+                    result.instructions += refused.map { Instruction(replacing: $0, in: examination.language) }
+                }
                 continue
             }
             option.isDefault = index == 0 && (option.value == nil || verdict.relaxations.isEmpty)
@@ -54,7 +69,8 @@ struct ProposalReview {
         let mayLockOut =
             hasCommands && steps.contains(where: mayChangeAccess) || steps.contains(where: introducesPassword)
         let isOptional =
-            finding.rule.fixKind == .choice || mayLockOut || !verdictOnIntent(of: steps).relaxations.isEmpty
+            finding.rule.fixKind == .choice || notices.contains(finding.id) || mayLockOut
+            || !verdictOnIntent(of: steps).relaxations.isEmpty
         return isOptional ? RepairOption(steps: steps) : nil
     }
 

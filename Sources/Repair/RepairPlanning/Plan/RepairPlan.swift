@@ -63,6 +63,8 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     package var selection: Selection?
     package var steps: [RepairStep] = []
     package var advice: [Advice] = []
+    /// The advice for notices, which reports show but which is not part of the plan.
+    var noticeAdvice: [Advice] = []
     /// See `RepairRequest.goal`; it is derived from the journal, and so is not saved.
     var goal = RepairGoal()
 
@@ -97,7 +99,7 @@ package struct RepairPlan: Sendable, Hashable, Codable {
         for step in steps {
             for finding in Set(step.findings) { own[finding, default: []].append(step) }
         }
-        let adviceByFinding = Dictionary(grouping: advice, by: \.finding)
+        let adviceByFinding = Dictionary(grouping: advice + noticeAdvice, by: \.finding)
         let parts = findings.map { ($0.id, Self.summary(own[$0.id] ?? [], advice: adviceByFinding[$0.id] ?? [])) }
         return Dictionary(parts) { first, _ in first }
     }

@@ -13,7 +13,7 @@ import Rules
 /// Turns the findings of an examination into a plan.
 ///
 /// Causes come first; a step that two findings require appears once. Choices become advice that shows the command to
-/// select each option.
+/// select each option. A notice is repaired only if it is selected, or if it follows from a more severe problem.
 ///
 /// The planner proposes, orders and merges steps; ``ProposalReview`` and ``PlanReview`` decide what is safe.
 /// Planning sends nothing and never throws: a procedure that may not act gives advice instead of steps.
@@ -97,7 +97,10 @@ package struct RepairPlanner: Sendable {
         plan = PlanReview(of: plan, in: examination).plan
         // Added after the gate, because a backup is needed most where the repair itself is refused.
         let pendingSyncs = PendingSyncs(recovery)
-        if selection == nil { plan.steps = pendingSyncs.backups + plan.steps }
+        if selection == nil {
+            setAsideNotices(&plan, in: examination)
+            plan.steps = pendingSyncs.backups + plan.steps
+        }
         guard examination.kind == .live, selection == nil else { return plan }
         let requests = OperatorRequests(recovery, planned: plan.steps).all
         if !requests.isEmpty, !recovery.absent.allSatisfy(\.isGhost) {
@@ -137,19 +140,20 @@ package struct RepairPlanner: Sendable {
         return .settings
     }
 
+    /// Takes the advice for notices out of the plan, unless it explains their steps or why all repairs are disabled.
+    private static func setAsideNotices(_ plan: inout RepairPlan, in examination: Examination) {
+        let notices = examination.diagnosis.findings.filter { $0.severity == .notice && !$0.blocks(.repairs) }
+        let unplanned = Set(notices.map(\.id)).subtracting(plan.steps.flatMap(\.findings))
+        plan.noticeAdvice = plan.advice.filter { unplanned.contains($0.finding) }
+        plan.advice.removeAll { unplanned.contains($0.finding) }
+    }
+
     /// Managed servers are configured and restarted through their service, so describe the change instead of offering a
     /// command.
     private static func replaceManagedStepsWithAdvice(_ plan: inout RepairPlan, in examination: Examination) {
         let managed = Set(examination.sample.nodes.filter { $0.service != nil }.map(\.name))
         for step in plan.steps where managed.contains(step.node) && !step.action.rewritesFile {
-            var action = Instruction.Action(.run, arguments: step.command.map(\.shown), on: [step.node])
-            if case .set(let name, let value) = step.action {
-                action.kind = .set
-                action.arguments = [name, value.shown]
-            }
-            var advice = Instruction(examination.language.localized("To \(step.title):"), actions: [action])
-            // The command may contain a masked password.
-            advice.isOptional = true
+            let advice = Instruction(replacing: step, in: examination.language)
             plan.advice += step.findings.map {
                 RepairPlan.Advice(rule: step.origin.label, finding: $0, steps: [advice])
             }
@@ -324,6 +328,21 @@ extension RepairPlan {
         var new = Advice(rule: finding.rule.id, finding: finding.id, steps: steps)
         new.isChoice = isChoice ? true : nil
         advice.append(new)
+    }
+}
+
+extension Instruction {
+    /// Advice to make the change of a step manually.
+    init(replacing step: RepairStep, in language: Language) {
+        var action = Action(.run, arguments: step.command.map(\.shown), on: [step.node])
+        if case .set(let name, let value) = step.action {
+            action.kind = .set
+            action.arguments = [name, value.shown]
+        }
+        if let move = step.move { action = Action(.run, arguments: ["MIGRATE"], on: [move.source.node]) }
+        self.init(language.localized("To \(step.title):"), actions: [action])
+        // The command may contain a masked password.
+        isOptional = true
     }
 }
 

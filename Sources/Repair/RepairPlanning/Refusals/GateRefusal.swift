@@ -16,6 +16,7 @@ package enum GateRefusal: Refusal {
     case wrongSavedRole(NodeName, correction: FileStep)
     case keyComparisonFailed(any Error)
     case exposedSecret
+    case refusedCommand(NodeName, name: String)
     case secondMaster(NodeName, master: NodeName)
     case unpausedMaster(NodeName, replica: NodeName)
     case listedTwice(NodeName, sentinel: NodeName, group: String)
@@ -81,6 +82,8 @@ package enum GateRefusal: Refusal {
             )
         case .keyComparisonFailed(let error):
             "the keys can't be compared with those on the slot's owner: \(error)"
+        case .refusedCommand(let node, let name):
+            language.localized("\(node) refuses the command \(name).")
         case .exposedSecret:
             language.localized(
                 "The command would expose a password. Use passwords only for requirepass, masterauth and auth-pass."
