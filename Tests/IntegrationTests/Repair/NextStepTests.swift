@@ -176,6 +176,110 @@ extension RealClusters {
             }
         }
 
+        @Test("a stalled slot migration is finished while a client keeps deleting keys of the slot")
+        func stalledSlotWithTraffic() async throws {
+            try await TestCluster.with(nodes: 3) { cluster in
+                let (source, target) = try cluster.ownerAndOther(of: 100)
+                try cluster.cutOffMove(of: 100, keys: 2_000)
+                let tag = tags[0]
+                // The first half of the keys is never deleted. The MGET fails with TRYAGAIN.
+                let client = try await RepeatingClient(of: source, host: 1, pause: 0.1, expectsErrors: true) {
+                    [["DEL", "\(tag)\(1_000 + $0)"], ["MGET", "\(tag)0", "\(tag)2"]]
+                }
+                defer { client.stop() }
+                let fix = try await follow(scan(source.name, in: cluster, until: "Run the repair"), in: cluster)
+                #expect(try cluster.view(of: source).myself?.openSlots.isEmpty == true, "\(fix.text)")
+                let kept = try target.askAll([["EXISTS"] + (0..<1_000).map { "\(tag)\($0)" }])
+                #expect(kept.first?.integer == 1_000)
+            }
+        }
+
+        @Test("a slot whose keys are still being migrated is left alone")
+        func slowMigration() async throws {
+            try await TestCluster.with(nodes: 3) { cluster in
+                let (source, target) = try cluster.ownerAndOther(of: 100)
+                try cluster.cutOffMove(of: 100, keys: 2_000)
+                let (tag, port) = (tags[0], target.port)
+                let tool = try await RepeatingClient(of: source, host: 1, pause: 0.1) {
+                    [["MIGRATE", "127.0.0.1", "\(port)", "\(tag)\(2 + $0)", "0", "5000"]]
+                }
+                defer { tool.stop() }
+                let scan = try await cluster.scan()
+                #expect(scan.report.finding("slots/slot-migration-interrupted", on: source.name) == nil)
+            }
+        }
+
+        @Test("once a corrupt AOF has been moved aside, the server is started and no key is lost", arguments: [0, 1])
+        func movedAOF(of index: Int) async throws {
+            try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["appendonly yes"] }) { group in
+                try group[0].writeKeys(count: 20, prefix: "key", replicas: 1)
+                let server = group[index]
+                try await wait(for: "the first AOF") { try server.info("aof_rewrite_in_progress") == "0" }
+                server.kill()
+                let directory = server.path + "/appendonlydir"
+                let damage = "for file in \(directory)/*.incr.aof; do echo garbage >>$file; done"
+                _ = try await group.shell("\(damage); redis-server \(server.configFile)")
+                try await wait(for: "the failed start") { server.log.contains("Bad file format") }
+                let blocked = try await scan(group.names.joined(separator: " "), in: group, until: "the AOF aside")
+
+                try FileManager.default.moveItem(atPath: directory, toPath: directory + ".damaged")
+                let fix = try await follow(blocked, in: group)
+                #expect(fix.exit == 0, "\(fix.text)")
+                try await wait(for: "the keys on both servers") {
+                    try group.members.map { try $0.keyCount() } == [20, 20]
+                }
+            }
+        }
+
+        @Test("a binary that others can replace is neither started nor silently exchanged for the one in PATH")
+        func replaceableBinary() async throws {
+            let directory = try TemporaryDirectory("binary")
+            defer { directory.remove() }
+            let binary = directory.file("redis-server")
+            try FileManager.default.createSymbolicLink(atPath: binary, withDestinationPath: "/usr/bin/redis-server")
+            chmod(directory.path, 0o777)
+            try await TestCluster.withDaemons(nodes: 2, executables: [binary]) { group in
+                group[1].kill()
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                #expect(fix.nextStep.contains("rcdoctor does not run \(binary)"), "\(fix.text)")
+                #expect(fix.exit == 1)
+                #expect((try? group[1].keyCount()) == nil)
+            }
+        }
+
+        @Test("with CONFIG disabled, the advice names the setting instead of a command")
+        func disabledConfig() async throws {
+            let settings = ["rename-command CONFIG \"\"", "maxmemory 500kb"]
+            try await TestCluster.withDaemons(nodes: 1, settings: { _ in settings }) { group in
+                for command in [["scan", "-v"], ["why", "OOM command not allowed"], ["fix"]] {
+                    let run = try await group.doctor(command + group.names)
+                    #expect(run.output.contains("# \(group.names[0]): maxmemory "), "\(run.text)")
+                    #expect(!run.output.contains(/-cli .* CONFIG/), "\(run.text)")
+                }
+            }
+        }
+
+        @Test("notices affect neither the plan nor the exit status, and the steps come last")
+        func notices() async throws {
+            let settings = ["appendonly yes", "appendfsync always", "maxmemory 100mb"]
+            try await TestCluster.withDaemons(nodes: 2, settings: { _ in settings }) { group in
+                let scan = try await group.doctorOnAll("scan")
+                try #require(scan.output.contains("NOTICE persistence/appendfsync-always"), "\(scan.text)")
+                let healthy = try await group.doctorOnAll("fix")
+                #expect(healthy.output.contains("Nothing to repair"), "\(healthy.text)")
+                #expect(healthy.exit == 0)
+
+                try group[0].execute("CONFIG", "SET", "maxmemory", "500kb")
+                group[1].kill()
+                let unconfirmed = try await group.doctorOnAll("fix", "--apply")
+                #expect(!unconfirmed.output.contains("appendfsync"))
+                #expect(
+                    unconfirmed.output.contains(/(?s)manual steps.*start the server the same way/),
+                    "\(unconfirmed.text)"
+                )
+            }
+        }
+
         @Test("after a power failure, each shard starts from its newest files, without an earlier scan")
         func powerFailure() async throws {
             try await withCluster(nodeTimeout: 15_000) { cluster in
