@@ -12,7 +12,7 @@ sql: |
   SELECT m.node AS node, w.name AS workload, w.namespace AS namespace, w.wanted AS wanted, w.spare AS spare,
     w.wanted + w.spare AS former, (SELECT MAX(a.known_nodes) FROM node AS a) AS members
   FROM member AS m
-  JOIN node AS n ON n.node = m.node AND n.state IN ('unreachable', 'timed_out')
+  JOIN node AS n ON n.node = m.node AND is_unreachable(n.state)
   JOIN workload AS w ON w.spare > 0
   WHERE m.node NOT IN (SELECT p.node FROM pod AS p) AND members > (SELECT SUM(o.wanted) FROM workload AS o)
   GROUP BY m.node

@@ -18,7 +18,8 @@ sql: |
     AND a.name IN ('cluster-announce-ip', 'cluster-announce-port') AND a.value NOT IN ('', '0')
   -- If rcdoctor reached the node at the configured IP address or port, that setting is correct.
   WHERE c.address <> c.node AND a.value IS NOT IIF(a.name = 'cluster-announce-ip', n.host, CAST(n.port AS TEXT))
-    AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
+    -- The rule hostname-unresolvable reports names that do not resolve.
+    AND (c.answers_id <> c.id OR c.answers_id IS NULL AND is_connect_failure(c.result) AND c.result <> 'unresolvable')
     -- Skip cluster-announce-port if rcdoctor connects through NAT or a tunnel, where even a correct port can be
     -- unreachable.
     AND (a.name = 'cluster-announce-ip' OR n.forwarded IS NOT 1)
@@ -151,13 +152,14 @@ cases:
       SELECT c.node AS node, c.address AS claimed, MIN(a.name) AS setting, c.result AS result,
         -- Report only a warning if the address is unreachable, because the address may be meant for
         -- clients in another network.
-        IIF(c.result IN ('timed_out', 'unreachable'), 'warning', NULL) AS severity,
-        IIF(c.result IN ('timed_out', 'unreachable'), 'none', NULL) AS client_effect
+        IIF(is_unreachable(c.result), 'warning', NULL) AS severity,
+        IIF(is_unreachable(c.result), 'none', NULL) AS client_effect
       FROM address_claim AS c
       JOIN config AS a ON a.node = c.node AND a.origin = 'live' AND a.name GLOB 'cluster-announce-client-*'
         AND a.value NOT IN ('', '0')
       WHERE c.address <> c.node
-        AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
+        AND (c.answers_id <> c.id OR c.answers_id IS NULL AND is_connect_failure(c.result)
+          AND c.result <> 'unresolvable')
       GROUP BY c.node
     message: "Clients of {node:node} are redirected to {claimed}, where rcdoctor can't reach the node"
     cause: "the address is set by {setting}"

@@ -12,7 +12,10 @@ sql: |
   FROM probe AS p
   JOIN config AS h ON h.node = p.node AND h.origin = 'live' AND h.name = 'cluster-announce-hostname'
   LEFT JOIN config AS t ON t.node = p.node AND t.origin = 'live' AND t.name = 'cluster-preferred-endpoint-type'
-  WHERE p.kind = 'announced-address' AND p.result IN ('other_node', 'refused', 'unreachable')
+  WHERE p.kind = 'announced-address'
+    -- A timeout may be a firewall in front of the right host, and a name that does not resolve leads nowhere.
+    AND (p.result = 'other_node'
+      OR is_connect_failure(p.result) AND p.result <> 'timed_out' AND p.result <> 'unresolvable')
     AND h.value <> '' AND p.target LIKE h.value || ':%'
   GROUP BY p.node
 message: '{node:node} announces the host name "{name}", but {how}'

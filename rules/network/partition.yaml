@@ -10,7 +10,7 @@ sql: |
     MAX(p.has_majority) AS has_majority, MIN(CASE WHEN p.part = 1 THEN p.node END) AS main,
     MAX(CASE WHEN p.part = 1 THEN p.owners END) AS owners
   FROM partition AS p
-  LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = p.node AND b.result IN ('refused', 'timed_out')
+  LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = p.node AND is_connect_failure(b.result)
   -- A node with a blocked bus port also looks isolated. Report a partition only if blocked ports do not explain it.
   HAVING SUM(p.part > 1 AND b.node IS NULL) > 0
 message: The cluster has split into {parts} partitions. The main partition cannot reach {cut_off:plural(node)}

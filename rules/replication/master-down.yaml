@@ -30,7 +30,7 @@ sql: |
   WHERE m.role = 'master' AND m.elsewhere IS NOT 1
     AND (
       n.state = 'refused'
-      OR (n.state IN ('timed_out', 'unreachable', 'unresolvable') AND m.fail_votes * 2 > m.observers)
+      OR (is_unreachable(n.state) AND m.fail_votes * 2 > m.observers)
     )
   GROUP BY m.node
 message: "The master {node:node} {how}"

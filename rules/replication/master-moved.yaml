@@ -14,7 +14,9 @@ sql: |
     (SELECT GROUP_CONCAT(r.node, ' ') FROM member AS r WHERE r.master = d.node) AS replicas
   FROM node AS n
   JOIN replication AS p ON p.node = n.node AND p.role = 'master' AND p.replicas = 0
-  JOIN node AS d ON d.port = n.port AND d.host <> n.host AND d.state IN ('timed_out', 'unreachable', 'refused')
+  JOIN node AS d ON d.port = n.port AND d.host <> n.host AND is_connect_failure(d.state)
+    -- A host name that does not resolve shows a fault of DNS, and not a new address.
+    AND d.state <> 'unresolvable'
   JOIN member AS m ON m.node = d.node AND m.elsewhere IS NOT 1
   -- A master gets a new address by restarting, so a moved master should be the most recently started server.
   WHERE n.uptime_seconds < (SELECT MIN(o.uptime_seconds) FROM node AS o WHERE o.node <> n.node)

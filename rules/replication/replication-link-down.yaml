@@ -23,7 +23,7 @@ sql: |
   SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.layer AS layer, c.result AS result,
     c.since_seconds AS since_seconds, c.source AS source,
     CASE WHEN c.result <> 'down' THEN c.text END AS text,
-    CASE WHEN c.result IN ('timed_out', 'silent', 'refused', 'unresponsive') THEN c.result
+    CASE WHEN is_connect_failure(c.result) OR c.result IN ('silent', 'unresponsive') THEN c.result
       WHEN c.layer = 'tls' THEN 'tls' WHEN c.result = 'refused_step' THEN c.result ELSE 'down' END AS how,
     COALESCE((SELECT k.candidates FROM known AS k WHERE c.layer || ' ' || c.result || ' ' || c.text LIKE k.pattern),
       'unknown') AS candidates,
@@ -32,6 +32,8 @@ sql: |
       WHEN c.text LIKE '% a published port %' THEN 'published_port'
       WHEN c.text LIKE '% only on a loopback address' THEN 'loopback'
       WHEN c.text LIKE '% listens on port %' THEN 'wrong_port' ELSE c.text END AS obstacle,
+    -- A scan omits a master whose address an attacker may have set.
+    m.node IS NULL AND is_public_address(c.target) AS stranger,
     c.text AS logged, c.count AS attempts,
     -- A timeout or a refusal says how the connection fails, but not why. Files state the reason.
     c.layer <> 'tls' AND c.result <> 'refused_step'
@@ -65,6 +67,8 @@ words:
     wrong_port: replicaof uses a port that the master does not listen on
   how:
     timed_out: the connection times out
+    unreachable: there is no route to the master, or a firewall rejects the connection
+    unresolvable: the master's host name does not resolve
     silent: no traffic passes between them, possibly because a firewall or the network drops packets
     refused: the connection is refused
     unresponsive: the master accepts the connection but does not reply
@@ -115,7 +119,7 @@ fix:
         server: log
       - text: Test the master's port from the replica. If the test fails, check that the master is running, and check
           its bind setting and the firewall.
-        if: how = timed_out silent refused down
+        if: [not how = unresponsive tls refused_step, not stranger]
         on: replica
         shell: nc -zv -w 3 {master.host} {master.port}
         read_only: true

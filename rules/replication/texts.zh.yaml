@@ -503,6 +503,8 @@ replication-link-down:
       unknown: ""
     how:
       timed_out: 它发出的数据包没有应答
+      unreachable: 没有通往主节点的路由，或者防火墙拒绝了连接
+      unresolvable: 主节点的主机名无法解析
       silent: 两者之间没有任何数据通过，像是防火墙或网络丢弃了数据包
       refused: 连接被拒绝
       unresponsive: 主节点接受连接却不应答

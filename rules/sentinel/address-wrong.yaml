@@ -8,7 +8,7 @@ sql: |
     COALESCE(m.quorum, 2) AS quorum
   FROM sentinel_master AS m
   JOIN node AS n ON n.node = m.master
-    AND n.state IN ('refused', 'timed_out', 'unreachable', 'unresolvable', 'unresponsive', 'not_redis')
+    AND (is_connect_failure(n.state) OR n.state IN ('unresponsive', 'not_redis'))
   JOIN node AS s ON s.node = m.node
   -- A Sentinel that never got a reply from the master counts last-ok-ping-reply from its own startup.
   WHERE m.down = 1 AND m.replicas = 0 AND m.ok_reply_age_ms + 5000 > s.uptime_seconds * 1000

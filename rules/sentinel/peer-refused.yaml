@@ -19,7 +19,7 @@ sql: |
   WHERE a.result IN ('no_password', 'wrong_password', 'unknown_user', 'user_off')
     OR a.result = 'unknown' AND a.failing = 1
     -- An unreachable Sentinel is still running if its hello messages keep arriving through the monitored servers.
-    OR p.down = 1 AND n.state IN ('timed_out', 'unreachable') AND p.hello_age_ms < 5000
+    OR p.down = 1 AND is_unreachable(n.state) AND p.hello_age_ms < 5000
       AND NOT EXISTS (SELECT 1 FROM sentinel AS s WHERE s.id = p.peer_id)
   GROUP BY p.peer
 message: "The Sentinel {node:node} is unreachable from {observers:plural(other Sentinel)}"

@@ -14,7 +14,7 @@ sql: |
   FROM sentinel_replica AS r
   JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name
   JOIN node AS n ON n.node = r.replica
-    AND (n.state IN ('refused', 'timed_out', 'unreachable', 'unresolvable', 'not_redis') OR r.replica = m.master)
+    AND (is_connect_failure(n.state) OR n.state = 'not_redis' OR r.replica = m.master)
   LEFT JOIN attached_replica AS a ON a.node = m.master AND a.replica = r.replica AND a.state = 'online'
   WHERE r.down = 1 OR r.replica = m.master
   GROUP BY r.replica

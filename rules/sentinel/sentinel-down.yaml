@@ -11,7 +11,7 @@ sql: |
     REPLACE(GROUP_CONCAT(DISTINCT p.node), ',', ' ') AS observer_nodes
   FROM sentinel_peer AS p
   JOIN sentinel_master AS m ON m.node = p.node AND m.name = p.name
-  JOIN node AS n ON n.node = p.peer AND n.state IN ('refused', 'timed_out', 'unreachable')
+  JOIN node AS n ON n.node = p.peer AND is_connect_failure(n.state)
   WHERE p.down = 1
     -- Skip Sentinels that respond at another address, because the Sentinel is running and only
     -- announces a wrong address.

@@ -11,7 +11,7 @@ sql: |
   FROM node AS n
   JOIN bus_silence AS s ON s.pong_age_ms > (n.uptime_seconds - 1) * 1000
   JOIN member AS m ON m.node = s.node
-  JOIN node AS g ON g.node = m.node AND g.state IN ('refused', 'timed_out', 'unreachable')
+  JOIN node AS g ON g.node = m.node AND is_connect_failure(g.state)
   WHERE n.known_nodes = 1 AND n.slots_owned = 0
     -- If the node's previous ID is known, for example from its pod, the rule node-identity-lost
     -- reports the node instead.

@@ -25,7 +25,9 @@ sql: |
   JOIN member AS m ON m.node = c.target
   JOIN node AS n ON n.node = c.target
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = c.target
-  WHERE c.origin = 'rcdoctor' AND c.purpose = 'client' AND c.result IN ('timed_out', 'unreachable')
+  WHERE c.origin = 'rcdoctor' AND c.purpose = 'client' AND is_unreachable(c.result)
+    -- A name that does not resolve says nothing about the host.
+    AND c.result <> 'unresolvable'
     AND (m.fail_votes + m.pfail_votes) * 2 > m.observers
     AND m.id NOT IN (SELECT g.id FROM ghost_member AS g WHERE g.new_id IS NOT NULL)
 message: "The host of the {role} {node:node} is unreachable from rcdoctor and from {votes:plural(other node)}{alive}"

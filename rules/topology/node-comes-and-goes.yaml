@@ -32,7 +32,7 @@ sql: |
   -- A node that does not respond may simply be down.
   -- Report the node as unstable only if the logs show that it failed several times.
   JOIN node AS n ON n.node = l.node
-    AND (n.state = 'answered' OR n.state IN ('unresponsive', 'timed_out', 'unreachable') AND l.times IS NOT NULL)
+    AND (n.state = 'answered' OR (is_unreachable(n.state) OR n.state = 'unresponsive') AND l.times IS NOT NULL)
   GROUP BY l.node
 message: "The other nodes repeatedly lose and regain contact with {node:node}"
 cause: "{how}"

@@ -24,7 +24,7 @@ sql: |
     -- In a cluster, the rule machine-unreachable reports nodes that time out.
     -- Outside a cluster, this rule reports them.
     AND (n.state = 'refused' OR IIF(c.clustered, n.state = 'not_redis',
-      n.state IN ('timed_out', 'unreachable', 'unresolvable') AND m.fail_votes * 2 > m.observers))
+      is_unreachable(n.state) AND m.fail_votes * 2 > m.observers))
   GROUP BY m.node, m.id
 message: "The replica {node:node} is down{hint}"
 impact: "The shard has one fewer replica. If the master fails with no replica left, its slots go down."

@@ -20,6 +20,10 @@ package enum SQLFunctions {
         Function(name: "is_host_name") { !host(in: $0).contains(":") && $0.contains(where: \.isLetter) },
         Function(name: "is_unix_socket") { HostKind($0) == .unixSocket },
         Function(name: "binds_only_loopback") { BindSetting($0.split(separator: " ")).isOnlyLoopback },
+        Function(name: "binds_loopback_first") { BindSetting($0.split(separator: " ")).startsWithLoopback },
+        Function(name: "is_public_address") { AddressRange.isPublic(host(in: $0)) },
+        Function(name: "is_connect_failure") { ConnectionResult.isConnectFailure($0) },
+        Function(name: "is_unreachable") { ConnectionResult.isUnreachable($0) },
     ]
 
     package static let names = Set(all.map(\.name))

@@ -1,4 +1,5 @@
 package import ClusterModel
+import Glibc
 import NIOCore
 import NIOPosix
 import Platform
@@ -66,7 +67,8 @@ extension Sockets.Probe.Outcome {
         switch kind {
         case .refused: self = .refused
         case .connectTimedOut: self = .timedOut
-        case .hostUnreachable: self = .unreachable
+        // Linux reports an IPv6 firewall's "administratively prohibited" as EACCES.
+        case .hostUnreachable, ConnectionError.Kind(errno: EACCES): self = .unreachable
         case .unresolvable, .lookupTimedOut: self = .unresolvable
         case .tooManyFileDescriptors: self = .failed("rcdoctor has too many open files")
         case .other(let text): self = .failed(text)

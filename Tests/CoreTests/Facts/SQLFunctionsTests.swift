@@ -13,7 +13,11 @@ import Testing
             "NOT is_localhost('127.0.0.2')", "is_unspecified('::')", "NOT is_unspecified('::1')",
             "is_unix_socket('/a')",
             "binds_only_loopback('-::1 127.0.0.2')", "NOT binds_only_loopback('127.0.0.1 10.0.0.1')",
-            "NOT binds_only_loopback('')",
+            "NOT binds_only_loopback('')", "binds_loopback_first('-::1 10.0.0.1')",
+            "NOT binds_loopback_first('10.0.0.1 127.0.0.1')", "is_public_address('198.18.0.1:7000')",
+            "NOT is_public_address('172.16.0.1')", "NOT is_public_address('example.com:7000')",
+            "is_connect_failure('refused')", "is_connect_failure('unreachable')", "NOT is_connect_failure('answered')",
+            "NOT is_connect_failure('unresponsive')", "is_unreachable('timed_out')", "NOT is_unreachable('refused')",
         ]
     )
     func holds(condition: String) throws {

@@ -8,7 +8,7 @@ seed-down:
     - sql: |
         SELECT r.node AS node, COALESCE(r.detail, r.result) AS detail
         FROM client_route AS r
-        WHERE r.source = 'seed' AND r.result IN ('refused') AND (r.node = :node OR :address IS NULL AND (SELECT
+        WHERE r.source = 'seed' AND r.result = 'refused' AND (r.node = :node OR :address IS NULL AND (SELECT
           u.targets || ' ' FROM run AS u) LIKE r.endpoint || ':' || r.port || ' %' OR NOT EXISTS (SELECT 1 FROM
           client_route AS o WHERE o.source = 'seed' AND o.result = 'ok'))
       source: "connect to {node}"
@@ -17,7 +17,7 @@ seed-down:
     - sql: |
         SELECT r.node AS node, COALESCE(r.detail, r.result) AS detail
         FROM client_route AS r
-        WHERE r.source = 'seed' AND r.result IN ('refused')
+        WHERE r.source = 'seed' AND r.result = 'refused'
       source: "connect to {node}"
       text: "{detail}"
   ruled_out_by:
@@ -25,7 +25,7 @@ seed-down:
         SELECT MIN(node) AS node, CAST(MAX(ms) AS INTEGER) AS ms
         FROM client_route
         WHERE source = 'seed' AND (:address IS NULL OR :node IS NOT NULL)
-        HAVING MIN(COALESCE(result NOT IN ('refused', 'timed_out', 'unreachable', 'unresolvable'), 0))
+        HAVING MIN(COALESCE(NOT is_connect_failure(result), 0))
       source: "connect to {node}"
       text: the port accepts connections
   check:
@@ -50,7 +50,8 @@ seed-unreachable:
     - sql: |
         SELECT r.node AS node, COALESCE(r.detail, r.result) AS detail
         FROM client_route AS r
-        WHERE r.source = 'seed' AND r.result IN ('timed_out', 'unreachable') AND (r.node = :node OR :address IS NULL
+        WHERE r.source = 'seed' AND is_unreachable(r.result) AND r.result <> 'unresolvable'
+          AND (r.node = :node OR :address IS NULL
           AND (SELECT u.targets || ' ' FROM run AS u) LIKE r.endpoint || ':' || r.port || ' %' OR NOT EXISTS (SELECT 1
           FROM client_route AS o WHERE o.source = 'seed' AND o.result = 'ok'))
       source: "connect to {node}"
@@ -61,7 +62,7 @@ seed-unreachable:
         SELECT MIN(node) AS node, CAST(MAX(ms) AS INTEGER) AS ms
         FROM client_route
         WHERE source = 'seed' AND (:address IS NULL OR :node IS NOT NULL)
-        HAVING MIN(COALESCE(result NOT IN ('refused', 'timed_out', 'unreachable', 'unresolvable'), 0))
+        HAVING MIN(COALESCE(NOT is_connect_failure(result), 0))
       source: "connect to {node}"
       text: the port accepts connections
   check:
@@ -83,7 +84,7 @@ seed-name:
     - sql: |
         SELECT r.node AS node, COALESCE(r.detail, r.result) AS detail
         FROM client_route AS r
-        WHERE r.source = 'seed' AND r.result IN ('unresolvable')
+        WHERE r.source = 'seed' AND r.result = 'unresolvable'
       source: "connect to {node}"
       text: "{detail}"
   ruled_out_by:
@@ -174,8 +175,8 @@ announced-address:
           r.result AS result
         FROM client_route AS r
         LEFT JOIN node AS n ON n.node = r.node
-        WHERE r.source = 'CLUSTER SLOTS' AND n.state = 'answered' AND r.result IN ('refused', 'timed_out',
-          'unreachable', 'other_node')
+        WHERE r.source = 'CLUSTER SLOTS' AND n.state = 'answered'
+          AND (r.result = 'other_node' OR is_connect_failure(r.result) AND r.result <> 'unresolvable')
       source: "{observer} CLUSTER SLOTS"
       text: "host \"{endpoint}\", port {port}: {result}"
   suggested_by:
@@ -429,7 +430,7 @@ proxy-protocol:
     - sql: |
         SELECT r.node AS node, COALESCE(r.detail, r.result) AS detail
         FROM client_route AS r
-        WHERE r.source = 'seed' AND r.result IN ('unresponsive')
+        WHERE r.source = 'seed' AND r.result = 'unresponsive'
       source: "connect to {node}"
       text: "{detail}"
   ruled_out_by:

@@ -65,9 +65,7 @@ struct FollowUpCollector {
 
     /// Probes the bus ports of nodes whose client port is inaccessible, which shows whether the host responds at all.
     private func busPorts(_ sample: LiveSample) async -> [ProbeFact] {
-        let lost = sample.nodes.filter {
-            [.refused, .timedOut, .unreachable].contains($0.state) && !access.isTunnelled($0.endpoint)
-        }
+        let lost = sample.nodes.filter { $0.state.isSilent && !access.isTunnelled($0.endpoint) }
         guard !lost.isEmpty, let view = sample.nodes.lazy.compactMap(\.nodes).first else { return [] }
         let facts = await lost.concurrentMap { node -> ProbeFact? in
             guard let line = view.nodes.first(where: { $0.endpoint == node.endpoint }) else { return nil }

@@ -10,7 +10,10 @@ extension ProbeFact {
             case .open: .open
             case .refused: .refused
             case .timedOut: .timedOut
-            default: .unreachable
+            case .unreachable: .unreachable
+            case .unresolvable: .unresolvable
+            // A local failure, such as too many open files, says nothing about the port.
+            case .failed: .error
             }
         self.init(
             kind: .busPort,

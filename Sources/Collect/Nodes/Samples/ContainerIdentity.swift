@@ -47,7 +47,7 @@ struct ContainerIdentity {
                 !server.hasUnreadyPods && answering.contains { server.isReachable(at: $0.endpoint) }
             })
         else { return sample }
-        let silent = sample.nodes.filter { [.refused, .timedOut, .unreachable].contains($0.state) }.map(\.endpoint)
+        let silent = sample.nodes.filter(\.state.isSilent).map(\.endpoint)
         let vacant = silent.filter { container(at: $0) == nil && containers.isInContainerRange($0.host) }
         // A new pod may start while the old one shuts down, and a master's entry dates only from the failover.
         let margin = 120.0

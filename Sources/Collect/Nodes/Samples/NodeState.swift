@@ -1,3 +1,4 @@
+import Facts
 import RESP
 import ServerConnection
 
@@ -33,7 +34,7 @@ package enum NodeState: String, Sendable {
     case unreachable
 
     /// Whether no connection could be opened.
-    package var isSilent: Bool { [.refused, .timedOut, .unreachable, .unresolvable].contains(self) }
+    package var isSilent: Bool { ConnectionResult.isConnectFailure(rawValue) }
 
     /// Whether the server replied with an error that prevents its examination.
     package var isErrorReply: Bool {

@@ -228,16 +228,9 @@ struct LogState: Sendable {
     }
 
     /// The fault of a replica that fails to sync with a non-default port on a public IPv4 address.
-    ///
-    /// Public means neither loopback nor reserved by RFC 1918, 3927, 5737 or 6598.
     private var internetMaster: StatedFault? {
-        let reserved = [
-            "0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "169.254.0.0/16", "172.16.0.0/12",
-            "192.0.2.0/24", "192.168.0.0/16", "198.51.100.0/24", "203.0.113.0/24",
-        ]
-        guard let master, isOpen(LogActivity.syncErrors), open[.masterLinkLost] == nil, master.hostIsAddress,
-            !master.host.contains(":"), ![6379, 6380].contains(master.port),
-            !reserved.contains(where: { AddressRange($0)?.contains(master.host) == true })
+        guard let master, isOpen(LogActivity.syncErrors), open[.masterLinkLost] == nil,
+            AddressRange.isPublic(master.host), ![6379, 6380].contains(master.port)
         else { return nil }
         return StatedFault(.followsInternet, peer: master.description, text: "Connecting to MASTER \(master)")
     }

@@ -9,4 +9,7 @@ package struct BindSetting: Sendable {
 
     /// Whether there is an address, and each one is a loopback address.
     package var isOnlyLoopback: Bool { !addresses.isEmpty && addresses.allSatisfy { HostKind($0) == .loopback } }
+
+    /// Whether the first address is a loopback address; before Redis 7.0, outgoing connections start from it.
+    package var startsWithLoopback: Bool { addresses.first.map(HostKind.init) == .loopback }
 }

@@ -43,7 +43,7 @@ extension ConnectionAttemptSource {
                     'connect to ' || w.target AS source, n.detail AS text
                 FROM (\(watched)) AS w
                 JOIN node AS n ON n.node = w.target
-                    AND n.state IN ('refused', 'timed_out', 'unreachable', 'unresolvable', 'unresponsive')
+                    AND (is_connect_failure(n.state) OR n.state = 'unresponsive')
                 WHERE w.down = 1 GROUP BY w.origin, w.target
                 """
         ),

@@ -29,7 +29,7 @@ package enum AbsentMemberDerivation: Derivation {
         let isStopped = state == "refused" || state == "not_redis" || row.number("pid") != nil
         // A port forward closes the connection if it can't reach the server. Pasted nodes have no state.
         let isSilent =
-            state.map(["timed_out", "unreachable", "unresolvable", "closed"].contains) ?? (row.number("suspected") == 1)
+            state.map { ConnectionResult.isUnreachable($0) || $0 == "closed" } ?? (row.number("suspected") == 1)
         guard isStopped || isSilent else { return nil }
         if row.number("never_reached") == 1 { return .neverReached }
         guard isStopped else { return .hostUnreachable }

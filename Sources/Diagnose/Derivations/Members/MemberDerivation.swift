@@ -89,7 +89,7 @@ package enum MemberDerivation: Derivation {
     /// Either all links to the node are up, or a ping has been pending for so long that only the node's own pings
     /// prevent the PFAIL flag (`clusterCron` treats any data from a node as proof that it is alive).
     private static func runsAtAnotherAddress(_ member: MemberFact, state: String?, silence: Bool?) -> Bool {
-        guard ["refused", "timed_out", "unreachable"].contains(state ?? ""), member.observers > 0,
+        guard ConnectionResult.isConnectFailure(state), member.observers > 0,
             member.failVotes == 0, member.pfailVotes * 2 < member.observers
         else { return false }
         // Some peers may briefly flag the node PFAIL between two of its pings.

@@ -66,7 +66,7 @@ package struct MemberSearch: Sendable {
 
 extension Examination {
     /// Whether no node could even be reached.
-    fileprivate var isDown: Bool { sample.nodes.allSatisfy { [.refused, .timedOut, .unreachable].contains($0.state) } }
+    fileprivate var isDown: Bool { sample.nodes.allSatisfy { $0.state.isSilent && $0.state != .unresolvable } }
 
     /// The seeds for the scans during a repair, without the nodes that are permanently lost.
     package func seedsForRescans(from seeds: [Endpoint]) -> [Endpoint] {

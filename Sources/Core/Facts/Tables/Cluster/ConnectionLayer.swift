@@ -91,6 +91,33 @@ package enum ConnectionResult: String, Sendable, CaseIterable {
         }
     }
 
+    /// How far a connection attempt got.
+    private enum Reach { case nothing, host, listener }
+
+    private var reach: Reach {
+        switch self {
+        case .unresolvable, .unreachable, .timedOut: .nothing
+        case .refused: .host
+        case .ok, .otherNode, .clone, .largeLost, .tls, .tlsUntrusted, .tlsExpired, .tlsWrongName, .tlsDistrusts,
+            .tlsOnly, .tlsOff, .unresponsive, .loading, .busy, .protected, .closed, .maxClients, .notRedis, .noPassword,
+            .wrongPassword, .noPasswordWanted, .unknownUser, .userOff, .noPermission, .notCluster, .noScript,
+            .rdbTooNew, .stepRefused, .silent, .down, .noRoom, .cutOff:
+            .listener
+        }
+    }
+
+    /// Whether no TCP connection was established.
+    ///
+    /// - Parameter outcome: a raw value of this type, which the states of nodes and the results of probes share.
+    package static func isConnectFailure(_ outcome: String?) -> Bool {
+        isUnreachable(outcome) || outcome.flatMap(Self.init(rawValue:))?.reach == .host
+    }
+
+    /// Whether not even a refusal came from the host, so the server may still be running.
+    package static func isUnreachable(_ outcome: String?) -> Bool {
+        outcome.flatMap(Self.init(rawValue:))?.reach == .nothing
+    }
+
     static var glossary: String {
         ConnectionLayer.allCases.map { layer in
             "\(layer.rawValue): " + allCases.filter { $0.layer == layer }.map(\.rawValue).joined(separator: ", ")
