@@ -127,3 +127,37 @@ tests:
         - { node: "g:1", name: bind, value: 127.0.0.1 }
         - { node: "g:2", name: bind, value: 127.0.0.1 }
     expect: [{ case: container, node: "a:1", other: "b:1", source: "/c:2" }]
+  - name: Redis 6.2 connects to a peer on the same host from the first address of bind
+    given:
+      node:
+        - { node: "10.0.0.1:1", host: 10.0.0.1, version_num: 60206 }
+        - { node: "10.0.0.1:2", host: 10.0.0.1, version_num: 60206 }
+        - { node: "10.0.0.1:3", host: 10.0.0.1, version_num: 70011 }
+      config:
+        - { node: "10.0.0.1:1", origin: live, name: bind, value: "127.0.0.1 10.0.0.1 10.0.0.11" }
+        - { node: "10.0.0.1:2", origin: live, name: bind, value: "10.0.0.1 127.0.0.1" }
+        - { node: "10.0.0.1:3", origin: live, name: bind, value: "127.0.0.1 10.0.0.1" }
+      address_claim:
+        - { id: a, node: "10.0.0.1:1", address: "10.0.0.1:1" }
+        - { id: a, node: "10.0.0.1:1", address: "127.0.0.1:1" }
+    expect:
+      - { case: loopback_first, node: "10.0.0.1:1", effect: mislead, wanted_bind: "10.0.0.1 127.0.0.1 10.0.0.11" }
+  - name: with one node on each host, the order of bind is harmless in Redis 6.2 but not in Redis 5
+    given:
+      node:
+        - { node: "10.0.0.1:1", host: 10.0.0.1, version_num: 60206 }
+        - { node: "10.0.0.2:1", host: 10.0.0.2, version_num: 50014 }
+      config:
+        - { node: "10.0.0.1:1", origin: live, name: bind, value: "127.0.0.1 10.0.0.1" }
+        - { node: "10.0.0.2:1", origin: live, name: bind, value: "127.0.0.1 10.0.0.2" }
+    expect: [{ case: loopback_first, node: "10.0.0.2:1", effect: fail }]
+  - name: two members share a host, and only one of them announces its address
+    given:
+      node:
+        - { node: "10.0.0.1:1", host: 10.0.0.1, version_num: 60206, known_nodes: 6 }
+        - { node: "10.0.0.1:2", host: 10.0.0.1, version_num: 60206, known_nodes: 6 }
+      config:
+        - { node: "10.0.0.1:1", origin: live, name: bind, value: "127.0.0.1 10.0.0.1" }
+        - { node: "10.0.0.1:2", origin: live, name: bind, value: "127.0.0.1 10.0.0.1" }
+        - { node: "10.0.0.1:2", origin: live, name: cluster-announce-ip, value: 10.0.0.1 }
+    expect: [{ case: loopback_first, node: "10.0.0.1:1", effect: mislead }]

@@ -10,7 +10,7 @@ sql: |
   WITH elsewhere AS (
     SELECT MIN(p.node) AS node, MAX(p.node) AS last FROM placement AS p
     LEFT JOIN node AS n ON n.node = p.node
-    WHERE p.loopback = 0 AND COALESCE(n.state, '') NOT IN ('timed_out', 'unreachable', 'unresolvable', 'not_redis')
+    WHERE p.loopback = 0 AND is_unreachable(n.state) IS NOT 1 AND n.state IS NOT 'not_redis'
   )
   SELECT c.node AS node, c.value AS value, COALESCE(c.file || ':' || c.line, 'CONFIG GET') AS source,
     IIF(e.node = c.node, e.last, e.node) AS other, NULL AS machine, NULL AS host_ip,
@@ -45,10 +45,13 @@ impact: >-
 words:
   source:
     sockets: sockets of host "{machine}"
+  effect:
+    mislead: "Nodes on the same host record the loopback address, and redirect remote clients to it."
+    fail: "The node can't connect to nodes on other hosts."
 explain: |
-  bind sets the addresses on which a server listens, and since 3.2 the default redis.conf sets it to 127.0.0.1. A node
-  also makes its bus connections from the first of these addresses, so it can't connect to other hosts. The log repeats
-  "creating socket: Invalid argument".
+  bind sets the addresses on which a server listens, and since 3.2 the default redis.conf sets it to 127.0.0.1. Before
+  7.0, a node also makes its bus connections from the first of these addresses. Before 6.0, it then can't connect to
+  other hosts, and the log repeats "creating socket: Invalid argument".
   To check manually: CONFIG GET bind, and the log of the node.
 breaks: [connections]
 explains: [sentinel/quorum-unreachable, replication/master-down, topology/cluster-not-formed, topology/isolated-node,
@@ -99,3 +102,50 @@ cases:
       - advice:
           - text: Set a password, and then replace the bind setting at {source}.
             config: bind 0.0.0.0
+  loopback_first:
+    title: The bind setting of a node begins with a loopback address
+    for: cluster
+    client_effect: wrong_address
+    sql: |
+      -- Redis 6 uses the loopback address only for peers on the same host. Older versions can't reach other hosts.
+      WITH listed AS (
+        SELECT MIN(l.address) AS address FROM address_claim AS l
+        JOIN address_claim AS o ON o.id = l.id AND NOT is_loopback(o.address)
+        WHERE is_loopback(l.address)
+      ),
+      own AS (
+        SELECT a.node AS node, MIN(host_of(a.address)) AS ip FROM address_claim AS a
+        JOIN config AS b ON b.node = a.node AND b.name = 'bind' AND b.origin = 'live'
+        WHERE NOT is_loopback(a.address) AND INSTR(b.value || ' ', ' ' || host_of(a.address) || ' ')
+        GROUP BY a.node
+      )
+      SELECT n.node AS node, c.value AS value, l.address AS listed,
+        IIF(n.version_num < 60000, 'fail', 'mislead') AS effect,
+        o.ip AS host_ip, o.ip || ' ' || TRIM(REPLACE(c.value || ' ', ' ' || o.ip || ' ', ' ')) AS wanted_bind,
+        n.version_num >= 60200 AND o.ip IS NOT NULL AS is_settable
+      FROM config AS c
+      JOIN node AS n ON n.node = c.node AND n.version_num < 70000
+      JOIN listed AS l
+      LEFT JOIN own AS o ON o.node = n.node
+      WHERE c.name = 'bind' AND c.origin = 'live' AND binds_loopback_first(c.value) AND NOT binds_only_loopback(c.value)
+        AND (l.address IS NOT NULL OR EXISTS (
+          SELECT 1 FROM node AS p WHERE p.node <> n.node AND NOT is_loopback(p.host)
+            AND IIF(n.version_num < 60000, p.host <> n.host, p.host = n.host AND n.known_nodes > 1 AND NOT EXISTS (
+              SELECT 1 FROM config AS a WHERE a.node = n.node AND a.name = 'cluster-announce-ip' AND a.value <> ''))))
+    message: "{node:node} opens its cluster bus connections from a loopback address"
+    cause: "that address comes first in its bind setting"
+    impact: "{effect}"
+    explains: [topology/loopback-in-multihost, topology/cluster-not-formed, topology/isolated-node,
+      slots/slot-already-busy, slots/slot-uncovered]
+    evidence:
+      - { node: node, config: bind }
+      - { source: "CLUSTER NODES", text: "lists a node as {listed}" }
+    fix:
+      - advice:
+          - text: Announce the host's network address, which corrects the address that the other nodes have recorded.
+            set: cluster-announce-ip {HOST_IP}
+          - text: Put that address first in the bind setting.
+            if: is_settable
+            set: bind {wanted_bind}
+          - text: Put that address first in the bind setting of the config file, and restart the server.
+            if: not is_settable

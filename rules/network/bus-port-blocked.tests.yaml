@@ -201,3 +201,96 @@ tests:
       connect_failure: [{ client: a, node: "b:1", outcome: unanswered, bus: 1, syns: 9, first_frame: 9 }]
       flow: [{ server: "b:1", one_sided: 1, retransmissions: 5 }, { server: "c:1", one_sided: 0, retransmissions: 0 }]
     expect: []
+  - name: a firewall rejects the bus port with an ICMP error, before the cluster is created
+    given:
+      node: [{ node: "a:1", host: a, port: 1, state: answered, keys: 0 }]
+      member: [{ node: "a:1", observers: 0 }]
+      cluster_info: [{ node: "a:1", size: 1, slots_assigned: 5461 }]
+      probe: [{ kind: bus-port, node: "a:1", result: unreachable }]
+    expect: [{ case: creation, node: "a:1", probe: unreachable }]
+  - name: the probe fails for a reason on rcdoctor's own host
+    given:
+      node: [{ node: "a:1", host: a, port: 1, state: answered }]
+      probe: [{ kind: bus-port, node: "a:1", result: error }]
+    expect: []
+  - name: during the creation, only the two nodes of one host have met
+    given:
+      node:
+        - { node: "a:1", host: a, port: 1, state: answered, keys: 0 }
+        - { node: "a:2", host: a, port: 2, state: answered, keys: 0 }
+      member: [{ node: "a:1", observers: 1 }, { node: "a:2", observers: 1 }]
+      cluster_info: [{ node: "a:1", size: 1, slots_assigned: 5461 }]
+      probe: [{ kind: bus-port, node: "a:1", result: timed_out }, { kind: bus-port, node: "a:2", result: refused }]
+    expect: [{ case: creation, node: "a:1" }, { case: creation, node: "a:2" }]
+  - name: two nodes of one host have met before any slot is assigned, and the node of another host knows neither
+    given:
+      node:
+        - { node: "a:1", host: a, port: 1, state: answered }
+        - { node: "a:2", host: a, port: 2, state: answered }
+        - { node: "b:1", host: b, port: 1, state: answered }
+      member: [{ node: "a:1", observers: 1 }]
+      cluster_info: [{ node: "a:1", size: 0, slots_assigned: 0 }]
+      probe: [{ kind: bus-port, node: "a:1", result: timed_out }]
+    expect: [{ case: creation, node: "a:1" }]
+  - name: during the creation, a node of another host has reached the port that rcdoctor can't reach
+    given:
+      node: [{ node: "a:1", host: a, port: 1, state: answered }, { node: "b:1", host: b, port: 1, state: answered }]
+      member: [{ node: "a:1", observers: 1 }]
+      cluster_info: [{ node: "a:1", size: 1, slots_assigned: 5461 }]
+      probe: [{ kind: bus-port, node: "a:1", result: timed_out }]
+    expect: []
+  - name: a cluster on one host has lost some slots, and rcdoctor runs outside the firewall
+    given:
+      node: [{ node: "a:1", host: a, port: 1, state: answered }, { node: "a:2", host: a, port: 2, state: answered }]
+      member: [{ node: "a:1", observers: 1 }]
+      cluster_info: [{ node: "a:1", size: 3, slots_assigned: 16000 }]
+      probe: [{ kind: bus-port, node: "a:1", result: timed_out }]
+    expect: []
+  - name: a cluster with keys on one host has lost a master, and rcdoctor runs outside the firewall
+    given:
+      node:
+        - { node: "a:1", host: a, port: 1, state: answered, keys: 5 }
+        - { node: "a:2", host: a, port: 2, state: answered }
+      member: [{ node: "a:1", observers: 1 }]
+      cluster_info: [{ node: "a:1", size: 2, slots_assigned: 10923 }]
+      probe: [{ kind: bus-port, node: "a:1", result: timed_out }]
+    expect: []
+  - name: the node has restarted at a new address, and still announces the old one
+    given:
+      node: [{ node: "new:1", host: new, port: 1, state: answered, forwarded: 0 }]
+      member: [{ node: "new:1", observers: 0 }]
+      probe: [{ kind: bus-port, node: "new:1", target: "10.0.0.9:10001", result: timed_out }]
+      address_claim: [{ id: x, node: "new:1", address: "10.0.0.9:1", result: timed_out }]
+    expect: []
+  - name: the other nodes look for a node at its old address, which another node has now
+    given:
+      node: [{ node: "new:1", host: new, port: 1, state: answered }]
+      member: [{ node: "new:1", observers: 5, fail_votes: 0, pfail_votes: 5 }]
+      address_claim: [{ id: x, node: "new:1", address: "10.0.0.9:1", result: other_node, answers_id: y }]
+    expect: []
+  - name: the bus port is blocked, and the host name for clients does not resolve
+    given:
+      node: [{ node: "a:1", host: a, port: 1, state: answered }]
+      probe: [{ kind: bus-port, node: "a:1", target: "a:10001", result: timed_out }]
+      address_claim: [{ id: x, node: "a:1", address: "name:1", result: unresolvable }]
+    expect: [{ node: "a:1" }]
+  - name: the bus port is blocked, and rcdoctor reaches the node through a forwarded port
+    given:
+      node: [{ node: "a:1", host: a, port: 1, state: answered, forwarded: 1 }]
+      member: [{ node: "a:1", observers: 5, fail_votes: 0, pfail_votes: 5 }]
+      address_claim: [{ id: x, node: "a:1", address: "172.17.0.2:1", result: timed_out }]
+    expect: [{ node: "a:1" }]
+  - name: a pod announces its new address, and the other nodes still use the old one
+    given:
+      node: [{ node: "10.0.0.2:1", host: 10.0.0.2, port: 1, state: answered, forwarded: 1 }]
+      member: [{ node: "10.0.0.2:1", observers: 5, fail_votes: 0, pfail_votes: 5 }]
+      advertised_endpoint: [{ endpoint: 10.0.0.2 }, { endpoint: 10.0.0.9 }]
+      address_claim: [{ id: x, node: "10.0.0.2:1", address: "10.0.0.9:1", result: unreachable }]
+    expect: []
+  - name: the bus port is blocked, and the address for clients is in another network
+    given:
+      node: [{ node: "a:1", host: a, port: 1, state: answered }]
+      probe: [{ kind: bus-port, node: "a:1", result: timed_out }]
+      config: [{ node: "a:1", origin: live, name: cluster-announce-client-ipv4, value: 10.0.0.9 }]
+      address_claim: [{ id: x, node: "a:1", address: "10.0.0.9:1", result: timed_out }]
+    expect: [{ node: "a:1" }]

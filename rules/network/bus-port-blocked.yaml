@@ -5,6 +5,7 @@ for: cluster
 key: [node]
 subjects: { node: node, successor: shard }
 confirm: 2s
+optional: [address_claim, advertised_endpoint, cluster_info, config]
 sql: |
   WITH complaint AS (
     SELECT s.node AS node, MAX(s.ping_age_ms) AS ping_age_ms, COUNT(*) AS observers, MIN(s.lasting) AS lasting,
@@ -13,6 +14,15 @@ sql: |
       FROM bus_silence) AS s
     JOIN node AS o ON o.node = s.observer AND o.state = 'answered'
     GROUP BY s.node
+  ),
+  neighbourhood AS (
+    SELECT a.host AS host, COUNT(*) AS nodes, COUNT(*) OVER () > 1 AS has_other_hosts FROM node AS a
+    WHERE a.state = 'answered' GROUP BY a.host
+  ),
+  -- While a cluster is being created, no node has keys, and some nodes know no owner for some slots.
+  creation AS (
+    SELECT MAX(i.size) BETWEEN 1 AND 2 AS lacks_masters FROM cluster_info AS i
+    HAVING MIN(i.slots_assigned) < 16384 AND NOT EXISTS (SELECT 1 FROM node AS a WHERE a.keys > 0)
   )
   SELECT n.node AS node, n.host AS host, COALESCE(n.bus_port, n.port + 10000) AS bus_port, p.result AS probe,
     -- If this node lost its slots in a failover, the new master is probably the one that has no live replica.
@@ -20,9 +30,13 @@ sql: |
       (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor,
     COALESCE(m.fail_votes + m.pfail_votes, 0) AS votes, COALESCE(m.observers, 0) AS observers,
     COALESCE(c.observers, 0) AS waiting, COALESCE(c.ping_age_ms, 0) / 1000 AS ping_age_seconds, t.tried AS tried,
-    c.lasting AND NOT p.ok AND n.uptime_seconds * 1000 > c.ping_age_ms AS lasting
+    c.lasting AND NOT p.ok AND n.uptime_seconds * 1000 > c.ping_age_ms AS lasting,
+    -- Nodes on the same host reach each other despite its firewall.
+    IIF(k.lacks_masters IS NOT NULL AND m.observers < h.nodes, 'creation', NULL) AS "case"
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
+  LEFT JOIN neighbourhood AS h ON h.host = n.host
+  LEFT JOIN creation AS k
   LEFT JOIN probe AS p ON p.kind = 'bus-port' AND p.node = n.node
   LEFT JOIN complaint AS c ON c.node = n.node
   LEFT JOIN (
@@ -36,13 +50,24 @@ sql: |
       AND NOT EXISTS (
         SELECT 1 FROM broken_connection AS x WHERE x.purpose = 'bus' AND x.target = n.node AND x.holds = 'packets'
       )
-    OR p.result IN ('timed_out', 'refused')
-      AND (c.observers > 0 OR m.disconnected_votes > 0 OR COALESCE(m.observers, 0) = 0
+    OR is_connect_failure(p.result)
+      AND (c.observers > 0 OR m.disconnected_votes > 0 OR (COALESCE(m.observers, 0) = 0
+          OR "case" = 'creation' AND (k.lacks_masters OR h.has_other_hosts))
         -- If rcdoctor can't reach other running nodes either, the port may be blocked only for rcdoctor.
         AND NOT EXISTS (SELECT 1 FROM member AS o WHERE o.elsewhere = 1))
     OR t.tried * 2 > m.observers
     OR p.result IS NOT 'open' AND (m.fail_votes + m.pfail_votes) * 2 > m.observers
   )
+    -- If the client port fails too at the node's announced address, that address is wrong, and no port is blocked.
+    AND n.node NOT IN (
+      SELECT a.node FROM address_claim AS a JOIN node AS r ON r.node = a.node AND r.host <> host_of(a.address)
+      WHERE (a.answers_id <> a.id OR is_connect_failure(a.result))
+        -- The cluster bus uses neither host names nor the addresses that are only for clients.
+        AND NOT is_host_name(a.address)
+        AND NOT EXISTS (SELECT 1 FROM config AS s WHERE s.node = a.node AND s.origin = 'live'
+          AND s.name IN ('cluster-announce-client-ipv4', 'cluster-announce-client-ipv6') AND s.value <> '')
+        -- From behind NAT, even the right address fails. It is wrong only if the node also announces another one.
+        AND (r.forwarded IS NOT 1 OR r.host IN (SELECT e.endpoint FROM advertised_endpoint AS e)))
 message: "{node:node} responds to clients, but the other nodes can't connect to it"
 cause: "cluster bus port {bus_port} is blocked"
 impact: "New nodes can't join through this node. If the node's outgoing connections also fail, the node will be marked
@@ -64,7 +89,7 @@ explain: |
   -vz HOST BUSPORT from their hosts fails. The link state column alternates between values, so do not trust it alone.
 symptom_of: [connections]
 breaks: [replication, bus, election, commands]
-explains: [slots/slot-uncovered]
+explains: [slots/slot-uncovered, topology/isolated-node]
 replaces: [traffic/bus-port-blocked]
 evidence:
   - { source: "connections from the hosts of other nodes", text: "{tried} fail" }
@@ -95,6 +120,12 @@ fix:
           that reaches the node's cluster bus.
         run: CONFIG GET cluster-announce-bus-port
 cases:
+  creation:
+    # One blocked port keeps the whole cluster from forming.
+    subjects: { node: about }
+    impact: "The nodes can't join each other, so the cluster can't be created."
+    explains: [slots/slot-uncovered, slots/slot-already-busy, topology/cluster-not-formed, topology/isolated-node,
+      topology/membership-asymmetric]
   capture:
     title: The cluster bus port of a node is unreachable
     subjects: { node: node, client: about }

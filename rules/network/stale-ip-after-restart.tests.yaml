@@ -123,3 +123,13 @@ tests:
       node: [{ node: "h:1", port: 1, state: answered }, { node: "h:2", port: 2, state: answered }]
       config: [{ node: "h:1", name: cluster-announce-ip, value: x, origin: live }]
     expect: [{ node: "h:2" }]
+  - name: a peer on the same host has recorded the first address of bind
+    given:
+      node:
+        - { node: "10.0.0.1:1", host: 10.0.0.1, port: 1, state: answered, version_num: 60206, forwarded: 0 }
+        - { node: "10.0.0.1:2", host: 10.0.0.1, port: 2, state: answered, version_num: 60206, forwarded: 0 }
+      config: [{ node: "10.0.0.1:1", origin: live, name: bind, value: "127.0.0.1 10.0.0.1" }]
+      address_claim:
+        - { id: a, node: "10.0.0.1:1", address: "10.0.0.1:1", own: 1, answers_id: a }
+        - { id: a, node: "10.0.0.1:1", address: "127.0.0.1:1", own: 0, result: refused }
+    expect: []

@@ -10,15 +10,20 @@ optional: [config, pod_service]
 sql: |
   SELECT c.node AS node, c.address AS claimed, c.observers AS observers, c.result AS result,
     o.address AS own_address, n.host AS host, n.port AS port,
+    (SELECT 'critical' FROM cluster_info AS i WHERE i.node = n.node AND i.state = 'fail') AS severity,
     (SELECT MIN(l.node) FROM node AS l WHERE l.state = 'answered' AND l.node <> n.node) AS living
   FROM address_claim AS c
   JOIN address_claim AS o ON o.id = c.id AND o.own = 1 AND o.address <> c.address
   JOIN node AS n ON n.node = c.node AND n.state = 'answered'
   WHERE c.own = 0
-    AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
+    -- A host name that does not resolve is not an old address.
+    AND (c.answers_id <> c.id OR c.answers_id IS NULL AND is_connect_failure(c.result) AND c.result <> 'unresolvable')
     -- A node that listens only on loopback is unreachable because of its bind setting, not because it has moved.
     AND NOT (NOT is_loopback(c.address) AND EXISTS (SELECT 1 FROM config AS b WHERE b.node = n.node
       AND b.name = 'bind' AND b.origin = 'live' AND binds_only_loopback(b.value)))
+    -- Before Redis 7.0, peers on the same host record the first address of the bind setting.
+    AND NOT (is_loopback(c.address) AND EXISTS (SELECT 1 FROM config AS b WHERE b.node = n.node
+      AND b.name = 'bind' AND b.origin = 'live' AND binds_loopback_first(b.value) AND n.version_num < 70000))
     -- Skip addresses from the cluster-announce-client-* settings, because the node announces these
     -- addresses on purpose.
     AND NOT EXISTS (SELECT 1 FROM config AS a WHERE a.node = n.node AND a.origin = 'live'

@@ -133,9 +133,12 @@ bind-loopback-only:
   words:
     source:
       sockets: "{machine} 的套接字"
-  explain: "bind 决定服务器监听哪些地址，3.2 起自带的 redis.conf 写的是 127.0.0.1。节点还从其中第一个地址发起总线连\
-    接，所以这些连接出不了本机；日志反复出现 “creating socket: Invalid argument”。手动查看：CONFIG GET bind，以及节点的\
-    日志。"
+    effect:
+      mislead: 同一主机上的节点会记下回环地址，并把远程客户端重定向到该地址。
+      fail: 该节点无法连接其他主机上的节点。
+  explain: "bind 决定服务器监听哪些地址，3.2 起自带的 redis.conf 写的是 127.0.0.1。7.0 之前，节点还从其中第一个地址发\
+    起总线连接。6.0 之前，这些连接因此出不了本机，日志反复出现 “creating socket: Invalid argument”。手动查看：CONFIG \
+    GET bind，以及节点的日志。"
   fix:
     - 把其他主机使用的地址放在 bind 的最前面，然后重启服务器。在此之前，确认服务器已有密码或防火墙保护。
     - 如果 bind 中已有该地址且带有前缀“-”，说明启动时主机还没有这个地址，只需重启即可。
@@ -148,6 +151,15 @@ bind-loopback-only:
       impact: 各节点无法组成集群，客户端也无法连接。
       fix:
         - 先设置密码，然后替换 {source} 这一行。
+    loopback_first:
+      title: 节点的 bind 设置以回环地址开头
+      message: "{node:node} 从回环地址发起集群总线连接"
+      cause: 该地址排在其 bind 设置的第一位
+      impact: "{effect}"
+      fix:
+        - 宣告主机的网络地址，以更正其他节点记录的地址。
+        - 把该地址放在 bind 设置的最前面。
+        - 在配置文件中把该地址放在 bind 设置的最前面，然后重启服务器。
 bus-link-buffer-overflow:
   title: 节点因缓冲区满而断开过总线连接
   message: "{node:node} 断开过 {dropped} 次总线连接：消息（通常是较大的 PUBLISH）超过了 cluster-link-sendbuf-limit"
@@ -179,6 +191,8 @@ bus-port-blocked:
     - 从另一个节点测试该端口。
     - 如果没有防火墙拦截，检查节点宣告的端口。除 0 以外的值都必须通向总线实际监听的端口。
   cases:
+    creation:
+      impact: 各节点无法互相加入，因此无法创建集群。
     capture:
       title: 节点的总线端口无法到达
       message: "{node:node} 的集群总线端口没有响应来自 {hosts:number} 台主机的 {count:number} 次连接尝试（首次在第 \
