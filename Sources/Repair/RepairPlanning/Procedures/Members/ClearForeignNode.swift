@@ -9,6 +9,8 @@ import Rules
 
 /// Clears leftover slots from a node that belongs to no cluster, so that it can be added.
 ///
+/// If the creation of a cluster was interrupted after the slots were assigned, the node joins with its slots instead.
+///
 /// A node with keys is flushed only if they are redundant: its old ID belonged to the shard of the live master that
 /// owns all of these slots, as a replica, or as the master that was replaced. It then rejoins that shard.
 struct ClearForeignNode: Procedure {
@@ -21,6 +23,16 @@ struct ClearForeignNode: Procedure {
             return ProcedureResult()
         }
         guard node.info?.entries(in: "keyspace").isEmpty == false else {
+            if let member = examination.masters.first, examination.isUnfinishedCluster(lacking: own.slots) {
+                return MeetNode().meet(
+                    finding,
+                    node: node,
+                    id: own.id,
+                    from: [member],
+                    isNewcomer: true,
+                    in: examination
+                )
+            }
             return ProcedureResult(steps: [Self.drop(own.slots, for: finding, on: node)])
         }
         if examination.clusterMembers.isEmpty {
@@ -109,6 +121,13 @@ struct ClearForeignNode: Procedure {
 }
 
 extension Examination {
+    /// Whether the nodes that know each other have no keys, and no other node claims or is assigned these slots.
+    fileprivate func isUnfinishedCluster(lacking slots: SlotSet) -> Bool {
+        let lines = sample.nodes.compactMap(\.nodes).flatMap(\.nodes)
+        let claimants = Set(lines.filter { !$0.slots.intersection(slots).isEmpty }.map(\.id))
+        return claimants.count == 1 && clusterMembers.allSatisfy { $0.info?.databases.isEmpty == true }
+    }
+
     /// The node's previous ID at this address, if it belonged to the shard of a live master that owns all the slots
     /// that the node now claims.
     func formerIdentity(of node: NodeSample) -> (id: NodeID, master: NodeSample)? {
