@@ -128,3 +128,19 @@ tests:
         - { node: "h:2", name: bind, value: "* -::*", origin: live }
       secret: [{ node: "h:1", name: requirepass, is_set: 0 }, { node: "h:2", name: requirepass, is_set: 0 }]
     expect: []
+  - name: told to replicate from a public address, which the scan does not list as a node
+    given:
+      node:
+        - { node: "h:1", origin: observed, auth_required: 0 }
+        - { node: "h:2", origin: observed, auth_required: 0 }
+        - { node: "h:3", origin: pasted, auth_required: 0 }
+        - { node: "h:4", origin: observed, auth_required: 1 }
+        - { node: "h:5", origin: observed, auth_required: 0 }
+        - { node: "198.18.0.2:6379", state: refused }
+      replica_link:
+        - { node: "h:1", master: "198.18.0.1:8886" }
+        - { node: "h:2", master: "198.18.0.2:6379" }
+        - { node: "h:3", master: "198.18.0.1:8886" }
+        - { node: "h:4", master: "198.18.0.1:8886" }
+        - { node: "h:5", master: "10.0.0.1:8886" }
+    expect: [{ case: follows_stranger, node: "h:1", peer: "198.18.0.1:8886" }]

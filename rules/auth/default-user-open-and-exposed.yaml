@@ -106,6 +106,32 @@ cases:
               hosts, and set a password.
           - text: If an attacker has reconfigured the server, treat the host or container as compromised, and restore
               the data from a backup.
+  follows_stranger:
+    title: A server was told to replicate from a public internet address
+    severity: critical
+    harm: now
+    client_effect: writes_fail
+    key: [node, peer]
+    breaks: [replication]
+    sql: |
+      -- A scan lists every master as a node, except one whose address an attacker may have set.
+      SELECT l.node AS node, l.master AS peer
+      FROM replica_link AS l
+      JOIN node AS n ON n.node = l.node AND n.origin = 'observed' AND n.auth_required = 0
+      WHERE is_public_address(l.master) AND l.master NOT IN (SELECT m.node FROM node AS m)
+    message: "{node:node} has no password, and a client told it to replicate from {peer}, a public internet address"
+    impact: "The server rejects writes, and the remote master can replace all of its data."
+    evidence:
+      - { node: node, info: master_host }
+      - { node: node, info: master_link_status }
+      - { node: node, config: requirepass }
+    fix:
+      - advice:
+          - text: If that address is not yours, an attacker has reconfigured the server. Don't connect to the address.
+              Close the server's port to untrusted hosts.
+          - text: Stop the replication. If the server was a replica before, point it at its own master instead.
+            run: REPLICAOF NO ONE
+          - text: Set a password, treat the host or container as compromised, and check the data against a backup.
   in_files:
     optional: [runs_from]
     sql: |

@@ -201,6 +201,7 @@ struct Discovery {
         let isAmbiguous = firstSamples.count { $0.nodes?.nodes.count == 1 && members[$0.endpoint] == nil } > lost.count
         let found = firstSamples.filter { sample in
             if isAmbiguous, presumed.contains(sample.endpoint) { return false }
+            if isStranger(sample) { return false }
             // Drop the dead address of a node that was found elsewhere.
             return sample.isSeed || sample.id != nil
                 || members[sample.endpoint]?.allSatisfy { ids.contains($0.id) } != true
@@ -224,6 +225,15 @@ struct Discovery {
         var later = scan
         later.nodes = ordered.map { secondSamples[$0.endpoint].map(checkingClusterMode) ?? $0 }
         return (scan, later)
+    }
+
+    /// Whether no server responds at an address, and only an attacker may have named it.
+    ///
+    /// Such an address is not a node, so no report or repair leads the operator there.
+    private func isStranger(_ sample: NodeSample) -> Bool {
+        guard !sample.isSeed, sample.state != .answered, !sample.state.isErrorReply else { return false }
+        let sources = firstSamples.filter { $0.neighbours.contains(sample.endpoint) }
+        return !sources.isEmpty && sources.allSatisfy { $0.suspectedMaster == sample.endpoint }
     }
 
     /// Returns a fact for each node that shares a user-supplied name with another node.

@@ -194,6 +194,17 @@ extension NodeSample {
         }
     }
 
+    /// The master's address, if an attacker may have set it.
+    ///
+    /// The server has no password, a client has sent REPLICAOF, and the address is on the public internet.
+    var suspectedMaster: Endpoint? {
+        guard authRequired == false, let link = brokenLink, let host = link.masterHost, let port = link.masterPort,
+            AddressRange.isPublic(host), let details, details.calls(of: ["replicaof", "slaveof"]) > 0
+        else { return nil }
+        let mayHaveLostOwnMaster = !link.neverConnected && AddressRange.isPublic(endpoint.host)
+        return mayHaveLostOwnMaster ? nil : Endpoint(host: host, port: port)
+    }
+
     /// Where this replica looks for its master, if the cluster has lost the master's address.
     var masterWithoutAddress: Endpoint? {
         guard let nodes, let master = nodes.myself?.masterID, nodes[master]?.endpoint == nil,

@@ -8,8 +8,6 @@ struct ReplicationMembers {
         "answered", "no_password", "wrong_password", "no_permission", "protected", "max_clients", "busy", "loading",
     ]
 
-    private static let silent: Set<String> = ["refused", "timed_out", "unreachable", "unresolvable"]
-
     /// What others report about a server.
     private struct PeerReports {
         var master: NodeName?
@@ -26,6 +24,7 @@ struct ReplicationMembers {
     private let states: [NodeName: String]
     private let allReports: ReplicationReports
     private let hasSentinels: Bool
+    private let isLive: Bool
     private var peerReports: [NodeName: PeerReports] = [:]
 
     static func all(_ db: Database) throws -> [MemberFact] {
@@ -38,6 +37,7 @@ struct ReplicationMembers {
         ids = nodes.reduce(into: [:]) { $0[$1["node"]] = $1["id"] as String? }
         states = nodes.reduce(into: [:]) { $0[$1["node"]] = $1["state"] as String? }
         hasSentinels = nodes.contains { $0.role == .sentinel }
+        isLive = nodes.allSatisfy { $0.text("origin") == "observed" }
         allReports = try ReplicationReports(db)
         let own = nodes.filter {
             $0.number("cluster_enabled") == 0 && $0.role != .sentinel && $0.text("state") == "answered"
@@ -54,13 +54,9 @@ struct ReplicationMembers {
         if report.role == .replica, let host = report.masterHost, let port = report.masterPort {
             let master = name(Endpoint(host: host, port: port), advertised: node)
             peerReports[node, default: PeerReports()].isReplica = true
-            peerReports[node, default: PeerReports()].master = master
-            peerReports[master] = peerReports[master] ?? PeerReports()
-            let isStreaming =
-                Self.silent.contains(states[master] ?? "")
-                ? report.hearsMaster(underSentinel: hasSentinels) : report.linkStatus == .up
-            if report.linkStatus != nil { record(observer: node, of: master, isReachable: isStreaming) }
-            if isStreaming { peerReports[master, default: PeerReports()].isStreaming = true }
+            // A scan lists every master as a node, except an attacker's.
+            let isStranger = isLive && states[master] == nil && AddressRange.isPublic(host)
+            if !isStranger { addMaster(master, of: node, report: report) }
         }
         for replica in report.replicas where replica.port > 0 {
             let other = name(Endpoint(host: replica.ip, port: replica.port), advertised: node)
@@ -71,6 +67,16 @@ struct ReplicationMembers {
             peerReports[other, default: PeerReports()].isReplica = true
             peerReports[other, default: PeerReports()].master = node
         }
+    }
+
+    private mutating func addMaster(_ master: NodeName, of node: NodeName, report: ReplicationInfo) {
+        peerReports[node, default: PeerReports()].master = master
+        peerReports[master] = peerReports[master] ?? PeerReports()
+        let isStreaming =
+            ConnectionResult.isConnectFailure(states[master])
+            ? report.hearsMaster(underSentinel: hasSentinels) : report.linkStatus == .up
+        if report.linkStatus != nil { record(observer: node, of: master, isReachable: isStreaming) }
+        if isStreaming { peerReports[master, default: PeerReports()].isStreaming = true }
     }
 
     /// Sentinels still list servers that no master or replica reports any more.
@@ -109,7 +115,7 @@ struct ReplicationMembers {
         peerReports.keys.sorted().map { node in
             let reported = peerReports[node] ?? PeerReports()
             let state = states[node] ?? "not_asked"
-            let isSilent = Self.silent.contains(state)
+            let isSilent = ConnectionResult.isConnectFailure(state)
             return MemberFact(
                 id: ids[node] ?? node.text,
                 node: node,
