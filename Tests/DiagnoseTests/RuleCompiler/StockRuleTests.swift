@@ -75,6 +75,18 @@ import Testing
         #expect(lines.filter { $0.count > 120 && !$0.contains("redis-cli ") } == [])
     }
 
+    @Test("queries match classes of connection outcomes, because a list would miss one")
+    func outcomeClasses() throws {
+        for path in Self.paths {
+            let lists = try ProjectDirectory.text("rules/\(path)").components(separatedBy: " IN (").dropFirst()
+            let handWritten = lists.map { $0.prefix { $0 != ")" } }.filter { list in
+                let values = list.split(separator: "'").map(String.init)
+                return Set(values.filter { ConnectionResult.isConnectFailure($0) }).count > 1
+            }
+            #expect(handWritten == [], "\(path): use is_connect_failure or is_unreachable")
+        }
+    }
+
     @Test("each function on the page of dependencies is broken by some fault, and shows in some finding")
     func functions() {
         let variants = StockRules.all.flatMap { rule in [rule] + rule.cases.map { rule.applying($0.name) } }

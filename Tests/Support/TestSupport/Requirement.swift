@@ -16,6 +16,7 @@ package struct Requirement: Sendable {
     package static let ip = executable("ip")
     package static let man = executable("man")
     package static let mandoc = executable("mandoc")
+    package static let nft = executable("nft")
     package static let promtool = executable("promtool")
     package static let ss = executable("ss")
     package static let sshd = executable("sshd")

@@ -46,13 +46,16 @@ package struct TestHosts: Sendable {
     /// Restarts the server of a host in the same directory.
     ///
     /// - Parameter bind: where it listens.
-    package func restart(_ host: Int, bind: String) async throws {
-        let path = directory.file("\(host)")
+    package func restart(_ host: Int, bind: String, port: Int = 7000, executable: String = "redis-server") async throws
+    {
+        let path = directory.file("\(host)-\(port)")
         let script = """
             mkdir -p \(path) && cd \(path) || exit 1
             if [ -e pid ]; then kill $(cat pid); while [ -e pid ]; do sleep 0.05; done; fi
-            redis-server --port 7000 --bind \(bind) --cluster-enabled yes --cluster-node-timeout 2000 --appendonly yes \
-            --daemonize yes --pidfile \(path)/pid --logfile \(path)/log --protected-mode no --repl-diskless-sync-delay 0
+            [ -e redis.conf ] || echo "dir \(path)" > redis.conf
+            \(executable) \(path)/redis.conf --port \(port) --bind \(bind) --cluster-enabled yes --appendonly yes \
+            --cluster-node-timeout 2000 --daemonize yes --pidfile \(path)/pid --logfile \(path)/log --protected-mode no \
+            --repl-diskless-sync-delay 0
             """
         let run = try await run(["sh", "-c", script], on: host)
         guard run.exit == 0 else { throw TestError("no server on machine \(host): \(run.text)") }
