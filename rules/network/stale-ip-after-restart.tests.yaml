@@ -133,3 +133,11 @@ tests:
         - { id: a, node: "10.0.0.1:1", address: "10.0.0.1:1", own: 1, answers_id: a }
         - { id: a, node: "10.0.0.1:1", address: "127.0.0.1:1", own: 0, result: refused }
     expect: []
+  - name: the node announces a wrong port on purpose
+    given:
+      node: [{ node: "h:1", host: h, port: 1, state: answered }, { node: "h:2", host: h, port: 2, state: answered }]
+      config: [{ node: "h:1", origin: live, name: cluster-announce-port, value: "9" }]
+      address_claim:
+        - { id: a, node: "h:1", address: "h:1", own: 1, answers_id: a }
+        - { id: a, node: "h:1", address: "h:9", own: 0, result: refused }
+    expect: []

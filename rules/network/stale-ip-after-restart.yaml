@@ -29,9 +29,10 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM config AS a WHERE a.node = n.node AND a.origin = 'live'
       AND a.name LIKE 'cluster-announce-client-%'
       AND (c.address LIKE a.value || ':%' OR c.address LIKE '%:' || a.value))
-    -- An address that is set in cluster-announce-ip is announced on purpose, so it is not reported as an old address.
-    AND NOT EXISTS (SELECT 1 FROM config AS a
-      WHERE (a.node, a.origin, a.name, a.value || ':' || n.port) = (n.node, 'live', 'cluster-announce-ip', c.address))
+    -- An address or a port that a setting announces is not an old address.
+    AND NOT EXISTS (SELECT 1 FROM config AS a WHERE a.node = n.node AND a.origin = 'live'
+      AND (a.name, c.address) IN (VALUES ('cluster-announce-ip', a.value || ':' || n.port),
+        ('cluster-announce-port', n.host || ':' || a.value)))
     -- Skip the addresses of Kubernetes Services, because a Service keeps the same address when a pod restarts.
     AND c.address NOT IN (SELECT s.address FROM pod_service AS s)
     -- If rcdoctor may be connected through a tunnel, trust the peers: an address that all of them reach is correct.

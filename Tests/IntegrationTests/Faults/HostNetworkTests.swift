@@ -31,6 +31,8 @@ extension RealClusters {
                     let report = try await hosts.scan(targets)
                     #expect(report.problems.first?.rule == "network/bus-port-blocked", "\(report.overview)")
                     #expect(!report.problems.contains { $0.rule.contains(/^(slots|topology)\//) }, "\(report.overview)")
+                    #expect(report.next?.precondition.contains("open the bus port") == true, "\(report.overview)")
+                    #expect(!report.findings.contains { $0.fix?.available == true }, "\(report.overview)")
                 }
 
                 for host in 1...3 { try await hosts.shell("nft delete table inet firewall", on: host) }

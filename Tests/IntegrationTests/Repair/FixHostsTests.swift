@@ -55,7 +55,7 @@ extension RealClusters {
                 }
                 let moved = (1...6).map { "10.78.0.1\($0):7000" }
                 let scan = try await hosts.run([doctor, "scan", moved[0], "--timeout", "5"])
-                #expect(!scan.output.contains("--gone"), "\(scan.text)")
+                #expect(!scan.output.contains(/rcdoctor fix .*--gone/), "\(scan.text)")
                 let command = try #require(
                     scan.nextStep.firstMatch(of: /rcdoctor (fix .*NEW_ADDRESSES.*)/)?.1,
                     "\(scan.text)"

@@ -99,29 +99,47 @@ struct OperatorRequests {
         return request
     }
 
-    /// Asks for the addresses of the silent members, if all members that respond have restarted at new addresses.
+    /// Asks for the addresses of the silent members, if the whole cluster seems to have restarted at new addresses.
     ///
     /// This precedes the repair of the members that respond, because that repair removes the evidence of the move.
     private var newAddresses: Request? {
-        let moves = examination.diagnosis.unfilteredFindings.filter { finding in
-            finding.rule.symptomOf.contains("address") && finding.usesProcedure(named: MeetNode.name)
-        }
-        let moved = Set(moves.compactMap(\.nodes.first))
-        let silent = pending.filter { $0.signOfLife == nil && !$0.isGhost }
-        guard !moved.isEmpty, !silent.isEmpty, examination.clusterMembers.allSatisfy({ moved.contains($0.name) }) else {
-            return nil
-        }
-        let text = language.localized(
+        // The ID of a node that was replaced long ago owns no slots.
+        let silent = pending.filter { $0.signOfLife == nil && (!$0.isGhost || !$0.slots.isEmpty) }
+        guard let evidence = evidenceOfMove(of: silent) else { return nil }
+        let instruction = language.localized(
             """
-            Every node that responds has a new address, so the nodes that were at \(names(silent)) probably have new \
-            addresses too. Don't declare a node lost before you have looked for it. Replace NEW_ADDRESSES with the \
-            current addresses of these nodes, separated by spaces:
+            Use --gone only for a node that is permanently lost. Find the current addresses of these nodes, and replace \
+            NEW_ADDRESSES with them, separated by spaces:
             """
         )
+        let text = language.sentences([evidence, instruction])
         let known = examination.clusterMembers.map(\.name.text).filter { !examination.targets.contains($0) }
         let options = examination.sample.commandLine.allOptions + examination.sample.commandLine.scopeOptions
         let command = RepairPlan().applyCommand(for: examination.targets + known + ["NEW_ADDRESSES"], options: options)
         return request(NextStep(text, command: command), for: silent)
+    }
+
+    /// Why the silent members probably run at other addresses; nil if nothing suggests that.
+    private func evidenceOfMove(of silent: [Member]) -> String? {
+        let running = examination.clusterMembers
+        guard !silent.isEmpty, !running.isEmpty else { return nil }
+        let moves = examination.diagnosis.unfilteredFindings.filter { finding in
+            finding.rule.symptomOf.contains("address") && finding.usesProcedure(named: MeetNode.name)
+        }
+        if Set(moves.compactMap(\.nodes.first)).isSuperset(of: running.map(\.name)) {
+            return language.localized(
+                "Every node that responds has a new address, so \(names(silent)) have probably moved too."
+            )
+        }
+        // A node that announces its new address by a setting shows no trace of the old one.
+        let hasHeardNoPeer = running.allSatisfy { $0.clusterInfo?.others["cluster_stats_messages_received"] == "0" }
+        guard hasHeardNoPeer, silent.allSatisfy({ $0.absence == .hostUnreachable }) else { return nil }
+        return language.localized(
+            """
+            No node has heard from another since its restart. Unless their hosts are down, \(names(silent)) have \
+            probably moved to new addresses.
+            """
+        )
     }
 
     private func names(_ members: [Member]) -> String { language.names(members.map(\.name)) }
