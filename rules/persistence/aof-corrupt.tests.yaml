@@ -129,3 +129,10 @@ tests:
         - { node: "h:3", kind: aof, state: ok, age_seconds: 60 }
         - { node: "h:3", kind: rdb, state: ok, age_seconds: 5 }
     expect: [{ node: "h:3" }, { node: "h:4" }]
+  - name: a repaired AOF has lost its end, so its master must not start beside a replica
+    given:
+      stopped_server: [{ node: "h:1", silent_seconds: 60 }]
+      log_event: [{ node: "h:1", kind: aof-corrupt, since_start: 1, text: x }]
+      data_file: [{ node: "h:1", kind: aof, state: ok, age_seconds: 5 }]
+      copy: [{ node: "h:2", master: "h:1" }]
+    expect: [{ node: "h:1" }]

@@ -4,7 +4,7 @@ data_loss: true
 blocks: [start, restart]
 key: [node, path]
 subjects: [node]
-optional: [log_event, stopped_server, node, config]
+optional: [log_event, stopped_server, node, config, copy]
 sql: |
   WITH running AS (SELECT n.node AS node FROM node AS n WHERE n.state = 'answered' AND n.uptime_seconds IS NOT 0),
   logged AS (SELECT e.* FROM log_event AS e WHERE e.kind = 'aof-corrupt' AND e.since_start = 1)
@@ -42,11 +42,13 @@ sql: |
     AND NOT EXISTS (
       SELECT 1 FROM data_file AS d WHERE d.node = e.node AND d.kind LIKE 'aof%' AND d.state IN ('corrupt', 'truncated')
     )
-    -- The log is out of date if the AOF has been moved away, repaired or replaced since.
+    -- The log is out of date if the AOF has been moved away, repaired or replaced since. A repair cuts the file off and
+    -- renews its time, so a master would then seem to have newer data than its replicas, and overwrite theirs.
     AND NOT EXISTS (
       SELECT 1 FROM stopped_server AS s JOIN data_file AS d ON d.node = s.node
       WHERE s.node = e.node
-        AND (COALESCE(f.state, 'missing') = 'missing' OR d.kind LIKE 'aof%' AND d.age_seconds < s.silent_seconds)
+        AND (COALESCE(f.state, 'missing') = 'missing' OR d.kind LIKE 'aof%' AND d.age_seconds < s.silent_seconds
+          AND NOT EXISTS (SELECT 1 FROM copy AS c WHERE c.master = e.node))
     )
 message: "{node:node} has a corrupt append-only file ({path}): {problem}"
 impact: "{effect}. Writes after the point of corruption are lost on this node."

@@ -4,7 +4,7 @@ data_loss: true
 blocks: [start, restart]
 key: [node, path]
 subjects: [node]
-optional: [log_event, stopped_server, node, config]
+optional: [log_event, stopped_server, node, config, copy]
 sql: |
   WITH running AS (SELECT n.node AS node FROM node AS n WHERE n.state = 'answered' AND n.uptime_seconds IS NOT 0),
   logged AS (SELECT e.* FROM log_event AS e WHERE e.kind = 'rdb-corrupt' AND e.since_start = 1)
@@ -27,10 +27,12 @@ sql: |
   LEFT JOIN data_file AS f ON f.node = e.node AND f.kind = 'rdb'
   WHERE e.text NOT LIKE '%permission denied%' AND v.kind IS NULL AND e.node NOT IN (SELECT r.node FROM running AS r)
     AND COALESCE(f.state, 'ok') NOT IN ('corrupt', 'empty')
-    -- The log is out of date if the file has been moved away or replaced since.
+    -- The log is out of date if the file has been moved away or replaced since. An older file on a master would
+    -- overwrite the data of its replicas.
     AND NOT EXISTS (
       SELECT 1 FROM stopped_server AS s
-      WHERE s.node = e.node AND (f.state = 'missing' OR f.age_seconds < s.silent_seconds)
+      WHERE s.node = e.node AND (f.state = 'missing' OR f.age_seconds < s.silent_seconds
+        AND NOT EXISTS (SELECT 1 FROM copy AS c WHERE c.master = e.node))
     )
 message: "{node:node} can't load its RDB file {path}: {problem}"
 impact: "{effect}. If the file is corrupt, its data can be recovered only from a replica or a backup."

@@ -3,9 +3,12 @@ severity: error
 client_effect: wrong_address
 key: [node, name]
 subjects: { node: node, master: shard }
+optional: [replica_link]
 sql: |
   SELECT m.node AS node, m.name AS name, m.master AS master, n.state AS state, n.detail AS detail,
-    COALESCE(m.quorum, 2) AS quorum
+    COALESCE(m.quorum, 2) AS quorum,
+    -- If a replica has the same address for its master, the address may be right and the master down.
+    m.master IN (SELECT l.master FROM replica_link AS l) AS symptom
   FROM sentinel_master AS m
   JOIN node AS n ON n.node = m.master
     AND (is_connect_failure(n.state) OR n.state IN ('unresponsive', 'not_redis'))

@@ -73,6 +73,7 @@ cases:
   no_channels:
     impact: "The Sentinels cannot discover each other or agree on a failover."
   renamed:
+    blocks: [promotion]
     message: "{server:node} rejects commands that Sentinels need"
     cause: "rename-command has renamed or disabled {commands}"
     impact: "Every failover is aborted unless the Sentinels are configured with the new command names."
@@ -90,5 +91,6 @@ cases:
               master.
           - text: >-
               Alternatively, tell the Sentinels the new name of each renamed command. Replace NEW_NAME with that name.
+              The Sentinels repeat a failed failover after twice their failover-timeout.
             on: all.sentinels
             run: SENTINEL SET {name} rename-command {command} {NEW_NAME}

@@ -34,7 +34,7 @@ commands-refused:
         - 先保存数据集，因为重启会丢失仅存在于内存中的数据。
         - 从配置文件中删除针对 {commands} 的 rename-command 配置，然后逐台重启服务器，先重启从节点。
         - 如果主节点已宕机，还要删除其中一个（且仅一个）从节点的 replicaof 配置，使它以主节点身份启动。
-        - 如果要保留改名，则把命令的新名称 NEW_NAME 告知各 Sentinel。每个改名的命令都要这样设置。
+        - 如果要保留改名，则把命令的新名称 NEW_NAME 告知各 Sentinel。每个改名的命令都要这样设置。Sentinel 会在两倍 failover-timeout 之后重试失败的故障转移。
 config-not-saved:
   title: 服务器无法写入配置文件
   message: "{node:node} 无法写入它的配置文件，而它在其中记录谁是主节点"

@@ -23,7 +23,7 @@ explain: |
   the most recent sender.
   To check manually: CLUSTER MYID returns the same ID on both servers, but run_id in INFO server differs.
 breaks: [address]
-explains: [replication/rogue-replica, network/address-lost, topology/node-identity-lost,
+explains: [replication/rogue-replica, network/address-lost, topology/node-identity-lost, topology/cluster-not-formed,
   topology/config-epoch-collision, network/announce-ip-wrong, network/announce-bus-port-wrong, topology/node-down,
   topology/replica-node-down]
 replaces: [traffic/same-node-id]

@@ -137,3 +137,8 @@ package struct Evidence: Sendable, Hashable {
         self.text = text
     }
 }
+
+extension ClientEffect {
+    /// Whether slots are not served, as opposed to requests that fail on one node.
+    package var isOutage: Bool { self == .clusterDown || self == .slotsDown }
+}

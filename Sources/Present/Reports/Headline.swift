@@ -253,7 +253,6 @@ extension Language {
 
 extension ClientEffect {
     fileprivate var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
-    fileprivate var isOutage: Bool { self == .clusterDown || self == .slotsDown }
     /// Whether its description names the affected nodes.
     fileprivate var namesNodes: Bool { !isOutage && self != .wrongAddress }
 }

@@ -46,6 +46,37 @@ extension RealClusters {
         }
 
         @Test(
+            "if all nodes have restarted at new addresses, the next step asks for those addresses",
+            .tags(.long),
+            .requires(.root, .ip)
+        )
+        func allNodesMoved() async throws {
+            try await TestHosts.with(count: 3) { hosts in
+                for host in 1...3 { try await hosts.restart(host, bind: "0.0.0.0") }
+                let old = (1...3).map { "10.78.0.\($0):7000" }
+                try await hosts.shell("rcdoctor fix \(old.joined(separator: " ")) --apply --yes")
+                try await hosts.shell("redis-cli -c -u redis://\(old[0]) SET key value")
+                for node in old { try await hosts.shell("redis-cli -u redis://\(node) SHUTDOWN") }
+                for host in 1...3 {
+                    try await hosts.move(host, to: "10.78.0.1\(host)")
+                    try await hosts.restart(host, bind: "0.0.0.0")
+                }
+
+                var command = ""
+                try await wait(for: "the request for the new addresses") {
+                    let report = try await hosts.scan(["10.78.0.11:7000", "--no-host"])
+                    #expect(!report.findings.contains { $0.rule == "network/bus-port-blocked" })
+                    command = report.next?.command ?? ""
+                    #expect(!command.contains("--gone"))
+                    return command.contains("NEW_ADDRESSES")
+                }
+                let completed = command.replacing("NEW_ADDRESSES", with: "10.78.0.12:7000 10.78.0.13:7000")
+                try await hosts.shell("\(completed) --yes")
+                try await hosts.shell("redis-cli -c -u redis://10.78.0.11:7000 GET key | grep value")
+            }
+        }
+
+        @Test(
             "a loopback address at the start of bind is the root cause in Redis 6.2, and the advice corrects it",
             .tags(.long),
             .requires(.root, .ip, .server(.redis62))

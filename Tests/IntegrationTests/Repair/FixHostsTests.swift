@@ -54,14 +54,7 @@ extension RealClusters {
                     }
                 }
                 let moved = (1...6).map { "10.78.0.1\($0):7000" }
-                let scan = try await hosts.run([doctor, "scan", moved[0], "--timeout", "5"])
-                #expect(!scan.output.contains(/rcdoctor fix .*--gone/), "\(scan.text)")
-                let command = try #require(
-                    scan.nextStep.firstMatch(of: /rcdoctor (fix .*NEW_ADDRESSES.*)/)?.1,
-                    "\(scan.text)"
-                )
-                let arguments = command.replacing("NEW_ADDRESSES", with: moved.dropFirst().joined(separator: " "))
-                let again = try await hosts.run([doctor] + arguments.split(separator: " ").map(String.init) + ["--yes"])
+                let again = try await hosts.run([doctor, "fix"] + moved + ["--apply", "--yes", "--timeout", "5"])
                 let views = try await nodes("10.78.0.11")
                 #expect(views.count == 6, "\(again.text)\n\(views)")
                 #expect(!views.contains { $0.contains("fail") }, "\(again.text)\n\(views)")

@@ -99,6 +99,35 @@ extension RealClusters {
             }
         }
 
+        @Test("a replication cycle is not attached to a master that lacks its writes")
+        func cycleBesideOutdatedMaster() async throws {
+            try await TestCluster.withDaemons(nodes: 3) { group in
+                try group[0].writeKeys(count: 1, prefix: "old", replicas: 2)
+                try group[1].execute("REPLICAOF", "NO", "ONE")
+                try group[0].writeKeys(count: 20, prefix: "new", replicas: 1)
+                try group[0].execute("REPLICAOF", "127.0.0.1", "\(group.ports[2])")
+                let run = try await scan(group.names.joined(separator: " "), in: group, until: "the only master")
+                let fix = try await follow(run, in: group)
+                #expect(try group[0].keyCount() == 21, "\(fix.text)")
+                #expect(try group[2].keyCount() == 21, "\(fix.text)")
+            }
+        }
+
+        @Test("the only copy of the data is saved before the replication link is repaired")
+        func onlyCopyFirst() async throws {
+            let settings = ["save \"\"", "user repl on >\(TestCluster.daemonPassword) +@all", "masteruser repl"]
+            try await TestCluster.withDaemons(nodes: 2, settings: { _ in settings }) { group in
+                try group[0].writeKeys(count: 20, prefix: "key", replicas: 1)
+                group[0].kill()
+                let config = try #require(group[0].directory.read("redis.conf"))
+                try group[0].directory.write(config.replacing("+@all", with: "+ping +replconf"), to: "redis.conf")
+                unlink(group[0].path + "/dump.rdb")
+                try await group[0].start()
+                let run = try await scan(group.names[1], in: group, until: "--only replication/only-copy")
+                #expect(!run.nextStep.contains("--allow destructive"), "\(run.text)")
+            }
+        }
+
         @Test("if the replicas lack CONFIG, the next step does not wait for a promotion that the Sentinels can't make")
         func renamedConfig() async throws {
             let renamed = ["rename-command CONFIG other-name"]
@@ -115,6 +144,8 @@ extension RealClusters {
                 let run = try await scan(group.sentinels[0].name + " --no-host", in: group, until: "rename-command")
                 #expect(run.output.contains("Root cause: A server rejects commands that Sentinels need"))
                 #expect(!run.nextStep.contains("Wait"), "\(run.text)")
+                let plan = try await group.doctor("fix", group.sentinels[0].name)
+                #expect(!plan.output.contains("--apply"), "\(plan.text)")
 
                 let advice = run.output.components(separatedBy: "\nNext step: ").last ?? ""
                 let commands = advice.split(separator: "\n").filter { $0.contains("SENTINEL SET") }

@@ -177,8 +177,10 @@ struct EffectPredictor {
         // After a failover, a replica may be told to follow the master that it is assigned to already.
         let leavesWorkingMaster = state.isConnected(node) && copies[node].master != master
         attach(to: master, as: leavesWorkingMaster ? .replacement : .new)
-        // The data that a connected replica got from its master still exists on that master.
-        if copies[node].process?.linkIsUp == true, let old = copies[node].master {
+        // The data that a connected replica got from its master still exists on that master, except in a cycle.
+        if copies[node].process?.linkIsUp == true, let old = copies[node].master,
+            !copies.chain(from: old).contains(node)
+        {
             if copies[node].hasOwnKeys(beside: copies[old]) { sync(copies[node], from: copies[old]) }
             return
         }

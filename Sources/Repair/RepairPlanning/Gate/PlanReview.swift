@@ -63,6 +63,8 @@ struct PlanReview {
         let refused = plan.steps.compactMap { step in commands.refusal(of: step).map { (step: step, reason: $0) } }
         for (step, reason) in refused {
             if step.action.rewritesFile {
+                // A restart would revert an unsaved role and lose writes, so the repair has to end with an error.
+                if plan.steps.contains(where: { $0.node == step.node && $0.action.changesSavedRole }) { continue }
                 // The running values can still change, even if they can't be saved.
                 plan.steps.removeAll { $0.node == step.node && $0.action == step.action }
                 let followsRefusedChange = refused.contains {
@@ -162,5 +164,15 @@ extension RepairStep {
         let names = changesRoles ? ["replicaof"] : findings.compactMap { findingsByID[$0]?.row["name"]?.text }
         let changes = actions + names.map { .set($0, .text("")) }
         return changes.flatMap(\.changedEntries) + (parameters.fileRewrite?.changes ?? [])
+    }
+}
+
+extension Action {
+    /// Whether the action changes a role that only the config file keeps across a restart.
+    fileprivate var changesSavedRole: Bool {
+        switch self {
+        case .promote, .replicaOf, .switchOver: true
+        default: false
+        }
     }
 }

@@ -134,7 +134,7 @@ extension RepairStep {
     private var requiredLinks: [String] {
         switch action {
         case .failover(.coordinated): ["bus", "replication"]
-        case .failover, .meet, .forget, .addSlots, .addSlotRange: ["bus"]
+        case .failover, .meet, .forget, .reset, .addSlots, .addSlotRange, .deleteSlots, .flushSlots: ["bus"]
         case .move: ["migration"]
         case .replicaOf, .replicate, .switchOver: ["replication_login", "full_sync"]
         case .sentinelFailover: ["sentinel_failover"]
@@ -154,6 +154,8 @@ extension RepairStep {
 
     /// - Parameter isItsRootCause: whether the finding that the step repairs is a consequence of the cause.
     fileprivate func isDefeated(by cause: Finding, isItsRootCause: Bool) -> Bool {
+        // A demotion stops a server from accepting writes, even if its sync fails.
+        if case .replicaOf = action { return false }
         guard cause.rule.breaks.contains(where: requiredLinks.contains) else { return false }
         let concernsParty = cause.nodes.first.map(parties.contains) == true
         // A failover is the way to serve clients despite a fault of the master.

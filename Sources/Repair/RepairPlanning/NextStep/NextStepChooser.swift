@@ -44,7 +44,8 @@ struct NextStepChooser {
     /// - Parameter isBackupUrgent: see `PendingSyncs.isImminent`.
     func step(isBackupUrgent: Bool) -> NextStep? {
         let stages = [
-            { precaution(isBackupUrgent: isBackupUrgent) }, { returnOfMembers }, { restore }, { endOfClientImpact },
+            { precaution(isBackupUrgent: isBackupUrgent) }, { returnOfMembers }, { restore }, { rescueOfData },
+            { endOfClientImpact },
             { repairOfErrors }, { remainingWork },
         ]
         for stage in stages {
@@ -75,6 +76,15 @@ struct NextStepChooser {
         if let missingInput = guessedServers ?? passwords { return missingInput }
         if let request = requests.first(where: \.endsOutage) { return step(for: request) }
         return hasOutage ? apply(plan) : nil
+    }
+
+    /// Saves the data that exists on only one node, because the repair of another problem may let a sync overwrite it.
+    private var rescueOfData: NextStep? {
+        let endangered = errors.filter { $0.rule.harm == .loss }.flatMap(\.findings)
+        if safePlan.addresses(endangered) { return apply(safePlan) }
+        if let rescue = choice(among: endangered, upTo: .disruptive) { return rescue }
+        // The backups are the first steps of every repair, but manual advice would go without them.
+        return safePlan.steps.isEmpty ? urgentBackup : nil
     }
 
     private var endOfClientImpact: NextStep? { problemsAffectingClients.lazy.compactMap(remedy).first }
@@ -120,6 +130,10 @@ struct NextStepChooser {
             return step(for: request)
         }
         if !causes.contains(where: \.isStandingCause), safePlan.addresses(findings) { return apply(safePlan) }
+        // Slots depend on all members, so any safe repair may end an unexplained loss of slots.
+        if problem.isUnexplained, causes.contains(where: \.clientEffect.isOutage), let repair = apply(safePlan) {
+            return repair
+        }
         if let choice = choice(among: causes) { return choice }
         if plan.addresses(causes + findings.filter(\.affectsClients)) { return apply(plan) }
         let mayEndByItself = causes.allSatisfy { $0.rule.symptomOf.contains(where: Self.settling.contains) }
@@ -261,14 +275,14 @@ struct NextStepChooser {
     }
 
     /// The command of the first finding that has exactly one option, if the gate permits its steps.
-    private func choice(among findings: [Finding]) -> NextStep? {
+    private func choice(among findings: [Finding], upTo maximumRisk: Risk = .destructive) -> NextStep? {
         var tried: Set<String> = []
         for finding in findings {
             guard let options = choices[finding.id], options.count == 1, let option = options.first,
                 tried.insert(finding.rule.id).inserted
             else { continue }
             let plan = RepairPlanner.plan(examination, only: Selection(rule: finding.rule.id, value: option.value))
-            guard !plan.steps.isEmpty || !option.arguments.isEmpty else { continue }
+            guard !plan.steps.isEmpty || !option.arguments.isEmpty, plan.risk <= maximumRisk else { continue }
             if let failure = examination.failure(repeatedBy: plan) { return examination.manualStep(after: failure) }
             return NextStep(
                 language.localized("To \(option.title ?? ""):"),

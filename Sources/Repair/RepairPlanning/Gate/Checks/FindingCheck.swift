@@ -10,11 +10,19 @@ struct FindingCheck: SafetyCheck {
     func judge(_ effects: Effects, into verdict: inout Gate.Verdict) {
         guard effects.changesServer else { return }
         verdict.refuse(refusalOfEveryChange)
-        guard let promotion = effects.promotion, promotion.kind == .planned else { return }
+        guard let promotion = effects.promotion else { return }
+        let blockers = state.blockers.filter { $0.blocks(.promotion) && $0.nodes.first == promotion.replica }
+        // Even in an outage, it is no use to ask a Sentinel for a promotion that the replica would reject.
+        if promotion.sentinel != nil,
+            let blocker = blockers.first(where: { $0.rule.breaks.contains("sentinel_failover") })
+        {
+            verdict.refuse(.finding(blocker.refusal))
+        }
         // The findings about a former master that gets its role back describe the outage that is being repaired.
-        guard state.facts.copies[promotion.replica].process?.linkIsUp == true else { return }
-        let blocker = state.blockers.first { $0.blocks(.promotion) && $0.nodes.first == promotion.replica }
-        verdict.refuse(blocker.map { .finding($0.refusal) })
+        guard promotion.kind == .planned, state.facts.copies[promotion.replica].process?.linkIsUp == true else {
+            return
+        }
+        verdict.refuse(blockers.first.map { .finding($0.refusal) })
     }
 
     var refusalOfEveryChange: GateRefusal? {
