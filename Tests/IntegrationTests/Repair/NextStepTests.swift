@@ -99,7 +99,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a replication cycle is not attached to a master that lacks its writes")
+        @Test("attaching a replication cycle to a master that lacks its writes is destructive")
         func cycleBesideOutdatedMaster() async throws {
             try await TestCluster.withDaemons(nodes: 3) { group in
                 try group[0].writeKeys(count: 1, prefix: "old", replicas: 2)
@@ -107,7 +107,9 @@ extension RealClusters {
                 try group[0].writeKeys(count: 20, prefix: "new", replicas: 1)
                 try group[0].execute("REPLICAOF", "127.0.0.1", "\(group.ports[2])")
                 let run = try await scan(group.names.joined(separator: " "), in: group, until: "the only master")
-                let fix = try await follow(run, in: group)
+                #expect(run.nextStep.contains("--allow destructive"), "\(run.text)")
+
+                let fix = try await group.doctorOnAll("fix", "--only", "masters-follow-each-other", "--apply", "--yes")
                 #expect(try group[0].keyCount() == 21, "\(fix.text)")
                 #expect(try group[2].keyCount() == 21, "\(fix.text)")
             }

@@ -308,8 +308,16 @@ struct NextStepChooser {
         return waitForSync(of: syncing)
     }
 
+    /// The plan of a finding's only option, if the gate refuses it: its advice has the reason instead of the command.
+    private func refusedChoice(for finding: Finding) -> RepairPlan? {
+        guard let options = choices[finding.id], options.count == 1, let option = options.first, !option.steps.isEmpty
+        else { return nil }
+        let plan = RepairPlanner.plan(examination, only: Selection(rule: finding.rule.id, value: option.value))
+        return plan.steps.isEmpty ? plan : nil
+    }
+
     private func manualStep(for finding: Finding) -> NextStep {
-        let advice = plan.advice.filter { $0.finding == finding.id }
+        let advice = (refusedChoice(for: finding) ?? plan).advice.filter { $0.finding == finding.id }
         return examination.manualStep(for: finding, advice: advice.isEmpty ? nil : advice)
     }
 }

@@ -34,19 +34,11 @@ struct ChooseMaster: Procedure {
             copy.process?.isMaster == false && copy.master.map { copies.chain(from: $0).contains(copy.node) } ?? true
         }
         let running = shard.filter { $0.place == .memory }
-        // A master that has no writes of its own, and lacks some of the cycle's, would only roll the data back.
-        let outdated = running.filter { server in
-            server.process?.isMaster == true && !watched.contains { $0.node == server.node }
-                && unattached.contains {
-                    server.containment(of: $0) == .lacking && $0.containment(of: server) == .contained
-                }
-        }.map(\.node)
-        let candidates = running.filter { !outdated.contains($0.node) }
-        let masters = (watched + candidates).filter { $0.process?.isMaster == true }
+        let masters = (watched + running).filter { $0.process?.isMaster == true }
         let current = watched.filter { one in
             running.allSatisfy { $0.node == one.node || one.containment(of: $0) >= .presumed }
         }
-        guard let best = (masters + current + copies.successors(among: candidates.map(\.node))).first,
+        guard let best = (masters + current + copies.successors(among: running.map(\.node))).first,
             let master = examination.member(best.node)
         else { return ProcedureResult() }
         var steps: [RepairStep] = []
