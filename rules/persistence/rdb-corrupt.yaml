@@ -4,6 +4,7 @@ data_loss: true
 blocks: [start, restart]
 key: [node, path]
 subjects: [node]
+proved_by_files: true
 optional: [log_event, stopped_server, node, config, copy]
 sql: |
   WITH running AS (SELECT n.node AS node FROM node AS n WHERE n.state = 'answered' AND n.uptime_seconds IS NOT 0),

@@ -30,6 +30,7 @@ explain: |
   address, a wrong port forward), the replica copies that node's data.
   To check manually: compare master_host and master_port in INFO replication on the replica with the address at which
   the master responds.
+symptom: true
 symptom_of: [address]
 breaks: [replication]
 evidence:
@@ -59,6 +60,7 @@ fix:
         run: CLUSTER REPLICATE {master_id}
 cases:
   capture:
+    symptom: false
     parameters:
       seconds: { default: 5, unit: "s", meaning: "time that a replica has to change its master after a failover" }
     sql: |
