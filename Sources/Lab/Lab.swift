@@ -25,7 +25,13 @@ package struct Lab: Sendable {
 
     package var endpoints: [Endpoint] { ports.all.map(endpoint) }
 
-    package func endpoint(_ port: Int) -> Endpoint { Endpoint(host: "127.0.0.1", port: port) }
+    /// Where the server of a lab port listens.
+    package func endpoint(_ port: Int) -> Endpoint {
+        guard let network = record.network, let first = ports.all.first else {
+            return Endpoint(host: "127.0.0.1", port: port)
+        }
+        return Endpoint(host: "\(network).\(port - first + 1)", port: first)
+    }
 
     package var kind: LabKind { record.kind ?? .cluster }
 
@@ -91,7 +97,8 @@ extension Lab {
         return Start(lab: try Lab(directory: directory, record: record), started: missing, resumed: resumed)
     }
 
-    private static func prepare(_ directory: LabDirectory, ports: LabPorts?, server: String?, kind: LabKind?)
+    /// Creates the directories, the config files and the record, without starting a server.
+    package static func prepare(_ directory: LabDirectory, ports: LabPorts?, server: String?, kind: LabKind?)
         throws(LabError) -> Lab
     {
         let lab: Lab

@@ -47,6 +47,7 @@ package struct LabCluster: Sendable {
         let replies = try await lab.send([RESPCommand("CLUSTER", "NODES")], to: port)
         guard let text = replies.first?.string, let myself = ClusterNodes.parse(text).myself else { return nil }
         return LabMember(
+            port: port,
             endpoint: lab.endpoint(port),
             id: myself.id,
             isMaster: myself.isMaster,

@@ -64,7 +64,7 @@ package struct FaultRun: Sendable {
     /// A key name that hashes to `slot`; different numbers give different keys.
     package func key(_ number: Int = 0) -> String { "\(tag):\(number)" }
 
-    /// Replaces `{slot}`, `{tag}` (a hash tag of that slot), `{key}`, `{master.id}`, `{replica.port}`, `{other.bus}`,
+    /// Replaces `{slot}`, `{tag}` (a hash tag of that slot), `{key}`, `{master.id}`, `{other.host}`, `{replica.port}`,
     /// `{last.folder}` and so on.
     package func fill(_ text: String) -> String {
         guard text.contains("{") else { return text }
@@ -73,8 +73,8 @@ package struct FaultRun: Sendable {
         for (place, members) in membersByTarget {
             guard let member = members.first else { continue }
             text = text.replacing("{\(place.rawValue).id}", with: member.id.text)
-                .replacing("{\(place.rawValue).port}", with: "\(member.port)")
-                .replacing("{\(place.rawValue).bus}", with: "\(member.port + LabPorts.busOffset)")
+                .replacing("{\(place.rawValue).host}", with: member.endpoint.host)
+                .replacing("{\(place.rawValue).port}", with: "\(member.endpoint.port)")
                 .replacing("{\(place.rawValue).folder}", with: lab.directory.node(member.port))
         }
         return text

@@ -7,8 +7,8 @@ import TestSupport
 /// --cluster check` are asked what is wrong.
 ///
 /// A fault counts as found when its own rule names the node and the slot that it was injected into. States that are odd
-/// but healthy, and fresh clusters of every server that is here, must give no error and no critical finding. The result
-/// goes to standard output as Markdown.
+/// but healthy, and fresh clusters of every server that is here, must give no error and no critical finding. Each fault
+/// and state runs under its own ``TrialConditions``. The result goes to standard output as Markdown.
 struct FaultBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Break clusters, and ask rcdoctor and redis-cli what is wrong."
@@ -44,8 +44,14 @@ struct FaultBench: AsyncParsableCommand {
     @Option(help: "Repair this pair, using the name that --pairs prints. Repeatable.")
     var pair: [String] = []
 
-    @Option(help: "Random seed for --pairs.")
+    @Option(help: "Random seed for the conditions of production, and for --pairs.")
     var seed: UInt64 = 1
+
+    @Option(help: "Use this condition of production instead of random ones. Repeatable.")
+    var condition: [ProductionCondition] = []
+
+    @Flag(help: "Use new, idle servers of the installed version, without any condition of production.")
+    var plain = false
 
     @Flag(inversion: .prefixedNo, help: "With --repair: try redis-cli --cluster fix as well.")
     var rival = true
@@ -77,7 +83,7 @@ struct FaultBench: AsyncParsableCommand {
             // In some pairs the first fault prevents the second, so there are spare pairs.
             trials = FaultPair.random(pairs * 2, seed: seed).map(Trial.pair).filter { !known.contains($0.name) }
         } else {
-            trials = (repair ? Trial.repairs : Trial.all(servers: servers)).filter(isWanted)
+            trials = (repair ? Trial.repairs : Trial.all(settings(job: 0))).filter(isWanted)
         }
         let work = Task { [results] in
             var results = results
@@ -112,13 +118,13 @@ struct FaultBench: AsyncParsableCommand {
                 if let pairs, tried + running >= pairs { return }
                 guard let trial = waiting.popFirst() else { return }
                 running += 1
-                var stage = StageSettings(
-                    rcdoctor: rcdoctor,
-                    firstPort: port + job * 20,
-                    server: server,
-                    servers: servers
+                var stage = settings(job: job)
+                stage.conditions = TrialConditions(
+                    for: trial,
+                    seed: seed,
+                    forced: plain || !condition.isEmpty ? condition : nil,
+                    servers: stage.serverNames
                 )
-                stage.asksRival = rival && pairs == nil && pair.isEmpty
                 group.addTask { [stage] in (job, try await trial.run(stage)) }
             }
             for job in 0..<max(1, jobs) { next(job) }
@@ -131,6 +137,12 @@ struct FaultBench: AsyncParsableCommand {
                 if let keep, result.isComplete { try ResultDirectory(keep).write(result) }
             }
         }
+    }
+
+    private func settings(job: Int) -> StageSettings {
+        var stage = StageSettings(rcdoctor: rcdoctor, firstPort: port + job * 20, server: server, servers: servers)
+        stage.asksRival = rival && pairs == nil && pair.isEmpty
+        return stage
     }
 
     private func isWanted(_ trial: Trial) -> Bool {

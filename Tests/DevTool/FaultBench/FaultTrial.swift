@@ -15,6 +15,7 @@ struct FaultTrial: Codable, Sendable {
     let name: String
     let summary: String
     let rule: String
+    let conditions: TrialConditions
     /// This rcdoctor has the rule.
     var isKnown = true
     var outcome = Outcome.missed
@@ -31,7 +32,12 @@ struct FaultTrial: Codable, Sendable {
 
     static func run(_ fault: LabFault, _ settings: StageSettings) async -> FaultTrial {
         let started = ContinuousClock.now
-        let empty = FaultTrial(name: fault.name, summary: fault.summary, rule: fault.rule)
+        let empty = FaultTrial(
+            name: fault.name,
+            summary: fault.summary,
+            rule: fault.rule,
+            conditions: settings.conditions
+        )
         var trial = empty
         do {
             var settings = settings
@@ -72,7 +78,9 @@ struct FaultTrial: Codable, Sendable {
     private mutating func evaluate(_ scan: ScanResult, places: Set<String>, slot: Int?) {
         isKnown = scan.knows(rule)
         let own = scan.findings.filter { $0.rule == rule }
-        let right = own.first { $0.names(places) && (slot.map($0.names(slot:)) ?? true) }
+        let right = own.first {
+            $0.names(places, matchingPorts: !conditions.contains(.onePort)) && (slot.map($0.names(slot:)) ?? true)
+        }
         outcome = right != nil ? .found : own.isEmpty ? .missed : .misplaced
         let cause = (right ?? own.first)?.causedBy.flatMap { id in scan.findings.first { $0.id == id }?.rule }
         self.cause = cause == rule ? nil : cause
@@ -86,7 +94,7 @@ struct FaultTrial: Codable, Sendable {
         let verdict = failure.map { "NOT TRIED: \($0)" } ?? (isKnown ? outcome.rawValue.uppercased() : "no such rule")
         let under = cause.map { " below \($0)" } ?? ""
         let also = others.isEmpty ? "" : "; also: \(others.joined(separator: ", "))"
-        return "\(name): \(verdict) \(rule)\(under)\(also); redis-cli \(checkText)"
+        return "\(name) (\(conditions.text)): \(verdict) \(rule)\(under)\(also); redis-cli \(checkText)"
     }
 }
 

@@ -41,7 +41,8 @@ struct KeyWitness: Sendable {
     private func send(_ command: String, arguments more: (Int, Int) -> [String]) throws -> [Key: RESPValue] {
         var replies: [Key: RESPValue] = [:]
         for port in ports {
-            guard var client = client(port), let view = try client.send([["CLUSTER", "NODES"]]).first?.string,
+            guard var client = NodeClient.connect(toLabServer: lab.endpoint(port)),
+                let view = try client.send([["CLUSTER", "NODES"]]).first?.string,
                 let own = ClusterNodes.parse(view).myself, own.isMaster, !own.slots.isEmpty
             else { continue }
             let numbers = (1...Self.keys).filter { own.slots.contains(HashSlot.of(key: Self.name($0))) }
@@ -59,14 +60,6 @@ struct KeyWitness: Sendable {
 
     private var ports: [Int] {
         (lab.ports.all + lab.extraPorts).filter { lab.process($0).map { !$0.isFrozen } ?? false }
-    }
-
-    private func client(_ port: Int) -> NodeClient? {
-        for password in [nil, LabPassword.usual.reveal(), LabPassword.other.reveal()] {
-            guard var client = try? NodeClient(port: port, password: password) else { return nil }
-            if (try? client.send([["PING"]]))?.first?.string == "PONG" { return client }
-        }
-        return nil
     }
 }
 

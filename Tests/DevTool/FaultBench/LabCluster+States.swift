@@ -5,6 +5,7 @@ import TestSupport
 
 extension LabCluster {
     /// The same settings on every node.
+    @discardableResult
     func configure(_ settings: [(name: String, value: String)]) async throws -> Task<Void, any Error>? {
         for setting in settings {
             for node in members {
@@ -14,16 +15,28 @@ extension LabCluster {
         return nil
     }
 
-    /// Migrates an empty slot as redis-cli does: opens it on both nodes, then assigns it to the target.
+    /// Migrates a slot as redis-cli does: opens it on both nodes, moves its keys, and assigns it to the target.
     func move(_ slot: Int, from source: LabMember, to target: LabMember) async throws {
         func setSlot(_ argv: RESPCommand.Argument..., on node: LabMember) async throws {
             try await run(RESPCommand("CLUSTER", arguments: ["SETSLOT", .number(slot)] + argv), on: node)
         }
         try await setSlot("IMPORTING", .text(source.id.text), on: target)
         try await setSlot("MIGRATING", .text(target.id.text), on: source)
-        try await Task.sleep(for: .milliseconds(5))
+        let listing = try await run(RESPCommand("CLUSTER", "GETKEYSINSLOT", .number(slot), "1000"), on: source)
+        for key in listing.first?.array?.compactMap(\.string) ?? [] {
+            let (host, port) = (target.endpoint.host, target.endpoint.port)
+            try await run(RESPCommand("MIGRATE", .text(host), .number(port), .text(key), "0", "2000"), on: source)
+        }
         try await setSlot("NODE", .text(target.id.text), on: target)
         try await setSlot("NODE", .text(target.id.text), on: source)
+    }
+
+    /// Introduces a new server to a member.
+    func meet(_ server: LabMember, on member: LabMember) async throws {
+        try await run(
+            RESPCommand("CLUSTER", "MEET", .text(server.endpoint.host), .number(server.endpoint.port)),
+            on: member
+        )
     }
 
     /// Restarts a server as a service manager would, and waits until it responds.

@@ -128,7 +128,7 @@ enum OddStates {
             let lab = cluster.lab
             let spare = try await lab.startExtra(lines: ["cluster-replica-no-failover yes"])
             let master = cluster.masters[0]
-            try await cluster.run(RESPCommand("CLUSTER", "MEET", "127.0.0.1", .number(spare.port)), on: master)
+            try await cluster.meet(spare, on: master)
             try await Task.sleep(for: .seconds(3))
             try await cluster.run(RESPCommand("CLUSTER", "REPLICATE", .text(master.id.text)), on: spare)
             try await Task.sleep(for: .seconds(3))
@@ -136,10 +136,7 @@ enum OddStates {
         },
         OddState("master-just-added", "an empty master was added a moment ago and will get slots") { cluster in
             let spare = try await cluster.lab.startExtra()
-            try await cluster.run(
-                RESPCommand("CLUSTER", "MEET", "127.0.0.1", .number(spare.port)),
-                on: cluster.masters[0]
-            )
+            try await cluster.meet(spare, on: cluster.masters[0])
             try await Task.sleep(for: .seconds(2))
             return nil
         },

@@ -5,14 +5,17 @@ struct ResultTable {
     var markdown: String {
         if results.faults.isEmpty, results.repairs != nil { return RepairTable(results: results).markdown }
         var lines = [
-            "| fault injected | rcdoctor finding | other findings | redis-cli --cluster check |", "|---|---|---|---|",
+            "| fault injected | conditions | rcdoctor finding | other findings | redis-cli --cluster check |",
+            "|---|---|---|---|---|",
         ]
         lines += results.faults.sorted { ($0.area, $0.name) < ($1.area, $1.name) }.map(row)
         lines += ["", summary, ""]
-        lines += ["| unusual but healthy | errors and criticals | warnings and notices |", "|---|---|---|"]
+        lines += [
+            "| unusual but healthy | conditions | errors and criticals | warnings and notices |", "|---|---|---|---|",
+        ]
         lines += results.states.map { state in
             let alarms = state.failure.map { "not tried: \($0)" } ?? list(state.alarms)
-            return "| \(state.name): \(state.summary) | \(cell(alarms)) | \(list(state.remarks)) |"
+            return tableRow("\(state.name): \(state.summary)", state.conditions.text, cell(alarms), list(state.remarks))
         }
         if results.repairs != nil { lines += ["", RepairTable(results: results).markdown] }
         return lines.joined(separator: "\n")
@@ -40,8 +43,16 @@ struct ResultTable {
                 ? "no rule yet (\(trial.rule))"
                 : trial.isFound ? trial.rule : "**\(trial.outcome.rawValue)** (\(trial.rule))")
         let under = trial.cause.map { ", below \($0)" } ?? ""
-        return "| \(trial.name) | \(cell(verdict))\(under) | \(list(trial.others)) | \(cell(trial.checkText)) |"
+        return tableRow(
+            trial.name,
+            trial.conditions.text,
+            cell(verdict) + under,
+            list(trial.others),
+            cell(trial.checkText)
+        )
     }
+
+    private func tableRow(_ cells: String...) -> String { "| \(cells.joined(separator: " | ")) |" }
 
     private func list(_ texts: [String]) -> String { texts.isEmpty ? "nothing" : texts.joined(separator: ", ") }
 

@@ -11,10 +11,12 @@ struct ScanResult: Decodable {
 
         var isSerious: Bool { severity == "error" || severity == "critical" }
 
-        /// One of these nodes, by its port: a fault may have given it another address.
-        func names(_ places: Set<String>) -> Bool {
-            let ports = Set(places.compactMap(Self.port))
-            return ports.isEmpty || nodes.contains { Self.port($0).map(ports.contains) ?? false }
+        /// Whether the finding names one of these nodes.
+        ///
+        /// - Parameter matchingPorts: whether a port identifies a node, to which a fault may have given another address.
+        func names(_ places: Set<String>, matchingPorts: Bool) -> Bool {
+            if places.isEmpty || nodes.contains(where: places.contains) { return true }
+            return matchingPorts && !Set(places.compactMap(Self.port)).isDisjoint(with: nodes.compactMap(Self.port))
         }
 
         func names(slot: Int) -> Bool {

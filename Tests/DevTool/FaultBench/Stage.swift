@@ -14,12 +14,19 @@ struct StageSettings: Sendable {
     var asksRival = true
     /// How many databases the server has in cluster mode.
     var databases = 1
+    var conditions = TrialConditions()
+
+    /// The names of the servers in that directory, sorted.
+    var serverNames: [String] {
+        guard let servers else { return [] }
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: servers)) ?? []
+        return names.filter { FileManager.default.isExecutableFile(atPath: "\(servers)/\($0)/server") }.sorted()
+    }
 
     /// The last server in that directory whose name has this prefix.
     func server(_ prefix: String) -> String? {
         guard let servers else { return nil }
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: servers)) ?? []
-        return names.sorted().last { $0.hasPrefix(prefix) }.map { "\(servers)/\($0)/server" }
+        return serverNames.last { $0.hasPrefix(prefix) }.map { "\(servers)/\($0)/server" }
     }
 }
 
@@ -34,6 +41,9 @@ struct View: Sendable {
 
 /// Where a trial happens: a fresh lab, with a state directory of its own.
 struct Stage: Sendable {
+    /// The addresses of ``ProductionCondition/onePort``; `Benchmarks/inject-faults` routes them to this host.
+    private static let network = "10.78.0"
+
     private let settings: StageSettings
     private let directory: TemporaryDirectory
 
@@ -48,17 +58,52 @@ struct Stage: Sendable {
 
     /// Forms a cluster, runs the body, and removes the cluster.
     func withLab<Result>(_ body: (Lab) async throws -> Result) async throws -> Result {
-        let ports = "\(settings.firstPort + 1)-\(settings.firstPort + 6)"
-        let up = try await doctor(["lab", "up", "--ports", ports] + (settings.server.map { ["--server", $0] } ?? []))
         do {
-            guard up.exit == 0 else { throw TestError("lab up: \(up.text)") }
-            let result = try await body(try Lab.open(labDirectory))
+            let result = try await body(try await startLab())
             await down()
             return result
         } catch {
             await down()
             throw error
         }
+    }
+
+    private func startLab() async throws -> Lab {
+        let conditions = settings.conditions
+        let lab = try await prepareLab()
+        let past = conditions.contains(.old) ? try LabPast(in: labDirectory) : nil
+        for port in lab.ports.all { try await lab.launch(port, prelude: past?.prelude ?? "") }
+        try await lab.waitForAnswers(lab.ports.all)
+        let up = try await doctor(["lab", "up"])
+        guard up.exit == 0 else { throw TestError("lab up: \(up.text)") }
+        try await past?.live(in: lab)
+        if conditions.contains(.busy) {
+            try await lab.startHelper(.application(LabApplication(nodes: lab.endpoints.map(\.description))))
+            // The application has written most of its keys by then.
+            try await Task.sleep(for: .seconds(3))
+        }
+        return lab
+    }
+
+    /// Writes the record and the config files.
+    private func prepareLab() async throws -> Lab {
+        var server = settings.server
+        if let name = settings.conditions.server {
+            guard let path = settings.server(name) else { throw TestError("needs the server \(name), see --servers") }
+            server = path
+        }
+        let ports = try LabPorts("\(settings.firstPort + 1)-\(settings.firstPort + 6)")
+        let plainLab = try Lab.prepare(labDirectory, ports: ports, server: server, kind: nil)
+        guard settings.conditions.contains(.onePort) else { return plainLab }
+        var record = plainLab.record
+        record.network = Self.network
+        try record.write(labDirectory)
+        let lab = try Lab.open(labDirectory)
+        for port in ports.all {
+            let lines = try await lab.addressLines(port)
+            try LabFile.append(lines.map { $0 + "\n" }.joined(), to: labDirectory.config(port))
+        }
+        return lab
     }
 
     /// In a task of its own, so that it happens after a cancellation too.
@@ -73,7 +118,13 @@ struct Stage: Sendable {
     func scan(_ view: View) async throws -> ScanResult {
         let (targets, password) = try await targets(view)
         var arguments = ["scan"] + targets + ["--format", "json", "--timeout", "3"]
-        if case .remote = view.query { arguments.append("--no-host") }
+        if case .remote = view.query {
+            arguments.append("--no-host")
+        } else if settings.conditions.contains(.noHost) {
+            arguments.append("--no-host")
+        }
+        // The lab has no password, which is a true finding on network addresses.
+        if settings.conditions.contains(.onePort) { arguments += ["--ignore", "auth/default-user-open-and-exposed"] }
         var result = try ScanResult(await doctor(arguments, password: password))
         let list = try await doctor(["rules", "list"])
         result.known = Set(
@@ -169,10 +220,11 @@ struct Stage: Sendable {
     }
 
     private func ping(_ target: String, password: String?) async throws -> Bool {
-        let port = target.split(separator: ":").last.map(String.init) ?? ""
+        guard let endpoint = Endpoint(target) else { return false }
+        let arguments = ["-h", endpoint.host, "-p", "\(endpoint.port)", "PING"]
         var environment = ["PATH": Self.path]
         if let password { environment["REDISCLI_AUTH"] = password }
-        let run = try? await ProcessRun.start("redis-cli", arguments: ["-p", port, "PING"], environment: environment)
+        let run = try? await ProcessRun.start("redis-cli", arguments: arguments, environment: environment)
             .end(within: .seconds(2))
         return run?.output.contains("PONG") ?? false
     }

@@ -22,6 +22,7 @@ struct OddState: Sendable {
 struct StateTrial: Codable, Sendable {
     let name: String
     let summary: String
+    let conditions: TrialConditions
     /// Findings of severity error or critical: there should be none.
     var alarms: [String] = []
     /// Warnings and notices.
@@ -31,7 +32,7 @@ struct StateTrial: Codable, Sendable {
     var isSilent: Bool { alarms.isEmpty && failure == nil }
 
     static func run(_ state: OddState, _ settings: StageSettings) async -> StateTrial {
-        var trial = StateTrial(name: state.name, summary: state.summary)
+        var trial = StateTrial(name: state.name, summary: state.summary, conditions: settings.conditions)
         do {
             let stage = try Stage(settings)
             defer { stage.remove() }
@@ -56,6 +57,7 @@ struct StateTrial: Codable, Sendable {
         let verdict =
             failure.map { "NOT TRIED: \($0)" }
             ?? (alarms.isEmpty ? "silent" : "ALARM \(alarms.joined(separator: ", "))")
-        return "\(name): \(verdict)" + (remarks.isEmpty ? "" : "; remarks: \(remarks.joined(separator: ", "))")
+        return "\(name) (\(conditions.text)): \(verdict)"
+            + (remarks.isEmpty ? "" : "; remarks: \(remarks.joined(separator: ", "))")
     }
 }

@@ -11,14 +11,11 @@ enum Trial: Sendable {
     /// A fresh cluster of a certain server.
     case fresh(name: String, server: String)
 
-    static func all(servers: String?) -> [Trial] {
+    static func all(_ settings: StageSettings) -> [Trial] {
         let faults = LabFaults.all.map(Trial.fault)
         let states = OddStates.all.map(Trial.state)
-        let names = servers.flatMap { try? FileManager.default.contentsOfDirectory(atPath: $0) } ?? []
-        let fresh = names.sorted().compactMap { name -> Trial? in
-            let path = "\(servers ?? "")/\(name)/server"
-            return FileManager.default.isExecutableFile(atPath: path)
-                ? .fresh(name: "fresh-\(name)", server: path) : nil
+        let fresh = settings.serverNames.compactMap { name in
+            settings.server(name).map { Trial.fresh(name: "fresh-\(name)", server: $0) }
         }
         return faults + states + fresh
     }

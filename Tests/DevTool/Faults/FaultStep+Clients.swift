@@ -110,7 +110,11 @@ extension FaultStep {
     ) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
-                var work = LabWork(port: member.port, commands: commands.map { $0.map(run.fill) })
+                var work = LabWork(
+                    host: member.endpoint.host,
+                    port: member.endpoint.port,
+                    commands: commands.map { $0.map(run.fill) }
+                )
                 work.every = every
                 work.rounds = rounds
                 work.connections = connections

@@ -12,17 +12,25 @@ extension FaultStep {
     ) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
-                let bus = member.port + LabPorts.busOffset
+                let host = member.endpoint.host
+                let bus = member.endpoint.port + LabPorts.busOffset
                 let free = (bus + 1..<min(bus + 2_000, 65_000)).first {
-                    PortCheck.isFree($0) && !run.lab.ports.all.contains($0 - LabPorts.busOffset)
+                    PortCheck.isFree($0, at: host) && !run.lab.ports.all.contains($0 - LabPorts.busOffset)
                 }
                 guard let port = free else { throw LabError.portInUse(port: bus + 1, holder: nil) }
                 let ids = senders.map { places in places.flatMap { run.members($0) }.map(\.id.text) }
-                var proxy = BusProxy(listen: port, target: bus, treatment: treatment, senders: ids, seconds: seconds)
+                var proxy = BusProxy(
+                    host: host,
+                    listen: port,
+                    target: bus,
+                    treatment: treatment,
+                    senders: ids,
+                    seconds: seconds
+                )
                 // If two nodes have proxies, each must learn of the other's proxy before a link is cut.
                 if senders != nil { proxy.begins = Date().addingTimeInterval(8) }
                 try await run.lab.startHelper(.proxy(proxy))
-                for _ in 0..<80 where PortCheck.isFree(port) { try await Task.sleep(for: .milliseconds(25)) }
+                for _ in 0..<80 where PortCheck.isFree(port, at: host) { try await Task.sleep(for: .milliseconds(25)) }
                 run.cluster.reportAction(
                     "a proxy on port \(port) in front of the cluster bus: \(treatment.rawValue)",
                     on: member

@@ -1,5 +1,6 @@
 import ClusterModel
 import Lab
+import Platform
 import RESP
 
 extension Lab {
@@ -15,7 +16,11 @@ extension Lab {
         record.extras = (record.extras ?? []) + [port]
         try record.write(directory)
         try LabFile.makeDirectory(directory.node(port))
-        try LabFile.write(NodeConfig.text(port: port) + lines.map { $0 + "\n" }.joined(), to: directory.config(port))
+        let addedLines = try await addressLines(port) + lines
+        try LabFile.write(
+            NodeConfig.text(port: port) + addedLines.map { $0 + "\n" }.joined(),
+            to: directory.config(port)
+        )
         try await launch(port)
         try await waitForAnswers([port])
         let id = try? await send([RESPCommand("CLUSTER", "MYID")], to: port).first?.string
@@ -24,7 +29,24 @@ extension Lab {
         guard let node = NodeID(id ?? none) ?? NodeID(none) else {
             throw LabError.noAnswer(node: endpoint(port), detail: "CLUSTER MYID returned no node ID")
         }
-        return LabMember(endpoint: endpoint(port), id: node, isMaster: true, masterID: nil, slots: SlotSet())
+        return LabMember(
+            port: port,
+            endpoint: endpoint(port),
+            id: node,
+            isMaster: true,
+            masterID: nil,
+            slots: SlotSet()
+        )
+    }
+
+    /// The lines that move a server to its own address in the lab's network; empty for a lab on 127.0.0.1.
+    func addressLines(_ port: Int) async throws -> [String] {
+        guard record.network != nil else { return [] }
+        let address = endpoint(port)
+        let lines = ["port \(address.port)", "bind \(address.host)", "protected-mode no"]
+        // Before 7.0, a server connects from its first bind address, and does not know the directive.
+        let version = try await ExternalProgram.shell(#""$1" --version"#, arguments: [record.server]).run().text
+        return version.contains(" v=6.") ? lines : lines + ["bind-source-addr \(address.host)"]
     }
 
     /// Starts a node with a different binary than the lab's own, as an upgrade does.

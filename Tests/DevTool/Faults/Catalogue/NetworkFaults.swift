@@ -89,7 +89,10 @@ enum NetworkFaults {
             summary: "PUBLISH messages flood the cluster bus",
             at: .master,
             settles: 1,
-            steps: [.sendRepeatedly(.master, count: 40_000, "PUBLISH", "news", "message")]
+            steps: [
+                .sendRepeatedly(.master, count: 40_000, "PUBLISH", "news", "message"),
+                .load(.master, every: 0.02, rounds: 20, ["PUBLISH", "news", "message"]),
+            ]
         ),
         LabFault(
             "bus-link-buffer-overflow",

@@ -116,7 +116,7 @@ enum ReplicationFaults {
             summary: "a server outside the cluster replicates from a master",
             at: .master,
             settles: 3,
-            steps: [.extra("cluster-enabled no"), .send(.extra, "REPLICAOF", "127.0.0.1", "{master.port}")]
+            steps: [.extra("cluster-enabled no"), .send(.extra, "REPLICAOF", "{master.host}", "{master.port}")]
         ),
         LabFault(
             "replica-announce-conflict",

@@ -141,7 +141,7 @@ enum SecurityFaults {
                     .replica,
                     prelude: """
                         exec nice "$2" --port {replica.port} --cluster-enabled yes --cluster-node-timeout 5000 \
-                        --appendonly yes --daemonize yes --bind 127.0.0.1 --pidfile redis.pid --logfile redis.log \
+                        --appendonly yes --daemonize yes --bind {replica.host} --pidfile redis.pid --logfile redis.log \
                         --repl-diskless-sync-delay 0
                         """
                 ),

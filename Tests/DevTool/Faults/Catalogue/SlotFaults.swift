@@ -20,8 +20,8 @@ enum SlotFaults {
                 .sendRepeatedly(.master, count: 20, "SET", "{tag}:{n}", "value"),
                 .send(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
                 .send(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
-                .send(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{tag}:1", "0", "2000"),
-                .send(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{tag}:2", "0", "2000"),
+                .send(.master, "MIGRATE", "{other.host}", "{other.port}", "{tag}:1", "0", "2000"),
+                .send(.master, "MIGRATE", "{other.host}", "{other.port}", "{tag}:2", "0", "2000"),
             ]
         ),
         LabFault(
@@ -47,7 +47,7 @@ enum SlotFaults {
                 .send(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
                 .send(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
                 .pipeline(.other, commands: [["ASKING"], ["SET", "{key}", "two"]]),
-                .sendIgnoringError(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{key}", "0", "2000"),
+                .sendIgnoringError(.master, "MIGRATE", "{other.host}", "{other.port}", "{key}", "0", "2000"),
             ]
         ),
         LabFault(
@@ -71,7 +71,7 @@ enum SlotFaults {
                 .send(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
                 // Lower the timeout last: on a busy host, building the key would cause a failover.
                 .set(.all, name: "cluster-node-timeout", to: "1200"),
-                .sendIgnoringError(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{key}", "0", "20000"), .wait(6),
+                .sendIgnoringError(.master, "MIGRATE", "{other.host}", "{other.port}", "{key}", "0", "20000"), .wait(6),
                 .sendIgnoringError(.other, "CLUSTER", "SETSLOT", "{slot}", "NODE", "{other.id}"),
                 .sendIgnoringError(.master, "CLUSTER", "SETSLOT", "{slot}", "NODE", "{other.id}"),
             ]
@@ -118,7 +118,7 @@ enum SlotFaults {
                 .send(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
                 .send(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
                 .set(.all, name: "masterauth", to: "tutorial"), .set(.all, name: "requirepass", to: "tutorial"),
-                .sendIgnoringError(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{key}", "0", "2000"),
+                .sendIgnoringError(.master, "MIGRATE", "{other.host}", "{other.port}", "{key}", "0", "2000"),
             ]
         ),
     ]

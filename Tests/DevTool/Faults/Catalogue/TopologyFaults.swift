@@ -41,7 +41,7 @@ enum TopologyFaults {
                 .send(.master, "SET", "{key}", "value"),
                 .send(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
                 .send(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
-                .send(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{key}", "0", "2000"),
+                .send(.master, "MIGRATE", "{other.host}", "{other.port}", "{key}", "0", "2000"),
                 .reassignSlots(to: .other, from: .master) { $0 },
             ]
         ),
@@ -76,7 +76,7 @@ enum TopologyFaults {
             settles: 10,
             steps: [
                 .extra(), .extra(), .extra(), secondCluster,
-                .send(.master, "CLUSTER", "MEET", "127.0.0.1", "{extra.port}"),
+                .send(.master, "CLUSTER", "MEET", "{extra.host}", "{extra.port}"),
             ]
         ),
         LabFault(
@@ -102,7 +102,7 @@ enum TopologyFaults {
             summary: "a master was added ten minutes ago and still has no slots",
             at: .extra,
             settles: 602,
-            steps: [.extra(), .send(.master, "CLUSTER", "MEET", "127.0.0.1", "{extra.port}")]
+            steps: [.extra(), .send(.master, "CLUSTER", "MEET", "{extra.host}", "{extra.port}")]
         ),
         LabFault(
             "uneven-replicas",
@@ -112,8 +112,8 @@ enum TopologyFaults {
             settles: 3,
             steps: [
                 .extra(), .extra(),
-                .send(.master, "CLUSTER", "MEET", "127.0.0.1", "{extra.port}"),
-                .send(.extra, "CLUSTER", "MEET", "127.0.0.1", "{master.port}"), .wait(3),
+                .send(.master, "CLUSTER", "MEET", "{extra.host}", "{extra.port}"),
+                .send(.extra, "CLUSTER", "MEET", "{master.host}", "{master.port}"), .wait(3),
                 .send(.extra, "CLUSTER", "REPLICATE", "{master.id}"),
             ]
         ),
@@ -187,7 +187,7 @@ enum TopologyFaults {
                 to: member.port
             )
             run.cluster.reportAction("CLUSTER ADDSLOTS, a third of all slots", on: member)
-            try await run.send(["CLUSTER", "MEET", "127.0.0.1", "{extra.port}"], on: member)
+            try await run.send(["CLUSTER", "MEET", "{extra.host}", "{extra.port}"], on: member)
         }
         try await Task.sleep(for: .seconds(4))
     }

@@ -21,6 +21,8 @@ struct BusProxy: Codable, Sendable {
         case flap
     }
 
+    /// The address of the node, on which the proxy listens, too.
+    var host: String
     var listen: Int
     var target: Int
     var treatment: Treatment
@@ -32,10 +34,12 @@ struct BusProxy: Codable, Sendable {
     var begins = Date.distantPast
 
     func run() {
-        guard let listener = PlainSocket.listen(listen, backlog: treatment == .drop ? 0 : 128) else { return }
+        guard let listener = PlainSocket.listen(listen, at: host, backlog: treatment == .drop ? 0 : 128) else {
+            return
+        }
         // Linux drops SYNs while the accept queue is full, and a backlog of 0 holds one connection.
         if treatment == .drop {
-            _ = PlainSocket.connect(listen)
+            _ = PlainSocket.connect(listen, at: host)
             while true { pause() }
         }
         while true {
@@ -47,7 +51,9 @@ struct BusProxy: Codable, Sendable {
     private func serve(_ client: PlainSocket) {
         defer { client.close() }
         if treatment == .refuse, senders == nil { return }
-        guard let first = client.receive(), let server = PlainSocket.connect(target) else { return }
+        // A node takes the source of a bus connection as the address of the sender.
+        guard let first = client.receive(), let server = PlainSocket.connect(target, at: host, from: client.peerHost)
+        else { return }
         defer { server.close() }
         let isAffected = senders.map { ids in Self.sender(first).map(ids.contains) ?? false } ?? true
         switch isAffected ? treatment : nil {

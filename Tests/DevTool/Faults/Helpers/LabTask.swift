@@ -2,18 +2,21 @@
 enum LabTask: Codable, Sendable {
     case work(LabWork)
     case proxy(BusProxy)
+    case application(LabApplication)
 
     /// Runs until the process is killed; returns only if a proxy cannot listen on its port.
     func run() {
         switch self {
         case .work(let work): work.run()
         case .proxy(let proxy): proxy.run()
+        case .application(let application): application.run()
         }
     }
 }
 
 /// Commands that a client of the lab sends again and again.
 struct LabWork: Codable, Sendable {
+    var host: String
     var port: Int
     /// One round, sent as one batch.
     ///

@@ -15,7 +15,7 @@ extension LabWork {
     private func client(_ number: Int) {
         var counter = number * 1_000_000_000
         while true {
-            guard let socket = PlainSocket.connect(port) else {
+            guard let socket = PlainSocket.connect(port, at: host) else {
                 usleep(200_000)
                 continue
             }

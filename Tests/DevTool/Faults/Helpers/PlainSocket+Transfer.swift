@@ -2,11 +2,12 @@ import Foundation
 import Lab
 
 extension PlainSocket {
-    static func connect(_ port: Int) -> PlainSocket? {
+    /// - Parameter source: the local address that the server sees; nil lets the kernel choose.
+    static func connect(_ port: Int, at host: String, from source: String? = nil) -> PlainSocket? {
         let socket = PlainSocket(descriptor: Glibc.socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0))
         guard socket.descriptor >= 0 else { return nil }
-        let code = withAddress(port, host: loopback) { Glibc.connect(socket.descriptor, $0, $1) }
-        guard code == 0 else {
+        let isBound = source.map { withAddress(0, host: $0) { bind(socket.descriptor, $0, $1) } == 0 } ?? true
+        guard isBound, withAddress(port, host: host, body: { Glibc.connect(socket.descriptor, $0, $1) }) == 0 else {
             socket.close()
             return nil
         }
@@ -16,6 +17,17 @@ extension PlainSocket {
     func accept() -> PlainSocket? {
         let other = Glibc.accept(descriptor, nil, nil)
         return other < 0 ? nil : PlainSocket(descriptor: other)
+    }
+
+    /// The IPv4 address of the other end.
+    var peerHost: String? {
+        var address = sockaddr_in()
+        var length = socklen_t(MemoryLayout<sockaddr_in>.size)
+        let code = withUnsafeMutablePointer(to: &address) { pointer in
+            pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) { getpeername(descriptor, $0, &length) }
+        }
+        guard code == 0 else { return nil }
+        return withUnsafeBytes(of: address.sin_addr) { $0.map(String.init).joined(separator: ".") }
     }
 
     /// Returns false if the peer has disconnected.
