@@ -59,10 +59,13 @@ import Testing
             # Replication\r
             role:master\r
             slave0:ip=h,port=1,state=wait_bgsave,offset=0,lag=0\r
-            slave1:ip=h,port=2,state=online,offset=14,lag=0\r
+            slave1:ip=i,port=1,state=online,offset=14,lag=0\r
 
             """
-        #expect(!holds(.syncEnded(port: 1), for: text(info)) && holds(.syncEnded(port: 2), for: text(info)))
+        #expect(!holds(.syncEnded(host: "h", port: 1), for: text(info)))
+        #expect(holds(.syncEnded(host: "i", port: 1), for: text(info)))
+        // Behind NAT, either of them may be the replica.
+        #expect(!holds(.syncEnded(host: "public", port: 1), for: text(info)))
     }
 
     @Test("a link is up only if the replica reports it as up")

@@ -16,14 +16,14 @@ tests:
       node: [{ node: "10.0.0.1:7000", state: answered, auth_required: 0, uptime_seconds: 80 }]
       config: [{ node: "10.0.0.1:7000", name: protected-mode, value: "yes", origin: live }]
       client_load: [{ node: "10.0.0.1:7000", connected: 3, limit_clients: 10000 }]
-      activity: [{ node: "10.0.0.1:7000", rejected_connections: 72 }]
+      counter: [{ node: "10.0.0.1:7000", name: rejected_connections, total: 72, trend: growing }]
     expect: [{ node: "10.0.0.1:7000", rejected: 72 }]
   - name: it was full last week
     given:
       node: [{ node: "10.0.0.1:7000", state: answered, auth_required: 0, uptime_seconds: 604800 }]
       config: [{ node: "10.0.0.1:7000", name: protected-mode, value: "yes", origin: live }]
       client_load: [{ node: "10.0.0.1:7000", connected: 3, limit_clients: 10000 }]
-      activity: [{ node: "10.0.0.1:7000", rejected_connections: 72 }]
+      counter: [{ node: "10.0.0.1:7000", name: rejected_connections, total: 72, trend: past }]
     expect: []
   - name: other refusals are other findings
     given: { node: [{ node: "10.0.0.1:7000", state: no_password }, { node: "10.0.0.2:7000", state: answered }] }
@@ -99,21 +99,10 @@ tests:
         - { node: "h:2", connected: 3, limit_clients: 100 }
         - { node: "h:3", connected: 3, limit_clients: 100 }
         - { node: "h:4", connected: 3, limit_clients: 100 }
-      activity:
-        - { node: "h:1", rejected_connections: 72 }
-        - { node: "h:2", rejected_connections: 72 }
-        - { node: "h:3", rejected_connections: 72 }
-        - { node: "h:4", rejected_connections: 2 }
+      counter:
+        - { node: "h:1", name: rejected_connections, total: 72, trend: recent }
+        - { node: "h:2", name: rejected_connections, total: 72, trend: recent }
+        - { node: "h:3", name: rejected_connections, total: 72, trend: recent }
+        - { node: "h:4", name: rejected_connections, total: 2, trend: recent }
+        - { node: "h:4", name: evicted_keys, total: 72, trend: recent }
     expect: []
-  - name: one server has stopped rejecting connections, and another has not
-    given:
-      node:
-        - { node: "h:1", state: answered, uptime_seconds: 60, auth_required: 0 }
-        - { node: "h:2", state: answered, uptime_seconds: 60, auth_required: 0 }
-      config:
-        - { node: "h:1", name: protected-mode, value: "yes", origin: live }
-        - { node: "h:2", name: protected-mode, value: "yes", origin: live }
-      client_load: [{ node: "h:1", connected: 1, limit_clients: 99 }, { node: "h:2", connected: 1, limit_clients: 99 }]
-      activity: [{ node: "h:1", rejected_connections: 50 }, { node: "h:2", rejected_connections: 50 }]
-      past_failure: [{ node: "h:1", name: rejected_connections }]
-    expect: [{ node: "h:2" }]

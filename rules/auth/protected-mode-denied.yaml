@@ -14,7 +14,7 @@ sql: |
       AND EXISTS (SELECT 1 FROM node AS o WHERE o.cluster_enabled = 0), 'sentinel', NULL) AS "case",
     MIN(c.origin) AS refused,
     MIN(c.source) AS source, IIF(n.state = 'protected', n.node, NULL) AS refuses_us,
-    MIN(i.rejected_connections) AS rejected
+    MIN(i.total) AS rejected
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN sentinel_peer AS s ON s.peer = n.node
@@ -25,10 +25,9 @@ sql: |
   -- If a node is far below maxclients, frequent rejections therefore point to protected mode.
   LEFT JOIN config AS p ON p.node = n.node AND p.name = 'protected-mode' AND p.value = 'yes' AND p.origin = 'live'
   LEFT JOIN client_load AS l ON l.node = n.node AND l.connected * 2 < l.limit_clients
-  LEFT JOIN activity AS i ON i.node = p.node AND i.node = l.node
-    AND i.rejected_connections >= 5 AND i.rejected_connections * 10 > n.uptime_seconds AND n.auth_required = 0
-  LEFT JOIN past_failure AS q ON (q.node, q.name) = (n.node, 'rejected_connections')
-  WHERE n.state = 'protected' OR c.target IS NOT NULL OR i.node IS NOT NULL AND q.node IS NULL
+  LEFT JOIN counter AS i ON i.node = p.node AND i.node = l.node AND i.name = 'rejected_connections'
+    AND i.total >= 5 AND i.trend <> 'past' AND n.auth_required = 0
+  WHERE n.state = 'protected' OR c.target IS NOT NULL OR i.node IS NOT NULL
   GROUP BY n.node
 message: "{node:node} runs in protected mode and refuses connections from other hosts"
 impact: Clients and replicas on other hosts cannot connect.{#cluster} The cluster bus is not affected.{/cluster}

@@ -8,14 +8,12 @@ key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
-  SELECT e.node AS node, SUM(e.count) AS count,
-    CAST(SUM(COALESCE(r.per_second, e.per_second)) AS INTEGER) AS per_second,
+  SELECT e.node AS node, SUM(e.total) AS count, CAST(SUM(e.per_second) AS INTEGER) AS per_second,
     (SELECT COUNT(*) FROM open_slot AS o WHERE o.node = e.node) AS open_slots
-  FROM error_stat AS e
-  LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_' || e.error
-  WHERE e.error IN ('ASK', 'TRYAGAIN')
+  FROM counter AS e
+  WHERE e.name IN ('errorstat_ASK', 'errorstat_TRYAGAIN') AND e.trend = 'growing'
   GROUP BY e.node
-  HAVING SUM(COALESCE(r.per_second, e.per_second)) > 10
+  HAVING SUM(e.per_second) > 10
 message: >-
   {node:node} replies with ASK or TRYAGAIN to {per_second:plural(request)} per second because
   {open_slots:plural(slot is|slots are)} being migrated
@@ -35,7 +33,6 @@ evidence:
   - { node: node, info: errorstat_TRYAGAIN }
 falsepositives:
   - "A reshard that is making progress and will finish soon."
-  - "Past errors are ignored. Only ongoing errors are reported."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:

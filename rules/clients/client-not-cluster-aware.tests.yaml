@@ -15,29 +15,23 @@ tests:
     expect: [{ case: never_asks, client: a }]
   - name: a benchmark without cluster mode
     given:
-      error_stat: [{ node: "h:9001", error: MOVED, count: 60000, per_second: 1.0 }]
-      activity: [{ node: "h:9001", commands: 90000 }]
-      rate:
-        - { node: "h:9001", name: errorstat_MOVED, difference: 4000.0, per_second: 2000.0, window_ms: 2000 }
-        - { node: "h:9001", name: total_commands_processed, difference: 2000.0, per_second: 1000.0, window_ms: 2000 }
-    expect: [{ node: "h:9001", per_second: 2000 }]
-  - name: the counters were read only once
+      counter:
+        - { node: "h:1", name: errorstat_MOVED, total: 60000, trend: growing, increase: 4000, per_second: 2000 }
+        - { node: "h:1", name: total_commands_processed, total: 90000, trend: growing, increase: 2000 }
+    expect: [{ node: "h:1", per_second: 2000, severity: null }]
+  - name: pasted text has only the average
     given:
-      error_stat: [{ node: "h:9001", error: MOVED, count: 60000, per_second: 100.0 }]
-      activity: [{ node: "h:9001", commands: 90000 }]
-    expect: [{ node: "h:9001", per_second: 100 }]
+      counter:
+        - { node: "h:1", name: errorstat_MOVED, total: 60000, trend: unmeasured, increase: 60000, per_second: 100 }
+        - { node: "h:1", name: total_commands_processed, total: 90000, trend: unmeasured, increase: 90000 }
+    expect: [{ node: "h:1", per_second: 100, period: average, severity: warning }]
   - name: after a failover long ago, a few among many commands, another error
     given:
-      error_stat:
-        - { node: "h:9001", error: MOVED, count: 60000, per_second: 100.0 }
-        - { node: "h:9002", error: MOVED, count: 60000, per_second: 100.0 }
-        - { node: "h:9003", error: ASK, count: 60000, per_second: 100.0 }
-      activity: [{ node: "h:9001", commands: 90000 }, { node: "h:9002", commands: 90000 },
-        { node: "h:9003", commands: 9 }]
-      rate:
-        - { node: "h:9001", name: errorstat_MOVED, difference: 0.0, per_second: 0.0, window_ms: 2000 }
-        - { node: "h:9002", name: errorstat_MOVED, difference: 30.0, per_second: 15.0, window_ms: 2000 }
-        - { node: "h:9002", name: total_commands_processed, difference: 90000.0, per_second: 45000.0, window_ms: 2000 }
+      counter:
+        - { node: "h:1", name: errorstat_MOVED, total: 60000, trend: past, increase: 0, per_second: 0 }
+        - { node: "h:2", name: errorstat_MOVED, total: 60000, trend: growing, increase: 30, per_second: 15 }
+        - { node: "h:2", name: total_commands_processed, total: 900000, trend: growing, increase: 90000 }
+        - { node: "h:3", name: errorstat_ASK, total: 60000, trend: growing, increase: 200, per_second: 100 }
     expect: []
   - name: sixty MOVED and no query
     given:
@@ -82,13 +76,11 @@ tests:
     expect: []
   - name: clients read from a quiet replica without READONLY, beside a busy master
     given:
-      error_stat: [{ node: "h:4", error: MOVED, count: 900 }]
-      activity: [{ node: "h:1", commands: 900000 }, { node: "h:4", commands: 90 }]
+      counter:
+        - { node: "h:4", name: errorstat_MOVED, total: 900, trend: growing, increase: 80, per_second: 40 }
+        - { node: "h:4", name: total_commands_processed, total: 90, trend: growing, increase: 9 }
+        - { node: "h:1", name: total_commands_processed, total: 900000, trend: growing, increase: 9000 }
       node: [{ node: "h:1", role: master }, { node: "h:4", role: replica }]
-      rate:
-        - { node: "h:4", name: errorstat_MOVED, difference: 80, per_second: 40 }
-        - { node: "h:4", name: total_commands_processed, difference: 9 }
-        - { node: "h:1", name: total_commands_processed, difference: 900 }
     expect: [{ node: "h:4", how: replica }]
   - name: truncated pipelines hide most requests of one client
     given:

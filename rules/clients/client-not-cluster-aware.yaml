@@ -7,24 +7,20 @@ key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
-  SELECT e.node AS node, e.count AS count, CAST(COALESCE(r.per_second, e.per_second) AS INTEGER) AS per_second,
-    a.commands AS commands, IIF(n.role = 'replica', 'replica', 'master') AS how
-  FROM error_stat AS e
-  JOIN activity AS a ON a.node = e.node
+  SELECT e.node AS node, e.total AS count, CAST(e.per_second AS INTEGER) AS per_second,
+    IIF(n.role = 'replica', 'replica', 'master') AS how, IIF(e.trend = 'unmeasured', 'average', '') AS period,
+    IIF(e.trend = 'unmeasured', 'warning', NULL) AS severity
+  FROM counter AS e
   LEFT JOIN node AS n ON n.node = e.node
-  LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_MOVED'
-  LEFT JOIN rate AS c ON c.node = e.node AND c.name = 'total_commands_processed'
-  WHERE e.error = 'MOVED'
-    AND CASE
-      -- The server does not count redirected requests in total_commands_processed.
-      WHEN r.node IS NOT NULL THEN r.per_second > 5 AND r.difference * 20 > COALESCE(c.difference, 0)
-      ELSE e.per_second > 10 AND e.count * 20 > a.commands
-    END
-message: "{node:node} redirects {per_second:plural(request)} per second with MOVED because clients {how}"
+  LEFT JOIN counter AS c ON c.node = e.node AND c.name = 'total_commands_processed'
+  -- The server does not count redirected requests in total_commands_processed.
+  WHERE e.name = 'errorstat_MOVED' AND e.per_second > 5 AND e.increase * 20 > COALESCE(c.increase, 0)
+message: "{node:node} redirects {per_second:plural(request)} per second{period} with MOVED because clients {how}"
 impact: >-
   Each redirected request needs two round trips and a new connection. The request fails if the client does not handle
   MOVED.
 words:
+  period: { average: " on average since startup" }
   how: { replica: "use this replica without READONLY or treat it as a master", master: ignore the slot map }
   why:
     discards_map: ". The client fetches the slot map, but probably ignores the map or calculates slots incorrectly"
@@ -42,7 +38,6 @@ evidence:
   - { node: node, info: total_commands_processed }
 falsepositives:
   - "Redirects in the first seconds after resharding or a failover. rcdoctor checks twice to rule this out."
-  - "Past errors, since the counter accumulates from startup. Only ongoing errors are reported."
 references:
   - "StackExchange/StackExchange.Redis#248"
   - "redis/go-redis#917"

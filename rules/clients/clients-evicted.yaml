@@ -8,17 +8,12 @@ subjects: [node]
 topics: [maxmemory-clients]
 confirm: 2s
 sql: |
-  SELECT i.node AS node, CAST(i.value AS INTEGER) AS evicted, c.value AS limit_value, r.difference AS now,
+  SELECT e.node AS node, e.total AS evicted, c.value AS limit_value,
     IIF(c.value GLOB '*%', MIN(100, 2 * c.value) || '%', MAX(64, c.value / 524288) || 'mb') AS wanted_limit,
-    IIF(q.node IS NULL, NULL, 'warning') AS severity
-  FROM config AS c
-  CROSS JOIN info AS i ON i.node = c.node AND i.field = 'evicted_clients'
-  JOIN node AS n ON n.node = i.node
-  LEFT JOIN rate AS r ON r.node = i.node AND r.name = 'evicted_clients'
-  LEFT JOIN past_failure AS q ON (q.node, q.name) = (i.node, i.field)
-  WHERE c.name = 'maxmemory-clients' AND c.origin = 'live' AND c.value <> '0'
-    -- Report a node that evicted clients during the scan, or more than once a minute on average since startup.
-    AND (r.difference > 0 OR CAST(i.value AS INTEGER) * 60 > n.uptime_seconds)
+    IIF(e.trend = 'growing', NULL, 'warning') AS severity
+  FROM counter AS e
+  JOIN config AS c ON c.node = e.node AND c.name = 'maxmemory-clients' AND c.origin = 'live' AND c.value <> '0'
+  WHERE e.name = 'evicted_clients' AND e.trend <> 'past'
 message: "{node:node} has disconnected {evicted:plural(client)} because total client memory exceeded maxmemory-clients"
 impact: "Evicted clients lose their connection during a request, and may be evicted again after they reconnect."
 explain: |
@@ -31,7 +26,7 @@ evidence:
   - { node: node, info: evicted_clients }
   - { node: node, config: maxmemory-clients }
 falsepositives:
-  - "Evictions that happened long ago, since the counter accumulates from startup."
+  - "A single client that was stopped in a debugger."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:

@@ -1,34 +1,32 @@
 tests:
-  - name: a connection for each command
+  - name: a connection for each command, on a server that has long had few
     given:
-      activity: [{ node: "h:9001", connections: 90000, commands: 95000 }]
-      node: [{ node: "h:9001", uptime_seconds: 600000 }]
-      rate:
-        - { node: "h:9001", name: total_connections_received, difference: 400.0, per_second: 200.0, window_ms: 2000 }
-        - { node: "h:9001", name: total_commands_processed, difference: 500.0, per_second: 250.0, window_ms: 2000 }
-    expect: [{ node: "h:9001", per_second: 200 }]
-  - name: since the start, where the counters were read once
+      counter:
+        - { node: "h:1", name: total_connections_received, total: 90000, trend: growing, increase: 400, per_second: 200 }
+        - { node: "h:1", name: total_commands_processed, total: 99999999, trend: growing, increase: 500 }
+    expect: [{ node: "h:1", per_second: 200, period: "" }]
+  - name: pasted text has only the average
     given:
-      activity: [{ node: "h:9001", connections: 90000, commands: 95000 }]
-      node: [{ node: "h:9001", uptime_seconds: 600 }]
-    expect: [{ node: "h:9001", per_second: 150 }]
+      counter:
+        - { node: "h:1", name: total_connections_received, total: 90000, trend: unmeasured, increase: 90000, per_second: 150 }
+        - { node: "h:1", name: total_commands_processed, total: 95000, trend: unmeasured, increase: 95000 }
+    expect: [{ node: "h:1", per_second: 150, period: average }]
   - name: a rejected replica keeps reconnecting
     given:
-      activity: [{ node: "h:9001", connections: 90000, commands: 95000 }]
-      node: [{ node: "h:9001", uptime_seconds: 600 }]
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down, syncing: 0 }]
+      counter:
+        - { node: "h:1", name: total_connections_received, total: 90000, trend: growing, increase: 400, per_second: 200 }
+        - { node: "h:1", name: total_commands_processed, total: 99999999, trend: growing, increase: 500 }
+      replica_link: [{ node: "h:4", master: "h:1", status: down, syncing: 0 }]
     expect: []
-  - name: this scan, many commands for each, few connections
+  - name: this scan, many commands for each connection, and churn that has ended
     given:
-      activity:
-        - { node: "h:9001", connections: 90, commands: 95 }
-        - { node: "h:9002", connections: 90000, commands: 99999999 }
-        - { node: "h:9003", connections: 90, commands: 95 }
-      node: [{ node: "h:9001", uptime_seconds: 60 }, { node: "h:9002", uptime_seconds: 600 },
-        { node: "h:9003", uptime_seconds: 600 }]
-      rate:
-        - { node: "h:9001", name: total_connections_received, difference: 3.0, per_second: 300.0, window_ms: 10 }
-        - { node: "h:9001", name: total_commands_processed, difference: 5.0, per_second: 500.0, window_ms: 10 }
+      counter:
+        - { node: "h:1", name: total_connections_received, total: 90, trend: growing, increase: 3, per_second: 300 }
+        - { node: "h:1", name: total_commands_processed, total: 95, trend: growing, increase: 5 }
+        - { node: "h:2", name: total_connections_received, total: 90000, trend: growing, increase: 400, per_second: 200 }
+        - { node: "h:2", name: total_commands_processed, total: 95000, trend: growing, increase: 9000 }
+        - { node: "h:3", name: total_connections_received, total: 90000, trend: past, increase: 0, per_second: 0 }
+        - { node: "h:3", name: total_commands_processed, total: 95000, trend: past, increase: 0 }
     expect: []
   - name: one command each
     given:
@@ -45,11 +43,12 @@ tests:
     expect: []
   - name: the counters and a capture show the same client
     given:
-      activity: [{ node: "h:1", connections: 90000, commands: 95000 }]
-      node: [{ node: "h:1", uptime_seconds: 600 }]
+      counter:
+        - { node: "h:1", name: total_connections_received, total: 90000, trend: growing, increase: 400, per_second: 200 }
+        - { node: "h:1", name: total_commands_processed, total: 99999999, trend: growing, increase: 500 }
       traffic_peer: [{ client: 10.0.0.9, node: "h:1", connections: 3000, short_lived: 3000, commands: 3000 }]
       capture_quality: [{ seconds: 20.0 }]
-    expect: [{ node: "h:1", per_second: 150 }, { case: capture, node: "h:1", client: 10.0.0.9 }]
+    expect: [{ node: "h:1", per_second: 200 }, { case: capture, node: "h:1", client: 10.0.0.9 }]
   - name: in a capture, only connections that the client abandons while waiting are timeouts
     parameters: { minimum: 3 }
     given:

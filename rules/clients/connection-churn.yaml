@@ -5,28 +5,21 @@ key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
-  WITH risen AS MATERIALIZED (
-    SELECT r.node AS node, r.name AS name, r.difference AS difference, r.per_second AS per_second FROM rate AS r
-    WHERE r.name IN ('total_connections_received', 'total_commands_processed')
-  )
-  SELECT a.node AS node, CAST(COALESCE(r.per_second, a.connections / n.uptime_seconds) AS INTEGER) AS per_second,
-    a.connections AS connections, a.commands AS commands
-  FROM activity AS a
-  JOIN node AS n ON n.node = a.node
-  LEFT JOIN risen AS r ON r.node = a.node AND r.name = 'total_connections_received'
-  LEFT JOIN risen AS c ON c.node = a.node AND c.name = 'total_commands_processed'
-  WHERE CASE
-      -- rcdoctor itself opens a few connections, so fewer than 20 new connections do not indicate churn.
-      WHEN r.node IS NOT NULL THEN r.difference >= 20 AND r.per_second > 20
-        -- rcdoctor's own commands can hide connection churn during a short scan, so also check the totals since
-        -- startup.
-        AND (r.difference * 5 > c.difference OR a.connections * 5 > a.commands)
-      ELSE n.uptime_seconds >= 60 AND a.connections > 20 * n.uptime_seconds AND a.connections * 5 > a.commands
-    END
+  SELECT r.node AS node, CAST(r.per_second AS INTEGER) AS per_second,
+    IIF(r.trend = 'unmeasured', 'average', '') AS period
+  FROM counter AS r
+  LEFT JOIN counter AS c ON c.node = r.node AND c.name = 'total_commands_processed'
+  -- rcdoctor itself opens a few connections, so fewer than 20 new connections do not indicate churn.
+  WHERE r.name = 'total_connections_received' AND r.increase >= 20 AND r.per_second > 20
+    -- A server that refuses INFO commandstats has no measured increase of its commands.
+    AND COALESCE(r.increase * 5 > c.increase, r.total * 5 > c.total)
     -- A replica with a broken link reconnects constantly, which looks like connection churn on its master.
-    AND a.node NOT IN (SELECT l.master FROM replica_link AS l WHERE l.status = 'down')
+    AND r.node NOT IN (SELECT l.master FROM replica_link AS l WHERE l.status = 'down')
 message: >-
-  {node:node} accepts {per_second:plural(new connection)} per second, and each connection runs only a few commands
+  {node:node} accepts {per_second:plural(new connection)} per second{period}, and each connection runs only a few
+  commands
+words:
+  period: { average: " on average since startup" }
 impact: >-
   Opening a connection costs more than running a command, and far more with TLS. Ports and file descriptors can run out.
 explain: |

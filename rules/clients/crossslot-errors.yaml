@@ -8,12 +8,10 @@ key: [node]
 subjects: [node]
 topics: [CROSSSLOT, EXECABORT]
 sql: |
-  SELECT e.node AS node, e.count AS count, n.uptime_seconds AS uptime_seconds
-  FROM error_stat AS e
-  JOIN node AS n ON n.node = e.node
-  LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_CROSSSLOT'
-  -- Ignore occasional errors. Errors must occur during the scan, or more than once a minute on average since startup.
-  WHERE e.error = 'CROSSSLOT' AND e.count >= 10 AND (e.count * 60 > n.uptime_seconds OR r.difference > 0)
+  SELECT c.node AS node, c.total AS count, n.uptime_seconds AS uptime_seconds
+  FROM counter AS c
+  JOIN node AS n ON n.node = c.node
+  WHERE c.name = 'errorstat_CROSSSLOT' AND c.total >= 10 AND c.trend <> 'past'
 message: >-
   {node:node} has rejected {count:plural(command)} in {uptime_seconds:duration} for using keys from different slots
 impact: "These requests always fail. The bug is in the application, not in the cluster."

@@ -8,8 +8,8 @@ sql: |
     WHERE l.event IN ('expire-cycle', 'expire-del', 'eviction-cycle', 'eviction-del', 'eviction-lazyfree')
       AND l.age_seconds <= 3600 AND (l.last_ms >= 100 OR l.max_ms >= 100 AND l.age_seconds < 60)
     UNION ALL
-    SELECT a.node, 'expire_share', NULL FROM activity AS a JOIN node AS n ON n.node = a.node
-    WHERE n.uptime_seconds >= 600 AND a.expire_cycle_ms * 100 > n.uptime_seconds * 1000 * 15
+    SELECT r.node, 'expire_share', NULL FROM rate AS r
+    WHERE r.name = 'expire_cycle_cpu_milliseconds' AND r.window_ms >= 1000 AND r.per_second > 150
   )
   SELECT s.node AS node, MIN(s.what) AS what, MAX(s.ms) AS longest_ms,
     IIF(MIN(s.what) LIKE 'eviction%', 'eviction', 'expiry') AS how, a.expired_keys AS expired,

@@ -1,29 +1,35 @@
 tests:
-  - name: one slot of many
+  - name: one slot is busy now, and another was busier in the past
     given:
-      slot_stat:
-        - { node: "h:9001", slot: 42, keys: 3, cpu_us: 900000000 }
-        - { node: "h:9001", slot: 43, keys: 3, cpu_us: 10 }
-      info: [{ node: "h:9001", field: eventloop_duration_cmd_sum, value: "1000000000" }]
-      node: [{ node: "h:9001", role: master, slots_owned: 5461, uptime_seconds: 5000 }]
-    expect: [{ node: "h:9001", slot: 42, percent: 90 }]
-  - name: a quiet node, an even load, time not counted, few slots
-    given:
-      slot_stat:
-        - { node: "h:9001", slot: 42, keys: 3, cpu_us: 900 }
-        - { node: "h:9002", slot: 43, keys: 3, cpu_us: 100000000 }
-        - { node: "h:9003", slot: 44, keys: 3 }
-        - { node: "h:9004", slot: 45, keys: 3, cpu_us: 900000000 }
-      info:
-        - { node: "h:9001", field: eventloop_duration_cmd_sum, value: "1000" }
-        - { node: "h:9002", field: eventloop_duration_cmd_sum, value: "1000000000" }
-        - { node: "h:9003", field: eventloop_duration_cmd_sum, value: "1000000000" }
-        - { node: "h:9004", field: eventloop_duration_cmd_sum, value: "1000000000" }
+      slot_stat: [{ node: "h:1", slot: 42, keys: 3, cpu_us: 900000 }, { node: "h:1", slot: 43, cpu_us: 900000000 }]
+      rate:
+        - { node: "h:1", name: slot_cpu_42, per_second: 450000 }
+        - { node: "h:1", name: slot_cpu_43, per_second: 10 }
+        - { node: "h:1", name: eventloop_duration_cmd_sum, per_second: 500000 }
       node:
-        - { node: "h:9001", role: master, slots_owned: 5461, uptime_seconds: 5000 }
-        - { node: "h:9002", role: master, slots_owned: 5461, uptime_seconds: 5000 }
-        - { node: "h:9003", role: master, slots_owned: 5461, uptime_seconds: 5000 }
-        - { node: "h:9004", role: master, slots_owned: 1, uptime_seconds: 5000 }
+        - { node: "h:1", role: master, slots_owned: 5461 }
+    expect: [{ node: "h:1", slot: 42, percent: 90 }]
+  - name: a quiet node, an even load, a replica, few slots
+    given:
+      slot_stat:
+        - { node: "h:1", slot: 42 }
+        - { node: "h:2", slot: 42 }
+        - { node: "h:3", slot: 42 }
+        - { node: "h:4", slot: 42 }
+      rate:
+        - { node: "h:1", name: slot_cpu_42, per_second: 900 }
+        - { node: "h:1", name: eventloop_duration_cmd_sum, per_second: 1000 }
+        - { node: "h:2", name: slot_cpu_42, per_second: 50000 }
+        - { node: "h:2", name: eventloop_duration_cmd_sum, per_second: 500000 }
+        - { node: "h:3", name: slot_cpu_42, per_second: 450000 }
+        - { node: "h:3", name: eventloop_duration_cmd_sum, per_second: 500000 }
+        - { node: "h:4", name: slot_cpu_42, per_second: 450000 }
+        - { node: "h:4", name: eventloop_duration_cmd_sum, per_second: 500000 }
+      node:
+        - { node: "h:1", role: master, slots_owned: 5461 }
+        - { node: "h:2", role: master, slots_owned: 5461 }
+        - { node: "h:3", role: replica, slots_owned: 5461 }
+        - { node: "h:4", role: master, slots_owned: 1 }
     expect: []
   - name: nine of ten requests in a capture
     given:
@@ -70,24 +76,22 @@ tests:
       redirect: [{ client: 10.0.0.9, node: "h:1" }]
     parameters: { slots: 2 }
     expect: [{ slot: 5, percent: 90 }]
-  - name: a master and its replica serve a hot slot, and another master is busy with many
+  - name: a slot that was hot is empty and idle by now, on a node that is still busy
     given:
-      slot_stat: [{ node: "h:1", slot: 42, cpu_us: 900000 }, { node: "h:4", slot: 42, cpu_us: 900000 },
-        { node: "h:2", slot: 7, cpu_us: 1000 }]
-      info:
-        - { node: "h:1", field: eventloop_duration_cmd_sum, value: "1000000" }
-        - { node: "h:4", field: eventloop_duration_cmd_sum, value: "1000000" }
-        - { node: "h:2", field: eventloop_duration_cmd_sum, value: "1500000" }
+      slot_stat: [{ node: "h:1", slot: 42, keys: 0, cpu_us: 900000000 }]
+      info: [{ node: "h:1", field: eventloop_duration_cmd_sum, value: "1000000000" }]
+      rate:
+        - { node: "h:1", name: eventloop_duration_cmd_sum, per_second: 500000 }
       node:
-        - { node: "h:1", role: master, slots_owned: 99, uptime_seconds: 5 }
-        - { node: "h:4", role: replica, slots_owned: 99, uptime_seconds: 5 }
-        - { node: "h:2", role: master, slots_owned: 99, uptime_seconds: 5 }
-    expect: [{ node: "h:1", percent: 90 }]
-  - name: the slots have taken more time since INFO was read
+        - { node: "h:1", role: master, slots_owned: 5461 }
+    expect: []
+  - name: the slots were measured over a busier period than the total
     given:
-      slot_stat: [{ node: "h:1", slot: 42, cpu_us: 900000 }, { node: "h:1", slot: 7, cpu_us: 100000 }]
-      info:
-        - { node: "h:1", field: eventloop_duration_sum, value: "1500000" }
-        - { node: "h:1", field: eventloop_duration_cmd_sum, value: "800000" }
-      node: [{ node: "h:1", role: master, slots_owned: 99, uptime_seconds: 5 }]
+      slot_stat: [{ node: "h:1", slot: 42 }, { node: "h:1", slot: 7 }]
+      rate:
+        - { node: "h:1", name: slot_cpu_42, per_second: 900000 }
+        - { node: "h:1", name: slot_cpu_7, per_second: 100000 }
+        - { node: "h:1", name: eventloop_duration_cmd_sum, per_second: 800000 }
+      node:
+        - { node: "h:1", role: master, slots_owned: 99 }
     expect: [{ slot: 42, percent: 90 }]

@@ -1,6 +1,7 @@
 title: One slot receives a large share of the load
 severity: warning
 applies: ">=8.0"
+confirm: 2s
 replaces: [traffic/hot-slot]
 key: [node, slot]
 subjects: [node]
@@ -8,23 +9,24 @@ parameters:
   percent: { default: 50, unit: "%", meaning: share of the load at which a slot is considered hot }
 sql: |
   WITH top AS MATERIALIZED (
-    SELECT s.node AS node, s.slot AS slot, MAX(s.cpu_us) AS cpu_us, s.keys AS keys, TOTAL(s.cpu_us) AS slots_us
+    SELECT s.node AS node, s.slot AS slot, MAX(r.per_second) AS slot_us, s.keys AS keys, TOTAL(r.per_second) AS slots_us
     FROM slot_stat AS s
+    JOIN rate AS r ON r.node = s.node AND r.name = 'slot_cpu_' || s.slot
     GROUP BY s.node
   ),
   total AS MATERIALIZED (
     -- INFO commandstats counts the time of commands in transactions and scripts twice, so use
     -- eventloop_duration_cmd_sum as the total command time.
-    SELECT t.node AS node, MAX(CAST(i.value AS INTEGER), CAST(t.slots_us AS INTEGER)) AS us
+    SELECT t.node AS node, MAX(r.per_second, t.slots_us) AS us
     FROM top AS t
-    JOIN info AS i ON i.node = t.node AND i.field = 'eventloop_duration_cmd_sum'
+    JOIN rate AS r ON r.node = t.node AND r.name = 'eventloop_duration_cmd_sum'
   )
-  SELECT s.node AS node, s.slot AS slot, s.cpu_us * 100 / t.us AS percent, s.keys AS keys, n.slots_owned AS slots_owned
+  SELECT s.node AS node, s.slot AS slot, CAST(s.slot_us * 100 / t.us AS INTEGER) AS percent, s.keys AS keys
   FROM top AS s
   JOIN total AS t ON t.node = s.node
   JOIN node AS n ON n.node = s.node AND n.role = 'master'
-  -- A slot with a large share of the load is harmless if the node has few slots or is mostly idle.
-  WHERE s.cpu_us * 100 > t.us * :percent AND n.slots_owned >= 10 AND t.us > n.uptime_seconds * 100000
+  -- A large share is harmless if the node has few slots, or runs commands for less than a tenth of each second.
+  WHERE s.slot_us * 100 > t.us * :percent AND n.slots_owned >= 10 AND t.us > 100000
 message: "Slot {slot} ({keys:plural(key)}) accounts for {percent}% of the command time on {node:node}"
 impact: >-
   The hot slot limits the throughput of its node. Adding nodes or rebalancing does not help, because a slot can't be
@@ -40,7 +42,7 @@ breaks: [balance]
 explains: [clients/cpu-saturated, slots/data-unbalanced]
 evidence:
   - source: "{node:node} CLUSTER SLOT-STATS ORDERBY CPU-USEC"
-    text: "slot {slot}: {percent}% of total command time, {keys} keys"
+    text: "slot {slot}: {percent}% of the command time during the scan, {keys} keys"
 falsepositives:
   - "A mostly idle node whose few commands use one slot."
   - "A node with a handful of slots."

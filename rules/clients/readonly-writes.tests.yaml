@@ -1,15 +1,16 @@
 tests:
-  - name: a hundred in half an hour
+  - name: a hundred errors since a recent start
     given:
-      error_stat: [{ node: "h:9004", error: READONLY, count: 100 }]
-      node: [{ node: "h:9004", role: replica, uptime_seconds: 1800 }]
-    expect: [{ node: "h:9004", count: 100, case: cluster }]
-  - name: a few during a failover, or long ago
+      counter: [{ node: "h:4", name: errorstat_READONLY, total: 100, trend: recent }]
+      node: [{ node: "h:4", role: replica, uptime_seconds: 300 }]
+    expect: [{ node: "h:4", count: 100, case: cluster }]
+  - name: a few errors during a failover, past errors, or another error
     given:
-      error_stat: [{ node: "h:9004", error: READONLY, count: 4 }, { node: "h:9005", error: READONLY, count: 400 }]
-      node:
-        - { node: "h:9004", role: replica, uptime_seconds: 60 }
-        - { node: "h:9005", role: replica, uptime_seconds: 9000000 }
+      counter:
+        - { node: "h:4", name: errorstat_READONLY, total: 4, trend: recent }
+        - { node: "h:5", name: errorstat_READONLY, total: 400, trend: past }
+        - { node: "h:5", name: errorstat_MOVED, total: 400, trend: growing }
+      node: [{ node: "h:4", role: replica, uptime_seconds: 60 }, { node: "h:5", role: replica, uptime_seconds: 900000 }]
     expect: []
   - name: the address of the old master stands in the settings
     given:
@@ -109,11 +110,3 @@ tests:
         - { node: "h:1", host: ops, kind: normal, own: 1 }
         - { node: "h:1", host: lb, kind: normal, command: ping }
     expect: [{ node: "h:1", master: "h:2", name: main, how: stale, client_host: web, working: null }]
-  - name: a cluster replica had errors in the past, and another has them now
-    given:
-      error_stat: [{ node: "h:4", error: READONLY, count: 400 }]
-      node: [{ node: "h:4", uptime_seconds: 9000000 }]
-      rate:
-        - { node: "h:5", name: errorstat_READONLY, difference: 1 }
-        - { node: "h:4", name: errorstat_MOVED, difference: 9 }
-    expect: []

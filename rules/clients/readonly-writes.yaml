@@ -29,11 +29,10 @@ cases:
   cluster:
     for: cluster
     sql: |
-      SELECT e.node AS node, e.count AS count, n.uptime_seconds AS uptime_seconds, n.role AS role
-      FROM error_stat AS e
-      JOIN node AS n ON n.node = e.node
-      LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_READONLY'
-      WHERE e.error = 'READONLY' AND e.count >= 10 AND (e.count * 60 > n.uptime_seconds OR r.difference > 0)
+      SELECT c.node AS node, c.total AS count, n.uptime_seconds AS uptime_seconds, n.role AS role
+      FROM counter AS c
+      JOIN node AS n ON n.node = c.node
+      WHERE c.name = 'errorstat_READONLY' AND c.total >= 10 AND c.trend <> 'past'
     message: >-
       {node:node} (currently a {role}) has rejected {count:plural(write)} with READONLY in {uptime_seconds:duration}
     evidence:

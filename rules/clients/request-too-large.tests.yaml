@@ -1,34 +1,25 @@
 tests:
-  - name: nine times in a minute
+  - name: clients are disconnected during the scan
     given:
-      activity: [{ node: "h:1", query_limit_disconnections: 9 }]
-      node: [{ node: "h:1", uptime_seconds: 60 }]
-      config:
-        - { node: "h:1", name: client-query-buffer-limit, value: "1048576", origin: live }
-    expect: [{ node: "h:1", times: 9, limit_lowered: 1 }]
+      counter: [{ node: "h:1", name: client_query_buffer_limit_disconnections, total: 9, trend: growing }]
+      config: [{ node: "h:1", name: client-query-buffer-limit, value: "1048576", origin: live }]
+    expect: [{ node: "h:1", times: 9, limit_lowered: 1, severity: null }]
   - name: only the running limit of this node counts
     given:
-      activity: [{ node: "h:1", query_limit_disconnections: 9 }]
-      node: [{ node: "h:1", uptime_seconds: 60 }]
+      counter: [{ node: "h:1", name: client_query_buffer_limit_disconnections, total: 9, trend: growing }]
       config:
         - { node: "h:2", name: client-query-buffer-limit, value: "1048576", origin: live }
         - { node: "h:1", name: client-query-buffer-limit, value: "1048576", origin: /redis.conf }
         - { node: "h:1", name: hz, value: "10", origin: live }
     expect: [{ node: "h:1", limit_lowered: null }]
-  - name: once, or a few times in a day
+  - name: once, long ago, or for another reason
     given:
-      activity: [{ node: "h:1", query_limit_disconnections: 1 }, { node: "h:2", query_limit_disconnections: 9 }]
-      node: [{ node: "h:1", uptime_seconds: 60 }, { node: "h:2", uptime_seconds: 86400 }]
+      counter:
+        - { node: "h:1", name: client_query_buffer_limit_disconnections, total: 1, trend: growing }
+        - { node: "h:2", name: client_query_buffer_limit_disconnections, total: 9, trend: past }
+        - { node: "h:2", name: evicted_clients, total: 9, trend: growing }
     expect: []
   - name: the failures have stopped
     given:
-      node: [{ node: "h:1", state: answered, user: default, uptime_seconds: 60 }]
-      activity: [{ node: "h:1", query_limit_disconnections: 9 }]
-      past_failure: [{ node: "h:1", name: client_query_buffer_limit_disconnections }]
+      counter: [{ node: "h:1", name: client_query_buffer_limit_disconnections, total: 9, trend: recent }]
     expect: [{ node: "h:1", severity: warning }]
-  - name: the failures have stopped only on another node
-    given:
-      node: [{ node: "h:1", state: answered, user: default, uptime_seconds: 60 }]
-      activity: [{ node: "h:1", query_limit_disconnections: 9 }]
-      past_failure: [{ node: "h:2", name: client_query_buffer_limit_disconnections }]
-    expect: [{ node: "h:1", severity: null }]

@@ -8,13 +8,11 @@ subjects: [node]
 topics: [client-query-buffer-limit]
 confirm: 2s
 sql: |
-  SELECT a.node AS node, a.query_limit_disconnections AS times, IIF(q.node IS NULL, NULL, 'warning') AS severity,
+  SELECT a.node AS node, a.total AS times, IIF(a.trend = 'growing', NULL, 'warning') AS severity,
     (SELECT c.value + 0 < 1073741824 FROM config AS c
       WHERE c.node = a.node AND c.name = 'client-query-buffer-limit' AND c.origin = 'live') AS limit_lowered
-  FROM activity AS a JOIN node AS n ON n.node = a.node
-  LEFT JOIN past_failure AS q ON (q.node, q.name) = (a.node, 'client_query_buffer_limit_disconnections')
-  -- Ignore disconnections that occur less than once every ten minutes on average.
-  WHERE a.query_limit_disconnections >= 2 AND a.query_limit_disconnections * 600 > n.uptime_seconds
+  FROM counter AS a
+  WHERE a.name = 'client_query_buffer_limit_disconnections' AND a.total >= 2 AND a.trend <> 'past'
 message: >-
   {node:node} has disconnected clients {times:plural(time)} because a request exceeded client-query-buffer-limit
 impact: "The oversized requests fail, and the client sees only a closed connection."

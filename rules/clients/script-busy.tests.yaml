@@ -34,13 +34,15 @@ tests:
     expect: [{ culprit: 10.0.0.8 }]
   - name: it was tried twice
     given:
-      error_stat: [{ node: "h:9001", error: UNKILLABLE, count: 2 }]
-      node: [{ node: "h:9001", state: answered, uptime_seconds: 600 }]
-    expect: [{ case: unkillable, node: "h:9001", count: 2 }]
-  - name: other errors
+      counter: [{ node: "h:1", name: errorstat_UNKILLABLE, total: 2, trend: recent }]
+      node: [{ node: "h:1", state: answered, uptime_seconds: 600 }]
+    expect: [{ case: unkillable, node: "h:1", count: 2 }]
+  - name: other errors, and attempts long ago
     given:
-      error_stat: [{ node: "h:9001", error: NOTBUSY, count: 2 }]
-      node: [{ node: "h:9001", state: answered, uptime_seconds: 600 }]
+      counter:
+        - { node: "h:1", name: errorstat_NOTBUSY, total: 2, trend: growing }
+        - { node: "h:1", name: errorstat_UNKILLABLE, total: 2, trend: past }
+      node: [{ node: "h:1", state: answered, uptime_seconds: 600000 }]
     expect: []
   - name: loading
     given: { traffic_error: [{ client: 10.0.0.9, node: "h:1", command: GET, code: LOADING, count: 3, first_frame: 5 }] }

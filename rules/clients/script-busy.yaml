@@ -107,10 +107,10 @@ cases:
     title: A script could not be killed because it had already written data
     severity: warning
     sql: |
-      SELECT e.node AS node, e.count AS count, COALESCE(n.uptime_seconds, 0) AS uptime_seconds
-      FROM error_stat AS e
-      JOIN node AS n ON n.node = e.node
-      WHERE e.error = 'UNKILLABLE'
+      SELECT c.node AS node, c.total AS count, n.uptime_seconds AS uptime_seconds
+      FROM counter AS c
+      JOIN node AS n ON n.node = c.node
+      WHERE c.name = 'errorstat_UNKILLABLE' AND c.trend <> 'past'
     message: >-
       {node:node} could not kill a script that had already written data ({count} attempts in {uptime_seconds:duration})
     impact: >-

@@ -1,41 +1,32 @@
 tests:
   - name: a hundred a second
     given:
-      command_stat: [{ node: "h:1", command: "cluster|slots", calls: 100000, duration_us: 1 }]
-      node: [{ node: "h:1", uptime_seconds: 1000 }]
+      counter:
+        - { node: "h:1", name: slot_map_requests, total: 100000, trend: growing, increase: 200, per_second: 100 }
     expect: [{ node: "h:1", per_second: 100 }]
   - name: clients that all have just asked
     given:
-      command_stat: [{ node: "h:1", command: "cluster|shards", calls: 100 }]
-      node: [{ node: "h:1", uptime_seconds: 100000 }]
+      counter:
+        - { node: "h:1", name: slot_map_requests, total: 100, trend: past }
+        - { node: "h:2", name: slot_map_requests, total: 100, trend: past }
       client: [{ node: "h:1", command: "cluster|shards", idle_seconds: 0, own: 0, host: a }]
     parameters: { clients: 1 }
     expect: [{ node: "h:1", clients: 1, host: a }]
-  - name: each client once
+  - name: a storm that has ended, the requests of this scan, and another counter
     given:
-      command_stat: [{ node: "h:1", command: "cluster|slots", calls: 400 },
-        { node: "h:1", command: get, calls: 100000000 }]
-      node: [{ node: "h:1", uptime_seconds: 1000 }]
-      client: [{ node: "h:1", command: "cluster|slots", idle_seconds: 0, own: 1, host: a }]
+      counter:
+        - { node: "h:1", name: slot_map_requests, total: 90000000, trend: past, increase: 0, per_second: 0 }
+        - { node: "h:2", name: slot_map_requests, total: 9, trend: growing, increase: 2, per_second: 400 }
+        - { node: "h:2", name: total_commands_processed, total: 90000, trend: growing, increase: 900, per_second: 450 }
     expect: []
   - name: clients that do something else, or asked long ago
     given:
-      command_stat: [{ node: "h:1", command: "cluster|slots", calls: 4 }]
-      node: [{ node: "h:1", uptime_seconds: 1000 }]
+      counter: [{ node: "h:1", name: slot_map_requests, total: 4, trend: past }]
       client:
         - { node: "h:1", command: get, idle_seconds: 0, own: 0, host: a }
         - { node: "h:1", command: "cluster|slots", idle_seconds: 60, own: 0, host: a }
     parameters: { clients: 1 }
     expect: []
-  - name: of two nodes one is asked all the time
-    given:
-      command_stat:
-        - { node: "h:1", command: "cluster|slots", calls: 4 }
-        - { node: "h:2", command: "cluster|slots", calls: 100000 }
-      node: [{ node: "h:1", uptime_seconds: 1000 }, { node: "h:2", uptime_seconds: 1000 }]
-      client: [{ node: "h:2", command: "cluster|slots", idle_seconds: 0, own: 0, host: a }]
-    parameters: { clients: 1 }
-    expect: [{ node: "h:2", clients: 1 }]
   - name: before each command
     given:
       capture_quality: [{ seconds: 10.0 }]

@@ -1,6 +1,7 @@
 title: Clients keep requesting the slot map
 severity: warning
 applies: ">=7.0"
+confirm: 2s
 for: cluster
 replaces: [traffic/map-asked-always]
 key: [node]
@@ -9,25 +10,21 @@ parameters:
   clients: { default: 20, meaning: minimum number of clients of one node that have just requested the slot map }
   rate: { default: 50, unit: requests/s, meaning: minimum rate of slot map requests }
 sql: |
-  WITH asked AS (
-    SELECT s.node AS node, SUM(s.calls) AS calls
-    FROM command_stat AS s
-    WHERE s.command IN ('cluster|slots', 'cluster|shards', 'cluster|nodes')
-    GROUP BY s.node
-  ),
-  asking AS (
+  WITH asking AS (
     SELECT c.node AS node, COUNT(*) AS clients, MIN(c.host) AS host, MIN(c.library) AS library
     FROM client AS c
     WHERE c.command IN ('cluster|slots', 'cluster|shards', 'cluster|nodes') AND c.idle_seconds <= 1
     GROUP BY c.node
   )
-  SELECT a.node AS node, a.calls / MAX(1, n.uptime_seconds) AS per_second, a.calls AS calls, k.clients AS clients,
-    k.host AS host, k.library AS library
-  FROM asked AS a
-  JOIN node AS n ON n.node = a.node
+  SELECT a.node AS node, CAST(COALESCE(a.per_second, 0) AS INTEGER) AS per_second, a.total AS calls,
+    k.clients AS clients, k.host AS host, k.library AS library, IIF(a.trend = 'unmeasured', 'average', '') AS period
+  FROM counter AS a
   LEFT JOIN asking AS k ON k.node = a.node
-  WHERE a.calls > :rate * MAX(10, n.uptime_seconds) OR k.clients >= :clients
-message: "{node:node} has received {calls:number} requests for the slot map ({per_second} per second on average)"
+  -- rcdoctor itself requests the slot map a few times.
+  WHERE a.name = 'slot_map_requests' AND (a.increase >= 20 AND a.per_second > :rate OR k.clients >= :clients)
+message: "{node:node} has received {calls:number} requests for the slot map ({per_second} per second{period})"
+words:
+  period: { average: " on average since startup" }
 impact: "The node rebuilds the large reply each time, which leaves less CPU time for other requests."
 explain: |
   A client needs the slot map at startup, and after a reshard or failover. Thousands of clients that refresh it on every

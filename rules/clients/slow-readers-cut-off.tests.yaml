@@ -24,21 +24,24 @@ tests:
     expect: []
   - name: no log, but the counter
     given:
-      node: [{ node: "h:1", uptime_seconds: 60 }]
-      activity: [{ node: "h:1", output_limit_disconnections: 5, full_syncs: 1, partial_syncs: 0 }]
+      counter:
+        - { node: "h:1", name: client_output_buffer_limit_disconnections, total: 5, trend: recent, recent: 5 }
+        - { node: "h:1", name: syncs, total: 1, trend: recent }
       replication: [{ node: "h:1", replicas: 1 }]
-    expect: [{ case: subscribers, times: 5 }]
+    expect: [{ case: subscribers, times: 5, severity: warning }]
   - name: those were replicas
     given:
-      node: [{ node: "h:1", uptime_seconds: 60 }]
-      activity: [{ node: "h:1", output_limit_disconnections: 5, full_syncs: 6, partial_syncs: 0 }]
+      counter:
+        - { node: "h:1", name: client_output_buffer_limit_disconnections, total: 5, trend: recent, recent: 5 }
+        - { node: "h:1", name: syncs, total: 6, trend: recent }
       replication: [{ node: "h:1", replicas: 1 }]
     expect: []
-  - name: more replicas than syncs, as after CONFIG RESETSTAT
+  - name: one disconnection, and more replicas than syncs, as after CONFIG RESETSTAT
     given:
-      node: [{ node: "h:1", uptime_seconds: 60 }]
-      activity: [{ node: "h:1", output_limit_disconnections: 0, full_syncs: 0, partial_syncs: 0 }]
-      replication: [{ node: "h:1", replicas: 2 }]
+      counter:
+        - { node: "h:1", name: client_output_buffer_limit_disconnections, total: 1, trend: recent, recent: 1 }
+        - { node: "h:1", name: syncs, total: 1, trend: recent }
+      replication: [{ node: "h:1", replicas: 3 }]
     expect: []
   - name: a subscriber
     given:
@@ -88,14 +91,10 @@ tests:
     given:
       node: [{ node: "h:1", uptime_seconds: 9000 }, { node: "h:2", uptime_seconds: 9000 },
         { node: "h:3", uptime_seconds: 60 }]
-      activity:
-        - { node: "h:1", output_limit_disconnections: 50, full_syncs: 0, partial_syncs: 0 }
-        - { node: "h:2", output_limit_disconnections: 50, full_syncs: 0, partial_syncs: 0 }
-        - { node: "h:3", output_limit_disconnections: 5, full_syncs: 0, partial_syncs: 0 }
-      replication: [{ node: "h:1", replicas: 0 }, { node: "h:2", replicas: 0 }, { node: "h:3", replicas: 0 }]
-      rate:
-        - { node: "h:1", name: client_output_buffer_limit_disconnections, difference: 2 }
-        - { node: "h:2", name: expired_keys, difference: 9 }
+      counter:
+        - { node: "h:1", name: client_output_buffer_limit_disconnections, total: 50, trend: growing, recent: 2 }
+        - { node: "h:2", name: client_output_buffer_limit_disconnections, total: 50, trend: past, recent: 0 }
+        - { node: "h:3", name: client_output_buffer_limit_disconnections, total: 5, trend: recent, recent: 5 }
       output_limit: [{ node: "h:1", kind: normal, hard_bytes: 1048576 },
         { node: "h:1", kind: pubsub, hard_bytes: 33554432 }, { node: "h:3", kind: normal, hard_bytes: 0 }]
       log_event:

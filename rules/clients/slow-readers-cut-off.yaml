@@ -14,27 +14,26 @@ sql: |
     WHERE e.kind = 'client-buffer-overflow' AND e.age_seconds < 600 AND e.since_start IS NOT 0
   ),
   cut AS (
-    SELECT e.node AS node, e.times AS times, e.text AS text, e.pubsub AS pubsub FROM logged AS e
+    SELECT e.node AS node, e.times AS times, e.text AS text, e.pubsub AS pubsub, q.node IS NULL AS continues
+    FROM logged AS e
+    LEFT JOIN past_failure AS q ON (q.node, q.name) = (e.node, 'client-buffer-overflow')
     UNION ALL
     -- If the log shows no disconnections, use the disconnection counter in INFO instead.
-    SELECT a.node, IIF(n.uptime_seconds < 600, a.output_limit_disconnections, CAST(r.difference AS INTEGER)), NULL,
-      COALESCE(l.hard_bytes, 0) = 0
-    FROM node AS n
-    LEFT JOIN activity AS a ON a.node = n.node
-    LEFT JOIN replication AS p ON p.node = n.node
-    LEFT JOIN output_limit AS l ON l.node = n.node AND l.kind = 'normal'
-    LEFT JOIN rate AS r ON r.node = n.node AND r.name = 'client_output_buffer_limit_disconnections'
-    -- The disconnection counter includes replicas, so allow one disconnection for each time that a replica resynced.
-    WHERE a.output_limit_disconnections > 1 + MAX(0, a.full_syncs + a.partial_syncs - p.replicas)
-      AND (n.uptime_seconds < 600 OR r.difference > 0) AND n.node NOT IN (SELECT e.node FROM logged AS e)
+    SELECT c.node, c.recent, NULL, COALESCE(l.hard_bytes, 0) = 0, c.trend = 'growing'
+    FROM counter AS c
+    LEFT JOIN counter AS s ON s.node = c.node AND s.name = 'syncs'
+    LEFT JOIN replication AS p ON p.node = c.node
+    LEFT JOIN output_limit AS l ON l.node = c.node AND l.kind = 'normal'
+    WHERE c.name = 'client_output_buffer_limit_disconnections' AND c.trend <> 'past'
+      -- The disconnection counter includes replicas, so allow one disconnection for each time that a replica resynced.
+      AND c.total > 1 + MAX(0, COALESCE(s.total - p.replicas, 0))
+      AND c.node NOT IN (SELECT e.node FROM logged AS e)
   )
-  SELECT e.node AS node, e.times AS times, e.text AS text, IIF(q.node IS NULL, NULL, 'warning') AS severity,
+  SELECT e.node AS node, e.times AS times, e.text AS text, IIF(e.continues, NULL, 'warning') AS severity,
     CASE WHEN e.pubsub THEN 'subscribers' WHEN l.hard_bytes > 0 THEN 'limited' END AS "case",
     (SELECT o.hard_bytes >= 268435456 FROM output_limit AS o
       WHERE (o.node, o.kind) = (e.node, 'pubsub')) AS pubsub_raised
   FROM cut AS e
-  LEFT JOIN past_failure AS q ON (q.node, q.name)
-    = (e.node, IIF(e.text IS NULL, 'client_output_buffer_limit_disconnections', 'client-buffer-overflow'))
   -- Check whether normal clients have an output buffer limit. By default, their buffers are unlimited.
   LEFT JOIN output_limit AS l ON l.node = e.node AND l.kind = 'normal'
 message: "{node:node} has disconnected clients {times:plural(time)} in a 10-minute period"

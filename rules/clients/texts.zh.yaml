@@ -35,9 +35,10 @@ big-key:
     measured: { message: "{node:node} 上有一个非常大的键：一个 {kind} 占 {bytes:bytes}" }
 client-not-cluster-aware:
   title: 客户端一再访问错误的节点
-  message: "{node:node} 的客户端{how}：它每秒用 MOVED 重定向 {per_second:number} 个请求"
+  message: "{node:node} 的客户端{how}：它每秒用 MOVED 重定向 {per_second:number} 个请求{period}"
   impact: 每个这样的请求都需要两次往返和一个新连接；如果客户端根本不懂 MOVED，请求就会失败。
   words:
+    period: { average: （启动以来的平均值） }
     how: { replica: "没有发送 READONLY 就使用这个从节点，或把它当成了主节点", master: 不理会槽映射 }
     why: { discards_map: "。客户端获取了槽映射，但很可能没有使用，或者算错了槽" }
   explain: "集群客户端保存槽映射，直接询问正确的节点；MOVED 告诉它映射已过期，它会重新获取。所以 reshard 或故障转移之后会有少量 MOVED，然后就安静了。持续不断的 MOVED 说明客户端不支持集群、\
@@ -165,7 +166,9 @@ commands-refused:
           模块和 rename-command 配置。"
 connection-churn:
   title: 客户端几乎每条命令都新建连接
-  message: "{node:node} 每秒接受 {per_second:number} 个新连接，每个连接只执行很少的命令"
+  message: "{node:node} 每秒接受 {per_second:number} 个新连接{period}，每个连接只执行很少的命令"
+  words:
+    period: { average: （启动以来的平均值） }
   impact: 建立连接比执行命令更贵，用 TLS 时要贵上百倍；端口和文件描述符会耗尽。
   explain: "客户端应当保持连接。如果每个请求都新建连接（脚本、没有 pconnect 的 PHP、云函数、太小或关闭太快的连接池、过于频繁的健康检查），节点就忙于接受、认证和关闭连接。\
     每个关闭的连接还会占用客户端的一个端口一分钟：每秒超过几百个时，客户端会耗尽端口。手动查看：两次执行 INFO stats，\
@@ -535,7 +538,9 @@ shard-unavailable:
     - 请从报告为此问题列出的事实或服务器日志中查找原因。
 slot-map-storm:
   title: 客户端不停地查询槽映射
-  message: "{node:node} 被查询槽映射 {calls:number} 次，每秒 {per_second} 次"
+  message: "{node:node} 被查询槽映射 {calls:number} 次，每秒 {per_second} 次{period}"
+  words:
+    period: { average: （启动以来的平均值） }
   impact: 应答很大，而且每次都要重新生成，处理请求的 CPU 所剩无几。
   explain: "客户端只在启动时，以及重新分片或故障转移之后需要槽映射。成千上万个客户端一出错就刷新，或者每个请求都新建集群客户端，会让节点忙于应付。负担随节点数乘以客户端数增长。手动查看：\
     两次执行 INFO commandstats，看 cmdstat_cluster|slots、|shards 和 |nodes。"

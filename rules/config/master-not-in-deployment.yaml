@@ -25,4 +25,5 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"]
 fix:
   - advice:
-      - text: Correct the master's address at {place}. The examined files define a master at {host}:{port}.
+      - text: Correct the master's address at {place}.
+      - text: The examined files define a master at {host}:{port}.

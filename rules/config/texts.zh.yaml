@@ -437,7 +437,8 @@ master-not-in-deployment:
     该部署有主节点，但这个地址既不指向它，也不指向其他服务。常见原因是服务改名、端口变更，或者使用了 Docker 曾经分配给
     主节点的 IP 地址。在容器内，127.0.0.1 是容器自身。手动查看：从相应的主机或容器对该地址执行 redis-cli ROLE。
   fix:
-    - 修正 {place} 处的地址。这些文件中的主节点位于 {host}:{port}。
+    - 修正 {place} 处的地址。
+    - 这些文件中的主节点位于 {host}:{port}。
 member-not-started:
   title: 启动脚本遗漏了一个集群成员
   message: "{start_file} 启动了 {nodes:number} 个节点，却没有启动拥有 {slots:number} 个槽的 {member:node}"

@@ -19,3 +19,12 @@ tests:
       disk: [{ node: "h:1", path: /d, kind: ext4, free_bytes: 55, total_bytes: 57 }]
       memory: [{ node: "h:1", used_bytes: 58 }]
     expect: [{ severity: warning }]
+  - name: of two servers without persistence, only the replica may write an RDB file
+    given:
+      disk:
+        - { node: "h:1", kind: ext4, path: /d, free_bytes: 100, total_bytes: 9000 }
+        - { node: "h:2", kind: ext4, path: /d, free_bytes: 100, total_bytes: 9000 }
+      memory: [{ node: "h:1", used_bytes: 900 }, { node: "h:2", used_bytes: 900 }]
+      server_status: [{ node: "h:1", persists: 0 }, { node: "h:2", persists: 0 }]
+      replica_link: [{ node: "h:2", master: "h:3" }]
+    expect: [{ node: "h:2", severity: warning }]

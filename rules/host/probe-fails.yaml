@@ -10,10 +10,11 @@ sql: |
   SELECT p.node AS node, p.pod AS pod, p.probe AS probe, p.probe_text AS text, p.probe_kills AS kills,
     p.probe_age_seconds AS age_seconds,
     CASE WHEN p.probe IN ('readiness', 'health') THEN 'not_ready' END AS "case",
-    CASE WHEN p.probe_text LIKE '%LOADING%' OR n.state = 'loading' THEN 'loading'
+    CASE WHEN p.probe_text LIKE '%LOADING%' OR s.loading THEN 'loading'
       WHEN p.probe_text LIKE '%NOAUTH%' OR p.probe_text LIKE '%WRONGPASS%' THEN 'password' ELSE 'other' END AS why
   FROM pod AS p
   LEFT JOIN node AS n ON n.node = p.node
+  LEFT JOIN server_status AS s ON s.node = p.node
   WHERE p.probe_age_seconds < :within
     AND IIF(p.probe IN ('readiness', 'health'), p.ready = 0 AND n.state = 'answered', p.probe_kills > 0)
 message: The container "{pod}" was killed {kills:plural(time)} because its {probe} probe failed

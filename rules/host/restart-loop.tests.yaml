@@ -46,6 +46,7 @@ tests:
   - name: one is killed while it loads and crashed last week; its neighbour crashes now, and a third was started once
     given:
       node: [{ node: "h:1", state: loading }, { node: "h:2", state: refused }, { node: "h:3", state: loading }]
+      server_status: [{ node: "h:1", loading: 1 }, { node: "h:2", loading: 0 }, { node: "h:3", loading: 1 }]
       log_event:
         - { node: "h:1", file: /1, kind: started, first_at: "2026-12-17T10:00:00", recent_count: 5, age_seconds: 9 }
         - { node: "h:1", file: /1, kind: crash, recent_count: 0 }

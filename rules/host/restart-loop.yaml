@@ -11,6 +11,7 @@ sql: |
   LEFT JOIN log_event AS s ON s.node = e.node AND s.kind = 'shutdown-requested'
   LEFT JOIN log_event AS y ON y.node = e.node AND y.kind = 'ready'
   LEFT JOIN node AS n ON n.node = e.node
+  LEFT JOIN server_status AS t ON t.node = e.node
   LEFT JOIN maintenance AS p ON p.node = e.node
   LEFT JOIN log_event AS c ON c.node = e.node AND c.kind IN ('crash', 'last-word') AND c.recent_count > 0
   -- Skip servers that share a log file, because the startup messages cannot be attributed to one server.
@@ -19,7 +20,7 @@ sql: |
     AND (
       -- If the server gets as far as loading its data, or is told to shut down, a startup error is unlikely.
       -- Another process is probably restarting the server.
-      e.age_seconds < 60 AND (y.recent_count >= 4 OR s.recent_count >= 3 OR n.state = 'loading')
+      e.age_seconds < 60 AND (y.recent_count >= 4 OR s.recent_count >= 3 OR t.loading)
       -- A few clean restarts are probably maintenance. Report only repeated unclean restarts, or 8 or more of any kind.
       OR e.age_seconds < 3600 AND n.state = 'answered'
         AND (e.recent_count - COALESCE(s.recent_count, 0) >= 4 OR e.recent_count >= 8)

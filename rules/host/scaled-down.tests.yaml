@@ -31,3 +31,9 @@ tests:
       member: *members
       node: [{ node: "a:6379", state: answered, known_nodes: 3 }, { node: "c:6379", state: unreachable }]
     expect: []
+  - name: only rcdoctor can't reach the member
+    given:
+      member: [{ node: "h:1", elsewhere: 1 }]
+      node: [{ node: "h:1", state: timed_out }, { node: "h:2", known_nodes: 6 }]
+      pod: [{ node: "h:2", workload: redis, wanted_pods: 5, spare_claims: 1 }]
+    expect: []

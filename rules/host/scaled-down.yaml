@@ -14,7 +14,8 @@ sql: |
   FROM member AS m
   JOIN node AS n ON n.node = m.node AND is_unreachable(n.state)
   JOIN workload AS w ON w.spare > 0
-  WHERE m.node NOT IN (SELECT p.node FROM pod AS p) AND members > (SELECT SUM(o.wanted) FROM workload AS o)
+  WHERE m.elsewhere IS NOT 1 AND m.node NOT IN (SELECT p.node FROM pod AS p)
+    AND members > (SELECT SUM(o.wanted) FROM workload AS o)
   GROUP BY m.node
 message: "Cluster member {node:node} has no pod"
 cause: the StatefulSet "{workload}" is scaled to {wanted:plural(pod)}, but the cluster has {members} members

@@ -1,10 +1,17 @@
 tests:
-  - name: three times
-    given: { cluster_info: [{ node: "h:9001", state: ok, links_over_limit: 3 }] }
-    expect: [{ node: "h:9001", dropped: 3 }]
-  - name: never
-    given: { cluster_info: [{ node: "h:9001", state: ok, links_over_limit: 0 }] }
+  - name: three times in the last minutes
+    given:
+      counter: [{ node: "h:1", name: bus_link_overflows, total: 3, trend: recent }]
+      node: [{ node: "h:1", uptime_seconds: 900000 }]
+    expect: [{ node: "h:1", dropped: 3 }]
+  - name: long ago
+    given:
+      counter:
+        - { node: "h:1", name: bus_link_overflows, total: 3, trend: past }
+        - { node: "h:1", name: total_commands_processed, total: 3, trend: growing }
+      node: [{ node: "h:1", uptime_seconds: 900000 }]
     expect: []
-  - name: a version that does not count it
-    given: { cluster_info: [{ node: "h:9001", state: ok }] }
-    expect: []
+  - name: pasted text without an uptime
+    given:
+      counter: [{ node: "h:1", name: bus_link_overflows, total: 3, trend: past }]
+    expect: [{ node: "h:1", dropped: 3 }]

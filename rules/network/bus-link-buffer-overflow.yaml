@@ -4,7 +4,10 @@ applies: ">=7.0"
 key: [node]
 subjects: [node]
 sql: |
-  SELECT i.node AS node, i.links_over_limit AS dropped FROM cluster_info AS i WHERE i.links_over_limit > 0
+  SELECT c.node AS node, c.total AS dropped FROM counter AS c
+  LEFT JOIN node AS n ON n.node = c.node
+  -- Pasted CLUSTER INFO has no uptime, so nothing shows how old the overflows are.
+  WHERE c.name = 'bus_link_overflows' AND (c.trend <> 'past' OR n.uptime_seconds IS NULL)
 message: >-
   {node:node} has dropped cluster bus links {dropped} times because cluster-link-sendbuf-limit was exceeded. The usual
   cause is large PUBLISH messages

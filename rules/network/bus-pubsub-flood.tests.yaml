@@ -1,18 +1,17 @@
 tests:
-  - name: a flood
+  - name: a flood on a node that has sent mostly pings since its start
     given:
-      cluster_info: [{ node: "h:9001", state: ok, publish_sent: 500000, messages_sent: 510000 }]
-      node: [{ node: "h:9001", uptime_seconds: 600 }]
-    expect: [{ node: "h:9001", percent: 98 }]
-  - name: a message now and then on a quiet bus
+      cluster_info:
+        - { node: "h:1", known_nodes: 6, publish_sent: 500000, messages_sent: 90000000 }
+      counter: [{ node: "h:1", name: publish_calls, total: 100000, trend: growing, per_second: 500 }]
+    expect: [{ node: "h:1", per_second: 2500 }]
+  - name: a message now and then on a busy node
     given:
-      cluster_info: [{ node: "h:9001", state: ok, publish_sent: 500000, messages_sent: 510000 }]
-      node: [{ node: "h:9001", uptime_seconds: 600000 }]
-    expect: []
-  - name: mostly pings
-    given:
-      cluster_info: [{ node: "h:9001", state: ok, publish_sent: 200000, messages_sent: 510000 }]
-      node: [{ node: "h:9001", uptime_seconds: 60 }]
+      cluster_info:
+        - { node: "h:1", known_nodes: 6, publish_sent: 500000, messages_sent: 510000 }
+      counter:
+        - { node: "h:1", name: publish_calls, total: 100000, trend: growing, per_second: 5 }
+        - { node: "h:1", name: total_commands_processed, total: 900000, trend: growing, per_second: 500 }
     expect: []
   - name: in a capture, a loop of PUBLISH
     given:
@@ -35,10 +34,12 @@ tests:
         - { sender: "127.0.0.1:7002", source: 127.0.0.1, type: PUBLISH, bytes: 450000, count: 400, first_frame: 9 }
         - { sender: "127.0.0.1:7001", source: 127.0.0.1, type: PING, bytes: 100000, count: 40, first_frame: 1 }
     expect: []
-  - name: a burst on a node that has just started, and a long trickle on another
+  - name: a burst on a node that has just started, and a flood that has ended on another
     given:
       cluster_info:
-        - { node: "h:1", publish_sent: 5000, messages_sent: 5100 }
-        - { node: "h:2", publish_sent: 500000, messages_sent: 510000 }
-      node: [{ node: "h:1", uptime_seconds: 10 }, { node: "h:2", uptime_seconds: 600000 }]
+        - { node: "h:1", known_nodes: 6, publish_sent: 5000, messages_sent: 5100 }
+        - { node: "h:2", known_nodes: 6, publish_sent: 90000000, messages_sent: 90100000 }
+      counter:
+        - { node: "h:1", name: publish_calls, total: 1000, trend: growing, per_second: 500 }
+        - { node: "h:2", name: publish_calls, total: 18000000, trend: past, per_second: 0 }
     expect: []

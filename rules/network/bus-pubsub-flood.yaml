@@ -3,17 +3,18 @@ severity: warning
 applies: ">=4.0"
 key: [node]
 subjects: [node]
-parameters:
-  percent: { default: 50, unit: "%", meaning: percentage of cluster bus messages at which PUBLISH traffic is reported }
+confirm: 2s
 sql: |
   SELECT i.node AS node, i.publish_sent AS publish_sent, i.messages_sent AS messages_sent,
-    i.publish_sent * 100 / i.messages_sent AS percent, n.uptime_seconds AS uptime_seconds
-  FROM cluster_info AS i
-  JOIN node AS n ON n.node = i.node
-  -- Up to 100 PUBLISH messages per second are harmless, even if they make up most of the cluster bus traffic.
-  WHERE i.publish_sent * 100 > i.messages_sent * :percent
-    AND i.publish_sent > n.uptime_seconds * 100 AND i.publish_sent > 100000
-message: "{percent}% of the cluster bus messages sent by {node:node} are PUBLISH ({publish_sent:number} messages)"
+    CAST(c.per_second * (i.known_nodes - 1) AS INTEGER) AS per_second,
+    IIF(c.trend = 'unmeasured', 'average', '') AS period
+  FROM counter AS c
+  JOIN cluster_info AS i ON i.node = c.node
+  -- Each PUBLISH is sent to all other nodes. Up to 100 such messages per second are harmless.
+  WHERE c.name = 'publish_calls' AND c.per_second * (i.known_nodes - 1) > 100 AND i.publish_sent > 100000
+message: "{node:node} sends {per_second:number} PUBLISH messages per second{period} over the cluster bus"
+words:
+  period: { average: " on average since startup" }
 impact: "Pings queue behind Pub/Sub messages, so healthy nodes may be marked PFAIL. Cluster bus buffers also grow."
 explain: |
   Plain PUBLISH in a cluster is sent to every node, subscribed or not, with a header of 2.2 kB each time (16 bytes since
@@ -26,8 +27,7 @@ replaces: [traffic/bus-pubsub-flood]
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "{publish_sent} of {messages_sent} messages sent" }
 falsepositives:
-  - "The counters are cumulative since startup, so a past burst remains visible for a while."
-  - "The cluster is mostly idle, so the total volume of messages is small."
+  - "A burst of messages that lasts for the few seconds of the scan."
 references:
   - "redis/redis#2672"
   - "redis/redis#12196"

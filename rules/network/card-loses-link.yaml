@@ -21,9 +21,9 @@ sql: |
   LEFT JOIN host AS h ON h.machine = p.machine
   LEFT JOIN kernel_trouble AS k ON k.machine = p.machine AND k.kind = 'link-down' AND k.age_seconds < 3600
   -- A network link normally goes down a few times while a host is set up.
-  -- That is harmless unless it happens more than once per hour, or the node recently lost contact with other nodes.
+  -- That is harmless unless the losses are less than an hour old, or the node recently lost contact with other nodes.
   WHERE k.kind IS NOT NULL
-    OR c.link_losses >= 3 AND (c.link_losses * 3600 > h.uptime_seconds OR c.node IN (SELECT t.node FROM trouble AS t))
+    OR c.link_losses >= 3 AND (h.uptime_seconds < 3600 OR c.node IN (SELECT t.node FROM trouble AS t))
 message: "Host \"{machine}\" keeps losing its network link: {device} went down {times:plural(time)}"
 impact: "{node:node} is unreachable for clients and other nodes while the link is down. A longer outage can trigger a
   failover."

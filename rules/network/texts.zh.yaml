@@ -221,7 +221,9 @@ bus-port-out-of-range:
     - 然后启动服务器。
 bus-pubsub-flood:
   title: 集群总线上主要是 PUBLISH
-  message: "{node:node} 的总线消息中有 {percent}% 是 PUBLISH（{publish_sent:number} 条）"
+  message: "{node:node} 每秒通过集群总线发送 {per_second:number} 条 PUBLISH 消息{period}"
+  words:
+    period: { average: （启动以来的平均值） }
   impact: ping 排在它们后面：节点会被无谓地怀疑，总线缓冲区会增长。
   explain: "在集群中，普通的 PUBLISH 会发给所有节点，无论那里是否有订阅者，每次还要加上 2.2 kB 的消息头（Valkey 8 \
     起为 16 字节）。在 50 个节点的集群中，每秒 1000 条消息会变成 49000 条，而总线本来是用于 ping 和投票的。手动查看：对\

@@ -3,14 +3,12 @@ severity: error
 key: [node]
 subjects: [node]
 sql: |
-  SELECT p.node AS node, p.aof_delayed_fsyncs AS delayed, n.uptime_seconds AS uptime_seconds, r.difference AS recent
-  FROM persistence AS p
-  JOIN node AS n ON n.node = p.node
-  LEFT JOIN rate AS r ON r.node = p.node AND r.name = 'aof_delayed_fsync'
-  WHERE p.aof_enabled = 1 AND p.aof_delayed_fsyncs >= 10
-    -- Report delayed fsync calls only if a delay occurred during the scan, or if delays average
-    -- more than one per minute.
-    AND (r.difference > 0 OR p.aof_delayed_fsyncs * 60 > n.uptime_seconds)
+  SELECT c.node AS node, c.total AS delayed, n.uptime_seconds AS uptime_seconds,
+    IIF(c.trend = 'growing' OR c.trend = 'recent' AND c.recent >= 10, NULL, 'warning') AS severity
+  FROM counter AS c
+  JOIN node AS n ON n.node = c.node
+  JOIN persistence AS p ON p.node = c.node AND p.aof_enabled = 1
+  WHERE c.name = 'aof_delayed_fsync' AND c.total >= 10 AND c.trend <> 'past'
 message: >-
   {node:node} has stalled {delayed} times in {uptime_seconds:duration} because the disk could not keep up with AOF
   writes
@@ -29,7 +27,7 @@ evidence:
   - { node: node, config: appendfsync }
   - { node: node, config: no-appendfsync-on-rewrite }
 falsepositives:
-  - "A few old stalls. The counter is cumulative since startup."
+  - "A backup that has used the same disk in the last minutes."
 references:
   - "redis/redis#10287"
   - "redis/redis#3025"

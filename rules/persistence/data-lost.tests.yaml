@@ -77,7 +77,7 @@ tests:
       node: [{ node: "h:1", keys: 3, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 900 }]
       member: [{ id: aa, node: "h:1", role: master }, { id: bb, node: "h:2", role: replica, master: "h:1" }]
       persistence: [{ node: "h:1", aof_enabled: 0 }]
-      config: [{ node: "h:1", name: save, value: "", origin: live }]
+      server_status: [{ node: "h:1", persists: 0 }]
       replica_link: [{ node: "h:2", master: "h:1", status: up }]
     expect: [{ case: restarted_empty, keys: 3, replicas: 1, replica: "h:2", uptime_seconds: 12 }]
   - name: the keys were restored after the restart
@@ -85,7 +85,7 @@ tests:
       node: [{ node: "h:1", keys: 203, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 900 }]
       member: [{ id: aa, node: "h:1", role: master }, { id: bb, node: "h:2", role: replica, master: "h:1" }]
       persistence: [{ node: "h:1", aof_enabled: 0 }]
-      config: [{ node: "h:1", name: save, value: "", origin: live }]
+      server_status: [{ node: "h:1", persists: 0 }]
       replica_link: [{ node: "h:2", master: "h:1", status: up }]
       command_stat: [{ node: "h:1", command: restore, calls: 200, failed: 0 }]
     expect: []
@@ -94,7 +94,7 @@ tests:
       node: [{ node: "h:1", keys: 3, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 13 }]
       member: [{ id: aa, node: "h:1", role: master }, { id: bb, node: "h:2", role: replica, master: "h:1" }]
       persistence: [{ node: "h:1", aof_enabled: 0 }]
-      config: [{ node: "h:1", name: save, value: "", origin: live }]
+      server_status: [{ node: "h:1", persists: 0 }]
       replica_link: [{ node: "h:2", master: "h:1", status: up }]
     expect: []
   - name: it saves
@@ -102,7 +102,7 @@ tests:
       node: [{ node: "h:1", keys: 3, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 900 }]
       member: [{ id: aa, node: "h:1", role: master }, { id: bb, node: "h:2", role: replica, master: "h:1" }]
       persistence: [{ node: "h:1", aof_enabled: 0 }]
-      config: [{ node: "h:1", name: save, value: "3600 1", origin: live }]
+      server_status: [{ node: "h:1", persists: 1 }]
       replica_link: [{ node: "h:2", master: "h:1", status: up }]
     expect: []
   - name: it has an AOF
@@ -110,7 +110,7 @@ tests:
       node: [{ node: "h:1", keys: 3, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 900 }]
       member: [{ id: aa, node: "h:1", role: master }, { id: bb, node: "h:2", role: replica, master: "h:1" }]
       persistence: [{ node: "h:1", aof_enabled: 1 }]
-      config: [{ node: "h:1", name: save, value: "", origin: live }]
+      server_status: [{ node: "h:1", persists: 1 }]
       replica_link: [{ node: "h:2", master: "h:1", status: up }]
     expect: []
   - name: a log or a capture shows the empty copy, whatever was written since
@@ -154,7 +154,7 @@ tests:
         - { node: "h:3", state: answered, keys: 90000, uptime_seconds: 900 }
       command_stat: [{ node: "h:2", command: flushall, calls: 1 }]
       persistence: [{ node: "h:2", aof_enabled: 1 }, { node: "h:1", aof_enabled: 0 }]
-      save_point: [{ node: "h:2", seconds: 60, changes: 1 }]
+      server_status: [{ node: "h:2", persists: 1 }, { node: "h:1", persists: 0 }]
     expect: [{ node: "h:1", keys: 0, expected: 5000, how: no_persistence }]
   - name: an empty master was never restarted; another one was
     given:
@@ -228,10 +228,7 @@ tests:
         - { node: "a:1", aof_enabled: 0, loaded_keys: 70 }
         - { node: "b:1", aof_enabled: 0 }
         - { node: "c:1", aof_enabled: 0 }
-      config:
-        - { node: "a:1", name: save, value: "", origin: live }
-        - { node: "b:1", name: save, value: "", origin: live }
-        - { node: "c:1", name: save, value: "", origin: live }
+      server_status: [{ node: "a:1", persists: 0 }, { node: "b:1", persists: 0 }, { node: "c:1", persists: 0 }]
       replica_link:
         - { node: "a:2", master: "a:1", status: up }
         - { node: "b:2", master: "b:1", status: up }
@@ -247,11 +244,7 @@ tests:
         - { node: "h:4", uptime_seconds: 15 }
       member: [{ node: "h:1", role: master }]
       persistence: [{ node: "h:1", aof_enabled: 0 }]
-      config:
-        - { node: "h:1", name: save, value: "", origin: live }
-        - { node: "h:1", name: save, value: "", origin: /r.conf }
-        - { node: "h:1", name: logfile, value: "", origin: live }
-        - { node: "h:2", name: save, value: "", origin: live }
+      server_status: [{ node: "h:1", persists: 0 }, { node: "h:2", persists: 0 }]
       replica_link:
         - { node: "h:2", master: "h:1", status: up }
         - { node: "h:3", master: "h:1", status: down }
@@ -266,7 +259,7 @@ tests:
       node: [{ node: "h:1", uptime_seconds: 9, keys: 0 }, { node: "h:2", uptime_seconds: 900 }]
       member: [{ node: "h:1", role: master }]
       persistence: [{ node: "h:1", aof_enabled: 0 }]
-      config: [{ node: "h:1", origin: live, name: save, value: "" }]
+      server_status: [{ node: "h:1", persists: 0 }]
       replica_link: [{ node: "h:2", master: "h:1", status: up }]
       copy: [{ node: "h:3", in_master: lacking }]
     expect: []
@@ -275,7 +268,7 @@ tests:
       node: [{ node: "h:1", uptime_seconds: 9, keys: 5 }, { node: "h:2", uptime_seconds: 900 }]
       member: [{ node: "h:1", role: master }]
       persistence: [{ node: "h:1", aof_enabled: 0 }]
-      config: [{ node: "h:1", origin: live, name: save, value: "" }]
+      server_status: [{ node: "h:1", persists: 0 }]
       replica_link: [{ node: "h:2", master: "h:1", status: up }]
       replication: [{ node: "h:1", replid2: aa }]
     expect: []
@@ -284,7 +277,7 @@ tests:
       node: [{ node: "h:1", uptime_seconds: 9, keys: 5 }, { node: "h:2", uptime_seconds: 900 }]
       member: [{ node: "h:1", role: master }]
       persistence: [{ node: "h:1", aof_enabled: 0 }]
-      config: [{ node: "h:1", origin: live, name: save, value: "" }]
+      server_status: [{ node: "h:1", persists: 0 }]
       replica_link: [{ node: "h:2", master: "h:1", status: up }]
       replication: [{ node: "h:1", replid2: "00" }, { node: "h:2", replid2: aa }]
     expect: [{ case: restarted_empty }]
@@ -293,7 +286,7 @@ tests:
       node: [{ node: "h:1", uptime_seconds: 9, keys: 0 }, { node: "h:2", uptime_seconds: 900 }]
       member: [{ node: "h:1", role: master }]
       persistence: [{ node: "h:1", aof_enabled: 0 }]
-      config: [{ node: "h:1", origin: live, name: save, value: "" }]
+      server_status: [{ node: "h:1", persists: 0 }]
       replica_link: [{ node: "h:2", master: "h:1", status: up }]
       replication: [{ node: "h:1", replid2: aa }]
     expect: [{ case: restarted_empty }]

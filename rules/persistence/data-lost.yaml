@@ -36,14 +36,14 @@ sql: |
         UNION SELECT t.node FROM collection AS t WHERE t.status = 'timed_out'))) THEN 'flushed'
       WHEN p.loaded_keys > 0 AND p.aof_enabled = 0 AND n.uptime_seconds + 5 < o.seconds THEN 'old_rdb'
       WHEN g.count > 1 OR n.uptime_seconds + 5 < o.seconds
-        THEN IIF(p.aof_enabled = 0 AND v.node IS NULL, 'no_persistence', 'no_files') END AS how
+        THEN IIF(v.persists = 0, 'no_persistence', 'no_files') END AS how
   FROM emptied AS e
   JOIN node AS n ON n.node = e.node
   JOIN oldest AS o
   LEFT JOIN command_stat AS c ON c.node = e.node AND c.command IN ('flushall', 'flushdb') AND c.calls > 0
   LEFT JOIN persistence AS p ON p.node = e.node
   LEFT JOIN log_event AS g ON g.node = e.node AND g.kind = 'started'
-  LEFT JOIN save_point AS v ON v.node = e.node
+  LEFT JOIN server_status AS v ON v.node = e.node
   -- Without a flush or a restart, a low key count does not prove data loss. The keys may simply have expired.
   WHERE how IS NOT NULL
   GROUP BY e.node
@@ -124,8 +124,8 @@ cases:
         MIN(r.node) AS replica
       FROM member AS m
       JOIN node AS n ON n.node = m.node AND n.uptime_seconds < 86400
-      JOIN persistence AS p ON p.node = m.node AND p.aof_enabled = 0 AND COALESCE(p.loaded_keys, 0) = 0
-      JOIN config AS c ON c.node = m.node AND c.origin = 'live' AND c.name = 'save' AND c.value = ''
+      JOIN persistence AS p ON p.node = m.node AND COALESCE(p.loaded_keys, 0) = 0
+      JOIN server_status AS v ON v.node = m.node AND v.persists = 0
       JOIN replica_link AS r ON r.master = m.node AND r.status = 'up'
       LEFT JOIN log_event AS e ON e.node = m.node AND e.kind = 'started' AND e.count > 1
       -- A master with a shorter uptime than its replica has probably restarted. The servers of a new deployment also

@@ -1,21 +1,23 @@
 tests:
   - name: it answers LOADING
-    given: { node: [{ node: "h:9001", state: loading }] }
+    given: { node: [{ node: "h:9001", state: loading }], server_status: [{ node: "h:9001", loading: 1 }] }
     expect: [{ node: "h:9001" }]
   - name: Sentinels wait for it
     given:
       node: [{ node: "h:1", state: loading }]
+      server_status: [{ node: "h:1", loading: 1 }]
       sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down: 0 }]
     expect: [{ node: "h:1", sentinel: "h:26379", name: main }]
   - name: INFO says so
     given:
       node: [{ node: "h:9001", state: answered }]
+      server_status: [{ node: "h:9001", loading: 1 }]
       persistence: [{ node: "h:9001", loading: 1, loading_percent: 12.5, loading_eta_seconds: 40 }]
     expect: [{ node: "h:9001", percent: 12.5, eta_seconds: 40 }]
   - name: loaded, or frozen
     given:
       node: [{ node: "h:9001", state: answered }, { node: "h:9002", state: unresponsive }]
-      persistence: [{ node: "h:9001", loading: 0 }]
+      server_status: [{ node: "h:9001", loading: 0 }, { node: "h:9002", loading: 0 }]
     expect: []
   - name: a capture shows LOADING replies
     given:
@@ -52,6 +54,7 @@ tests:
   - name: the Sentinels already count it as down, and watch another master too
     given:
       node: [{ node: "h:1", state: loading }]
+      server_status: [{ node: "h:1", loading: 1 }]
       sentinel_master:
         - { node: "s:1", name: shop, master: "h:1", down: 1 }
         - { node: "s:1", name: cart, master: "h:2", down: 0 }

@@ -8,10 +8,11 @@ sql: |
   SELECT n.node AS node, COALESCE(p.loading_percent, 0) AS percent, p.loading_eta_seconds AS eta_seconds,
     MIN(s.node) AS sentinel, MIN(s.name) AS name,
     CASE WHEN s.node IS NOT NULL THEN 'sentinel' WHEN n.role = 'replica' THEN 'replica' ELSE 'master' END AS effect
-  FROM node AS n
+  FROM server_status AS t
+  JOIN node AS n ON n.node = t.node
   LEFT JOIN persistence AS p ON p.node = n.node
   LEFT JOIN sentinel_master AS s ON s.master = n.node AND s.down = 0
-  WHERE n.state = 'loading' OR p.loading = 1
+  WHERE t.loading
   GROUP BY n.node
 message: "{node:node} is loading its data from disk and replies with LOADING errors until it finishes"
 impact: "{effect}."

@@ -7,23 +7,15 @@ key: [master]
 subjects: [master]
 topics: [save, appendonly]
 sql: |
-  WITH saver AS (SELECT DISTINCT e.node AS node FROM save_point AS e),
-  keeper AS MATERIALIZED (
-    SELECT p.node AS node, p.aof_enabled = 1 OR v.node IS NOT NULL AS keeps
-    FROM persistence AS p
-    -- CROSS JOIN forces the join order, so that SQLite uses the index of the config table for each node.
-    CROSS JOIN config AS c ON c.node = p.node AND c.origin = 'live' AND c.name = 'save'
-    LEFT JOIN saver AS v ON v.node = p.node
-  ),
-  part AS (
+  WITH part AS (
     SELECT s.master AS master, s.replicas AS replicas, s.master AS node FROM shard AS s
     UNION ALL
     SELECT s.master, s.replicas, m.node FROM shard AS s JOIN member AS m ON m.master = s.master
   ),
   by_shard AS MATERIALIZED (
-    SELECT a.master AS master, a.replicas AS replicas, MAX(k.keeps) AS keeps, COUNT(*) AS known
+    SELECT a.master AS master, a.replicas AS replicas, MAX(k.persists) AS keeps, COUNT(k.persists) AS known
     FROM part AS a
-    JOIN keeper AS k ON k.node = a.node
+    JOIN server_status AS k ON k.node = a.node
     GROUP BY a.master
   )
   SELECT b.master AS master, n.keys AS keys,

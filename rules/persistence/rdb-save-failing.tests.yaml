@@ -28,7 +28,7 @@ tests:
         - { node: "h:9001", name: dir, value: /other, origin: redis.conf }
         - { node: "h:9001", name: save, value: "3600 1", origin: live }
         - { node: "h:9099", name: dir, value: /elsewhere, origin: live }
-      save_point: [{ node: "h:9001", seconds: 3600, changes: 1 }]
+      server_status: [{ node: "h:9001", saves_rdb: 1 }]
     expect: [{ node: "h:9001", data_dir: /data/redis }]
   - name: its directory was deleted, and only a new process can use a new one
     given:
@@ -56,13 +56,13 @@ tests:
     given:
       persistence: [{ node: "h:9001", save_status: err }]
       node: [{ node: "h:9001", role: master }]
-      config: [{ node: "h:9001", name: save, value: "", origin: live }]
+      server_status: [{ node: "h:9001", saves_rdb: 0 }]
     expect: []
   - name: all is saved
     given:
       persistence: [{ node: "h:9001", save_status: ok }]
       node: [{ node: "h:9001", role: master }]
-      save_point: [{ node: "h:9001", seconds: 3600, changes: 1 }]
+      server_status: [{ node: "h:9001", saves_rdb: 1 }]
     expect: []
   - name: the log says that the disk is full
     given:

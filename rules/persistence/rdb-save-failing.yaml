@@ -6,7 +6,7 @@ replaces: [traffic/misconf]
 key: [node]
 subjects: [node]
 topics: [MISCONF, EXECABORT, ERR]
-optional: [save_point, config]
+optional: [config]
 sql: |
   WITH failing AS (
     SELECT p.node AS node, n.role AS role, p.changes_since_save AS changes, l.text AS text, n.version_num AS version,
@@ -33,8 +33,7 @@ sql: |
     LEFT JOIN nodes_conf AS g ON g.node = p.node AND g.state = 'missing'
     WHERE p.save_status = 'err'
       -- Without save points, a failed BGSAVE does not block writes and is never retried, so the error is ignored.
-      AND (p.node IN (SELECT e.node FROM save_point AS e)
-        OR NOT EXISTS (SELECT 1 FROM config AS c WHERE c.node = p.node AND c.origin = 'live' AND c.name = 'save'))
+      AND p.node NOT IN (SELECT t.node FROM server_status AS t WHERE t.saves_rdb = 0)
     GROUP BY p.node
   )
   SELECT f.*, IIF(f.effect = 'refuses', 'writes_fail', NULL) AS client_effect,

@@ -4,22 +4,22 @@ tests:
       save_point: [{ node: "h:1", seconds: 1, changes: 1 }, { node: "h:1", seconds: 60, changes: 10000 }]
       memory: [{ node: "h:1", dataset_bytes: 30000000 }]
       node: [{ node: "h:1", uptime_seconds: 900 }]
-      info: [{ node: "h:1", section: Persistence, field: rdb_saves, value: "600" }]
-    expect: [{ node: "h:1", seconds: 1, changes: 1, saves: "600" }]
+      counter: [{ node: "h:1", name: rdb_saves, total: 600, recent: 600 }]
+    expect: [{ node: "h:1", seconds: 1, changes: 1, saves: 600 }]
   - name: each save is done at once
     given:
       save_point: [{ node: "h:1", seconds: 5, changes: 10 }]
       memory: [{ node: "h:1", dataset_bytes: 30000000 }]
       persistence: [{ node: "h:1", save_seconds: 0 }]
       node: [{ node: "h:1", uptime_seconds: 900 }]
-      info: [{ node: "h:1", section: Persistence, field: rdb_saves, value: "100" }]
+      counter: [{ node: "h:1", name: rdb_saves, total: 100, recent: 100 }]
     expect: []
   - name: hardly anything is written
     given:
       save_point: [{ node: "h:1", seconds: 1, changes: 1 }]
       memory: [{ node: "h:1", dataset_bytes: 30000000 }]
       node: [{ node: "h:1", uptime_seconds: 9000 }]
-      info: [{ node: "h:1", section: Persistence, field: rdb_saves, value: "9" }]
+      counter: [{ node: "h:1", name: rdb_saves, total: 9, trend: past, recent: 0 }]
     expect: []
   - name: the default save points, and little data
     given:
@@ -29,9 +29,9 @@ tests:
         - { node: "h:2", seconds: 1, changes: 1 }
       memory: [{ node: "h:1", dataset_bytes: 30000000 }, { node: "h:2", dataset_bytes: 30000 }]
       node: [{ node: "h:1", uptime_seconds: 900 }, { node: "h:2", uptime_seconds: 900 }]
-      info:
-        - { node: "h:1", section: Persistence, field: rdb_saves, value: "600" }
-        - { node: "h:2", section: Persistence, field: rdb_saves, value: "600" }
+      counter:
+        - { node: "h:1", name: rdb_saves, total: 600, recent: 600 }
+        - { node: "h:2", name: rdb_saves, total: 600, recent: 600 }
     expect: []
   - name: slow saves are triggered by the default save points, by a large threshold, or have only just begun
     given:
@@ -42,10 +42,10 @@ tests:
       memory: [{ node: "h:1", dataset_bytes: 30000000 }, { node: "h:2", dataset_bytes: 30000000 }]
       persistence: [{ node: "h:1", save_seconds: 20 }]
       node: [{ node: "h:1", uptime_seconds: 900 }, { node: "h:2", uptime_seconds: 5 }]
-      info:
-        - { node: "h:1", field: rdb_saves, value: "20" }
-        - { node: "h:2", field: rdb_saves, value: "3" }
-        - { node: "h:2", field: total_commands_processed, value: "900" }
+      counter:
+        - { node: "h:1", name: rdb_saves, total: 20, recent: 20 }
+        - { node: "h:2", name: rdb_saves, total: 3, recent: 3 }
+        - { node: "h:2", name: total_commands_processed, total: 900, recent: 900 }
     expect: []
   - name: two nodes save every ten seconds, and only one takes long; its running setting is quoted
     given:
@@ -53,7 +53,9 @@ tests:
       memory: [{ node: "h:1", dataset_bytes: 30000000 }, { node: "h:2", dataset_bytes: 900000000 }]
       persistence: [{ node: "h:1", save_seconds: 0 }, { node: "h:2", save_seconds: 8 }]
       node: [{ node: "h:1", uptime_seconds: 800 }, { node: "h:2", uptime_seconds: 900 }]
-      info: [{ node: "h:1", field: rdb_saves, value: "80" }, { node: "h:2", field: rdb_saves, value: "50" }]
+      counter:
+      - { node: "h:1", name: rdb_saves, total: 80, recent: 80 }
+      - { node: "h:2", name: rdb_saves, total: 50, recent: 50 }
       config:
         - { node: "h:1", name: save, value: "10 1", origin: live }
         - { node: "h:2", name: port, value: "2", origin: live }

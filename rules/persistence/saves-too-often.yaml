@@ -5,19 +5,18 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT s.node AS node, s.seconds AS seconds, s.changes AS changes, m.dataset_bytes AS dataset_bytes,
-    n.uptime_seconds AS uptime_seconds, c.value AS value, i.value AS saves
+    n.uptime_seconds AS uptime_seconds, c.value AS value, i.total AS saves
   FROM save_point AS s
   JOIN memory AS m ON m.node = s.node AND m.dataset_bytes > 8388608
   JOIN node AS n ON n.node = s.node
   LEFT JOIN persistence AS p ON p.node = s.node
   LEFT JOIN config AS c ON c.node = s.node AND c.name = 'save' AND c.origin = 'live'
   -- INFO reports rdb_saves only since Redis 7.0, so older servers are skipped.
-  CROSS JOIN info AS i ON i.node = s.node AND i.field = 'rdb_saves' AND CAST(i.value AS INTEGER) >= 5
-    AND n.uptime_seconds < CAST(i.value AS INTEGER) * 60
-  WHERE s.seconds <= 30 AND s.changes <= 1000
+  JOIN counter AS i ON i.node = s.node AND i.name = 'rdb_saves' AND i.total >= 5
+  WHERE s.seconds <= 30 AND s.changes <= 1000 AND (i.recent >= 5 OR i.trend = 'growing' OR p.saving = 1)
     -- Frequent saves are harmless if each save is fast. Report a server only if the save interval is at most 2 seconds,
-    -- or if saving takes more than a quarter of the uptime.
-    AND (s.seconds <= 2 OR p.save_seconds * CAST(i.value AS INTEGER) * 4 > n.uptime_seconds)
+    -- or if saving takes more than a quarter of the time.
+    AND (s.seconds <= 2 OR p.save_seconds * 3 > s.seconds)
   GROUP BY s.node
 message: '{node:node} has saved its {dataset_bytes:bytes} dataset {saves} times in {uptime_seconds:duration}. Its "save"
   setting triggers a save after only {seconds:duration} and {changes:plural(change)}'

@@ -1,45 +1,52 @@
 tests:
-  - name: twenty in half an hour
+  - name: twenty in ten minutes
     given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
+      replica_link: [{ node: "h:9004", master: "h:9001", status: down, down_seconds: 50 }]
       activity: [{ node: "h:9001", full_syncs: 20 }]
-      process: [{ node: "h:9001", uptime_seconds: 1800 }]
+      counter: [{ node: "h:9001", name: sync_full, total: 20, trend: recent, recent: 20 }]
+      process: [{ node: "h:9001", uptime_seconds: 600 }]
     expect: [{ replica: "h:9004", full_syncs: 20, tunable: null }]
   - name: the master has counted an overflow
     given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
+      replica_link: [{ node: "h:9004", master: "h:9001", status: down, down_seconds: 50 }]
       activity: [{ node: "h:9001", full_syncs: 20, output_limit_disconnections: 19 }]
-      process: [{ node: "h:9001", uptime_seconds: 1800 }]
+      counter: [{ node: "h:9001", name: sync_full, total: 20, trend: recent, recent: 20 }]
+      process: [{ node: "h:9001", uptime_seconds: 600 }]
     expect: [{ tunable: "h:9001" }]
   - name: the first one is running
     given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
+      replica_link: [{ node: "h:9004", master: "h:9001", status: down, down_seconds: 50 }]
       activity: [{ node: "h:9001", full_syncs: 1 }]
+      counter: [{ node: "h:9001", name: sync_full, total: 1, trend: recent, recent: 1 }]
       process: [{ node: "h:9001", uptime_seconds: 60 }]
     expect: []
   - name: twenty in a year
     given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
+      replica_link: [{ node: "h:9004", master: "h:9001", status: down, down_seconds: 50 }]
       activity: [{ node: "h:9001", full_syncs: 20 }]
+      counter: [{ node: "h:9001", name: sync_full, total: 20, trend: past, recent: 0 }]
       process: [{ node: "h:9001", uptime_seconds: 30000000 }]
     expect: []
   - name: the links are up
     given:
       replica_link: [{ node: "h:9004", master: "h:9001", status: up }]
       activity: [{ node: "h:9001", full_syncs: 20 }]
-      process: [{ node: "h:9001", uptime_seconds: 1800 }]
+      counter: [{ node: "h:9001", name: sync_full, total: 20, trend: recent, recent: 20 }]
+      process: [{ node: "h:9001", uptime_seconds: 600 }]
     expect: []
   - name: the replica can't write the RDB, so no buffer is changed
     given:
-      replica_link: [{ node: "h:2", master: "h:1", status: down }]
+      replica_link: [{ node: "h:2", master: "h:1", status: down, down_seconds: 50 }]
       activity: [{ node: "h:1", full_syncs: 9, output_limit_disconnections: 1 }]
+      counter: [{ node: "h:1", name: sync_full, total: 9, trend: recent, recent: 9 }]
       process: [{ node: "h:1", uptime_seconds: 60 }]
       broken_connection: [{ origin: "h:2", target: "h:1", purpose: replication, result: no_room }]
     expect: [{ replica: "h:2", tunable: null }]
   - name: the replica's disk is full, so no buffer is changed
     given:
-      replica_link: [{ node: "h:2", master: "h:1", status: down }]
+      replica_link: [{ node: "h:2", master: "h:1", status: down, down_seconds: 50 }]
       activity: [{ node: "h:1", full_syncs: 9, output_limit_disconnections: 1 }]
+      counter: [{ node: "h:1", name: sync_full, total: 9, trend: recent, recent: 9 }]
       process: [{ node: "h:1", uptime_seconds: 60 }]
       log_event: [{ node: "h:2", kind: disk-full, age_seconds: 1 }]
     expect: [{ replica: "h:2", tunable: null }]
@@ -60,8 +67,9 @@ tests:
     expect: [{ case: reported, node: "h:1" }]
   - name: a full sync after each requested failover
     given:
-      replica_link: [{ node: "h:2", master: "h:1", status: down }]
+      replica_link: [{ node: "h:2", master: "h:1", status: down, down_seconds: 50 }]
       activity: [{ node: "h:1", full_syncs: 6 }]
+      counter: [{ node: "h:1", name: sync_full, total: 6, trend: recent, recent: 6 }]
       process: [{ node: "h:1", uptime_seconds: 600 }]
       maintenance: [{ node: "h:1", failovers: 5 }, { node: "h:2", failovers: 0 }]
     expect: []
@@ -74,8 +82,9 @@ tests:
     expect: [{ case: timeline, replica: "e:1" }]
   - name: the limits are the master's, and the troubles of another shard and of last week don't count
     given:
-      replica_link: [{ node: "h:2", master: "h:1", status: down }]
+      replica_link: [{ node: "h:2", master: "h:1", status: down, down_seconds: 50 }]
       activity: [{ node: "g:1", full_syncs: 50 }, { node: "h:1", full_syncs: 9 }]
+      counter: [{ node: "h:1", name: sync_full, total: 9, trend: recent, recent: 9 }]
       process: [{ node: "g:1", uptime_seconds: 70 }, { node: "h:1", uptime_seconds: 60 }]
       output_limit:
         - { node: "h:1", kind: pubsub, hard_bytes: 32 }
@@ -91,3 +100,35 @@ tests:
         - { node: "h:1", kind: fork-failed, age_seconds: 600000 }
         - { node: "h:1", kind: full-sync, age_seconds: 1 }
     expect: [{ replica: "h:2", how: repeats, tunable: "h:1", limit_bytes: 256, dataset_bytes: 900 }]
+  - name: five syncs have succeeded, and the replica has just been restarted again
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: down, never_connected: 1 }]
+      activity: [{ node: "h:1", full_syncs: 6 }]
+      process: [{ node: "h:1", uptime_seconds: 300 }]
+      counter: [{ node: "h:1", name: sync_full, total: 6, trend: recent, recent: 6 }]
+      node: [{ node: "h:2", uptime_seconds: 4 }]
+    expect: []
+  - name: five syncs have succeeded, and the sixth takes long
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: down, down_seconds: 90 }]
+      activity: [{ node: "h:1", full_syncs: 6 }]
+      process: [{ node: "h:1", uptime_seconds: 300 }]
+      counter: [{ node: "h:1", name: sync_full, total: 6, trend: recent, recent: 6 }]
+      client: [{ node: "h:1", kind: replica, age_seconds: 89 }]
+    expect: []
+  - name: five syncs have succeeded, and the replica is loading the sixth
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: down, down_seconds: 90 }]
+      activity: [{ node: "h:1", full_syncs: 6 }]
+      process: [{ node: "h:1", uptime_seconds: 300 }]
+      counter: [{ node: "h:1", name: sync_full, total: 6, trend: recent, recent: 6 }]
+      server_status: [{ node: "h:2", loading: 1 }]
+    expect: []
+  - name: an old master starts another attempt during the scan
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: down, down_seconds: 90 }]
+      activity: [{ node: "h:1", full_syncs: 6 }]
+      process: [{ node: "h:1", uptime_seconds: 300 }]
+      counter: [{ node: "h:1", name: sync_full, total: 6, trend: growing, recent: 1 }]
+      client: [{ node: "h:1", kind: replica, age_seconds: 1 }, { node: "h:1", kind: normal, age_seconds: 90 }]
+    expect: [{ replica: "h:2", how: repeats }]

@@ -6,6 +6,11 @@ key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
 sql: |
+  WITH broken AS (
+    SELECT l.node AS node, l.master AS master, COALESCE(l.down_seconds, n.uptime_seconds) AS seconds
+    FROM replica_link AS l LEFT JOIN node AS n ON n.node = l.node
+    WHERE l.status = 'down'
+  )
   SELECT l.node AS replica, l.master AS master, a.full_syncs AS full_syncs, a.output_limit_disconnections AS cut_off,
     p.uptime_seconds AS uptime_seconds, c.source AS source, c.text AS text,
     CASE WHEN c.result IS NULL THEN 'repeats'
@@ -20,7 +25,7 @@ sql: |
     CASE WHEN e.node IS NULL AND d.origin IS NULL AND (c.result IS NOT NULL
       OR COALESCE(a.output_limit_disconnections > 0, o.hard_bytes BETWEEN 1 AND 268435455))
       THEN l.master END AS tunable
-  FROM replica_link AS l
+  FROM broken AS l
   JOIN activity AS a ON a.node = l.master
   JOIN process AS p ON p.node = l.master
   LEFT JOIN output_limit AS o ON o.node = l.master AND o.kind = 'replica'
@@ -32,12 +37,18 @@ sql: |
   LEFT JOIN node AS n ON n.node = l.node
   LEFT JOIN node AS w ON w.node = l.master
   LEFT JOIN maintenance AS q ON q.node = l.master
-  WHERE l.status = 'down' AND (c.result IS NOT NULL
-    -- Full syncs are normally rare. Five or more, on average less than ten minutes apart, indicate a sync loop.
-    OR (a.full_syncs - COALESCE(q.failovers, 0) >= 5 AND a.full_syncs * 600 > p.uptime_seconds
+  LEFT JOIN counter AS s ON s.node = l.master AND s.name = 'sync_full'
+  WHERE c.result IS NOT NULL
+    -- Full syncs are normally rare. Five recent ones may be a loop, and so may a new one beside many earlier ones.
+    OR IIF(s.trend = 'growing', s.total, s.recent) - COALESCE(q.failovers, 0) >= 5
+    -- A sync that succeeds ends the outage, so the syncs have failed only if the outage has outlasted an attempt.
+    -- A connection that is as old as the outage is still the first attempt.
+    AND l.seconds >= 10 AND NOT EXISTS (SELECT 1 FROM client AS k
+      WHERE k.node = l.master AND k.kind = 'replica' AND ABS(k.age_seconds - l.seconds) <= 3)
+    AND NOT EXISTS (SELECT 1 FROM server_status AS t WHERE t.node = l.node AND t.loading)
     -- Skip replicas that are too old for the master's RDB version, because a larger buffer would not help.
     -- Since Valkey 9.1, a master sends an RDB version that the replica can read.
-    AND COALESCE(w.rdb_version <= n.rdb_version OR w.flavour = 'valkey' AND w.version_num >= 90100, 1)))
+    AND COALESCE(w.rdb_version <= n.rdb_version OR w.flavour = 'valkey' AND w.version_num >= 90100, 1)
 message: >-
   {replica:node} cannot complete a sync. Its master {master:node} has started {full_syncs:plural(full sync)} in
   {uptime_seconds:duration}{how}

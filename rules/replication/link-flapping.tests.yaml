@@ -2,19 +2,19 @@ tests:
   - name: every three seconds
     given:
       replication: [{ node: "h:1", role: master, replicas: 1 }]
-      activity: [{ node: "h:1", partial_syncs: 20, full_syncs: 1 }]
+      counter: [{ node: "h:1", name: syncs, recent: 21 }]
       node: [{ node: "h:1", uptime_seconds: 60 }]
     expect: [{ node: "h:1", times: 21 }]
   - name: once for each replica
     given:
       replication: [{ node: "h:1", role: master, replicas: 2 }]
-      activity: [{ node: "h:1", partial_syncs: 0, full_syncs: 2 }]
+      counter: [{ node: "h:1", name: syncs, recent: 2 }]
       node: [{ node: "h:1", uptime_seconds: 60 }]
     expect: []
   - name: many in a year
     given:
       replication: [{ node: "h:1", role: master, replicas: 1 }]
-      activity: [{ node: "h:1", partial_syncs: 200, full_syncs: 1 }]
+      counter: [{ node: "h:1", name: syncs, total: 201, trend: past, recent: 0 }]
       node: [{ node: "h:1", uptime_seconds: 31000000 }]
     expect: []
   - name: in a capture, three times
@@ -38,7 +38,7 @@ tests:
   - name: each replica syncs after each requested failover
     given:
       replication: [{ node: "h:1", role: master, replicas: 2 }]
-      activity: [{ node: "h:1", partial_syncs: 12, full_syncs: 2 }]
+      counter: [{ node: "h:1", name: syncs, recent: 14 }]
       node: [{ node: "h:1", uptime_seconds: 60 }]
       maintenance: [{ node: "h:1", failovers: 6 }, { node: "h:2", failovers: 0 }]
     expect: []
@@ -72,11 +72,11 @@ tests:
         - { node: "h:2", role: slave, replicas: 1 }
         - { node: "h:3", role: master, replicas: 0 }
         - { node: "h:4", role: master, replicas: 1 }
-      activity:
-        - { node: "h:1", partial_syncs: 20, full_syncs: 1 }
-        - { node: "h:2", partial_syncs: 20, full_syncs: 1 }
-        - { node: "h:3", partial_syncs: 20, full_syncs: 1 }
-        - { node: "h:4", partial_syncs: 0, full_syncs: 1 }
+      counter:
+        - { node: "h:1", name: syncs, recent: 21 }
+        - { node: "h:2", name: syncs, recent: 21 }
+        - { node: "h:3", name: syncs, recent: 21 }
+        - { node: "h:4", name: syncs, recent: 1 }
       node:
         - { node: "h:1", uptime_seconds: 60 }
         - { node: "h:2", uptime_seconds: 60 }

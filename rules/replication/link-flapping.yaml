@@ -4,21 +4,18 @@ replaces: [traffic/partial-resync-loop]
 key: [node]
 subjects: [node]
 sql: |
-  SELECT r.node AS node, a.partial_syncs + a.full_syncs AS times, a.full_syncs AS full_syncs,
-    n.uptime_seconds AS uptime_seconds, r.replicas AS replicas, MIN(e.text) AS text, MIN(e.file) AS log
+  SELECT r.node AS node, c.recent AS times, r.replicas AS replicas, MIN(e.text) AS text, MIN(e.file) AS log,
+    IIF(c.trend = 'unmeasured', n.uptime_seconds, MIN(600, n.uptime_seconds)) AS seconds
   FROM replication AS r
-  JOIN activity AS a ON a.node = r.node
+  JOIN counter AS c ON c.node = r.node AND c.name = 'syncs'
   JOIN node AS n ON n.node = r.node
   LEFT JOIN log_event AS e ON e.node = r.node AND e.kind IN ('replica-link-lost', 'replica-buffer-overflow')
     AND e.since_start = 1
   LEFT JOIN maintenance AS p ON p.node = r.node
-  -- Restarts and failovers cause a few syncs per replica.
-  -- An unstable link causes many more: on average, over one sync per minute of uptime.
-  WHERE r.role = 'master' AND r.replicas > 0
-    AND a.partial_syncs + a.full_syncs >= 8 + (2 + COALESCE(p.failovers, 0)) * r.replicas
-    AND (a.partial_syncs + a.full_syncs) * 60 > n.uptime_seconds
+  -- Restarts and failovers cause a few syncs per replica. An unstable link causes many more.
+  WHERE r.role = 'master' AND r.replicas > 0 AND c.recent >= 8 + (2 + COALESCE(p.failovers, 0)) * r.replicas
   GROUP BY r.node
-message: "{replicas:plural(replica)} of {node:node} reconnected repeatedly ({times} syncs in {uptime_seconds:duration})"
+message: "{replicas:plural(replica)} of {node:node} reconnected repeatedly ({times} syncs in {seconds:duration})"
 impact: "A replica falls behind at each disconnect, and needs a full sync if the backlog is too small."
 words:
   why:
@@ -36,7 +33,8 @@ symptom_of: [replication]
 breaks: [redundancy]
 explains: [replication/repl-backlog-too-small]
 evidence:
-  - { source: "{node:node} INFO stats", text: "sync_full + sync_partial_ok = {times}" }
+  - { node: node, info: sync_full }
+  - { node: node, info: sync_partial_ok }
   - { source: "{log}", text: "{text}" }
 falsepositives:
   - "Tests that restart replicas repeatedly."

@@ -23,6 +23,8 @@ sql: |
     AND n.node NOT IN (SELECT r.master FROM member AS r WHERE r.master IS NOT NULL)
     AND NOT EXISTS (SELECT 1 FROM member AS k WHERE k.node = n.node AND k.observers > 0)
   GROUP BY n.node
+  -- If several members with this port are down, nothing shows which of them has moved.
+  HAVING COUNT(DISTINCT d.node) = 1
 message: >-
   {node:node} is probably the server that ran at {old:address}. It now runs as a separate master, and the other servers
   still use the old address

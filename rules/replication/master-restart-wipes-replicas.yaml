@@ -9,12 +9,9 @@ topics: [save, appendonly]
 sql: |
   SELECT s.master AS master, MIN(r.node) AS replica
   FROM shard AS s
-  JOIN persistence AS p ON p.node = s.master AND p.aof_enabled = 0
-  JOIN config AS c ON c.node = s.master AND c.origin = 'live' AND c.name = 'save' AND c.value = ''
+  JOIN server_status AS p ON p.node = s.master AND p.persists = 0
   JOIN member AS r ON r.master = s.master
-  JOIN persistence AS q ON q.node = r.node
-  LEFT JOIN config AS d ON d.node = r.node AND d.origin = 'live' AND d.name = 'save'
-  WHERE q.aof_enabled = 1 OR d.value <> ''
+  JOIN server_status AS q ON q.node = r.node AND q.persists = 1
   GROUP BY s.master
 message: "Persistence is disabled on the master {master:node}, but enabled on its replica {replica:node}"
 impact: >-

@@ -81,3 +81,8 @@ tests:
         - { replica: d, replica_port: 7006, master: "a:7001", answer: full, lag_last_bytes: 2000000,
             lag_max_bytes: 3000000, acks: 1, stream: 1 }
     expect: []
+  - name: a replica is loading the data of a full sync
+    given:
+      attached_replica: [{ node: "h:1", replica: "h:2", state: online, member: 1, lag_seconds: 0, lag_bytes: 900000000 }]
+      server_status: [{ node: "h:2", loading: 1 }]
+    expect: []

@@ -10,7 +10,9 @@ parameters:
 sql: |
   SELECT a.replica AS replica, a.node AS master, a.lag_seconds AS lag_seconds, a.lag_bytes AS lag_bytes
   FROM attached_replica AS a
-  WHERE a.state = 'online' AND a.member = 1
+  LEFT JOIN server_status AS s ON s.node = a.replica
+  -- A replica that is loading is listed as online with the offset 0.
+  WHERE a.state = 'online' AND a.member IS NOT 0 AND s.loading IS NOT 1
     -- A healthy replica sends an ACK every second, but can still fall behind under a heavy write load.
     AND (a.lag_seconds >= 10 OR a.lag_bytes > :bytes)
 message: "{replica:node} is {lag_bytes:bytes} behind its master {master:node} (last ACK {lag_seconds:duration} ago)"
@@ -28,7 +30,6 @@ evidence:
 falsepositives:
   - "A full sync is running."
   - "A single delayed acknowledgement."
-  - "A replica that is loading its first sync sends empty lines instead of ACKs."
   - "A capture that contains only one direction of the link."
   - "The lag amounts to one second of writes under heavy load."
 references:

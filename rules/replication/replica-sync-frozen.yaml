@@ -7,7 +7,9 @@ sql: |
   SELECT r.node AS replica, l.master AS master, r.sync_silent_seconds AS silent_seconds, r.sync_left_bytes AS left_bytes
   FROM replication AS r
   JOIN replica_link AS l ON l.node = r.node
-  WHERE r.syncing = 1
+  LEFT JOIN server_status AS s ON s.node = r.node
+  -- A replica that is loading has received all the data.
+  WHERE r.syncing = 1 AND s.loading IS NOT 1
     -- The threshold of 30 seconds is half of the default repl-timeout.
     AND r.sync_silent_seconds >= 30
 message: "The full sync from {master:node} to {replica:node} has made no progress for {silent_seconds:duration}"
@@ -50,7 +52,9 @@ cases:
       SELECT l.node AS replica, l.master AS master
       FROM replica_link AS l
       JOIN node AS m ON m.node = l.master AND m.keys > 0
-      WHERE l.never_connected = 1 AND l.attached_state <> 'online'
+      JOIN node AS n ON n.node = l.node
+      -- After every restart, a replica waits a few seconds for repl-diskless-sync-delay.
+      WHERE l.never_connected = 1 AND l.attached_state <> 'online' AND n.uptime_seconds >= 30
     message: "{replica:node} is still waiting for its first full sync from {master:node}"
     impact: "The replica cannot be promoted until the full sync completes."
     evidence:

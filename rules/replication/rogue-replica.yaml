@@ -25,7 +25,6 @@ falsepositives:
   - A node that was removed with CLUSTER FORGET (which propagates to all nodes since 7.2) is also reported. Add it again
     with CLUSTER MEET.
   - "A known disaster recovery replica or change data capture tool. Mute the finding for that address."
-  - "Behind NAT a member may be listed with an internal address."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:

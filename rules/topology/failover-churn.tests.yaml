@@ -7,11 +7,12 @@ tests:
         - { node: "h:9002" }
         - { node: "h:9004", master: "h:9001" }
         - { node: "h:9005", master: "h:9002" }
-      cluster_info:
-        - { node: "h:9001", votes_asked: 6, current_epoch: 12 }
-        - { node: "h:9002", votes_asked: 3, current_epoch: 12 }
-        - { node: "h:9004", votes_asked: 6, current_epoch: 12 }
-        - { node: "h:9005", votes_asked: 0, current_epoch: 12 }
+      cluster_info: [{ node: "h:9001", current_epoch: 12 }]
+      counter:
+        - { node: "h:9001", name: vote_requests, recent: 6 }
+        - { node: "h:9002", name: vote_requests, recent: 3 }
+        - { node: "h:9004", name: vote_requests, recent: 6 }
+        - { node: "h:9005", name: vote_requests, recent: 0 }
       node:
         - { node: "h:9001", known_nodes: 4, uptime_seconds: 300, node_timeout_ms: 2000 }
         - { node: "h:9002", known_nodes: 4, uptime_seconds: 300 }
@@ -34,11 +35,12 @@ tests:
         - { node: "h:9002" }
         - { node: "h:9004", master: "h:9001" }
         - { node: "h:9005", master: "h:9002" }
-      cluster_info:
-        - { node: "h:9001", votes_asked: 3, current_epoch: 12 }
-        - { node: "h:9002", votes_asked: 3, current_epoch: 12 }
-        - { node: "h:9004", votes_asked: 3, current_epoch: 12 }
-        - { node: "h:9005", votes_asked: 3, current_epoch: 12 }
+      cluster_info: [{ node: "h:9001", current_epoch: 12 }]
+      counter:
+        - { node: "h:9001", name: vote_requests, recent: 3 }
+        - { node: "h:9002", name: vote_requests, recent: 3 }
+        - { node: "h:9004", name: vote_requests, recent: 3 }
+        - { node: "h:9005", name: vote_requests, recent: 3 }
       node:
         - { node: "h:9001", known_nodes: 4, uptime_seconds: 300 }
         - { node: "h:9002", known_nodes: 4, uptime_seconds: 300 }
@@ -49,14 +51,14 @@ tests:
     given:
       shard: [{ master: "h:9001" }]
       member: [{ node: "h:9001" }]
-      cluster_info: [{ node: "h:9001", votes_asked: 30, current_epoch: 60 }]
+      counter: [{ node: "h:9001", name: vote_requests, total: 30, trend: past, recent: 0 }]
       node: [{ node: "h:9001", known_nodes: 4, uptime_seconds: 30000000 }]
       log_event: [{ node: "h:9001", kind: election-won, recent_count: 5, age_seconds: 600000 }]
     expect: []
   - name: requested failovers do not count, and do not hide the others
     given:
       shard: [{ master: "h:1" }, { master: "h:2" }]
-      cluster_info: [{ node: "h:1", votes_asked: 12 }, { node: "h:2", votes_asked: 12 }]
+      counter: [{ node: "h:1", name: vote_requests, recent: 12 }, { node: "h:2", name: vote_requests, recent: 12 }]
       node: [{ node: "h:1", known_nodes: 4, uptime_seconds: 300 }, { node: "h:2", known_nodes: 4, uptime_seconds: 300 }]
       log_event:
         - { node: "h:1", kind: election-won, recent_count: 4, age_seconds: 60 }

@@ -14,10 +14,10 @@ sql: |
     -- In each election, a replica sends one vote request to every other node. Divide the requests by the number of
     -- other nodes to estimate the number of elections.
     SELECT p.master AS master, MAX(n.uptime_seconds) AS seconds,
-      SUM(MAX(0, CAST(ROUND(1.0 * i.votes_asked / MAX(1, n.known_nodes - 1)) AS INTEGER) - COALESCE(w.failovers, 0)))
+      SUM(MAX(0, CAST(ROUND(1.0 * i.recent / MAX(1, n.known_nodes - 1)) AS INTEGER) - COALESCE(w.failovers, 0)))
         AS times
     FROM part AS p
-    JOIN cluster_info AS i ON i.node = p.node AND i.votes_asked > 0
+    JOIN counter AS i ON i.node = p.node AND i.name = 'vote_requests' AND i.recent > 0
     JOIN node AS n ON n.node = p.node
     LEFT JOIN maintenance AS w ON w.node = p.node
     GROUP BY p.master
@@ -30,9 +30,7 @@ sql: |
     GROUP BY l.node
   ),
   seen AS (
-    -- Report a shard that has averaged at least three elections per ten minutes since its nodes started.
-    SELECT t.master AS master, t.times AS times, t.seconds AS seconds FROM stood AS t
-    WHERE t.times >= 3 AND t.seconds <= t.times * 200
+    SELECT t.master AS master, t.times AS times, t.seconds AS seconds FROM stood AS t WHERE t.times >= 3
     UNION ALL
     SELECT p.master, SUM(l.times), 600 FROM part AS p JOIN promoted AS l ON l.node = p.node
     GROUP BY p.master
@@ -59,7 +57,6 @@ evidence:
   - { source: "CLUSTER INFO of its nodes", text: "auth-req_sent for {times} elections, cluster_current_epoch {epoch}" }
 falsepositives:
   - "Before 7.0, CLUSTER FAILOVER FORCE may be counted if a node has also failed since the start."
-  - "The failovers are old. The rule compares their number with the node's uptime."
 references:
   - "redis/redis#2820"
   - "valkey-io/valkey#3996"

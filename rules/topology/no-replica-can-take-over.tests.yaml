@@ -33,3 +33,8 @@ tests:
       takeover: [{ replica: "h:9004", master: "h:9001", eligible: 0, obstacle: not-answering }]
       shard: [{ master: "h:9001", master_alive: 1, live_replicas: 0 }]
     expect: []
+  - name: only rcdoctor can't reach the replica
+    given:
+      shard: [{ master: "h:1", master_alive: 1, live_replicas: 1 }]
+      takeover: [{ replica: "h:4", master: "h:1", eligible: 0, obstacle: out-of-reach }]
+    expect: []

@@ -9,7 +9,7 @@ sql: |
   FROM takeover AS t
   JOIN shard AS s ON s.master = t.master AND s.master_alive = 1 AND s.live_replicas > 0
   GROUP BY t.master
-  HAVING SUM(t.eligible) = 0 AND SUM(t.obstacle = 'syncing') = 0
+  HAVING SUM(t.eligible) = 0 AND SUM(t.obstacle IN ('syncing', 'out-of-reach')) = 0
     -- Skip shards whose failover is blocked only by a lack of votes, because other rules report that the cluster has
     -- too few running masters.
     AND SUM(t.obstacle <> 'no-majority') > 0

@@ -73,3 +73,13 @@ tests:
         - { sentinel: "s:26379", name: cart, master: "c:6379", config_epoch: 0 }
         - { sentinel: "s:26379", name: jobs, master: "e:6380", config_epoch: 0 }
     expect: []
+  - name: with one port everywhere, a server that no Sentinel tries, and one that may belong to either of two groups
+    given:
+      connect_failure:
+        - { client: app, server: "x:6379", server_host: x, count: 9 }
+        - { client: app, server: "a:6379", server_host: a, count: 9 }
+        - { client: s, server: "a:6379", server_host: a, count: 9 }
+      traffic_sentinel:
+        - { sentinel: "s:26379", name: shop, master: "b:6379", config_epoch: 1 }
+        - { sentinel: "s:26379", name: cart, master: "c:6379", config_epoch: 0 }
+    expect: []

@@ -8,10 +8,15 @@ sql: |
   SELECT c.server AS server, MIN(c.client) AS client, SUM(c.count) AS count, MIN(c.first_frame) AS first_frame,
     MIN(c.stream) AS stream, s.master AS master, MIN(s.name) AS name, MIN(s.sentinel) AS sentinel, 'down' AS state
   FROM connect_failure AS c
-  -- A master and its replicas usually share a port number. An unreachable server with the same port as the new master
-  -- is therefore probably the old master.
-  JOIN traffic_sentinel AS s ON s.config_epoch > 0
-    AND port_of(s.master) = port_of(c.server)
+  -- An unreachable server may be the old master if it has the port of the new master, and a Sentinel keeps trying it.
+  JOIN (
+    SELECT f.server AS server, o.master AS master, o.name AS name, o.sentinel AS sentinel, MAX(o.config_epoch) AS epoch
+    FROM connect_failure AS f
+    JOIN traffic_sentinel AS o ON host_of(o.sentinel) = f.client AND port_of(o.master) = port_of(f.server)
+    GROUP BY f.server
+    -- If several groups use this port, the server may belong to any of them.
+    HAVING COUNT(DISTINCT o.name) = 1 AND MAX(o.config_epoch) > 0
+  ) AS s ON s.server = c.server
   -- Sentinels keep reconnecting to the old master by design, so attempts from their hosts are not reported.
   WHERE c.count >= 3
     AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o WHERE host_of(o.sentinel) = c.client)

@@ -45,15 +45,18 @@ package struct ConfiguredAddresses {
                 match.map { $0.isAssumed && isUnassignedContainerAddress(address) } ?? !mayLeadToServer(address)
             let meant = isDangling ? likelyMaster(at: address) : nil
             var fact = fact(config.isSentinel ? .monitor : .replicaof, address: address, at: place, meant: meant?.text)
+            fact.isDangling = isDangling && !definedMasters.isEmpty
             fact.server = match?.config.node
             return fact
         }
     }
 
-    /// Nil if the deployment has no master, which then runs elsewhere.
+    /// Empty if the master runs elsewhere.
+    private var definedMasters: [ConfigSample] { deployment.filter { $0.clusterEnabled == false && $0.master == nil } }
+
+    /// Nil if several masters fit equally well.
     private func likelyMaster(at address: Endpoint) -> NodeName? {
-        let masters = deployment.filter { $0.clusterEnabled == false && $0.master == nil }
-        return (masters.first { $0.port == address.port } ?? masters.first)?.node
+        (definedMasters.filter { $0.port == address.port }.only ?? definedMasters.only)?.node
     }
 
     /// Docker gives containers addresses from 172.17.0.0/16 upward, in start order; the first one is the host's.

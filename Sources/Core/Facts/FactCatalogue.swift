@@ -154,6 +154,8 @@ package enum FactCatalogue {
         TakeoverFact.table,
         MaintenanceFact.table,
         PastFailureFact.table,
+        CounterFact.table,
+        ServerStatusFact.table,
         ClientImpactFact.table,
         AuthenticationFact.table,
         ConfigDriftFact.table,

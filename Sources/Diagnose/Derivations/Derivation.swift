@@ -16,6 +16,7 @@ package enum Derivations {
     /// Cluster membership as all nodes see it.
     private static let first: [any Derivation.Type] = [
         MemberDerivation.self, ShardDerivation.self, MaintenanceDerivation.self, PastFailureDerivation.self,
+        ServerStatusDerivation.self,
     ]
     private static let last: [any Derivation.Type] = [
         UnknownMemberDerivation.self, GhostMemberDerivation.self, AbsentMemberDerivation.self,
@@ -56,6 +57,7 @@ package enum Derivations {
         try writer.add(CommandStatDerivation.derive(from: replies))
         try writer.add(ErrorStatDerivation.derive(from: replies))
         try writer.add(KeySizeDerivation.derive(from: replies))
+        try writer.add(CounterDerivation.derive(from: db, replies: replies))
     }
 
     private static func addViewDifferences(in db: Database, to writer: borrowing FactWriter) throws {

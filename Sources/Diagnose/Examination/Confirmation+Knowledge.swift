@@ -83,6 +83,7 @@ extension Rule {
 
     /// Whether the query may need the time between two scans as the window of its rates.
     fileprivate var measuresActivity: Bool {
-        tableUsage?.tables.contains { [RateFact.table.name, PastFailureFact.table.name].contains($0) } ?? true
+        let measured = [RateFact.table, CounterFact.table, PastFailureFact.table].map(\.name)
+        return tableUsage?.tables.contains(where: measured.contains) ?? true
     }
 }

@@ -1,3 +1,4 @@
+import ClusterModel
 import Lab
 
 /// An unusual but healthy state, for which no error may be reported.
@@ -39,7 +40,9 @@ struct StateTrial: Codable, Sendable {
             let findings = try await within(.seconds(150)) {
                 try await stage.withLab { lab in
                     let cluster = await LabCluster.read(lab)
-                    let view = View(lab: lab, cluster: cluster, query: .anybody, avoid: [])
+                    // Some states remove replicas from the cluster.
+                    let replicas = Set(cluster.replicas.map(\.endpoint.description))
+                    let view = View(lab: lab, cluster: cluster, query: .anybody, avoid: replicas)
                     let work = try await state.enter(cluster)
                     defer { work?.cancel() }
                     return try await stage.scan(view).findings.map { (rule: $0.rule, isSerious: $0.isSerious) }

@@ -88,8 +88,9 @@ extension FaultStep {
             let slots = choose(Array(donor.slots))
             // Otherwise the source's next heartbeat reclaims them wherever its epoch is higher.
             try await run.send(["CLUSTER", "BUMPEPOCH"], on: recipient)
-            for start in stride(from: 0, to: slots.count, by: 500) {
-                let batch = slots[start..<min(start + 500, slots.count)].map {
+            // Valkey waits for the replicas after each command, so a large batch would time out.
+            for start in stride(from: 0, to: slots.count, by: 50) {
+                let batch = slots[start..<min(start + 50, slots.count)].map {
                     RESPCommand("CLUSTER", "SETSLOT", .number($0), "NODE", .text(recipient.id.text))
                 }
                 for member in [recipient, donor] { _ = try await run.lab.send(batch, to: member.port) }

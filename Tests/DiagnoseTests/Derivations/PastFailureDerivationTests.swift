@@ -10,14 +10,6 @@ import Testing
         return try store.read(PastFailureDerivation.derive)
     }
 
-    @Test("a counter must be unchanged for two seconds", arguments: [(0, 2000, 1), (1, 2000, 0), (0, 250, 0)])
-    func counter(difference: Int, milliseconds: Int, expected: Int) throws {
-        let sql = """
-            INSERT INTO rate (node, name, difference, window_ms) VALUES ('h:1', 'evicted_clients', \(difference), \(milliseconds))
-            """
-        #expect(try failures(after: sql).count == expected)
-    }
-
     @Test("the time since a log was read does not count", arguments: [(0, 1), (2, 0)])
     func log(secondsSinceRead: Int, expected: Int) throws {
         let sql = """

@@ -79,6 +79,32 @@ import Testing
         #expect(found.map(\.node) == ["10.0.0.2:6379", "10.0.0.3:6379"] && found.map(\.attached) == [true, false])
     }
 
+    /// The name and the membership of each replica that a master with the replicas 10.0.0.2 and so on lists.
+    private func listed(_ hosts: String..., replicas: Int, adding info: [InfoFact] = []) throws -> [String] {
+        let store = try FactStore()
+        let names = (0..<replicas).map { "10.0.0.\($0 + 2):6379" }
+        try store.add([Given.member("m:6379")] + names.map { Given.member($0, role: .replica, master: "m:6379") })
+        let lines = hosts.enumerated().map { ("slave\($0)", "ip=\($1),port=6379,state=online,offset=70,lag=0") }
+        try store.add(Given.info("m:6379", fields: [("role", "master")] + lines) + info)
+        return try store.read { try AttachedReplicaDerivation.derive(from: $0, reports: ReplicationReports($0)) }
+            .map { "\($0.replica) \($0.member.map { $0 ? "member" : "stranger" } ?? "uncertain")" }
+    }
+
+    @Test("with one port everywhere, a stranger is not taken for a member that is listed or disconnected")
+    func stranger() throws {
+        #expect(try listed("10.0.0.2", "10.9.9.9", replicas: 1) == ["10.0.0.2:6379 member", "10.9.9.9:6379 stranger"])
+        let disconnected = replica("10.0.0.2:6379", of: ("m", 6379), adding: [("master_link_status", "down")])
+        #expect(try listed("10.9.9.9", replicas: 1, adding: disconnected) == ["10.9.9.9:6379 stranger"])
+    }
+
+    @Test("with one port everywhere, a replica behind NAT is identified only by elimination")
+    func elimination() throws {
+        #expect(try listed("10.0.0.2", "172.17.0.1", replicas: 2) == ["10.0.0.2:6379 member", "10.0.0.3:6379 member"])
+        #expect(try listed("172.17.0.1", replicas: 2) == ["172.17.0.1:6379 uncertain"])
+        let twoForOne = try listed("172.17.0.1", "172.17.0.2", replicas: 1)
+        #expect(twoForOne == ["172.17.0.1:6379 uncertain", "172.17.0.2:6379 uncertain"])
+    }
+
     @Test("a replica of a node that is not a member keeps the address that it gives")
     func foreignNode() throws {
         let link = try #require(links([], replica("h:2", of: ("::1", 9001))).first)

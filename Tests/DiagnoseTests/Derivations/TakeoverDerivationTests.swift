@@ -62,6 +62,9 @@ import Testing
     @Test("each obstacle by name, and what is not an obstacle")
     func obstacles() throws {
         #expect(try takeover(change: { $0.answered = false }).map(\.obstacle) == ["not-answering"])
+        #expect(
+            try takeover(change: { ($0.answered, $0.elsewhere) = (false, true) }).map(\.obstacle) == ["out-of-reach"]
+        )
         #expect(try takeover(change: { $0.failVotes = 3 }).map(\.obstacle) == ["failed-in-view"])
         #expect(try takeover(config: [("cluster-replica-no-failover", "yes")]).map(\.obstacle) == ["failover-disabled"])
         #expect(try takeover(link("h:4", status: "down", never: true)).map(\.obstacle) == ["no-data"])

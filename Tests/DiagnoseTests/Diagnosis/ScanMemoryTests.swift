@@ -76,7 +76,7 @@ import Testing
         #expect(try scan(at: 3, finding: outcome("b/effect")) == [5])
     }
 
-    @Test("a finding about current activity is always measured again", arguments: ["rate", "past_failure"])
+    @Test("a finding about current activity is always measured again", arguments: ["rate", "counter", "past_failure"])
     func activity(table: String) throws {
         try scan(at: 0, finding: outcome(reading: table))
         #expect(try scan(at: 3, finding: outcome(reading: table)) == [5])

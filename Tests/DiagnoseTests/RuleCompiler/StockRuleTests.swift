@@ -87,6 +87,14 @@ import Testing
         }
     }
 
+    @Test("queries read the trend of a counter, because its average since the start says nothing about the present")
+    func averages() throws {
+        let average = #/\/ (MAX\((\d+, )?)?\w+\.uptime_seconds|\* \d+ > \w+\.uptime_seconds|\* \w+\.uptime_seconds/#
+        let found = try Self.paths.filter { try ProjectDirectory.text("rules/\($0)").contains(average) }
+        // A backlog is sized for the long-term write rate.
+        #expect(found == ["replication/repl-backlog-too-small.yaml"])
+    }
+
     @Test("each function on the page of dependencies is broken by some fault, and shows in some finding")
     func functions() {
         let variants = StockRules.all.flatMap { rule in [rule] + rule.cases.map { rule.applying($0.name) } }

@@ -42,7 +42,7 @@ extension RealClusters {
                 // The hot slot is not among those with the most keys.
                 try server.askAll((0..<90).map { ["SET", "{\($0 / 3)}\($0)", "v"] })
                 let commands = transaction(Array(repeating: ["BITCOUNT", "{a}large"], count: 10))
-                // The node must be busy for a tenth of its uptime, so the load continues during the scan.
+                // The node must be busy for a tenth of the time during the scan.
                 let client = try await RepeatingClient(of: server, host: 1, pause: 0.02) { _ in commands }
                 defer { client.stop() }
                 var found: [String] = []
@@ -56,6 +56,8 @@ extension RealClusters {
                 let counted = try metric("cpu-usec", on: server)
                 let listed = try time(of: "exec", on: server) + time(of: "bitcount", on: server)
                 #expect(listed > counted * 3 / 2)
+                // The statistics of the slot remain after the load has ended.
+                #expect(try await messages(of: "clients/hot-key-or-slot", in: cluster).isEmpty)
             }
         }
 

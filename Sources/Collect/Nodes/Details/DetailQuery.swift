@@ -22,6 +22,8 @@ package enum DetailQuery: CaseIterable {
         "migrate",
     ]
 
+    static let busySlotsCommand = RESPCommand("CLUSTER", "SLOT-STATS", "ORDERBY", "CPU-USEC", "LIMIT", "16")
+
     func command(for version: ServerVersion) -> RESPCommand {
         switch self {
         case .whoAmI: RESPCommand("ACL", "WHOAMI")
@@ -45,7 +47,7 @@ package enum DetailQuery: CaseIterable {
         case .clusterSlots: RESPCommand("CLUSTER", "SLOTS")
         case .clusterShards: RESPCommand("CLUSTER", "SHARDS")
         case .slotStats: RESPCommand("CLUSTER", "SLOT-STATS", "ORDERBY", "KEY-COUNT", "LIMIT", "16")
-        case .busySlots: RESPCommand("CLUSTER", "SLOT-STATS", "ORDERBY", "CPU-USEC", "LIMIT", "16")
+        case .busySlots: Self.busySlotsCommand
         case .slotMigrations where version.flavour == .redis: RESPCommand("CLUSTER", "MIGRATION", "STATUS", "ALL")
         case .slotMigrations: RESPCommand("CLUSTER", "GETSLOTMIGRATIONS")
         }

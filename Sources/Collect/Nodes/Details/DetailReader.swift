@@ -63,7 +63,8 @@ struct DetailReader {
             details.advertisedEndpoints += ClusterMapReader(observer: node, usesTLS: usesTLS).shards(reply)
         case .slotStats, .busySlots:
             let known = Set(details.slotStats.map(\.slot))
-            details.slotStats += items(reply).compactMap(slotStat).filter { !known.contains($0.slot) }
+            details.slotStats += items(reply).compactMap { SlotStatFact(node: node, reply: $0) }
+                .filter { !known.contains($0.slot) }
         case .slotMigrations:
             let reader = SlotMigrationReader(node: node, clockSeconds: clockSeconds)
             details.slotMigrations += items(reply).compactMap(reader.fact)
@@ -239,10 +240,18 @@ struct DetailReader {
         )
     }
 
-    private func slotStat(_ reply: RESPValue) -> SlotStatFact? {
+    private func age(_ time: Int64?) -> Int? {
+        guard let time, let clockSeconds else { return nil }
+        return max(0, clockSeconds.minus(Int(time)))
+    }
+}
+
+extension SlotStatFact {
+    /// Reads one element of CLUSTER SLOT-STATS, `[slot, {metric: number}]`; nil if it is malformed.
+    init?(node: NodeName, reply: RESPValue) {
         guard let parts = reply.array, parts.count == 2, let slot = parts[0].integer else { return nil }
         func number(_ name: String) -> Int? { parts[1][name]?.integer.map { Int($0) } }
-        return SlotStatFact(
+        self.init(
             node: node,
             slot: Int(slot),
             keys: number("key-count"),
@@ -250,10 +259,5 @@ struct DetailReader {
             inputBytes: number("network-bytes-in"),
             outputBytes: number("network-bytes-out")
         )
-    }
-
-    private func age(_ time: Int64?) -> Int? {
-        guard let time, let clockSeconds else { return nil }
-        return max(0, clockSeconds.minus(Int(time)))
     }
 }

@@ -3,15 +3,17 @@ import Facts
 
 /// What has gone wrong for the clients of one node since its start; only a rate shows whether it still does.
 package struct ClientErrorTotals: Sendable, Codable {
-    /// The fewest new connections that a rule reports.
-    private static let minReportedConnections = 20
+    /// The fewest new connections or requests that a rule reports.
+    private static let minReportedIncrease = 20
 
     private let runID: String?
     private let errors: Int
-    /// Evicted keys, and clients that the server has disconnected.
+    /// Evicted keys, clients that the server has rejected or disconnected, and writes that waited for the disk.
     private let evictions: Int
     /// The number of accepted connections; nil if that number is ordinary.
     private let connections: Int?
+    /// The number of slot map requests and PUBLISH calls; nil if that number is small.
+    private let costlyRequests: Int?
 
     /// Nil if the totals are too small to be worth measuring.
     ///
@@ -33,7 +35,14 @@ package struct ClientErrorTotals: Sendable, Codable {
             accepted = accepted.minus(attempts)
         }
         let errorCounts = info.entries(withPrefix: "errorstat_").compactMap { InfoPairs($0.value).integer("count") }
-        let evictionFields = ["evicted_keys", "evicted_clients", "client_output_buffer_limit_disconnections"]
+        let evictionFields = [
+            "evicted_keys", "evicted_clients", "client_output_buffer_limit_disconnections",
+            "client_query_buffer_limit_disconnections", "rejected_connections", "aof_delayed_fsync",
+        ]
+        let totals = Counters.eventTotals(in: info, commandStats: commandStats)
+        let costly = Self.sum(of: [Counters.slotMapField, Counters.publishField].compactMap { totals[$0] })
+        // Sentinels publish a message every two seconds.
+        let hasManyCostlyRequests = costly >= 1_000 && info["cluster_enabled"] == "1"
         let commands = info.integer("total_commands_processed") ?? 0
         let hasManyConnections = accepted >= 100_000 || accepted >= 100 && accepted.times(10) > commands
 
@@ -43,14 +52,16 @@ package struct ClientErrorTotals: Sendable, Codable {
         errors = max(Self.sum(of: errorCounts), failedCommands).minus(Self.sum(of: explained))
         evictions = Self.sum(of: evictionFields.compactMap { info.integer($0) })
         connections = hasManyConnections ? accepted : nil
-        guard errors >= 10 || evictions > 0 || hasManyConnections else { return nil }
+        costlyRequests = hasManyCostlyRequests ? costly : nil
+        guard errors >= 10 || evictions > 0 || hasManyConnections || hasManyCostlyRequests else { return nil }
     }
 
     /// Whether nothing has gone wrong since an earlier reading of the same process.
     func isUnchanged(since earlier: ClientErrorTotals) -> Bool {
         let newConnections = connections?.minus(earlier.connections ?? 0) ?? 0
+        let newRequests = costlyRequests?.minus(earlier.costlyRequests ?? 0) ?? 0
         return runID == earlier.runID && errors == earlier.errors && evictions == earlier.evictions
-            && (0..<Self.minReportedConnections).contains(newConnections)
+            && [newConnections, newRequests].allSatisfy((0..<Self.minReportedIncrease).contains)
     }
 
     /// Scans and exporters cause errors, too: CLUSTER INFO on a plain server, or ACL LOG without permission.

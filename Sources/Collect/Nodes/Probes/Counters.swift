@@ -1,18 +1,33 @@
-import ClusterModel
+package import ClusterModel
 import Facts
 import Platform
 
 /// The counters of one node at one moment; two of them give rates.
 package struct Counters: Sendable {
-    /// Counters whose current rate matters, besides those of errors and failed commands.
-    private static let trackedFields: Set<String> = [
+    /// The fields of INFO that count events, besides those of errors.
+    private static let eventFields = [
         "total_connections_received", "total_commands_processed", "rejected_connections", "evicted_keys",
-        "evicted_clients", "expired_keys", "keyspace_hits", "keyspace_misses", "sync_full", "sync_partial_err",
-        "aof_delayed_fsync", "total_error_replies", "total_net_input_bytes", "total_net_output_bytes", "used_cpu_sys",
-        "used_cpu_user", "eventloop_duration_sum", "used_cpu_sys_main_thread", "used_cpu_user_main_thread",
-        "client_output_buffer_limit_disconnections", "client_query_buffer_limit_disconnections",
-        "current_save_keys_processed",
+        "evicted_clients", "sync_full", "rdb_saves", "aof_delayed_fsync", "client_output_buffer_limit_disconnections",
+        "client_query_buffer_limit_disconnections",
     ]
+    /// Other fields whose current rate matters.
+    private static let loadFields = [
+        "expired_keys", "keyspace_hits", "keyspace_misses", "sync_partial_err", "total_error_replies",
+        "total_net_input_bytes", "total_net_output_bytes", "used_cpu_sys", "used_cpu_user", "used_cpu_sys_main_thread",
+        "used_cpu_user_main_thread", "eventloop_duration_sum", "eventloop_duration_cmd_sum",
+        "expire_cycle_cpu_milliseconds", "current_save_keys_processed",
+    ]
+    /// The counters of events that are calls of a command, by the command.
+    private static let commandEvents = [
+        "cluster|slots": slotMapField, "cluster|shards": slotMapField, "cluster|nodes": slotMapField,
+        "publish": publishField,
+    ]
+    static let slotMapField = "slot_map_requests"
+    static let publishField = "publish_calls"
+    /// Full and partial syncs.
+    package static let syncsField = "syncs"
+    /// With the number of a slot, the name of the rate of its CPU time.
+    static let slotTimePrefix = "slot_cpu_"
     /// In a shorter window, a single event dominates the rate.
     static let minWindow: Duration = .milliseconds(5)
     /// The rate with this name counts only the commands of applications, and so requires INFO commandstats.
@@ -24,8 +39,15 @@ package struct Counters: Sendable {
     private let info: InfoText
     private let commandStats: [InfoText.Entry]
     private let stats: CommandCounters
+    private let slots: [SlotStatFact]
 
-    init(_ info: InfoText, commandStats: [InfoText.Entry] = [], at time: ContinuousClock.Instant) {
+    init(
+        _ info: InfoText,
+        commandStats: [InfoText.Entry] = [],
+        slots: [SlotStatFact] = [],
+        at time: ContinuousClock.Instant
+    ) {
+        self.slots = slots
         self.time = time
         self.info = info
         self.commandStats = commandStats
@@ -36,14 +58,26 @@ package struct Counters: Sendable {
     private var runID: String? { info["run_id"] }
     private var hasCommandStats: Bool { !commandStats.isEmpty }
 
+    /// Returns the counters of events in one reading, by their names in the tables `rate` and `counter`.
+    package static func eventTotals(in info: InfoText, commandStats: [InfoText.Entry]) -> [String: Int] {
+        var totals: [String: Int] = [:]
+        for field in eventFields { totals[field] = info.integer(field) }
+        totals[syncsField] = totals["sync_full"]?.plus(info.integer("sync_partial_ok") ?? 0)
+        for entry in info.entries(withPrefix: "errorstat_") {
+            totals[entry.field] = InfoPairs(entry.value).integer("count")
+        }
+        for entry in commandStats {
+            guard let name = commandEvents[entry.command] else { continue }
+            totals[name] = totals[name, default: 0].plus(InfoPairs(entry.value).integer("calls") ?? 0)
+        }
+        return totals
+    }
+
     /// Parsed on demand, because each poll of a watch needs only the command statistics.
     private func parseValues() -> [String: Double] {
-        var values: [String: Double] = [:]
-        for field in Self.trackedFields {
+        var values = Self.eventTotals(in: info, commandStats: commandStats).mapValues(Double.init)
+        for field in Self.loadFields {
             if let text = info[field], let value = Double(text), value.isFinite { values[field] = value }
-        }
-        for entry in info.entries(withPrefix: "errorstat_") {
-            values[entry.field] = InfoPairs(entry.value).integer("count").map(Double.init)
         }
         for entry in commandStats where !entry.value.hasSuffix(",rejected_calls=0,failed_calls=0") {
             let pairs = InfoPairs(entry.value)
@@ -85,7 +119,7 @@ package struct Counters: Sendable {
         // window is invalid for all resettable counters.
         func isResettable(_ name: String) -> Bool { !name.hasPrefix("used_cpu_") && !name.hasPrefix("current_save_") }
         let isReset = values.contains { name, now in isResettable(name) && now < earlierValues[name, default: 0] }
-        return values.sorted { $0.key < $1.key }.compactMap { name, now in
+        let rates = values.sorted { $0.key < $1.key }.compactMap { name, now -> RateFact? in
             if isReset, isResettable(name) { return nil }
             guard let before = earlierValues[name] ?? earlier.valueIfMissing(name), now >= before else { return nil }
             var rise = now - before
@@ -95,13 +129,21 @@ package struct Counters: Sendable {
                 rise = commands.count
                 window = commands.window
             }
-            return RateFact(
-                node: node,
-                name: name,
-                difference: rise,
-                perSecond: rise * 1000 / window.milliseconds,
-                windowMilliseconds: Int(window.milliseconds.rounded())
-            )
+            return RateFact(node: node, name: name, difference: rise, window: window)
+        }
+        return rates + slotRates(since: earlier, node: node)
+    }
+
+    /// The CPU time of the slots that are among the busiest in both readings.
+    private func slotRates(since earlier: Counters, node: NodeName) -> [RateFact] {
+        let window = statsTime - earlier.statsTime
+        guard window >= Self.minWindow else { return [] }
+        return slots.compactMap { slot in
+            guard let now = slot.cpuMicroseconds,
+                let before = earlier.slots.first(where: { $0.slot == slot.slot })?.cpuMicroseconds, now > before
+            else { return nil }
+            let name = Self.slotTimePrefix + String(slot.slot)
+            return RateFact(node: node, name: name, difference: Double(now.minus(before)), window: window)
         }
     }
 
@@ -127,6 +169,18 @@ package struct Counters: Sendable {
     /// Missing error counters are 0, because INFO lists them only after the first error.
     private func valueIfMissing(_ name: String) -> Double? {
         name.hasPrefix("errorstat_") || hasCommandStats && name.hasPrefix("cmd") ? 0 : nil
+    }
+}
+
+extension RateFact {
+    fileprivate init(node: NodeName, name: String, difference: Double, window: Duration) {
+        self.init(
+            node: node,
+            name: name,
+            difference: difference,
+            perSecond: difference * 1000 / window.milliseconds,
+            windowMilliseconds: Int(window.milliseconds.rounded())
+        )
     }
 }
 
@@ -160,7 +214,12 @@ extension NodeSample {
 
     func counters() -> Counters? {
         guard let info, let answeredAt else { return nil }
-        var counters = Counters(info, commandStats: details?.commandStats ?? [], at: answeredAt)
+        var counters = Counters(
+            info,
+            commandStats: details?.commandStats ?? [],
+            slots: details?.slotStats ?? [],
+            at: answeredAt
+        )
         counters.statsTime = details?.commandStatsReadAt ?? answeredAt
         return counters
     }

@@ -37,13 +37,17 @@ package enum RateMeasurement: Sendable {
         let rates = await answered.concurrentMap { node -> [RateFact] in
             guard let start = node.details?.commandStatsReadAt ?? node.answeredAt else { return [] }
             await pool.clock.wait(until: start + window)
-            let answers = await pool.send(commands, to: node.endpoint, until: deadline)
+            let hasSlotTimes = node.details?.slotStats.contains { $0.cpuMicroseconds ?? 0 > 0 } ?? false
+            let slotQuery = hasSlotTimes ? [DetailQuery.busySlotsCommand] : []
+            let answers = await pool.send(commands + slotQuery, to: node.endpoint, until: deadline)
             let now = pool.clock.now
             guard let replies = answers, let earlier = node.counters() else { return [] }
             let later = InfoText(replies.compactMap(\.string).joined(separator: "\n"), sharing: lines)
             let commandStats = later.entries(in: "commandstats")
+            let slots = (replies.last?.array ?? []).compactMap { SlotStatFact(node: node.name, reply: $0) }
             // One failed command says little about a window of milliseconds.
-            return Counters(later, commandStats: commandStats, at: now).rates(since: earlier, node: node.name)
+            return Counters(later, commandStats: commandStats, slots: slots, at: now)
+                .rates(since: earlier, node: node.name)
                 .filter { self == .errors || !$0.name.hasPrefix("cmd") }
         }
         return rates.flatMap(\.self)

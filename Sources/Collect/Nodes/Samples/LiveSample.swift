@@ -83,7 +83,10 @@ package struct LiveSample: Sendable {
         let new = nodes.flatMap { node in
             earlier[node.name].flatMap { node.counters()?.rates(since: $0, node: node.name) } ?? []
         }
-        if !new.isEmpty { rates = new }
+        // The polls of a watch read no slot statistics.
+        let hasNewSlotRates = new.contains { $0.name.hasPrefix(Counters.slotTimePrefix) }
+        let slotRates = hasNewSlotRates ? [] : rates.filter { $0.name.hasPrefix(Counters.slotTimePrefix) }
+        if !new.isEmpty { rates = new + slotRates }
         shares = nodes.compactMap { node in earlier[node.name].flatMap(node.largestShare(since:)) }
     }
 

@@ -31,6 +31,14 @@ package struct ReplicationInfo: Sendable, Hashable {
     /// The replicas attached to this node.
     package var replicas: [AttachedReplica] = []
 
+    /// The listed replicas that may be the server at this address: the one with the address, or else, because the master
+    /// may see another host behind NAT, all with the port.
+    package func replicas(possiblyAt address: Endpoint) -> [AttachedReplica] {
+        let withPort = replicas.filter { $0.port == address.port }
+        let exact = withPort.filter { $0.ip == address.host }
+        return exact.isEmpty ? withPort : exact
+    }
+
     /// Whether the link is up, and the master has sent something as recently as a running master would.
     ///
     /// The link to a host that has lost power stays up for `repl-timeout`. A master pings every ten seconds, and passes

@@ -8,16 +8,19 @@ package enum AttachedReplicaDerivation {
         from db: Database,
         reports: ReplicationReports
     ) throws -> [AttachedReplicaFact] {
-        let members = try db.rows("SELECT node, master FROM member WHERE role = 'replica'")
-        let attachedReplicas = Dictionary(grouping: members) { $0.nodeName("master") }
-        let known = Set(try db.nodeNames("SELECT node FROM member"))
+        let identities = try ReplicaIdentities(db, reports: reports)
         return reports.byNode.sorted { $0.key < $1.key }.flatMap { master, report in
-            report.replicas.map { replica in
-                let candidates = (attachedReplicas[master] ?? []).map { $0["node"] as NodeName }
-                let node = reports.name(of: replica, known: known, candidates: candidates)
+            (identities.listings(of: master) ?? []).map { listing in
+                let replica = listing.replica
+                let (name, isMember): (NodeName, Bool?) =
+                    switch listing.identity {
+                    case .node(let node): (node, identities.members.contains(node))
+                    case .ambiguous: (listing.address, nil)
+                    case .unknown: (listing.address, false)
+                    }
                 return AttachedReplicaFact(
                     node: master,
-                    replica: node,
+                    replica: name,
                     host: replica.ip,
                     port: replica.port,
                     state: replica.state,
@@ -26,7 +29,7 @@ package enum AttachedReplicaDerivation {
                     lagBytes: replica.offset.flatMap { offset in
                         report.masterReplOffset.map { max(0, Int($0.minus(offset))) }
                     },
-                    member: known.contains(node)
+                    member: isMember
                 )
             }
         }

@@ -7,7 +7,7 @@ package struct ReplicationReports {
     let byNode: [NodeName: ReplicationInfo]
     /// The names of nodes by their other addresses.
     private let aliases: [String: NodeName]
-    private let otherPorts: [NodeName: [Int?]]
+    private let otherPorts: [NodeName: Set<Int>]
 
     /// - Parameter samples: see `InfoReplies`.
     package init(_ db: Database, samples: [NodeSample] = []) throws {
@@ -16,18 +16,16 @@ package struct ReplicationReports {
         aliases = try db.rows("SELECT address, node FROM alias").reduce(into: [:]) {
             $0[$1["address"]] = $1.nodeName("node")
         }
-        otherPorts = aliases.reduce(into: [:]) { $0[$1.value, default: []].append(Endpoint($1.key)?.port) }
+        otherPorts = aliases.reduce(into: [:]) { ports, alias in
+            if let port = Endpoint(alias.key)?.port { ports[alias.value, default: []].insert(port) }
+        }
     }
 
     /// The name of the node at an address, or the address itself.
     func name(at address: Endpoint) -> NodeName { aliases[address.description] ?? NodeName(address) }
 
-    /// The name of a replica that a master lists.
-    ///
-    /// Behind NAT the master sees another host, so an address that is not `known` is matched to `candidates` by port.
-    func name(of replica: AttachedReplica, known: Set<NodeName>, candidates: [NodeName]) -> NodeName {
-        let name = name(at: Endpoint(host: replica.ip, port: replica.port))
-        if known.contains(name) { return name }
-        return candidates.first { ([$0.endpoint?.port] + otherPorts[$0, default: []]).contains(replica.port) } ?? name
+    /// Whether any address of a node has this port.
+    func hasPort(_ port: Int, node: NodeName) -> Bool {
+        node.endpoint?.port == port || otherPorts[node, default: []].contains(port)
     }
 }

@@ -34,7 +34,7 @@ package enum TakeoverDerivation: Derivation {
                 AND origin = 'live'
             GROUP BY node
         )
-        SELECT r.node AS replica, s.master, r.answered, r.observers, r.fail_votes, n.state,
+        SELECT r.node AS replica, s.master, r.answered, r.elsewhere, r.observers, r.fail_votes, n.state,
             l.status, l.down_seconds, l.never_connected, l.syncing, l.attached_state, l.offset, mr.offset AS master_offset,
             c.no_failover, cast(c.factor AS INTEGER) AS factor, cast(c.ping_seconds AS INTEGER) AS ping_seconds,
             n.node_timeout_ms AS timeout_ms,
@@ -74,6 +74,7 @@ package enum TakeoverDerivation: Derivation {
     }
 
     private static func obstacle(_ row: Row, age: Int?, allowed: Int?, votes: Int, needed: Int) -> String? {
+        if row.number("elsewhere") == 1 { return "out-of-reach" }
         if row.number("answered") == 0 { return "not-answering" }
         let failVotes = row.number("fail_votes") ?? 0
         if failVotes > (row.number("observers") ?? 0).minus(failVotes) { return "failed-in-view" }

@@ -8,7 +8,7 @@ package enum PastFailureDerivation: Derivation {
     private static let quietSeconds = 2
 
     package static func derive(from db: Database) throws -> [PastFailureFact] {
-        try [counters, logLines, denials, authentications].flatMap { source in
+        try [logLines, denials, authentications].flatMap { source in
             try db.rows("SELECT * FROM (\(source)) WHERE quiet_seconds >= \(quietSeconds)").map { row in
                 PastFailureFact(
                     node: row["node"],
@@ -20,12 +20,6 @@ package enum PastFailureDerivation: Derivation {
             }
         }
     }
-
-    private static let counters = """
-        SELECT node, 'rate' AS source, name, round(window_ms / 1000.0, 1) AS quiet_seconds FROM rate
-        WHERE difference = 0 AND (name GLOB 'errorstat_*' OR name GLOB '*_disconnections'
-            OR name IN ('evicted_clients', 'rejected_connections'))
-        """
 
     /// A log without its running server does not show what happened after its last line.
     private static let logLines = """

@@ -382,8 +382,8 @@ package struct RepairExecutor: Sendable {
     private func currentActions(of step: RepairStep) async throws(RepairError) -> [Action] {
         guard case .switchOver(let planned) = step.action else { return step.actions }
         let reply = try await connections.send(RESPCommand("INFO", "replication"), to: step.node)
-        let replicas = ReplicationInfo(InfoText(reply.string ?? ""))?.replicas.filter { $0.port == planned.port } ?? []
-        // The step's guard has shown that the target is connected, so a single replica with its port is the target.
+        let replicas = ReplicationInfo(InfoText(reply.string ?? ""))?.replicas(possiblyAt: planned.endpoint) ?? []
+        // The step's guard has shown that the target is connected, so a single possible replica is the target.
         guard replicas.count == 1 else { return step.actions }
         return step.actions.dropLast() + [.switchOver(PeerAddress(listedByReceiver: replicas[0]))]
     }

@@ -14,8 +14,10 @@ package struct Condition: Sendable, Hashable, Codable {
         case linkUp
         /// The link is up, and the replica reaches the current offset of this master within a second.
         case caughtUp(with: NodeName)
-        /// The master no longer lists the replica at this port as syncing; the replica's link may be up earlier.
-        case syncEnded(port: Int)
+        /// The master no longer lists the replica at this address as syncing; the replica's link may be up earlier.
+        ///
+        /// The journals of 1.3 have no host.
+        case syncEnded(host: String?, port: Int)
         /// The node reports role:master.
         case isMaster
         /// The node reports role:slave, whether or not its link is up.
@@ -92,7 +94,8 @@ extension Condition: CustomStringConvertible {
             "\(node) has \(name) set to \(values.map { $0.shown }.joined(separator: " or "))"
         case .linkUp: "the replication link of \(node) is up"
         case .caughtUp(let master): "\(node) has caught up with \(master)"
-        case .syncEnded(let port): "\(node) has finished syncing its replica on port \(port)"
+        case .syncEnded(let host, let port):
+            "\(node) has finished syncing its replica \(Endpoint(host: host ?? "", port: port))"
         case .isMaster: "\(node) is a master"
         case .isDemoted: "\(node) is a replica"
         case .isReplica: "\(node) is still a replica, and has not synced since the scan"
@@ -153,9 +156,11 @@ extension Condition {
         case .linkUp, .caughtUp:
             guard let text = reply.string else { return false }
             return ReplicationInfo(InfoText(text))?.linkStatus == .up
-        case .syncEnded(let port):
-            let replicas = reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.replicas
-            return replicas?.allSatisfy { $0.port != port || $0.state == "online" } ?? false
+        case .syncEnded(let host, let port):
+            guard let report = reply.string.flatMap({ ReplicationInfo(InfoText($0)) }) else { return false }
+            return report.replicas(possiblyAt: Endpoint(host: host ?? "", port: port)).allSatisfy {
+                $0.state == "online"
+            }
         case .isMaster: return reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.role == .master
         case .isDemoted: return reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.role == .replica
         case .isReplica(let replicationID):

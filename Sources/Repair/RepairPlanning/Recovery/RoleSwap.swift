@@ -75,7 +75,8 @@ struct RoleSwap {
         var steps = reversal + credentials(of: master, for: replica.name)
         // FAILOVER is refused until both ends regard the sync as done.
         steps[steps.count - 1].verification.checks += [
-            Condition(master, kind: .linkUp), Condition(replica.name, kind: .syncEnded(port: address.port)),
+            Condition(master, kind: .linkUp),
+            Condition(replica.name, kind: .syncEnded(host: address.host, port: address.port)),
         ]
         steps[steps.count - 1].verification.timeout = Self.syncTimeout
         let version = replica.info.flatMap { ServerVersion(info: $0) }?.number ?? 0

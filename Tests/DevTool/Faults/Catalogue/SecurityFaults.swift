@@ -142,7 +142,7 @@ enum SecurityFaults {
                     prelude: """
                         exec nice "$2" --port {replica.port} --cluster-enabled yes --cluster-node-timeout 5000 \
                         --appendonly yes --daemonize yes --bind {replica.host} --pidfile redis.pid --logfile redis.log \
-                        --repl-diskless-sync-delay 0
+                        --repl-diskless-sync-delay 0 --cluster-announce-ip {replica.host} --protected-mode no
                         """
                 ),
             ]

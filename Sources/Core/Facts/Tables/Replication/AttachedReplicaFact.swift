@@ -6,7 +6,7 @@ package struct AttachedReplicaFact: Fact {
 
     /// Address of the master.
     package var node: NodeName
-    /// Address that the master gives for it; the node's address as used elsewhere when that is a known member.
+    /// Address that the master gives for it; the node's address as used elsewhere if the replica is identified.
     package var replica: NodeName
     /// Host as the master writes it.
     package var host: String
@@ -20,6 +20,6 @@ package struct AttachedReplicaFact: Fact {
     package var lagSeconds: Int?
     /// How far it is behind the master's offset, bytes; it acknowledges once a second.
     package var lagBytes: Int?
-    /// 1 if it is a known node of the cluster.
-    package var member: Bool
+    /// 1 if it is a known node of the cluster, 0 if it is none; NULL if NAT hides which of several replicas it is.
+    package var member: Bool?
 }

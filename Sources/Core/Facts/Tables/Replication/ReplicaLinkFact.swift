@@ -21,7 +21,8 @@ package struct ReplicaLinkFact: Fact {
     package var syncing: Bool
     /// Replication offset of the replica, bytes.
     package var offset: Int?
-    /// 1 if the master lists this replica in its INFO, 0 if not, NULL if the master could not be queried.
+    /// 1 if the master lists this replica in its INFO, 0 if not, NULL if the master could not be queried or NAT
+    /// hides which replicas it lists.
     package var attached: Bool?
     /// The state the master gives for it: wait_bgsave, send_bulk, online.
     package var attachedState: String?

@@ -11,7 +11,8 @@ package struct TakeoverFact: Fact {
     /// 1 if nothing prevents it.
     package var eligible: Bool
     /// The first obstacle: not-answering, failed-in-view, failover-disabled, syncing, no-data, too-old, no-majority,
-    /// no-election (its master has been down for longer than an election takes).
+    /// no-election (its master has been down for longer than an election takes), or out-of-reach (only rcdoctor can't
+    /// reach the replica, so its state is unknown).
     package var obstacle: String?
     /// Seconds since it last heard from its master; 0 while the link is up.
     package var dataAgeSeconds: Int?

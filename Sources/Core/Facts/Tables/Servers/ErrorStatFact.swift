@@ -8,8 +8,6 @@ package struct ErrorStatFact: Fact {
     package var node: NodeName
     /// First word of the error: MOVED, NOAUTH, OOM and so on.
     package var error: String
-    /// How often since the start or CONFIG RESETSTAT.
+    /// How often since the start or CONFIG RESETSTAT; the table `counter` shows whether the errors continue.
     package var count: Int
-    /// Mean rate since the start of the process.
-    package var perSecond: Double?
 }

@@ -11,7 +11,8 @@ package struct RateFact: Fact {
     /// Field of INFO, for example evicted_keys, used_cpu_user_main_thread, errorstat_MOVED; cmdfailed_get and
     /// cmdrejected_get are the failed_calls and rejected_calls of GET.
     ///
-    /// total_commands_processed excludes monitoring.
+    /// total_commands_processed excludes monitoring. slot_cpu_N is the CPU time of slot N in microseconds, for the
+    /// busiest slots. slot_map_requests and publish_calls count commands.
     package var name: PublicText
     /// Increase between the two samples, including the scan's own commands.
     package var difference: Double
