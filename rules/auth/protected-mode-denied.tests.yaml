@@ -106,3 +106,10 @@ tests:
         - { node: "h:4", name: rejected_connections, total: 2, trend: recent }
         - { node: "h:4", name: evicted_keys, total: 72, trend: recent }
     expect: []
+  - name: a server has stopped rejecting connections
+    given:
+      node: [{ node: "h:1", state: answered, auth_required: 0 }]
+      config: [{ node: "h:1", name: protected-mode, value: "yes", origin: live }]
+      client_load: [{ node: "h:1", connected: 1, limit_clients: 99 }]
+      counter: [{ node: "h:1", name: rejected_connections, total: 50, trend: recent }]
+    expect: [{ node: "h:1", severity: warning }]

@@ -14,7 +14,8 @@ sql: |
       AND EXISTS (SELECT 1 FROM node AS o WHERE o.cluster_enabled = 0), 'sentinel', NULL) AS "case",
     MIN(c.origin) AS refused,
     MIN(c.source) AS source, IIF(n.state = 'protected', n.node, NULL) AS refuses_us,
-    MIN(i.total) AS rejected
+    MIN(i.total) AS rejected,
+    IIF(n.state = 'protected' OR COUNT(c.target) > 0 OR MIN(i.trend) = 'growing', NULL, 'warning') AS severity
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN sentinel_peer AS s ON s.peer = n.node

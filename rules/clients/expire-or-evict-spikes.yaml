@@ -2,6 +2,7 @@ title: Key expiration or eviction stalls a node
 severity: warning
 key: [node]
 subjects: [node]
+confirm: 2s
 sql: |
   WITH spike AS (
     SELECT l.node AS node, l.event AS what, MAX(l.last_ms, COALESCE(l.max_ms, 0)) AS ms FROM latency_event AS l
@@ -9,7 +10,7 @@ sql: |
       AND l.age_seconds <= 3600 AND (l.last_ms >= 100 OR l.max_ms >= 100 AND l.age_seconds < 60)
     UNION ALL
     SELECT r.node, 'expire_share', NULL FROM rate AS r
-    WHERE r.name = 'expire_cycle_cpu_milliseconds' AND r.window_ms >= 1000 AND r.per_second > 150
+    WHERE r.name = 'expire_cycle_cpu_milliseconds' AND r.window_ms >= 200 AND r.per_second > 150
   )
   SELECT s.node AS node, MIN(s.what) AS what, MAX(s.ms) AS longest_ms,
     IIF(MIN(s.what) LIKE 'eviction%', 'eviction', 'expiry') AS how, a.expired_keys AS expired,

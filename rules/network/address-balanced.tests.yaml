@@ -37,7 +37,7 @@ tests:
     given:
       probe: [{ kind: same-server, node: "h:1", ok: 0, detail: slave }]
       node: [{ node: "h:1", role: master }, { node: "h:2", role: replica }]
-      error_stat: [{ node: "h:1", error: WRONGTYPE, count: 3 }]
+      counter: [{ node: "h:1", name: errorstat_WRONGTYPE, total: 3, trend: growing }]
     expect: [{ node: "h:1", severity: notice }]
   - name: the proxies of a managed service
     given:

@@ -7,7 +7,8 @@ sql: |
   SELECT p.node AS node, IIF(n.role = 'master' AND p.detail = 'master', 'masters', NULL) AS "case",
     -- Balancing connections across a master and its replicas is harmless if clients only read.
     -- The finding is therefore only a notice, unless READONLY errors show that clients also write.
-    IIF(n.role = 'master' AND p.detail = 'master' OR EXISTS (SELECT 1 FROM error_stat AS e WHERE e.error = 'READONLY'),
+    IIF(n.role = 'master' AND p.detail = 'master'
+        OR EXISTS (SELECT 1 FROM counter AS e WHERE e.name = 'errorstat_READONLY' AND e.trend <> 'past'),
       NULL, 'notice') AS severity
   FROM probe AS p
   JOIN node AS n ON n.node = p.node

@@ -2,16 +2,17 @@ tests:
   - name: three times in the last minutes
     given:
       counter: [{ node: "h:1", name: bus_link_overflows, total: 3, trend: recent }]
-      node: [{ node: "h:1", uptime_seconds: 900000 }]
-    expect: [{ node: "h:1", dropped: 3 }]
+      server_log: [{ node: "h:1", file: /l }]
+    expect: [{ node: "h:1", dropped: 3, severity: null }]
   - name: long ago
     given:
       counter:
         - { node: "h:1", name: bus_link_overflows, total: 3, trend: past }
-        - { node: "h:1", name: total_commands_processed, total: 3, trend: growing }
-      node: [{ node: "h:1", uptime_seconds: 900000 }]
+        - { node: "h:1", name: evicted_keys, total: 3, trend: growing }
+      server_log: [{ node: "h:1", file: /l }]
     expect: []
-  - name: pasted text without an uptime
+  - name: at an unknown time
     given:
-      counter: [{ node: "h:1", name: bus_link_overflows, total: 3, trend: past }]
-    expect: [{ node: "h:1", dropped: 3 }]
+      counter: [{ node: "h:2", name: bus_link_overflows, total: 3, trend: past }]
+      server_log: [{ node: "h:1", file: /l }]
+    expect: [{ node: "h:2", dropped: 3, severity: notice }]

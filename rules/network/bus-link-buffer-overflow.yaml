@@ -3,11 +3,13 @@ severity: warning
 applies: ">=7.0"
 key: [node]
 subjects: [node]
+optional: [server_log]
 sql: |
-  SELECT c.node AS node, c.total AS dropped FROM counter AS c
-  LEFT JOIN node AS n ON n.node = c.node
-  -- Pasted CLUSTER INFO has no uptime, so nothing shows how old the overflows are.
-  WHERE c.name = 'bus_link_overflows' AND (c.trend <> 'past' OR n.uptime_seconds IS NULL)
+  SELECT c.node AS node, c.total AS dropped, IIF(c.trend = 'past', 'notice', NULL) AS severity
+  FROM counter AS c
+  -- The counter is read only once, so on a server with a long uptime only the log shows that the overflows have ended.
+  WHERE c.name = 'bus_link_overflows'
+    AND (c.trend <> 'past' OR NOT EXISTS (SELECT 1 FROM server_log AS l WHERE l.node = c.node))
 message: >-
   {node:node} has dropped cluster bus links {dropped} times because cluster-link-sendbuf-limit was exceeded. The usual
   cause is large PUBLISH messages

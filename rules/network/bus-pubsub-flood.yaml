@@ -1,4 +1,4 @@
-title: Most cluster bus traffic consists of PUBLISH messages
+title: PUBLISH messages flood the cluster bus
 severity: warning
 applies: ">=4.0"
 key: [node]
@@ -20,7 +20,7 @@ explain: |
   Plain PUBLISH in a cluster is sent to every node, subscribed or not, with a header of 2.2 kB each time (16 bytes since
   Valkey 8). A cluster of 50 nodes turns 1000 messages a second into 49,000, on a bus that is designed for pings and
   votes.
-  To check manually: cluster_stats_messages_publish_sent in CLUSTER INFO versus cluster_stats_messages_sent.
+  To check manually: see how fast cluster_stats_messages_publish_sent in CLUSTER INFO increases.
 breaks: [speed, bus]
 explains: [network/packet-loss, traffic/big-request]
 replaces: [traffic/bus-pubsub-flood]

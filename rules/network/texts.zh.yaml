@@ -220,7 +220,7 @@ bus-port-out-of-range:
     - 选择一个不大于 55535 的空闲客户端端口 NEW_PORT。从 7.0 起，也可以保留客户端端口，改为设置 cluster-port。
     - 然后启动服务器。
 bus-pubsub-flood:
-  title: 集群总线上主要是 PUBLISH
+  title: PUBLISH 消息淹没了集群总线
   message: "{node:node} 每秒通过集群总线发送 {per_second:number} 条 PUBLISH 消息{period}"
   words:
     period: { average: （启动以来的平均值） }

@@ -62,3 +62,12 @@ tests:
         - { node: "h:2", name: save, value: "3600 1", origin: /r.conf }
         - { node: "h:2", name: save, value: "10 5", origin: live }
     expect: [{ node: "h:2", value: "10 5", uptime_seconds: 900 }]
+  - name: a server with a long uptime has just saved again
+    given:
+      save_point: [{ node: "h:1", seconds: 1, changes: 1 }]
+      memory: [{ node: "h:1", dataset_bytes: 30000000 }]
+      node: [{ node: "h:1", uptime_seconds: 900000 }]
+      counter: [{ node: "h:1", name: rdb_saves, total: 9000, trend: past, recent: 0 }]
+      persistence: [{ node: "h:1", saved_at: 1000 }]
+      clock: [{ node: "h:1", unix_seconds: 1001 }]
+    expect: [{ node: "h:1" }]

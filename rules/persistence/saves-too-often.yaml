@@ -13,7 +13,9 @@ sql: |
   LEFT JOIN config AS c ON c.node = s.node AND c.name = 'save' AND c.origin = 'live'
   -- INFO reports rdb_saves only since Redis 7.0, so older servers are skipped.
   JOIN counter AS i ON i.node = s.node AND i.name = 'rdb_saves' AND i.total >= 5
-  WHERE s.seconds <= 30 AND s.changes <= 1000 AND (i.recent >= 5 OR i.trend = 'growing' OR p.saving = 1)
+  LEFT JOIN clock AS k ON k.node = s.node
+  WHERE s.seconds <= 30 AND s.changes <= 1000
+    AND (i.recent >= 5 OR p.saving = 1 OR k.unix_seconds - p.saved_at <= s.seconds + 1)
     -- Frequent saves are harmless if each save is fast. Report a server only if the save interval is at most 2 seconds,
     -- or if saving takes more than a quarter of the time.
     AND (s.seconds <= 2 OR p.save_seconds * 3 > s.seconds)

@@ -7,7 +7,9 @@ subjects: { replica: from, master: to }
 confirm: 2s
 sql: |
   WITH broken AS (
-    SELECT l.node AS node, l.master AS master, COALESCE(l.down_seconds, n.uptime_seconds) AS seconds
+    -- A start or REPLICAOF clears the duration of the outage. A replica without keys has had no sync since its start.
+    SELECT l.node AS node, l.master AS master,
+      COALESCE(l.down_seconds, IIF(n.keys = 0, n.uptime_seconds, NULL)) AS seconds
     FROM replica_link AS l LEFT JOIN node AS n ON n.node = l.node
     WHERE l.status = 'down'
   )
@@ -104,6 +106,44 @@ fix:
       - on: replica
         server: log
 cases:
+  # On a server with a long uptime and without its log, nothing shows when the counted syncs took place.
+  undated:
+    title: A replica has been disconnected for longer than its current full sync
+    severity: warning
+    confirm: 2s
+    optional: [server_log]
+    sql: |
+      WITH syncing AS (
+        -- A replica that got its master from its config file has been trying to sync since its start.
+        SELECT l.node AS node, l.master AS master,
+          COALESCE(l.down_seconds, IIF(n.keys = 0 AND c.node IS NULL, n.uptime_seconds, NULL)) AS seconds
+        FROM replica_link AS l
+        LEFT JOIN node AS n ON n.node = l.node
+        LEFT JOIN command_stat AS c ON c.node = l.node
+          AND c.command IN ('replicaof', 'slaveof', 'cluster|replicate', 'cluster')
+        WHERE l.status = 'down' AND l.attached_state <> 'online'
+      )
+      SELECT l.node AS replica, l.master AS master, l.seconds AS down_seconds, MIN(k.age_seconds) AS sync_seconds
+      FROM syncing AS l
+      JOIN counter AS s ON s.node = l.master AND s.name = 'sync_full' AND s.total >= 5
+      JOIN client AS k ON k.node = l.master AND k.kind = 'replica' AND k.age_seconds <= l.seconds + 3
+      WHERE l.seconds >= 60 AND l.master NOT IN (SELECT g.node FROM server_log AS g WHERE g.node IS NOT NULL)
+      GROUP BY l.node
+      HAVING MAX(k.age_seconds) * 2 < l.seconds
+    message: >-
+      {replica:node} has been disconnected from {master:node} for {down_seconds:duration}, but its current full sync
+      began only {sync_seconds:duration} ago. Earlier attempts may have failed
+    impact: "The replica cannot be promoted until a full sync completes."
+    evidence:
+      - { node: master, info: sync_full }
+      - { node: replica, info: master_link_down_since_seconds }
+    fix:
+      - advice:
+          - text: Scan again in a minute. If the sync has started over, check the logs of both servers.
+            on: master
+            server: log
+          - on: replica
+            server: log
   timeline:
     optional: [node]
     severity: error

@@ -83,6 +83,6 @@ tests:
     expect: []
   - name: a replica is loading the data of a full sync
     given:
-      attached_replica: [{ node: "h:1", replica: "h:2", state: online, member: 1, lag_seconds: 0, lag_bytes: 900000000 }]
-      server_status: [{ node: "h:2", loading: 1 }]
+      attached_replica:
+        - { node: "h:1", replica: "h:2", state: online, member: 1, offset: 0, lag_seconds: 0, lag_bytes: 900000000 }
     expect: []

@@ -10,11 +10,10 @@ parameters:
 sql: |
   SELECT a.replica AS replica, a.node AS master, a.lag_seconds AS lag_seconds, a.lag_bytes AS lag_bytes
   FROM attached_replica AS a
-  LEFT JOIN server_status AS s ON s.node = a.replica
-  -- A replica that is loading is listed as online with the offset 0.
-  WHERE a.state = 'online' AND a.member IS NOT 0 AND s.loading IS NOT 1
+  WHERE a.state = 'online' AND a.member IS NOT 0
     -- A healthy replica sends an ACK every second, but can still fall behind under a heavy write load.
-    AND (a.lag_seconds >= 10 OR a.lag_bytes > :bytes)
+    -- A replica that is loading the data of a full sync is listed with the offset 0.
+    AND (a.lag_seconds >= 10 OR a.lag_bytes > :bytes AND a.offset IS NOT 0)
 message: "{replica:node} is {lag_bytes:bytes} behind its master {master:node} (last ACK {lag_seconds:duration} ago)"
 impact: "If the replica is promoted now, the writes that it has not received will be lost."
 explain: |

@@ -60,3 +60,9 @@ tests:
             text: "Failed to read response from the server: Success" }
         - { origin: b, target: m, purpose: replication, layer: data, result: down, source: INFO, text: x }
     expect: [{ replica: a, case: logged, candidates: closed }, { replica: b, case: null, candidates: unknown }]
+  - name: a restarted replica is still loading its data
+    given:
+      broken_connection:
+        - { origin: "h:2", target: "h:1", purpose: replication, layer: protocol, result: down }
+      server_status: [{ node: "h:2", loading: 1 }]
+    expect: []

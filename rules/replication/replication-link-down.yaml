@@ -47,6 +47,8 @@ sql: |
   LEFT JOIN replica_link AS r ON r.node = c.origin
   LEFT JOIN node AS m ON m.node = c.target
   WHERE c.purpose = 'replication' AND c.layer NOT IN ('login', 'permissions')
+    -- A replica connects to its master only after it has loaded its own data.
+    AND c.origin NOT IN (SELECT s.node FROM server_status AS s WHERE s.loading)
     AND (c.since_seconds >= 10 OR c.since_seconds IS NULL
       -- A link with a specific error is unlikely to recover by itself, so report it after only 4 seconds.
       OR c.result NOT IN ('down', 'unresponsive') AND c.since_seconds >= 4

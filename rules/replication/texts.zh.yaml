@@ -55,6 +55,13 @@ full-sync-loop:
     - 如果主节点内存充足，让它能缓存全量同步期间的全部写入。否则请减少写入，直到同步完成。
     - 从两台服务器的日志中查明同步失败的原因。
   cases:
+    undated:
+      title: 从节点断开的时间长于当前这次全量同步
+      message: "{replica:node} 与 {master:node} 已断开 {down_seconds:duration}，但当前的全量同步在 \
+        {sync_seconds:duration} 前才开始。之前的尝试可能已经失败"
+      impact: 全量同步完成之前，该从节点无法被提升。
+      fix:
+        - 一分钟后重新扫描。如果同步又重新开始，请查看两台服务器的日志。
     timeline:
       message: "{replica:node} 在 {first_at:time} 至 {last_at:time} 之间从 {master:node} 开始了 {count:number} 次全量同步{last}"
       cause: "{why}"

@@ -30,7 +30,8 @@ sql: |
     GROUP BY l.node
   ),
   seen AS (
-    SELECT t.master AS master, t.times AS times, t.seconds AS seconds FROM stood AS t WHERE t.times >= 3
+    SELECT t.master AS master, t.times AS times, t.seconds AS seconds FROM stood AS t
+    WHERE t.times >= 3 AND t.seconds <= 600
     UNION ALL
     SELECT p.master, SUM(l.times), 600 FROM part AS p JOIN promoted AS l ON l.node = p.node
     GROUP BY p.master

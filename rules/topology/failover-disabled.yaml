@@ -12,7 +12,7 @@ sql: |
     -- Skip shards in which another replica has failover enabled, because cluster-replica-no-failover is then probably
     -- set on purpose.
     AND NOT EXISTS (SELECT 1 FROM takeover AS e WHERE e.master = t.master
-      AND (e.eligible = 1 OR e.obstacle IN ('syncing', 'no-data', 'too-old', 'no-majority')))
+      AND (e.eligible = 1 OR e.obstacle IN ('syncing', 'no-data', 'too-old', 'no-majority', 'out-of-reach')))
   GROUP BY t.replica
 message: "{replica:node} has automatic failover disabled (cluster-replica-no-failover), and its master {master:node} has
   no other eligible replica"

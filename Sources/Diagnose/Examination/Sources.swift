@@ -118,6 +118,7 @@ package struct Sources: Sendable {
         if isLive || files?.mayRunHere != false { hosts.tools = tools?.collect() }
         sample.commandLine = access.commandLine
         if let earlier = watchState?.counters(before: started) { sample.setRates(since: earlier) }
+        if let earlier = watchState?.oldestEventTotals(at: started) { sample.setWatchedDifferences(since: earlier) }
         sample.growth = watchState?.growth(with: sample) ?? []
         if kind == .files {
             for (index, servers) in hosts.offlineSamples.enumerated() {

@@ -18,6 +18,8 @@ package final class WatchState: Sendable {
         var hasUnconfirmedFindings = false
         /// Baselines for rates, oldest first; computed on demand, since those of most polls are never used.
         var counters: [(time: Date, nodes: @Sendable () -> [NodeName: Counters])] = []
+        /// One reading for each minute of the last ten, oldest first; they date events that are too rare for a rate.
+        var eventTotals: [(time: Date, nodes: [NodeName: [String: Int]])] = []
         /// The cause of each finding of the last scan, should it persist.
         var causes: [String: String] = [:]
         var trends: [NodeName: NodeTrends] = [:]
@@ -27,11 +29,18 @@ package final class WatchState: Sendable {
         mutating func addCounters(at time: Date, nodes: @escaping @Sendable () -> [NodeName: Counters]) {
             let needed = counters.lastIndex { time.timeIntervalSince($0.time) >= rateSeconds } ?? 0
             counters = counters[needed...] + [(time, nodes)]
+            if let last = eventTotals.last, time.timeIntervalSince(last.time) < eventTotalsSeconds { return }
+            eventTotals = recentEventTotals(at: time) + [(time, nodes().mapValues(\.eventTotals))]
+        }
+
+        func recentEventTotals(at time: Date) -> [(time: Date, nodes: [NodeName: [String: Int]])] {
+            eventTotals.filter { time.timeIntervalSince($0.time) <= Double(CounterFact.recentSeconds) }
         }
     }
 
     /// The shortest window of a rate.
     private static let rateSeconds: TimeInterval = 2
+    private static let eventTotalsSeconds: TimeInterval = 60
     /// Polls add to the trends at most this often.
     private static let trendInterval: Duration = .seconds(5)
 
@@ -61,6 +70,13 @@ package final class WatchState: Sendable {
     /// The latest baseline for rates that is old enough.
     func counters(before time: Date) -> [NodeName: Counters]? {
         state.withLock { $0.counters.last { time.timeIntervalSince($0.time) >= Self.rateSeconds }?.nodes() }
+    }
+
+    /// The totals of each node's events at its earliest reading in the last ten minutes.
+    func oldestEventTotals(at time: Date) -> [NodeName: [String: Int]] {
+        state.withLock { state in
+            state.recentEventTotals(at: time).reduce(into: [:]) { $0.merge($1.nodes) { oldest, _ in oldest } }
+        }
     }
 
     /// Records each node's memory, connections and largest output buffer, and returns those that grow steadily.

@@ -36,6 +36,16 @@ import Testing
         #expect(active?.trend == .growing && active?.recent == 2 && active?.total == 12)
     }
 
+    @Test("a watch dates the events that it has seen")
+    func watched() throws {
+        let found = try counter(
+            total: 12,
+            uptime: Self.month,
+            adding: rate(0) + "; UPDATE rate SET watched_difference = 3"
+        )
+        #expect(found?.trend == .recent && found?.recent == 3)
+    }
+
     @Test("all events of a server that has just started are recent")
     func newServer() throws {
         let found = try counter(total: 12, uptime: 300, adding: rate(0))

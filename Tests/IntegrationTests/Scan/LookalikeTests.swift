@@ -1,3 +1,8 @@
+import ClusterModel
+import Examination
+import Facts
+import GRDB
+import Nodes
 import TestSupport
 import Testing
 
@@ -46,6 +51,25 @@ import Testing
             let report = try await cluster.scan().report
             #expect(report.subjects(of: "persistence/loading-long") == [replica.name], "\(report.overview)")
             #expect(report.findings.allSatisfy { !syncRules.contains($0.rule) }, "\(report.overview)")
+        }
+    }
+
+    @Test("a watch remembers the errors that it has seen after they have stopped, and not the earlier ones")
+    func watchedErrors() async throws {
+        try await TestServer.with { server in
+            let watch = WatchState()
+            func watchedCount() async throws -> Int? {
+                var sources = Sources(seeds: [server.endpoint], access: ClusterAccess(timeout: BusyHost.timeout))
+                sources.examinesHost = false
+                sources.watchState = watch
+                let examination = try await Examiner(rules: [], toolVersion: "test").examine(sources)
+                let sql = "SELECT watched_difference FROM rate WHERE name = 'errorstat_WRONGTYPE' AND difference = 0"
+                return try examination.store.read { try Int.fetchOne($0, sql: sql) }
+            }
+            try server.askAll([["SET", "text", "1"]] + Array(repeating: ["LLEN", "text"], count: 50))
+            #expect(try await watchedCount() == nil)
+            try server.askAll(Array(repeating: ["LLEN", "text"], count: 3))
+            try await wait(for: "a scan without new errors") { try await watchedCount() == 3 }
         }
     }
 

@@ -73,9 +73,12 @@ package struct Counters: Sendable {
         return totals
     }
 
+    /// The counters of events in this reading.
+    package var eventTotals: [String: Int] { Self.eventTotals(in: info, commandStats: commandStats) }
+
     /// Parsed on demand, because each poll of a watch needs only the command statistics.
     private func parseValues() -> [String: Double] {
-        var values = Self.eventTotals(in: info, commandStats: commandStats).mapValues(Double.init)
+        var values = eventTotals.mapValues(Double.init)
         for field in Self.loadFields {
             if let text = info[field], let value = Double(text), value.isFinite { values[field] = value }
         }

@@ -90,6 +90,15 @@ package struct LiveSample: Sendable {
         shares = nodes.compactMap { node in earlier[node.name].flatMap(node.largestShare(since:)) }
     }
 
+    /// Adds to the rates of events how much each counter has increased since a watch read these totals.
+    package mutating func setWatchedDifferences(since earlier: [NodeName: [String: Int]]) {
+        let totals = counters.mapValues(\.eventTotals)
+        for (index, rate) in rates.enumerated() {
+            guard let before = earlier[rate.node], let total = totals[rate.node]?[rate.name] else { continue }
+            rates[index].watchedDifference = max(0, total.minus(before[rate.name] ?? 0))
+        }
+    }
+
     /// The counters of each node, as the baseline for rates.
     package var counters: [NodeName: Counters] { nodes.reduce(into: [:]) { $0[$1.name] = $1.counters() } }
 

@@ -7,6 +7,8 @@ import GRDB
 /// The address decides if it belongs to a known node. Behind NAT the master sees another host, so the remaining replicas
 /// are matched by elimination: to the nodes that replicate from this master, have the same port, and are not listed
 /// under their own address. Most deployments use one port on all hosts, so the port alone identifies nothing.
+///
+/// Outside a cluster, every listed address counts as a member, so nothing is left to match.
 struct ReplicaIdentities {
     enum Identity: Equatable {
         case node(NodeName)

@@ -3,15 +3,13 @@ import Facts
 import GRDB
 import Nodes
 
-/// Decides for each counter whether its events still occur, from the scan's two readings, the log and the uptime.
+/// Decides for each counter whether its events still occur, from the scan's two readings, a watch, the log and the uptime.
 struct CounterDerivation {
     private struct Key: Hashable {
         let node: NodeName
         let name: String
     }
 
-    /// The period of `log_event.recent_count`.
-    private static let recentSeconds = 600
     /// Pasted text has one reading. A counter with a lower average is unlikely to be the reason for the paste.
     private static let minPastedPerSecond = 1.0 / 60
 
@@ -24,7 +22,7 @@ struct CounterDerivation {
 
     private let uptimes: [NodeName: Int]
     private let pastedNodes: Set<NodeName>
-    private var rates: [Key: (increase: Int, perSecond: Double)] = [:]
+    private var rates: [Key: (increase: Int, perSecond: Double, watched: Int?)] = [:]
     private var recentlyLogged: [Key: Int] = [:]
 
     static func derive(from db: Database, replies: InfoReplies) throws -> [CounterFact] {
@@ -50,12 +48,16 @@ struct CounterDerivation {
             $0[$1["node"]] = $1.number("uptime_seconds")
         }
         pastedNodes = Set(try db.nodeNames("SELECT node FROM node WHERE origin = 'pasted'"))
-        for row in try db.rows("SELECT node, name, cast(difference AS INTEGER) AS increase, per_second FROM rate") {
-            rates[Key(node: row["node"], name: row["name"])] = (row["increase"], row["per_second"])
+        let measured =
+            "SELECT node, name, cast(difference AS INTEGER) AS increase, per_second, watched_difference FROM rate"
+        for row in try db.rows(measured) {
+            rates[Key(node: row["node"], name: row["name"])] = (
+                row["increase"], row["per_second"], row["watched_difference"]
+            )
         }
         let events = """
             SELECT node, kind, recent_count FROM log_event
-            WHERE node IS NOT NULL AND recent_count > 0 AND age_seconds < \(Self.recentSeconds) AND since_start IS NOT 0
+            WHERE node IS NOT NULL AND recent_count > 0 AND age_seconds < \(CounterFact.recentSeconds) AND since_start IS NOT 0
             """
         for row in try db.rows(events) {
             guard let kind = LogEventKind(rawValue: row["kind"]), let name = Self.loggedCounters[kind] else { continue }
@@ -81,8 +83,9 @@ struct CounterDerivation {
         }
         let rate = rates[key]
         let increase = rate?.increase ?? 0
-        let hasJustStarted = uptime.map { $0 <= Self.recentSeconds } ?? false
-        let recent = max(increase, hasJustStarted ? total : min(total, recentlyLogged[key, default: 0]))
+        let hasJustStarted = uptime.map { $0 <= CounterFact.recentSeconds } ?? false
+        let witnessed = max(increase, rate?.watched ?? 0, recentlyLogged[key, default: 0])
+        let recent = hasJustStarted ? total : min(total, witnessed)
         return CounterFact(
             node: key.node,
             name: key.name,

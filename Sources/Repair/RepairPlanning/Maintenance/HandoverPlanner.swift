@@ -341,8 +341,8 @@ struct HandoverPlanner {
         let warning = language.localized(
             "Without Sentinel, clients get READONLY errors until you point them at \(successor.name)."
         )
-        let listed = state.links[successor.name].map {
-            examination.peerAddress($0.address, usedBy: master, for: master.name)
+        let listed = state.links[successor.name]?.address.map {
+            examination.peerAddress($0, usedBy: master, for: master.name)
         }
         let target = listed ?? examination.peerAddress(of: successor, for: master.name, purpose: .replication)
         var handover = step(

@@ -15,8 +15,8 @@ import Rules
 struct ServiceState {
     /// A replica that its master lists as online.
     struct Link {
-        /// The address that the replica has announced.
-        let address: Endpoint
+        /// The address that the replica has announced; nil if NAT hides which of the listed replicas it is.
+        let address: Endpoint?
         /// The time since the replica's last acknowledgement.
         let lag: Duration
     }
@@ -49,15 +49,29 @@ struct ServiceState {
         masters = owners.map { $0["node"] }
         slotCount = owners.reduce(0) { $0 + ($1["slot_count"] as Int) }
         suspectedMasters = owners.filter { $0["votes"] as Int > 0 }.map { $0["node"] }
-        links = try rows("SELECT * FROM attached_replica WHERE state = 'online'").reduce(into: [:]) {
-            let address = Endpoint(host: $1["host"], port: $1["port"])
-            $0[$1["replica"] as NodeName] = Link(address: address, lag: .seconds($1["lag_seconds"] as Int? ?? .max))
+        links = try rows(Self.onlineReplicas).reduce(into: [:]) { links, row in
+            let address = (row["host"] as String?).map { Endpoint(host: $0, port: row["port"]) }
+            links[row["replica"] as NodeName] = Link(
+                address: address,
+                lag: .seconds(row["lag_seconds"] as Int? ?? .max)
+            )
         }
         differingUsers = try rows(Self.userDifferences).reduce(into: [:]) {
             $0[$1["node"] as NodeName] = $1["user"] as String
         }
         migratingNodes = try examination.migratingNodes()
     }
+
+    /// Replicas that can't be told apart are all online if the master lists enough of them as online.
+    private static let onlineReplicas = """
+        SELECT replica, host, port, lag_seconds FROM attached_replica WHERE state = 'online'
+        UNION ALL
+        SELECT l.node, NULL, NULL, max(a.lag_seconds) FROM replica_link AS l
+        JOIN attached_replica AS a ON a.node = l.master AND a.member IS NULL AND a.state = 'online'
+        WHERE l.attached IS NULL AND l.status = 'up'
+        GROUP BY l.node
+        HAVING count(*) >= (SELECT count(*) FROM replica_link AS o WHERE o.master = l.master AND o.attached IS NULL)
+        """
 
     /// Versions phrase the same permissions differently, so between versions only passwords and databases are compared.
     private static let userDifferences = """

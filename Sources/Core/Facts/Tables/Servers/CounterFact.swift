@@ -20,8 +20,13 @@ package struct CounterFact: Fact {
     package var increase: Int?
     /// The same per second, so for an unmeasured counter the average since the start.
     package var perSecond: Double?
-    /// Events that the scan, the log or the uptime places in the last ten minutes; the total if it is unmeasured.
+    /// Events that the scan, a watch, the log or the uptime places in the last ten minutes; the total if it is unmeasured.
     package var recent: Int
+}
+
+extension CounterFact {
+    /// The period of `recent`, which is also that of `log_event.recent_count`.
+    package static let recentSeconds = 600
 }
 
 /// What is known about the time of a counter's events; the raw values are those of `counter.trend`.

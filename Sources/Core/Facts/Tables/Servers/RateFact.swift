@@ -20,4 +20,6 @@ package struct RateFact: Fact {
     package var perSecond: Double
     /// Time between the two samples, milliseconds.
     package var windowMilliseconds: Int
+    /// For a counter of events in a watch: the increase in the last ten minutes.
+    package var watchedDifference: Int?
 }
