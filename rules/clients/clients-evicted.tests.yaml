@@ -13,12 +13,12 @@ tests:
     expect: []
   - name: the failures have stopped
     given:
-      counter: [{ node: "h:1", name: evicted_clients, total: 50, trend: recent }]
+      counter: [{ node: "h:1", name: evicted_clients, total: 50, trend: recent, increase: 0 }]
       config: [{ node: "h:1", name: maxmemory-clients, value: "1048576", origin: live }]
     expect: [{ node: "h:1", severity: warning }]
   - name: the limit has been removed at run time
     given:
-      counter: [{ node: "h:3", name: evicted_clients, total: 50, trend: recent }]
+      counter: [{ node: "h:3", name: evicted_clients, total: 50, trend: recent, increase: 0 }]
       config:
         - { node: "h:1", name: maxmemory-clients, value: "5%", origin: live }
         - { node: "h:3", name: maxmemory-clients, value: "0", origin: live }

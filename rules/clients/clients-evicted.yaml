@@ -10,7 +10,7 @@ confirm: 2s
 sql: |
   SELECT e.node AS node, e.total AS evicted, c.value AS limit_value,
     IIF(c.value GLOB '*%', MIN(100, 2 * c.value) || '%', MAX(64, c.value / 524288) || 'mb') AS wanted_limit,
-    IIF(e.trend = 'growing', NULL, 'warning') AS severity
+    IIF(e.increase = 0 OR e.trend = 'unmeasured', 'warning', NULL) AS severity
   FROM counter AS e
   JOIN config AS c ON c.node = e.node AND c.name = 'maxmemory-clients' AND c.origin = 'live' AND c.value <> '0'
   WHERE e.name = 'evicted_clients' AND e.trend <> 'past'

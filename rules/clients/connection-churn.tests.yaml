@@ -2,19 +2,22 @@ tests:
   - name: a connection for each command, on a server that has long had few
     given:
       counter:
-        - { node: "h:1", name: total_connections_received, total: 90000, trend: growing, increase: 400, per_second: 200 }
+        - { node: "h:1", name: total_connections_received, total: 90000, trend: growing, increase: 400,
+            per_second: 200 }
         - { node: "h:1", name: total_commands_processed, total: 99999999, trend: growing, increase: 500 }
     expect: [{ node: "h:1", per_second: 200, period: "" }]
   - name: pasted text has only the average
     given:
       counter:
-        - { node: "h:1", name: total_connections_received, total: 90000, trend: unmeasured, increase: 90000, per_second: 150 }
+        - { node: "h:1", name: total_connections_received, total: 90000, trend: unmeasured, increase: 90000,
+            per_second: 150 }
         - { node: "h:1", name: total_commands_processed, total: 95000, trend: unmeasured, increase: 95000 }
     expect: [{ node: "h:1", per_second: 150, period: average }]
   - name: a rejected replica keeps reconnecting
     given:
       counter:
-        - { node: "h:1", name: total_connections_received, total: 90000, trend: growing, increase: 400, per_second: 200 }
+        - { node: "h:1", name: total_connections_received, total: 90000, trend: growing, increase: 400,
+            per_second: 200 }
         - { node: "h:1", name: total_commands_processed, total: 99999999, trend: growing, increase: 500 }
       replica_link: [{ node: "h:4", master: "h:1", status: down, syncing: 0 }]
     expect: []
@@ -23,7 +26,8 @@ tests:
       counter:
         - { node: "h:1", name: total_connections_received, total: 90, trend: growing, increase: 3, per_second: 300 }
         - { node: "h:1", name: total_commands_processed, total: 95, trend: growing, increase: 5 }
-        - { node: "h:2", name: total_connections_received, total: 90000, trend: growing, increase: 400, per_second: 200 }
+        - { node: "h:2", name: total_connections_received, total: 90000, trend: growing, increase: 400,
+            per_second: 200 }
         - { node: "h:2", name: total_commands_processed, total: 95000, trend: growing, increase: 9000 }
         - { node: "h:3", name: total_connections_received, total: 90000, trend: past, increase: 0, per_second: 0 }
         - { node: "h:3", name: total_commands_processed, total: 95000, trend: past, increase: 0 }
@@ -44,7 +48,8 @@ tests:
   - name: the counters and a capture show the same client
     given:
       counter:
-        - { node: "h:1", name: total_connections_received, total: 90000, trend: growing, increase: 400, per_second: 200 }
+        - { node: "h:1", name: total_connections_received, total: 90000, trend: growing, increase: 400,
+            per_second: 200 }
         - { node: "h:1", name: total_commands_processed, total: 99999999, trend: growing, increase: 500 }
       traffic_peer: [{ client: 10.0.0.9, node: "h:1", connections: 3000, short_lived: 3000, commands: 3000 }]
       capture_quality: [{ seconds: 20.0 }]

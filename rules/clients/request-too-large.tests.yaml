@@ -21,5 +21,5 @@ tests:
     expect: []
   - name: the failures have stopped
     given:
-      counter: [{ node: "h:1", name: client_query_buffer_limit_disconnections, total: 9, trend: recent }]
+      counter: [{ node: "h:1", name: client_query_buffer_limit_disconnections, total: 9, trend: recent, increase: 0 }]
     expect: [{ node: "h:1", severity: warning }]

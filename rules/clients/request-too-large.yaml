@@ -8,7 +8,8 @@ subjects: [node]
 topics: [client-query-buffer-limit]
 confirm: 2s
 sql: |
-  SELECT a.node AS node, a.total AS times, IIF(a.trend = 'growing', NULL, 'warning') AS severity,
+  SELECT a.node AS node, a.total AS times,
+    IIF(a.increase = 0 OR a.trend = 'unmeasured', 'warning', NULL) AS severity,
     (SELECT c.value + 0 < 1073741824 FROM config AS c
       WHERE c.node = a.node AND c.name = 'client-query-buffer-limit' AND c.origin = 'live') AS limit_lowered
   FROM counter AS a

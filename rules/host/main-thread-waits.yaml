@@ -6,15 +6,26 @@ key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
+  WITH loop AS (
+    -- Event loop time minus CPU time is the time that the main thread spent waiting.
+    -- The column "now" is the wait during the scan, and the column "ever" is the wait since startup.
+    SELECT n.node AS node, l.window_ms AS window_ms, l.difference / 1e6 - u.difference - s.difference AS now,
+      CAST(i.value AS INTEGER) / 1e6 - a.main_cpu_user_seconds - a.main_cpu_system_seconds AS ever,
+      n.origin IS NOT 'pasted' AND n.uptime_seconds <= 600 AS is_new
+    FROM node AS n
+    JOIN info AS i ON i.node = n.node AND i.field = 'eventloop_duration_sum'
+    JOIN activity AS a ON a.node = n.node
+    LEFT JOIN rate AS l ON l.node = n.node AND l.name = 'eventloop_duration_sum'
+    LEFT JOIN rate AS u ON u.node = n.node AND u.name = 'used_cpu_user_main_thread'
+    LEFT JOIN rate AS s ON s.node = n.node AND s.name = 'used_cpu_sys_main_thread'
+  )
   SELECT l.node AS node, IIF(p.aof_enabled AND c.value = 'always', 'fsync', 'unknown') AS what
-  FROM rate AS l
-  JOIN rate AS u ON u.node = l.node AND u.name = 'used_cpu_user_main_thread'
-  JOIN rate AS s ON s.node = l.node AND s.name = 'used_cpu_sys_main_thread'
+  FROM loop AS l
   LEFT JOIN persistence AS p ON p.node = l.node
   LEFT JOIN config AS c ON c.node = l.node AND c.name = 'appendfsync' AND c.origin = 'live'
-  -- Event loop time minus CPU time is the time that the main thread spent waiting.
-  WHERE l.name = 'eventloop_duration_sum'
-    AND l.difference / 1e3 - (u.difference + s.difference) * 1e3 > MAX(150, l.window_ms * 0.8)
+  WHERE l.now > 0.15 AND l.now * 1000 > l.window_ms * 0.8
+    -- A sample of under a second may miss the waits, so recent ones make rcdoctor take a longer sample.
+    OR COALESCE(l.window_ms, 0) < 1000 AND l.is_new AND l.ever > 5
 message: "The main thread of {node:node} spends most of its time waiting {what}"
 impact: "All requests to the node are delayed, although no command is slow."
 words:

@@ -5,13 +5,13 @@ key: [node]
 subjects: [node]
 sql: |
   WITH trouble AS (
-    SELECT e.node AS node FROM log_event AS e
+    SELECT e.node AS node, e.recent_count AS times FROM log_event AS e
     WHERE e.kind IN ('cluster-fail', 'node-failing', 'master-link-lost', 'replica-link-lost', 'sync-timeout',
         'replica-timeout')
-      AND e.recent_count >= 2 AND e.age_seconds < 600
+      AND e.age_seconds < 600
     UNION
-    SELECT m.node FROM log_event AS e JOIN member AS m ON m.id = e.subject_id
-    WHERE e.kind = 'node-failing' AND e.recent_count >= 2 AND e.age_seconds < 600
+    SELECT m.node, e.recent_count FROM log_event AS e JOIN member AS m ON m.id = e.subject_id
+    WHERE e.kind = 'node-failing' AND e.age_seconds < 600
   )
   SELECT c.node AS node, p.machine AS machine, c.device AS device,
     MAX(c.link_losses, COALESCE(k.count, 0)) AS times, COALESCE(k.text, c.link_losses) AS text,
@@ -22,8 +22,10 @@ sql: |
   LEFT JOIN kernel_trouble AS k ON k.machine = p.machine AND k.kind = 'link-down' AND k.age_seconds < 3600
   -- A network link normally goes down a few times while a host is set up.
   -- That is harmless unless the losses are less than an hour old, or the node recently lost contact with other nodes.
+  -- If the losses may be older than a day, one loss of contact is probably a coincidence.
   WHERE k.kind IS NOT NULL
-    OR c.link_losses >= 3 AND (h.uptime_seconds < 3600 OR c.node IN (SELECT t.node FROM trouble AS t))
+    OR c.link_losses >= 3 AND (h.uptime_seconds < 3600
+      OR c.node IN (SELECT t.node FROM trouble AS t WHERE t.times >= IIF(h.uptime_seconds < 86400, 1, 2)))
 message: "Host \"{machine}\" keeps losing its network link: {device} went down {times:plural(time)}"
 impact: "{node:node} is unreachable for clients and other nodes while the link is down. A longer outage can trigger a
   failover."

@@ -114,7 +114,7 @@ tests:
       activity: [{ node: "h:1", full_syncs: 6 }]
       process: [{ node: "h:1", uptime_seconds: 300 }]
       counter: [{ node: "h:1", name: sync_full, total: 6, trend: recent, recent: 6 }]
-      client: [{ node: "h:1", kind: replica, age_seconds: 89 }]
+      client: [{ node: "h:1", command: psync, age_seconds: 89 }]
     expect: []
   - name: five syncs have succeeded, and the replica is loading the sixth
     given:
@@ -130,40 +130,41 @@ tests:
       activity: [{ node: "h:1", full_syncs: 6 }]
       process: [{ node: "h:1", uptime_seconds: 300 }]
       counter: [{ node: "h:1", name: sync_full, total: 6, trend: growing, recent: 1 }]
-      client: [{ node: "h:1", kind: replica, age_seconds: 1 }, { node: "h:1", kind: normal, age_seconds: 90 }]
+      client: [{ node: "h:1", command: psync, age_seconds: 1 }, { node: "h:1", command: replconf, age_seconds: 90 }]
     expect: [{ replica: "h:2", how: repeats }]
   - name: an old master without a log, whose replica has just begun another attempt
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: down, down_seconds: 900, attached_state: wait_bgsave }]
       counter: [{ node: "h:1", name: sync_full, total: 80, trend: past, recent: 0 }]
-      client: [{ node: "h:1", kind: replica, age_seconds: 20 }, { node: "h:1", kind: replica, age_seconds: 90000 }]
+      client: [{ node: "h:1", command: psync, age_seconds: 20 }, { node: "h:1", command: replconf, age_seconds: 90000 }]
     expect: [{ case: undated, replica: "h:2", sync_seconds: 20 }]
   - name: an old master without a log, whose replica is still in its first attempt
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: down, down_seconds: 900, attached_state: wait_bgsave }]
       counter: [{ node: "h:1", name: sync_full, total: 80, trend: past, recent: 0 }]
-      client: [{ node: "h:1", kind: replica, age_seconds: 899 }]
+      client: [{ node: "h:1", command: psync, age_seconds: 899 }]
     expect: []
   - name: the log of an old master shows no recent syncs
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: down, down_seconds: 900, attached_state: wait_bgsave }]
       counter: [{ node: "h:1", name: sync_full, total: 80, trend: past, recent: 0 }]
-      client: [{ node: "h:1", kind: replica, age_seconds: 20 }]
+      client: [{ node: "h:1", command: psync, age_seconds: 20 }]
       server_log: [{ node: "h:1", file: /l }]
     expect: []
   - name: six syncs have succeeded, and REPLICAOF has started the seventh
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: down, never_connected: 1, attached_state: wait_bgsave }]
-      client: [{ node: "h:1", kind: replica, age_seconds: 2 }]
+      client: [{ node: "h:1", command: psync, age_seconds: 2 }]
       activity: [{ node: "h:1", full_syncs: 7 }]
       process: [{ node: "h:1", uptime_seconds: 300 }]
       counter: [{ node: "h:1", name: sync_full, total: 7, trend: recent, recent: 7 }]
-      node: [{ node: "h:2", uptime_seconds: 300, keys: 90 }]
+      node: [{ node: "h:1", uptime_seconds: 300 }, { node: "h:2", uptime_seconds: 300, keys: 90 }]
+      command_stat: [{ node: "h:2", command: replicaof, calls: 14 }]
     expect: []
   - name: a new replica is still empty after seven syncs
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: down, never_connected: 1, attached_state: wait_bgsave }]
-      client: [{ node: "h:1", kind: replica, age_seconds: 2 }]
+      client: [{ node: "h:1", command: psync, age_seconds: 2 }]
       activity: [{ node: "h:1", full_syncs: 7 }]
       process: [{ node: "h:1", uptime_seconds: 300 }]
       counter: [{ node: "h:1", name: sync_full, total: 7, trend: recent, recent: 7 }]
@@ -172,14 +173,14 @@ tests:
   - name: a new replica of an old master is still empty after five minutes
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: down, never_connected: 1, attached_state: wait_bgsave }]
-      client: [{ node: "h:1", kind: replica, age_seconds: 2 }]
+      client: [{ node: "h:1", command: psync, age_seconds: 2 }]
       counter: [{ node: "h:1", name: sync_full, total: 80, trend: past, recent: 0 }]
       node: [{ node: "h:2", uptime_seconds: 300, keys: 0 }]
     expect: [{ case: undated, down_seconds: 300 }]
   - name: a spare node has just become the replica of an old master
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: down, never_connected: 1, attached_state: wait_bgsave }]
-      client: [{ node: "h:1", kind: replica, age_seconds: 2 }]
+      client: [{ node: "h:1", command: psync, age_seconds: 2 }]
       counter: [{ node: "h:1", name: sync_full, total: 80, trend: past, recent: 0 }]
       node: [{ node: "h:2", uptime_seconds: 300, keys: 0 }]
       command_stat: [{ node: "h:2", command: "cluster|replicate", calls: 1 }]

@@ -7,10 +7,16 @@ subjects: { replica: from, master: to }
 confirm: 2s
 sql: |
   WITH broken AS (
-    -- A start or REPLICAOF clears the duration of the outage. A replica without keys has had no sync since its start.
+    -- A start or REPLICAOF clears the duration of the outage, and causes one sync. The outage may then have lasted
+    -- since the replica's start, unless the replica has loaded data that it got from this master in an earlier run.
     SELECT l.node AS node, l.master AS master,
-      COALESCE(l.down_seconds, IIF(n.keys = 0, n.uptime_seconds, NULL)) AS seconds
-    FROM replica_link AS l LEFT JOIN node AS n ON n.node = l.node
+      COALESCE(l.down_seconds, IIF(n.keys = 0 OR n.uptime_seconds + 3 >= w.uptime_seconds, n.uptime_seconds, NULL))
+        AS seconds,
+      (SELECT TOTAL(c.calls) FROM command_stat AS c WHERE c.node = l.node AND l.never_connected
+        AND c.command IN ('replicaof', 'slaveof', 'cluster|replicate')) AS requested
+    FROM replica_link AS l
+    LEFT JOIN node AS n ON n.node = l.node
+    LEFT JOIN node AS w ON w.node = l.master
     WHERE l.status = 'down'
   )
   SELECT l.node AS replica, l.master AS master, a.full_syncs AS full_syncs, a.output_limit_disconnections AS cut_off,
@@ -42,11 +48,11 @@ sql: |
   LEFT JOIN counter AS s ON s.node = l.master AND s.name = 'sync_full'
   WHERE c.result IS NOT NULL
     -- Full syncs are normally rare. Five recent ones may be a loop, and so may a new one beside many earlier ones.
-    OR IIF(s.trend = 'growing', s.total, s.recent) - COALESCE(q.failovers, 0) >= 5
+    OR IIF(s.trend = 'growing', s.total, s.recent) - COALESCE(q.failovers, 0) - l.requested >= 5
     -- A sync that succeeds ends the outage, so the syncs have failed only if the outage has outlasted an attempt.
-    -- A connection that is as old as the outage is still the first attempt.
+    -- A connection that is as old as the outage, and has sent no ACK yet, is still the first attempt.
     AND l.seconds >= 10 AND NOT EXISTS (SELECT 1 FROM client AS k
-      WHERE k.node = l.master AND k.kind = 'replica' AND ABS(k.age_seconds - l.seconds) <= 3)
+      WHERE k.node = l.master AND k.command IN ('psync', 'sync') AND ABS(k.age_seconds - l.seconds) <= 3)
     AND NOT EXISTS (SELECT 1 FROM server_status AS t WHERE t.node = l.node AND t.loading)
     -- Skip replicas that are too old for the master's RDB version, because a larger buffer would not help.
     -- Since Valkey 9.1, a master sends an RDB version that the replica can read.
@@ -126,7 +132,7 @@ cases:
       SELECT l.node AS replica, l.master AS master, l.seconds AS down_seconds, MIN(k.age_seconds) AS sync_seconds
       FROM syncing AS l
       JOIN counter AS s ON s.node = l.master AND s.name = 'sync_full' AND s.total >= 5
-      JOIN client AS k ON k.node = l.master AND k.kind = 'replica' AND k.age_seconds <= l.seconds + 3
+      JOIN client AS k ON k.node = l.master AND k.command IN ('psync', 'sync')
       WHERE l.seconds >= 60 AND l.master NOT IN (SELECT g.node FROM server_log AS g WHERE g.node IS NOT NULL)
       GROUP BY l.node
       HAVING MAX(k.age_seconds) * 2 < l.seconds
