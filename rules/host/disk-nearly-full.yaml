@@ -3,6 +3,7 @@ severity: error
 blocks: [promotion]
 key: [node]
 subjects: [node]
+optional: [replica_link]
 sql: |
   SELECT d.node AS node, d.path AS path, d.free_bytes AS free_bytes, m.used_bytes AS used_bytes,
     d.total_bytes AS total_bytes, d.largest_file AS largest_file, d.largest_bytes AS largest_bytes,

@@ -5,6 +5,7 @@ replaces: [traffic/full-resync-loop]
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
+optional: [client, command_stat, server_status]
 sql: |
   WITH broken AS (
     -- A start or REPLICAOF clears the duration of the outage, and causes one sync. The outage may then have lasted
@@ -117,7 +118,7 @@ cases:
     title: A replica has been disconnected for longer than its current full sync
     severity: warning
     confirm: 2s
-    optional: [server_log]
+    optional: [client, server_log]
     sql: |
       WITH syncing AS (
         -- A replica that got its master from its config file has been trying to sync since its start.

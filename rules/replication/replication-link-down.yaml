@@ -4,7 +4,7 @@ proved_by_files: true
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
-optional: [server_log]
+optional: [server_log, server_status]
 tables:
   known:
     columns: [pattern, candidates]
