@@ -4,7 +4,7 @@ replaces: [traffic/partial-resync-loop]
 key: [node]
 subjects: [node]
 sql: |
-  SELECT r.node AS node, c.recent AS times, r.replicas AS replicas, MIN(e.text) AS text, MIN(e.file) AS log,
+  SELECT r.node AS node, c.recent AS times, MIN(e.text) AS text, MIN(e.file) AS log,
     IIF(c.trend = 'unmeasured', n.uptime_seconds, MIN(600, n.uptime_seconds)) AS seconds
   FROM replication AS r
   JOIN counter AS c ON c.node = r.node AND c.name = 'syncs'
@@ -15,7 +15,7 @@ sql: |
   -- Restarts and failovers cause a few syncs per replica. An unstable link causes many more.
   WHERE r.role = 'master' AND r.replicas > 0 AND c.recent >= 8 + (2 + COALESCE(p.failovers, 0)) * r.replicas
   GROUP BY r.node
-message: "{replicas:plural(replica)} of {node:node} reconnected repeatedly ({times} syncs in {seconds:duration})"
+message: "At least one replica of {node:node} reconnected repeatedly ({times} syncs in {seconds:duration})"
 impact: "A replica falls behind at each disconnect, and needs a full sync if the backlog is too small."
 words:
   why:

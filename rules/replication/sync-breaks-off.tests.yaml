@@ -6,9 +6,10 @@ tests:
         - { node: "h:1", file: /l, kind: rdb-version-too-old, recent_count: 7, age_seconds: 2, text: x }
         - { node: "h:4", file: /m, kind: sync-timeout, recent_count: 2, age_seconds: 2, text: y }
     expect: [{ replica: "h:4", logged_by: "h:1", case: old_format }]
-  - name: the buffer of the master
+  - name: the master's buffer overflows for one of two disconnected replicas
     given:
-      replica_link: [{ node: "h:4", master: "h:1", status: down }]
+      replica_link: [{ node: "h:4", master: "h:1", status: down }, { node: "g:4", master: "h:1", status: down }]
+      connection_attempt: [{ origin: "h:4", result: cut_off }, { origin: "g:4", result: down }]
       log_event: [{ node: "h:1", file: /l, kind: replica-buffer-overflow, recent_count: 3, age_seconds: 9, text: x }]
     expect: [{ replica: "h:4", case: buffer }]
   - name: the link is up, it happened once, long ago, or elsewhere

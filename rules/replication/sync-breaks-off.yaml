@@ -24,7 +24,9 @@ sql: |
   JOIN reason AS r
   JOIN log_event AS e ON e.node = CASE r.side WHEN 'master' THEN l.master ELSE l.node END AND e.kind = r.kind
     AND e.recent_count >= 2 AND e.age_seconds < 300
-  WHERE l.status = 'down'
+  LEFT JOIN connection_attempt AS c ON c.origin = l.node AND c.result = 'cut_off'
+  -- The master logs the buffer overflows of all its replicas.
+  WHERE l.status = 'down' AND (r."case" <> 'buffer' OR c.origin IS NOT NULL)
   GROUP BY l.node
 impact: "The replica has no usable dataset. For each attempt, the master forks and sends its entire dataset."
 words:

@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import TestSupport
 import Testing
@@ -11,7 +12,9 @@ import Testing
         try fill(store)
         try store.add(store.read(AuthenticationDerivation.derive))
         try store.add(store.read(ConnectionAttemptDerivation.derive))
-        return try store.read(BrokenConnectionDerivation.derive).first { $0.purpose == .replication }
+        return try store.read(BrokenConnectionDerivation.derive).first {
+            $0.purpose == .replication && $0.origin == "h:4"
+        }
     }
 
     private func link(_ status: String) -> ReplicaLinkFact {
@@ -156,5 +159,21 @@ import Testing
             ])
         }
         #expect(cause?.result == .cutOff)
+    }
+
+    @Test(
+        "the buffer overflow of a replica that has recovered does not explain the outage of a replica on another host",
+        arguments: [("g", "up", ConnectionResult.down), ("g", "down", .cutOff), ("h", "up", .cutOff)]
+    )
+    func overflowOfOtherReplica(host: String, status: String, expected: ConnectionResult) throws {
+        var other = link(status)
+        other.node = NodeName("\(host):5")
+        var overflow = log("replica-buffer-overflow", text: "Client id=70 addr=\(host):32829 laddr=h:1", age: 8)
+        overflow.node = other.master
+        let cause = try cause {
+            try $0.add([link("down"), other])
+            try $0.add([overflow])
+        }
+        #expect(cause?.result == expected)
     }
 }

@@ -212,6 +212,10 @@ extension ConnectionAttemptSource {
                     'cut_off' AS result, r.master || ' log' AS source, e.text
                 FROM log_event AS e JOIN replica_link AS r ON r.master = e.node AND r.status = 'down'
                 WHERE e.since_start IS NOT 0 AND e.kind = 'replica-buffer-overflow' AND e.age_seconds < 600
+                    -- The line may name a replica on another host, which has recovered since.
+                    AND NOT EXISTS (SELECT 1 FROM replica_link AS o
+                        WHERE o.master = r.master AND o.status = 'up' AND host_of(o.node) <> host_of(r.node)
+                            AND instr(e.text, ' addr=' || host_of(o.node) || ':'))
                 """
         ),
     ]
