@@ -133,6 +133,30 @@ extension RealClusters {
             }
         }
 
+        @Test("a shard keeps the replicas that min-replicas-to-write requires, and its only synced replica")
+        func neededReplicas() async throws {
+            try await TestCluster.with(settings: ["cluster-allow-replica-migration no"]) { cluster in
+                let shards = try cluster.shards()
+                let (moved, donor) = (shards[0].replicas[0], shards[1].master)
+                try moved.execute("CLUSTER", "REPLICATE", try cluster.id(of: donor))
+                try donor.execute("CONFIG", "SET", "min-replicas-to-write", "2")
+                try await wait(for: "two good replicas") { try donor.info("min_slaves_good_slaves") == "2" }
+                try await wait(for: "two replicas") { try cluster.shards()[1].replicas.count == 2 }
+                let refused = try await cluster.apply("--only", "topology/orphaned-master")
+                #expect(refused.text.contains("There is no spare node"), "\(refused.text)")
+                #expect(try donor.info("min_slaves_good_slaves") == "2")
+
+                // Of two synced replicas, the repair would take the last one.
+                let replicas = try cluster.shards()[1].replicas.sorted { $0.name < $1.name }
+                try donor.execute("CONFIG", "SET", "min-replicas-to-write", "0")
+                try donor.execute("ACL", "SETUSER", "default", "-psync", "-sync")
+                try replicas[0].ask("CLIENT", "KILL", "TYPE", "master")
+                let fix = try await cluster.apply("--only", "topology/orphaned-master")
+                #expect(try replicas[0].info("master_port") == "\(shards[0].master.port)", "\(fix.text)")
+                #expect(try replicas[1].info("master_port") == "\(donor.port)", "\(fix.text)")
+            }
+        }
+
         @Test(
             "with the majority gone one replica of each lost shard is promoted, but only if loss is allowed",
             .tags(.long)

@@ -30,13 +30,9 @@ struct AddReplica: Procedure {
             )
         }
         // Take a replica from the shard with the most, provided that it keeps more than the recipient will have.
-        let donors = examination.masters.compactMap { donor -> (donor: NodeSample, replicas: [NodeSample])? in
-            guard let id = donor.id, id != masterID else { return nil }
-            let replicas = examination.liveReplicas(of: id)
-            return replicas.count >= max(2, own + 2) ? (donor, replicas) : nil
-        }
-        let best = donors.max { ($0.replicas.count, $1.donor.name) < ($1.replicas.count, $0.donor.name) }
-        guard let best, let spare = Self.spare(best.replicas, for: master, in: examination) else {
+        let donors = Self.donors(withAtLeast: own + 2, in: examination)
+        let best = donors.max { ($0.replicaCount, $1.master) < ($1.replicaCount, $0.master) }
+        guard let best, let spare = Self.spare(best.spareReplicas, for: master, in: examination) else {
             // A master without slots may have been added for a reshard.
             guard own == 0, let node = Self.spare(empty, for: master, in: examination) else {
                 return ProcedureResult(instructions: own == 0 ? Self.advice(for: master, in: examination) : [])
@@ -49,6 +45,30 @@ struct AddReplica: Procedure {
         }
         let why = "which has fewer replicas than the node's current master"
         return ProcedureResult(steps: Replicate(examination).steps(finding, node: spare, master: master, why: why))
+    }
+
+    private struct Donor {
+        let master: NodeName
+        let replicaCount: Int
+        let spareReplicas: [NodeSample]
+    }
+
+    /// The shards that can give up a replica without rejecting writes or losing their only synced replica.
+    private static func donors(withAtLeast replicaCount: Int, in examination: Examination) -> [Donor] {
+        guard let state = try? ServiceState(examination) else { return [] }
+        return examination.masters.compactMap { master in
+            guard let replicas = master.id.map(examination.liveReplicas(of:)), replicas.count >= replicaCount else {
+                return nil
+            }
+            let names = replicas.map(\.name)
+            let synced = names.filter { state.syncObstacle(of: $0) == nil }
+            let spares = replicas.filter { replica in
+                let isOnlySyncedReplica = synced == [replica.name]
+                let remaining = names.filter { $0 != replica.name }
+                return !isOnlySyncedReplica && state.writeObstacle(of: master, replicas: remaining) == nil
+            }
+            return spares.isEmpty ? nil : Donor(master: master.name, replicaCount: names.count, spareReplicas: spares)
+        }
     }
 
     /// What to do if there are too few nodes; the rule's advice applies to containers, and to nodes that may return.
