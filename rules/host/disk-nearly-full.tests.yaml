@@ -27,4 +27,13 @@ tests:
       memory: [{ node: "h:1", used_bytes: 900 }, { node: "h:2", used_bytes: 900 }]
       server_status: [{ node: "h:1", persists: 0 }, { node: "h:2", persists: 0 }]
       replica_link: [{ node: "h:2", master: "h:3" }]
+      config: [{ node: "h:2", origin: live, name: repl-diskless-sync, value: "yes" }]
     expect: [{ node: "h:2", severity: warning }]
+  - name: after a promotion, a replica without persistence would write an RDB file for each full sync
+    given:
+      disk: [{ node: "h:2", kind: ext4, path: /d, free_bytes: 100, total_bytes: 9000 }]
+      memory: [{ node: "h:2", used_bytes: 900 }]
+      server_status: [{ node: "h:2", persists: 0 }]
+      replica_link: [{ node: "h:2", master: "h:3" }]
+      config: [{ node: "h:2", origin: live, name: repl-diskless-sync, value: "no" }]
+    expect: [{ node: "h:2", severity: null }]

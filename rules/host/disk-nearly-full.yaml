@@ -9,12 +9,14 @@ sql: |
     d.total_bytes AS total_bytes, d.largest_file AS largest_file, d.largest_bytes AS largest_bytes,
     d.largest_holder AS holder,
     -- If over half of the disk is free, a compressed RDB file may still fit, so the finding is only a warning.
-    IIF(d.free_bytes * 2 > d.total_bytes OR s.persists = 0, 'warning', NULL) AS severity,
+    -- The same applies to a server that needs no disk as a master.
+    IIF(d.free_bytes * 2 > d.total_bytes OR s.persists = 0 AND c.value = 'yes', 'warning', NULL) AS severity,
     CASE WHEN d.largest_holder IS NOT NULL THEN 'deleted_file'
       WHEN d.largest_bytes * 2 > d.total_bytes THEN 'large_file' ELSE 'unknown' END AS used_by
   FROM disk AS d
   JOIN memory AS m ON m.node = d.node
   LEFT JOIN server_status AS s ON s.node = d.node
+  LEFT JOIN config AS c ON c.node = d.node AND c.origin = 'live' AND c.name = 'repl-diskless-sync'
   -- Without persistence, a server writes its data to disk only for a full sync.
   WHERE d.kind <> 'tmpfs'
     AND (s.persists IS NOT 0 OR EXISTS (SELECT 1 FROM replica_link AS l WHERE d.node IN (l.node, l.master)))

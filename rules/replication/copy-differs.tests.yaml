@@ -16,6 +16,15 @@ tests:
       replication: [{ node: "h:2", role: slave, read_only: 1 }]
       activity: [{ node: "h:2", evicted_keys: 7871 }]
     expect: [{ replica: "h:2", how: evicts, evicts: 1 }]
+  - name: one of the replicas behind NAT has stopped acknowledging
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: up, attached: null }]
+      attached_replica:
+        - { node: "h:1", replica: "a:2", member: null, lag_seconds: 0 }
+        - { node: "h:1", replica: "b:2", member: null, lag_seconds: 17 }
+      node: [{ node: "h:1", state: answered, keys: 2000 }, { node: "h:2", state: answered, keys: 1000 }]
+      replication: [{ node: "h:2", role: slave, read_only: 1 }]
+    expect: []
   - name: a few keys are in transit
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: up, syncing: 0 }]
@@ -27,10 +36,10 @@ tests:
   - name: replicas that catch up or load are not compared, but their sibling is
     given:
       replica_link:
-        - { node: "h:2", master: "h:1", status: up }
-        - { node: "h:3", master: "h:1", status: up }
-        - { node: "h:4", master: "h:1", status: up }
-        - { node: "h:5", master: "h:1", status: up }
+        - { node: "h:2", master: "h:1", status: up, attached: 1 }
+        - { node: "h:3", master: "h:1", status: up, attached: 1 }
+        - { node: "h:4", master: "h:1", status: up, attached: 1 }
+        - { node: "h:5", master: "h:1", status: up, attached: 1 }
       node:
         - { node: "h:1", state: answered, keys: 9000 }
         - { node: "h:2", state: answered, keys: 10 }

@@ -18,9 +18,10 @@ sql: |
   JOIN node AS m ON m.node = l.master AND m.state = 'answered'
   JOIN replication AS p ON p.node = l.node
   LEFT JOIN activity AS e ON e.node = l.node
-  LEFT JOIN attached_replica AS a ON a.node = l.master AND a.replica = l.node
-  WHERE l.status = 'up' AND COALESCE(a.lag_bytes, 0) < 1048576
-    AND COALESCE(a.lag_seconds, 0) < 3
+  -- A lagging replica differs from its master anyway. Behind NAT, any unidentified replica may be this one.
+  LEFT JOIN attached_replica AS a ON a.node = l.master AND (a.lag_bytes >= 1048576 OR a.lag_seconds >= 3)
+    AND (a.replica = l.node OR l.attached IS NULL AND a.member IS NULL)
+  WHERE l.status = 'up' AND a.node IS NULL
     -- Tolerate a difference of 100 keys plus 10%, because recent writes may not have reached the replica yet.
     AND ABS(r.keys - m.keys) > 100 + MAX(r.keys, m.keys) / 10
 message: >-
