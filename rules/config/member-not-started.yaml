@@ -13,7 +13,9 @@ sql: |
     COUNT(DISTINCT s.node) AS nodes, IIF(MAX(m.slot_count) = 0, 'no_slots', NULL) AS "case"
   FROM started AS s
   CROSS JOIN nodes_conf_member AS m ON m.node = s.node AND host_of(m.address) = s.host
-  WHERE NOT EXISTS (SELECT 1 FROM started AS o WHERE o.id = m.id OR port_of(o.node) = port_of(m.address))
+  -- A server without a nodes.conf has no known host, so its port is the only clue.
+  WHERE NOT EXISTS (SELECT 1 FROM started AS o
+    WHERE o.id = m.id OR port_of(o.node) = port_of(m.address) AND COALESCE(o.host, s.host) = s.host)
   GROUP BY s.start_file, m.address
   -- Each node may have its own start script, so a script that starts only one node is not a mistake.
   HAVING COUNT(DISTINCT s.node) > 1

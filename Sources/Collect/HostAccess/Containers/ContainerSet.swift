@@ -259,7 +259,9 @@ package final class ContainerSet: Sendable {
         let found = all.filter { $0.isReachable(at: address) }
         // Several Compose projects may have a service of one name.
         guard found.count < 2 else { return members.first { $0.isReachable(at: address) } }
-        return found.first ?? members.first { $0.publishedPort == address.port && $0.port != address.port }
+        // Containers may publish the same port on different addresses of the host.
+        let publishing = members.filter { $0.publishedPort == address.port && $0.port != address.port }
+        return found.first ?? (publishing.count == 1 ? publishing.first : nil)
     }
 
     /// The names of all pods or containers by their addresses, to identify clients.
