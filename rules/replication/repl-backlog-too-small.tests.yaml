@@ -4,30 +4,52 @@ tests:
       replication: [{ node: "h:9001", role: master, replicas: 1, backlog_bytes: 16384, offset: 1000 }]
       process: [{ node: "h:9001", uptime_seconds: 60 }]
     expect: [{ node: "h:9001", wanted: 1048576 }]
-  - name: ten seconds of writes, and replicas came too late
+  - name: ten seconds of writes on an old master, and replicas came too late
     given:
-      replication: [{ node: "h:9001", role: master, replicas: 1, backlog_bytes: 1048576, offset: 720000000 }]
-      process: [{ node: "h:9001", uptime_seconds: 7200 }]
+      replication: [{ node: "h:9001", role: master, replicas: 2, backlog_bytes: 1048576 }]
+      process: [{ node: "h:9001", uptime_seconds: 9000000 }]
       activity: [{ node: "h:9001", partial_syncs_refused: 3 }]
-    expect: [{ node: "h:9001", rate: 100000, wanted: 12000000 }]
-  - name: the same, but nobody came too late
+      memory: [{ node: "h:9001", dataset_bytes: 900000000 }]
+      info:
+        - { node: "h:9001", field: instantaneous_input_kbps, value: "900.00" }
+        - { node: "h:9001", field: instantaneous_output_repl_kbps, value: "200.00" }
+        - { node: "h:9001", field: instantaneous_ops_per_sec, value: "1" }
+    expect: [{ node: "h:9001", rate: 102400, wanted: 12288000 }]
+  - name: nobody came too late, the backlog holds a minute, or the dataset is small
     given:
-      replication: [{ node: "h:9001", role: master, replicas: 1, backlog_bytes: 1048576, offset: 720000000 }]
-      process: [{ node: "h:9001", uptime_seconds: 7200 }]
-      activity: [{ node: "h:9001", partial_syncs_refused: 0 }]
+      replication:
+        - { node: "h:1", role: master, replicas: 1, backlog_bytes: 1048576 }
+        - { node: "h:2", role: master, replicas: 1, backlog_bytes: 8388608 }
+        - { node: "h:3", role: master, replicas: 1, backlog_bytes: 1048576 }
+      process:
+        - { node: "h:1", uptime_seconds: 7200 }
+        - { node: "h:2", uptime_seconds: 7200 }
+        - { node: "h:3", uptime_seconds: 7200 }
+      activity:
+        - { node: "h:1", partial_syncs_refused: 0 }
+        - { node: "h:2", partial_syncs_refused: 3 }
+        - { node: "h:3", partial_syncs_refused: 3 }
+      memory:
+        - { node: "h:1", dataset_bytes: 900000000 }
+        - { node: "h:2", dataset_bytes: 900000000 }
+        - { node: "h:3", dataset_bytes: 5000000 }
+      info:
+        - { node: "h:1", field: instantaneous_input_kbps, value: "100.00" }
+        - { node: "h:2", field: instantaneous_input_kbps, value: "100.00" }
+        - { node: "h:3", field: instantaneous_input_kbps, value: "100.00" }
     expect: []
-  - name: idle masters whose offsets date from before their restarts
+  - name: neither a full sync of an idle master nor a burst of writes inflates the backlog
     given:
       replication:
         - { node: "h:1", role: master, replicas: 1, backlog_bytes: 16384, offset: 720000000 }
         - { node: "h:2", role: master, replicas: 1, backlog_bytes: 16384, offset: 840000000 }
       process: [{ node: "h:1", uptime_seconds: 30 }, { node: "h:2", uptime_seconds: 30 }]
-      activity: [{ node: "h:2", input_bytes: 2400 }]
+      memory: [{ node: "h:1", dataset_bytes: 900000000 }, { node: "h:2", dataset_bytes: 90000000 }]
       info:
-        - { node: "h:1", field: second_repl_offset, value: "719998800" }
-        - { node: "h:2", field: master_repl_offset, value: "840000000" }
-        - { node: "h:3", field: second_repl_offset, value: "-1" }
-    expect: [{ node: "h:1", rate: 10, wanted: 1048576 }, { node: "h:2", rate: 20, wanted: 1048576 }]
+        - { node: "h:1", field: instantaneous_input_kbps, value: "0.50" }
+        - { node: "h:1", field: instantaneous_output_repl_kbps, value: "90000.00" }
+        - { node: "h:2", field: instantaneous_input_kbps, value: "50000.00" }
+    expect: [{ node: "h:1", rate: 512, wanted: 1048576 }, { node: "h:2", wanted: 9000000 }]
   - name: nobody replicates
     given:
       replication: [{ node: "h:9001", role: master, replicas: 0, backlog_bytes: 16384, offset: 1000 }]
@@ -68,6 +90,10 @@ tests:
         - { node: "g:1", uptime_seconds: 900 }
         - { node: "h:2", uptime_seconds: 60 }
       activity: [{ node: "h:1", partial_syncs_refused: 3 }, { node: "g:1", partial_syncs_refused: 3 }]
+      memory: [{ node: "h:1", dataset_bytes: 900000000 }, { node: "g:1", dataset_bytes: 900000000 }]
+      info:
+        - { node: "h:1", field: instantaneous_input_kbps, value: "100.00" }
+        - { node: "g:1", field: instantaneous_input_kbps, value: "100.00" }
       log_event:
         - { node: "h:1", kind: backlog-too-short, age_seconds: 5, recent_count: 3, since_start: 1 }
         - { node: "g:1", kind: backlog-too-short, age_seconds: 800, recent_count: 3, since_start: 1 }

@@ -8,22 +8,23 @@ subjects: [node]
 topics: [repl-backlog-size]
 sql: |
   WITH written AS (
-    -- The offset survives restarts and failovers, so count only the part that this process has received as a master.
-    -- Averaging over at least two minutes keeps a burst after the start from passing for the usual rate.
+    -- The input includes reads, and the output to replicas (7.0+) includes full syncs, so each is an upper bound.
     SELECT r.node AS node,
-      MIN(r.offset - MAX(0, COALESCE(CAST(i.value AS INTEGER), 0)), COALESCE(a.input_bytes, r.offset))
-        / MAX(p.uptime_seconds, 120) AS rate
+      CAST(COALESCE(MIN(IIF(i.field = 'instantaneous_input_kbps', i.value + 0, i.value / r.replicas)), 0) * 1024
+        AS INTEGER) AS rate
     FROM replication AS r
-    JOIN process AS p ON p.node = r.node
-    LEFT JOIN activity AS a ON a.node = r.node
-    LEFT JOIN info AS i ON i.node = r.node AND i.field = 'second_repl_offset'
+    LEFT JOIN info AS i ON i.node = r.node AND i.field IN ('instantaneous_input_kbps', 'instantaneous_output_repl_kbps')
+    GROUP BY r.node
   )
-  SELECT r.node AS node, r.backlog_bytes AS backlog_bytes, a.partial_syncs_refused AS refused,
-    w.rate AS rate, MAX(1048576, w.rate * 120) AS wanted, r.node AS tunable, 'repl-backlog-size' AS name
+  SELECT r.node AS node, r.backlog_bytes AS backlog_bytes, a.partial_syncs_refused AS refused, w.rate AS rate,
+    -- The current rate may be a burst, so the backlog is limited to a tenth of the dataset.
+    MAX(1048576, MIN(w.rate * 120, COALESCE(m.dataset_bytes, 0) / 10)) AS wanted,
+    r.node AS tunable, 'repl-backlog-size' AS name
   FROM replication AS r
   JOIN written AS w ON w.node = r.node
   JOIN process AS p ON p.node = r.node
   LEFT JOIN activity AS a ON a.node = r.node
+  LEFT JOIN memory AS m ON m.node = r.node
   LEFT JOIN log_event AS e ON e.node = r.node AND e.kind = 'backlog-too-short' AND e.age_seconds < 600
     AND e.since_start IS NOT 0
   WHERE r.role = 'master' AND r.replicas > 0
@@ -33,7 +34,7 @@ sql: |
       -- A backlog of 1 MB or more is still too small if partial resyncs have failed and it holds
       -- less than a minute of writes.
       OR (a.partial_syncs_refused > 2 AND (p.uptime_seconds >= 3600 OR e.recent_count > 2)
-        AND w.rate * 60 > r.backlog_bytes)
+        AND w.rate * 60 > r.backlog_bytes AND wanted > r.backlog_bytes)
     )
 message: "The replication backlog of {node:node} is only {backlog_bytes:bytes} (repl-backlog-size)"
 impact: >-
@@ -47,7 +48,7 @@ breaks: [saved_settings, full_sync]
 evidence:
   - { node: node, info: repl_backlog_size }
   - { node: node, info: sync_partial_err }
-  - { source: "average write rate since startup", text: "{rate:bytes} per second" }
+  - { source: "current write rate", text: "{rate:bytes} per second" }
 falsepositives:
   - "A partial resync is rejected when a replica connects for the first time."
   - "A small backlog on a master that receives no writes."

@@ -91,8 +91,8 @@ import Testing
     func averages() throws {
         let average = #/\/ (MAX\((\d+, )?)?\w+\.uptime_seconds|\* \d+ > \w+\.uptime_seconds|\* \w+\.uptime_seconds/#
         let found = try Self.paths.filter { try ProjectDirectory.text("rules/\($0)").contains(average) }
-        // The first allows for the pings since the start, and the second sizes a backlog for the long-term write rate.
-        #expect(found == ["persistence/data-lost.yaml", "replication/repl-backlog-too-small.yaml"])
+        // This rule subtracts the pings since the start from a total.
+        #expect(found == ["persistence/data-lost.yaml"])
     }
 
     @Test("each function on the page of dependencies is broken by some fault, and shows in some finding")
