@@ -157,6 +157,29 @@ extension RealClusters {
             }
         }
 
+        @Test("a lagging replica does not count among those that a shard keeps")
+        func laggingReplica() async throws {
+            try await TestCluster.with(settings: ["cluster-allow-replica-migration no"]) { cluster in
+                let shards = try cluster.shards()
+                let donor = shards[0].master
+                let replicas = shards.flatMap(\.replicas).sorted { $0.name < $1.name }
+                for replica in replicas { try replica.execute("CLUSTER", "REPLICATE", try cluster.id(of: donor)) }
+                try donor.execute("CONFIG", "SET", "min-replicas-to-write", "2")
+                try await wait(for: "three good replicas") { try donor.info("min_slaves_good_slaves") == "3" }
+                try await wait(for: "three replicas") { try cluster.shards()[0].replicas.count == 3 }
+                // A paused replica keeps sending ACKs, so the master still counts it.
+                try replicas[0].execute("CLIENT", "PAUSE", "600000", "WRITE")
+                // The first shard owns the slot of this key.
+                try donor.execute("SET", "b", String(repeating: "x", count: 2_000_000))
+                let plan = try await cluster.doctor("fix", donor.name, "--only", "topology/orphaned-master")
+                try replicas[0].execute("CLIENT", "UNPAUSE")
+                #expect(
+                    replicas.map { plan.output.contains("on    \($0.name)") } == [true, false, false],
+                    "\(plan.text)"
+                )
+            }
+        }
+
         @Test(
             "with the majority gone one replica of each lost shard is promoted, but only if loss is allowed",
             .tags(.long)

@@ -60,14 +60,14 @@ struct AddReplica: Procedure {
             guard let replicas = master.id.map(examination.liveReplicas(of:)), replicas.count >= replicaCount else {
                 return nil
             }
-            let names = replicas.map(\.name)
-            let synced = names.filter { state.syncObstacle(of: $0) == nil }
+            // A replica that has just stalled still counts for min-replicas-to-write, but only for a few seconds.
+            let synced = replicas.map(\.name).filter { state.syncObstacle(of: $0) == nil }
             let spares = replicas.filter { replica in
-                let isOnlySyncedReplica = synced == [replica.name]
-                let remaining = names.filter { $0 != replica.name }
-                return !isOnlySyncedReplica && state.writeObstacle(of: master, replicas: remaining) == nil
+                let remaining = synced.filter { $0 != replica.name }
+                return !remaining.isEmpty && state.writeObstacle(of: master, replicas: remaining) == nil
             }
-            return spares.isEmpty ? nil : Donor(master: master.name, replicaCount: names.count, spareReplicas: spares)
+            guard !spares.isEmpty else { return nil }
+            return Donor(master: master.name, replicaCount: replicas.count, spareReplicas: spares)
         }
     }
 
