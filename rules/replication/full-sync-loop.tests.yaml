@@ -13,6 +13,34 @@ tests:
       counter: [{ node: "h:9001", name: sync_full, total: 20, trend: recent, recent: 20 }]
       process: [{ node: "h:9001", uptime_seconds: 600 }]
     expect: [{ tunable: "h:9001" }]
+  - name: in a short outage, many syncs during the scan are a loop, but one for each replica is not
+    given:
+      replica_link:
+        - { node: "h:2", master: "h:1", status: down, down_seconds: 1 }
+        - { node: "g:2", master: "g:1", status: down, down_seconds: 1 }
+        - { node: "g:3", master: "g:1", status: up }
+        - { node: "g:4", master: "g:1", status: up }
+      activity: [{ node: "h:1", full_syncs: 500 }, { node: "g:1", full_syncs: 500 }]
+      counter:
+        - { node: "h:1", name: sync_full, total: 500, trend: growing, increase: 3, recent: 3 }
+        - { node: "g:1", name: sync_full, total: 500, trend: growing, increase: 3, recent: 3 }
+      process: [{ node: "h:1", uptime_seconds: 30000000 }, { node: "g:1", uptime_seconds: 30000000 }]
+    expect: [{ replica: "h:2" }]
+  - name: a replica is in its handshake, and its buffer overflowed repeatedly just now, once, or a while ago
+    given:
+      replica_link:
+        - { node: "h:2", master: "h:1", status: down }
+        - { node: "h:3", master: "h:1", status: down }
+        - { node: "h:4", master: "h:1", status: down }
+        - { node: "h:5", master: "h:1", status: down }
+      activity: [{ node: "h:1", full_syncs: 3 }]
+      process: [{ node: "h:1", uptime_seconds: 600 }]
+      connection_attempt:
+        - { origin: "h:2", result: cut_off, count: 3, age_seconds: 1 }
+        - { origin: "h:3", result: cut_off, count: 1, age_seconds: 1 }
+        - { origin: "h:4", result: cut_off, count: 3, age_seconds: 90 }
+        - { origin: "h:5", result: unresponsive, count: 3, age_seconds: 1 }
+    expect: [{ replica: "h:2" }]
   - name: the first one is running
     given:
       replica_link: [{ node: "h:9004", master: "h:9001", status: down, down_seconds: 50 }]

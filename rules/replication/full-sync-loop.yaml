@@ -48,12 +48,17 @@ sql: |
   LEFT JOIN maintenance AS q ON q.node = l.master
   LEFT JOIN counter AS s ON s.node = l.master AND s.name = 'sync_full'
   WHERE c.result IS NOT NULL
+    -- Between two overflows, the link may appear to fail in its handshake instead.
+    OR EXISTS (SELECT 1 FROM connection_attempt AS t
+      WHERE t.origin = l.node AND t.result = 'cut_off' AND t.count >= 2 AND t.age_seconds <= 5)
     -- Full syncs are normally rare. Five recent ones may be a loop, and so may a new one beside many earlier ones.
     OR IIF(s.trend = 'growing', s.total, s.recent) - COALESCE(q.failovers, 0) - l.requested >= 5
     -- A sync that succeeds ends the outage, so the syncs have failed only if the outage has outlasted an attempt.
     -- A connection that is as old as the outage, and has sent no ACK yet, is still the first attempt.
-    AND l.seconds >= 10 AND NOT EXISTS (SELECT 1 FROM client AS k
-      WHERE k.node = l.master AND k.command IN ('psync', 'sync') AND ABS(k.age_seconds - l.seconds) <= 3)
+    AND (l.seconds >= 10 AND NOT EXISTS (SELECT 1 FROM client AS k
+        WHERE k.node = l.master AND k.command IN ('psync', 'sync') AND ABS(k.age_seconds - l.seconds) <= 3)
+      -- In a fast loop, the scan itself sees several attempts for each replica.
+      OR s.trend = 'growing' AND s.increase > 2 * (SELECT COUNT(*) FROM replica_link AS k WHERE k.master = l.master))
     AND NOT EXISTS (SELECT 1 FROM server_status AS t WHERE t.node = l.node AND t.loading)
     -- Skip replicas that are too old for the master's RDB version, because a larger buffer would not help.
     -- Since Valkey 9.1, a master sends an RDB version that the replica can read.

@@ -5,6 +5,14 @@ tests:
       counter: [{ node: "h:1", name: syncs, recent: 21 }]
       node: [{ node: "h:1", uptime_seconds: 60 }]
     expect: [{ node: "h:1", times: 21 }]
+  - name: no replica is attached at the moment, and the syncs continue on one of two masters
+    given:
+      replication: [{ node: "h:1", role: master, replicas: 0 }, { node: "g:1", role: master, replicas: 0 }]
+      counter:
+        - { node: "h:1", name: syncs, trend: growing, recent: 21 }
+        - { node: "g:1", name: syncs, trend: recent, recent: 21 }
+      node: [{ node: "h:1", uptime_seconds: 60 }, { node: "g:1", uptime_seconds: 60 }]
+    expect: [{ node: "h:1" }]
   - name: once for each replica
     given:
       replication: [{ node: "h:1", role: master, replicas: 2 }]

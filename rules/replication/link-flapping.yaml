@@ -13,9 +13,10 @@ sql: |
     AND e.since_start = 1
   LEFT JOIN maintenance AS p ON p.node = r.node
   -- Restarts and failovers cause a few syncs per replica. An unstable link causes many more.
-  WHERE r.role = 'master' AND r.replicas > 0 AND c.recent >= 8 + (2 + COALESCE(p.failovers, 0)) * r.replicas
+  WHERE r.role = 'master' AND (r.replicas > 0 OR c.trend = 'growing')
+    AND c.recent >= 8 + (2 + COALESCE(p.failovers, 0)) * r.replicas
   GROUP BY r.node
-message: "At least one replica of {node:node} reconnected repeatedly ({times} syncs in {seconds:duration})"
+message: "A replica of {node:node} reconnected repeatedly (at least {times} syncs in {seconds:duration})"
 impact: "A replica falls behind at each disconnect, and needs a full sync if the backlog is too small."
 words:
   why:

@@ -12,6 +12,24 @@ tests:
       connection_attempt: [{ origin: "h:4", result: cut_off }, { origin: "g:4", result: down }]
       log_event: [{ node: "h:1", file: /l, kind: replica-buffer-overflow, recent_count: 3, age_seconds: 9, text: x }]
     expect: [{ replica: "h:4", case: buffer }]
+  - name: a timeout counts unless it names a connected replica, or precedes the replica's start
+    given:
+      replica_link:
+        - { node: "a:2", master: "a:1", status: down }
+        - { node: "a:3", master: "a:1", status: up }
+        - { node: "b:2", master: "b:1", status: down }
+        - { node: "c:2", master: "c:1", status: down }
+        - { node: "d:2", master: "d:1", status: down }
+      node:
+        - { node: "b:2", uptime_seconds: 20 }
+        - { node: "c:2", uptime_seconds: 9000 }
+        - { node: "d:2", uptime_seconds: 20 }
+      log_event:
+        - { node: "a:1", kind: replica-timeout, recent_count: 2, age_seconds: 120, text: "timedout replica: a:3" }
+        - { node: "b:1", kind: replica-timeout, recent_count: 2, age_seconds: 120, text: "timedout replica: b:2" }
+        - { node: "c:1", kind: replica-timeout, recent_count: 2, age_seconds: 120, text: "timedout replica: c:2" }
+        - { node: "d:1", kind: fork-failed, recent_count: 2, age_seconds: 120, text: x }
+    expect: [{ replica: "c:2", case: timeout }, { replica: "d:2", case: fork }]
   - name: the link is up, it happened once, long ago, or elsewhere
     given:
       replica_link: [{ node: "h:4", master: "h:1", status: up }, { node: "h:5", master: "h:2", status: down }]

@@ -25,8 +25,12 @@ sql: |
   JOIN log_event AS e ON e.node = CASE r.side WHEN 'master' THEN l.master ELSE l.node END AND e.kind = r.kind
     AND e.recent_count >= 2 AND e.age_seconds < 300
   LEFT JOIN connection_attempt AS c ON c.origin = l.node AND c.result = 'cut_off'
-  -- The master logs the buffer overflows of all its replicas.
+  LEFT JOIN node AS n ON n.node = l.node
+  -- The master logs the buffer overflows and the timeouts of all its replicas.
   WHERE l.status = 'down' AND (r."case" <> 'buffer' OR c.origin IS NOT NULL)
+    AND NOT EXISTS (SELECT 1 FROM replica_link AS o WHERE o.status = 'up' AND e.text LIKE '%: ' || o.node)
+    -- A timeout from before the replica's start is not a failure of its current sync.
+    AND (r."case" = 'timeout' AND e.age_seconds > n.uptime_seconds + 2) IS NOT 1
   GROUP BY l.node
 impact: "The replica has no usable dataset. For each attempt, the master forks and sends its entire dataset."
 words:

@@ -78,7 +78,7 @@ full-sync-loop:
         - 查看从节点当前的缓冲区上限。如果主节点内存充足，把上限提高到一次全量同步期间的写入量以上。
 link-flapping:
   title: 从节点的链路反复断开又重建
-  message: "{node:node} 的从节点在 {seconds:duration} 内共连接了 {times} 次"
+  message: "{node:node} 的从节点在 {seconds:duration} 内至少连接了 {times} 次"
   impact: 每次从节点都会落后片刻；如果积压缓冲区太短，还要重新发送全部数据。
   words:
     why:
