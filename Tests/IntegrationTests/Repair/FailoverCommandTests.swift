@@ -113,6 +113,28 @@ extension RealClusters {
             }
         }
 
+        @Test("a failover waits until no Sentinel remembers the replica as a master")
+        func outdatedRole() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
+                let sentinel = group.sentinels[2]
+                try sentinel.execute("SENTINEL", "DEBUG", "INFO-PERIOD", "100")
+                try group[1].execute("REPLICAOF", "NO", "ONE")
+                try await wait(for: "the Sentinel to see a second master") {
+                    try sentinel.ask("SENTINEL", "REPLICAS", "main").array?.first?["role-reported"]?.string == "master"
+                }
+                try sentinel.execute("SENTINEL", "DEBUG", "INFO-PERIOD", "600000")
+                try group[1].execute("REPLICAOF", "127.0.0.1", "\(group[0].port)")
+                try await wait(for: "the refusal") {
+                    let plan = try await group.doctor("failover", group.sentinels[0].name, group[1].name)
+                    return plan.text.contains("\(sentinel.name) does not list")
+                }
+
+                try sentinel.execute("SENTINEL", "DEBUG", "INFO-PERIOD", "100")
+                let run = try await group.doctor(["failover", group.sentinels[0].name, group[1].name] + Self.applying)
+                #expect(run.exit == 0, "\(run.text)")
+            }
+        }
+
         @Test("a fence stays in place if the scan finds only the paused master")
         func hiddenSuccessor() async throws {
             try await TestCluster.withDaemons(nodes: 1) { group in
@@ -169,6 +191,27 @@ extension RealClusters {
                 #expect(files.map { $0.contains("replicaof 127.0.0.1 \(group[1].port)") } == [true, false, true])
                 #expect(!files[1].contains("replicaof"))
                 #expect(try await group.doctor("failover", group[0].name, group[1].name).exit == 0)
+            }
+        }
+
+        @Test("a failover is refused while the master lists another replica under the successor's address")
+        func confusedReplicas() async throws {
+            try await TestCluster.withDaemons(nodes: 3) { group in
+                func announce(_ replica: TestServer, as other: TestServer) async throws {
+                    try replica.execute("CONFIG", "SET", "replica-announce-port", "\(other.port)")
+                    try replica.ask("CLIENT", "KILL", "TYPE", "master")
+                    try await wait(for: "both replicas") { try group[0].ask("WAIT", "2", "100").integer == 2 }
+                }
+                func expectRefusal() async throws {
+                    let run = try await group.doctor(["failover", group[0].name, group[1].name] + Self.applying)
+                    #expect(run.text.contains("lists another replica"), "\(run.text)")
+                    #expect(try group[0].info("role") == "master")
+                }
+                try await announce(group[2], as: group[1])
+                try await expectRefusal()
+                // With exchanged addresses, no address is listed twice.
+                try await announce(group[1], as: group[2])
+                try await expectRefusal()
             }
         }
 

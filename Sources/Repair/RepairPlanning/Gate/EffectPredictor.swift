@@ -48,7 +48,7 @@ struct EffectPredictor {
 
         case .failover(let kind): failOverInCluster(kind)
         case .promote: promote()
-        case .switchOver(let address): switchOver(to: copies.node(at: address))
+        case .switchOver(let address): switchOver(to: address)
         case .replicaOf(let address):
             if copies[node].master == nil { effects.groupWithNewMaster = node }
             follow(copies.node(at: address))
@@ -229,11 +229,12 @@ struct EffectPredictor {
         for follower in copies.attachedReplicas(of: node) { sync(follower, from: copies[node]) }
     }
 
-    private mutating func switchOver(to successor: NodeName) {
+    private mutating func switchOver(to address: PeerAddress) {
+        let successor = copies.node(at: address)
         effects.disruptsClients = true
         effects.groupWithNewMaster = node
         effects.givenAddress?.isVerifiedByReceiver = true
-        effects.promotion = Effects.Promotion(replica: successor, kind: .planned)
+        effects.promotion = Effects.Promotion(replica: successor, kind: .planned, listedAddress: address.endpoint)
         effects.links = [
             Effects.Link(replica: node, master: successor, kind: .replacement, awaitsUpgrade: terms.upgradesOldMaster)
         ]

@@ -54,6 +54,8 @@ struct Effects {
         let replica: NodeName
         let kind: Kind
         var sentinel: Copies.Sentinel?
+        /// For FAILOVER TO: the address by which the master finds the replica in its own list.
+        var listedAddress: Endpoint?
     }
 
     /// A server that begins to accept writes.

@@ -139,7 +139,12 @@ struct HandoverPlanner {
                 return line?.isResponsive != true || line?.masterID != own.masterID
             }
         } else {
-            voter = state.copies.sentinels.first { $0.master == master && entry(for: replica, at: $0) == nil }?.node
+            // A Sentinel that still remembers the replica as a master would demote it right after its promotion.
+            let unaware = state.copies.sentinels.filter { $0.master == master }.first { sentinel in
+                guard let entry = entry(for: replica, at: sentinel) else { return true }
+                return Role(reported: entry.text("role-reported")) == .master
+            }
+            voter = unaware?.node
         }
         return voter.map { .unlistedReplica(replica, voter: $0) }
     }

@@ -20,6 +20,7 @@ package enum GateRefusal: Refusal {
     case secondMaster(NodeName, master: NodeName)
     case unpausedMaster(NodeName, replica: NodeName)
     case listedTwice(NodeName, sentinel: NodeName, group: String)
+    case ambiguousReplicaAddress(Endpoint, master: NodeName)
     case nodeWouldExit(NodeName, finding: FindingRefusal)
     case noRoomForBackup(NodeName, directory: String, bytes: Int)
     case finding(FindingRefusal)
@@ -108,6 +109,14 @@ package enum GateRefusal: Refusal {
                 Sentinel \(sentinel) knows \(node) under two addresses, so a failover could make that server a \
                 replica of itself. While the master is running, run SENTINEL RESET \(group) on each Sentinel, 30 s \
                 apart. Then run rcdoctor scan, which checks replica-announce-ip.
+                """
+            )
+        case .ambiguousReplicaAddress(let address, let master):
+            language.localized(
+                """
+                \(master) lists another replica as \(address), so a failover could wait for the wrong replica and lose \
+                writes. On each replica, set replica-announce-ip and replica-announce-port to that replica's own \
+                address, then run CLIENT KILL TYPE master.
                 """
             )
         case .nodeWouldExit(let node, let finding):

@@ -10,6 +10,11 @@ struct RoleCheck: SafetyCheck {
     func judge(_ effects: Effects, into verdict: inout Gate.Verdict) {
         let node = effects.node
         if let promotion = effects.promotion { judge(promotion, into: &verdict) }
+        if let promotion = effects.promotion, let address = promotion.listedAddress,
+            mayListAnotherReplica(master: node, at: address, than: promotion.replica)
+        {
+            verdict.refuse(.ambiguousReplicaAddress(address, master: node))
+        }
         verdict.pause = effects.replacedMaster.map(pause)
         guard copies[node].process?.isMaster == true else { return }
         if effects.savesReplicaRole { verdict.refuse(.startedAsMaster(node)) }
@@ -23,6 +28,23 @@ struct RoleCheck: SafetyCheck {
         if promotion.kind == .unilateral, state.facts.isCluster, state.facts.lost == nil, !isMasterStopped {
             verdict.raise(to: .destructive)
         }
+    }
+
+    /// FAILOVER TO waits for the first replica that is listed under the address, and then promotes the server at that
+    /// address, even if that server is behind. Seen on Redis 7.2.11 and 8.6.2, and on Valkey 9.1.0.
+    private func mayListAnotherReplica(master: NodeName, at address: Endpoint, than successor: NodeName) -> Bool {
+        let listed = nodes[master].flatMap { ReplicationInfo($0.info) }?.replicas ?? []
+        if listed.count(where: { $0.ip == address.host && $0.port == address.port }) > 1 { return true }
+        return copies.attachedReplicas(of: master).contains {
+            $0.node != successor && announcedAddress(of: $0.node) == address
+        }
+    }
+
+    private func announcedAddress(of replica: NodeName) -> Endpoint? {
+        guard let own = replica.endpoint, let server = nodes[replica] else { return nil }
+        let host = server.value(of: "replica-announce-ip") ?? ""
+        let port = server.value(of: "replica-announce-port").flatMap { Int($0) } ?? 0
+        return Endpoint(host: host.isEmpty ? own.host : host, port: port == 0 ? own.port : port)
     }
 
     private func memoryShortage(after promotion: Effects.Promotion) -> MemoryShortage? {
