@@ -15,8 +15,9 @@ package struct LabRecord: Sendable, Codable, Equatable {
     package var nodes: [Node]
     /// Ports of extra servers started by faults: outsiders and spares.
     package var extras: [Int]?
-    /// Set by the development tool, for example to `10.78.0`: each server has its own address in this network, and
-    /// all listen on the lab's first port. The other ports then only name the directories.
+    /// The network, such as `10.78.0`, in which each server has its own address; set by the development tool.
+    ///
+    /// All servers then listen on the lab's first port, and the other ports only name the directories.
     package var network: String?
 
     package var ports: LabPorts {

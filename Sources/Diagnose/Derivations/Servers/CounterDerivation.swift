@@ -10,7 +10,7 @@ struct CounterDerivation {
         let name: String
     }
 
-    /// Pasted text has one reading. A counter with a lower average is unlikely to be the reason for the paste.
+    /// In pasted text, a counter with a lower average is unlikely to be the reason for the paste.
     private static let minPastedPerSecond = 1.0 / 60
 
     /// The counters that the server also logs, by the kind of the line.

@@ -20,6 +20,6 @@ package struct AttachedReplicaFact: Fact {
     package var lagSeconds: Int?
     /// How far it is behind the master's offset, bytes; it acknowledges once a second.
     package var lagBytes: Int?
-    /// 1 if it is a known node of the cluster, 0 if it is none; NULL if NAT hides which of several replicas it is.
+    /// 1 if it is a known node of the cluster, 0 if it is not; NULL if NAT hides which of several replicas it is.
     package var member: Bool?
 }

@@ -1,8 +1,9 @@
 package import ClusterModel
 
-/// A counter of events on a node, with the evidence of whether the events still occur. A counter at 0 has no row.
+/// A counter of events on a node, with the evidence of whether the events still occur.
 ///
-/// The total of a server that has run for months says nothing about the present, so rules read `trend`.
+/// A counter at 0 has no row. The total of a server that has run for months says nothing about the present, so rules read
+/// `trend`.
 package struct CounterFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 

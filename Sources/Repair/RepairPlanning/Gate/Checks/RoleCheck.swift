@@ -30,7 +30,9 @@ struct RoleCheck: SafetyCheck {
         }
     }
 
-    /// FAILOVER TO waits for the first replica that is listed under the address, and then promotes the server at that
+    /// Whether FAILOVER TO could wait for one replica and promote another.
+    ///
+    /// The master waits for the first replica that is listed under the address, and then promotes the server at that
     /// address, even if that server is behind. Seen on Redis 7.2.11 and 8.6.2, and on Valkey 9.1.0.
     private func mayListAnotherReplica(master: NodeName, at address: Endpoint, than successor: NodeName) -> Bool {
         let listed = nodes[master].flatMap { ReplicationInfo($0.info) }?.replicas ?? []
