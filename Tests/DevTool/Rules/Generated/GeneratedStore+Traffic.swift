@@ -32,10 +32,15 @@ extension GeneratedStore {
         SELECT g.node, 'command-' || k.j, 1000, 5000, 0, 0 FROM g JOIN k ON k.j < 60
         """,
         """
-        INSERT INTO error_stat (node, error, count, per_second)
-        SELECT g.node, e.error, 10, 0.01
+        INSERT INTO error_stat (node, error, count)
+        SELECT g.node, e.error, 10
         FROM g, (SELECT 'ERR' AS error UNION SELECT 'MOVED' UNION SELECT 'WRONGTYPE' UNION SELECT 'NOAUTH') AS e
         """,
+        """
+        INSERT INTO counter (node, name, total, trend, increase, per_second, recent)
+        SELECT node, 'errorstat_' || error, count, 'past', 0, 0, 0 FROM error_stat
+        """,
+        "INSERT INTO server_status (node, saves_rdb, persists, loading) SELECT node, 1, 1, 0 FROM g",
         """
         INSERT INTO slot_stat (node, slot, keys, cpu_us, input_bytes, output_bytes)
         SELECT g.node, k.j, 100, 1000, 1000, 1000 FROM g JOIN k ON k.j < g.slot_count
