@@ -80,7 +80,7 @@ extension RealClusters {
                 #expect(!fix.output.contains("--undo"))
                 let undo = try await group.doctor("fix", "--undo", "--yes")
                 #expect(undo.exit == 3)
-                #expect(undo.errors.contains("has no undo"), "\(undo.text)")
+                #expect(undo.errors.contains("have no undo"), "\(undo.text)")
                 #expect(try group[1].info("role") == "slave")
             }
         }

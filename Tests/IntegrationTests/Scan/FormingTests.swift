@@ -55,7 +55,7 @@ extension RealClusters {
                 try cluster.writeKeys(count: 1)
                 let refused = try await cluster.doctor("fix", "--undo", "--yes")
                 #expect(refused.exit == 3)
-                #expect(refused.output.contains("undoing this step would lose the keys on"))
+                #expect(refused.output.contains("holds no keys"))
                 #expect(try cluster.lostKeys(["key:0"]).isEmpty)
 
                 for master in cluster.members { try master.execute("FLUSHALL") }
