@@ -90,7 +90,7 @@ package enum PracticeFaults {
         ),
         LabFault(
             "slot-migrating",
-            rule: "slots/slot-open-migrating-only",
+            rule: "slots/slot-half-open",
             summary: "a slot is left half open: its owner has it marked as migrating",
             at: .master,
             needs: (2, 0),

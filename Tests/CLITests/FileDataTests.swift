@@ -71,7 +71,7 @@ import Testing
             try cluster.write(9002, text: "\(head) Redis port number too high.\n" + start, to: "node.log")
             try cluster.write(9003, text: start + "\(head) Fatal: can't update cluster config file.\n", to: "node.log")
             let report = try await cluster.scan().report
-            #expect(report.subjects(of: "network/bus-port-out-of-range") == ["127.0.0.1:9001"])
+            #expect(report.subjects(of: "host/server-ends-at-start") == ["127.0.0.1:9001"])
             #expect(report.subjects(of: "topology/nodes-conf-unwritable") == ["127.0.0.1:9003"])
             #expect(report.findings.count == 2, "\(report.findings)")
             #expect(report.collection.count { $0.collector == "server log" && $0.status == "ok" } == 3)

@@ -25,7 +25,7 @@ explain: |
   A node that connects to another node presents its certificate as a client certificate, unless tls-client-cert-file
   names a separate one. Redis 8.8.0 loads a certificate that allows only serverAuth without an error, and keeps its open
   links. The outage therefore begins long after the certificate was renewed.
-explains: [network/bus-tls-refused, auth/clients-fail-tls]
+explains: [auth/tls-refused, auth/clients-fail-tls]
 breaks: [connections]
 evidence:
   - { source: "certificate of {node:node}", text: "extended key usage without clientAuth" }

@@ -247,22 +247,24 @@ tls-mismatch:
         - 在所有节点上把 tls-cluster 设为相同的值。
 tls-refused:
   title: 与某个节点的 TLS 失败，与其他节点则正常
-  message: "无法与 {node:node} 建立连接"
+  message: 无法与 {node:node} 建立连接
   cause: "{how}"
   impact: 校验证书的客户端连不上；启用 tls-cluster 或 tls-replication 时，其他节点也连不上。
   words:
-    option: { with: 使用 --tls, without: 不使用 --tls }
+    option:
+      with: 使用 --tls
+      without: 不使用 --tls
     how:
       tls_expired: 它的证书已过期
-      tls_untrusted: "它的证书来自此处不信任的 CA，或缺少中间证书"
+      tls_untrusted: 它的证书来自此处不信任的 CA，或缺少中间证书
       tls_wrong_name: 它的证书属于另一台主机
       tls_distrusts: 它不信任其他节点接受的证书
       tls_only: 与其他节点不同，它只使用 TLS
-      tls_off: "它使用明文，而其他节点使用 TLS"
+      tls_off: 它使用明文，而其他节点使用 TLS
       tls: TLS 握手失败
   explain: "同样的证书和选项在其他节点上有效，所以问题出在这个节点：证书已过期，换了由另一个机构签发的证书，或者旧的 \
-    tls-ca-cert-file 中没有新的签发机构。已经建立的连接会继续存在，所以这个节点会一条连接一条连接地脱离集群。手动查看：\
-    openssl s_client -connect HOST:PORT -CAfile CA 会显示证书以及问题所在。"
+    tls-ca-cert-file 中没有新的签发机构。已经建立的连接会继续存在，所以这个节点会一条连接一条连接地脱离集群。手动查\
+    看：openssl s_client -connect HOST:PORT -CAfile CA 会显示证书以及问题所在。"
   fix:
     - 让该节点使用与其他节点相同类型的端口：比较它们配置文件中的 port 和 tls-port。
     - 检查握手过程，替换有误的证书、私钥或 CA 文件。轮换 CA 期间，CA 文件需要同时包含新旧两个 CA。
@@ -274,6 +276,14 @@ tls-refused:
       impact: 本次扫描不完整；该服务器可能是正常的。
       fix:
         - 改为扫描 {host} 的端口 {port}（{option}）。服务器之间使用的是这类端口。
+    bus:
+      title: 到某个节点集群总线端口的 TLS 连接失败
+      message: "{node:node} 无法通过集群总线与其他 {peers:number} 个节点通信，很可能是因为 TLS 握手失败"
+      impact: 该节点和其他节点互相认为对方已失效：主节点会被取代，从节点起不到保障作用。
+      fix:
+        - "用其他节点的 CA 文件 PEER_CA 验证该节点的证书。证书必须允许 clientAuth，该节点自己的 CA 文件也必须能验证\
+          其他节点的证书。"
+        - 在原路径替换有误的文件。然后重新设置证书路径，服务器会重新加载所有 TLS 文件。
 guessed-address:
   title: 位于推测地址的服务器未被检查
   message: "{address} 可能是{sought}，但 rcdoctor 不会向推测的地址发送密码"

@@ -44,7 +44,7 @@ explain: |
   Open connections stay up, so the node loses its cluster links gradually.
   To check manually: openssl s_client -connect HOST:PORT -CAfile CA shows the certificate and what is wrong with it.
 breaks: [connections]
-explains: [network/bus-tls-refused]
+replaces: [network/bus-tls-refused]
 evidence: [{ source: "{source}", text: "{text}" }]
 falsepositives: ["If no node accepts the connection, check the options of the scan (--cacert, --cert, --key)."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
@@ -72,3 +72,53 @@ cases:
     fix:
       - advice:
           - text: Scan port {port} of {host} instead, {option}. The servers connect to each other in the same way.
+  bus:
+    title: TLS connections to the cluster bus port of a node fail
+    client_effect: none
+    for: cluster
+    key: [node, bus_port]
+    confirm: 2s
+    sql: |
+      WITH link AS (
+        SELECT c.origin AS origin, c.target AS target, c.holds = 'packets' AS opens FROM broken_connection AS c
+        WHERE c.purpose = 'bus' AND c.origin <> 'rcdoctor' AND c.layer <> 'packets'
+      ),
+      lost AS (
+        SELECT l.origin AS node, l.target AS peer, l.opens AS opens FROM link AS l
+        UNION SELECT l.target, l.origin, l.opens FROM link AS l
+      ),
+      secured AS (
+        SELECT c.node AS node FROM config AS c WHERE c.name = 'tls-cluster' AND c.origin = 'live' AND c.value = 'yes'
+      )
+      SELECT l.node AS node, COUNT(DISTINCT l.peer) AS peers, COALESCE(n.bus_port, n.port + 10000) AS bus_port,
+        e.file AS log, e.text AS text, (SELECT f.value FROM config AS f
+          WHERE f.name = 'tls-cert-file' AND f.node = l.node AND f.origin = 'live') AS cert_file
+      FROM lost AS l
+      JOIN node AS n ON n.node = l.node
+      JOIN member AS m ON m.node = l.node
+      LEFT JOIN log_event AS e ON e.kind = 'accept-failed' AND e.age_seconds < 60 AND e.text LIKE '%certificate%'
+        AND INSTR(e.text, '(addr=' || n.host || ':')
+      -- A link to a peer with "tls-cluster no" fails with any certificate (see auth/tls-mismatch).
+      WHERE l.node IN secured AND l.peer IN secured
+      GROUP BY l.node
+      -- A firewall that rejects connections looks like a failed handshake, so require a sign of the latter.
+      HAVING peers * 2 > m.observers AND (MAX(l.opens) OR e.text IS NOT NULL)
+    message: "{node:node} can't communicate with {peers:plural(other node)} on the cluster bus, probably because
+      the TLS handshake fails"
+    impact: "The node and its peers consider each other down. An affected master is failed over, and an affected replica
+      can't be promoted."
+    evidence:
+      - { node: node, config: tls-cluster }
+      - { source: "{log}", text: "{text}" }
+    symptom_of: [network]
+    explains: [auth/clients-fail-tls]
+    fix:
+      - advice:
+          - text: Set PEER_CA to the CA file of the other nodes, and verify this node's certificate against that CA.
+              The certificate must allow client authentication. Also check that this node trusts the other nodes'
+              certificates.
+            shell: openssl verify -purpose sslclient -CAfile {PEER_CA} -untrusted {CERT_FILE} {CERT_FILE}
+            read_only: true
+          - text: Overwrite the incorrect TLS files with correct ones. Then set tls-cert-file to its current value,
+              which makes the server reload all TLS files.
+            run: CONFIG SET tls-cert-file {CERT_FILE}

@@ -39,7 +39,7 @@ explain: |
   unattributed.
 symptom_of: [balance]
 breaks: [balance]
-explains: [clients/cpu-saturated, slots/data-unbalanced]
+explains: [clients/cpu-saturated]
 evidence:
   - source: "{node:node} CLUSTER SLOT-STATS ORDERBY CPU-USEC"
     text: "slot {slot}: {percent}% of the command time during the scan, {keys} keys"

@@ -33,7 +33,7 @@ explain: |
   collides with it. The highest port is 65535, so without cluster-port the highest client port is 55535. The server logs
   "Failed listening on port 19001 (cluster), aborting" or "Redis port number too high", but a daemon without a logfile
   discards the message.
-explains: [network/bus-port-out-of-range]
+explains: [host/server-ends-at-start]
 evidence:
   - { source: "{place}", text: "implies bus port {bus_port}" }
   - { source: "{other_place}", text: "{other} needs that port" }

@@ -76,11 +76,15 @@ tests:
         - { node: "h:2", kind: assertion, since_start: 0, text: "'y' is not true" }
         - { node: "h:2", kind: crash, since_start: 1, text: BUG REPORT }
     expect: [{ node: "h:1", text: "'x' is not true" }, { node: "h:2", text: BUG REPORT }]
-  - name: in a scan of files, a port that is too high is left to its own rule
+  - name: in a scan of files, a port that is too high is reported, but not an unwritable nodes.conf
     given:
-      collection: [{ node: "h:1", collector: connect, status: not_asked }]
-      log_event: [{ node: "h:1", kind: port-too-high, since_start: 1, text: Redis port number too high }]
-    expect: []
+      collection:
+        - { node: "h:1", collector: connect, status: not_asked }
+        - { node: "h:2", collector: connect, status: not_asked }
+      log_event:
+        - { node: "h:1", kind: port-too-high, since_start: 1, text: Redis port number too high }
+        - { node: "h:2", kind: nodes-conf-unwritable, since_start: 1, text: x }
+    expect: [{ node: "h:1" }]
   - name: a node that was asked has no need of a prediction
     given:
       collection:

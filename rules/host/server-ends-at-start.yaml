@@ -40,8 +40,8 @@ sql: |
   LEFT JOIN node AS n ON n.node = d.node
   LEFT JOIN collection AS r ON r.node = d.node AND r.collector = 'connect' AND r.status = 'not_asked'
   LEFT JOIN log_event AS a ON a.node = e.node AND a.since_start = 1 AND a.kind = 'assertion' AND e.kind = 'crash'
-  -- In an offline scan, other rules already report an invalid port and an unwritable nodes.conf.
-  WHERE s.node IS NOT NULL OR r.node IS NOT NULL AND e.kind NOT IN ('port-too-high', 'nodes-conf-unwritable')
+  -- In an offline scan, another rule already reports an unwritable nodes.conf.
+  WHERE s.node IS NOT NULL OR r.node IS NOT NULL AND e.kind <> 'nodes-conf-unwritable'
     AND (NOT e.ran OR e.kind = 'last-word')
     -- Skip unrecognized errors in a pasted log, because a separate query below reports them.
     AND ("case" IS NOT NULL OR d.node NOT IN (SELECT l.node FROM server_log AS l, run WHERE run.kind = 'pasted'))
@@ -55,6 +55,7 @@ explain: |
 symptom_of: [startup]
 breaks: [process]
 explains: [host/server-not-started, topology/failover-stuck, host/server-crashed]
+replaces: [network/bus-port-out-of-range]
 evidence:
   - { source: "{machine} {file}", text: "{text}" }
 falsepositives:

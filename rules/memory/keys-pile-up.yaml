@@ -18,7 +18,7 @@ impact: "Keys without a TTL never expire, and leave less memory for other data."
 explain: |
   On a master that is nearly full, a scan groups a sample of the keys by the prefix of their names. Key names are not
   stored.
-explains: [memory/oom-noeviction, memory/maxmemory-near, memory/evictions-running, slots/one-slot-holds-most]
+explains: [memory/oom-noeviction, memory/maxmemory-near, memory/evictions-running, slots/data-unbalanced]
 evidence:
   - { source: "{node:node} SCAN", text: "{keys:plural(key)} in the sample, {expiring:number} with a TTL" }
   - { source: "key names", text: "typical of {writer}" }

@@ -8,7 +8,8 @@ sql: |
     -- Balancing connections across a master and its replicas is harmless if clients only read.
     -- The finding is therefore only a notice, unless READONLY errors show that clients also write.
     IIF(n.role = 'master' AND p.detail = 'master'
-        OR EXISTS (SELECT 1 FROM counter AS e WHERE e.name = 'errorstat_READONLY' AND e.trend <> 'past'),
+        OR EXISTS (SELECT 1 FROM counter AS e WHERE e.name = 'errorstat_READONLY'
+          AND e.trend IN ('growing', 'unmeasured')),
       NULL, 'notice') AS severity
   FROM probe AS p
   JOIN node AS n ON n.node = p.node

@@ -77,10 +77,10 @@ tests:
   - name: one node is bound to another address, one refuses both ports, one is behind a firewall
     given:
       member:
-        - { id: aa, node: "a:1", observers: 1, elsewhere: 1 }
-        - { id: bb, node: "b:1", observers: 1, elsewhere: 1 }
-        - { id: cc, node: "c:1", observers: 1, elsewhere: 1 }
-        - { id: dd, node: "d:1", observers: 1, elsewhere: 1 }
+        - { id: aa, node: "a:1", observers: 2, elsewhere: 1 }
+        - { id: bb, node: "b:1", observers: 2, elsewhere: 1 }
+        - { id: cc, node: "c:1", observers: 2, elsewhere: 1 }
+        - { id: dd, node: "d:1", observers: 2, elsewhere: 1 }
       node: [{ node: "a:1", host: a, port: 1 }, { node: "b:1", host: b, port: 1 }, { node: "c:1", host: c, port: 1 }]
       host: [{ machine: db1, addresses: "a x" }]
       listener:
@@ -91,8 +91,11 @@ tests:
         - { machine: c, address: "::", port: 1 }
       broken_connection:
         - { origin: "e:1", target: "a:1", purpose: bus, result: refused }
+        - { origin: "f:1", target: "a:1", purpose: bus, result: refused }
         - { origin: "e:1", target: "b:1", purpose: bus, result: refused }
+        - { origin: "f:1", target: "b:1", purpose: bus, result: refused }
         - { origin: "e:1", target: "c:1", purpose: bus, result: refused }
+        - { origin: "f:1", target: "c:1", purpose: bus, result: refused }
         - { origin: rcdoctor, target: "b:1", purpose: bus, result: refused }
         - { origin: rcdoctor, target: "b:1", purpose: client, result: refused }
         - { origin: rcdoctor, target: "c:1", purpose: bus, result: timed_out }
@@ -127,4 +130,9 @@ tests:
         - { id: bb, node: "b:1", observers: 5, answered: 1, fail_votes: 0, pfail_votes: 0 }
         - { id: cc, node: "c:1", observers: 5, answered: 0, fail_votes: 0, pfail_votes: 0 }
       alias: [{ address: "a:1", node: "b:1" }]
+    expect: []
+  - name: through a tunnel, the only node that responds has one broken link
+    given:
+      member: [{ id: bb, node: "b:1", elsewhere: 1, observers: 1 }]
+      broken_connection: [{ origin: "a:1", target: "b:1", purpose: bus }]
     expect: []

@@ -23,7 +23,9 @@ sql: |
   ) AS e ON e.node = m.node
   WHERE m.elsewhere = 1
     AND (SELECT COUNT(*) FROM broken_connection AS b
-      WHERE b.purpose = 'bus' AND b.target = m.node AND b.origin <> 'rcdoctor') * 2 > m.observers
+      WHERE b.purpose = 'bus' AND b.target = m.node AND b.origin <> 'rcdoctor') * 2
+      -- Through a tunnel, rcdoctor has the view of one peer, and one broken link says little about the address.
+      > MAX(m.observers, 2)
 message: The {role} {node} appears to be running, but the other nodes can't reach it at its announced address. {how}
 impact: "Clients and replicas are sent to the wrong address. There is no failover, and cluster_state stays ok."
 words:
@@ -107,7 +109,9 @@ cases:
         -- Skip that case, because the master's address is not the problem.
         AND NOT EXISTS (SELECT 1 FROM node AS n
           WHERE n.known_nodes = 1 AND (t.host IS NULL OR n.host = t.host AND n.port = t.port))
+    message: The other nodes have no address for the {role} {node}. {how}
   duplicate_address:
+    message: The other nodes have no address for the {role} {node}. {how}
     evidence:
       - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{id}, {role}: no working address" }
       - { source: "{twin} ip address", text: "{twin_address}" }

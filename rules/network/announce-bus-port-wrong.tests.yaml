@@ -11,7 +11,7 @@ tests:
       node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
       config: [{ node: "h:9001", name: cluster-announce-bus-port, value: "19002", origin: live }]
       probe: [{ kind: bus-port, node: "h:9001", result: open }]
-      member: [{ id: aa, node: "h:9001", observers: 5, disconnected_votes: 0 }]
+      member: [{ id: aa, node: "h:9001", observers: 1, disconnected_votes: 0 }]
       broken_connection: [{ origin: "h:9002", target: "h:9001", purpose: bus, layer: data, result: silent }]
     expect: [{ node: "h:9001", announced: 19002, listening: 19001 }]
   - name: it is not set
@@ -100,5 +100,15 @@ tests:
         - { node: "h:2", name: cluster-port, value: "7", origin: live }
         - { node: "h:2", name: cluster-announce-bus-port, value: "7", origin: live }
       probe: [{ kind: bus-port, node: "h:1", result: refused }, { kind: bus-port, node: "h:2", result: timed_out }]
-      member: [{ node: "h:1", disconnected_votes: 5 }, { node: "h:2", disconnected_votes: 1 }]
+      member:
+        - { node: "h:1", observers: 5, disconnected_votes: 5 }
+        - { node: "h:2", observers: 1, disconnected_votes: 1 }
     expect: [{ node: "h:1", announced: 7, listening: 10001 }]
+  - name: NAT forwards the announced port, and one of four peers has an egress filter
+    given:
+      node: [{ node: "h:1", port: 1, state: answered, listening_bus_port: 10001 }]
+      config: [{ node: "h:1", name: cluster-announce-bus-port, value: "19500", origin: live }]
+      member: [{ node: "h:1", observers: 4, disconnected_votes: 1 }]
+      probe: [{ kind: bus-port, node: "h:1", result: open }]
+      broken_connection: [{ origin: "g:1", target: "h:1", purpose: bus }]
+    expect: []

@@ -18,17 +18,19 @@ sql: |
   LEFT JOIN config AS c ON c.node = n.node AND c.origin = 'live' AND c.name = 'cluster-port'
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN probe AS p ON p.kind = 'bus-port' AND p.node = n.node
+  LEFT JOIN (
+    SELECT b.target AS node, COUNT(*) AS peers FROM broken_connection AS b
+    WHERE b.purpose = 'bus' AND b.origin <> 'rcdoctor' GROUP BY b.target
+  ) AS l ON l.node = n.node AND l.peers * 2 > m.observers
   WHERE n.state = 'answered' AND announced <> listening
-    -- Behind NAT, peers may reach a bus port that rcdoctor can't reach.
-    -- Report an unreachable port only if a peer is disconnected too, or if there are no peers.
-    AND CASE WHEN p.result <> 'open' THEN m.disconnected_votes > 0 OR m.observers = 0
+    -- Behind NAT, the announced port differs on purpose. It is wrong only if most peers fail to connect to it.
+    AND CASE WHEN p.result <> 'open'
+        THEN m.disconnected_votes * 2 > m.observers OR m.observers = 0 OR l.node IS NOT NULL
       -- If tls-cluster was changed at runtime, the node keeps its previous bus port.
       -- Both "port" + 10000 and "tls-port" + 10000 can therefore be correct.
       WHEN announced - 10000 IN (n.plain_port, n.tls_port) THEN 0
-      -- An open port may belong to another process, so report the port if peers fail to connect to the cluster bus.
-      WHEN p.result = 'open' THEN EXISTS (
-        SELECT 1 FROM broken_connection AS b WHERE b.purpose = 'bus' AND b.target = n.node AND b.origin <> 'rcdoctor'
-      ) END
+      -- An open port may belong to another process.
+      WHEN p.result = 'open' THEN l.node IS NOT NULL END
 message: "{node:node} announces bus port {announced}, but listens on {listening}"
 impact: "New nodes can't join through this node. The node stays in the cluster only because its outgoing connections
   still work."

@@ -1,21 +1,22 @@
 tests:
-  - name: nothing answers there
+  - name: nothing answers there, and the peers have lost their links
     given:
       address_claim: [{ id: aa, node: "h:9001", address: "x:9001", own: 0, result: timed_out }]
-      node: [{ node: "h:9001", id: aa, state: answered }]
-      config: [{ node: "h:9001", name: cluster-announce-ip, value: "10.255.255.1", origin: live }]
-    expect: [{ node: "h:9001", claimed: "x:9001", announced: "10.255.255.1" }]
+      node: [{ node: "h:9001", host: h, id: aa, state: answered, forwarded: 0 }]
+      member: [{ id: aa, observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 3 }]
+      config: [{ node: "h:9001", name: cluster-announce-ip, value: x, origin: live }]
+    expect: [{ node: "h:9001", claimed: "x:9001", announced: x, case: null, severity: error }]
   - name: another node answers there
     given:
-      address_claim: [{ id: aa, node: "h:9001", address: "h:9002", own: 0, result: other_node, answers_id: bb }]
-      node: [{ node: "h:9001", id: aa, state: answered }]
-      config: [{ node: "h:9001", name: cluster-announce-ip, value: "10.255.255.1", origin: live }]
+      address_claim: [{ id: aa, node: "h:9001", address: "x:9001", own: 0, result: other_node, answers_id: bb }]
+      node: [{ node: "h:9001", host: h, state: answered }]
+      config: [{ node: "h:9001", name: cluster-announce-ip, value: x, origin: live }]
     expect: [{ node: "h:9001", answers_id: bb }]
   - name: another route to the same node
     given:
       address_claim: [{ id: aa, node: "h:9001", address: "x:9001", own: 0, result: same_node, answers_id: aa }]
-      node: [{ node: "h:9001", id: aa, state: answered }]
-      config: [{ node: "h:9001", name: cluster-announce-ip, value: "10.255.255.1", origin: live }]
+      node: [{ node: "h:9001", host: h, state: answered }]
+      config: [{ node: "h:9001", name: cluster-announce-ip, value: x, origin: live }]
     expect: []
   - name: nothing is announced
     given:
@@ -25,10 +26,10 @@ tests:
     expect: []
   - name: nothing answers at the announced port
     given:
-      address_claim: [{ id: aa, node: "h:9001", address: "x:9001", own: 0, result: timed_out }]
-      node: [{ node: "h:9001", id: aa, state: answered }]
+      address_claim: [{ id: aa, node: "h:9001", address: "h:9999", own: 0, result: timed_out }]
+      node: [{ node: "h:9001", port: 9001, state: answered, forwarded: 0 }]
       config: [{ node: "h:9001", name: cluster-announce-port, value: "9999", origin: live }]
-    expect: [{ case: port, node: "h:9001", claimed: "x:9001", announced: "9999" }]
+    expect: [{ case: port, node: "h:9001", claimed: "h:9999", announced: "9999" }]
   # The handshakes never complete (observed with Redis 7.0.15 and Valkey 9.1.0 in three network namespaces).
   - name: containers announce loopback
     given:
@@ -66,11 +67,11 @@ tests:
       address_claim:
         - { id: aa, node: "h:1", address: "h:8", result: refused }
         - { id: bb, node: "h:2", address: "h:9", result: refused }
-      node: [{ node: "h:1", state: answered, forwarded: 0 }, { node: "h:2", state: answered }]
+      node: [{ node: "h:1", port: 1, state: answered, forwarded: 0 }, { node: "h:2", port: 2, state: answered }]
       config:
         - { node: "h:1", name: cluster-announce-port, value: "8", origin: live }
         - { node: "h:2", name: cluster-announce-port, value: "9", origin: live }
-    expect: [{ node: "h:1", severity: null }, { node: "h:2", severity: warning, client_effect: none }]
+    expect: [{ node: "h:1", severity: error }, { node: "h:2", case: from_here, severity: null }]
   - name: in a capture, a wrong port, and a bus port that says nothing of the true one
     given:
       bus_node: [{ node: "h1:7009", bus_port: 12001, host: h1, last_frame: 50 }]
@@ -164,8 +165,30 @@ tests:
   - name: through a tunnel, while the peers' links are down
     given:
       address_claim: [{ id: aa, node: "h:9001", address: "x:9002", own: 0, result: refused }]
-      node: [{ node: "h:9001", id: aa, state: answered, forwarded: 1 }]
+      node: [{ node: "h:9001", host: h, port: 9001, state: answered, forwarded: 1 }]
+      member: [{ id: aa, observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
+      bus_silence: [{ observer: "h:9003", node: "h:9001" }]
       config:
         - { node: "h:9001", name: cluster-announce-ip, value: x, origin: live }
         - { node: "h:9001", name: cluster-announce-port, value: "9002", origin: live }
-    expect: [{ node: "h:9001", setting: cluster-announce-ip }]
+    expect: [{ node: "h:9001", setting: cluster-announce-ip, severity: error }]
+  - name: rcdoctor is in a management network, and the peers reach the announced address
+    given:
+      node: [{ node: "10.7.0.1:1", host: 10.7.0.1, port: 1, state: answered, forwarded: 0 }]
+      member: [{ id: aa, observers: 2, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
+      address_claim: [{ id: aa, node: "10.7.0.1:1", address: "10.9.0.1:1", result: unreachable }]
+      config: [{ node: "10.7.0.1:1", name: cluster-announce-ip, value: 10.9.0.1, origin: live }]
+    expect: [{ case: from_here, severity: null, client_effect: null }]
+  - name: one host name leads to another node, and one to a loopback address of this host
+    given:
+      node:
+        - { node: "h:1", host: h, port: 1, state: answered, forwarded: 0 }
+        - { node: "g:1", host: g, port: 1, state: answered, forwarded: 0 }
+      address_claim:
+        - { id: aa, node: "h:1", address: "a.example:1", result: other_node, answers_id: cc }
+        - { id: bb, node: "g:1", address: "b.example:1", result: refused }
+      config:
+        - { node: "h:1", name: cluster-announce-hostname, value: a.example, origin: live }
+        - { node: "h:1", name: cluster-announce-ip, value: 10.0.0.1, origin: live }
+        - { node: "g:1", name: cluster-announce-hostname, value: b.example, origin: live }
+    expect: [{ case: hostname, node: "h:1", severity: error }, { case: hostname, node: "g:1", severity: null }]

@@ -1,40 +1,48 @@
 title: A node announces an address at which it is unreachable
-severity: error
+severity: warning
 fix_kind: choice
-client_effect: wrong_address
 blocks: [promotion]
 applies: ">=4.0"
 key: [node, setting]
 subjects: [node, claimed]
 sql: |
-  SELECT n.node AS node, c.address AS claimed, a.name AS setting, a.value AS announced, c.result AS result,
-    c.answers_id AS answers_id, c.id AS id, IIF(a.name = 'cluster-announce-port', 'port', NULL) AS "case",
-    -- NAT or a tunnel can keep rcdoctor from reaching a correct address.
-    -- If it is unknown whether rcdoctor connects directly, the finding is only a warning.
-    IIF(n.forwarded IS NULL, 'warning', NULL) AS severity, IIF(n.forwarded IS NULL, 'none', NULL) AS client_effect
-  FROM address_claim AS c
-  JOIN node AS n ON n.node = c.node AND n.state = 'answered'
-  JOIN config AS a ON a.node = n.node AND a.origin = 'live'
-    AND a.name IN ('cluster-announce-ip', 'cluster-announce-port') AND a.value NOT IN ('', '0')
-  -- If rcdoctor reached the node at the configured IP address or port, that setting is correct.
-  WHERE c.address <> c.node AND a.value IS NOT IIF(a.name = 'cluster-announce-ip', n.host, CAST(n.port AS TEXT))
-    -- The rule hostname-unresolvable reports names that do not resolve.
-    AND (c.answers_id <> c.id OR c.answers_id IS NULL AND is_connect_failure(c.result) AND c.result <> 'unresolvable')
-    -- Skip cluster-announce-port if rcdoctor connects through NAT or a tunnel, where even a correct port can be
-    -- unreachable.
-    AND (a.name = 'cluster-announce-ip' OR n.forwarded IS NOT 1)
+  WITH wrong AS (
+    SELECT n.node AS node, c.address AS claimed, a.name AS setting, a.value AS announced, c.result AS result,
+      c.answers_id AS answers_id,
+      -- rcdoctor may be in another network than the clients, so its own failure does not always prove a fault.
+      c.answers_id IS NOT NULL OR n.forwarded IS NOT NULL AND CASE a.name
+        WHEN 'cluster-announce-ip' THEN m.fail_votes + m.pfail_votes + m.disconnected_votes > 0 OR m.observers = 0
+          OR n.node IN (SELECT s.node FROM bus_silence AS s)
+        WHEN 'cluster-announce-port' THEN 1 END AS is_proved
+    FROM address_claim AS c
+    JOIN node AS n ON n.node = c.node AND n.state = 'answered'
+    LEFT JOIN member AS m ON m.id = c.id
+    JOIN config AS a ON a.node = n.node AND a.origin = 'live'
+      AND a.name IN ('cluster-announce-ip', 'cluster-announce-hostname', 'cluster-announce-port')
+    -- Find the settings that make the address differ from the one at which rcdoctor reached the node.
+    WHERE IIF(a.name = 'cluster-announce-port',
+        -- Through NAT or a tunnel, even a correct port can be unreachable.
+        CAST(a.value AS INTEGER) = port_of(c.address) AND port_of(c.address) <> n.port AND n.forwarded IS NOT 1,
+        a.value = host_of(c.address) AND a.value <> n.host)
+      -- The rule hostname-unresolvable reports names that do not resolve.
+      AND (c.answers_id <> c.id OR c.answers_id IS NULL AND is_connect_failure(c.result) AND c.result <> 'unresolvable')
+  )
+  SELECT w.*, IIF(w.is_proved, 'error', NULL) AS severity, IIF(w.is_proved, 'wrong_address', NULL) AS client_effect,
+    CASE WHEN w.setting = 'cluster-announce-hostname' THEN 'hostname' WHEN w.is_proved IS NOT 1 THEN 'from_here'
+      WHEN w.setting = 'cluster-announce-port' THEN 'port' END AS "case"
+  FROM wrong AS w
 message: "{node:node} announces the address {claimed}, but rcdoctor can't reach the node there"
 impact: "Clients and replicas that can't reach that address can't connect to the node, even if cluster_state stays ok."
 explain: |
   cluster-announce-ip and cluster-announce-port set the address that a node announces to other nodes and, through them,
   to clients. They are meant for containers and NAT. A value copied from another host, or left from an old network or
   port mapping, points to an address that is unreachable or belongs to another node.
-  Existing bus connections stay up, so no node is marked FAIL; only clients and replicas are affected. In a capture the
-  node's own messages show its true address.
+  The node still pings its peers, so it is not marked FAIL. In a capture its own messages show its true address.
+  Only clients use cluster-announce-hostname, so the servers do not notice a wrong name or a stale DNS record.
   To check manually: CLUSTER MYID at the announced address fails or returns a different node ID.
 breaks: [address, saved_settings]
 explains: [topology/machine-unreachable, traffic/bus-port-refused]
-replaces: [network/announce-port-wrong, traffic/announced-address-wrong]
+replaces: [network/announce-port-wrong, network/hostname-leads-elsewhere, traffic/announced-address-wrong]
 evidence:
   - { node: node, config: "{setting}" }
   - { source: "CLUSTER MYID at {claimed}", text: "{result}, {answers_id}" }
@@ -62,6 +70,27 @@ fix:
       - text: Scan again to check that the replicas have reconnected.
         rcdoctor: scan {node}
 cases:
+  from_here:
+    title: rcdoctor can't reach a node at the address that it announces
+    impact: "Clients in the same network as rcdoctor can't connect to the node. Other clients may not be affected."
+    breaks: []
+    explains: [network/unreachable-from-here]
+    fix:
+      - advice:
+          - text: Scan from a host of the clients. If the address works there, no change is needed. Otherwise, set
+              {setting} to a value that both the clients and the other nodes can reach.
+  hostname:
+    title: A node is unreachable at the host name that it announces
+    impact: "If the name resolves in the same way for clients, redirected clients do not reach the node."
+    fix:
+      - advice:
+          - text: Check what the name resolves to where the clients run, and correct the entry in DNS or /etc/hosts.
+            shell: getent hosts {announced}
+            where: local
+            read_only: true
+          - text: If the name itself is wrong, set NEW_HOSTNAME to the node's correct host name, and announce that
+              instead.
+            set: cluster-announce-hostname {NEW_HOSTNAME}
   port:
     title: A node announces a client port at which it is unreachable
     fix:
@@ -79,6 +108,8 @@ cases:
           - text: Scan again to check that the replicas have reconnected.
             rcdoctor: scan {node}
   container_loopback:
+    severity: error
+    client_effect: wrong_address
     title: A node in a container announces a loopback address
     key: [node]
     subjects: [node]
@@ -95,6 +126,8 @@ cases:
               Publish the client and bus ports, and set cluster-announce-port and cluster-announce-bus-port to the
               published ports.
   capture:
+    severity: error
+    client_effect: wrong_address
     key: [node]
     subjects: [node]
     sql: |
@@ -145,6 +178,8 @@ cases:
             on: real_node
             set: cluster-announce-port 0
   for_clients:
+    severity: error
+    client_effect: wrong_address
     title: A node announces a client address at which it is unreachable
     key: [node]
     sql: |

@@ -161,3 +161,17 @@ tests:
         - { node: "10.0.0.1:2", origin: live, name: bind, value: "127.0.0.1 10.0.0.1" }
         - { node: "10.0.0.1:2", origin: live, name: cluster-announce-ip, value: 10.0.0.1 }
     expect: [{ case: loopback_first, node: "10.0.0.1:1", effect: mislead }]
+  - name: a read replica on an application host listens on loopback on purpose
+    given:
+      placement: [{ node: "10.0.0.1:1", loopback: 0 }]
+      node: [{ node: "127.0.0.1:1", cluster_enabled: 0, origin: observed }, { node: "10.0.0.1:1", role: master }]
+      replica_link: [{ node: "127.0.0.1:1", status: up }]
+      config: [{ node: "127.0.0.1:1", name: bind, value: 127.0.0.1 }]
+    expect: [{ case: local_replica }]
+  - name: Sentinels must be able to reach a replica
+    given:
+      placement: [{ node: "10.0.0.1:1", loopback: 0 }]
+      node: [{ node: "127.0.0.1:1", cluster_enabled: 0, origin: observed }, { node: "10.0.0.1:2", role: sentinel }]
+      replica_link: [{ node: "127.0.0.1:1", status: up }]
+      config: [{ node: "127.0.0.1:1", name: bind, value: 127.0.0.1 }]
+    expect: [{ case: unreachable }]

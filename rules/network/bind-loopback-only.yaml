@@ -1,5 +1,5 @@
 title: A node listens only on a loopback address
-severity: error
+severity: warning
 blocks: [promotion]
 proved_by_files: true
 key: [node]
@@ -11,6 +11,12 @@ sql: |
     SELECT MIN(p.node) AS node, MAX(p.node) AS last FROM placement AS p
     LEFT JOIN node AS n ON n.node = p.node
     WHERE p.loopback = 0 AND is_unreachable(n.state) IS NOT 1 AND n.state IS NOT 'not_redis'
+  ),
+  -- Without a cluster or Sentinel, no other host needs to connect to a replica.
+  local_replica AS (
+    SELECT l.node AS node FROM replica_link AS l JOIN node AS n ON n.node = l.node
+    WHERE l.status = 'up' AND n.cluster_enabled = 0 AND n.origin = 'observed'
+      AND NOT EXISTS (SELECT 1 FROM node AS s WHERE s.role = 'sentinel')
   )
   SELECT c.node AS node, c.value AS value, COALESCE(c.file || ':' || c.line, 'CONFIG GET') AS source,
     IIF(e.node = c.node, e.last, e.node) AS other, NULL AS machine, NULL AS host_ip,
@@ -18,7 +24,8 @@ sql: |
     -- The report therefore states that rcdoctor assumes separate hosts.
     (SELECT 'separate_hosts' FROM config_file AS s JOIN node AS m ON m.node = e.node AND m.origin = 'predicted'
       WHERE s.node = c.node AND s.in_container = 0 AND s.cluster_enabled IS NOT 1) AS assumption,
-    IIF(e.node = c.node AND e.last = c.node, 'alone', NULL) AS "case"
+    CASE WHEN c.node IN (SELECT l.node FROM local_replica AS l) THEN 'local_replica'
+      WHEN e.node = c.node AND e.last = c.node THEN 'alone' ELSE 'unreachable' END AS "case"
   FROM config AS c
   JOIN elsewhere AS e ON e.node IS NOT NULL
   WHERE c.name = 'bind' AND binds_only_loopback(c.value)
@@ -29,7 +36,7 @@ sql: |
   -- A node that refuses connections can't report its bind setting, but the host's listening sockets show whether the
   -- node's port is open only on loopback.
   SELECT n.node, l.address, 'sockets', (SELECT MIN(x.node) FROM node AS x WHERE x.node <> n.node), l.machine,
-    n.host, NULL, NULL
+    n.host, NULL, 'unreachable'
   FROM node AS n
   JOIN node AS o ON o.host = n.host
   JOIN host_process AS p ON p.node = o.node
@@ -70,6 +77,14 @@ fix:
           server start before that address was available.
         if: source = sockets
 cases:
+  unreachable:
+    severity: error
+  local_replica:
+    message: "The replica {node:node} listens only on {value}"
+    impact: "The replica serves only clients on its own host, which may be intended. If it is promoted, other hosts
+      can't connect to it."
+    breaks: []
+    explains: []
   alone:
     blocks: []
     severity: warning
@@ -104,6 +119,7 @@ cases:
             config: bind 0.0.0.0
   loopback_first:
     title: The bind setting of a node begins with a loopback address
+    severity: error
     for: cluster
     client_effect: wrong_address
     sql: |

@@ -36,7 +36,7 @@ tests:
         - { node: "h:9001", host: h, port: 9001, state: answered }
         - { node: "h:9002", host: h, port: 9002, state: answered, known_nodes: 6, node_timeout_ms: 15000 }
       member: [{ node: "h:9001", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
-      probe: [{ kind: bus-port, node: "h:9001", result: timed_out }]
+      probe: [{ kind: bus-port, node: "h:9001", result: timed_out }, { kind: bus-port, node: "h:9002", result: open }]
       bus_silence: [{ observer: "h:9002", node: "h:9001", ping_age_ms: 1000 }]
     expect: [{ node: "h:9001" }]
   - name: the hosts of most others fail to reach it
@@ -53,7 +53,7 @@ tests:
       node: [{ node: "h:9001", host: h, port: 9001, state: answered, known_nodes: 1 }]
       member: [{ node: "h:9001", observers: 0, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
       probe: [{ kind: bus-port, node: "h:9001", result: timed_out }]
-    expect: [{ node: "h:9001", waiting: 0, ping_age_seconds: 0 }]
+    expect: [{ case: from_here, node: "h:9001", waiting: 0, ping_age_seconds: 0 }]
   - name: the majority marks a node fail that answers clients, its bus port could not be tried
     given:
       node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
@@ -294,3 +294,27 @@ tests:
       config: [{ node: "a:1", origin: live, name: cluster-announce-client-ipv4, value: 10.0.0.9 }]
       address_claim: [{ id: x, node: "a:1", address: "10.0.0.9:1", result: timed_out }]
     expect: [{ node: "a:1" }]
+  - name: the bus ports are open only to the nodes, one link is broken, and a new node has not been added yet
+    given:
+      node:
+        - { node: "a:1", host: a, state: answered, node_timeout_ms: 3000, known_nodes: 6, keys: 5 }
+        - { node: "b:1", host: b, state: answered, node_timeout_ms: 3000, known_nodes: 6 }
+        - { node: "c:1", host: c, state: answered, known_nodes: 1 }
+      member:
+        - { node: "a:1", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }
+        - { node: "b:1", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 1 }
+        - { node: "c:1", observers: 0, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }
+      bus_silence: [{ observer: "a:1", node: "b:1", ping_age_ms: 6000 }]
+      probe:
+        - { kind: bus-port, node: "a:1", result: timed_out }
+        - { kind: bus-port, node: "b:1", result: timed_out }
+        - { kind: bus-port, node: "c:1", result: timed_out }
+        - { kind: announced-address, node: "a:1", result: open }
+    expect: [{ case: from_here, node: "c:1" }]
+  - name: the bus ports are closed to rcdoctor, and nobody has tried to create the cluster yet
+    given:
+      node: [{ node: "c:1", host: c, state: answered, known_nodes: 1 }]
+      member: [{ node: "c:1", observers: 0, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
+      cluster_info: [{ node: "c:1", size: 0, slots_assigned: 0, known_nodes: 1 }]
+      probe: [{ kind: bus-port, node: "c:1", result: timed_out }]
+    expect: [{ case: from_here, node: "c:1" }]

@@ -19,9 +19,12 @@ sql: |
     SELECT a.host AS host, COUNT(*) AS nodes, COUNT(*) OVER () > 1 AS has_other_hosts FROM node AS a
     WHERE a.state = 'answered' GROUP BY a.host
   ),
+  -- Bus ports should be open only to the nodes. A failed probe means little unless another probe has succeeded.
+  probes AS (SELECT TOTAL(b.result = 'open') > 0 AS reach_bus FROM probe AS b WHERE b.kind = 'bus-port'),
   -- While a cluster is being created, no node has keys, and some nodes know no owner for some slots.
   creation AS (
-    SELECT MAX(i.size) BETWEEN 1 AND 2 AS lacks_masters FROM cluster_info AS i
+    SELECT MAX(i.size) BETWEEN 1 AND 2 AS lacks_masters, MAX(i.size > 0 OR i.known_nodes > 1) AS has_begun
+    FROM cluster_info AS i
     HAVING MIN(i.slots_assigned) < 16384 AND NOT EXISTS (SELECT 1 FROM node AS a WHERE a.keys > 0)
   )
   SELECT n.node AS node, n.host AS host, COALESCE(n.bus_port, n.port + 10000) AS bus_port, p.result AS probe,
@@ -31,9 +34,11 @@ sql: |
     COALESCE(m.fail_votes + m.pfail_votes, 0) AS votes, COALESCE(m.observers, 0) AS observers,
     COALESCE(c.observers, 0) AS waiting, COALESCE(c.ping_age_ms, 0) / 1000 AS ping_age_seconds, t.tried AS tried,
     c.lasting AND NOT p.ok AND n.uptime_seconds * 1000 > c.ping_age_ms AS lasting,
-    -- Nodes on the same host reach each other despite its firewall.
-    IIF(k.lacks_masters IS NOT NULL AND m.observers < h.nodes, 'creation', NULL) AS "case"
+    CASE WHEN m.observers = 0 AND NOT w.reach_bus AND k.has_begun IS NOT 1 THEN 'from_here'
+      -- Nodes on the same host reach each other despite its firewall.
+      WHEN k.lacks_masters IS NOT NULL AND m.observers < h.nodes THEN 'creation' END AS "case"
   FROM node AS n
+  JOIN probes AS w
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN neighbourhood AS h ON h.host = n.host
   LEFT JOIN creation AS k
@@ -50,9 +55,9 @@ sql: |
       AND NOT EXISTS (
         SELECT 1 FROM broken_connection AS x WHERE x.purpose = 'bus' AND x.target = n.node AND x.holds = 'packets'
       )
-    OR is_connect_failure(p.result)
-      AND (c.observers > 0 OR m.disconnected_votes > 0 OR (COALESCE(m.observers, 0) = 0
-          OR "case" = 'creation' AND (k.lacks_masters OR h.has_other_hosts))
+    OR is_connect_failure(p.result) AND (
+      MAX(COALESCE(c.observers, 0), m.disconnected_votes) * 2 > IIF(w.reach_bus, 0, m.observers)
+      OR (COALESCE(m.observers, 0) = 0 OR "case" = 'creation' AND (k.lacks_masters OR h.has_other_hosts))
         -- If rcdoctor can't reach other running nodes either, the port may be blocked only for rcdoctor.
         AND NOT EXISTS (SELECT 1 FROM member AS o WHERE o.elsewhere = 1))
     OR t.tried * 2 > m.observers
@@ -88,7 +93,7 @@ explain: |
   To check manually: CLUSTER NODES on the other nodes shows an old ping-sent time for this node (fifth field), and nc
   -vz HOST BUSPORT from their hosts fails. The link state column alternates between values, so do not trust it alone.
 symptom_of: [connections]
-breaks: [replication, bus, election, commands]
+breaks: [replication, bus, election]
 explains: [slots/slot-uncovered, topology/isolated-node]
 replaces: [traffic/bus-port-blocked]
 evidence:
@@ -119,7 +124,13 @@ fix:
       - text: If no firewall blocks the port, check cluster-announce-bus-port. It must be 0 (the default) or a port
           that reaches the node's cluster bus.
         run: CONFIG GET cluster-announce-bus-port
+      - text: If the port is open and the cluster bus uses TLS, check that the nodes trust each other's certificates.
 cases:
+  from_here:
+    title: rcdoctor can't reach the cluster bus port of a new node
+    severity: warning
+    message: "rcdoctor can't connect to cluster bus port {bus_port} of {node:node}, which has not joined a cluster"
+    impact: "If the port is closed to the other nodes too, the node can't join them."
   creation:
     # One blocked port keeps the whole cluster from forming.
     subjects: { node: about }

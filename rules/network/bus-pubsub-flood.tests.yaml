@@ -5,12 +5,12 @@ tests:
         - { node: "h:1", known_nodes: 6, publish_sent: 500000, messages_sent: 90000000 }
       counter: [{ node: "h:1", name: publish_calls, total: 100000, trend: growing, per_second: 500 }]
     expect: [{ node: "h:1", per_second: 2500 }]
-  - name: a message now and then on a busy node
+  - name: an application that publishes a hundred messages per second
     given:
       cluster_info:
         - { node: "h:1", known_nodes: 6, publish_sent: 500000, messages_sent: 510000 }
       counter:
-        - { node: "h:1", name: publish_calls, total: 100000, trend: growing, per_second: 5 }
+        - { node: "h:1", name: publish_calls, total: 100000, trend: growing, per_second: 100 }
         - { node: "h:1", name: total_commands_processed, total: 900000, trend: growing, per_second: 500 }
     expect: []
   - name: in a capture, a loop of PUBLISH
@@ -43,3 +43,20 @@ tests:
         - { node: "h:1", name: publish_calls, total: 1000, trend: growing, per_second: 500 }
         - { node: "h:2", name: publish_calls, total: 18000000, trend: past, per_second: 0 }
     expect: []
+  - name: links overflowed three times in the last minutes
+    given:
+      counter: [{ node: "h:1", name: bus_link_overflows, total: 3, trend: recent }]
+      server_log: [{ node: "h:1", file: /l }]
+    expect: [{ case: overflow, node: "h:1", dropped: 3, severity: null }]
+  - name: links overflowed long ago
+    given:
+      counter:
+        - { node: "h:1", name: bus_link_overflows, total: 3, trend: past }
+        - { node: "h:1", name: evicted_keys, total: 3, trend: growing }
+      server_log: [{ node: "h:1", file: /l }]
+    expect: []
+  - name: links overflowed at an unknown time
+    given:
+      counter: [{ node: "h:2", name: bus_link_overflows, total: 3, trend: past }]
+      server_log: [{ node: "h:1", file: /l }]
+    expect: [{ case: overflow, node: "h:2", dropped: 3, severity: notice }]

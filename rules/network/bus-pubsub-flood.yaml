@@ -10,20 +10,20 @@ sql: |
     IIF(c.trend = 'unmeasured', 'average', '') AS period
   FROM counter AS c
   JOIN cluster_info AS i ON i.node = c.node
-  -- Each PUBLISH is sent to all other nodes. Up to 100 such messages per second are harmless.
-  WHERE c.name = 'publish_calls' AND c.per_second * (i.known_nodes - 1) > 100 AND i.publish_sent > 100000
+  -- Each PUBLISH is sent to all other nodes. A thousand such messages per second take about 2 MB/s.
+  WHERE c.name = 'publish_calls' AND c.per_second * (i.known_nodes - 1) > 1000 AND i.publish_sent > 100000
 message: "{node:node} sends {per_second:number} PUBLISH messages per second{period} over the cluster bus"
 words:
   period: { average: " on average since startup" }
-impact: "Pings queue behind Pub/Sub messages, so healthy nodes may be marked PFAIL. Cluster bus buffers also grow."
+impact: "Every node must process each of these messages, so adding nodes increases the load. If a link falls behind,
+  pings wait behind the messages."
 explain: |
   Plain PUBLISH in a cluster is sent to every node, subscribed or not, with a header of 2.2 kB each time (16 bytes since
   Valkey 8). A cluster of 50 nodes turns 1000 messages a second into 49,000, on a bus that is designed for pings and
-  votes.
-  To check manually: see how fast cluster_stats_messages_publish_sent in CLUSTER INFO increases.
-breaks: [speed, bus]
-explains: [network/packet-loss, traffic/big-request]
-replaces: [traffic/bus-pubsub-flood]
+  votes. A link whose queue exceeds cluster-link-sendbuf-limit (7.0+) is closed, and the queued messages are lost.
+  To check manually: see how fast cluster_stats_messages_publish_sent in CLUSTER INFO increases. CLUSTER LINKS shows the
+  queue of each link.
+replaces: [traffic/bus-pubsub-flood, network/bus-link-buffer-overflow]
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "{publish_sent} of {messages_sent} messages sent" }
 falsepositives:
@@ -54,3 +54,20 @@ cases:
       ({count:plural(message)}, {bytes:bytes})"
     evidence:
       - { source: "{node:node}", text: "{count:plural(message)} with {bytes:bytes}: first in frame {first_frame}" }
+    breaks: [speed, bus]
+    explains: [network/packet-loss, traffic/big-request]
+  overflow:
+    title: A node dropped cluster bus links because their buffers were full
+    optional: [server_log]
+    sql: |
+      SELECT c.node AS node, c.total AS dropped, IIF(c.trend = 'past', 'notice', NULL) AS severity
+      FROM counter AS c
+      -- The counter is read only once, so after a long uptime only the log shows that the overflows have ended.
+      WHERE c.name = 'bus_link_overflows'
+        AND (c.trend <> 'past' OR NOT EXISTS (SELECT 1 FROM server_log AS l WHERE l.node = c.node))
+    message: "{node:node} has dropped cluster bus links {dropped:plural(time)} since its start, because
+      cluster-link-sendbuf-limit was exceeded"
+    impact: "The messages that were queued on these links, usually PUBLISH messages, were not delivered."
+    evidence:
+      - { source: "{node:node} CLUSTER INFO", text: "total_cluster_links_buffer_limit_exceeded:{dropped}" }
+      - { node: node, config: cluster-link-sendbuf-limit }

@@ -1,32 +1,25 @@
-title: A host keeps losing its network link
-severity: error
+title: A host has lost its network link several times
+severity: warning
 blocks: [promotion]
 key: [node]
 subjects: [node]
 sql: |
-  WITH trouble AS (
-    SELECT e.node AS node, e.recent_count AS times FROM log_event AS e
-    WHERE e.kind IN ('cluster-fail', 'node-failing', 'master-link-lost', 'replica-link-lost', 'sync-timeout',
-        'replica-timeout')
-      AND e.age_seconds < 600
-    UNION
-    SELECT m.node, e.recent_count FROM log_event AS e JOIN member AS m ON m.id = e.subject_id
-    WHERE e.kind = 'node-failing' AND e.age_seconds < 600
+  -- The nodes that their peers have recently marked as failed, although they kept running.
+  WITH missed AS (
+    SELECT n.node AS node FROM log_event AS e JOIN node AS n ON n.id = e.subject_id
+    WHERE e.kind = 'node-failing' AND e.age_seconds < MIN(600, n.uptime_seconds)
   )
-  SELECT c.node AS node, p.machine AS machine, c.device AS device,
-    MAX(c.link_losses, COALESCE(k.count, 0)) AS times, COALESCE(k.text, c.link_losses) AS text,
-    COALESCE(k.source, '/sys/class/net/' || c.device || '/carrier_down_count') AS source
+  SELECT c.node AS node, p.machine AS machine, c.device AS device, c.link_losses AS times,
+    COALESCE(k.text, c.link_losses) AS text,
+    COALESCE(k.source, '/sys/class/net/' || c.device || '/carrier_down_count') AS source,
+    IIF(k.kind IS NOT NULL OR h.uptime_seconds < 3600 OR c.node IN missed, NULL, 'undated') AS "case"
   FROM network_card AS c
   JOIN host_process AS p ON p.node = c.node
   LEFT JOIN host AS h ON h.machine = p.machine
   LEFT JOIN kernel_trouble AS k ON k.machine = p.machine AND k.kind = 'link-down' AND k.age_seconds < 3600
-  -- A network link normally goes down a few times while a host is set up.
-  -- That is harmless unless the losses are less than an hour old, or the node recently lost contact with other nodes.
-  -- If the losses may be older than a day, one loss of contact is probably a coincidence.
-  WHERE k.kind IS NOT NULL
-    OR c.link_losses >= 3 AND (h.uptime_seconds < 3600
-      OR c.node IN (SELECT t.node FROM trouble AS t WHERE t.times >= IIF(h.uptime_seconds < 86400, 1, 2)))
-message: "Host \"{machine}\" keeps losing its network link: {device} went down {times:plural(time)}"
+  -- A network link normally goes down once or twice while a host is set up.
+  WHERE c.link_losses >= 3
+message: "Interface {device} of host \"{machine}\" has lost its link {times:plural(time)} since the host started"
 impact: "{node:node} is unreachable for clients and other nodes while the link is down. A longer outage can trigger a
   failover."
 explain: |
@@ -35,7 +28,6 @@ explain: |
   node PFAIL.
   To check manually: ip -s link, carrier_changes in /sys/class/net, "Link is Down" in the kernel's log.
 breaks: [network]
-explains: [slots/slot-uncovered]
 evidence:
   - { source: "{machine} {source}", text: "{text}" }
 falsepositives:
@@ -43,11 +35,17 @@ falsepositives:
 references: ["https://docs.kernel.org/admin-guide/abi-testing.html"]
 fix:
   - advice:
-      - text: Plan a failover to a replica, so that the shard does not depend on this link.
-        if: node.replica
-        rcdoctor: drain {all.seed} {node}
-      - text: Replace the cable or the switch port of host "{machine}". For a VM, check the virtual switch. Then check
-          that the number of carrier transitions stops growing.
+      - text: Check whether the number of carrier transitions still grows. If so, replace the cable or the switch port
+          of host "{machine}". For a VM, check the virtual switch.
         shell: ip -s -s link show dev {device}
         where: host
         read_only: true
+      - text: If the link keeps failing, plan a failover to a replica, so that the shard does not depend on this link.
+        if: node.replica
+        rcdoctor: drain {all.seed} {node}
+cases:
+  # The counter may be months old, so it matters only beside outages that come and go.
+  undated:
+    suspect: true
+    breaks: []
+    explains: [topology/node-comes-and-goes, topology/failover-churn, replication/link-flapping]

@@ -16,4 +16,4 @@ tests:
   - name: two nodes
     given:
       clock: [{ node: "h:9001", skew_ms: 5000, uncertainty_ms: 2 }, { node: "h:9002", skew_ms: 0, uncertainty_ms: 2 }]
-    expect: []
+    expect: [{ case: pair, node: "h:9001", other: "h:9002", difference_seconds: 5 }]

@@ -9,13 +9,14 @@ sql: |
     FROM clock AS c
   ),
   -- Compare each clock with the median of all nodes, so that a wrong clock on rcdoctor's host has no effect.
-  middle AS MATERIALIZED (SELECT r.skew_ms AS skew_ms FROM ranked AS r WHERE r.place = (r.nodes + 1) / 2)
+  middle AS MATERIALIZED (SELECT r.* FROM ranked AS r WHERE r.place = (r.nodes + 1) / 2)
   SELECT r.node AS node, r.skew_ms - m.skew_ms AS difference_ms,
     ABS(r.skew_ms - m.skew_ms) / 1000 AS difference_seconds,
-    CASE WHEN r.skew_ms > m.skew_ms THEN 'ahead' ELSE 'behind' END AS direction, r.nodes AS nodes
+    CASE WHEN r.skew_ms > m.skew_ms THEN 'ahead' ELSE 'behind' END AS direction, r.nodes AS nodes,
+    m.node AS other, IIF(r.nodes = 2, 'pair', NULL) AS "case"
   FROM ranked AS r
   JOIN middle AS m
-  WHERE r.nodes >= 3 AND ABS(r.skew_ms - m.skew_ms) > 1000 + 2 * r.uncertainty_ms
+  WHERE ABS(r.skew_ms - m.skew_ms) > 1000 + 2 * MAX(r.uncertainty_ms, m.uncertainty_ms)
 message: "The clock of {node:node} is {difference_seconds:duration} {direction} most other nodes"
 impact: >-
   Keys expire {difference_seconds:duration} too early or too late on replicas and after a failover. Log timestamps do
@@ -44,3 +45,8 @@ fix:
         where: host
       - text: Enable NTP on the host that runs the container, because a container uses the clock of its host.
         if: in container
+cases:
+  pair:
+    subjects: [node, other]
+    message: "The clocks of {node:node} and {other:node} differ by {difference_seconds:duration}. Either one may be
+      wrong"

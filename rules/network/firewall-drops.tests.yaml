@@ -33,7 +33,7 @@ tests:
             last_port: 7000, packets: 90 }
       host_process: [{ node: "h:1", machine: db1 }]
       node: [{ node: "h:1", port: 7000 }]
-    expect: [{ node: "h:1", what: limit_clients }]
+    expect: [{ node: "h:1", case: limit }]
   - name: no rule is known to drop it
     given:
       broken_connection: [{ origin: "h:2", target: "h:1", purpose: bus, layer: packets, result: timed_out, source: x }]
@@ -47,7 +47,7 @@ tests:
       node: [{ node: "a:1", port: 1 }, { node: "a:2", port: 2 }, { node: "b:1", port: 1 }]
       stopped_server: [{ node: "d:1", machine: db4 }]
       broken_connection: [{ origin: "a:1", target: "c:1", purpose: bus, filter_node: "c:1", filter: dport 10001 drop }]
-    expect: [{ node: "c:1", machine: unknown_machine }, { node: "a:1", what: limit_clients }]
+    expect: [{ node: "c:1", machine: unknown_machine }, { node: "a:1", case: limit }]
   - name: a limit that also drops the connection from here is one finding
     given:
       firewall_rule: [{ machine: db1, text: ct count over 30, first_port: 1, last_port: 1, packets: 90 }]

@@ -22,17 +22,6 @@ sql: |
       AND EXISTS (SELECT 1 FROM node AS t WHERE t.node = c.target AND t.known_nodes > 1)
       AND NOT EXISTS (SELECT 1 FROM broken_connection AS o WHERE o.target = c.target AND o.origin <> 'rcdoctor'))
   GROUP BY c.filter_node, c.filter
-  UNION ALL
-  -- A firewall's connection limit or rate limit can block some clients while rcdoctor still connects.
-  -- The packet counter of the firewall rule reveals these drops.
-  SELECT n.node, f.machine, f.text, 0, 'limit_clients', 'rule_counter', f.packets, NULL, 1
-  FROM firewall_rule AS f
-  JOIN host_process AS p ON p.machine = f.machine
-  JOIN node AS n ON n.node = p.node AND n.port BETWEEN f.first_port AND f.last_port
-  WHERE f.direction IS NOT 'out' AND f.packets > 0
-    AND (f.text LIKE '%connlimit%' OR f.text LIKE '%hashlimit%' OR f.text LIKE '%ct count%'
-      OR f.text LIKE '%limit rate%')
-    AND NOT EXISTS (SELECT 1 FROM broken_connection AS c WHERE c.filter = f.text)
 message: A firewall rule on the host of {node:node} drops {what}
 impact: "Blocked nodes consider healthy peers down, blocked replicas receive no data, and blocked clients can't
   connect."
@@ -42,11 +31,8 @@ words:
     nodes: "traffic between nodes"
     limit_here: "connections above a limit, including those from rcdoctor"
     from_here: "connections from rcdoctor"
-    limit_clients: "client connections above a limit"
   machine:
     unknown_machine: "its host"
-  source:
-    rule_counter: "packets matched by the rule"
 explain: |
   Each node opens connections to the client ports and to the bus ports (client port + 10000) of all others, so every
   host must allow both ports in both directions. Existing connections usually survive for a while, so the effect appears
@@ -75,3 +61,24 @@ fix:
       - shell: iptables -S
         where: host
         read_only: true
+cases:
+  limit:
+    title: A firewall limit has dropped connections to a node
+    severity: warning
+    subjects: [node]
+    sql: |
+      -- A connection limit or rate limit can block some clients while rcdoctor still connects.
+      SELECT n.node AS node, f.machine AS machine, f.text AS filter, f.packets AS packets, 1 AS inbound, NULL AS what
+      FROM firewall_rule AS f
+      JOIN host_process AS p ON p.machine = f.machine
+      JOIN node AS n ON n.node = p.node AND n.port BETWEEN f.first_port AND f.last_port
+      WHERE f.direction IS NOT 'out' AND f.packets > 0
+        AND (f.text LIKE '%connlimit%' OR f.text LIKE '%hashlimit%' OR f.text LIKE '%ct count%'
+          OR f.text LIKE '%limit rate%')
+        AND NOT EXISTS (SELECT 1 FROM broken_connection AS c WHERE c.filter = f.text)
+    message: "A limit in the firewall of the host of {node:node} has dropped {packets:plural(packet)} since the rule was
+      loaded"
+    impact: "If the counter still grows, clients above the limit can't connect."
+    evidence: [{ source: "{machine} firewall", text: "{filter}" }]
+    breaks: []
+    explains: []

@@ -4,7 +4,14 @@ tests:
       broken_connection:
         - { origin: rcdoctor, target: "h:1", purpose: redirect, layer: name, result: unresolvable, source: x, text: t }
       probe: [{ kind: announced-address, node: "h:1", target: "redis-1.nowhere:1", result: unresolvable }]
-    expect: [{ node: "h:1", name: "redis-1.nowhere:1" }]
+    expect: [{ node: "h:1", name: "redis-1.nowhere:1", severity: null }]
+  - name: the names of the other nodes resolve
+    given:
+      broken_connection: [{ origin: rcdoctor, target: "h:1", purpose: redirect, layer: name, result: unresolvable }]
+      probe:
+        - { kind: announced-address, node: "h:1", target: "redis-1.nowhere:1", result: unresolvable }
+        - { kind: announced-address, node: "h:2", target: "redis-2.example:1", result: same_node }
+    expect: [{ node: "h:1", severity: error, client_effect: wrong_address }]
   - name: another node answers there
     given:
       broken_connection:

@@ -1,31 +1,37 @@
 title: Clients are sent to a host name that does not resolve
-severity: error
-client_effect: wrong_address
+severity: warning
 blocks: [promotion]
 applies: ">=7.0"
 for: cluster
 key: [node]
 subjects: [node]
 sql: |
-  SELECT c.target AS node, c.purpose AS purpose, c.layer AS layer, c.source AS source, c.text AS text,
-    p.target AS name,
+  -- If no announced name resolves, rcdoctor may just use another DNS than the clients.
+  WITH dns AS (
+    SELECT MAX(is_host_name(o.target) AND o.result <> 'unresolvable') AS knows_other_nodes FROM probe AS o
+    WHERE o.kind = 'announced-address'
+  )
+  SELECT c.target AS node, c.purpose AS purpose, c.layer AS layer, c.source AS source, c.text AS text, p.target AS name,
+    IIF(d.knows_other_nodes, 'error', NULL) AS severity,
+    IIF(d.knows_other_nodes, 'wrong_address', NULL) AS client_effect,
     IIF(EXISTS (SELECT 1 FROM config AS s
       WHERE s.name = 'cluster-announce-ip' AND s.node = c.target AND p.target LIKE s.value || ':%'),
       'cluster-announce-ip', 'cluster-announce-hostname') AS setting
   FROM broken_connection AS c
   JOIN probe AS p ON p.kind = 'announced-address' AND p.node = c.target AND p.result = 'unresolvable'
+  JOIN dns AS d
   WHERE c.purpose = 'redirect' AND c.layer = 'name'
   GROUP BY c.target
-message: "{node:node} is announced to clients as {name}, which does not resolve"
+message: "{node:node} is announced to clients as {name}, which does not resolve where rcdoctor runs"
 impact: >-
-  Clients that get this name from a redirect or CLUSTER SLOTS can't connect. If the name is in cluster-announce-ip,
-  other nodes can't connect either.
+  Clients that use the same DNS as rcdoctor can't follow redirects to the node. If the name is in cluster-announce-ip,
+  the other nodes need to resolve it too.
 explain: |
   With cluster-preferred-endpoint-type hostname, redirections contain the cluster-announce-hostname of the target node.
   The servers do not check that this name exists. The name may also resolve on the client hosts but not on this host.
   To check manually: CLUSTER SLOTS shows the name; getent hosts NAME shows whether it resolves.
 breaks: [address]
-explains: [network/announce-ip-wrong, network/hostname-missing-or-stale]
+explains: [network/announce-ip-wrong]
 evidence:
   - { source: "{source}", text: "{text}" }
   - { node: node, config: "{setting}" }
@@ -43,8 +49,8 @@ fix:
 cases:
   reported:
     title: A host name does not resolve
+    severity: error
     for: replication
-    client_effect: none
     key: [node, peer]
     subjects: [node, peer]
     explains: [sentinel/tilt, sentinel/failover-failing, sentinel/two-groups, sentinel/sentinel-down,

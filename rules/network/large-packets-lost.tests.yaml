@@ -74,3 +74,13 @@ tests:
         - { client_host: a, server: "c:1", handshake: answered, first_frame: 20 }
         - { client_host: d, server: "b:1", handshake: answered, first_frame: 20 }
     expect: []
+  - name: two hosts use jumbo frames, and a long command blocks the server on one of them
+    given:
+      broken_connection: [{ origin: "a:1", target: "b:1", result: silent, holds: packets }]
+      node: [{ node: "a:1", state: answered }, { node: "b:1", state: unresponsive }]
+      network_card:
+        - { node: "a:1", mtu: 9000 }
+        - { node: "b:1", mtu: 9000 }
+        - { node: "c:1", mtu: 1500 }
+        - { node: "d:1", mtu: 1500 }
+    expect: []

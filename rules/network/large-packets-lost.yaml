@@ -19,7 +19,9 @@ sql: |
   WHERE c.origin <> 'rcdoctor' AND (c.result = 'large_lost'
     -- If a connection opens but gets no reply, and both hosts have a larger MTU than most hosts, large packets are
     -- probably being dropped.
-    OR c.result IN ('silent', 'down', 'unresponsive') AND c.holds = 'packets' AND MIN(a.mtu, b.mtu) > u.mtu)
+    OR c.result IN ('silent', 'down', 'unresponsive') AND c.holds = 'packets' AND MIN(a.mtu, b.mtu) > u.mtu
+      -- A server that is blocked also accepts connections without replying.
+      AND c.target IN (SELECT t.node FROM node AS t WHERE t.state = 'answered'))
   GROUP BY MIN(c.origin, c.target), MAX(c.origin, c.target)
   UNION ALL
   SELECT p.node, NULL, n.host, NULL, NULL, NULL, NULL, NULL, NULL, 'path', 'from_here'

@@ -31,7 +31,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - title: "make {node} include IP addresses in redirects"
-    risk: safe
+    risk: disruptive
     on: node
     run: [CONFIG, SET, cluster-preferred-endpoint-type, ip]
     undo: [CONFIG, SET, cluster-preferred-endpoint-type, unknown-endpoint]

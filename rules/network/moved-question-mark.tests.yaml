@@ -5,8 +5,8 @@ tests:
         - { node: "h:9001", name: cluster-preferred-endpoint-type, value: hostname, origin: live }
         - { node: "h:9001", name: cluster-announce-hostname, value: a.example, origin: live }
         - { node: "h:9002", name: cluster-announce-hostname, value: "", origin: live }
-      node: [{ node: "h:9001", known_nodes: 2 }, { node: "h:9002", known_nodes: 2 }]
-    expect: [{ node: "h:9001", nameless: 1, other: "h:9002" }]
+      node: [{ node: "h:9001", known_nodes: 2 }, { node: "h:9002", known_nodes: 2, slots_owned: 9 }]
+    expect: [{ case: nameless_node, node: "h:9002", severity: critical }]
   - name: all have names
     given:
       config:
@@ -30,7 +30,7 @@ tests:
         - { node: "h:3", name: cluster-announce-hostname, value: "", origin: live }
         - { node: "h:1", name: cluster-preferred-endpoint-type, value: hostname, origin: live }
       node: [{ node: "h:1", known_nodes: 3 }, { node: "h:2", known_nodes: 3 }, { node: "h:3", known_nodes: 3 }]
-    expect: [{ case: nameless_node, node: "h:3", nodes: 1, other: "h:1", example: a }]
+    expect: [{ case: nameless_node, node: "h:3", nodes: 1, other: "h:1", example: a, severity: null }]
   - name: in a capture, a redirection and a slot map without a name, and others with one
     given:
       redirect:
@@ -63,7 +63,7 @@ tests:
         - { node: "h:1", known_nodes: 3 }
         - { node: "h:2", known_nodes: 3 }
         - { node: "h:3", known_nodes: 1 }
-        - { node: "h:4", known_nodes: 3 }
+        - { node: "h:4", known_nodes: 1 }
     expect: [{ node: "h:1", nameless: 1, other: "h:2" }]
   - name: one member has no name, and neither have a spare node and a file
     given:

@@ -17,8 +17,8 @@ sql: |
   FROM config AS t
   CROSS JOIN hostname AS h ON h.node <> t.node AND h.name = ''
   WHERE t.origin = 'live' AND t.name = 'cluster-preferred-endpoint-type' AND t.value = 'hostname'
-    -- If at most half of the nodes have a host name, redirecting clients by host name was probably not intended.
-    AND (SELECT SUM(o.name <> '') * 2 <= COUNT(*) FROM hostname AS o)
+    -- If no node has a host name, no client can depend on host names.
+    AND NOT EXISTS (SELECT 1 FROM hostname AS o WHERE o.name <> '')
   GROUP BY t.node
 message: >-
   {node:node} redirects clients by host name, but {nameless:plural(node has|nodes have)} no host name set (for example
@@ -55,6 +55,8 @@ fix:
         set: cluster-preferred-endpoint-type ip
 cases:
   nameless_node:
+    severity: warning
+    client_effect: none
     sql: |
       WITH hostname AS MATERIALIZED (
         SELECT h.node AS node, h.value AS name FROM config AS h
@@ -62,18 +64,22 @@ cases:
           AND h.node IN (SELECT n.node FROM node AS n WHERE n.known_nodes > 1)
       )
       SELECT h.node AS node, COUNT(*) AS nodes, MIN(t.node) AS other,
-        (SELECT MIN(o.name) FROM hostname AS o WHERE o.name <> '') AS example
+        (SELECT MIN(o.name) FROM hostname AS o WHERE o.name <> '') AS example,
+        -- MOVED names only masters.
+        IIF(n.slots_owned > 0, 'critical', NULL) AS severity,
+        IIF(n.slots_owned > 0, 'wrong_address', NULL) AS client_effect
       FROM config AS t
       CROSS JOIN hostname AS h ON h.node <> t.node AND h.name = ''
+      JOIN node AS n ON n.node = h.node
       WHERE t.origin = 'live' AND t.name = 'cluster-preferred-endpoint-type' AND t.value = 'hostname'
-        -- If most nodes have a host name, cluster-announce-hostname was probably forgotten on the remaining nodes.
-        AND (SELECT SUM(o.name <> '') * 2 > COUNT(*) FROM hostname AS o)
+        -- If other nodes have a host name, cluster-announce-hostname was probably forgotten on this node.
+        AND example IS NOT NULL
       GROUP BY h.node
-    message: '{node:node} announces no host name, so {nodes:plural(node redirects|nodes redirect)} clients to the
-      invalid host "?" instead'
+    message: '{node:node} announces no host name, so {nodes:plural(node gives|nodes give)} clients the invalid host "?"
+      instead'
     impact: >-
-      Requests for keys on {node:node} fail when another node redirects them, because the MOVED reply names the host
-      "?".
+      While {node:node} is a master, redirected requests for its keys fail. While it is a replica, clients can't read
+      from it.
     evidence:
       - { node: node, config: cluster-announce-hostname }
       - { node: other, config: cluster-preferred-endpoint-type }

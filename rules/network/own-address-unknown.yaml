@@ -4,7 +4,7 @@ for: cluster
 key: [node]
 subjects: [node]
 sql: |
-  SELECT n.node AS node, n.host AS host, r.port AS port
+  SELECT n.node AS node, IIF(is_loopback(n.host), NULL, n.host) AS node_ip, r.port AS port
   FROM client_route AS r
   JOIN node AS n ON n.node = r.node
   -- In CLUSTER SLOTS, an empty host means that the node does not know its own address.
@@ -26,6 +26,5 @@ references:
   - "https://redis.io/docs/latest/commands/cluster-slots/"
 fix:
   - advice:
-      - text: Make the node announce its address. If clients use a different address to reach the node, replace {host}
-          in the command.
-        set: cluster-announce-ip {host}
+      - text: Make the node announce the IP address at which clients reach it.
+        set: cluster-announce-ip {NODE_IP}

@@ -95,3 +95,20 @@ tests:
       bus_gossip: *mutual
       bus_node: [{ node: "h:1", role: master, slot_count: 0 }, { node: "h:2", role: master, slot_count: 5 }]
     expect: []
+  - name: a cluster with TLS has split, and all its bus ports are closed to rcdoctor
+    given:
+      partition: [{ node: "a:1", part: 1 }, { node: "b:1", part: 1 }, { node: "c:1", part: 2 }]
+      probe:
+        - { kind: bus-port, node: "a:1", result: timed_out }
+        - { kind: bus-port, node: "b:1", result: timed_out }
+        - { kind: bus-port, node: "c:1", result: timed_out }
+      config: [{ node: "a:1", name: tls-cluster, value: "yes", origin: live }]
+    expect: [{ nodes: "c:1", tls: 1 }]
+  - name: every host blocks its bus ports, so only the nodes of one host reach each other
+    given:
+      partition: [{ node: "a:1", part: 1 }, { node: "a:2", part: 1 }, { node: "c:1", part: 2 }]
+      probe:
+        - { kind: bus-port, node: "a:1", result: timed_out }
+        - { kind: bus-port, node: "a:2", result: timed_out }
+        - { kind: bus-port, node: "c:1", result: timed_out }
+    expect: []

@@ -8,11 +8,14 @@ sql: |
   SELECT MAX(p.part) AS parts, SUM(p.part > 1) AS cut_off,
     GROUP_CONCAT(CASE WHEN p.part > 1 THEN p.node END, ' ') AS nodes,
     MAX(p.has_majority) AS has_majority, MIN(CASE WHEN p.part = 1 THEN p.node END) AS main,
-    MAX(CASE WHEN p.part = 1 THEN p.owners END) AS owners
+    MAX(CASE WHEN p.part = 1 THEN p.owners END) AS owners,
+    EXISTS (SELECT 1 FROM config AS c WHERE c.name = 'tls-cluster' AND c.origin = 'live' AND c.value = 'yes') AS tls
   FROM partition AS p
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = p.node AND is_connect_failure(b.result)
   -- A node with a blocked bus port also looks isolated. Report a partition only if blocked ports do not explain it.
   HAVING SUM(p.part > 1 AND b.node IS NULL) > 0
+    -- Hosts of the main partition reach each other's bus ports, so those ports are closed only to rcdoctor.
+    OR COUNT(DISTINCT host_of(IIF(p.part = 1, b.node, NULL))) > 1
 message: The cluster has split into {parts} partitions. The main partition cannot reach {cut_off:plural(node)}
   ({nodes})
 impact: >-
@@ -46,6 +49,11 @@ fix:
         on: nodes
         shell: nc -vz -w 3 {main.host} {main.bus_port}
         read_only: true
+      - text: If the test succeeds in both directions, the TLS handshake probably fails. Check that no certificate has
+          expired, and that the CA file of each node trusts the certificates of the other nodes.
+        if: tls
+        on: nodes
+        run: CONFIG GET tls-*-file
 cases:
   capture:
     key: [node, other]

@@ -1,5 +1,5 @@
 title: A node can't reach the bus port of a healthy node
-severity: error
+severity: warning
 key: [observer, node]
 subjects: { observer: from, node: to }
 confirm: 2s
@@ -46,7 +46,6 @@ explain: |
   (MTU): a ping is larger than 2,000 bytes.
   To check manually: the fifth field of CLUSTER NODES on the first node is the time of the unanswered ping.
 symptom_of: [bus]
-breaks: [replication]
 replaces: [network/half-open-bus-connection, traffic/half-open-link]
 evidence:
   - { source: "{source}", text: "{text}" }
@@ -83,8 +82,11 @@ fix:
         shell: ss -K dst {host} dport = {bus_port}
 cases:
   same_shard:
-    impact: "The replica receives no data, because the broken link is the one to its master."
+    severity: error
+    impact: "The replication link between the same two nodes is down too, which may have the same cause."
+    breaks: [replication]
   capture:
+    severity: error
     title: The cluster bus between two nodes works in one direction only
     key: [node, host]
     subjects: { node: node, host: about }
@@ -122,5 +124,4 @@ cases:
             shell: nc -vz -w 3 {server.host} {server.port}
             where: local
             read_only: true
-    breaks: []
     explains: [traffic/node-failed, network/bus-port-blocked]

@@ -8,7 +8,7 @@ tests:
         - { origin: "d:7000", target: "b:7000", purpose: bus, layer: packets, result: timed_out, source: x }
       node: [{ node: "d:7000", host: d }]
       host_process: [{ node: "b:7000", machine: db2 }]
-    expect: [{ node: "b:7000", peers: 1, how: interface, removable: 1 }]
+    expect: [{ node: "b:7000", peers: 1, how: interface, removable: 0 }]
   - name: a route that an admin left
     given:
       network_path: [{ node: "b:7000", peer: "d:7000", home: eth0, near: 1, route: blackhole 10.0.0.4 }]
@@ -55,3 +55,20 @@ tests:
         - { origin: "b:1", target: "d:1", layer: packets }
         - { origin: "c:1", target: "d:1", layer: packets }
     expect: [{ removable: 0 }, { removable: 0 }, { removable: 0 }]
+  - name: a peer is reached over a VPN, and its firewall blocks only its bus port
+    given:
+      network_path: [{ node: "a:1", peer: "b:1", device: wg0, home: eth0, route: "10.8.0.0/24 dev wg0" }]
+      broken_connection: [{ origin: "a:1", target: "b:1", purpose: bus, layer: packets }]
+      node: [{ node: "b:1", host: b, state: answered }]
+      probe: [{ kind: peer-client-port, origin: "a:1", node: "b:1", result: open }]
+    expect: []
+  - name: a peer that is reached over a VPN does not respond at all, so the route may be right
+    given:
+      network_path: [{ node: "a:1", peer: "b:1", device: wg0, home: eth0, route: "10.8.0.0/24 dev wg0" }]
+      broken_connection: [{ origin: "a:1", target: "b:1", purpose: bus, layer: packets }]
+      node: [{ node: "b:1", host: b, state: answered }]
+      probe:
+        - { kind: peer-client-port, origin: "a:1", node: "b:1", result: timed_out }
+        - { kind: peer-client-port, origin: "a:1", node: "c:1", result: open }
+        - { kind: peer-client-port, origin: "c:1", node: "b:1", result: open }
+    expect: [{ case: unusual, removable: 0 }]

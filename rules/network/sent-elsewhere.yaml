@@ -19,9 +19,9 @@ sql: |
   SELECT w.node AS node, h.machine AS machine, w.how AS how, w.device AS device, w.home AS home, w.route AS route,
     COUNT(DISTINCT w.peer) AS peers, MIN(w.peer) AS example, n.host AS host,
     IIF(w.how = 'mac' OR w.route LIKE 'RTNETLINK%' OR w.route LIKE 'local %', NULL, w.route) AS wrong_route,
-    -- Never suggest deleting a default route or a local route, because the host would lose its connectivity.
-    w.how IN ('blackhole', 'interface', 'router') AND w.route NOT LIKE 'default%' AND w.route NOT LIKE 'local %'
-      AS removable,
+    -- Suggest deleting only a route that discards packets. Any other route may be the host's only one to the peer.
+    w.how = 'blackhole' AND w.route NOT LIKE '%default%' AS removable,
+    IIF(w.how IN ('interface', 'router') AND w.route NOT LIKE 'local %', 'unusual', NULL) AS "case",
     IIF(w.how = 'mac', n.host, NULL) AS neighbour, IIF(w.how = 'mac', w.card, NULL) AS card,
     IIF(w.how = 'mac', w.real_card, NULL) AS real_card
   FROM wrong AS w
@@ -31,6 +31,9 @@ sql: |
   -- If a node on this same host refuses connections, the node has probably stopped and the route is correct.
   JOIN node AS n ON n.node = w.peer AND NOT (n.state = 'refused' AND COALESCE(w.route, '') LIKE 'local %')
   LEFT JOIN host_process AS h ON h.node = w.node
+  -- An unusual route works if it leads to the peer's client port.
+  WHERE "case" IS NULL OR NOT EXISTS (SELECT 1 FROM probe AS t
+    WHERE t.kind = 'peer-client-port' AND t.origin = w.node AND t.node = w.peer AND t.result = 'open')
   GROUP BY w.node
 message: "Host \"{machine}\" misroutes packets addressed to {peers:plural(other node)}: {how}"
 impact: Connections on this route fail in both directions, because host "{machine}" also misroutes its replies.
@@ -38,7 +41,7 @@ words:
   how:
     blackhole: "a route discards the packets"
     no_route: "the routing table has no matching route"
-    interface: "a route sends the packets through the wrong interface"
+    interface: "a route sends the packets through an interface that does not have the node's address"
     router: "a route sends the packets to a gateway, although the hosts are on the same network"
     mac: "the ARP table has the wrong MAC address"
 explain: |
@@ -58,12 +61,12 @@ falsepositives:
 references: ["https://man7.org/linux/man-pages/man8/ip-route.8.html"]
 fix:
   - advice:
-      - text: As root, delete the wrong route, unless other traffic depends on it. If a VPN or a bridge added the route,
-          move that network to another address range.
+      - text: As root, delete the route that discards the packets, unless it is intended.
         if: removable
         shell: ip route del {wrong_route:words}
         where: host
-      - text: Check the routes and addresses of the host, and restore the route to {host}.
+      - text: Check the routes and addresses of the host, and restore the route to {host}. If a VPN or a bridge added a
+          wrong route, move that network to another address range.
         if: [not removable, not neighbour]
         shell: ip route show table all
         where: host
@@ -71,3 +74,9 @@ fix:
       - text: As root, delete the wrong ARP entry. If the entry comes back, two hosts have the address {neighbour}.
         shell: ip neigh del {neighbour} dev {device}
         where: host
+cases:
+  unusual:
+    title: A host may misroute packets addressed to other nodes
+    suspect: true
+    explains: []
+    message: "Host \"{machine}\" can't reach {peers:plural(other node)}, and may misroute their packets: {how}"

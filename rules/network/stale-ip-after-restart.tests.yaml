@@ -2,16 +2,16 @@ tests:
   - name: moved, and the others do not know
     given:
       address_claim:
-        - { id: aa, node: "h:9001", address: "old:9001", own: 0, observers: 5, result: timed_out }
+        - { id: aa, node: "h:9001", address: "10.0.0.8:9001", own: 0, observers: 5, result: timed_out }
         - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
       node:
         - { node: "h:9001", host: h, port: 9001, state: answered }
         - { node: "h:9002", host: h, port: 9002, state: answered }
-    expect: [{ node: "h:9001", claimed: "old:9001", living: "h:9002" }]
+    expect: [{ node: "h:9001", claimed: "10.0.0.8:9001", living: "h:9002" }]
   - name: both addresses are the same node
     given:
       address_claim:
-        - { id: aa, node: "h:9001", address: "old:9001", own: 0, observers: 5, result: same_node, answers_id: aa }
+        - { id: aa, node: "h:9001", address: "10.0.0.8:9001", own: 0, observers: 5, result: same_node, answers_id: aa }
         - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
       node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
     expect: []
@@ -25,7 +25,7 @@ tests:
   - name: it listens on loopback only
     given:
       address_claim:
-        - { id: aa, node: "127.0.0.1:9001", address: "h:9001", own: 0, observers: 5, result: refused }
+        - { id: aa, node: "127.0.0.1:9001", address: "10.0.0.1:9001", own: 0, observers: 5, result: refused }
         - { id: aa, node: "127.0.0.1:9001", address: "127.0.0.1:9001", own: 1, observers: 1 }
       node: [{ node: "127.0.0.1:9001", state: answered }, { node: "h:9002", state: answered }]
       config: [{ node: "127.0.0.1:9001", name: bind, origin: live, value: 127.0.0.1 }]
@@ -33,7 +33,7 @@ tests:
   - name: Valkey announces that address for clients
     given:
       address_claim:
-        - { id: aa, node: "h:9001", address: "h:9555", own: 0, observers: 5, result: refused }
+        - { id: aa, node: "h:9001", address: "10.0.0.1:9555", own: 0, observers: 5, result: refused }
         - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
       node: [{ node: "h:9001", state: answered }, { node: "h:9002", state: answered }]
       config: [{ node: "h:9001", name: cluster-announce-client-port, origin: live, value: "9555" }]
@@ -41,17 +41,17 @@ tests:
   - name: only its file, another setting or another node has such an address
     given:
       address_claim:
-        - { id: aa, node: "h:9001", address: "old:9001", own: 0, observers: 5, result: refused }
+        - { id: aa, node: "h:9001", address: "10.0.0.8:9001", own: 0, observers: 5, result: refused }
         - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
       node: [{ node: "h:9001", state: answered }, { node: "h:9002", state: answered }]
       config:
         - { node: "h:9001", name: bind, origin: /c, value: 127.0.0.1 }
         - { node: "h:9001", name: bind-source-addr, origin: live, value: 127.0.0.1 }
         - { node: "h:9002", name: bind, origin: live, value: 127.0.0.1 }
-        - { node: "h:9001", name: cluster-announce-client-ipv4, origin: /c, value: old }
+        - { node: "h:9001", name: cluster-announce-client-ipv4, origin: /c, value: 10.0.0.8 }
         - { node: "h:9001", name: cluster-announce-client-ipv4, origin: live, value: out }
-        - { node: "h:9001", name: cluster-announce-hostname, origin: live, value: old }
-        - { node: "h:9002", name: cluster-announce-client-ipv4, origin: live, value: old }
+        - { node: "h:9001", name: cluster-announce-hostname, origin: live, value: 10.0.0.8 }
+        - { node: "h:9002", name: cluster-announce-client-ipv4, origin: live, value: 10.0.0.8 }
     expect: [{ node: "h:9001" }]
   - name: two masters have swapped their addresses; two others share one, and one was reset
     given:
@@ -76,52 +76,53 @@ tests:
   - name: the others have two old addresses for a node, and none of them answers
     given:
       address_claim:
-        - { id: aa, node: "h:1", address: "old:1", own: 0, result: timed_out }
-        - { id: aa, node: "h:1", address: "older:1", own: 0 }
+        - { id: aa, node: "h:1", address: "10.0.0.8:1", own: 0, result: timed_out }
+        - { id: aa, node: "h:1", address: "10.0.0.7:1", own: 0 }
         - { id: aa, node: "h:1", address: "h:1", own: 1 }
-        - { id: bb, node: "h:2", address: "old:2", own: 0, result: timed_out }
+        - { id: bb, node: "h:2", address: "10.0.0.8:2", own: 0, result: timed_out }
         - { id: bb, node: "h:2", address: "h:2", own: 1 }
       node: [{ node: "h:1", state: answered }, { node: "h:2", state: refused }]
     expect: [{ node: "h:1", own_address: "h:1", living: null }]
   - name: it announces a Service that does not work
     given:
       address_claim:
-        - { id: aa, node: "h:9001", address: "s:9001", own: 0, observers: 5, result: timed_out }
+        - { id: aa, node: "h:9001", address: "10.96.0.1:9001", own: 0, observers: 5, result: timed_out }
         - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
       node: [{ node: "h:9001", state: answered }]
-      pod_service: [{ node: "h:9001", address: "s:9001", fault: no_pod }]
+      pod_service: [{ node: "h:9001", address: "10.96.0.1:9001", fault: no_pod }]
     expect: []
-  - name: behind a possible tunnel, an address at which the peers are connected is not stale
+  - name: an address that the peers reach is not stale, even if rcdoctor in a management network can't reach it
     given:
       address_claim:
-        - { id: aa, node: "h:1", address: "x:1", own: 0, result: timed_out }
+        - { id: aa, node: "h:1", address: "10.0.0.9:1", own: 0, result: timed_out }
         - { id: aa, node: "h:1", address: "h:1", own: 1 }
-        - { id: bb, node: "h:2", address: "x:2", own: 0, result: timed_out }
+        - { id: bb, node: "h:2", address: "10.0.0.9:2", own: 0, result: timed_out }
         - { id: bb, node: "h:2", address: "h:2", own: 1 }
-        - { id: cc, node: "h:3", address: "x:3", own: 0, result: timed_out }
+        - { id: cc, node: "h:3", address: "10.0.0.9:3", own: 0, result: timed_out }
         - { id: cc, node: "h:3", address: "h:3", own: 1 }
-        - { id: dd, node: "h:4", address: "x:4", own: 0, result: timed_out }
+        - { id: dd, node: "h:4", address: "10.0.0.9:4", own: 0, result: timed_out }
         - { id: dd, node: "h:4", address: "h:4", own: 1 }
       node:
-        - { node: "h:1", state: answered }
+        - { node: "h:1", state: answered, forwarded: 0 }
         - { node: "h:2", state: answered }
         - { node: "h:3", state: answered }
-        - { node: "h:4", state: answered, forwarded: 0 }
+        - { node: "h:4", state: answered }
       node_view:
-        - { subject: "x:1", health: ok, connected: 1 }
-        - { subject: "x:2", health: ok, connected: 0 }
-        - { subject: "x:3", health: pfail, connected: 1 }
-        - { subject: "x:4", health: ok, connected: 1 }
+        - { subject: "10.0.0.9:1", health: ok, connected: 1 }
+        - { subject: "10.0.0.9:2", health: ok, connected: 0 }
+        - { subject: "10.0.0.9:3", health: pfail, connected: 1 }
+        - { subject: "10.0.0.9:4", health: ok, connected: 1 }
+      bus_silence: [{ observer: "h:2", node: "10.0.0.9:4" }]
     expect: [{ node: "h:2" }, { node: "h:3" }, { node: "h:4" }]
   - name: one node announces the address that the others use, and another has moved
     given:
       address_claim:
-        - { id: aa, node: "h:1", address: "x:1", own: 0, result: timed_out }
+        - { id: aa, node: "h:1", address: "10.0.0.9:1", own: 0, result: timed_out }
         - { id: aa, node: "h:1", address: "h:1", own: 1 }
-        - { id: bb, node: "h:2", address: "x:2", own: 0, result: timed_out }
+        - { id: bb, node: "h:2", address: "10.0.0.9:2", own: 0, result: timed_out }
         - { id: bb, node: "h:2", address: "h:2", own: 1 }
       node: [{ node: "h:1", port: 1, state: answered }, { node: "h:2", port: 2, state: answered }]
-      config: [{ node: "h:1", name: cluster-announce-ip, value: x, origin: live }]
+      config: [{ node: "h:1", name: cluster-announce-ip, value: 10.0.0.9, origin: live }]
     expect: [{ node: "h:2" }]
   - name: a peer on the same host has recorded the first address of bind
     given:
@@ -135,9 +136,16 @@ tests:
     expect: []
   - name: the node announces a wrong port on purpose
     given:
-      node: [{ node: "h:1", host: h, port: 1, state: answered }, { node: "h:2", host: h, port: 2, state: answered }]
+      node: [{ node: "h:1", host: 10.0.0.1, port: 1, state: answered }, { node: "h:2", state: answered }]
       config: [{ node: "h:1", origin: live, name: cluster-announce-port, value: "9" }]
       address_claim:
         - { id: a, node: "h:1", address: "h:1", own: 1, answers_id: a }
-        - { id: a, node: "h:1", address: "h:9", own: 0, result: refused }
+        - { id: a, node: "h:1", address: "10.0.0.1:9", own: 0, result: refused }
+    expect: []
+  - name: on the node's own host, its host name resolves to 127.0.1.1
+    given:
+      node: [{ node: "10.0.0.1:1", state: answered }, { node: "10.0.0.2:1", state: answered }]
+      address_claim:
+        - { id: a, node: "10.0.0.1:1", address: "10.0.0.1:1", own: 1, answers_id: a }
+        - { id: a, node: "10.0.0.1:1", address: "n1.example:1", own: 0, result: refused }
     expect: []

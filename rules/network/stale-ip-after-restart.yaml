@@ -16,8 +16,9 @@ sql: |
   JOIN address_claim AS o ON o.id = c.id AND o.own = 1 AND o.address <> c.address
   JOIN node AS n ON n.node = c.node AND n.state = 'answered'
   WHERE c.own = 0
-    -- A host name that does not resolve is not an old address.
-    AND (c.answers_id <> c.id OR c.answers_id IS NULL AND is_connect_failure(c.result) AND c.result <> 'unresolvable')
+    AND (c.answers_id <> c.id OR c.answers_id IS NULL AND is_connect_failure(c.result))
+    -- The nodes record each other's IP addresses, so a host name is never an old address.
+    AND NOT is_host_name(c.address)
     -- A node that listens only on loopback is unreachable because of its bind setting, not because it has moved.
     AND NOT (NOT is_loopback(c.address) AND EXISTS (SELECT 1 FROM config AS b WHERE b.node = n.node
       AND b.name = 'bind' AND b.origin = 'live' AND binds_only_loopback(b.value)))
@@ -35,9 +36,9 @@ sql: |
         ('cluster-announce-port', n.host || ':' || a.value)))
     -- Skip the addresses of Kubernetes Services, because a Service keeps the same address when a pod restarts.
     AND c.address NOT IN (SELECT s.address FROM pod_service AS s)
-    -- If rcdoctor may be connected through a tunnel, trust the peers: an address that all of them reach is correct.
-    AND (n.forwarded IS NOT NULL OR c.address NOT IN (
-      SELECT v.subject FROM node_view AS v GROUP BY v.subject HAVING MIN(v.health = 'ok' AND v.connected)))
+    -- rcdoctor may be in another network, so trust the peers: an address that all of them reach is correct.
+    AND c.address NOT IN (SELECT v.subject FROM node_view AS v GROUP BY v.subject
+      HAVING MIN(v.health = 'ok' AND v.connected) AND v.subject NOT IN (SELECT s.node FROM bus_silence AS s))
     -- Through a forwarded port, rcdoctor reaches only one node, and all announced addresses look unreachable.
     -- Skip that case, because it does not show that a node has moved.
     AND (EXISTS (SELECT 1 FROM node AS l WHERE l.state = 'answered' AND l.node <> n.node)

@@ -24,17 +24,17 @@ address-lost:
   impact: 客户端和从节点被引向错误的地方，而 cluster_state 仍是 ok，也没有人进行故障转移。
   words:
     how:
-      bound_elsewhere: "服务器绑定的是另一个地址"
-      refused: "连接被拒绝，可能是地址有误，或者 bind 设置中缺少该地址"
-      unreachable: "可能是地址或 bind 设置有误，也可能是防火墙阻断了客户端端口和总线端口"
-      loopback: "该节点宣告的是回环地址"
-      duplicate: "另一个节点的主机使用了相同的 IP 地址"
-      other_node: "该节点宣告的是 {address}，但在该地址应答的是另一个节点"
-      forwarded: "该端口被转发到了另一个节点"
+      bound_elsewhere: 服务器绑定的是另一个地址
+      refused: 连接被拒绝，可能是地址有误，或者 bind 设置中缺少该地址
+      unreachable: 可能是地址或 bind 设置有误，也可能是防火墙阻断了客户端端口和总线端口
+      loopback: 该节点宣告的是回环地址
+      duplicate: 另一个节点的主机使用了相同的 IP 地址
+      other_node: 该节点宣告的是 {address}，但在该地址应答的是另一个节点
+      forwarded: 该端口被转发到了另一个节点
     address:
       unknown_address: 另一个节点的地址
-  explain: "节点在每条消息中都把自己的地址告诉其他节点，它们再转告客户端。错误的 cluster-announce-ip、复制来的配置\
-    文件，或容器下面变了的地址，会把所有人引错。节点自己与其他节点的连接仍在，所以它被视为存活。手动查看：其他节点的 \
+  explain: "节点在每条消息中都把自己的地址告诉其他节点，它们再转告客户端。错误的 cluster-announce-ip、复制来的配置文\
+    件，或容器下面变了的地址，会把所有人引错。节点自己与其他节点的连接仍在，所以它被视为存活。手动查看：其他节点的 \
     CLUSTER NODES 显示它没有地址（noaddr）或已断开（disconnected）。"
   fix:
     - 在 ID 为 {id} 的节点所在主机上，查看服务器监听哪些地址。如果宣告的地址正确却不在其中，把它加入配置文件的 bind。
@@ -52,9 +52,12 @@ address-lost:
       fix:
         - 在 {twin} 上找到带有重复地址的网卡，并删除该地址。
         - 如果此后一分钟内其他节点仍找不到该节点，重新引入它。
+      message: 其他节点没有 {node}（{role}）的地址。{how}
     forwarded:
       fix:
         - 以 root 身份找到转发客户端端口的 NAT 规则并删除。该规则也可能在途经的路由器上。
+    noaddr:
+      message: 其他节点没有 {node}（{role}）的地址。{how}
 announce-bus-port-wrong:
   title: 节点没有监听自己宣告的总线端口
   message: "{node:node} 宣告的总线端口是 {announced}，实际监听的是 {listening}"
@@ -86,14 +89,14 @@ announce-bus-port-wrong:
 announce-ip-wrong:
   title: 节点在自己宣告的地址上没有应答
   message: "{node:node} 宣告的地址是 {claimed}，但 rcdoctor 无法通过该地址连接到它"
-  impact: "无法连通该地址的客户端和从节点连接不上该节点，即使 cluster_state 仍为 ok。"
-  explain: "cluster-announce-ip 和 cluster-announce-port 是节点告诉其他节点的自身地址，其他节点又会把它告诉客户端，用于\
-    容器和 NAT 环境。从另一台主机复制来的值，或旧网络、旧端口映射留下的值，会指向没有应答或由另一个节点应答的地址。已有\
-    的总线连接仍然有效，所以没有节点被标记为 FAIL；受影响的是客户端和从节点。在抓包中，节点自己的消息显示了它的真实地\
-    址。手动查看：在宣告的地址上执行 CLUSTER MYID 会失败，或返回另一个 ID。"
+  impact: 无法连通该地址的客户端和从节点连接不上该节点，即使 cluster_state 仍为 ok。
+  explain: "cluster-announce-ip 和 cluster-announce-port 是节点告诉其他节点的自身地址，其他节点又会把它告诉客户端，\
+    用于容器和 NAT 环境。从另一台主机复制来的值，或旧网络、旧端口映射留下的值，会指向没有应答或由另一个节点应答的地\
+    址。已有的总线连接仍然有效，所以没有节点被标记为 FAIL；受影响的是客户端和从节点。在抓包中，节点自己的消息显示了\
+    它的真实地址。手动查看：在宣告的地址上执行 CLUSTER MYID 会失败，或返回另一个 ID。"
   fix:
-    - "让 {node} 宣告它实际使用的地址"
-    - "写盘，使 {node} 重启后仍然有效"
+    - 让 {node} 宣告它实际使用的地址
+    - 写盘，使 {node} 重启后仍然有效
     - 让节点宣告它的实际地址。如果经过 NAT 或端口映射，把空值换成客户端能连到该节点的 IP 地址。
     - 再次扫描，确认从节点已重新连接。
   cases:
@@ -108,8 +111,8 @@ announce-ip-wrong:
     port:
       title: 节点在自己宣告的客户端端口上没有应答
       fix:
-        - "让 {node} 宣告它实际使用的端口"
-        - "写盘，使 {node} 重启后仍然有效"
+        - 让 {node} 宣告它实际使用的端口
+        - 写盘，使 {node} 重启后仍然有效
         - 让节点宣告它实际监听的端口。如果经过 NAT 或端口映射，把 0 换成客户端能连到该节点的端口。
         - 再次扫描，确认从节点已重新连接。
     capture:
@@ -121,11 +124,23 @@ announce-ip-wrong:
         - 让节点宣告它实际监听的端口。
     for_clients:
       title: 节点向客户端宣告了它并不应答的地址
-      message: "客户端被引向 {claimed} 去找 {node:node}，但从这里看它在那里没有应答"
-      cause: "它通过 {setting} 宣告了这个地址"
+      message: 客户端被引向 {claimed} 去找 {node:node}，但从这里看它在那里没有应答
+      cause: 它通过 {setting} 宣告了这个地址
       impact: 同样连不上那里的客户端在 MOVED 之后会失败；节点之间不受影响。
       fix:
         - 如果客户端也连不上该地址，把 {setting} 设为 NEW_VALUE，即客户端能访问的地址或端口。
+    from_here:
+      title: rcdoctor 无法通过节点宣告的地址连接到它
+      impact: 与 rcdoctor 处于同一网络的客户端连不上该节点。其他客户端可能不受影响。
+      fix:
+        - "请从客户端所在的主机扫描。如果该地址在那里可用，就不需要修改。否则，把 {setting} 设为客户端和其他节点都能\
+          访问的值。"
+    hostname:
+      title: 无法通过节点宣告的主机名连接到它
+      impact: 如果该名称在客户端那里的解析结果相同，被重定向的客户端就到不了该节点。
+      fix:
+        - 查看该名称的解析结果，并更正 DNS 或 /etc/hosts 中的记录。
+        - 如果名称本身有误，改为宣告 NEW_HOSTNAME，即能解析到该节点的名称。
 bind-loopback-only:
   title: 节点只监听回环地址，其他主机连不到它
   message: "{node:node} 只监听 {value}，其他主机（例如 {other:node} 所在的主机）连不到它"
@@ -136,9 +151,9 @@ bind-loopback-only:
     effect:
       mislead: 同一主机上的节点会记下回环地址，并把远程客户端重定向到该地址。
       fail: 该节点无法连接其他主机上的节点。
-  explain: "bind 决定服务器监听哪些地址，3.2 起自带的 redis.conf 写的是 127.0.0.1。7.0 之前，节点还从其中第一个地址发\
-    起总线连接。6.0 之前，这些连接因此出不了本机，日志反复出现 “creating socket: Invalid argument”。手动查看：CONFIG \
-    GET bind，以及节点的日志。"
+  explain: "bind 决定服务器监听哪些地址，3.2 起自带的 redis.conf 写的是 127.0.0.1。7.0 之前，节点还从其中第一个地址\
+    发起总线连接。6.0 之前，这些连接因此出不了本机，日志反复出现 “creating socket: Invalid argument”。手动查看：\
+    CONFIG GET bind，以及节点的日志。"
   fix:
     - 把其他主机使用的地址放在 bind 的最前面，然后重启服务器。在此之前，确认服务器已有密码或防火墙保护。
     - 如果 bind 中已有该地址且带有前缀“-”，说明启动时主机还没有这个地址，只需重启即可。
@@ -160,36 +175,30 @@ bind-loopback-only:
         - 宣告主机的网络地址，以更正其他节点记录的地址。
         - 把该地址放在 bind 设置的最前面。
         - 在配置文件中把该地址放在 bind 设置的最前面，然后重启服务器。
-bus-link-buffer-overflow:
-  title: 节点因缓冲区满而断开过总线连接
-  message: "{node:node} 断开过 {dropped} 次总线连接：消息（通常是较大的 PUBLISH）超过了 cluster-link-sendbuf-limit"
-  impact: 每次断开，两个节点都会失去彼此的消息，可能导致不必要的故障转移。
-  explain: "cluster-link-sendbuf-limit（7.0 起）限制等待发送给单个节点的数据量。超过上限的连接会被关闭并重新建立。\
-    占满缓冲区的几乎总是 PUBLISH：不使用分片频道时，每条消息都会发给所有节点。手动查看：CLUSTER INFO 中的 \
-    total_cluster_links_buffer_limit_exceeded，以及 CLUSTER LINKS 显示的缓冲区。"
-  fix:
-    - 找出发送缓冲区最大的连接，并检查对端节点的负载和网络。
-    - Pub/Sub 流量大时使用分片频道（SPUBLISH、SSUBSCRIBE）。让消息远小于 cluster-link-sendbuf-limit，或者调高该限制。
+    local_replica:
+      message: 从节点 {node:node} 只监听 {value}
+      impact: 该从节点只为本机的客户端服务，这可能是有意的。如果它被提升，其他主机将无法连接它。
 bus-port-blocked:
   title: 节点能应答客户端，但集群总线端口被阻断
   message: "{node:node} 能应答客户端，却不能应答其他节点"
-  cause: "总线端口 {bus_port} 被阻断"
+  cause: 总线端口 {bus_port} 被阻断
   impact: 如果两个方向都断了，健康的节点会被标记为 FAIL 并被取代；新节点无法通过它加入。
   words:
     itself:
       sending: 而它自己仍在发送消息
       silent: 它自己也没有发出消息
-  explain: "每个节点有两个端口：一个用于客户端，另一个用于节点之间的通信，即集群总线。未另行设置时，总线端口是客户\
-    端端口加 10000；配置文件中不会写出这一规则，配置防火墙时也常常忘记它。每个节点都与其他所有节点建立总线连接，并向它\
-    们发送 ping。超过 cluster-node-timeout 仍没有应答，就认为“该节点已失效”。如果只有一个方向被阻断，该节点自己的 ping \
-    仍能到达，其他节点就认为它还活着。所以各处的 cluster_state 仍为 ok，直到别处也出现故障。宣告了错误的总线端口（\
-    cluster-announce-bus-port）效果相同：其他节点会连到错误的地方。在抓包中，发往总线端口的 SYN 既没有应答也没有被拒\
-    绝。手动查看：在其他节点的 CLUSTER NODES 中，它的 ping-sent 时间（第五个字段）很旧；从它们的主机执行 nc -vz HOST \
-    BUSPORT 会失败。连接状态一列会来回变化，不能只看它。"
+  explain: "每个节点有两个端口：一个用于客户端，另一个用于节点之间的通信，即集群总线。未另行设置时，总线端口是客户端\
+    端口加 10000；配置文件中不会写出这一规则，配置防火墙时也常常忘记它。每个节点都与其他所有节点建立总线连接，并向它\
+    们发送 ping。超过 cluster-node-timeout 仍没有应答，就认为“该节点已失效”。如果只有一个方向被阻断，该节点自己的 \
+    ping 仍能到达，其他节点就认为它还活着。所以各处的 cluster_state 仍为 ok，直到别处也出现故障。宣告了错误的总线端\
+    口（cluster-announce-bus-port）效果相同：其他节点会连到错误的地方。在抓包中，发往总线端口的 SYN 既没有应答也没有\
+    被拒绝。手动查看：在其他节点的 CLUSTER NODES 中，它的 ping-sent 时间（第五个字段）很旧；从它们的主机执行 nc -vz \
+    HOST BUSPORT 会失败。连接状态一列会来回变化，不能只看它。"
   fix:
     - 以 root 身份向其他节点开放总线端口。不要向别的主机开放，因为集群总线没有密码。
     - 从另一个节点测试该端口。
     - 如果没有防火墙拦截，检查节点宣告的端口。除 0 以外的值都必须通向总线实际监听的端口。
+    - 如果端口是开放的，而集群总线使用 TLS，请检查各节点是否信任彼此的证书。
   cases:
     creation:
       impact: 各节点无法互相加入，因此无法创建集群。
@@ -197,56 +206,41 @@ bus-port-blocked:
       title: 节点的总线端口无法到达
       message: "{node:node} 的集群总线端口没有响应来自 {hosts:number} 台主机的 {count:number} 次连接尝试（首次在第 \
         {first_frame} 帧）。{itself}"
-      impact: "无法 ping 通该节点的节点可能在 cluster-node-timeout 之后将其标记为 PFAIL。"
+      impact: 无法 ping 通该节点的节点可能在 cluster-node-timeout 之后将其标记为 PFAIL。
       fix:
         - 以 root 身份向所有其他节点开放总线端口。
         - 从 {client} 测试该端口。
     reported:
       title: 新节点无法通过集群总线互相认识
-      message: "输出在 redis-cli 等待节点互相认识时结束：它们的总线端口可能不通"
-      impact: "集群没有创建成功。"
+      message: 输出在 redis-cli 等待节点互相认识时结束：它们的总线端口可能不通
+      impact: 集群没有创建成功。
       fix:
         - 开放或发布每个节点的总线端口（客户端端口 + 10000），且只允许其他节点访问。
         - 创建集群时使用节点之间能互相访问的地址。只有所有节点共用一个网络命名空间时，才能使用 127.0.0.1。
-bus-port-out-of-range:
-  title: 服务器因总线端口超出范围而没有启动
-  message: "{node:node} 没有启动"
-  cause: "它的客户端端口加 10000 不是合法端口"
-  impact: 集群比计划少一个节点；作为守护进程，服务器只把原因写进了日志。
-  explain: "集群总线监听客户端端口 + 10000，而端口号最大为 65535。所以没有 cluster-port（7.0 起）时，大于 55535 的\
-    客户端端口无法使用：“port number too high. Cluster communication port is 10,000 port numbers higher”。\
-    config/bus-port-collision 会在首次启动之前检查配置文件中的同一问题。"
-  fix:
-    - 选择一个不大于 55535 的空闲客户端端口 NEW_PORT。从 7.0 起，也可以保留客户端端口，改为设置 cluster-port。
-    - 然后启动服务器。
+    from_here:
+      title: rcdoctor 连不上新节点的集群总线端口
+      message: rcdoctor 连不上 {node:node} 的集群总线端口 {bus_port}，该节点还没有加入集群
+      impact: 如果该端口对其他节点也不开放，该节点就无法加入它们。
 bus-pubsub-flood:
   title: PUBLISH 消息淹没了集群总线
   message: "{node:node} 每秒通过集群总线发送 {per_second:number} 条 PUBLISH 消息{period}"
   words:
-    period: { average: （启动以来的平均值） }
-  impact: ping 排在它们后面：节点会被无谓地怀疑，总线缓冲区会增长。
-  explain: "在集群中，普通的 PUBLISH 会发给所有节点，无论那里是否有订阅者，每次还要加上 2.2 kB 的消息头（Valkey 8 \
-    起为 16 字节）。在 50 个节点的集群中，每秒 1000 条消息会变成 49000 条，而总线本来是用于 ping 和投票的。手动查看：对\
-    比 CLUSTER INFO 中的 cluster_stats_messages_publish_sent 与 cluster_stats_messages_sent。"
+    period:
+      average: （启动以来的平均值）
+  impact: 每个节点都要处理这些消息中的每一条，所以增加节点会加重负载。如果某条连接跟不上，ping 会排在这些消息后面。
+  explain: "在集群中，普通的 PUBLISH 会发给所有节点，无论那里是否有订阅者，每次还要加上 2.2 kB 的消息头（Valkey 8 起\
+    为 16 字节）。在 50 个节点的集群中，每秒 1000 条消息会变成 49000 条，而总线本来是用于 ping 和投票的。手动查看：\
+    对比 CLUSTER INFO 中的 cluster_stats_messages_publish_sent 与 cluster_stats_messages_sent。"
   fix:
-    - "用 SPUBLISH 和 SSUBSCRIBE（7.0+）代替 PUBLISH 和 SUBSCRIBE，使消息只在一个分片内传播。否则，减少消息的数量和大\
-      小，或者把 Pub/Sub 迁到单独的服务器。"
+    - "用 SPUBLISH 和 SSUBSCRIBE（7.0+）代替 PUBLISH 和 SUBSCRIBE，使消息只在一个分片内传播。否则，减少消息的数量和\
+      大小，或者把 Pub/Sub 迁到单独的服务器。"
   cases:
     capture:
-      message: "在抓到的流量中，总线上 {percent}% 的字节是 {node:node} 转发的发布消息：{count:number} 条，\
-        {bytes:bytes}"
-bus-tls-refused:
-  title: 总线端口是开放的，但其他节点通过 TLS 得不到应答
-  message: "{node:node} 无法通过集群总线与其他 {peers:number} 个节点通信"
-  cause: "端口 {bus_port} 开放，但 TLS 失败"
-  impact: 该节点和其他节点互相认为对方已失效：主节点会被取代，从节点起不到保障作用。
-  explain: "启用 tls-cluster 后，建立每条总线连接都要使用双方的证书。这里端口能接受连接，ping 却得不到应答，而且只有这\
-    一个节点如此：它不信任其他节点证书的签发机构，其他节点不信任它的签发机构，或者它的证书已经过期。在多数主机上更换了\
-    证书，却漏掉一台，就会这样。手动查看：日志级别为 verbose 时，双方会反复写下 “certificate verify failed”。"
-  fix:
-    - "用其他节点的 CA 文件 PEER_CA 验证该节点的证书。证书必须允许 clientAuth，该节点自己的 CA 文件也必须能验证其他节点\
-      的证书。"
-    - 在原路径替换有误的文件。然后重新设置证书路径，服务器会重新加载所有 TLS 文件。
+      message: 在抓到的流量中，总线上 {percent}% 的字节是 {node:node} 转发的发布消息：{count:number} 条，{bytes:bytes}
+    overflow:
+      title: 节点因缓冲区满而断开过集群总线连接
+      message: "{node:node} 启动以来因超过 cluster-link-sendbuf-limit 而断开过 {dropped:number} 次集群总线连接"
+      impact: 这些连接上排队的消息（通常是 PUBLISH 消息）没有送达。
 bus-way-out-blocked:
   title: 节点连不到其他节点的总线端口，而它们能连到它
   message: "{node:node} 无法向其他 {peers:number} 个节点建立集群总线连接，但入站的总线连接正常"
@@ -267,43 +261,22 @@ clock-skew:
     direction:
       ahead: 偏快
       behind: 偏慢
-  explain: "过期时间以时刻的形式保存：中午过期的键，以持有它的节点的时钟为准。故障转移或迁移到时钟偏快的节点之后，\
-    键会提前消失。选举和 ping 使用同一时钟的时间差，不受影响；但时钟跳变会使 ping 看起来很旧。手动查看：在两个节点上执\
+  explain: "过期时间以时刻的形式保存：中午过期的键，以持有它的节点的时钟为准。故障转移或迁移到时钟偏快的节点之后，键\
+    会提前消失。选举和 ping 使用同一时钟的时间差，不受影响；但时钟跳变会使 ping 看起来很旧。手动查看：在两个节点上执\
     行 redis-cli TIME；在主机上执行 timedatectl。"
   fix:
     - 以 root 身份启用 NTP。如果时钟向前跳变，带 TTL 的键会相应提前过期。
     - 在运行该容器的主机上启用 NTP，因为容器使用主机的时钟。
-hostname-leads-elsewhere:
-  title: 节点的主机名指向另一台主机，或无人应答
-  message: "{node:node} 宣告的主机名是 {name}，而{how}"
-  impact: 按主机名连接的客户端（例如使用 TLS 时）会到那里。
-  words:
-    how:
-      other_node: 那里应答的是另一个节点
-      no_answer: 那里无人应答
-  explain: "从 7.0 起，节点会宣告主机名，由客户端自己解析。服务器之间使用地址，所以名字写错、DNS 过时，或解析结果与\
-    这里不同，它们都察觉不到。手动查看：getent hosts NAME，再在得到的地址上执行 CLUSTER MYID。"
-  fix:
-    - 查看该名称的解析结果，并更正 DNS 或 /etc/hosts 中的记录。
-    - 如果名称本身有误，改为宣告 NEW_HOSTNAME，即能解析到该节点的名称。
   cases:
-    preferred:
-      impact: 客户端被引向那里，结果失败，或从错误的节点读取。
-hostname-missing-or-stale:
-  title: 有的节点宣告主机名，有的没有
-  message: "{node:node} 没有宣告主机名，而 {named:number} 个节点宣告了"
-  impact: 依靠主机名的客户端（例如校验 TLS 证书）无法使用这个节点。
-  explain: "cluster-announce-hostname 会与地址一起告诉客户端（7.0 起）。只有每个节点都设置了，它才有用。手动查看：\
-    在 CLUSTER NODES 中，有的节点在总线端口后面带有名称，有的没有。"
-  fix:
-    - 宣告 NEW_HOSTNAME，即能解析到 {node} 的名称。例如，另一个节点使用的是 {example}。
+    pair:
+      message: "{node:node} 和 {other:node} 的时钟相差 {difference_seconds:duration}。两者都可能是错的"
 hostname-unresolvable:
   title: 客户端被引到无法解析的主机名
-  message: "{node:node} 对客户端宣告的名称是 {name}，而这个名称没有地址"
-  impact: "被重定向到那里、或从 CLUSTER SLOTS 取得地址的客户端连不上；如果名称在 cluster-announce-ip 中，其他节点也连不\
-    上。"
-  explain: "cluster-preferred-endpoint-type 为 hostname 时，节点把客户端引向彼此的 cluster-announce-hostname，而没\
-    有人检查这个名称是否存在。也可能在客户端那里能够解析，只是在本机上不能。手动查看：CLUSTER SLOTS 显示名称；getent \
+  message: "{node:node} 对客户端宣告的名称是 {name}，而在运行 rcdoctor 的主机上无法解析它"
+  impact: "与 rcdoctor 使用同一 DNS 的客户端无法跟随到该节点的重定向。如果名称在 cluster-announce-ip 中，其他节点也\
+    需要解析它。"
+  explain: "cluster-preferred-endpoint-type 为 hostname 时，节点把客户端引向彼此的 cluster-announce-hostname，而没有\
+    人检查这个名称是否存在。也可能在客户端那里能够解析，只是在本机上不能。手动查看：CLUSTER SLOTS 显示名称；getent \
     hosts NAME 说明它能否解析。"
   fix:
     - 把该名称加入客户端使用的 DNS。如果名称有误，改为宣告 NEW_HOSTNAME，即能解析到 {node} 的名称。
@@ -316,20 +289,6 @@ hostname-unresolvable:
       fix:
         - 在服务器运行的环境中解析该名称。Docker 和 Kubernetes 会删除已停止容器的名称，因此应使用固定的地址。
         - 对于 Sentinel，还要启用 resolve-hostnames，否则它只接受 IP 地址。
-link-flapping:
-  title: 某个节点的总线连接一再重建
-  message: "{node:node} 的 {links} 条总线连接（{direction}）中有 {young} 条建立不到一分钟，而两端都已运行数小时"
-  impact: 重建连接期间，两个节点收不到对方的消息；投票和对故障的判断可能丢失。
-  words:
-    direction:
-      from: 由它建立
-      to: 通往它
-  explain: "总线连接的寿命本应与两端的进程一样长。如果一个节点的大部分连接都很新，说明有什么在不断切断它们：会断开\
-    空闲连接或长连接的防火墙、占满的缓冲区，或者该节点停顿的时间超过 cluster-node-timeout 的一半，其他节点便会重建连\
-    接。如果只有连到该节点的连接很新，问题就出在通往它总线端口的途中。手动查看：CLUSTER LINKS 显示每条连接的建立时间。"
-  fix:
-    - 检查该节点是否出现停顿，停顿会使其他节点重建连接。
-    - 否则，检查是否丢包，或者是否有防火墙或代理关闭到总线端口的连接。
 moved-empty-host:
   title: 节点在重定向中不告诉客户端地址
   message: "{node:node} 重定向时不带地址（cluster-preferred-endpoint-type unknown-endpoint）"
@@ -371,13 +330,14 @@ moved-question-mark:
     cluster-announce-hostname 表示其他节点。没有宣告名称的节点显示为 “?”。从别处看不出这个问题：节点之间使用地址通信。\
     手动查看：这个节点的 CLUSTER SLOTS 中，其他节点显示为 “?”。"
   fix:
-    - "让 {node} 把地址而不是主机名告诉客户端"
-    - "写盘，使 {node} 重启后仍然有效"
-    - 让节点向客户端提供 IP 地址。如果客户端的 TLS 或路由依赖主机名，则改为在每个节点上设置 cluster-announce-hostname。
+    - 让 {node} 把地址而不是主机名告诉客户端
+    - 写盘，使 {node} 重启后仍然有效
+    - "让节点向客户端提供 IP 地址。如果客户端的 TLS 或路由依赖主机名，则改为在每个节点上设置 \
+      cluster-announce-hostname。"
   cases:
     nameless_node:
       message: "{node:node} 没有宣告主机名，而 {nodes:number} 个节点只告诉客户端主机名：客户端被引向“?”"
-      impact: "向其他节点请求 {node:node} 上的键的客户端，会收到主机为问号的 MOVED 而失败。"
+      impact: "{node:node} 是主节点时，被重定向到它的请求会失败。它是从节点时，客户端无法从它读取。"
       fix:
         - 宣告 NEW_HOSTNAME，即能解析到 {node} 的名称。例如，另一个节点使用的是 {example}。
     capture:
@@ -390,10 +350,11 @@ own-address-unknown:
   title: 节点不知道自己的地址
   message: "{node:node} 不知道自己的地址，给客户端的槽映射表中主机为空"
   impact: 原样使用该主机的客户端库（如 phpredis）无法连接。
-  explain: "节点从其他节点发来的第一条消息中得知自己的地址。持有全部槽却从未见过其他节点的节点没有地址，所以 CLUSTER SLOTS 中的主机为空。\
-    有些客户端库会改用种子节点的主机，有些则会去解析这个空名字。redis-cli 可以正常使用，因此问题不易发现。"
+  explain: "节点从其他节点发来的第一条消息中得知自己的地址。持有全部槽却从未见过其他节点的节点没有地址，所以 CLUSTER \
+    SLOTS 中的主机为空。有些客户端库会改用种子节点的主机，有些则会去解析这个空名字。redis-cli 可以正常使用，因此问题\
+    不易发现。"
   fix:
-    - 让节点宣告自己的地址。如果客户端连接该节点用的不是 {host}，请换成客户端使用的地址。
+    - 让节点宣告客户端连接它时所用的 IP 地址。
 packet-loss:
   title: 通往某个节点的途中丢失数据包
   message: "往返 {node:node} 的途中丢失数据包"
@@ -418,19 +379,21 @@ packet-loss:
         - 在 {client} 上检查网卡错误，并测量每一跳的丢包率。故障可能在任一主机上，也可能在两者之间。
 partition:
   title: 集群分裂成互相看不见的几部分
-  message: "集群分裂成 {parts} 部分；{cut_off:number} 个节点被隔开：{nodes}"
+  message: 集群分裂成 {parts} 部分；{cut_off:number} 个节点被隔开：{nodes}
   impact: 处于少数派一侧的主节点在 cluster-node-timeout 之后停止接受写入，在此之前接受的写入可能会丢失。
   explain: "这些节点都能应答 rcdoctor，但两侧互相怀疑：它们之间的总线连接在两个方向上都断了。拥有超过一半带槽主节点\
-    的一侧继续工作，选出接替者，并在网络恢复时胜出。另一侧的主节点那时会让位，它们在此期间接受的写入就会丢失。如果哪一\
-    侧都没有多数派，就无法进行任何选举，整个集群都会停止服务。在抓包中，两个主节点都在发送消息，却都报告对方已失效。手\
-    动查看：比较两侧的 CLUSTER NODES，看哪些节点被标记为 fail 或 fail?。"
+    的一侧继续工作，选出接替者，并在网络恢复时胜出。另一侧的主节点那时会让位，它们在此期间接受的写入就会丢失。如果哪\
+    一侧都没有多数派，就无法进行任何选举，整个集群都会停止服务。在抓包中，两个主节点都在发送消息，却都报告对方已失效。\
+    手动查看：比较两侧的 CLUSTER NODES，看哪些节点被标记为 fail 或 fail?。"
   fix:
     - 不要向少数派分区写入，因为分区恢复后这些写入可能丢失。
     - 恢复总线端口之间的双向连通：检查防火墙、路由和交换机。从被隔离的节点上测试。
+    - "如果两个方向的测试都成功，很可能是 TLS 握手失败。请检查是否有证书过期，以及每个节点的 CA 文件是否信任其他节点\
+      的证书。"
   cases:
     capture:
       message: "{node:node} 和 {other:node} 都还在运行，却互相认为对方已失效：首次在第 {first_frame} 帧"
-      impact: "拥有多数主节点的一侧可以发起故障转移。届时写入被取代的主节点的数据会丢失。"
+      impact: 拥有多数主节点的一侧可以发起故障转移。届时写入被取代的主节点的数据会丢失。
       fix:
         - 双向测试总线端口。对不通的方向，检查防火墙、路由和交换机。
 peer-link-broken:
@@ -443,11 +406,11 @@ peer-link-broken:
       no_connection: 它发出的数据包没有应答
       packets_lost: 能建立连接，但之后有数据包丢失，至少是较大的数据包
       no_pong: 它的 ping 没有应答
-  explain: "每个节点都通过集群总线向其他所有节点发送 ping，并且各用自己的连接。这两个节点之间的连接不通，但它们都能应\
-    答 rcdoctor，也能听到其余大多数节点。如果反方向正常，该节点甚至不会被怀疑，只有那个没有应答的 ping 的时间能说明问\
-    题。如果第一个数据包就没有应答，说明这两台主机之间有防火墙或路由问题。如果能建立连接，ping 却仍然没有应答，说明超过\
-    一定大小的数据包被丢弃（MTU）：一个 ping 超过 2000 字节。手动查看：第一个节点的 CLUSTER NODES 中，第五个字段就是那\
-    个没有应答的 ping 的时间。"
+  explain: "每个节点都通过集群总线向其他所有节点发送 ping，并且各用自己的连接。这两个节点之间的连接不通，但它们都能\
+    应答 rcdoctor，也能听到其余大多数节点。如果反方向正常，该节点甚至不会被怀疑，只有那个没有应答的 ping 的时间能说\
+    明问题。如果第一个数据包就没有应答，说明这两台主机之间有防火墙或路由问题。如果能建立连接，ping 却仍然没有应答，\
+    说明超过一定大小的数据包被丢弃（MTU）：一个 ping 超过 2000 字节。手动查看：第一个节点的 CLUSTER NODES 中，第五个\
+    字段就是那个没有应答的 ping 的时间。"
   fix:
     - 测试总线端口和路由。如果路由指向本地网桥或 VPN，把该网络改到集群未使用的地址段。
     - 如果端口被拦截，以 root 身份向其他节点开放它，主机之间的防火墙也要放行。
@@ -455,11 +418,11 @@ peer-link-broken:
     - 如果路径正常，以 root 身份关闭失效的总线连接。节点会自动重连。
   cases:
     same_shard:
-      impact: 它们是主节点和从节点，从节点得不到数据。
+      impact: 这两个节点之间的复制连接也断开了，原因可能相同。
     capture:
       title: 两个节点之间的总线只有一个方向是通的
-      message: "{host} 连不上 {node:node} 的总线端口，反方向却是通的：{count:number} 次尝试（{outcome}），首次\
-        在第 {first_frame} 帧"
+      message: "{host} 连不上 {node:node} 的总线端口，反方向却是通的：{count:number} 次尝试（{outcome}），首次在第 \
+        {first_frame} 帧"
       impact: "{host} 可能将该节点标记为 PFAIL。如果多数主节点同意，该节点会被标记为 FAIL。"
       fix:
         - 以 root 身份向所有其他节点开放总线端口。
@@ -488,37 +451,37 @@ unreachable-from-here:
   title: 节点在其他节点看来正常，但从这里无法到达
   message: "{node:node} 在其他 {observers:number} 个节点看来正常，但从这里无法到达"
   cause: "{how}"
-  impact: 集群工作正常；与 rcdoctor 处于同一位置的客户端被重定向（MOVED）到那里时，连不上。
+  impact: rcdoctor 未能检查该节点。如果客户端与 rcdoctor 处于同一网络，它们也连不上该节点。
   words:
     how:
       client_port: 它的主机在线，但客户端端口不对本机开放
-      internal: "很可能是节点宣告的是内部地址（容器、NAT），从外面只有转发的端口能用"
-      refused: "连接被拒绝，可能是节点绑定了其他地址，或者宣告了错误的地址"
+      internal: 很可能是节点宣告的是内部地址（容器、NAT），从外面只有转发的端口能用
+      refused: 连接被拒绝，可能是节点绑定了其他地址，或者宣告了错误的地址
       no_answer: 没有数据包返回：途中有防火墙，或者缺少路由
-  explain: "其他节点能收到它的消息，所以它没有下线，不通的是从这里到它的路径。rcdoctor 会尝试两个端口。总线端口有应答而\
-    客户端端口没有，说明客户端端口前有过滤规则。两个都没有应答，说明数据包在途中被丢弃，或者那是内部地址，例如在容器中\
-    或 NAT 之后。两个都拒绝连接，说明主机在线，但服务器监听的是另一个地址（bind），或者宣告了不属于自己的地址。在抓包\
-    中，客户端被重定向（MOVED、ASK）到某个地址，却连接不上；这时该节点也可能已宕机，而故障转移尚未发生。手动查看：分别\
-    从这里和另一个节点的主机连接这两个端口，然后比较。"
+  explain: "其他节点能收到它的消息，所以它没有下线，不通的是从这里到它的路径。rcdoctor 会尝试两个端口。总线端口有应\
+    答而客户端端口没有，说明客户端端口前有过滤规则。两个都没有应答，说明数据包在途中被丢弃，或者那是内部地址，例如在\
+    容器中或 NAT 之后。两个都拒绝连接，说明主机在线，但服务器监听的是另一个地址（bind），或者宣告了不属于自己的地址。\
+    在抓包中，客户端被重定向（MOVED、ASK）到某个地址，却连接不上；这时该节点也可能已宕机，而故障转移尚未发生。手动查\
+    看：分别从这里和另一个节点的主机连接这两个端口，然后比较。"
   fix:
     - 分别从本机和另一个节点测试该端口。如果只有本机不通，修正两者之间的防火墙或路由。
     - 查看服务器监听哪些地址。bind 必须包含客户端能访问的地址，节点也必须宣告该地址。
     - 如果客户端在内部网络中，从那里扫描，或者用 --map 转换地址。
-    - "对于该网络之外的客户端，把每个节点的 cluster-announce-ip 和 cluster-announce-port 设为其外部地址，或者在客户端库\
-      中使用 NAT 映射。"
+    - "对于该网络之外的客户端，把每个节点的 cluster-announce-ip 和 cluster-announce-port 设为其外部地址，或者在客户\
+      端库中使用 NAT 映射。"
   cases:
     name:
       title: 节点的主机名在这里无法解析
       message: "{node:node} 在其他节点看来正常，但从这里无法到达"
-      cause: "主机名 {host} 无法解析"
+      cause: 主机名 {host} 无法解析
       impact: 与 rcdoctor 处于同一位置的客户端得到这个主机名后连不上。
       fix:
         - 在客户端所在的环境中解析该名称。如果同样失败，把它加入 DNS，或者更正节点宣告的名称。
         - 如果该名称只用于另一个网络，从那里扫描，或者用 --map 转换它。
     capture:
       title: 客户端被引到它无法到达的地址
-      message: "{sender:node} 把 {client} 引到 {node:node}，在那里连接失败（{outcome}）：地址在第 \
-        {moved_frame} 帧，SYN 在第 {first_frame} 帧"
+      message: "{sender:node} 把 {client} 引到 {node:node}，在那里连接失败（{outcome}）：地址在第 {moved_frame} 帧，\
+        SYN 在第 {first_frame} 帧"
       impact: 这些客户端无法使用那个节点的槽。
       fix:
         - 从 {client} 扫描，判断该节点是已宕机、被防火墙拦截，还是宣告了错误的地址。
@@ -538,16 +501,18 @@ firewall-drops:
       nodes: 它与其他节点之间的数据包
       limit_here: 超过上限的连接，包括本机的
       from_here: 来自这里的连接
-      limit_clients: 客户端超过上限的连接
     machine:
       unknown_machine: 它的主机
-    source:
-      rule_counter: 规则匹配的数据包
-  explain: "每个节点都会主动连接其他所有节点的客户端端口和总线端口（客户端端口 + 10000），所以每台主机都必须放行进出两\
-    个方向。已经建立的连接往往还能维持一段时间，因此这样的规则要过几小时才会显出影响。"
+  explain: "每个节点都会主动连接其他所有节点的客户端端口和总线端口（客户端端口 + 10000），所以每台主机都必须放行进出\
+    两个方向。已经建立的连接往往还能维持一段时间，因此这样的规则要过几小时才会显出影响。"
   fix:
     - 以 root 身份放行来自其他节点的连接。
     - 以 root 身份找到规则“{filter}”，把节点及其客户端的流量排除在外。只有节点需要访问总线端口。
+  cases:
+    limit:
+      title: 防火墙的限制丢弃过到某个节点的连接
+      message: "{node:node} 所在主机的防火墙中的一条限制，自加载以来已丢弃 {packets:number} 个数据包"
+      impact: 如果该计数仍在增长，超过限制的客户端就无法连接。
 sent-elsewhere:
   title: 某台主机把发给其他节点的数据包送错了地方
   message: "{machine} 把发给其他 {peers:number} 个节点的数据包送错了地方：{how}"
@@ -560,12 +525,16 @@ sent-elsewhere:
       router: 一条路由把它们引向路由器，而双方本在同一网络
       mac: 它记录的是另一台主机的硬件地址
   explain: "VPN 客户端、容器引擎或虚拟交换机会带来自己的网络。如果其中一个与集群的网络重叠，它的路由更精确，就会被采\
-    用：发给部分节点的数据包消失在隧道或网桥里，而其他节点都能连到。邻居表中过时的条目，或两台主机用了同一个地址，效果\
-    相同。手动查看：在那台主机上执行 ip route get ADDRESS、ip neigh。"
+    用：发给部分节点的数据包消失在隧道或网桥里，而其他节点都能连到。邻居表中过时的条目，或两台主机用了同一个地址，效\
+    果相同。手动查看：在那台主机上执行 ip route get ADDRESS、ip neigh。"
   fix:
-    - 如果没有其他流量依赖这条错误的路由，以 root 身份删除它。如果它是 VPN 或网桥添加的，把该网络改到别的地址段。
-    - 检查该主机的路由和地址，恢复到 {host} 的路由。
+    - 除非是有意设置的，否则以 root 身份删除丢弃这些数据包的路由。
+    - 检查该主机的路由和地址，恢复到 {host} 的路由。如果错误的路由是 VPN 或网桥添加的，把该网络改到别的地址段。
     - 以 root 身份删除错误的 ARP 表项。如果它再次出现，说明有两台主机使用地址 {neighbour}。
+  cases:
+    unusual:
+      title: 某台主机可能把发给其他节点的数据包送错了地方
+      message: 主机 {machine} 连不上其他 {peers:number} 个节点，可能把它们的数据包送错了地方：{how}
 large-packets-lost:
   title: 两台主机之间丢失大数据包
   message: "{node:node} 与 {other:node} 之间的大数据包丢失（MTU）：{why}"
@@ -608,15 +577,15 @@ high-latency:
         - 从 {client} 找出增加延迟的那一跳。
         - 如果是距离造成的，把客户端迁到服务器所在的可用区，或者用 pipeline 发送请求。
 card-loses-link:
-  title: 某台主机的网络链路反复断开
-  message: "{machine} 的网络链路反复断开：{device} 已断开 {times:number} 次"
-  impact: "每次断开时 {node:node} 都联系不上其他节点和客户端；时间够长就会被取代。"
-  explain: "网线松动、交换机端口有问题、驱动或虚拟交换机出错时，接口会断开几秒再恢复。TCP 连接在很短的中断中能保\
-    持，较长的中断会让其他节点怀疑它。手动查看：ip -s link，/sys/class/net 中的 carrier_changes，以及内核日志中的 Link \
+  title: 某台主机的网络链路断开过多次
+  message: 主机 {machine} 启动以来，网络接口 {device} 的链路已断开 {times:number} 次
+  impact: 每次断开时 {node:node} 都联系不上其他节点和客户端；时间够长就会被取代。
+  explain: "网线松动、交换机端口有问题、驱动或虚拟交换机出错时，接口会断开几秒再恢复。TCP 连接在很短的中断中能保持，\
+    较长的中断会让其他节点怀疑它。手动查看：ip -s link，/sys/class/net 中的 carrier_changes，以及内核日志中的 Link \
     is Down。"
   fix:
-    - 规划一次到从节点的故障转移，使该分片不再依赖这条链路。
-    - 更换 {machine} 的网线或交换机端口；如果是虚拟机，检查虚拟交换机。然后确认链路状态的切换次数不再增长。
+    - 查看链路状态的切换次数是否还在增长。如果是，更换 {machine} 的网线或交换机端口；如果是虚拟机，检查虚拟交换机。
+    - 如果链路持续出故障，规划一次到从节点的故障转移，使该分片不再依赖这条链路。
 rate-limited:
   title: 流量整形拖住了节点的数据包
   message: "{node:node} 所在主机的 {device} 上有流量整形（tc），延迟或丢弃了它的数据包"

@@ -147,3 +147,23 @@ tests:
         - { client: c, node: "h:5", target: "h:1", target_host: h, first_frame: 5 }
       flow: [{ client_host: d, served: 3 }, { client_host: c, served: 0 }]
     expect: [{ case: loopback, node: "h:1" }]
+  - name: a master and a replica are blocked, while another node responds at its announced address
+    given:
+      broken_connection:
+        - { origin: rcdoctor, target: "b:1", purpose: client, layer: packets, result: timed_out }
+        - { origin: rcdoctor, target: "c:1", purpose: client, layer: packets, result: timed_out }
+      member:
+        - { node: "b:1", role: master, elsewhere: 1, observers: 1 }
+        - { node: "c:1", role: replica, elsewhere: 1, observers: 1 }
+      node: [{ node: "a:1", forwarded: 0 }, { node: "b:1" }, { node: "c:1" }]
+      address_claim: [{ id: aa, node: "a:1", address: "a:1", answers_id: aa }]
+    expect: [{ node: "b:1", severity: null }, { node: "c:1", severity: warning, client_effect: none }]
+  - name: a healthy cluster is scanned through a tunnel and a management network
+    given:
+      broken_connection: [{ origin: rcdoctor, target: "b:1", purpose: client, layer: packets, result: timed_out }]
+      member: [{ node: "b:1", role: master, elsewhere: 1, observers: 1 }]
+      node: [{ node: "127.0.0.1:1", forwarded: 1 }, { node: "m:1", forwarded: 0 }, { node: "b:1" }]
+      address_claim:
+        - { id: aa, node: "127.0.0.1:1", address: "127.0.0.1:1", answers_id: aa }
+        - { id: cc, node: "m:1", address: "c:1", result: unreachable }
+    expect: [{ node: "b:1", severity: warning }]

@@ -5,6 +5,12 @@ key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
+  -- rcdoctor is in the cluster's network if it reaches some node at the address that the node announces.
+  WITH route AS (
+    SELECT COUNT(*) > 0 AS is_direct FROM address_claim AS a
+    JOIN node AS n ON n.node = a.node AND n.forwarded IS NOT 1
+    WHERE a.answers_id = a.id
+  )
   SELECT c.target AS node, c.layer AS layer, c.result AS result, c.source AS source, m.observers AS observers,
     b.result AS bus, s.host AS host, s.port AS port, IIF(c.layer = 'name', 'name', NULL) AS "case",
     CASE
@@ -15,16 +21,20 @@ sql: |
         THEN 'internal'
       WHEN c.result = 'refused' THEN 'refused'
       ELSE 'no_answer'
-    END AS how
+    END AS how,
+    -- Otherwise, and for a replica, only rcdoctor is known to be affected.
+    IIF(r.is_direct AND m.role = 'master', NULL, 'warning') AS severity,
+    IIF(r.is_direct AND m.role = 'master', NULL, 'none') AS client_effect
   FROM broken_connection AS c
+  JOIN route AS r
   JOIN member AS m ON m.node = c.target AND m.elsewhere = 1 AND m.observers > 0
   JOIN node AS s ON s.node = c.target
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = c.target
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client'
 message: "{node:node} looks healthy to {observers:plural(other node)}, but rcdoctor can't reach it"
 cause: "{how}"
-impact: "Clients on the same network as rcdoctor can't connect when they are redirected to the node. The cluster itself
-  is not affected."
+impact: "rcdoctor could not examine the node. If clients run in the same network as rcdoctor, they can't connect to the
+  node either."
 words:
   how:
     client_port: "its bus port is reachable, but its client port is blocked"

@@ -18,7 +18,8 @@ explain: |
   A master that loses a slot deletes its remaining keys of that slot, in all databases. redis-cli --cluster reshard and
   fix (7.2.11, 8.8.0) move only database 0 and report success, so on Valkey 9.1.0 with cluster-databases the other
   databases lose their keys. valkey-cli 9.1.0 migrates all databases. CLUSTER SETSLOT NODE on the target before the last
-  MIGRATE has the same effect. The finding is shown for one day.
+  MIGRATE has the same effect. The finding is shown for one day. Only Valkey logs the deletion; Redis 7.2.11 and
+  8.8.0 delete the keys silently.
 evidence: [{ source: "{file}", text: "{text}" }]
 falsepositives:
   - "Two masters claimed the slot, and the keys on this master were not needed."

@@ -1,4 +1,4 @@
-title: The migration of a large key blocked a node for too long
+title: The migration of a key blocked a node for too long
 severity: warning
 for: cluster
 key: [node, command]
@@ -31,7 +31,8 @@ falsepositives:
 references: ["redis/redis#3396", "redis/redis#6999", "redis/redis#13122"]
 fix:
   - advice:
-      - text: Find the large keys, and split them before you continue the reshard.
+      - text: Look for large keys, and split them before you continue the reshard. If there are none, check why the
+          target responded slowly.
         rcdoctor: keys {node}
       - text: >-
           If the keys can't be split, raise the node timeout on all nodes, and give the reshard tool a timeout at least

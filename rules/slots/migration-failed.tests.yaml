@@ -25,7 +25,7 @@ tests:
   - name: Redis does not retry what was cancelled
     given:
       slot_migration:
-        - { node: "h:1", name: a, direction: export, slots: "5-9", peer_id: t, result: failed, cause: disconnected,
+        - { node: "h:1", name: a, direction: export, slots: "5-9", peer_id: t, result: failed, cause: memory,
             age_seconds: 50 }
         - { node: "h:2", name: a, direction: import, slots: "5-9", peer_id: s, result: failed, cause: cancelled,
             age_seconds: 5 }
@@ -116,3 +116,11 @@ tests:
         - { origin: "h:1", target: "h:3", purpose: migration, variant: running,
             user: sync, result: no_permission, missing: "~*" }
     expect: [{ target: "h:2", cause: permissions, user: sync, permissions: "~*" }, { target: "h:3", cause: silent }]
+  - name: a migration was cancelled after ten seconds, and another one was repeated with half of its slots
+    given:
+      slot_migration:
+        - { node: "h:1", name: a, direction: export, peer_id: bb, slots: "0-9", cause: other, age_seconds: 14 }
+        - { node: "h:2", name: a, direction: import, peer_id: aa, slots: "0-9", cause: cancelled, age_seconds: 4 }
+        - { node: "h:3", name: b, direction: export, peer_id: bb, slots: "20-29", cause: memory, age_seconds: 60 }
+        - { node: "h:3", name: c, direction: export, peer_id: bb, slots: "20-24", result: done, age_seconds: 30 }
+    expect: []

@@ -30,10 +30,11 @@ sql: |
       AND m.peer_id <> ''
       AND NOT EXISTS (
         SELECT 1 FROM slot_migration AS d
-        WHERE d.result = 'done' AND d.slots = m.slots AND d.age_seconds <= m.age_seconds
+        -- The migration may have been repeated in parts, so compare only the first slot.
+        WHERE d.result = 'done' AND CAST(d.slots AS INTEGER) = CAST(m.slots AS INTEGER)
+            AND d.age_seconds <= m.age_seconds
           -- When one node cancels a migration, the other node reports a failure. Skip these failures.
           OR d.name = m.name AND d.cause = 'cancelled' AND m.cause IN ('disconnected', 'other')
-            AND d.age_seconds >= m.age_seconds - 2
       )
   )
   SELECT m.source AS source, m.target AS target, m.slots AS slots, m.text AS text, m.reporter AS reporter,

@@ -30,7 +30,7 @@ sql: |
     -- wrong-data-file reports the node instead.
     SELECT e.node, NULL, 'deleted', e.file, e.text FROM log_event AS e
     JOIN info AS i ON i.node = e.node AND i.field = 'rdb_saves' AND i.value = '0'
-    JOIN persistence AS p ON p.node = e.node AND p.aof_enabled = 0
+    JOIN persistence AS p ON p.node = e.node AND p.aof_enabled = 0 AND p.loaded_keys IS NOT 0
     WHERE e.kind = 'keys-of-foreign-slot' AND e.since_start = 1 AND e.count < 200 AND e.text LIKE '%deleting%'
   )
   SELECT a.node AS node, MIN(a.how) AS how, a.target AS target, a.log AS log, a.text AS text

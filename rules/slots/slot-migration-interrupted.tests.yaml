@@ -9,7 +9,7 @@ tests:
       node:
         - { node: "h:9001", id: aa, role: master, host: h, port: 9001 }
         - { node: "h:9002", id: bb, role: master, host: h, port: 9002 }
-    expect: [{ node: "h:9001", slot: 42, keys_here: 5, keys_there: 7, peer_port: 9002 }]
+    expect: [{ node: "h:9001", slot: 42, keys_here: 5, keys_there: 7 }]
   - name: one half only, which is another finding
     given:
       open_slot:
@@ -76,3 +76,79 @@ tests:
         - { node: "h:1", slot: 43, direction: migrating, partner_open: 1, keys_there: 5 }
       node: [{ node: "h:1", role: master }]
     expect: []
+  - name: the target runs an older version
+    given:
+      open_slot: &stalled
+        - { node: "h:1", slot: 42, direction: migrating, peer: "h:2", partner_open: 1, keys_here: 5, keys_there: 0 }
+      node: [{ node: "h:1", role: master, rdb_version: 12 }, { node: "h:2", rdb_version: 10 }]
+    expect: [{ case: older_target }]
+  - name: MIGRATE was sent without a password, and an application once got BUSYKEY
+    given:
+      open_slot: *stalled
+      node: &nodes [{ node: "h:1", role: master, rdb_version: 10 }, { node: "h:2", rdb_version: 12 }]
+      command_stat: &rejected
+        - { node: "h:1", command: migrate, calls: 3, failed: 3 }
+        - { node: "h:2", command: restore-asking, calls: 0, rejected: 3, failed: 0 }
+        - { node: "h:2", command: restore, calls: 1, rejected: 0, failed: 1 }
+      error_stat:
+        - { node: "h:2", error: NOAUTH, count: 3 }
+        - { node: "h:2", error: BUSYKEY, count: 1 }
+        - { node: "h:1", error: OOM, count: 1 }
+    expect: [{ case: login, reason: login }]
+  - name: the target is out of memory, and a client once lacked a password, so the cause is unknown
+    given:
+      open_slot: *stalled
+      node: *nodes
+      command_stat: *rejected
+      error_stat: [{ node: "h:2", error: NOAUTH, count: 1 }, { node: "h:2", error: OOM, count: 3 }]
+    expect: [{ case: null, reason: null }]
+  - name: the target has a key already
+    given:
+      open_slot: *stalled
+      node: *nodes
+      command_stat:
+        - { node: "h:1", command: migrate, calls: 1, failed: 1 }
+        - { node: "h:2", command: restore-asking, calls: 1, rejected: 0, failed: 1 }
+      error_stat: [{ node: "h:2", error: BUSYKEY, count: 1 }]
+    expect: [{ reason: busy_key }]
+  - name: the errors of the target are from the migration of another source
+    given:
+      open_slot: *stalled
+      node: *nodes
+      command_stat:
+        - { node: "h:1", command: migrate, calls: 1, failed: 0 }
+        - { node: "h:1", command: get, calls: 1, failed: 1 }
+        - { node: "h:3", command: migrate, calls: 1, failed: 1 }
+        - { node: "h:2", command: restore-asking, calls: 1, rejected: 0, failed: 1 }
+      error_stat: [{ node: "h:2", error: BUSYKEY, count: 1 }]
+    expect: [{ reason: null }]
+  - name: in a capture, a leftover key on the target
+    given:
+      traffic_error: &errors
+        - { client: c, node: "h:1", command: MIGRATE, code: ERR, count: 1, first_frame: 9, last_frame: 9 }
+        - { client: h, node: "h:2", command: RESTORE-ASKING, code: BUSYKEY, last_frame: 8 }
+      traffic_command: [{ client: c, node: "h:1", command: MIGRATE, first_frame: 5, last_frame: 5 }]
+    expect: [{ case: capture, source: "h:1", target: "h:2", code: BUSYKEY }]
+  - name: in a capture, a second attempt succeeded
+    given:
+      traffic_error: *errors
+      traffic_command: [{ client: c, node: "h:1", command: MIGRATE, first_frame: 5, last_frame: 12 }]
+    expect: []
+  - name: in a capture, the last MIGRATE succeeded after others had failed, and another command fails
+    given:
+      traffic_error:
+        - { client: c, node: "h:1", command: MIGRATE, code: IOERR, last_frame: 9 }
+        - { client: c, node: "h:1", command: GET, code: WRONGTYPE, last_frame: 20 }
+      traffic_command:
+        - { client: c, node: "h:1", command: MIGRATE, first_frame: 5, last_frame: 12 }
+        - { client: c, node: "h:1", command: PING, first_frame: 1, last_frame: 1 }
+        - { client: c, node: "h:2", command: MIGRATE, first_frame: 2, last_frame: 2 }
+        - { client: d, node: "h:1", command: MIGRATE, first_frame: 3, last_frame: 3 }
+    expect: []
+  - name: in a capture, MIGRATE times out, and an earlier BUSYKEY is unrelated
+    given:
+      traffic_error:
+        - { client: c, node: "h:1", command: MIGRATE, code: IOERR, last_frame: 9 }
+        - { client: h, node: "h:2", command: RESTORE-ASKING, code: BUSYKEY, last_frame: 2 }
+      traffic_command: [{ client: c, node: "h:1", command: MIGRATE, first_frame: 5, last_frame: 5 }]
+    expect: [{ reason: io, target: null }]

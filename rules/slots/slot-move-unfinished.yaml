@@ -22,7 +22,7 @@ explain: |
   source got the command: it has dropped the slot, and no node claims it.
   To check manually: the target still shows the slot as importing, and the source does not list the slot.
 breaks: [agreement, slot_owners, routing]
-explains: [slots/slot-owner-dropped, slots/slot-open-importing-only]
+explains: [slots/slot-owner-dropped, slots/slot-half-open]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}-<-{peer_id}]" }
   - { source: "{peer:node} CLUSTER NODES", text: "{slot} belongs to {node}" }

@@ -14,7 +14,7 @@ sql: |
   LEFT JOIN node AS n ON n.node = c.node
   LEFT JOIN node AS o ON o.node = c.other
 message: "{node:node} and {other:node} both claim to own {slot_count:plural(slot)} ({slots:slots})"
-impact: "Both masters accept writes for these slots. The writes on one of them will be lost when the conflict is
+impact: "Both masters may accept writes for these slots. The writes on one of them will be lost when the conflict is
   resolved."
 explain: |
   Each of the two masters lists the slots in its own line of CLUSTER NODES. As soon as they exchange messages, the
@@ -52,7 +52,7 @@ fix:
         if: keys = 0
         run: CLUSTER SETSLOT {first_slot} NODE {other.id}
       - text: Set NEW_OWNER to the node whose keys you want to keep, and raise its config epoch. The other node then
-          gives up the slots.
+          gives up the slots. After a failover, that is the new master, because the old master lacks the later writes.
         if: not keys = 0
         on: NEW_OWNER
         run: CLUSTER BUMPEPOCH

@@ -38,3 +38,9 @@ tests:
       node: [{ node: "h:2", role: master }, { node: "h:3", state: refused }, { node: "h:4", role: replica }]
       member: [{ id: cc, node: "h:3", answered: 0, fail_votes: 5, observers: 5 }]
     expect: []
+  - name: the target refuses only rcdoctor's connections, and the keys keep moving
+    given:
+      open_slot: [{ node: "h:1", slot: 42, direction: migrating, peer_id: bb, peer: "h:2" }]
+      node: [{ node: "h:1", role: master }, { node: "h:2", state: refused }]
+      member: [{ id: bb, answered: 0, fail_votes: 0, observers: 2, elsewhere: 1 }]
+    expect: []

@@ -13,7 +13,8 @@ sql: |
   JOIN node AS n ON n.node = o.node AND n.role = 'master'
   LEFT JOIN node AS p ON p.node = o.peer
   LEFT JOIN member AS m ON m.id = o.peer_id
-  WHERE o.peer IS NULL OR p.state = 'refused' OR (m.answered = 0 AND m.fail_votes * 2 > m.observers)
+  WHERE o.peer IS NULL OR p.state = 'refused' AND m.elsewhere IS NOT 1
+    OR (m.answered = 0 AND m.fail_votes * 2 > m.observers)
   GROUP BY o.node, o.peer_id, o.direction, o.owner
 message: "Slot {slot} is stuck in the {direction} state on {node:node}: the other node in the migration (node ID
   {peer_id}) is down or was removed"

@@ -31,7 +31,7 @@ explain: |
 symptom: true
 symptom_of: [slot_owners]
 breaks: [service]
-explains: [slots/partial-coverage-served, slots/keys-in-unowned-slot, operations/manual-slot-edit-in-history]
+explains: [slots/keys-in-unowned-slot, operations/manual-slot-edit-in-history]
 replaces: [traffic/slots-uncovered, traffic/slot-not-served]
 evidence:
   - { source: "CLUSTER NODES of all nodes", text: "slots {slots:slots}: not assigned to any node" }

@@ -29,7 +29,8 @@ evidence:
   - { source: "{observer:node} CLUSTER NODES", text: "{slots} of {seen_owner}, epoch {seen_epoch}" }
   - { source: "{owner:node} CLUSTER NODES, own line", text: "{slots}, epoch {owner_epoch}" }
 falsepositives:
-  - "A failover or a reshard is running. The change propagates in one or two rounds of gossip (a second or two)."
+  - "A failover or a reshard is running. The change propagates within a second or two."
+  - "CLUSTER ADDSLOTS was just run. Such a claim can take half of cluster-node-timeout to reach all nodes."
   - "The node does not know the owner at all. See membership-asymmetric."
 references: ["redis/redis#3776", "redis/redis#2969", "redis/redis#12336", "redis/redis#10729"]
 fix:

@@ -18,3 +18,13 @@ tests:
       shard: [{ master: "h:9001", slot_count: 12288 }, { master: "h:9002", slot_count: 4096 }]
       open_slot: [{ node: "h:9001", slot: 1, direction: migrating }]
     expect: []
+  - name: the master with the most slots also uses the most memory
+    given:
+      shard: [{ master: "h:1", slot_count: 12000 }, { master: "h:2", slot_count: 4384 }]
+      memory: [{ node: "h:1", used_bytes: 900 }, { node: "h:2", used_bytes: 300 }]
+    expect: [{ most: "h:1", case: uneven_memory }]
+  - name: both masters use the same memory, as in a full cache
+    given:
+      shard: [{ master: "h:1", slot_count: 12000 }, { master: "h:2", slot_count: 4384 }]
+      memory: [{ node: "h:1", used_bytes: 900 }, { node: "h:2", used_bytes: 900 }, { node: "h:3", used_bytes: 9 }]
+    expect: [{ most: "h:1", case: null }]

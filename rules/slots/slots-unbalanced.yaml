@@ -5,22 +5,27 @@ for: cluster
 key: []
 subjects: [most]
 sql: |
-  SELECT COUNT(*) AS owners, MAX(s.slot_count) AS most_slots, MIN(s.slot_count) AS least_slots,
-    16384 / COUNT(*) AS share,
-    (SELECT o.master FROM shard AS o ORDER BY o.slot_count DESC, o.master LIMIT 1) AS most,
-    (SELECT o.master FROM shard AS o ORDER BY o.slot_count, o.master LIMIT 1) AS least
-  FROM shard AS s
-  -- Report a master that owns over 20% more slots than the average. redis-cli rebalances at a difference of 2%, but a
-  -- difference that small does not justify a reshard.
-  HAVING MAX(s.slot_count) * 5 * COUNT(*) > 16384 * 6 AND SUM(s.slot_count) = 16384
-    AND NOT EXISTS (SELECT 1 FROM open_slot AS o)
+  WITH spread AS (
+    SELECT MAX(s.slot_count) AS most_slots, MIN(s.slot_count) AS least_slots, 16384 / COUNT(*) AS share,
+      (SELECT o.master FROM shard AS o ORDER BY o.slot_count DESC, o.master LIMIT 1) AS most,
+      (SELECT o.master FROM shard AS o ORDER BY o.slot_count, o.master LIMIT 1) AS least, COUNT(*) AS owners
+    FROM shard AS s
+    -- Report a master that owns over 20% more slots than the average. redis-cli rebalances at a difference of 2%, but a
+    -- difference that small does not justify a reshard.
+    HAVING MAX(s.slot_count) * 5 * COUNT(*) > 16384 * 6 AND SUM(s.slot_count) = 16384
+      AND NOT EXISTS (SELECT 1 FROM open_slot AS o)
+  )
+  SELECT s.*, IIF(b.used_bytes * 4 < a.used_bytes * 3, 'uneven_memory', NULL) AS "case"
+  FROM spread AS s
+  LEFT JOIN memory AS a ON a.node = s.most
+  LEFT JOIN memory AS b ON b.node = s.least
 message: "{most:node} owns {most_slots:plural(slot)}, compared with {share:number} per master in an even distribution"
-impact: "This master gets more keys and load than the other masters, and will run out of memory first."
+impact: "This master gets more keys and load than the other masters, unless hash tags concentrate the keys
+  elsewhere."
 explain: |
   Unless hash tags are used, keys are distributed evenly over the slots. A master's share of the slots therefore
   determines its share of the data and load.
   To check manually: redis-cli --cluster info.
-breaks: [memory]
 evidence:
   - { source: "CLUSTER NODES", text: "{most} {most_slots}, {least} {least_slots}" }
 falsepositives:
@@ -35,3 +40,7 @@ fix:
       - text: Rebalance the slots with redis-cli when traffic is low.
         cli: --cluster rebalance {most}
         optional: true
+cases:
+  # The slots explain a lack of memory only if the smallest master uses clearly less.
+  uneven_memory:
+    breaks: [memory]

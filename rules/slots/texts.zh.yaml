@@ -1,21 +1,21 @@
-create-with-hostnames:
-  title: CLUSTER MEET 失败，可能是因为使用了主机名
-  message: "{node:node} 上的 CLUSTER MEET 失败过，它仍然不认识任何节点"
-  impact: 这个节点不在任何集群中；redis-cli --cluster create 会永远等它加入。
-  explain: "CLUSTER MEET 需要 IP 地址和端口。主机名会以 “ERR Invalid node address specified” 被拒绝，超出范围的端口\
-    也一样。可以向客户端公布名称（cluster-announce-hostname，7.0 起），但节点之间用地址联系。手动查看：INFO \
-    commandstats 中 cluster|meet 的 failed_calls。"
-  fix:
-    - 用 IP 地址而不是主机名让节点互相认识。PEER_IP 和 PEER_PORT 是另一个节点的地址和客户端端口。
 data-unbalanced:
   title: 一个主节点的键占比远高于其槽占比
   message: "{node:node} 以 {slot_percent}% 的槽持有全部键的 {percent}%"
-  impact: 它会最先被填满；只要这些键在同一个槽中，怎么迁移都没有用。
-  explain: "哈希标签（花括号中的部分）相同的键落在同一个槽中。标签就是为此而设的，但如果大多数键都有同一个标签，大\
-    部分数据就在一个主节点上。槽可以移动，但一个槽不能拆分。手动查看：每个主节点的 DBSIZE；对它的槽执行 CLUSTER \
+  impact: 如果键的大小相近，这个主节点需要的内存比其他主节点多。
+  explain: "哈希标签（花括号中的部分）相同的键落在同一个槽中。标签就是为此而设的，但如果大多数键都有同一个标签，大部\
+    分数据就在一个主节点上。槽可以移动，但一个槽不能拆分。手动查看：每个主节点的 DBSIZE；对它的槽执行 CLUSTER \
     COUNTKEYSINSLOT 可以找到最重的。"
   fix:
     - 找出键最多的哈希标签，换成更细的标签，例如每个用户一个。
+  cases:
+    hash_tag:
+      message: "{node:node} 持有全部键的 {percent}%"
+      cause: "{slot_keys:number} 个键的哈希标签映射到槽 {slot}"
+      impact: 槽不能拆分，所以增加分片或 reshard 都不能分散这些键。
+    capture:
+      title: 一个哈希标签占了很大比例的请求
+      message: "{node:node} 上槽 {slot} 中带哈希标签的键占抓到的键请求的 {percent}%（{requests:number} 个请求）"
+      impact: 槽不能拆分，所以增加分片或 reshard 都不能分散它的负载。
 keys-in-unowned-slot:
   title: 主节点持有不属于自己的槽的键
   message: "{node:node} 持有属于他人的槽中的 {keys:number} 个键：{slots:slots}"
@@ -27,26 +27,18 @@ keys-in-unowned-slot:
     - 把这些键迁移给槽的属主
     - 从这个槽开始，列出每个槽中的键。迁移或删除之前，先检查槽的所有者是否有更新的同名键。
     - 以键名作为 KEY_NAME，逐个迁移所有者缺少的键，然后重新关闭该槽。如果所有者要求密码，请加上 AUTH 选项。
-migrate-before-target-ready:
-  title: 正在把槽迁到一个尚未就绪的节点
-  message: "{node:node} 正在导入 {slots:number} 个槽，但它自己的 cluster_state 是 fail"
-  impact: 被（ASK）引到那里的客户端会收到 CLUSTERDOWN。
-  explain: "刚加入或刚启动的节点，在听到多数主节点一段时间之前，状态一直是 fail。立即开始的 reshard 会过早地把客户\
-    端引向它。手动查看：目标节点上的 CLUSTER INFO。"
-  fix:
-    - 等目标节点报告 cluster_state:ok 后再继续迁移。
 migrate-big-key-stall:
-  title: 迁移大键使节点长时间停顿
+  title: 迁移一个键使节点长时间停顿
   message: "{node:node} 执行一次 {command} 用了 {longest_ms:number} 毫秒，而它的 cluster-node-timeout 为 \
     {timeout_ms:number} 毫秒"
   impact: 那么久不应答任何人的节点会被标记为 FAIL，于是在迁移途中发生故障转移。
   explain: "键是整体移动的：源节点打包，目标节点解包，期间两者都不做别的事。一个键有数百万个成员时需要几秒钟。\
-    MIGRATE 有自己的超时（redis-cli 为 60 秒，使用 --cluster-timeout 时更短），超时后键可能在两边都存在。手动查看：参\
-    与 reshard 的两个节点上的 SLOWLOG GET，以及大键的 MEMORY USAGE。"
+    MIGRATE 有自己的超时（redis-cli 为 60 秒，使用 --cluster-timeout 时更短），超时后键可能在两边都存在。手动查看：\
+    参与 reshard 的两个节点上的 SLOWLOG GET，以及大键的 MEMORY USAGE。"
   fix:
-    - 找出大键，拆分之后再继续 reshard。
-    - "如果无法拆分，请在所有节点上调大节点超时，并为 reshard 工具设置不短于它的超时。\
-      完成后把节点超时恢复为 {timeout_ms} ms。"
+    - 查找大键，拆分之后再继续 reshard。如果没有大键，请检查目标节点为什么响应缓慢。
+    - "如果无法拆分，请在所有节点上调大节点超时，并为 reshard 工具设置不短于它的超时。完成后把节点超时恢复为 \
+      {timeout_ms} ms。"
 migration-failed:
   title: 服务器之间的槽迁移失败
   message: "槽 {slots:slots} 无法从 {source:node} 迁移到 {target:node}"
@@ -86,28 +78,6 @@ migration-failed:
   cases:
     retrying:
       impact: 目标节点会不断重试，因此这些槽随时可能迁移；在此之前键留在源节点。
-one-slot-holds-most:
-  title: 一个槽占了主节点的大部分键
-  message: "槽 {slot} 中有 {node:node} 全部键的 {percent}%（{slot_keys:number} 个）：它们的名字有相同的哈希标签"
-  impact: 槽不能拆分：增加分片或 reshard 都不能减轻这个节点的负载或内存。
-  explain: "只有名字中第一对花括号之间的部分决定槽，所以标签相同的键永远在一起。哈希标签是给少数必须一起修改的键用\
-    的，例如同一个用户的键。所有键都带的标签会把集群变成一台服务器。在抓包中，对这个槽的请求几乎都带有标签；键名不会保\
-    存。手动查看：对几个键执行 CLUSTER KEYSLOT；CLUSTER COUNTKEYSINSLOT。"
-  fix:
-    - 找出键最多的哈希标签，换成更细的标签，例如每个用户一个。
-    - 槽无法拆分，在此之前请确保该节点有足够的内存。
-  cases:
-    capture:
-      title: 一个哈希标签占了很大比例的请求
-      message: "{node:node} 上槽 {slot} 中带哈希标签的键占抓到的键请求的 {percent}%（{requests:number} 个请求）"
-partial-coverage-served:
-  title: 有槽下线，而各节点若无其事地继续服务
-  message: "{nodes:number} 个节点在 16384 个槽中只有 {slots_ok} 个正常时仍报 cluster_state:ok"
-  impact: "只看 cluster_state 的监控什么也看不到；客户端访问 {missing:number} 个槽的键会出错。"
-  explain: "cluster-require-full-coverage no 表示其他槽下线时，节点继续服务自己的槽。这常常是对的：大部分数据仍然可\
-    用。但这时无论缺什么，cluster_state 都是 ok，所以必须单独监控缺失的槽：CLUSTER INFO 中的 cluster_slots_ok。"
-  fix:
-    - 修复有关无主槽或分片宕机的问题。监控 cluster_slots_ok，而不是 cluster_state。
 slot-already-busy:
   title: 不属于任何集群的节点已经声称拥有槽
   message: "{node:node} 不认识任何其他节点，却声称拥有 {slots_owned:number} 个槽"
@@ -126,6 +96,35 @@ slot-already-busy:
       message: "{node:node} 已有键，或已认识其他节点"
       fix:
         - 重置节点之前，先检查其数据或 nodes.conf 是否属于一个正常工作的集群。
+slot-half-open:
+  title: 槽迁移只在两个节点中的一个上处于打开状态
+  message: 槽 {slot} 在 {node:node} 上停留在 {direction} 状态：{unmatched}它
+  impact: "{effect}"
+  words:
+    unmatched:
+      importing: 源节点 {peer:node} 并没有迁出
+      migrating: 目标节点 {peer:node} 并没有导入
+    effect:
+      redirect_loop: 源节点上没有的键会被重定向（ASK）到 {peer:node}，并在那里失败。reshard 无法进行。
+      keys_hidden: 客户端访问不到该槽在 {node:node} 上的键，reshard 也无法进行。
+      none: 客户端不受影响，但 reshard 无法进行。
+  explain: "迁移一个槽时，目标节点设为 importing，源节点设为 migrating。然后逐个迁移键，源节点对自己没有的键用 ASK \
+    重定向客户端。现在只设置了其中一个状态。如果只有源节点在迁出，目标节点会把客户端重定向回来。如果只有目标节点在导\
+    入，没有客户端会被送到那里，目标节点上的键就访问不到。这个状态不会自动清除，中断的 reshard 会留下它。例如，\
+    redis-trib.rb 配合较新的 Ruby gem 会在第一个有键的槽上中止。手动查看：CLUSTER NODES 中节点自己那一行的末尾有 [\
+    42->-ID] 或 [42-<-ID]。打开的槽只出现在这一行，所以要查询每个节点。在两个节点上执行 CLUSTER COUNTKEYSINSLOT 可以\
+    看到键在哪里。"
+  fix:
+    - 在只有属主持有该槽的键时清除迁移状态
+    - 只有属主持有这个槽的键，可以直接清除迁移状态。
+    - 在目标节点上把该槽设为 importing，使客户端能找到已经迁移的键。
+    - "不要清除迁移状态，否则客户端会访问不到一些键。请查看并确认迁移这些键的修复。如果某个键在两个节点上都存在，该\
+      修复会保留两个值。"
+    - 如果 rcdoctor 无法迁移这些键，请以该槽的每个键作为 KEY_NAME 逐个迁移。如果所有者要求密码，请加上 AUTH 选项。
+    - 对 {slots:slots} 中的每个槽重复此操作。
+  cases:
+    many:
+      message: "{slot_count:number} 个槽（{slots:slots}）在 {node:node} 上停留在 {direction} 状态：{unmatched}它们"
 slot-move-unfinished:
   title: 槽的迁移在最后一步之前停止
   message: "槽 {slot} 不属于任何节点"
@@ -138,82 +137,74 @@ slot-move-unfinished:
     - "让 {node} 拥有槽 {slot}"
 slot-migration-interrupted:
   title: 一个槽的迁移停住了
-  message: "槽 {slot} 正从 {node:node} 迁往 {peer:node}，但没有键在移动"
-  impact: 客户端访问它的键要多一次往返（ASK），涉及其中多个键的命令会以 TRYAGAIN 失败。
+  message: 槽 {slot} 从 {node:node} 到 {peer:node} 的迁移停住了
+  impact: "客户端访问已迁移的键要多一次往返（ASK），多键命令可能以 TRYAGAIN 失败。在源节点上用 BLPOP 等待的客户端不\
+    会被重定向，因此收不到推入目标节点的元素。"
   explain: "移动的两半都处于打开状态：源节点为 migrating，目标节点为 importing。在 reshard 期间这是正常的，键会从一\
-    边流向另一边。这里两秒内两个节点上都没有成功的 MIGRATE 或 RESTORE：执行移动的程序已经不在，或正忙于一个非常大\
-    的键。手动查看：在源节点上执行两次 INFO commandstats，比较 cmdstat_migrate 的调用次数。"
+    边流向另一边。这里两秒内两个节点上都没有成功的 MIGRATE 或 RESTORE：执行移动的程序已经不在，或正忙于一个非常大的\
+    键。手动查看：在源节点上执行两次 INFO commandstats，比较 cmdstat_migrate 的调用次数。工具遇到目标节点的第一个错\
+    误就会停止。MIGRATE 需要有权执行 RESTORE 的用户的凭据，而 redis-trib.rb 不发送凭据。BUSYKEY 表示两个节点都有这个\
+    键。较旧的目标节点读不了较新源节点的 RDB 格式。"
   fix:
     - 完成迁移：先迁剩下的键，再迁槽本身
     - 确认没有仍在运行的 reshard。不要手动关闭该槽，否则已迁移的键将无法访问。
     - 从源节点的配置文件中删除针对 MIGRATE 的 rename-command 行。重启源节点后生效。
     - 如果某个键在两个节点上都存在，请查看并确认同时保留两个值的修复。
-    - "否则，以有权执行 MIGRATE 的用户逐个迁移剩余的键 KEY_NAME，然后重新修复。\
-      如果目标节点要求密码，请加上 AUTH2 选项。"
+    - "否则，以有权执行 MIGRATE 的用户逐个迁移剩余的键 KEY_NAME，然后重新修复。如果目标节点要求密码，请加上 AUTH2 选\
+      项。"
   cases:
     many:
-      message: "{slot_count:number} 个槽正从 {node:node} 迁往 {peer:node}，但没有键在移动：{slots:slots}"
+      message: "{slot_count:number} 个槽（{slots:slots}）从 {node:node} 到 {peer:node} 的迁移停住了"
+      cause: "{reason}"
     migrate_disabled:
-      message: "槽 {slot} 正从 {node:node} 迁往 {peer:node}，但没有键在移动：那里禁用了 MIGRATE（rename-command）"
+      message: 槽 {slot} 从 {node:node} 到 {peer:node} 的迁移停住了
+      cause: 源节点禁用了 MIGRATE（rename-command）
     reported:
       title: 槽迁移尚未完成
       message: "{node:node} 上有 {slot_count:number} 个槽处于打开状态：{slots:slots}"
       fix:
         - 两个节点都可能持有该槽的键，不要手动关闭它。如果没有正在运行的 reshard，请查看完成迁移的计划。
+    older_target:
+      message: 槽 {slot} 从 {node:node} 到 {peer:node} 的迁移停住了
+      cause: 目标节点的版本是 {target_version}，无法读取版本 {source_version} 的 RDB 格式
+      fix:
+        - 把 {peer} 升级到 {source_version}，然后查看完成迁移的计划。
+    capture:
+      title: MIGRATE 失败，槽迁移卡住
+      message: "{source:node} 无法迁移键：{reason}（{code}）；尝试了 {count:number} 次，首次在第 {first_frame} 帧"
+      impact: 该槽停留在迁移一半的状态：客户端收到 ASK，多键命令以 TRYAGAIN 失败。
+      fix:
+        - 调大目标节点的 maxmemory，或释放其内存。
+        - 确认源节点能访问目标节点的客户端端口，且没有大到会导致超时的键。
+        - 用 Wireshark 查看第 {first_frame} 帧中的错误，并排除其原因。
+        - 查看完成迁移的计划。它会比较两个节点上都存在的键。
+  cause: "{reason}"
+  words:
+    reason:
+      busy_key: 目标节点已有同名的键（BUSYKEY）
+      memory: 目标节点已达到 maxmemory
+      login: 目标节点拒绝了 MIGRATE 的凭据或权限
+      io: 目标节点不可达，或某个键太大而超时
+      other: 目标节点拒绝接收这些键
 slot-multiple-owners:
   title: 两个主节点声称拥有相同的槽
   message: "{node:node} 和 {other:node} 都声称拥有 {slot_count:number} 个槽：{slots:slots}"
-  impact: 两者都接受这些槽的写入；争执解决之后，其中一方接受的写入会丢失。
+  impact: 两者都可能接受这些槽的写入；冲突解决之后，其中一方接受的写入会丢失。
   explain: "两个节点都在 CLUSTER NODES 自己的行中声称拥有这些槽。它们一旦能互相通信，配置纪元较低的一方就会让出。如\
-    果一直这样，说明它们听不到对方（分区，或两个集群被连在一起），或者纪元相同。解决之前，先看键在哪里：除非只有另一方\
-    有键，否则纪元较高的一方是对的。手动查看：两个节点上 CLUSTER NODES 中标有 myself 的行。"
+    果一直这样，说明它们听不到对方（分区，或两个集群被连在一起），或者纪元相同。解决之前，先看键在哪里：除非只有另一\
+    方有键，否则纪元较高的一方是对的。手动查看：两个节点上 CLUSTER NODES 中标有 myself 的行。"
   fix:
     - 裁定槽归谁：配置纪元高的一方，除非只有另一方持有键
     - 停止写入这些槽，并从这个槽开始对比两个节点上的键。失去槽的节点会删除自己在该槽中的键，请先备份。
     - "{node} 在这些槽中没有键，请把每个槽都分配给 {other}。"
-    - 提升要保留其键的节点 NEW_OWNER 的配置纪元，另一个节点随后会放弃这些槽。
+    - "提升要保留其键的节点 NEW_OWNER 的配置纪元，另一个节点随后会放弃这些槽。如果发生过故障转移，应选择新的主节点，\
+      因为旧的主节点缺少之后的写入。"
   cases:
     capture:
-      message: "{node:node}（纪元 {epoch}）和 {other:node}（纪元 {other_epoch}）都声称拥有 {slot_count:number} \
-        个槽：{slots:slots}，第 {frame} 帧"
+      message: "{node:node}（纪元 {epoch}）和 {other:node}（纪元 {other_epoch}）都声称拥有 {slot_count:number} 个槽：\
+        {slots:slots}，第 {frame} 帧"
       fix:
         - 停止写入这些槽。查看修复计划，它会先检查键在哪里，再选择所有者。
-slot-open-importing-only:
-  title: 一个槽半开：有节点在等待导入，却没有节点在迁出
-  message: "{node:node} 上的槽 {slot} 半开：正从 {peer:node} 导入，而对方并没有迁出"
-  impact: "该槽在 {node:node} 上的键，客户端访问不到；迁移会停在这个槽上。"
-  explain: "移动槽时，目标设为 importing，源设为 migrating，然后逐个移动键。两半都打开时，源节点用 ASK 把客户端重定\
-    向到目标，所以已移走的键仍能找到。这里只剩下 importing 的一半：槽的属主不知道槽在迁移，从不重定向，所以已在目标节点\
-    上的键虽然存在，却访问不到。中断的 reshard 会留下这种状态；redis-trib.rb 配合较新的 Ruby gem 时，会在第一个有键的槽\
-    上这样中断。手动查看：目标节点的 CLUSTER NODES 在自己那一行的末尾显示例如 [42-<-ID]；在那里执行 CLUSTER \
-    COUNTKEYSINSLOT，可以知道它是否有键。如果没有，关闭这个槽不会有其他影响。"
-  fix:
-    - 在本节点没有该槽的键时关闭这个槽
-    - 该节点没有这个槽的键，可以直接关闭该槽。
-    - 列出导入节点上该槽的键。在它们迁移到 {owner} 之前不要关闭该槽，否则这些键将一直无法访问。
-    - 如果某个键在两个节点上都存在，请查看并确认同时保留两个值的修复。
-    - 以键名作为 KEY_NAME 逐个迁移其余的键，然后重新扫描。如果所有者要求密码，请加上 AUTH 选项。
-    - 对 {slots:slots} 中的每个槽重复此操作。
-  cases:
-    many:
-      message: "{node:node} 上有 {slot_count:number} 个槽半开，正从 {peer:node} 导入，而对方并没有迁出：{slots:slots}"
-slot-open-migrating-only:
-  title: 一个槽半开：有节点在迁出，却没有节点在导入
-  message: "{node:node} 上的槽 {slot} 半开：正迁往 {peer:node}，而对方并没有导入"
-  impact: "这里没有的键会应答 ASK，然后在 {peer:node} 处失败；迁移和 redis-cli --cluster fix 会停在这个槽上。"
-  explain: "移动槽时，先把目标设为 importing，再把源设为 migrating，然后逐个移动键，最后把槽交给目标。槽打开期间，\
-    客户端请求已移走的键时，源节点用 ASK 把它引向目标。这里只有源节点打开：目标并不等待这个槽，所以会把客户端送回去。通\
-    常是移动槽的程序退出了，或者有人只在一边执行了 CLUSTER SETSLOT。它不会自行恢复。手动查看：源节点的 CLUSTER NODES 在\
-    自己那一行的末尾显示例如 [42->-ID]。打开的槽只显示在这一行，所以必须查询每个节点。在两边执行 CLUSTER \
-    COUNTKEYSINSLOT，可以知道键在哪里。"
-  fix:
-    - 在另一侧没有该槽的键时关闭这个槽
-    - 目标节点没有这个槽的键，可以直接关闭该槽。
-    - 关闭该槽会使已在目标节点上的键无法访问。请在目标节点上也打开该槽，然后查看并确认完成迁移的修复。
-    - 对 {slots:slots} 中的每个槽重复此操作。
-  cases:
-    many:
-      message: "{node:node} 上有 {slot_count:number} 个槽半开，正迁往 {peer:node}，而对方并没有导入：{slots:slots}"
 slot-open-to-gone-node:
   title: 一个槽半开，另一侧的节点已不存在
   message: "{node:node} 上的槽 {slot} 处于 {direction}，而另一侧 {peer_id} 已不存在"
@@ -318,17 +309,10 @@ slot-view-disagreement:
       impact: "客户端可能被引向错误的节点。"
       fix:
         - 槽变更后，各节点会在几秒内恢复一致。检查是否仍有节点不一致。
-slots-fragmented:
-  title: 主节点的槽分散成非常多的区间
-  message: "{node:node} 的 {slot_count:number} 个槽分散在 {ranges} 个区间"
-  impact: CLUSTER SLOTS、CLUSTER NODES 的应答和 nodes.conf 会变大，每个刷新槽映射的客户端的负担也随之增加。
-  explain: 多次小规模的 reshard 会使槽分散。这对数据无害，但客户端库在连接时和收到 MOVED 后要读取整个映射。
-  fix:
-    - 下次 reshard 时选择相邻的槽。不必仅为消除碎片而 reshard。
 slots-unbalanced:
   title: 槽分配不均
   message: "{most:node} 拥有 {most_slots:number} 个槽，均分应为 {share:number} 个"
-  impact: 它比其他节点承担更多的键和负载，并且最先被填满。
+  impact: 除非哈希标签把键集中到了别处，这个主节点得到的键和负载会比其他主节点多。
   explain: "键均匀地落入各个槽，所以除了哈希标签的影响，主节点的槽的比例就是它的数据和工作的比例。手动查看：\
     redis-cli --cluster info。"
   fix:
@@ -368,58 +352,14 @@ wrong-data-file:
     - 备份之后，停止每台数据集有误的服务器，不要保存。它启动以来接受的写入会丢失。
     - "把每台服务器自己的 RDB 文件或 AOF 目录放回其数据目录，保持 nodes.conf 不变，然后启动服务器。\
       其从节点随后会同步正确的数据集。"
-target-refuses-keys:
-  title: 槽迁移的目标节点拒绝接收键
-  message: "{target:node}（{version}）无法读取 {source:node}（{source_version}）的键"
-  cause: "RDB 格式对它来说太新"
-  impact: "槽 {slot} 一直处于迁移状态，每次迁移都会失败。"
-  words:
-    reason:
-      busy_key: 目标节点已有该键
-      memory: 目标节点已达到 maxmemory
-      login: 目标节点要求密码
-      io: 目标节点不可达，或某个键太大而超时
-      other: 目标节点拒绝接收这些键
-  explain: "reshard 用 MIGRATE 迁移键：源节点以客户端的身份连接目标节点，\
-    用 RESTORE-ASKING 发送每个键。工具遇到第一个错误就会停止，\
-    使该槽在两个节点上都保持打开。目标节点的应答说明了原因。“DUMP payload version or checksum are wrong”：\
-    源节点的 RDB 格式太新；槽可以迁到更新的服务器，但不能迁回。NOAUTH、WRONGPASS、NOPERM：\
-    MIGRATE 需要有 RESTORE 权限的认证信息（AUTH，6.0 起还有带用户的 AUTH2）；redis-trib.rb 不发送密码，\
-    6.0 之前的 redis-cli 不支持用户。BUSYKEY：两边都有同名的键，\
-    多半是因为之前的迁移在复制之后、删除之前中断。手动查看：源节点 INFO commandstats 中 migrate 的 failed_calls，\
-    以及目标节点的 INFO errorstats。"
-  fix:
-    - 把 {target} 升级到 {source_version}，然后查看完成迁移的计划。
-  cases:
-    login:
-      title: 键无法迁移，因为迁移方没有在目标节点认证
-      message: "从 {source:node} 到 {target:node} 的 MIGRATE 失败了 {failed:number} 次，目标节点拒绝认证（{errors}）；\
-        槽 {slot} 停留在迁移状态"
-      impact: "迁移无法继续：{slots:number} 个槽停在半途。"
-      fix:
-        - 使用有权在目标节点上执行 RESTORE 的用户完成迁移。先查看计划。
-    busy_key:
-      title: 键无法迁移，因为目标节点有同名的键
-      message: "{target:node} 以 BUSYKEY 拒绝了 {count:number} 个键，槽 {slot} 仍处于迁移状态"
-      impact: 迁移停在这些键上；它们存在两份。
-      fix:
-        - 目标节点上的值可能较新，不要覆盖这些键。查看并确认完成迁移的修复，值不同时它会同时保留两者。
-    capture:
-      title: MIGRATE 失败，槽迁移卡住
-      message: "{source:node} 无法迁移键：{reason}（{code}）；尝试了 {count:number} 次，首次在第 {first_frame} 帧"
-      impact: 该槽停留在迁移一半的状态：客户端收到 ASK，多键命令以 TRYAGAIN 失败。
-      fix:
-        - 调大目标节点的 maxmemory，或释放其内存。
-        - 确认源节点能访问目标节点的客户端端口，且没有大到会导致超时的键。
-        - 用 Wireshark 查看第 {first_frame} 帧中的错误，并排除其原因。
-        - 查看完成迁移的计划。它会比较两个节点上都存在的键。
 keys-deleted-with-slot:
   title: 槽迁移到其他节点时，主节点删除了其中的键
   message: "{node:node} 删除了它在被其他节点接管的 {slot_count:number} 个槽中剩余的键"
   impact: 这些键已丢失，从节点上也一样。
-  explain: "主节点失去一个槽时，会删除所有数据库中该槽剩余的键。redis-cli --cluster reshard 和 fix（7.2.11、8.8.0）只迁移 \
-    0 号数据库并报告成功，所以在启用了 cluster-databases 的 Valkey 9.1.0 上，其他数据库的键会丢失。valkey-cli 9.1.0 会迁\
-    移全部数据库。在最后一次 MIGRATE 之前对目标节点执行 CLUSTER SETSLOT NODE 也有同样的后果。该问题会显示一天。"
+  explain: "主节点失去一个槽时，会删除所有数据库中该槽剩余的键。redis-cli --cluster reshard 和 fix（7.2.11、8.8.0）\
+    只迁移 0 号数据库并报告成功，所以在启用了 cluster-databases 的 Valkey 9.1.0 上，其他数据库的键会丢失。valkey-cli \
+    9.1.0 会迁移全部数据库。在最后一次 MIGRATE 之前对目标节点执行 CLUSTER SETSLOT NODE 也有同样的后果。该问题会显示\
+    一天。只有 Valkey 会记录这种删除；Redis 7.2.11 和 8.8.0 删除这些键时不写日志。"
   fix:
     - 停止仍在运行的 reshard。
     - 在 {node} 及其从节点的 RDB 和 AOF 文件被重写之前备份它们，再从这些文件或更早的备份中恢复键。

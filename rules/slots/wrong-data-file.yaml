@@ -6,29 +6,38 @@ key: [node, other]
 subjects: [node, other]
 optional: [persistence]
 sql: |
-  WITH half AS MATERIALIZED (
+  WITH misplaced AS MATERIALIZED (
     -- When a server loads keys of another master's slots at startup, the server marks the slots as importing.
-    SELECT o.node AS node, o.owner AS owner, COUNT(*) AS slots, SUM(COALESCE(o.keys_here, 0)) AS keys
+    SELECT o.node AS node, o.owner AS owner, COUNT(*) AS slots, SUM(o.keys_here) AS keys
     FROM open_slot AS o
     WHERE o.direction = 'importing' AND o.partner_open = 0 AND o.owner IS NOT NULL
     GROUP BY o.node, o.owner
     UNION ALL
-    SELECT k.node, k.owner, k.slot_count, k.keys FROM stray_keys AS k
-    WHERE k.importing = 0 AND k.owner IS NOT NULL
-      -- The data file cannot be the cause if the node has more misplaced keys than it loaded at startup.
-      AND NOT EXISTS (SELECT 1 FROM persistence AS p WHERE p.node = k.node AND p.loaded_keys < k.keys)
+    SELECT k.node, k.owner, k.slot_count, k.keys FROM stray_keys AS k WHERE k.importing = 0 AND k.owner IS NOT NULL
+  ),
+  loaded AS MATERIALIZED (
+    SELECT m.node AS node, m.owner AS owner, m.slots AS slots
+    FROM misplaced AS m
+    JOIN node AS n ON n.node = m.node AND n.role = 'master'
+    LEFT JOIN persistence AS p ON p.node = m.node
+    -- A reshard migrates one slot at a time, so it cannot explain misplaced keys in 200 or more slots.
+    WHERE m.slots >= 200
+      -- A node's own file from before a reshard also has keys of other masters, but most of its keys are in place.
+      AND (SELECT SUM(o.keys) FROM misplaced AS o WHERE o.node = m.node) * 2 > COALESCE(p.loaded_keys, n.keys)
+      AND m.keys <= COALESCE(p.loaded_keys, m.keys)
   )
-  SELECT a.node AS node, a.owner AS other, MAX(a.slots) AS slots,
-    IIF(MAX(b.slots) >= 200, 'swapped', 'foreign') AS how
-  FROM half AS a
-  LEFT JOIN half AS b ON b.node = a.owner AND b.owner = a.node
-  -- A reshard migrates one slot at a time, so it cannot explain misplaced keys in 200 or more slots.
-  WHERE a.slots >= 200 AND (b.slots IS NULL OR b.slots < 200 OR b.node > a.node)
+  SELECT a.node AS node, a.owner AS other, MAX(a.slots) AS slots, IIF(b.node IS NULL, 'foreign', 'swapped') AS how
+  FROM loaded AS a
+  LEFT JOIN loaded AS b ON b.node = a.owner AND b.owner = a.node
+  WHERE b.node IS NULL OR b.node > a.node
   GROUP BY a.node, a.owner
   UNION ALL
-  -- At startup, Valkey deletes the keys in slots that other masters own, and logs the deletion.
+  -- Valkey and Redis 8.8 delete the keys of other masters' slots at startup, and log the deletion.
+  -- Valkey 9.0.3 and 9.1.0 log the same line when a promoted replica discards an unfinished import.
   SELECT e.node, NULL, e.count, 'deleted'
   FROM log_event AS e
+  JOIN node AS n ON n.node = e.node
+  JOIN persistence AS p ON p.node = e.node AND n.keys * 2 < p.loaded_keys
   WHERE e.kind = 'keys-of-foreign-slot' AND e.since_start = 1 AND e.count >= 200 AND e.text LIKE '%deleting%'
 message: "{node:node} loaded keys from {slots:plural(slot)} owned by other masters"
 cause: "{how}"
@@ -43,12 +52,12 @@ explain: |
   copy puts the files of one master into the directory of another, each master starts with keys for slots that it does
   not own, and clients can't find those keys. Versions 5.0 to 7.0 then mark thousands of slots as importing.
   To check manually: on each master, run CLUSTER COUNTKEYSINSLOT for a slot that the other master owns.
-explains: [slots/slot-open-importing-only, slots/keys-in-unowned-slot, slots/slot-view-disagreement,
-  persistence/data-lost]
+explains: [slots/slot-half-open, slots/keys-in-unowned-slot, slots/slot-view-disagreement, persistence/data-lost]
 evidence:
   - { source: "{node:node} CLUSTER COUNTKEYSINSLOT or log", text: "keys in {slots:plural(slot)} of other masters" }
 falsepositives:
   - "Keys that an interrupted reshard left behind: these span few slots."
+  - "The node's own data file is older than a reshard that moved most of its keys away."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"]
 fix:
   - advice:

@@ -14,7 +14,7 @@ sql: |
   WHERE c.state = 'fail' AND (c.known_nodes > 1 OR c.slots_assigned > 0)
   HAVING COUNT(*) > 0
 message: "{nodes:plural(node rejects|nodes reject)} requests with CLUSTERDOWN"
-impact: "All commands that access a key fail on the affected nodes."
+impact: "Writes fail on the affected nodes. Reads fail too, unless cluster-allow-reads-when-down is enabled."
 explain: |
   A node refuses every command with a key while its cluster_state is fail. This finding appears only if no other error
   explains the state, so that a cluster that is down is never reported as healthy.

@@ -154,3 +154,25 @@ tests:
       node: [{ node: "h:1", known_nodes: 4 }, { node: "h:9", known_nodes: 1 }]
       slot_conflict: [{ node: "h:1", other: "h:3", slot_count: 900 }, { node: "h:2", other: "h:4", slot_count: 900 }]
     expect: [{ contested: 1800 }]
+  - name: two masters were emptied, by redis-cli and by an atomic migration, and have become replicas
+    given:
+      command_stat:
+        - { node: "h:1", command: cluster|addslots, calls: 1 }
+        - { node: "h:2", command: cluster|addslots, calls: 1 }
+        - { node: "h:3", command: cluster|addslots, calls: 1 }
+        - { node: "h:4", command: cluster|addslots, calls: 1 }
+        - { node: "h:5", command: cluster|addslots, calls: 1 }
+        - { node: "h:6", command: cluster|addslots, calls: 1 }
+        - { node: "h:4", command: cluster|setslot, calls: 5460 }
+        - { node: "h:6", command: cluster|setslot, calls: 3 }
+      slot_migration: [{ node: "h:5", result: done }]
+      member: [{ node: "h:4", master: "h:1" }, { node: "h:5", master: "h:2" }, { node: "h:6", master: "h:3" }]
+      shard: [{ master: "h:1" }, { master: "h:2" }, { master: "h:3" }]
+    expect: []
+  - name: two masters are cut off, and their replicas have been promoted
+    given:
+      slot_conflict:
+        - { node: "h:1", other: "h:6", slot_count: 3276 }
+        - { node: "h:2", other: "h:7", slot_count: 3277 }
+      blind_spot: [{ observer: "h:1", node: "h:6" }, { observer: "h:2", node: "h:7" }]
+    expect: []

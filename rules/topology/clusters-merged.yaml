@@ -5,6 +5,7 @@ blocks: [repairs]
 for: cluster
 key: []
 subjects: []
+optional: [slot_migration]
 sql: |
   WITH creator AS MATERIALIZED (
     -- A node that ran CLUSTER ADDSLOTS was probably one of the masters when its cluster was created.
@@ -20,12 +21,18 @@ sql: |
     FROM member AS m
     JOIN creator AS a ON a.node = m.node
     JOIN creator AS b ON b.node = m.master
+    -- A master also becomes a replica when a reshard moves its last slot away.
+    WHERE m.node NOT IN (SELECT c.node FROM command_stat AS c
+        WHERE c.command = 'cluster|setslot' AND c.calls * 2 * (SELECT COUNT(*) FROM member) >= 16384)
+      AND m.node NOT IN (SELECT g.node FROM slot_migration AS g WHERE g.result = 'done')
     GROUP BY m.master
   ),
   -- Slot conflicts suggest that two clusters have merged, but only if both masters have joined a cluster.
   conflict AS MATERIALIZED (
     SELECT c.slot_count AS slot_count FROM slot_conflict AS c
     WHERE NOT EXISTS (SELECT 1 FROM node AS n WHERE n.node IN (c.node, c.other) AND n.known_nodes = 1)
+      -- A master that is cut off keeps claiming its slots after its replica has been promoted.
+      AND NOT EXISTS (SELECT 1 FROM blind_spot AS b WHERE b.observer = c.node AND b.node = c.other)
   ),
   lost AS MATERIALIZED (
     SELECT DISTINCT s.node AS node
@@ -53,13 +60,12 @@ explain: |
   address of the other. Gossip then introduces all nodes to each other. Both sides claim the same slots, the higher
   config epoch wins, and a master that has lost its last slot becomes a replica of the winner and discards its keys.
   Within seconds everything looks healthy, and half of the data is lost. CLUSTER NODES shows no trace of the merge, but
-  since 7.0 both a master and its replica show ADDSLOTS calls in their command statistics. The cluster bus does not
-  check passwords. To prevent a merge, use separate networks or ports for each cluster. TLS with a separate CA for each
-  cluster makes a merge impossible.
+  since 7.0 both a master and its replica show ADDSLOTS calls in their command statistics. On older servers, only a
+  capture shows a completed merge. The cluster bus does not check passwords. To prevent a merge, use separate networks
+  or ports for each cluster. TLS with a separate CA for each cluster makes a merge impossible.
 breaks: [agreement, slot_owners]
 explains: [slots/keys-in-unowned-slot, topology/empty-master, topology/replica-follows-dead-or-replica,
-  topology/config-epoch-collision, topology/uneven-replicas, operations/mixed-versions,
-  auth/password-differs-between-nodes, traffic/moved-loop]
+  topology/config-epoch-collision, operations/mixed-versions, auth/password-differs-between-nodes, traffic/moved-loop]
 replaces: [traffic/clusters-joined]
 evidence:
   - { source: "INFO commandstats",

@@ -18,33 +18,6 @@ tests:
         - { subject_id: aa, subject: "h:9001", role: master, slots: "", config_epoch: 0, own: 1 }
         - { subject_id: bb, subject: "h:9002", role: master, slots: "", config_epoch: 0, own: 1 }
     expect: []
-  - name: at rest, two stopped masters
-    given:
-      nodes_conf_member:
-        - { node: "h:9001", file: "a/nodes.conf", id: aa, is_self: 1, role: master, slots: "0-9", config_epoch: 5 }
-        - { node: "h:9002", file: "b/nodes.conf", id: bb, is_self: 1, role: master, slots: "10-19", config_epoch: 5 }
-        - { node: "h:9001", file: "a/nodes.conf", id: bb, is_self: 0, role: master, slots: "10-19", config_epoch: 5 }
-    expect: [{ case: at_rest, node: "h:9001", other: "h:9002", epoch: 5 }]
-  - name: at rest, the files are old, the nodes run and have settled it
-    given:
-      node: [{ node: "h:9001", id: aa, state: answered }, { node: "h:9002", id: bb, state: answered }]
-      nodes_conf_member:
-        - { node: "h:9001", file: "a/nodes.conf", id: aa, is_self: 1, role: master, slots: "0-9", config_epoch: 5 }
-        - { node: "h:9002", file: "b/nodes.conf", id: bb, is_self: 1, role: master, slots: "10-19", config_epoch: 5 }
-        - { node: "h:9001", file: "a/nodes.conf", id: bb, is_self: 0, role: master, slots: "10-19", config_epoch: 5 }
-    expect: []
-  - name: at rest, nodes of two clusters whose files lie below one directory
-    given:
-      nodes_conf_member:
-        - { node: "h:9001", file: "a/nodes.conf", id: aa, is_self: 1, role: master, slots: "0-9", config_epoch: 5 }
-        - { node: "h:9002", file: "b/nodes.conf", id: bb, is_self: 1, role: master, slots: "10-19", config_epoch: 5 }
-    expect: []
-  - name: at rest, a master and its replica
-    given:
-      nodes_conf_member:
-        - { node: "h:9001", file: "a/nodes.conf", id: aa, is_self: 1, role: master, slots: "0-9", config_epoch: 5 }
-        - { node: "h:9004", file: "b/nodes.conf", id: dd, is_self: 1, role: replica, slots: "", config_epoch: 5 }
-    expect: []
   - name: in a capture, both say 5
     given:
       bus_node:
@@ -91,18 +64,6 @@ tests:
         - { role: master, config_epoch: 5, own: 1, subject_id: cc, slots: "10-19" }
         - { role: master, config_epoch: 5, own: 1, subject_id: dd, slots: "" }
     expect: []
-  - name: of four stopped nodes two collide, while another node runs
-    given:
-      node: [{ node: "h:1", id: aa, state: refused }, { node: "h:9", id: zz, state: answered }]
-      nodes_conf_member:
-        - { node: "h:1", file: a, id: aa, is_self: 1, slots: "0-9", config_epoch: 5 }
-        - { node: "h:1", file: a, id: bb, is_self: 0 }
-        - { node: "h:1", file: a, id: cc, is_self: 0 }
-        - { node: "h:1", file: a, id: dd, is_self: 0 }
-        - { node: "h:2", file: b, id: bb, is_self: 1, slots: "10-19", config_epoch: 5 }
-        - { node: "h:3", file: c, id: cc, is_self: 1, slots: "20-29", config_epoch: 6 }
-        - { node: "h:4", file: d, id: dd, is_self: 1, slots: "", config_epoch: 5 }
-    expect: [{ node: "h:1", case: at_rest, other: "h:2" }]
   - name: two members collide, and a node that knows nobody does not
     given:
       node: [{ node: "h:1", known_nodes: 2 }, { node: "h:3", known_nodes: 1 }]

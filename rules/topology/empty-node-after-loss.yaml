@@ -1,5 +1,5 @@
 title: A node is unreachable, and an empty node has started at another address
-severity: error
+severity: warning
 fix_kind: repair
 for: cluster
 key: [node]
@@ -17,15 +17,13 @@ sql: |
     -- reports the node instead.
     AND COALESCE(n.id, '') NOT IN (SELECT COALESCE(o.new_id, o.id) FROM ghost_member AS o)
   GROUP BY n.node
-message: "{node:node} started as an empty node after {gone:node} stopped responding. It is probably the same server,
-  restarted at a new address without its
-  nodes.conf"
+message: "{node:node} started as an empty node after {gone:node} stopped responding. It is either a replacement, or the
+  same server at a new address without its nodes.conf"
 impact: "The cluster still lists the old node ID {old_id} and will not add the new node automatically."
 explain: |
   The other nodes recognize a node by the ID in its nodes.conf, regardless of its address. A container or pod without a
   persistent volume comes back with a new ID, a new address and no data. The cluster then has a failed member, while the
   new node runs outside the cluster. rcdoctor sees the new node only if you also specify it as a target.
-breaks: [process]
 explains: [topology/isolated-node, topology/machine-unreachable]
 evidence:
   - { source: "{living} CLUSTER NODES", text: "{gone}, {role}: no pong for {silent_seconds:duration}" }

@@ -29,7 +29,7 @@ explain: |
   they receive its next message. Usually cluster-announce-port or cluster-announce-ip was copied with a config file.
   To check manually: CLUSTER MYID at that address returns only one of the node IDs.
 symptom_of: [address]
-explains: [network/announce-ip-wrong, topology/ghost-node, topology/replica-of-itself, topology/node-down]
+explains: [network/announce-ip-wrong, topology/ghost-node, topology/node-down]
 evidence:
   - { source: "CLUSTER SLOTS, where clients are sent for {node}", text: "{address}" }
   - { source: "CLUSTER SLOTS, where clients are sent for {other}", text: "{address}" }

@@ -1,5 +1,5 @@
 title: A healthy node is still marked as failed by other nodes
-severity: error
+severity: warning
 fix_kind: repair
 for: cluster
 key: [node]
@@ -20,8 +20,7 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM bus_silence AS s WHERE s.node = m.node)
 message: "{node:node} responds and is connected to all nodes, but is still marked as failed by
   {fail_votes:plural(node)}"
-impact: "Nodes that still mark this node as failed do not count it as a replica and do not direct reads to it. They may
-  also start an unnecessary failover."
+impact: "Nodes that still mark this node as failed do not count it as a replica and do not direct reads to it."
 explain: |
   The FAIL flag is normally cleared as soon as the node replies to a ping. Here the flag remains, although the node
   responds, its bus port is open and all its links work. This happens with old versions, or when the flag arrives by

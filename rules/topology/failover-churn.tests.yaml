@@ -68,3 +68,10 @@ tests:
         - { node: "h:1", failovers: 7, recent_failovers: 7 }
         - { node: "h:2", failovers: 1, recent_failovers: 1 }
     expect: [{ master: "h:2", times: 3 }]
+  - name: a replica keeps retrying one election that it can't win
+    given:
+      shard: [{ master: "h:1", master_alive: 0 }]
+      member: [{ node: "h:4", master: "h:1" }]
+      node: [{ node: "h:4", known_nodes: 6, uptime_seconds: 120 }]
+      counter: [{ node: "h:4", name: vote_requests, recent: 20 }]
+    expect: []

@@ -20,6 +20,8 @@ sql: |
     JOIN counter AS i ON i.node = p.node AND i.name = 'vote_requests' AND i.recent > 0
     JOIN node AS n ON n.node = p.node
     LEFT JOIN maintenance AS w ON w.node = p.node
+    -- While the master is down, the requests are retries of one election, which failover-stuck reports.
+    WHERE p.master NOT IN (SELECT s.master FROM shard AS s WHERE s.master_alive = 0)
     GROUP BY p.master
   ),
   promoted AS (
@@ -50,10 +52,9 @@ explain: |
   drops packets, or virtual machines that are migrated.
   To check manually: cluster_stats_messages_auth-req_sent in CLUSTER INFO counts vote requests (one per peer in each
   election), and cluster_current_epoch increases with each election. The log shows "Starting a failover election" and
-  "Failover election won".
+  "Failover election won". If the servers have run for more than ten minutes, this rule needs their logs.
 symptom: true
 symptom_of: [agreement]
-explains: [network/link-flapping]
 evidence:
   - { source: "CLUSTER INFO of its nodes", text: "auth-req_sent for {times} elections, cluster_current_epoch {epoch}" }
 falsepositives:

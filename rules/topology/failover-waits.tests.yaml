@@ -44,3 +44,15 @@ tests:
       member: [{ node: "h:1", slot_count: 9, fail_votes: 0, answered: 0 }, { node: "h:4", master: "h:1" }]
       node: [{ node: "h:4", node_timeout_ms: 3600000 }]
     expect: []
+  - name: the host of one master went down 20 seconds ago, and another master has stalled for a moment
+    given:
+      member:
+        - { node: "h:1", slot_count: 9, fail_votes: 0, answered: 0 }
+        - { node: "h:2", slot_count: 9, fail_votes: 0, answered: 0 }
+        - { node: "h:4", master: "h:1" }
+        - { node: "h:5", master: "h:2" }
+      node: [{ node: "h:4", node_timeout_ms: 120000 }, { node: "h:5", node_timeout_ms: 120000 }]
+      bus_silence:
+        - { observer: "h:3", node: "h:1", ping_age_ms: 18000 }
+        - { observer: "h:3", node: "h:2", ping_age_ms: 1500 }
+    expect: [{ node: "h:1" }]

@@ -6,10 +6,13 @@ key: [node]
 subjects: { node: shard }
 sql: |
   SELECT m.node AS node, r.node AS replica, n.node_timeout_ms AS timeout_ms, n.node_timeout_ms / 1000 AS seconds
-  FROM broken_connection AS c
-  JOIN member AS m ON m.node = c.target AND m.slot_count > 0 AND m.fail_votes = 0 AND m.answered = 0
-  JOIN member AS r ON r.node = c.origin AND r.master = m.node
+  FROM member AS m
+  JOIN member AS r ON r.master = m.node
   JOIN node AS n ON n.node = r.node AND n.node_timeout_ms > 60000
+  WHERE m.slot_count > 0 AND m.fail_votes = 0 AND m.answered = 0
+    AND (EXISTS (SELECT 1 FROM broken_connection AS c WHERE c.origin = r.node AND c.target = m.node)
+      -- If the master's host is down, the replication link stays up until repl-timeout, but pings get no reply.
+      OR EXISTS (SELECT 1 FROM bus_silence AS s WHERE s.node = m.node AND s.ping_age_ms > 10000))
   GROUP BY m.node
 message: "The master {node:node} is down, but the failover is delayed by {seconds:duration} because cluster-node-timeout
   is {timeout_ms}

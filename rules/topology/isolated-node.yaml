@@ -24,7 +24,7 @@ cause: "{how}"
 impact: "The node serves no slots and replicates no data. Clients that connect to it get CLUSTERDOWN."
 words:
   how:
-    never_met: "it was never added with CLUSTER MEET"
+    never_met: "it has not been added yet, or it was removed"
     reset: "it was reset with CLUSTER RESET, and the other nodes still list it"
 explain: |
   CLUSTER RESET removes all other nodes from a node's table, and turns a replica into an empty master. The other nodes
@@ -33,7 +33,7 @@ explain: |
   replies OK at once, and only then tries to reach the other node's bus port.
   To check manually: CLUSTER INFO shows cluster_known_nodes:1 on this node and a higher number on the other nodes.
 breaks: [service]
-explains: [topology/orphaned-master, topology/uneven-replicas, topology/empty-master]
+explains: [topology/orphaned-master, topology/empty-master]
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_known_nodes:1, no slots" }
   - { source: "CLUSTER NODES of {living}", text: "{how}" }

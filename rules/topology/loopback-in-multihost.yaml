@@ -1,5 +1,5 @@
 title: A node announces a loopback address that other hosts cannot reach
-severity: critical
+severity: warning
 for: cluster
 key: [node]
 subjects: [node]
@@ -8,12 +8,13 @@ sql: |
   FROM placement AS p
   WHERE p.loopback = 1 AND EXISTS (SELECT 1 FROM placement AS o WHERE o.loopback = 0)
 message: "{node:node} announces a loopback address, while other nodes such as {other:node} announce routable addresses"
-impact: "Clients and nodes on other hosts connect to their own host instead of this node."
+impact: "If clients or nodes run on other hosts, they connect to their own host instead of this node."
 explain: |
   127.0.0.1 always refers to the host of the connecting process. A node learns its own address from the first MEET
   message that it receives. If a node was specified as 127.0.0.1 when the cluster was created, it announces that
   address, and clients receive it in MOVED redirections.
   To check manually: CLUSTER NODES shows 127.0.0.1 for this node next to routable addresses.
+breaks: [address]
 evidence:
   - { source: "CLUSTER NODES", text: "lists both {node} and {other}" }
 falsepositives:

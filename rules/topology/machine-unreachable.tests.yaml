@@ -180,3 +180,13 @@ tests:
         - { client_host: d, server: "o:1", server_bytes: 9, first_frame: 1, last_frame: 90, unanswered: 0,
             server_unheard_s: 0, client_unheard_s: 0 }
     expect: []
+  - name: through a tunnel, a stopped server and a healthy one both time out
+    given:
+      broken_connection:
+        - { origin: rcdoctor, target: "b:1", purpose: client, result: timed_out }
+        - { origin: rcdoctor, target: "c:1", purpose: client, result: timed_out }
+      member:
+        - { id: bb, node: "b:1", fail_votes: 1, pfail_votes: 0, observers: 1, elsewhere: 0 }
+        - { id: cc, node: "c:1", fail_votes: 0, pfail_votes: 0, observers: 1, elsewhere: 1 }
+      node: [{ node: "b:1" }, { node: "c:1" }]
+    expect: [{ case: out_of_reach, node: "b:1" }]

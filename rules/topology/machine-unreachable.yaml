@@ -11,8 +11,10 @@ sql: |
     IIF(m.slot_count = 0, 'copy_lost', 'slots_down') AS effect,
     (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
     IIF(c.target IN (SELECT p.node FROM host_process AS p), 'running', 'unknown') AS alive,
-    IIF(EXISTS (SELECT 1 FROM pod AS p WHERE p.platform IS NOT NULL)
-      AND c.target NOT IN (SELECT p.node FROM pod AS p WHERE p.state = 'running'), 'no_container', NULL) AS "case",
+    CASE WHEN EXISTS (SELECT 1 FROM pod AS p WHERE p.platform IS NOT NULL)
+        AND c.target NOT IN (SELECT p.node FROM pod AS p WHERE p.state = 'running') THEN 'no_container'
+      -- If rcdoctor can't reach healthy nodes either, its timeout says nothing about the host.
+      WHEN EXISTS (SELECT 1 FROM member AS o WHERE o.elsewhere = 1) THEN 'out_of_reach' END AS "case",
     -- A recreated pod gets a new address, which the cluster learns only after the server starts.
     -- A pod that does not respond and is unknown to the cluster may therefore be the unreachable node.
     (SELECT MIN(p.node) FROM pod AS p JOIN node AS o ON o.node = p.node AND o.state <> 'answered'
@@ -73,6 +75,10 @@ fix:
         if: not alive = running
         rcdoctor: fix {all.seed} --gone {node}
 cases:
+  out_of_reach:
+    title: A node does not respond to the other nodes
+    message: "The {role} {node:node} does not respond to {votes:plural(other node)}. rcdoctor can't reach that network,
+      so either the server or its host may be down"
   capture:
     title: A host has stopped responding
     subjects: { node: node, client: about }

@@ -34,3 +34,10 @@ tests:
     given:
       log_event: [{ node: "h:4", file: a, kind: manual-failover-timeout, last_at: "2026-11-25T10:00" }]
     expect: [{ node: "h:4" }]
+  - name: the master and the replica have logged the same attempt
+    given:
+      log_event:
+        - { node: "h:1", file: /1, kind: manual-failover-timeout, age_seconds: 9 }
+        - { node: "h:4", file: /4, kind: manual-failover-timeout, age_seconds: 9 }
+      member: [{ node: "h:1", role: master }, { node: "h:4", role: replica, master: "h:1" }]
+    expect: [{ node: "h:4" }]

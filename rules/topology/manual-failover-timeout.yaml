@@ -11,6 +11,9 @@ sql: |
       SELECT 1 FROM log_event AS w
       WHERE w.file = e.file AND w.last_at > e.last_at AND w.kind IN ('election-won', 'became-replica', 'takeover')
     )
+    -- Both nodes log the timeout, so report the master only if no replica of that master has logged one.
+    AND NOT EXISTS (SELECT 1 FROM log_event AS o JOIN member AS r ON r.node = o.node
+      WHERE o.kind = e.kind AND r.master = e.node)
 message: "A manual failover involving {node:node} timed out at {last_at}"
 impact: "The replica was not promoted, and clients were paused for five seconds."
 explain: |

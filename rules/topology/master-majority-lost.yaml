@@ -21,7 +21,7 @@ sql: |
     IIF(SUM(o.dead OR o.silent) <= 3, 'few', 'many') AS which, TOTAL(o.lasting) * 2 >= COUNT(*) AS lasting
   FROM owner AS o
   -- Skip clusters with fewer than three masters, which lose their majority whenever a master fails. The rule
-  -- failover-blocked-few-voters reports these clusters.
+  -- failover-stuck reports these clusters.
   HAVING COUNT(*) >= 3 AND lost * 2 >= COUNT(*)
     -- If at least half of the masters may still be running behind a network partition, the rule minority-side reports
     -- the outage instead.

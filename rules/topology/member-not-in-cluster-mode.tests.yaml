@@ -21,3 +21,8 @@ tests:
   - name: in a log
     given: { reported_fault: [{ node: a, kind: cluster-mode-off }, { node: b, kind: exits }] }
     expect: [{ node: a }]
+  - name: beside a tunnel, a local standalone server has the port of a healthy member
+    given:
+      node: [{ node: "127.0.0.1:2", state: not_cluster }]
+      member: [{ node: "127.0.0.1:2", observers: 1, fail_votes: 0, elsewhere: 1 }]
+    expect: []

@@ -1,14 +1,15 @@
 title: A cluster node was started without cluster mode
-severity: critical
+severity: error
 for: cluster
 key: [node]
 subjects: [node]
 sql: |
   SELECT n.node AS node, m.role AS role, m.slot_count AS slot_count, m.fail_votes AS fail_votes,
-    m.observers AS observers, n.detail AS detail
+    m.observers AS observers, n.detail AS detail, IIF(m.slot_count > 0, 'critical', NULL) AS severity
   FROM node AS n
   JOIN member AS m ON m.node = n.node AND m.observers > 0
-  WHERE n.state = 'not_cluster'
+  -- If the peers still reach the member, rcdoctor has found another server, as can happen beside a tunnel.
+  WHERE n.state = 'not_cluster' AND m.elsewhere IS NOT 1
 message: "{node:node} is listed as a {role} in the cluster, but runs as a standalone server"
 impact: "The node no longer takes part in the cluster. Clients that connect to it read and write data outside the
   cluster."
@@ -31,6 +32,8 @@ references:
   - "src/server.c"
 fix:
   - advice:
+      - text: Check that this is the same server, and not an unrelated one that has taken over the address.
+        run: INFO server
       - text: Check whether the server has accepted writes in standalone mode. Back up those keys, because they may be
           lost when the server rejoins.
         run: INFO keyspace

@@ -62,3 +62,20 @@ tests:
       replication: [{ node: "h:4", link_status: up }]
       node: [{ node: "h:4", keys: 5 }]
     expect: [{ successor: ~ }]
+  - name: a second replica and the only replica of another shard were forgotten everywhere, and keep running
+    given:
+      unknown_member:
+        - { observer: "h:1", id: dd, node: "h:4", known_by: 0, answered: 1 }
+        - { observer: "h:1", id: ee, node: "h:5", known_by: 0, answered: 1 }
+      member:
+        - { id: dd, node: "h:4", master: "h:1", slot_count: 0 }
+        - { id: ee, node: "h:5", master: "h:2", slot_count: 0 }
+      shard: [{ master: "h:1", live_replicas: 2 }, { master: "h:2", live_replicas: 1 }]
+    expect: [{ node: "h:4", case: removed, severity: null }, { node: "h:5", case: null, severity: null }]
+  - name: a new node can't complete its handshake, and so knows no member
+    given:
+      unknown_member: [{ observer: "h:9", id: aa, node: "h:1", known_by: 5, answered: 1 }]
+      member:
+        - { id: aa, node: "h:1", role: master, slot_count: 9, observers: 5 }
+        - { id: zz, node: "h:9", role: master, slot_count: 0, observers: 0 }
+    expect: []

@@ -1,5 +1,5 @@
 title: A cluster member is missing from the node list of some nodes
-severity: error
+severity: warning
 fix_kind: repair
 key: [node]
 subjects: [node, observer]
@@ -10,6 +10,10 @@ sql: |
     GROUP_CONCAT(u.observer, ' ') AS unaware,
     MAX(u.answered) AS answered, n.host AS host, n.port AS port,
     IIF(MAX(m.slot_count) > 0, 'slots_unserved', 'none') AS effect,
+    IIF(MAX(m.slot_count) > 0, 'error', NULL) AS severity,
+    -- Most nodes have forgotten a node that the cluster does not need, so it was probably removed on purpose.
+    IIF(MAX(m.slot_count) = 0 AND COUNT(*) > MAX(u.known_by) AND NOT EXISTS (
+      SELECT 1 FROM shard AS s WHERE s.master = m.master AND s.live_replicas <= u.answered), 'removed', NULL) AS "case",
     -- Choose the replica with the highest replication offset, because the other replicas will sync from the new master.
     CASE WHEN MAX(m.slot_count) > 0 AND MAX(u.answered) = 0 AND MAX(m.elsewhere) IS NOT 1 THEN (
       SELECT r.node FROM member AS r JOIN replication AS p ON p.node = r.node JOIN node AS k ON k.node = r.node
@@ -22,10 +26,12 @@ sql: |
   LEFT JOIN node AS n ON n.node = u.node
   LEFT JOIN member AS m ON m.id = u.id
   WHERE NOT EXISTS (SELECT 1 FROM ghost_member AS g WHERE g.id = u.id)
+    -- A node that is still trying to join knows nobody, which handshake-stuck reports.
+    AND u.observer NOT IN (SELECT o.node FROM member AS o
+      WHERE o.observers = 0 AND o.role = 'master' AND o.slot_count = 0)
   GROUP BY u.id
 message: "{node:node} is missing from CLUSTER NODES on {lacking:plural(node)} (for example, on {observer:node}){effect}"
-impact: "Some nodes cannot redirect clients to the missing node, migrate slots to it or take part in its failover. The
-  cluster still reports cluster_state:ok."
+impact: "Some nodes cannot redirect clients to the missing node, migrate slots to it or take part in its failover."
 words:
   effect:
     slots_unserved: ". Its slots appear unassigned there. An accidental CLUSTER FORGET is a possible cause"
@@ -78,3 +84,7 @@ fix:
       - text: If the node and its data are permanently lost, review the plan for recovering without the node.
         if: [not answered, not successor]
         rcdoctor: fix {all.seed} --gone {id}
+cases:
+  removed:
+    title: A node has been removed from only some nodes of the cluster
+    fix_kind: choice

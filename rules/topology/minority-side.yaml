@@ -27,7 +27,7 @@ words:
     new_addresses: "No cluster bus message has arrived since the restart, so the node addresses have probably changed,
       or the network is
       partitioned"
-    partition: "These masters may still be serving clients on the other side of a network partition"
+    partition: "These masters may still be running on the other side of a network partition"
 explain: |
   Nodes on the minority side of a partition mark all other nodes as PFAIL, stop serving after cluster-node-timeout, and
   can't elect a master. The majority side replaces the masters that it lost and continues. The minority side can't

@@ -38,3 +38,17 @@ tests:
       shard: [{ master: "h:1", master_alive: 1, live_replicas: 1 }]
       takeover: [{ replica: "h:4", master: "h:1", eligible: 0, obstacle: out-of-reach }]
     expect: []
+  - name: two replicas have restarted empty and can't sync, and one of them has no limit on the age of its data
+    given:
+      shard:
+        - { master: "h:1", master_alive: 1, live_replicas: 1 }
+        - { master: "h:2", master_alive: 1, live_replicas: 1 }
+      takeover:
+        - { replica: "h:4", master: "h:1", eligible: 0, obstacle: no-data }
+        - { replica: "h:5", master: "h:2", eligible: 0, obstacle: no-data }
+      config:
+        - { node: "h:4", name: cluster-replica-validity-factor, value: "0", origin: live }
+        - { node: "h:5", name: cluster-replica-validity-factor, value: "10", origin: live }
+        - { node: "h:5", name: cluster-replica-validity-factor, value: "0", origin: /redis.conf }
+        - { node: "h:5", name: maxmemory, value: "0", origin: live }
+    expect: [{ master: "h:1", case: unsynced_candidate }, { master: "h:2", case: null }]

@@ -5,9 +5,11 @@ subjects: { master: shard, replica: about }
 confirm: 2s
 sql: |
   SELECT t.master AS master, MIN(t.replica) AS replica, COUNT(*) AS replicas,
-    GROUP_CONCAT(t.replica || ' ' || t.obstacle, ', ') AS obstacles
+    GROUP_CONCAT(t.replica || ' ' || t.obstacle, ', ') AS obstacles,
+    MAX(IIF(t.obstacle = 'no-data' AND c.value = '0', 'unsynced_candidate', NULL)) AS "case"
   FROM takeover AS t
   JOIN shard AS s ON s.master = t.master AND s.master_alive = 1 AND s.live_replicas > 0
+  LEFT JOIN config AS c ON c.name = 'cluster-replica-validity-factor' AND c.node = t.replica AND c.origin = 'live'
   GROUP BY t.master
   HAVING SUM(t.eligible) = 0 AND SUM(t.obstacle IN ('syncing', 'out-of-reach')) = 0
     -- Skip shards whose failover is blocked only by a lack of votes, because other rules report that the cluster has
@@ -21,7 +23,10 @@ explain: |
   is allowed to start an election, has sufficiently recent data, and would get votes from a majority of the masters that
   own slots. This shard has no such replica. cluster_state is still ok. The reason is shown after each replica:
   not-answering, failed-in-view, failover-disabled, no-data (never synced since its start), too-old, no-majority.
+  With cluster-replica-validity-factor 0, Redis 7.2.11 and 8.8.0 and Valkey 9.1.0 promote even a replica that has never
+  synced.
 symptom_of: [failover]
+replaces: [topology/replica-too-stale-to-fail-over]
 evidence:
   - { source: "simulated failover", text: "{obstacles}" }
 falsepositives:
@@ -34,3 +39,11 @@ fix:
   - advice:
       - text: Find out why no replica can be promoted, and fix the cause before you stop the master.
         rcdoctor: why "no failover" {master}
+cases:
+  unsynced_candidate:
+    title: A failover would promote a replica that has never synced
+    severity: error
+    harm: later
+    message: "No replica of {master:node} has synced since its start, but cluster-replica-validity-factor 0 still allows
+      a promotion"
+    impact: "If {master:node} fails, an empty or outdated replica takes its place, and replaces the master's dataset."

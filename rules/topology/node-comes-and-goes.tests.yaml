@@ -129,3 +129,9 @@ tests:
         - { node: "h:6", kind: vote, seconds: 5.0 }
         - { node: "h:6", kind: vote, seconds: 9.0 }
     expect: [{ node: "h:5", times: 2 }]
+  - name: a replica was restarted three times, and has stayed up since
+    given:
+      log_event: [{ node: "h:2", kind: node-failing, subject_id: aa, recent_count: 3, age_seconds: 80 }]
+      member: [{ id: aa, node: "h:1" }]
+      node: [{ node: "h:1", state: answered, uptime_seconds: 78 }]
+    expect: [{ how: restarts, severity: warning }]

@@ -27,7 +27,9 @@ sql: |
   )
   SELECT l.node AS node, MAX(l.times) AS times, MIN(l.seconds) AS seconds, MIN(l.observer) AS observer,
     MIN(l.file) AS log, MIN(l.text) AS text, n.uptime_seconds AS uptime_seconds,
-    IIF(n.uptime_seconds < 60 AND n.uptime_seconds < MIN(l.age_seconds) + 5, 'restarts', 'stalls') AS how
+    IIF(n.uptime_seconds < MIN(l.age_seconds) + 5, 'restarts', 'stalls') AS how,
+    -- A server that has stayed up for a minute since its last outage has probably recovered.
+    IIF(n.uptime_seconds < MIN(l.age_seconds) + 5 AND n.uptime_seconds >= 60, 'warning', NULL) AS severity
   FROM loss AS l
   -- A node that does not respond may simply be down.
   -- Report the node as unstable only if the logs show that it failed several times.
@@ -39,7 +41,7 @@ cause: "{how}"
 impact: "Each outage blocks the node's clients for seconds and may trigger a failover."
 words:
   how:
-    restarts: "the server restarts each time"
+    restarts: "the server restarted during its last outage"
     stalls: "the server or its network stalls for seconds at a time, without a restart"
 explain: |
   A process that stalls for longer than half of cluster-node-timeout loses its bus links. If the stall exceeds the full
@@ -49,7 +51,7 @@ explain: |
   To check manually: CLUSTER LINKS on the other nodes (create-time), "Marking node … as failing" in their logs.
 symptom_of: [bus]
 breaks: [replication, agreement, service]
-explains: [topology/node-slow, topology/node-unresponsive, network/link-flapping, traffic/pfail, traffic/node-failed]
+explains: [topology/node-slow, topology/node-unresponsive, traffic/pfail, traffic/node-failed]
 replaces: [traffic/flapping]
 evidence:
   - { source: "{observer:node} CLUSTER LINKS or log",

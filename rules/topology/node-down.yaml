@@ -43,7 +43,7 @@ explain: |
   takes over its slots within seconds. A failed master without slots has already been replaced. Its shard is available
   again, and the node will rejoin as a replica. If a failed master still owns slots, no failover has taken place. Check
   whether its replicas are down, failover is disabled, the replication link is broken, or the majority of masters is
-  lost. "Connection refused" proves that no process is listening on the port.
+  lost. "Connection refused" means that no process is listening on the port, or that a firewall rejects the connection.
   To check manually: CLUSTER NODES on any live node shows "master,fail" and the slots that it still owns.
 symptom_of: [startup, process]
 breaks: [responses]
@@ -83,17 +83,17 @@ fix:
         rcdoctor: fix {all.seed} --gone {node}
 cases:
   replaced:
-    title: A former master is down
+    title: A master without slots is down
     client_effect: none
-    message: "The former master {node:node} is down. It no longer owns slots{hint}"
-    impact: "The shard has one fewer replica until the node returns."
+    message: "The master {node:node} is down, and owns no slots{hint}"
+    impact: "If a replica has taken its place, that shard has one fewer replica until the node returns."
     fix:
       - title: "restart or replace the nodes that are down, using the most recent data"
         risk: disruptive
         procedure: recover-nodes
       - advice:
-          - text: Start the server with the directory that contains its nodes.conf. It rejoins as a replica and syncs
-              automatically.
+          - text: Start the server with the directory that contains its nodes.conf. A former master rejoins as a
+              replica and syncs automatically.
             if: not hint = other_program removed
             server: start
           - text: As root, identify the process that uses the port. Free the port before you start the server.

@@ -155,3 +155,26 @@ tests:
       reported_fault: [{ node: a, kind: identity-lost }]
       log_warning: [{ node: a, topic: identity, text: keys }, { node: a, topic: sync }, { node: b, topic: identity }]
     expect: [{ kept: keys }]
+  - name: a master has restarted without its nodes.conf, and was added again with CLUSTER MEET
+    given:
+      ghost_member: [{ id: old, slot_count: 5461, role: master }]
+      member: [{ id: old, node: "node old" }, { id: rr, node: "h:4", master_id: old }]
+      replication: [{ node: "h:4", master_host: h, master_port: 1 }]
+      node: [{ node: "h:1", host: h, port: 1, role: master, slots_owned: 0, known_nodes: 7 }]
+    expect: [{ how: displaced, old_id: old }]
+  - name: a master announces the address of a replica
+    given:
+      ghost_member: [{ id: old, slot_count: 5461, role: master }]
+      member: [{ id: old, node: "node old" }, { id: rr, node: "h:4", master_id: old }]
+      replication: [{ node: "h:4", master_host: h, master_port: 5 }]
+      node:
+        - { node: "h:5", host: h, port: 5, role: replica, slots_owned: 0, known_nodes: 6 }
+        - { node: "h:7", host: h, port: 7, role: master, slots_owned: 0, known_nodes: 6 }
+    expect: []
+  - name: a replica was replaced long ago without CLUSTER FORGET, and a spare is scanned
+    given:
+      ghost_member: [{ id: old, slot_count: 0, role: replica }]
+      member: [{ id: old, master: "h:1" }]
+      shard: [{ master: "h:1", live_replicas: 1 }]
+      node: [{ node: "h:9", id: new, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }]
+    expect: [{ node: "h:9", severity: warning }]

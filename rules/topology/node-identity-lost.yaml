@@ -11,7 +11,10 @@ sql: |
     g.slot_count AS slot_count, COALESCE(m.master, m.node) AS master,
     (SELECT l.node FROM living AS l) AS living,
     n.node AS address, IIF(n.known_nodes = 1, 'alone', 'foreign') AS how,
-    IIF(g.slot_count > 0, 'slots', 'none') AS owns
+    IIF(g.slot_count > 0, 'slots', 'none') AS owns, n.known_nodes AS known_nodes,
+    -- An old entry without an address matches any new node. If its shard needs no replica, the node may be a spare.
+    (SELECT 'warning' FROM shard AS s WHERE s.master = m.master AND s.live_replicas > 0 AND g.new_id IS NULL)
+      AS severity
   FROM node AS n
   JOIN ghost_member AS g ON g.new_id = n.id OR g.address IS NULL
   LEFT JOIN member AS m ON m.id = g.id
@@ -29,12 +32,16 @@ sql: |
   UNION ALL
   -- Report a master that lost its node ID even if rcdoctor cannot find out the new ID.
   SELECT m.node, NULL, NULL, NULL, g.id, g.role, g.slot_count, m.node,
-    (SELECT l.node FROM living AS l), NULL, 'displaced', 'slots'
+    (SELECT l.node FROM living AS l), NULL, 'displaced', 'slots', NULL, NULL
   FROM ghost_member AS g
   JOIN member AS m ON m.id = g.id
-  -- A master that only announces a wrong address may look lost, so check that the cluster also reports failed slots.
-  JOIN cluster_info AS i ON i.slots_fail >= g.slot_count
   WHERE g.address IS NULL AND g.slot_count > 0
+    -- A master that only announces a wrong address may look lost, so check that the cluster also reports failed slots.
+    AND (EXISTS (SELECT 1 FROM cluster_info AS i WHERE i.slots_fail >= g.slot_count)
+      -- Redis 7.2.11 and 8.8.0 never mark the old ID as failed, but its replicas now reach a master without slots.
+      OR EXISTS (SELECT 1 FROM member AS r JOIN replication AS p ON p.node = r.node
+        JOIN node AS e ON e.host = p.master_host AND e.port = p.master_port
+        WHERE r.master_id = g.id AND e.role = 'master' AND e.slots_owned = 0))
     AND NOT EXISTS (SELECT 1 FROM node AS n
       WHERE n.state = 'answered' AND n.cluster_enabled = 1 AND n.known_nodes = 1 AND n.slots_owned <= g.slot_count)
   GROUP BY g.id
@@ -54,11 +61,11 @@ explain: |
   --cluster check from another node passes.
   To check manually: CLUSTER INFO on this node shows cluster_known_nodes:1.
 breaks: [replication, election, slot_owners, migration]
-explains: [network/address-lost, topology/failover-disabled, topology/replica-of-unknown-master, topology/isolated-node,
-  slots/slot-already-busy]
+explains: [network/address-lost, topology/failover-disabled, topology/replica-follows-dead-or-replica,
+  topology/isolated-node, slots/slot-already-busy]
 replaces: [traffic/came-back-as-another, traffic/slots-of-lost-id]
 evidence:
-  - { source: "{address} CLUSTER INFO", text: "cluster_known_nodes:1" }
+  - { source: "{address} CLUSTER INFO", text: "cluster_known_nodes:{known_nodes}" }
   - { source: "CLUSTER NODES of the other
     nodes", text: "{old_id}, {role}, without an address; {slot_count:plural(slot)}" }
 falsepositives:

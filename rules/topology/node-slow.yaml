@@ -15,8 +15,7 @@ sql: |
   JOIN middle AS m ON r.ms > 500 AND r.ms > 10 * m.ms
   JOIN node AS n ON n.node = r.node
   WHERE r.nodes >= 3
-message: "{node:node} took {ms:number} ms to respond, compared with {usual_ms:number} ms for the other nodes. It was
-  slow in two consecutive checks"
+message: "{node:node} took {ms:number} ms to respond, compared with {usual_ms:number} ms for the other nodes"
 impact: >-
   All clients of the node see this latency.{#cluster} If the latency exceeds cluster-node-timeout, the node is marked as
   failed.{/cluster}

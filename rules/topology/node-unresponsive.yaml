@@ -19,11 +19,11 @@ sql: |
   GROUP BY n.node
 message: "{node:node} accepts connections but does not respond"
 cause: "{why}"
-impact: "Requests to the node hang until the client times out.{#cluster} After cluster-node-timeout the node is marked
-  as failed, and a master fails over if it has an eligible replica.{/cluster}"
+impact: "Requests to the node hang until the client times out.{#cluster} A frozen node is marked as failed after
+  cluster-node-timeout, and a master then fails over if it has an eligible replica.{/cluster}"
 words:
   why:
-    frozen_or_paused: "the process is frozen, or CLIENT PAUSE is in effect"
+    frozen_or_paused: "the process is frozen, CLIENT PAUSE is in effect, or a proxy does not forward the requests"
     frozen: "the process is frozen"
 explain: |
   The operating system accepts a connection on behalf of the process, so connecting works even when the process itself

@@ -85,3 +85,8 @@ tests:
       nodes_conf_member: [{ file: p, id: A, address: "10.0.0.1:1" }]
       config_file: [{ file: a, host: "2", port: 1 }]
     expect: [{ own_id: A }]
+  - name: the file of a running node was truncated
+    given:
+      nodes_conf: [{ node: "h:1", file: /n.conf, state: corrupt, age_seconds: 30 }]
+      node: [{ node: "h:1", state: answered, uptime_seconds: 900 }]
+    expect: [{ case: running }]

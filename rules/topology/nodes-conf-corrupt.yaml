@@ -33,7 +33,7 @@ sql: |
   ),
   unshared AS (SELECT p.* FROM proved AS p GROUP BY p.id HAVING COUNT(*) = 1)
   SELECT n.node AS node, n.file AS file, n.problem AS problem, n.problems AS problems, u.id AS own_id,
-    u.peer_file AS peer_file
+    u.peer_file AS peer_file, IIF(r.node IS NULL, NULL, 'running') AS "case"
   FROM damaged AS n
   LEFT JOIN unshared AS u ON u.file = n.file
   LEFT JOIN node AS r ON r.node = n.node AND r.state = 'answered' AND r.uptime_seconds > 0
@@ -79,6 +79,17 @@ fix:
       - text: If the node owns slots, stop the server and replace the damaged file with a copy of another node's
           nodes.conf. In the copy, move the "myself," flag to the line of the node that you are repairing.
 cases:
+  running:
+    impact: "The server keeps running with the state in its memory, but cannot start again with this file."
+    fix:
+      - title: "make {node} rewrite its nodes.conf"
+        risk: safe
+        on: node
+        run: [CLUSTER, SAVECONFIG]
+        check: { gone_within: 10s }
+      - advice:
+          - text: Make the node rewrite the file. Do not restart the node before that has succeeded.
+            run: CLUSTER SAVECONFIG
   reported:
     key: [node]
     sql: |

@@ -58,3 +58,9 @@ tests:
       node: [{ node: "h:2", state: answered, uptime_seconds: 900 }]
       log_event: [{ node: "h:1", kind: nodes-conf-unwritable, since_start: 1, age_seconds: 864000 }]
     expect: [{ node: "h:1", why: failed }]
+  - name: the permissions were corrected, and CLUSTER SAVECONFIG has succeeded
+    given:
+      nodes_conf: [{ node: "h:1", file: /n.conf, state: ok, writable: 1, age_seconds: 8 }]
+      node: [{ node: "h:1", state: answered, uptime_seconds: 900 }]
+      log_event: [{ node: "h:1", kind: nodes-conf-unwritable, since_start: 1, age_seconds: 12 }]
+    expect: []

@@ -13,9 +13,9 @@ sql: |
   FROM nodes_conf AS f
   LEFT JOIN node AS n ON n.node = f.node
   LEFT JOIN log_event AS e ON e.node = f.node AND e.kind = 'nodes-conf-unwritable' AND e.since_start = 1
-    -- Ignore a write error that is more than a day old if the node is still running, because the node has probably
-    -- saved nodes.conf since then.
-    AND (COALESCE(n.state, '') <> 'answered' OR n.uptime_seconds = 0 OR COALESCE(e.age_seconds, 0) < 86400)
+    -- Ignore a write error of a running node if the file has been written since.
+    AND (COALESCE(n.state, '') <> 'answered' OR n.uptime_seconds = 0
+      OR COALESCE(e.age_seconds <= f.age_seconds, e.age_seconds < 86400, 1))
   -- Since 7.0, each save creates a new file, which needs an inode and at least one block.
   LEFT JOIN disk AS d ON d.node = f.node AND (d.free_bytes < 4096 OR d.free_inodes = 0)
     AND INSTR(f.file, d.path) = 1 AND n.uptime_seconds > 0 AND n.version_num >= 70000

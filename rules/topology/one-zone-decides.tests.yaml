@@ -38,3 +38,9 @@ tests:
         - { master: "x:2", replicas: 0 }
       member: [{ node: "a:2", master: "a:1" }, { node: "c:2", master: "b:1" }]
     expect: [{ zone: a, shards: 1 }]
+  - name: a single shard is spread over two zones
+    given:
+      placement: [{ node: "h:1", zone: a, owner: 1 }, { node: "h:2", zone: b, owner: 0 }]
+      member: [{ node: "h:2", master: "h:1" }]
+      shard: [{ master: "h:1", replicas: 1 }]
+    expect: []

@@ -17,7 +17,8 @@ sql: |
   SELECT zone, COUNT(*) AS here, (SELECT COUNT(*) FROM master) AS masters, SUM(confined) AS shards,
     IIF(SUM(confined) > 0, 'some', 'none') AS entire
   FROM master WHERE zone IS NOT NULL
-  GROUP BY zone HAVING here * 2 >= masters OR shards > 0
+  -- With fewer than three masters, no layout keeps a majority. The rule too-few-masters reports that.
+  GROUP BY zone HAVING masters >= 3 AND here * 2 >= masters OR shards > 0
 message: "Availability zone \"{zone}\" contains {here} of the cluster's {masters:plural(master)}{entire}"
 impact: "If the zone goes down, some of its masters cannot fail over to another zone."
 words:

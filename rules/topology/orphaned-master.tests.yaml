@@ -4,7 +4,7 @@ tests:
       shard:
         - { master: "h:9001", master_id: aa, slot_count: 5461, replicas: 0, live_replicas: 0, master_alive: 1 }
         - { master: "h:9002", master_id: bb, slot_count: 5461, replicas: 2, live_replicas: 2, master_alive: 1 }
-    expect: [{ master: "h:9001", master_id: aa, slot_count: 5461, replicas: 0, best_elsewhere: 2, donor: "h:9002" }]
+    expect: [{ master: "h:9001", master_id: aa, slot_count: 5461, replicas: 0, severity: null, donor: "h:9002" }]
   - name: all replicas of all shards died
     given:
       shard:

@@ -1,5 +1,5 @@
 title: A master has no live replica
-severity: error
+severity: warning
 fix_kind: repair
 for: cluster
 key: [master]
@@ -7,7 +7,8 @@ subjects: { master: shard }
 confirm: 2s
 sql: |
   SELECT s.master AS master, s.master_id AS master_id, s.slot_count AS slot_count, s.replicas AS replicas,
-    (SELECT MAX(o.live_replicas) FROM shard AS o) AS best_elsewhere,
+    -- A master without any replica may have just been added.
+    IIF(s.replicas > 0, 'error', NULL) AS severity,
     (SELECT o.master FROM shard AS o WHERE o.master_alive = 1 AND o.live_replicas > 1
       ORDER BY o.live_replicas DESC, o.master LIMIT 1) AS donor
   FROM shard AS s
@@ -29,6 +30,7 @@ evidence:
   - { node: master, info: connected_slaves }
 falsepositives:
   - "No shard has replicas, which is assumed to be intentional."
+  - "The shard has just been added, and its replica will follow."
   - "The cluster was just created. It takes a second or two until all nodes list the replicas."
   - "The master itself is down. See shard-down."
 references:

@@ -44,7 +44,7 @@ explain: |
   above 0.
 symptom_of: [startup, process]
 breaks: [responses, slot_owners]
-explains: [topology/node-down, topology/replica-node-down, topology/failover-blocked-few-voters]
+explains: [topology/node-down, topology/replica-node-down, topology/failover-stuck]
 evidence:
   - { source: "the responding nodes",
       text: "{master} owns {slots} and is down; replicas alive: 0 of {replicas}" }

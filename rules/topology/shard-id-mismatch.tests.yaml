@@ -43,3 +43,14 @@ tests:
         - { node: "h:2", file: a, id: m }
         - { node: "h:2", file: a, id: r, master_id: m, shard_id: s2 }
     expect: []
+  - name: Redis 7.2.11 is running, and the version of a stopped server is unknown
+    given:
+      nodes_conf_member:
+        - { node: "h:1", file: /1, id: aa, shard_id: s1 }
+        - { node: "h:1", file: /1, id: bb, master_id: aa, shard_id: s2 }
+        - { node: "h:2", file: /2, id: aa, shard_id: s1 }
+        - { node: "h:2", file: /2, id: bb, master_id: aa, shard_id: s2 }
+      node:
+        - { node: "h:1", state: answered, flavour: redis, version_num: 70211 }
+        - { node: "h:2", state: answered, origin: predicted }
+    expect: [{ node: "h:2" }]

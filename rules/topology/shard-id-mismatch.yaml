@@ -1,5 +1,5 @@
 title: A replica and its master have different shard IDs in nodes.conf
-severity: error
+severity: warning
 harm: later
 applies: ">=7.0"
 key: [file, id]
@@ -16,17 +16,19 @@ sql: |
     ON d.node = r.node
   -- Skip Redis 7.4.3, Valkey 8.1.3 and later versions, which correct the shard IDs when loading nodes.conf.
   WHERE COALESCE(n.version_num, 0) < CASE n.flavour WHEN 'valkey' THEN 80103 ELSE 70403 END
+    -- Redis 7.2.11 loads such a file, and 7.2.4 does not.
+    AND NOT COALESCE(n.flavour = 'redis' AND n.version_num BETWEEN 70211 AND 70299, 0)
     -- If the server is stopped, use the server version that is recorded in its data file.
     AND NOT COALESCE(n.version_num IS NULL AND (
       d.server_version GLOB 'valkey 8.1.[3-9]*' OR d.server_version GLOB 'valkey 9*'
       OR d.server_version GLOB '[Rr]edis 8*'
     ), 0)
-    AND NOT COALESCE(n.state = 'answered' AND n.version_num IS NULL, 0)
+    AND NOT COALESCE(n.state = 'answered' AND n.origin IS NOT 'predicted' AND n.version_num IS NULL, 0)
     -- This condition is faster than a plain <>, because SQLite can drop the rows without a shard ID before the join.
     AND r.shard_id IS NOT NULL AND m.shard_id IS NOT NULL AND r.shard_id IS NOT m.shard_id
 message: "{file} lists different shard IDs for the replica {replica:node} and its master {master:node}"
-impact: "Before Redis 7.4.3 and Valkey 8.1.3, a restart of {node:node} may fail with \"Unrecoverable error: corrupted
-  cluster config file\"."
+impact: "Before Redis 7.2.11, Redis 7.4.3 and Valkey 8.1.3, a restart of {node:node} may fail with \"Unrecoverable
+  error: corrupted cluster config file\"."
 explain: |
   Since 7.2 each shard has an ID, which master and replicas share, and which is stored in nodes.conf as shard-id=. A
   replica can write a different shard ID in a cluster that mixes 7.0 and 7.2, or because of bugs in 7.2 and in Valkey up
@@ -50,4 +52,4 @@ fix:
           backup.
         if: not uptime_seconds
         shell: sed -i.before /^{id}/s/{replica_shard}/{master_shard}/ {file}
-      - text: Upgrade to Redis 7.4.3, Valkey 8.1.3 or later. These versions correct the file when they load it.
+      - text: Upgrade to the latest patch release, which accepts such a file.

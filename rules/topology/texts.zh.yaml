@@ -16,9 +16,9 @@ cloned-node:
 cluster-down:
   title: 集群拒绝客户端
   message: "{nodes:number} 个节点以 CLUSTERDOWN 拒绝请求"
-  impact: 带键的命令在这些节点上都会失败。
-  explain: "cluster_state 为 fail 时，节点拒绝所有带键的命令。只有在没有其他错误能解释这一点时才会报告本条，以免不提供服务的集群被称为健康。\
-    手动查看：在每个节点上执行 CLUSTER INFO。"
+  impact: 这些节点上的写入会失败。除非启用了 cluster-allow-reads-when-down，读取也会失败。
+  explain: "cluster_state 为 fail 时，节点拒绝所有带键的命令。只有在没有其他错误能解释这一点时才会报告本条，以免不提\
+    供服务的集群被称为健康。手动查看：在每个节点上执行 CLUSTER INFO。"
   fix:
     - 查看该节点认识哪些主节点，以及它们各有哪些槽。
 cluster-not-formed:
@@ -55,34 +55,17 @@ clusters-merged:
 config-epoch-collision:
   title: 两个主节点有相同的配置纪元
   message: "{node:node} 和 {other:node} 的配置纪元都是 {epoch}"
-  impact: 现在还没有失败；一旦两者声称拥有同一个槽，就无法判定以谁为准。
-  explain: "配置纪元是主节点对槽的声明的版本号：两个主节点声称拥有同一个槽时，纪元较高的获胜。所以它必须唯一。纪元相同的节点相遇后，会在一秒之内自行解决，由 ID 较小的节点取得新的纪元。如果一直相同，\
-    说明两者收不到对方的消息。6.0 起，从节点显示的是主节点的纪元，之前显示自己的；这里只比较主节点。相同的纪元来自 CLUSTER SET-CONFIG-EPOCH、在两处执行的强行接管，或者被编辑过、\
-    从备份恢复的 nodes.conf。只要它们的槽不同，就不会丢失任何东西。"
+  impact: 如果两者声称拥有同一个槽，其他节点就无法判定它归谁。
+  explain: "配置纪元是主节点对槽的声明的版本号：两个主节点声称拥有同一个槽时，纪元较高的获胜。所以它必须唯一。纪元相\
+    同的节点相遇后，会在一秒之内自行解决，由 ID 较小的节点取得新的纪元。如果一直相同，说明两者收不到对方的消息。6.0 \
+    起，从节点显示的是主节点的纪元，之前显示自己的；这里只比较主节点。相同的纪元来自 CLUSTER SET-CONFIG-EPOCH、在两\
+    处执行的强行接管，或者被编辑过、从备份恢复的 nodes.conf。只要它们的槽不同，就不会丢失任何东西。"
   fix:
-    - 给 {node} 一个新的配置纪元
+    - "修复这两个主节点之间的集群总线连接，之后它们会自行解决冲突。如果两者声称拥有相同的槽，请先分别备份，因为其中\
+      一方会丢失它的键。"
   cases:
-    at_rest:
-      message: "{node:node} 和 {other:node} 的 nodes.conf 中配置纪元都是 {epoch}"
-      impact: 如果两者启动时声称拥有同一个槽，归属将由节点 ID 决定，而不是看哪一方的数据正确。
-      fix:
-        - 比较 {file} 和 {other_file} 中 “myself” 行的槽。如果没有重叠，直接启动两个节点，它们会自行解决冲突。
-        - 如果槽有重叠，先只启动数据正确的节点 CORRECT_NODE。给它新的配置纪元后，再启动另一个节点。
     capture:
       message: "{node:node} 和 {other:node} 都是主节点，配置纪元都是 {epoch}：第 {frame} 帧"
-      fix:
-        - "查看给其中一个主节点分配新配置纪元的计划。如果两者声称拥有相同的槽，请先确定哪一方的数据正确，因为纪元较高的\
-          一方会获胜。"
-duplicate-primary-in-shard:
-  title: 一个分片有两个主节点
-  message: "{node:node} 和 {other:node} 都是同一个分片的主节点"
-  impact: 两者都可能接受相同槽的写入，其中一方的写入会丢失。
-  explain: "7.2 起，同一分片的节点有相同的分片 ID。如果其中两个同时自称主节点，要么是其中一个没有得知故障转移，要么是分片 ID 随 nodes.conf 一起被复制了。配置纪元较低的一方是已被取代的。手动查看：\
-    CLUSTER SHARDS 中有一个条目包含两个角色为 master 的节点。"
-  fix:
-    - 比较两个主节点报告的槽和配置纪元。如果槽没有重叠，则只是分片 ID 重复，两者都必须继续作为主节点。
-    - 如果槽有重叠，纪元较低的 {older} 将丢失其数据集。请先保存数据集，保存完成后把 RDB 文件复制到别处。
-    - 然后恢复两个主节点之间的集群总线连接。{older} 得知自己的槽已归 {newer} 所有后，就会成为从节点。
 empty-master:
   title: 主节点没有任何槽
   message: "{node:node} 是没有槽的主节点"
@@ -95,10 +78,12 @@ empty-master:
     - 该节点上还有客户端无法访问的键。请先备份，再给它分配槽、将它设为从节点或移除。
 empty-node-after-loss:
   title: 一个成员消失了，另一个地址上启动了一个空节点
-  message: "{gone:node} 消失了，此后 {node:node} 以空节点启动：很可能是同一台服务器丢了 nodes.conf 并换了地址"
-  impact: "集群还在等待 {old_id}，并且不认识新节点，因此不会自行恢复。"
-  explain: "其他节点靠 nodes.conf 中的 ID 识别节点，与地址无关。没有持久卷的容器或 Pod 重启后会有新的 ID 和新的地址，而且没有数据。\
-    于是集群中多了一个宕机的成员，旁边则运行着一个谁也不认识的节点。只有把新节点也列为目标，rcdoctor 才能看到它。"
+  message: "{gone:node} 停止响应之后，{node:node} 以空节点启动。它可能是替代的节点，也可能是同一台服务器丢了 \
+    nodes.conf 并换了地址"
+  impact: 集群还在等待 {old_id}，并且不认识新节点，因此不会自行恢复。
+  explain: "其他节点靠 nodes.conf 中的 ID 识别节点，与地址无关。没有持久卷的容器或 Pod 重启后会有新的 ID 和新的地址，\
+    而且没有数据。于是集群中多了一个宕机的成员，旁边则运行着一个谁也不认识的节点。只有把新节点也列为目标，rcdoctor \
+    才能看到它。"
   fix:
     - 用最新的数据启动或替换已下线的节点
     - 如果原来的 nodes.conf 和数据文件还在（例如在未挂载的卷上），请停止服务器，恢复这些文件后再启动。
@@ -114,43 +99,17 @@ endpoint-collision:
     - 让实际在别处的那个节点宣告它真正使用的地址
     - 让该节点通告 rcdoctor 访问它时所用的地址。请先确认客户端和其他节点也能使用该地址。
     - 在 cluster-announce-ip 和 cluster-announce-port 中为两个服务器设置各自的地址。
-epoch-view-disagreement:
-  title: 有节点记着某个主节点的旧配置纪元
-  message: "{node:node} 的配置纪元是 {epoch}，而 {observers:number} 个节点仍记着 {seen_epoch}"
-  impact: 没有失败；但槽的归属有争议时，这些节点会按旧的纪元判断。
-  explain: "主节点在每次 ping 中都会带上自己的配置纪元，所以新的纪元一两秒之后就会传遍集群。仍然记着旧纪元的节点，从那以后就没有收到过该主节点的消息：请查看有关总线端口和总线连接的发现。\
-    总线上每条消息都带有的当前纪元（currentEpoch）也是如此。一直落后的节点收不到任何消息：它的总线有一个方向不通，或者它属于另一个集群。"
-  fix:
-    - 给 {node} 一个新的配置纪元
-    - 查找已断开的集群总线连接，并先修复它们。
-    - 如果各节点仍不一致，给该主节点一个新的配置纪元。
-  cases:
-    capture:
-      title: 节点没有得知最新的纪元
-      message: "{node:node} 仍说纪元为 {epoch}，而 {other:node} 在 {seconds:duration}前就说过 {newest}：第 {frame} 帧"
-      impact: 它在选举中的投票无效，也看不到其他节点商定的结果。
-      fix:
-        - 确认该节点与 {other} 属于同一个集群，且各连接正常。
 fail-flag-stuck:
   title: 节点正常，但其他节点仍认为它已失效
   message: "{node:node} 有应答，也看得见所有节点，但仍有 {fail_votes:number} 个节点把它标记为 FAIL"
-  impact: 这些节点不把它当从节点，不把读取重定向给它，还可能发起不必要的故障转移。
-  explain: "节点重新应答 ping 之后，FAIL 标记本应立即取消。这里它有应答，总线端口开放，与其他所有节点的连接也正常，标记却仍然存在。这种情况见于旧版本，以及在节点恢复之后才通过 gossip 传来标记的时候。\
-    手动查看：另一个节点的 CLUSTER NODES 把它标记为 fail，而对它执行 PING 有应答。"
+  impact: 这些节点不把它当作从节点，也不把读取重定向给它。
+  explain: "节点重新应答 ping 之后，FAIL 标记本应立即取消。这里它有应答，总线端口开放，与其他所有节点的连接也正常，\
+    标记却仍然存在。这种情况见于旧版本，以及在节点恢复之后才通过 gossip 传来标记的时候。手动查看：另一个节点的 \
+    CLUSTER NODES 把它标记为 fail，而对它执行 PING 有应答。"
   fix:
     - 在仍这样标记它的每个节点上，忘掉它，再重新执行 MEET
     - 让 {observer} 忘记该节点，再重新与它握手。
     - 70 秒后再次扫描。逐个重启仍显示该标记的节点；主节点要先做故障转移。
-failover-blocked-few-voters:
-  title: 主节点已失效，而剩下的节点太少，选不出新的
-  message: "{master:node} 已失效且无法被取代：拥有槽的主节点共 {owners:number} 个，没有它就没有多数派"
-  impact: "{slot_count:number} 个槽（{slots:slots}）在它回来之前一直下线，尽管有从节点活着。"
-  explain: "从节点要由超过半数的带槽主节点选举产生，已失效的那个也计算在内。如果带槽的主节点只有一两个，剩下的永远达不到多数。所以从节点虽然正常，却怎么等也当选不了。手动查看：\
-    CLUSTER INFO 中的 cluster_size 小于 3，从节点的日志反复说明它在等待投票。"
-  fix:
-    - 只有主节点的数据文件是最新的，才可以启动它，因为从节点会复制它加载的任何数据。
-    - 如果主节点的数据已丢失或过旧，请让它保持停止，并查看提升从节点的计划。尚未复制的写入会丢失。
-    - 恢复之后，把槽分布到至少三个主节点上，使下一次故障转移能自动进行。
 failover-churn:
   title: 故障转移一再发生
   message: "{master:node} 所在分片的节点在 {seconds:duration}内发起了 {times} 次选举"
@@ -177,58 +136,58 @@ failover-stuck:
   message: "{master:node} 已下线，它没有从节点能够接管"
   cause: "{why}"
   impact: "{slot_count:number} 个槽（{slots:slots}）会一直下线，直到有人处理。"
-  explain: "这个主节点的从节点都在线，但各有障碍，所以本该进行的选举没有发生：failover-disabled（设置了 cluster-replica-no-failover）、too-old（复制连接断开太久）、\
-    no-data（从未同步过）、no-majority（剩下的主节点太少，无法投票）、failed-in-view（其他节点看不到它）。手动查看：从节点的日志会说明它为什么不发起选举。"
+  explain: "从节点只有在允许故障转移、至少完成过一次同步、且复制连接没有断开太久时才会发起选举。之后它需要持有槽的主\
+    节点中多数的选票。失效的主节点也计入总数，所以只有一两个主节点的集群永远不会故障转移。主节点只有在已把失效的主节\
+    点标记为 FAIL、且从节点知道这些槽最新的配置纪元时才会投票。手动查看：从节点的日志说明它为什么不发起选举，主节点\
+    日志中的 \"Failover auth denied\" 说明它们为什么不投票。"
   words:
     why:
       disabled: cluster-replica-no-failover 禁止接管
       login_refused: 它的数据太旧，因为主节点早已拒绝它认证
       too_old: 它的复制连接断开太久
-      no_data: 它从未有过数据副本
+      no_data: 没有从节点在启动后完成过同步
       no_majority: 剩下的主节点太少，无法投票
       marked_failed: 其他节点认为它已失效
-      no_election: 选举没有进行
       forgotten: 其他节点已将它遗忘（CLUSTER FORGET），因此不会投票
-      no_replica: "没有看到该主节点有存活的从节点"
+      no_replica: 没有看到该主节点有存活的从节点
       all_disabled: 它的从节点设置了 cluster-replica-no-failover yes
       never_synced: 它的从节点从未完成同步
       probably_too_old: 它的从节点很可能认为自己的数据过旧（cluster-replica-validity-factor）
+      few_masters: 集群只有 {owners:number} 个持有槽的主节点，剩下的不足以选出从节点
+      votes_denied: 其他主节点拒绝给该从节点投票
   fix:
     - 提升它数据最新的从节点
     - 允许数据最新的从节点发起选举。尚未复制的写入会丢失。
-    - 使用主节点自己的数据文件启动它，因为没有任何从节点同步过它的数据集。
     - 只有主节点的数据文件是最新的，才可以启动它，因为从节点会复制它加载的任何数据。
     - 如果主节点的数据已丢失或过旧，请让它保持停止，并查看提升从节点的计划。尚未复制的写入会丢失。
+    - 恢复之后，把槽分散到至少三个主节点上，使下一次故障转移能够自动进行。
   cases:
     capture:
       title: 主节点失效，却没有从节点请求接管
-      message: "主节点 {master:node}（{slot_count:number} 个槽）在第 {frame} 帧被标记为失效，但抓包中没有故障转移选举\
-        "
+      message: 主节点 {master:node}（{slot_count:number} 个槽）在第 {frame} 帧被标记为失效，但抓包中没有故障转移选举
       cause: "{why}"
       fix:
         - 只有主节点的数据文件是最新的，才可以启动它，因为从节点会复制它加载的任何数据。
         - 如果主节点的数据已丢失或过旧，请让它保持停止，并查看提升从节点的计划。尚未复制的写入会丢失。
     reported:
       message: "{node:node} 无法接管它的主节点：{text}"
-      impact: "该主节点的槽无人服务。"
+      impact: 该主节点的槽无人服务。
       fix:
         - 扫描集群，查看是什么阻止了选举。如果票数不足，请恢复多数主节点的集群总线端口的连通性。
         - 如果从节点断开太久，它的数据已经过旧。请使用主节点自己的数据文件启动主节点，不要强制故障转移。
-forgotten-node-returns:
-  title: 已被移除的节点又回来了
-  message: "{node:node} 在 {back_seconds:duration}前重新加入，而此前有 {forgetters:number} 个节点被要求忘掉某个成员"
-  impact: 特意移除的节点又成了成员：作为从节点或空的主节点，它会参与选举和槽迁移。
-  explain: "CLUSTER FORGET 使节点删除另一个节点，并在一分钟内不再接受有关它的消息（Valkey：cluster-blacklist-ttl）。如果被移除的节点仍在运行，它就还认识其他节点，\
-    并向它们发送 ping；一分钟之后，下一次 gossip 就会把它带回来。在 Valkey 8.1 中，它还可以自行重新加入。移除节点的正确做法：先停止它或执行 CLUSTER RESET，再让其他所有节点忘掉它。手动查看：\
-    在忘掉过它的节点上执行 CLUSTER LINKS，去往它的连接比来自它的连接更新。"
-  fix:
-    - 如果该节点是有意重新加入的，则无需处理。否则，请先确认集群可以没有它，再将它停止。
-    - 节点停止后，查看将它从集群中移除的计划。
-  cases:
-    capture:
-      title: 已被要求忘记的节点仍然存在
-      message: "{forgetter:node} 在第 {frame} 帧要求其他节点忘记 {node:node}；{seconds:duration}后它仍在发送消息"
-      impact: "CLUSTER FORGET 的一分钟禁令在任一节点上到期后，被移除的节点可能重新加入集群。"
+    election_lost:
+      title: 从节点请求投票，却没有成为主节点
+      message: "从节点 {replica:node} 发起了 {elections:number} 次选举，但抓包中未见其被提升（最新纪元 {epoch}，首次\
+        请求在第 {first_frame} 帧）。有 {votes:number} 张选票经过抓包点，可能还有其他选票"
+      impact: 如果主节点已失效，在从节点被提升之前，它的槽无法提供服务。
+      fix:
+        - 确保多数主节点在运行，且能通过集群总线访问。查看目前是什么阻止了选举。
+    vote_denied:
+      title: 主节点在故障转移选举中拒绝给从节点投票
+      message: "{node:node} 拒绝给从节点投票：{text}"
+      impact: 只有多数其他主节点投票给它，从节点才能接管。
+      fix:
+        - 日志消息的末尾给出了原因。纪元过旧说明从节点错过了变更，请检查它到所有主节点的集群总线连接。
 ghost-node:
   title: 一个节点 ID 仍在列表中，却没有节点以它应答
   message: "{observers:number} 个节点仍列着一个已不存在的节点（节点 ID {id}）"
@@ -277,11 +236,13 @@ isolated-node:
   message: "{node:node} 不认识任何其他节点，而其他节点组成了集群"
   cause: "{how}"
   impact: 它什么都不提供，也什么都不保障；被引到它那里的客户端会得到 CLUSTERDOWN。
-  explain: "CLUSTER RESET 使节点忘记所有其他节点，从节点会变成空的主节点。其他节点仍记得它，但它不再回应它们。否则，这个节点与一个正常集群的节点一起被指定为目标，但它从未与它们相遇。它要么是备用节点，\
-    要么本该加入，而介绍被遗漏了或没有成功：CLUSTER MEET 会立即应答 OK，之后才尝试连接对方的总线端口。手动查看：CLUSTER INFO 在这里显示 cluster_known_nodes:1，在其他节点上则更大。"
+  explain: "CLUSTER RESET 使节点忘记所有其他节点，从节点会变成空的主节点。其他节点仍记得它，但它不再回应它们。否则，\
+    这个节点与一个正常集群的节点一起被指定为目标，但它从未与它们相遇。它要么是备用节点，要么本该加入，而介绍被遗漏了\
+    或没有成功：CLUSTER MEET 会立即应答 OK，之后才尝试连接对方的总线端口。手动查看：CLUSTER INFO 在这里显示 \
+    cluster_known_nodes:1，在其他节点上则更大。"
   words:
     how:
-      never_met: 它从未与它们相遇
+      never_met: 它还没有被加入，或者已被移除
       reset: 它们仍列有它，所以它被重置过（CLUSTER RESET）
   fix:
     - 让它加入集群；如果各分片都有从节点，就让它作为从节点
@@ -290,25 +251,25 @@ isolated-node:
 loopback-in-multihost:
   title: 节点在集群中使用其他主机无法访问的回环地址
   message: "{node:node} 宣告的是回环地址，而其他节点宣告的是真实地址，例如 {other:node}"
-  impact: 其他主机上的客户端和节点会被引向它们自己的主机，而不是这个节点。
-  explain: "127.0.0.1 表示“本机”，对每台主机来说各不相同。节点从第一个与它相遇的节点那里得知自己的地址：\
-    如果创建集群时用 127.0.0.1 指定了某个节点，它宣告的、以及客户端在 MOVED 中得到的就是这个地址。手动查看：\
-    在 CLUSTER NODES 中，这个节点显示为 127.0.0.1，其他节点则是可以路由的地址。"
+  impact: 如果有客户端或节点在其他主机上，它们会连到自己的主机，而不是该节点。
+  explain: "127.0.0.1 表示“本机”，对每台主机来说各不相同。节点从第一个与它相遇的节点那里得知自己的地址：如果创建集群\
+    时用 127.0.0.1 指定了某个节点，它宣告的、以及客户端在 MOVED 中得到的就是这个地址。手动查看：在 CLUSTER NODES 中，\
+    这个节点显示为 127.0.0.1，其他节点则是可以路由的地址。"
   fix:
     - 让该节点通告 NODE_IP，即其他主机访问它时所用的地址。Redis 4.0 之前的版本请改为用该地址重新引入节点。
 machine-unreachable:
   title: 从这里和从其他节点都无法到达某个节点的主机
-  message: "从 rcdoctor 和另外 {votes:number} 个节点都无法到达 {node:node}（{role}）的主机{alive}"
+  message: 从 rcdoctor 和另外 {votes:number} 个节点都无法到达 {node:node}（{role}）的主机{alive}
   impact: "{effect}"
-  explain: "如果主机在线而服务器没有运行，连接会立即被拒绝。这台主机却毫无回应：它已关机，与网络断开，\
-    或者在丢弃数据包的防火墙后面。它的服务器可能还在运行，甚至还在为仍能连上它的客户端服务。手动查看：ping 这台主机，\
-    并从另一个节点的主机上测试端口。"
+  explain: "如果主机在线而服务器没有运行，连接会立即被拒绝。这台主机却毫无回应：它已关机，与网络断开，或者在丢弃数据\
+    包的防火墙后面。它的服务器可能还在运行，甚至还在为仍能连上它的客户端服务。手动查看：ping 这台主机，并从另一个节\
+    点的主机上测试端口。"
   words:
     effect:
       copy_lost: 在它恢复之前，它的分片少一个副本。
       slots_down: 在从节点接管之前，它的槽无人服务。
     alive:
-      running: "。服务器进程仍在运行，问题很可能出在网络"
+      running: 。服务器进程仍在运行，问题很可能出在网络
       unknown: ""
     bus:
       not_tried: 未尝试
@@ -319,7 +280,8 @@ machine-unreachable:
   cases:
     capture:
       title: 一台主机不再应答
-      message: "{node:node} 的主机自 {at:time}（第 {first_frame} 帧）起没有响应。来自 {hosts:number} 台主机的 {count:number} 次连接尝试均无应答"
+      message: "{node:node} 的主机自 {at:time}（第 {first_frame} 帧）起没有响应。来自 {hosts:number} 台主机的 \
+        {count:number} 次连接尝试均无应答"
       impact: 这台主机上的一切都无法到达，它自己也许还在运行而毫不知情。
       fix:
         - 从 {client} 确认该主机在运行，再检查沿途的路由和防火墙。
@@ -331,12 +293,16 @@ machine-unreachable:
         - 从 {client} 确认该主机在运行，再检查沿途的路由和防火墙。
     no_container:
       title: 没有正在运行的容器拥有某个成员的地址
-      message: "没有正在运行的容器拥有 {node:node}（{role}）的地址；{votes:number} 个节点已与它失联"
+      message: 没有正在运行的容器拥有 {node:node}（{role}）的地址；{votes:number} 个节点已与它失联
       fix:
         - 用最新的数据启动或替换已下线的节点
         - 找到该节点的容器，并使用原来的卷启动它。其他节点会自动获知它的新地址。
         - 检查服务器没有应答的那个容器。它可能就是换了地址的同一个节点。
         - 如果该节点及其数据已永久丢失，请查看不依赖该节点的恢复计划。
+    out_of_reach:
+      title: 某个节点不响应其他节点
+      message: "{node:node}（{role}）不响应其他 {votes:number} 个节点。rcdoctor 无法访问该网络，所以停止的可能是服务\
+        器，也可能是它的主机"
 manual-failover-timeout:
   title: 手动故障转移超时
   message: "{node:node} 参与的一次手动故障转移于 {last_at} 被放弃"
@@ -360,16 +326,6 @@ master-and-replica-same-host:
     - 与另一个分片交换从节点
     - 在另一台主机上启动一个空节点，并把它作为从节点加入。NEW_NODE 是它的地址。
     - 也可以与另一台主机上的分片交换从节点。每次只移动一个从节点，并等待它同步完成。
-master-became-replica-after-reshard:
-  title: 主节点交出最后一个槽后变成了其他分片的从节点
-  message: "{node:node} 曾是主节点，最后一个槽被迁走后，现在是 {master:node} 的 {replicas} 个从节点之一"
-  impact: 预期它是空主节点的工具可能失败，因为从节点会拒绝 CLUSTER SETSLOT（“only with masters”）。
-  explain: "主节点的最后一个槽迁给另一个节点后，它会带着自己的从节点一起成为对方的从节点，以免留下空的主节点。这是 cluster-allow-replica-migration yes 的作用，也是默认行为。\
-    有些工具清空主节点是为了移除它，或者之后再分给它别的槽；它们这时面对的却是一个从节点，接下来的 SETSLOT 会失败（Valkey 8 有所改善）。手动查看：从节点的 INFO commandstats 显示，\
-    它曾作为主节点执行过 MIGRATE。"
-  fix:
-    - 如果该节点可以继续作为从节点，则无需处理。要让它重新成为空的主节点，请重置它（会删除其数据集），再让它重新加入。
-    - 今后在迁走主节点的最后一个槽之前，先在该节点上关闭 cluster-allow-replica-migration。
 master-majority-lost:
   title: 至少一半的主节点已宕机，无法选举从节点
   message: "{owners} 个主节点中有 {lost} 个已宕机{which}。故障转移需要 {needed} 个运行中的主节点投票"
@@ -414,10 +370,12 @@ member-not-in-cluster-mode:
   title: 集群成员以非集群模式启动
   message: "{node:node} 是集群成员（{role}），却作为单机运行"
   impact: 集群失去了它，连到它的客户端会绕开集群读写。
-  explain: "进程启动时没有 cluster-enabled yes：用了另一个配置文件，或者根本没有指定。它不参与集群总线，所以其他节点把它标记为 FAIL。同时，它又像普通主节点那样应答客户端：提供自己拥有的所有键，\
-    也接受属于其他节点的槽的写入，而集群对这些写入一无所知。redis-cli --cluster check 会打印一行错误，但退出码仍是 0。手动查看：在它上面执行 CLUSTER INFO，\
-    会应答 “ERR This instance has cluster support disabled”。"
+  explain: "进程启动时没有 cluster-enabled yes：用了另一个配置文件，或者根本没有指定。它不参与集群总线，所以其他节点\
+    把它标记为 FAIL。同时，它又像普通主节点那样应答客户端：提供自己拥有的所有键，也接受属于其他节点的槽的写入，而集\
+    群对这些写入一无所知。redis-cli --cluster check 会打印一行错误，但退出码仍是 0。手动查看：在它上面执行 CLUSTER \
+    INFO，会应答 “ERR This instance has cluster support disabled”。"
   fix:
+    - 确认这是同一台服务器，而不是占用了该地址的无关服务器。
     - 检查该服务器在单机模式下是否接受过写入。请备份这些键，因为重新加入集群时它们可能丢失。
     - 在配置文件中启用集群模式。
     - 备份之后，使用该配置文件和包含其 nodes.conf 的目录重启服务器。
@@ -430,10 +388,12 @@ member-not-in-cluster-mode:
 membership-asymmetric:
   title: 有些节点不认识集群的某个成员
   message: "{lacking:number} 个节点（例如 {observer:node}）的 CLUSTER NODES 中缺少 {node:node}{effect}"
-  impact: 涉及它的故障转移、重定向和槽迁移在不认识它的节点上会失败，而 cluster_state 仍为 ok。
-  explain: "成员信息通过 gossip 传播：只要一个受信任的节点认识某个节点，几秒之后所有节点就都认识它。CLUSTER FORGET 只把节点从一个视图中删除，并在那里封禁它的 ID 一分钟，以便有时间通知其他所有节点。\
-    如果一分钟内没有通知完，它就会回来；而在不再得知新成员的节点上，它会一直缺失。如果要让它离开，所有节点必须在同一时间段内忘掉它。如果要让它留下，不认识它的节点必须与它重新 MEET。已被移除却仍在运行的节点会自己不断回来，\
-    所以要先停止或重置它。redis-cli --cluster check 只看一个视图，退出码为 0。手动查看：比较所有节点的 cluster_known_nodes。"
+  impact: 涉及它的故障转移、重定向和槽迁移在不认识它的节点上会失败。
+  explain: "成员信息通过 gossip 传播：只要一个受信任的节点认识某个节点，几秒之后所有节点就都认识它。CLUSTER FORGET \
+    只把节点从一个视图中删除，并在那里封禁它的 ID 一分钟，以便有时间通知其他所有节点。如果一分钟内没有通知完，它就会\
+    回来；而在不再得知新成员的节点上，它会一直缺失。如果要让它离开，所有节点必须在同一时间段内忘掉它。如果要让它留下，\
+    不认识它的节点必须与它重新 MEET。已被移除却仍在运行的节点会自己不断回来，所以要先停止或重置它。redis-cli \
+    --cluster check 只看一个视图，退出码为 0。手动查看：比较所有节点的 cluster_known_nodes。"
   words:
     effect:
       slots_unserved: ；对它们来说，它的槽没有节点提供服务，例如误对它执行了 CLUSTER FORGET 之后
@@ -442,22 +402,25 @@ membership-asymmetric:
     - 让不认识它的节点与它重新 MEET
     - 用最新的数据启动或替换已下线的节点
     - 把该节点介绍给不认识它的节点，70 秒后再次扫描。如果本意是移除该节点，请改为停止它。
-    - "如果该节点应留在集群中，请恢复它并再次扫描。主节点只有在数据文件是最新的时才可以启动，因为从节点会复制它加载的任\
-      何数据。"
+    - "如果该节点应留在集群中，请恢复它并再次扫描。主节点只有在数据文件是最新的时才可以启动，因为从节点会复制它加载\
+      的任何数据。"
     - 如果主节点已永久丢失，请不经选举提升数据最新的从节点，因为已忘记该主节点的节点不会投票。尚未复制的写入会丢失。
     - 如果该节点及其数据已永久丢失，请查看不依赖该节点的恢复计划。
+  cases:
+    removed:
+      title: 某个节点只从集群的部分节点中移除了
 minority-side:
   title: 这里可能是网络分裂中较小的一侧
   message: "{owners} 个主节点中有 {silent} 个没有回应，对本机和有回应的节点都是如此：{why}"
   impact: 网络恢复之前，这一侧不提供服务；在这里强行接管会让同样的槽有两个主节点。
-  explain: "网络分裂时，较小一侧的节点怀疑其他所有节点，在 cluster-node-timeout 之后停止服务，\
-    并且无法进行选举。较大的一侧则取代失去的主节点，继续工作。从较小的一侧看，两种情况没有区别：其他节点可能已经宕机，\
-    也可能只是网络不通。拒绝连接的主机是在线的，只是服务器没有运行；毫无回应的主机则可能在另一侧。手动查看：\
-    从另一台主机连接那些没有回应的地址。"
+  explain: "网络分裂时，较小一侧的节点怀疑其他所有节点，在 cluster-node-timeout 之后停止服务，并且无法进行选举。较大\
+    的一侧则取代失去的主节点，继续工作。从较小的一侧看，两种情况没有区别：其他节点可能已经宕机，也可能只是网络不通。\
+    拒绝连接的主机是在线的，只是服务器没有运行；毫无回应的主机则可能在另一侧。手动查看：从另一台主机连接那些没有回应\
+    的地址。"
   words:
     why:
       new_addresses: 重启以来没有收到任何节点的消息，所以很可能所有节点都换了地址；否则就是网络分裂
-      partition: 它们可能正在网络分裂的另一侧服务客户端
+      partition: 它们可能仍在网络分区的另一侧运行
   fix:
     - 只要这些主节点还可能在网络分区的另一侧服务客户端，就绝不要提升从节点。
     - 如果节点的地址已改变，它们就无法找到彼此。请把 NODE_ADDRESSES 换成所有节点的当前地址，查看修复计划。
@@ -466,7 +429,7 @@ minority-side:
     pasted:
       title: 节点只能联系到少数主节点
       message: "{owners} 个主节点中有 {silent} 个不应答该节点：它们已宕机，或它被网络隔断，或节点重启后换了地址"
-      impact: "该节点应答 CLUSTERDOWN；在这里强行接管可能让同样的槽有两个主节点。"
+      impact: 该节点应答 CLUSTERDOWN；在这里强行接管可能让同样的槽有两个主节点。
       fix:
         - 确认主节点仍在这些地址上运行，且其集群总线端口可以访问。
         - 如果节点的地址已改变，它们就无法找到彼此。请把 NODE_ADDRESSES 换成所有节点的当前地址，查看修复计划。
@@ -474,22 +437,30 @@ no-replica-can-take-over:
   title: 一个分片现在没有从节点能够接管
   message: "{master:node} 的 {replicas:number} 个从节点都不能接管它"
   impact: 现在还没有失败；如果 {master:node} 失效，它的槽会一直下线。
-  explain: "rcdoctor 会对每个主节点的失效进行推演：有没有一个从节点能够应答，其他节点也能看到它，允许参加选举，数据足够新，并且能得到超过半数带槽主节点的选票？对这个分片来说，答案是没有。\
-    在此期间 cluster_state 始终是 ok。每个从节点后面的词说明它的障碍：not-answering（没有应答）、failed-in-view（其他节点认为它已失效）、failover-disabled（禁止故障转移）、\
-    no-data（启动以来从未同步过）、too-old（数据太旧）、no-majority（没有多数派）。"
+  explain: "rcdoctor 会对每个主节点的失效进行推演：有没有一个从节点能够应答，其他节点也能看到它，允许参加选举，数据\
+    足够新，并且能得到超过半数带槽主节点的选票？对这个分片来说，答案是没有。在此期间 cluster_state 始终是 ok。每个从\
+    节点后面的词说明它的障碍：not-answering（没有应答）、failed-in-view（其他节点认为它已失效）、failover-disabled（\
+    禁止故障转移）、no-data（启动以来从未同步过）、too-old（数据太旧）、no-majority（没有多数派）。\
+    cluster-replica-validity-factor 为 0 时，Redis 7.2.11、8.8.0 和 Valkey 9.1.0 连从未同步过的从节点也会提升。"
   fix:
     - 查明从节点受阻的原因，并在停止主节点之前修复。
+  cases:
+    unsynced_candidate:
+      title: 故障转移会提升一个从未同步过的从节点
+      message: "{master:node} 的从节点启动后都没有完成过同步，但 cluster-replica-validity-factor 0 仍允许它们被提升"
+      impact: 如果 {master:node} 失效，空的或过时的从节点会接替它，并替换掉主节点的数据集。
 node-comes-and-goes:
   title: 一个节点反复丢失又出现
-  message: "其他节点不断丢失 {node:node}，又重新找到它"
+  message: 其他节点不断丢失 {node:node}，又重新找到它
   cause: "{how}"
   impact: 每次它的客户端都要等几秒，而且每次丢失都可能导致故障转移。
-  explain: "进程停顿超过 cluster-node-timeout 的一半，就会失去总线连接；超过整个超时，就会被标记为失败。如果反复发生，就找出让它停下的原因：被暂停或迁移的虚拟机、被别人占满的处理器或磁盘、交换、\
-    耗时的命令、备份脚本中的 kill -STOP。网络时断时续地丢包，或者节点超时相对于负载太短，也有同样的效果。手动查看：其他节点的 CLUSTER LINKS（create-time），\
+  explain: "进程停顿超过 cluster-node-timeout 的一半，就会失去总线连接；超过整个超时，就会被标记为失败。如果反复发生，\
+    就找出让它停下的原因：被暂停或迁移的虚拟机、被别人占满的处理器或磁盘、交换、耗时的命令、备份脚本中的 kill -STOP。\
+    网络时断时续地丢包，或者节点超时相对于负载太短，也有同样的效果。手动查看：其他节点的 CLUSTER LINKS（create-time），\
     以及它们日志中的“Marking node … as failing”。"
   words:
     how:
-      restarts: 它每次都被重启
+      restarts: 服务器在最近一次中断期间重启过
       stalls: 它的进程没有重启，所以是进程或它的网络停顿了几秒
   fix:
     - 在日志中查找崩溃、重启和磁盘停顿。
@@ -497,34 +468,39 @@ node-comes-and-goes:
     - 在停顿期间观察主机。st 偏高说明问题在虚拟化层，wa 偏高说明在磁盘，si 或 so 偏高说明在使用 swap。
   cases:
     capture:
-      message: "{node:node} 在 {seconds:duration}内掉线又回来 {times:number} 次：第 {first_frame} 帧至第 {last_frame} 帧"
+      message: "{node:node} 在 {seconds:duration}内掉线又回来 {times:number} 次：第 {first_frame} 帧至第 \
+        {last_frame} 帧"
 node-down:
   title: 主节点已下线
   message: 主节点 {node:node} 已下线：它的槽无人服务{hint}
   impact: 在从节点接管之前，它的槽无人服务。
-  explain: "主节点在总线上停止应答后，其他节点先怀疑它（fail?），过了 cluster-node-timeout，多数主节点就把它标记为 FAIL。随后它的从节点进行选举，胜出者在几秒之内接管它的槽。\
-    没有槽的失效主节点已经走完了这个过程：它是某个分片的前任主节点，该分片已恢复工作，它回来后会成为从节点。仍然拥有槽的失效主节点，则在等待一次没有发生的选举。这时要看它的从节点：没有一个在线，禁止了故障转移，复制连接断开，\
-    或者剩下的主节点不够多数。“Connection refused” 说明没有进程监听该端口。手动查看：任意在线节点的 CLUSTER NODES 都会显示 “master,fail”，以及它仍然拥有的槽。"
+  explain: "主节点在总线上停止应答后，其他节点先怀疑它（fail?），过了 cluster-node-timeout，多数主节点就把它标记为 \
+    FAIL。随后它的从节点进行选举，胜出者在几秒之内接管它的槽。没有槽的失效主节点已经走完了这个过程：它是某个分片的前\
+    任主节点，该分片已恢复工作，它回来后会成为从节点。仍然拥有槽的失效主节点，则在等待一次没有发生的选举。这时要看它\
+    的从节点：没有一个在线，禁止了故障转移，复制连接断开，或者剩下的主节点不够多数。“Connection refused” 说明没有进\
+    程监听该端口。手动查看：任意在线节点的 CLUSTER NODES 都会显示 “master,fail”，以及它仍然拥有的槽。"
   words:
     hint:
       other_program: ；另一个程序在它的端口上应答
-      no_ssh: "。该主机也拒绝 SSH 连接"
+      no_ssh: 。该主机也拒绝 SSH 连接
       removed: ；它的文件已不在它的主机上
       none: ""
-    owns: { slots: "，且仍持有槽 {slots:slots}", nothing: "" }
+    owns:
+      slots: ，且仍持有槽 {slots:slots}
+      nothing: ""
   fix:
     - 用最新的数据启动或替换已下线的节点
-    - "从节点接管之前不要启动主节点，因为从节点会复制它加载的任何数据，哪怕是空数据集。如果超过 cluster-node-timeout 仍\
-      未发生故障转移，请查明原因。"
+    - "从节点接管之前不要启动主节点，因为从节点会复制它加载的任何数据，哪怕是空数据集。如果超过 cluster-node-timeout \
+      仍未发生故障转移，请查明原因。"
     - 没有从节点可以接管，请使用包含其 nodes.conf 和数据文件的目录启动主节点。
     - 以 root 身份查出占用该端口的进程。先释放端口，再启动服务器。
     - 从日志中查明服务器停止的原因。
     - 如果该节点及其数据已永久丢失，请查看不依赖该节点的恢复计划。
   cases:
     replaced:
-      title: 原主节点已下线
-      message: 主节点 {node:node} 已下线：它已被取代{hint}
-      impact: 在它恢复之前，它的分片少一个副本。
+      title: 没有槽的主节点已下线
+      message: 主节点 {node:node} 已下线，它不拥有槽{hint}
+      impact: 如果已有从节点接替了它，在它恢复之前，该分片少一个从节点。
       fix:
         - 用最新的数据启动或替换已下线的节点
         - 使用包含其 nodes.conf 的目录启动服务器。它会作为从节点重新加入并自动同步。
@@ -534,21 +510,21 @@ node-down:
     reported:
       title: 节点被标记为失效
       message: "{node:node} 被标记为失效{owns}"
-      impact: "它持有的槽无人服务，所在分片少了一份副本。"
+      impact: 它持有的槽无人服务，所在分片少了一份副本。
       fix:
         - 扫描该节点，确认它是已停止、已卡住，还是无法通过此地址访问。
-        - "如果该节点已停止且有从节点，请等故障转移完成后再启动它，因为从节点会复制它加载的任何数据。启动时使用原来的 \
-          nodes.conf 和数据文件。"
+        - "如果该节点已停止且有从节点，请等故障转移完成后再启动它，因为从节点会复制它加载的任何数据。启动时使用原来\
+          的 nodes.conf 和数据文件。"
     missed_by_check:
       title: 集群检查无法连接某个节点
-      message: "redis-cli --cluster 无法连接 {node:node}，而可以连接的节点没有持有全部的槽"
+      message: redis-cli --cluster 无法连接 {node:node}，而可以连接的节点没有持有全部的槽
       impact: 无法连接该节点的客户端不能使用它持有的槽。
       fix:
         - 扫描集群，确认该节点是已停止还是换了地址。不要把缺少的槽分配给其他主节点，否则其中的键将无法访问。
     suspected:
       title: 节点疑似下线
-      message: "有一处无法连接 {node:node}；其他节点能否连接它尚不清楚"
-      impact: "如果多数主节点也联系不上它，它将被标记为失效。"
+      message: 有一处无法连接 {node:node}；其他节点能否连接它尚不清楚
+      impact: 如果多数主节点也联系不上它，它将被标记为失效。
       fix:
         - 扫描该节点，确认它是已停止、已卡住，还是无法通过此地址访问。
 node-identity-lost:
@@ -595,10 +571,10 @@ node-identity-lost:
         - 如果文件已永久丢失，请查看重新分配这些槽的计划，其中的键只能从备份恢复。在此之前不要让节点忘记旧的节点 ID。
 node-slow:
   title: 某个节点的应答比其他节点慢得多
-  message: "{node:node} 回答问题用了 {ms:number} 毫秒，其他节点只用 {usual_ms:number} 毫秒，连续两次如此"
+  message: "{node:node} 回答问题用了 {ms:number} 毫秒，其他节点只用 {usual_ms:number} 毫秒"
   impact: 它的所有客户端都这样等待{#cluster}；超过 cluster-node-timeout，其他节点会以为它已失败{/cluster}。
-  explain: "它的主机立即接受连接，也没有丢包，所以是服务器自己轮不到工作：处理器被限制或被别人占满，内存在交换区，\
-    或耗时的命令一个接一个。手动查看：redis-cli --latency，以及在它的主机上 --intrinsic-latency。"
+  explain: "它的主机立即接受连接，也没有丢包，所以是服务器自己轮不到工作：处理器被限制或被别人占满，内存在交换区，或\
+    耗时的命令一个接一个。手动查看：redis-cli --latency，以及在它的主机上 --intrinsic-latency。"
   fix:
     - 排查慢命令、CPU 限制和 swap。
     - 查看哪些进程在占用主机的 CPU。
@@ -606,17 +582,19 @@ node-unresponsive:
   title: 节点接受连接，却没有任何应答
   message: "{node:node} 接受连接，但不应答任何请求"
   cause: "{why}"
-  impact: "客户端会在它上面一直挂到自己超时{#cluster}；cluster-node-timeout 之后其他节点会把它标记为 FAIL，\
-    主节点如果有合适的从节点就会被取代{/cluster}。"
-  explain: "操作系统会代替进程接受连接，所以即使进程完全停住，也能连上。服务器用一个线程执行所有命令：只要这个线程卡住，客户端和集群总线就都得不到应答。常见原因：进程被暂停（SIGSTOP、调试器、冻结的容器或虚拟机），\
-    内存被换出，磁盘没有响应，或者一条命令执行了数分钟，例如 KEYS 或对巨大的键执行 DEL。耗时的脚本有所不同：过一段时间后，服务器会应答 BUSY。手动查看：redis-cli PING 能连上，但一直没有结果。\
-    在主机上用 ps 查看状态：T 表示已暂停，D 表示在等待磁盘，R 表示正在运行。"
+  impact: "客户端会在它上面一直挂到自己超时{#cluster}；cluster-node-timeout 之后其他节点会把它标记为 FAIL，主节点如\
+    果有合适的从节点就会被取代{/cluster}。"
+  explain: "操作系统会代替进程接受连接，所以即使进程完全停住，也能连上。服务器用一个线程执行所有命令：只要这个线程卡\
+    住，客户端和集群总线就都得不到应答。常见原因：进程被暂停（SIGSTOP、调试器、冻结的容器或虚拟机），内存被换出，磁\
+    盘没有响应，或者一条命令执行了数分钟，例如 KEYS 或对巨大的键执行 DEL。耗时的脚本有所不同：过一段时间后，服务器会\
+    应答 BUSY。手动查看：redis-cli PING 能连上，但一直没有结果。在主机上用 ps 查看状态：T 表示已暂停，D 表示在等待磁\
+    盘，R 表示正在运行。"
   words:
     why:
-      frozen_or_paused: 它已僵住，或者它的客户端被暂停
+      frozen_or_paused: 它已僵住，或者 CLIENT PAUSE 正在生效，或者代理没有转发请求
       frozen: 它已僵住
   fix:
-    - "查看进程状态：T 表示已暂停，D 表示在等待磁盘或 swap。"
+    - 查看进程状态：T 表示已暂停，D 表示在等待磁盘或 swap。
     - 检查容器是否被暂停、达到了 CPU 或内存上限，或者在等待卷。
     - 如果服务器被暂停，请让它继续运行。已被取代的主节点会成为从节点，并丢弃尚未复制的写入。
     - 服务器恢复响应后，查找慢命令。
@@ -624,11 +602,10 @@ nodes-conf-corrupt:
   title: nodes.conf 已损坏
   message: "{node:node} 的 {file} 已损坏：{problem}"
   impact: 服务器会拒绝启动；清空或删除该文件后，集群将不再认识它；如果它是没有从节点的主节点，它的槽会一直没有属主。
-  explain: "nodes.conf 由服务器自己写入，内容包括它的节点 ID、所有其他节点、槽的归属，\
-    最后一行 vars 则是纪元。节点重启之后，只能靠它恢复对集群的了解。磁盘写满、主机崩溃或编辑器都可能使文件残缺，\
-    这时服务器会报 “Unrecoverable error: corrupted cluster config file” 并退出。完全空白的文件则不同：\
-    服务器会把它当作新节点的文件，并生成新的 ID。所以，不要为了让服务器启动而清空它：\
-    那样节点会作为没有槽的陌生节点回来。只有当文件中残留的节点 ID 能确定所属集群，\
+  explain: "nodes.conf 由服务器自己写入，内容包括它的节点 ID、所有其他节点、槽的归属，最后一行 vars 则是纪元。节点重\
+    启之后，只能靠它恢复对集群的了解。磁盘写满、主机崩溃或编辑器都可能使文件残缺，这时服务器会报 “Unrecoverable \
+    error: corrupted cluster config file” 并退出。完全空白的文件则不同：服务器会把它当作新节点的文件，并生成新的 ID。\
+    所以，不要为了让服务器启动而清空它：那样节点会作为没有槽的陌生节点回来。只有当文件中残留的节点 ID 能确定所属集群，\
     且该集群中只有一个成员可能是此节点时，rcdoctor 才会重建该文件。"
   fix:
     - 根据其他节点的文件重建已停止节点的 nodes.conf
@@ -639,9 +616,14 @@ nodes-conf-corrupt:
   cases:
     reported:
       message: "{node:node} 拒绝加载它的 nodes.conf：{text}"
-      impact: "服务器无法启动。"
+      impact: 服务器无法启动。
       fix:
         - 不要删除该文件，其中保存着节点 ID 和槽。在服务器的数据目录中运行以下命令，找出损坏的行。
+    running:
+      impact: 服务器靠内存中的状态继续运行，但无法再用这个文件启动。
+      fix:
+        - 让 {node} 重写它的 nodes.conf
+        - 让该节点重写此文件。成功之前不要重启节点。
 nodes-conf-shared:
   title: 两个节点共用一个 nodes.conf
   message: "{origin} 和 {other_origin} 指向同一个 nodes.conf：{real_path}"
@@ -712,13 +694,19 @@ replica-follows-dead-or-replica:
   title: 从节点连接到已故障的主节点或另一个从节点
   message: "{node:node} 跟随 {master:node}，而后者是 {master_role}，没有槽"
   impact: 它的副本是二手的或过时的，不能在它应当保障的分片中当选。
-  explain: "从节点应当跟随拥有本分片槽的主节点。故障转移之后，分片的其他从节点会自动改为跟随新的主节点。当时不在线或网络不通的从节点可能会被落下：它跟随的主节点已经不在，或者自己也成了从节点。手动查看：\
-    在 CLUSTER NODES 中，它那一行的第四个字段是一个标记为 fail 或 slave 的节点的 ID。"
+  explain: "从节点应当跟随拥有本分片槽的主节点。故障转移之后，分片的其他从节点会自动改为跟随新的主节点。当时不在线或\
+    网络不通的从节点可能会被落下：它跟随的主节点已经不在，或者自己也成了从节点。手动查看：在 CLUSTER NODES 中，它那\
+    一行的第四个字段是一个标记为 fail 或 slave 的节点的 ID。"
   fix:
     - 让它跟随拥有这些槽的主节点
     - 让该从节点直接跟随 {upstream}。全量同步可能会替换它的数据集。
     - 让该从节点跟随没有可用从节点的 {lacking}。全量同步会替换它的数据集。
     - 选择一个拥有槽的主节点，让该从节点跟随它，这会替换从节点的数据集。NEW_MASTER_ID 是该主节点的节点 ID。
+  cases:
+    unknown_master:
+      title: 从节点跟随一个没人认识的主节点
+      message: "{node:node} 是 {master_id} 的从节点，而没有节点认识这个 ID"
+      impact: 它什么也没有复制，也不能接管任何节点。
 replica-node-down:
   title: 从节点已下线
   message: "从节点 {node:node} 已下线{hint}"
@@ -755,36 +743,6 @@ replica-node-down:
       impact: "所在分片少了一份副本。"
       fix:
         - 扫描该节点，确认它是已停止、已卡住，还是无法通过此地址访问。
-replica-of-itself:
-  title: 从节点连接到自己
-  message: "{node:node} 把 {master_host}:{master_port} 当作主节点，而那就是它自己"
-  impact: 它永远无法同步，它的分片少了一个副本。
-  explain: "集群告诉从节点要跟随哪个 ID，而该 ID 的地址来自 gossip。如果主节点宣告的地址属于这个从节点，或者后来转给了它，从节点就会连接到自己，并被拒绝。手动查看：\
-    INFO replication 中的 master_host 和 master_port 是它自己的地址。"
-  fix:
-    - 修正主节点的 cluster-announce-ip 和 cluster-announce-port，主节点不能通告从节点的地址。
-    - 然后让从节点重新连接其主节点。
-replica-of-unknown-master:
-  title: 从节点跟随一个没人认识的主节点
-  message: "{node:node} 是 {master_id} 的从节点，而没有节点认识这个 ID"
-  impact: 它什么也没有复制，也不能接管任何节点。
-  explain: "从节点通过 ID 识别主节点。这里，无论是从节点自己，还是其他任何有应答的节点，都没有这个 ID 的条目：从节点离线期间，所有节点都忘掉了它，或者 nodes.conf 被编辑过，或是用以前的备份恢复的。\
-    只是宕机或连不上的主节点仍会在列表中，所以这与密码或防火墙无关。手动查看：在 CLUSTER NODES 中，它那一行的第四个字段是一个没有自己那一行的 ID。"
-  fix:
-    - 让它跟随从节点最少的主节点
-    - 让该从节点跟随从节点最少的 {neediest}。全量同步会替换它的数据集。
-    - 没有任何主节点拥有槽，该从节点上可能是仅存的数据。把它分配给其他主节点之前，请先备份其数据集。
-replica-too-stale-to-fail-over:
-  title: 从节点的数据太旧，不能接管
-  message: "{replica:node} 已有 {age_seconds:duration}没有收到 {master:node} 的消息，不能接管"
-  impact: 如果 {master:node} 现在失效，这个从节点不会参加选举，它的数据也已那么旧。
-  explain: "与主节点长时间失去联系的从节点，会带回旧的数据。所以，\
-    只有复制连接断开的时间不超过 cluster-node-timeout ×（cluster-replica-validity-factor + 1）+ repl-ping-replica-period，它才会参加选举。\
-    系数设为 0 则取消这一限制。真正的问题是复制连接：如果 rcdoctor 查明了断开的原因，本发现会列在它的下面。手动查看：\
-    从节点的 INFO replication 显示 master_link_down_since_seconds。"
-  fix:
-    - 从该从节点的日志中查明复制连接断开的原因，并修复连接。
-    - 如果主节点及其数据已永久丢失，请查看提升数据最新的从节点的计划。连接断开之后的所有写入都会丢失。
 shard-down:
   title: 主节点宕机，且没有存活的从节点
   message: "{master:node} 所在分片已下线{together}：它的 {slot_count:number} 个槽不可用（{slots:slots}）"
@@ -815,12 +773,13 @@ shard-id-mismatch:
   title: 从节点和它的主节点在磁盘上的分片 ID 不同
   message: "{file} 中 {replica:node} 的分片 ID 与它的主节点 {master:node} 不同"
   impact: "{node:node} 用这个文件起不来：\"Unrecoverable error: corrupted cluster config file\"。"
-  explain: "7.2 起，每个分片都有一个 ID，由主节点和从节点共用，在 nodes.conf 中写作 shard-id=。7.0 与 7.2 的节点混用时，或者由于 7.2 和 Valkey 8.1 及以前版本的缺陷，\
-    从节点可能会写入自己的 ID。运行中的集群不在乎，但服务器启动时读到这样的文件就会拒绝启动。"
+  explain: "7.2 起，每个分片都有一个 ID，由主节点和从节点共用，在 nodes.conf 中写作 shard-id=。7.0 与 7.2 的节点混用\
+    时，或者由于 7.2 和 Valkey 8.1 及以前版本的缺陷，从节点可能会写入自己的 ID。运行中的集群不在乎，但服务器启动时读\
+    到这样的文件就会拒绝启动。"
   fix:
     - 下次重启时，在服务器停止期间备份 {file}，并把 {replica} 的 shard-id 改为 {master_shard}。
     - 在服务器停止期间，把文件中从节点的分片 ID 改为其主节点的分片 ID。该命令会保留备份。
-    - 升级到 Redis 7.4.3、Valkey 8.1.3 或更高版本。这些版本会在加载时修正该文件。
+    - 升级到最新的补丁版本，它能接受这样的文件。
 too-few-masters:
   title: 拥有槽的主节点少于三个，无法故障转移
   message: 集群只有 {owners:number} 个带槽的主节点，而自动故障转移至少需要 3 个
@@ -830,40 +789,6 @@ too-few-masters:
   fix:
     - 添加空节点，直到集群至少有三个主节点。NEW_NODE 是新节点的地址。
     - 把槽分布到所有主节点上，包括空的主节点。
-uneven-replicas:
-  title: 从节点分配不均
-  message: "{master:node} 有 {replicas:number} 个从节点，而 {donor:node} 有 {donor_replicas:number} 个"
-  impact: 再接连发生两次故障时，有的分片承受得住，有的承受不住。
-  explain: 分片有几个从节点，就能承受几次故障。如果一个分片的从节点比另一个至少多两个，移一个过去就能让集群更可靠，而且没有任何代价。
-  fix:
-    - 从从节点最多的分片移一个过来
-    - 确认 {donor} 状态正常，然后把它的一个从节点移给 {master}。从节点会通过全量同步替换其数据集。
-votes-denied:
-  title: 主节点拒绝给从节点投票
-  message: "{replica:node} 无法接替已停止的 {master:node}：{voters:number} 个主节点拒绝投票{why}"
-  impact: "{slot_count:number} 个槽（{slots:slots}）不可用，尽管有从节点。"
-  explain: "从节点需要多数主节点的票。主节点在一个纪元内只投一票，只投给它认为主节点已失效的从节点，而且该从节点必须知道其槽的最新配置纪元。错过了分片最近一次变化的从节点会带着旧纪元请求投票，永远被拒绝。在线的主节点太少，\
-    或者请求没有通过总线送达时，也得不到选票。从节点会用新的纪元重试。手动查看：主节点日志中的 \"Failover auth denied\" 说明了原因。"
-  words:
-    why:
-      old_epoch: ，因为它错过了主节点最新的配置纪元
-      other: ""
-  fix:
-    - 只有主节点的数据文件是最新的，才可以启动它，因为从节点会复制它加载的任何数据。
-    - 如果主节点的数据已丢失或过旧，请让它保持停止，并查看提升从节点的计划。尚未复制的写入会丢失。
-  cases:
-    capture:
-      title: 从节点请求投票，却没有成为主节点
-      message: "从节点 {replica:node} 发起了 {elections:number} 次选举，但抓包中未见其被提升（最新纪元 {epoch}，首次\
-        请求在第 {first_frame} 帧）。有 {votes:number} 张选票经过抓包点，可能还有其他选票"
-      impact: "如果主节点已失效，在从节点被提升之前，它的槽无法提供服务。"
-      fix:
-        - 确保多数主节点在运行，且能通过集群总线访问。查看目前是什么阻止了选举。
-    reported:
-      message: "{node:node} 拒绝给从节点投票：{text}"
-      impact: "只有多数其他主节点投票给它，从节点才能接管。"
-      fix:
-        - 日志消息的末尾给出了原因。纪元过旧说明从节点错过了变更，请检查它到所有主节点的集群总线连接。
 one-zone-decides:
   title: 失去一个可用区就会使集群或某个分片停止服务
   message: 可用区“{zone}”中有 {masters:number} 个主节点里的 {here} 个{entire}

@@ -26,7 +26,7 @@ explain: |
   A worker that polls for jobs in a loop, or a client that polls for a lock, keeps the node busy while there is nothing
   to do. Blocking commands cost nothing while they wait.
 breaks: [balance]
-explains: [slots/one-slot-holds-most]
+explains: [slots/data-unbalanced]
 evidence:
   - source: "{client} to {node:node}"
     text: "{command}: {calls:plural(call)}, {percent}% empty replies, first in frame {first_frame}"

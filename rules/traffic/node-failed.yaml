@@ -22,8 +22,7 @@ explain: |
   host or network is down), or nothing at all (the process was frozen, but the kernel still accepted connections).
 symptom_of: [bus]
 breaks: [replication, agreement, slot_owners, routing]
-explains: [traffic/pfail, traffic/bus-port-refused, traffic/failover, network/unreachable-from-here, traffic/bus-slow,
-  topology/votes-denied]
+explains: [traffic/pfail, traffic/bus-port-refused, traffic/failover, network/unreachable-from-here, traffic/bus-slow]
 evidence:
   - { source: "{reporter:node}, {at}", text: "FAIL {subject}: frame {frame}, tcp.stream eq {stream}" }
   - { source: "{subject:node}", text: "last bus message: frame {last_frame}" }

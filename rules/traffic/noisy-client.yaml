@@ -25,7 +25,7 @@ explain: |
   One host sends nearly all of a node's requests, faster than the node can process them. Benchmarks, imports and retry
   loops are typical causes.
 breaks: [speed, balance]
-explains: [slots/one-slot-holds-most, traffic/slow-reader, replication/replica-lagging]
+explains: [slots/data-unbalanced, traffic/slow-reader, replication/replica-lagging]
 evidence:
   - { source: "{client} to {node:node}", text: "{calls:plural(request)}, first in frame {first_frame}" }
 falsepositives:

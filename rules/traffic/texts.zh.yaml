@@ -248,6 +248,16 @@ forged-resets:
   fix:
     - "把服务器端口排除在这些主机之间的拒绝规则和内容检测之外。在 Wireshark 中，\
       TCP 流 {stream} 最后的数据往往能说明重置的诱因。"
+forgotten-node-returns:
+  title: 已被要求忘记的节点仍然存在
+  message: "{forgetter:node} 在第 {frame} 帧要求其他节点忘记 {node:node}；{seconds:duration}后它仍在发送消息"
+  impact: CLUSTER FORGET 的一分钟禁令在任一节点上到期后，被移除的节点可能重新加入集群。
+  explain: "CLUSTER FORGET 使节点删除另一个节点，并在一分钟内不再接受有关它的消息（Valkey：cluster-blacklist-ttl）。\
+    如果被移除的节点仍在运行，它就还认识其他节点，并向它们发送 ping；一分钟之后，下一次 gossip 就会把它带回来。在 \
+    Valkey 8.1 中，它还可以自行重新加入。移除节点的正确做法：先停止它或执行 CLUSTER RESET，再让其他所有节点忘掉它。"
+  fix:
+    - 如果该节点是有意重新加入的，则无需处理。否则，请先确认集群可以没有它，再将它停止。
+    - 节点停止后，查看将它从集群中移除的计划。
 http-client:
   title: 有程序用 HTTP 访问节点
   message: "{client} 用 HTTP 访问 {node:node}：{count:number} 个请求"

@@ -38,14 +38,12 @@ struct CheckResult: Codable, Sendable {
     }
 
     private static let uncovered: Set<String> = [
-        "slots/slot-uncovered", "topology/shard-down", "topology/master-majority-lost", "slots/partial-coverage-served",
-        "topology/failover-blocked-few-voters", "topology/failover-stuck", "topology/replica-too-stale-to-fail-over",
+        "slots/slot-uncovered", "topology/shard-down", "topology/master-majority-lost", "topology/failover-stuck",
         "clients/clusterdown-errors",
     ]
     private static let open: Set<String> = [
-        "slots/slot-open-migrating-only", "slots/slot-open-importing-only", "slots/slot-migration-interrupted",
-        "slots/slot-open-to-gone-node", "slots/target-refuses-keys", "slots/migrate-before-target-ready",
-        "slots/slot-state-on-replica", "slots/target-refuses-keys", "clients/ask-tryagain-storm",
+        "slots/slot-half-open", "slots/slot-migration-interrupted", "slots/slot-open-to-gone-node",
+        "slots/slot-state-on-replica", "clients/ask-tryagain-storm",
     ]
     private static let views: Set<String> = [
         "slots/slot-owner-dropped", "slots/slot-view-disagreement", "operations/manual-slot-edit-in-history",
@@ -53,7 +51,7 @@ struct CheckResult: Codable, Sendable {
     private static let meanings: [(words: String, rules: Set<String>)] = [
         ("slots are covered", uncovered), ("open slots", open), ("importing state", open), ("migrating state", open),
         ("agree about configuration", views),
-        ("claims to be slave of unknown", ["topology/replica-of-unknown-master"]),
+        ("claims to be slave of unknown", ["topology/replica-follows-dead-or-replica"]),
     ]
 
     private static func plain(_ text: String) -> String {

@@ -14,16 +14,12 @@ struct FaultPair: Sendable {
 
     /// For these a person gets advice, and nothing is repaired.
     private static let adviceOnly: Set<String> = [
-        "acl-users-drift", "clusters-merged", "forgotten-node-returns", "replica-follows-nobody",
+        "acl-users-drift", "clusters-merged", "replica-follows-nobody",
         "replica-maxmemory-smaller",
     ]
     private static let exclusive: [Set<String>] = [
-        // If there are other replicas, a replica that may not be promoted is considered intentional.
-        ["uneven-replicas", "failover-disabled"],
         // Both write one key, with different values: only a person can choose.
-        ["keys-in-unowned-slot", "migrate-auth"],
-        // Extra servers listen on loopback. With several hosts, that is a third fault, which needs a manual repair.
-        ["uneven-replicas", "shards-on-one-host"], ["uneven-replicas", "majority-on-one-host"],
+        ["keys-in-unowned-slot", "migrate-auth"]
     ]
     private static let servers: [(name: String?, databases: Int)] = [
         (nil, 1), ("redis-8.8", 1), ("redis-7.2", 1), ("valkey-9.1", 4),

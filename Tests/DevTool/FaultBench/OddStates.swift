@@ -140,6 +140,16 @@ enum OddStates {
             try await Task.sleep(for: .seconds(2))
             return nil
         },
+        OddState("shard-just-added", "a new master has received its first slots, and has no replica yet") { cluster in
+            let spare = try await cluster.lab.startExtra()
+            try await cluster.meet(spare, on: cluster.masters[0])
+            try await Task.sleep(for: .seconds(6))
+            for slot in cluster.masters[0].slots.prefix(20) {
+                try await cluster.move(slot, from: cluster.masters[0], to: spare)
+            }
+            try await Task.sleep(for: .seconds(3))
+            return nil
+        },
         OddState("master-restarted-quickly", "a master was restarted within its node timeout, and serves again") {
             cluster in
             try await cluster.restart(cluster.masters[0])

@@ -31,11 +31,11 @@ enum ProductionCondition: String, CaseIterable, Codable, Sendable, ExpressibleBy
 
     /// These need a feature of Redis 7.0, so Redis 6.2 is not drawn for them.
     static let needRedis7: Set<String> = [
-        "hostname-missing", "bus-link-buffer-overflow", "moved-empty-host", "moved-question-mark", "functions-drift",
+        "bus-link-buffer-overflow", "moved-empty-host", "moved-question-mark", "functions-drift",
         "slots-edited-by-hand", "dangerous-commands-open", "functions-everywhere",
     ]
     private static let needInstalledServer: Set<String> = [
-        "member-forgotten", "forgotten-node-returns", "rolling-upgrade",
+        "member-forgotten", "rolling-upgrade",
     ]
     private static let needDifferentPorts: Set<String> = ["endpoint-collision", "port-used-twice"]
     private static let visibleOnlyOnHost: Set<String> = [

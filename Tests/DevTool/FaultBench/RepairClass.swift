@@ -31,9 +31,9 @@ enum RepairClass: String, Codable, Sendable {
 
     private static let moving: Set<String> = [
         "slot-uncovered", "partial-coverage", "keys-in-unowned-slot", "slot-migration-interrupted", "slots-unbalanced",
-        "slot-already-busy", "identity-lost", "orphaned-master", "isolated-node", "empty-master", "uneven-replicas",
+        "slot-already-busy", "identity-lost", "orphaned-master", "isolated-node", "empty-master",
         "replica-follows-nobody", "master-majority-lost", "replica-too-stale", "failover-blocked-few-voters",
-        "min-replicas-blocks-writes", "forgotten-node-returns", "script-busy", "shards-on-one-host",
+        "min-replicas-blocks-writes", "script-busy", "shards-on-one-host",
         "majority-on-one-host", "clusters-merged",
     ]
 }

@@ -14,14 +14,14 @@ extension RealClusters {
                 let (ownerID, otherID) = (try cluster.id(of: owner), try cluster.id(of: other))
 
                 try owner.execute("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", otherID)
-                try await expectFoundAndClosed("slots/slot-open-migrating-only", on: owner, in: cluster)
+                try await expectFoundAndClosed("slots/slot-half-open", on: owner, in: cluster)
                 let undo = try await cluster.doctor("fix", "--undo", "--yes")
                 #expect(undo.exit == 0)
                 #expect(try cluster.view(of: owner).myself?.openSlots.map(\.slot) == [slot])
                 try owner.execute("CLUSTER", "SETSLOT", "\(slot)", "STABLE")
 
                 try other.execute("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", ownerID)
-                try await expectFoundAndClosed("slots/slot-open-importing-only", on: other, in: cluster)
+                try await expectFoundAndClosed("slots/slot-half-open", on: other, in: cluster)
 
                 try other.execute("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", ownerID)
                 let key = TestCluster.key(inSlot: slot)

@@ -17,7 +17,7 @@ extension RealClusters {
                 }
                 let report = try await cluster.scan(tls: true)
                 #expect(report.problems.first?.rule == "network/announce-bus-port-wrong", "\(report.overview)")
-                #expect(report.findings(of: "network/bus-tls-refused").isEmpty)
+                #expect(report.findings(of: "auth/tls-refused").isEmpty)
                 let run = try await cluster.doctor(["fix", "--apply", "--yes"], tls: true)
                 #expect(run.exit == 0 && run.output.contains("In the config file, remove"), "\(run.text)")
                 try await wait(for: "the links to recover") {

@@ -107,8 +107,7 @@ extension ScanReport {
     /// A link that is down is a finding of its own after ten seconds, and later keeps its replica from being promoted.
     fileprivate var lasting: Set<String> {
         let passing = [
-            "clients/", "host/", "replication/replication-link-down", "topology/replica-too-stale-to-fail-over",
-            "topology/no-replica-can-take-over",
+            "clients/", "host/", "replication/replication-link-down", "topology/no-replica-can-take-over",
         ]
         return Set(findings.filter { finding in !passing.contains { finding.rule.hasPrefix($0) } }.map(\.id))
     }

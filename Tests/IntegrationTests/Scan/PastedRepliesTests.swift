@@ -27,9 +27,9 @@ extension RealClusters {
                     "MIGRATING",
                     try cluster.id(of: cluster.members[1])
                 )
-                #expect(try await scan(["cluster nodes"]).serious == ["slots/slot-open-migrating-only"])
+                #expect(try await scan(["cluster nodes"]).serious == ["slots/slot-half-open"])
                 let both = try await scan(["cluster nodes"], beside: [cluster.names[0]])
-                #expect(both.source.kind == "live" && both.findings(of: "slots/slot-open-migrating-only").count == 1)
+                #expect(both.source.kind == "live" && both.findings(of: "slots/slot-half-open").count == 1)
                 #expect(both.inputs?.map(\.kind) == ["paste"])
             }
         }

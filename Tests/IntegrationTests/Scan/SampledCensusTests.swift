@@ -18,7 +18,7 @@ import Testing
             let before = try commandCounts()
             let report = try await cluster.scan().report
             for (earlier, later) in zip(before, try commandCounts()) { #expect(later - earlier < 100) }
-            #expect(report.subjects(of: "slots/one-slot-holds-most") == [cluster.names[0]], "\(report.overview)")
+            #expect(report.subjects(of: "slots/data-unbalanced") == [cluster.names[0]], "\(report.overview)")
         }
     }
 

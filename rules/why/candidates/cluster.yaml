@@ -58,14 +58,14 @@ bus-broken:
     - network/bus-way-out-blocked
     - network/peer-link-broken
     - network/announce-bus-port-wrong
-    - network/bus-tls-refused
+    - auth/tls-refused
     - auth/tls-mismatch
     - network/address-lost
     - network/stale-ip-after-restart
     - topology/loopback-in-multihost
     - topology/handshake-stuck
     - topology/fail-flag-stuck
-  suggested_by: [network/link-flapping, network/firewall-drops]
+  suggested_by: [network/firewall-drops]
   ruled_out_by:
     - *no_cluster
   unlikely_if:
@@ -95,7 +95,6 @@ views-disagree:
     - slots/slot-owner-dropped
     - slots/slot-move-unfinished
     - topology/membership-asymmetric
-    - topology/duplicate-primary-in-shard
     - topology/clusters-merged
     - topology/cloned-node
     - topology/endpoint-collision
@@ -124,11 +123,9 @@ slot-open:
     zh: 槽正在迁移，或迁移中途停止
   confirmed_by:
     - slots/slot-migration-interrupted
-    - slots/slot-open-importing-only
-    - slots/slot-open-migrating-only
+    - slots/slot-half-open
     - slots/slot-open-to-gone-node
     - slots/slot-move-unfinished
-    - slots/target-refuses-keys
     - traffic/ask-stuck
     - sql: |
         SELECT node, slot, direction FROM open_slot WHERE slot = :slot OR :slot IS NULL AND :error = 'TRYAGAIN'
@@ -483,7 +480,6 @@ no-replica-eligible:
   confirmed_by:
     - topology/failover-stuck
     - topology/failover-disabled
-    - topology/replica-too-stale-to-fail-over
     - topology/no-replica-can-take-over
     - topology/orphaned-master
     - topology/shard-down
@@ -507,9 +503,8 @@ no-majority:
     zh: 剩余的主节点不足以投票
   confirmed_by:
     - topology/master-majority-lost
-    - topology/failover-blocked-few-voters
     - topology/too-few-masters
-    - topology/votes-denied
+    - topology/failover-stuck
   suggested_by: [topology/master-majority-on-one-host]
   ruled_out_by:
     - *no_cluster
@@ -593,7 +588,6 @@ tool-arguments:
   title:
     en: The cluster tool was called with invalid arguments
     zh: 传给集群工具的参数无法使用
-  confirmed_by: [slots/create-with-hostnames]
   check:
     - text: Check that your command lists enough nodes for at least three masters and their replicas. Do not abbreviate
         node IDs. With older servers, use IP addresses instead of host names.

@@ -168,7 +168,6 @@ announced-address:
     - network/address-lost
     - network/stale-ip-after-restart
     - network/bind-loopback-only
-    - network/hostname-leads-elsewhere
     - topology/loopback-in-multihost
     - sql: |
         SELECT r.observer AS observer, r.node AS node, COALESCE(r.endpoint, '') AS endpoint, r.port AS port,

@@ -308,7 +308,7 @@ memory-wasted:
     - memory/script-cache-growth
     - memory/fragmentation-high
     - traffic/memory-filled
-  suggested_by: [memory/one-key-takes-most, slots/data-unbalanced, slots/one-slot-holds-most, clients/big-key]
+  suggested_by: [memory/one-key-takes-most, slots/data-unbalanced, clients/big-key]
   unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes

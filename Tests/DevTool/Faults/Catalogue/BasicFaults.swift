@@ -7,7 +7,7 @@ enum BasicFaults {
     static let all: [LabFault] = [
         LabFault(
             "slot-importing",
-            rule: "slots/slot-open-importing-only",
+            rule: "slots/slot-half-open",
             summary: "a slot is left half open: another master has it marked as importing",
             at: .other,
             needs: (2, 0),
@@ -23,7 +23,7 @@ enum BasicFaults {
         ),
         LabFault(
             "partial-coverage",
-            rule: "slots/partial-coverage-served",
+            rule: "slots/slot-uncovered",
             summary: "a slot is unassigned, but cluster_state is ok because full coverage is not required",
             at: nil,
             needs: (2, 0),

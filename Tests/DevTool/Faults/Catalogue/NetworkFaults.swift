@@ -68,20 +68,11 @@ enum NetworkFaults {
         ),
         LabFault(
             "link-flapping",
-            rule: "network/link-flapping",
+            rule: "topology/node-comes-and-goes",
             summary: "the links to a replica's bus port break every two seconds",
             at: .lastReplica,
-            // An hour of wall-clock time, which may run slower than the clock used for waiting.
-            settles: 3_720,
+            settles: 15,
             steps: [.proxy(.lastReplica, treatment: .flap, seconds: 2)]
-        ),
-        LabFault(
-            "hostname-missing",
-            rule: "network/hostname-missing-or-stale",
-            summary: "all nodes but one announce a host name (7.0+)",
-            at: .master,
-            settles: 3,
-            steps: [.set(.rest, name: "cluster-announce-hostname", to: "node-{port}.lab.example")]
         ),
         LabFault(
             "bus-pubsub-flood",
@@ -96,7 +87,7 @@ enum NetworkFaults {
         ),
         LabFault(
             "bus-link-buffer-overflow",
-            rule: "network/bus-link-buffer-overflow",
+            rule: "network/bus-pubsub-flood",
             summary: "a node reads the bus so slowly that a peer drops the link (7.0+)",
             at: .master,
             settles: 3,

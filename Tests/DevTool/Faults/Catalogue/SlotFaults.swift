@@ -38,9 +38,9 @@ enum SlotFaults {
         ),
         LabFault(
             "migrate-busykey",
-            rule: "slots/target-refuses-keys",
+            rule: "slots/slot-migration-interrupted",
             summary: "a migration is stuck because the target already has a key of that name",
-            at: .other,
+            at: .master,
             slot: true,
             steps: [
                 .send(.master, "SET", "{key}", "one"),
@@ -85,14 +85,6 @@ enum SlotFaults {
             steps: [.reassignSlots(to: .master, from: .other) { Array($0.prefix(4_000)) }]
         ),
         LabFault(
-            "slots-fragmented",
-            rule: "slots/slots-fragmented",
-            summary: "every second slot of 240 was assigned to another master, creating over 100 ranges",
-            at: .master,
-            settles: 3,
-            steps: [.reassignSlots(to: .other, from: .master) { $0.prefix(240).filter { $0.isMultiple(of: 2) } }]
-        ),
-        LabFault(
             "data-unbalanced",
             rule: "slots/data-unbalanced",
             summary: "all keys have the same hash tag, so they are all on one master",
@@ -109,7 +101,7 @@ enum SlotFaults {
         ),
         LabFault(
             "migrate-auth",
-            rule: "slots/target-refuses-keys",
+            rule: "slots/slot-migration-interrupted",
             summary: "a migration is stuck because the target requires a password and MIGRATE sends none",
             at: .master,
             settles: 1,

@@ -13,7 +13,7 @@ enum TopologyFaults {
         ),
         LabFault(
             "failover-blocked-few-voters",
-            rule: "topology/failover-blocked-few-voters",
+            rule: "topology/failover-stuck",
             summary: "one master owns all slots and crashes: no master is left to vote for its replica",
             at: .master,
             settles: 9,
@@ -32,40 +32,12 @@ enum TopologyFaults {
             steps: [.reassignSlots(to: .master, from: .last) { $0 }]
         ),
         LabFault(
-            "emptied-master-turned-replica",
-            rule: "topology/master-became-replica-after-reshard",
-            summary: "a master automatically becomes a replica after losing its last slot (replica migration)",
-            at: .master,
-            settles: 4,
-            steps: [
-                .send(.master, "SET", "{key}", "value"),
-                .send(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
-                .send(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
-                .send(.master, "MIGRATE", "{other.host}", "{other.port}", "{key}", "0", "2000"),
-                .reassignSlots(to: .other, from: .master) { $0 },
-            ]
-        ),
-        LabFault(
             "handshake-stuck",
             rule: "topology/handshake-stuck",
             summary: "a master repeatedly receives CLUSTER MEET for an unreachable address",
             at: nil,
             settles: 2,
             steps: [.load(.other, every: 0.05, ["CLUSTER", "MEET", "127.0.0.1", "7"])]
-        ),
-        LabFault(
-            "forgotten-node-returns",
-            rule: "topology/forgotten-node-returns",
-            summary:
-                "CLUSTER FORGET removes a running replica on all masters but one: it rejoins after a minute",
-            at: .lastReplica,
-            settles: 85,
-            steps: [
-                .sendIgnoringError(.master, "CLUSTER", "FORGET", "{lastReplica.id}"),
-                .sendIgnoringError(.other, "CLUSTER", "FORGET", "{lastReplica.id}"),
-                .sendIgnoringError(.replica, "CLUSTER", "FORGET", "{lastReplica.id}"),
-                .sendIgnoringError(.otherReplica, "CLUSTER", "FORGET", "{lastReplica.id}"),
-            ]
         ),
         LabFault(
             "clusters-merged",
@@ -105,19 +77,6 @@ enum TopologyFaults {
             steps: [.extra(), .send(.master, "CLUSTER", "MEET", "{extra.host}", "{extra.port}")]
         ),
         LabFault(
-            "uneven-replicas",
-            rule: "topology/uneven-replicas",
-            summary: "one master has three replicas, the others have one each",
-            at: .rest,
-            settles: 3,
-            steps: [
-                .extra(), .extra(),
-                .send(.master, "CLUSTER", "MEET", "{extra.host}", "{extra.port}"),
-                .send(.extra, "CLUSTER", "MEET", "{master.host}", "{master.port}"), .wait(3),
-                .send(.extra, "CLUSTER", "REPLICATE", "{master.id}"),
-            ]
-        ),
-        LabFault(
             "failover-churn",
             rule: "topology/failover-churn",
             summary: "the nodes of a shard stall in turn, and each stall causes a failover",
@@ -131,9 +90,9 @@ enum TopologyFaults {
         ),
         LabFault(
             "replica-too-stale",
-            rule: "topology/replica-too-stale-to-fail-over",
+            rule: "topology/failover-stuck",
             summary: "a replica was disconnected for too long when its master crashed: it can't be promoted",
-            at: .replica,
+            at: .master,
             settles: 8,
             steps: [
                 .set(.replica, name: "cluster-replica-validity-factor", to: "1"),
@@ -153,17 +112,6 @@ enum TopologyFaults {
             steps: [
                 .proxy(.master, treatment: .swallow, from: [.replica]), .wait(9),
                 .send(.replica, "CLUSTER", "FAILOVER"),
-            ]
-        ),
-        LabFault(
-            "create-with-hostnames",
-            rule: "slots/create-with-hostnames",
-            summary: "a new node receives CLUSTER MEET with a host name, which the command does not accept",
-            at: .extra,
-            ask: .also(.extra),
-            steps: [
-                .extra("cluster-enabled yes"),
-                .sendIgnoringError(.extra, "CLUSTER", "MEET", "localhost", "{master.port}"),
             ]
         ),
         LabFault(

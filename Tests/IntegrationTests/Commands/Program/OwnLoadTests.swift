@@ -70,7 +70,7 @@ import Testing
             try cluster.writeKeys(count: 100)
             try cluster[0].writeKeys(count: 2000, prefix: TestCluster.key(inSlot: 7))
             let report = try await cluster.scan().report
-            #expect(report.subjects(of: "slots/one-slot-holds-most") == [cluster.names[0]], "\(report.overview)")
+            #expect(report.subjects(of: "slots/data-unbalanced") == [cluster.names[0]], "\(report.overview)")
             #expect(try cluster.members.map { try $0.calls(of: "cluster|countkeysinslot") } == [0, 0, 0])
         }
     }

@@ -41,7 +41,7 @@ extension RealClusters {
                 ("min-replicas-unset", "replication/min-replicas-unset"), ("failover-waits", "topology/failover-waits"),
                 ("node-timeout-too-high", "config/node-timeout-too-high"),
                 ("maxclients-below-cluster-need", "clients/maxclients-below-cluster-need"),
-                ("hostname-missing", "network/hostname-missing-or-stale"), ("node-frozen", "host/process-stopped"),
+                ("node-frozen", "host/process-stopped"),
             ]
         )
         func clears(fault: String, rule: String) async throws {
