@@ -152,6 +152,13 @@ struct MeetNode: Procedure {
         let members = examination.clusterMembers.filter { $0.name != node.name }
         var result = ProcedureResult()
         for introducer in introducers {
+            guard !Self.areInDifferentClusters(node, introducer) else {
+                result.advice.append(
+                    "\(node.name) and \(introducer.name) belong to different clusters. Do not run CLUSTER MEET, "
+                        + "because the masters of one cluster would lose their slots and keys."
+                )
+                continue
+            }
             guard let meet = examination.introduction(of: node, to: introducer) else {
                 result.advice.append(
                     "\(node.name) has no address that \(introducer.name) can reach. Set bind or "
@@ -178,6 +185,17 @@ struct MeetNode: Procedure {
             result.steps.append(step)
         }
         return result
+    }
+
+    /// Whether two nodes have no peer in common, and list different owners for a slot.
+    ///
+    /// This compares their views, because the masters of one of the clusters may be out of rcdoctor's reach.
+    private static func areInDifferentClusters(_ one: NodeSample, _ other: NodeSample) -> Bool {
+        guard let view = one.nodes, let otherView = other.nodes, view.nodes.count > 1, otherView.nodes.count > 1,
+            view.nodes.allSatisfy({ otherView[$0.id] == nil })
+        else { return false }
+        let assigned = view.nodes.reduce(SlotSet()) { $0.union($1.slots) }
+        return otherView.nodes.contains { !$0.slots.intersection(assigned).isEmpty }
     }
 
     /// The node's former master, if that master still owns slots.
