@@ -85,6 +85,21 @@ import Testing
         #expect(found.map(\.owner) == [false, true] && found.allSatisfy { !$0.certain })
     }
 
+    @Test("a node behind a tunnel is placed at its announced address, which rcdoctor can't reach")
+    func tunnel() throws {
+        let store = try FactStore()
+        var node = Given.node("127.0.0.1:1")
+        node.host = "127.0.0.1"
+        node.forwarded = true
+        try store.add([node])
+        try store.add([Given.member(node.node.text, slots: "0-9")])
+        try store.add([
+            AddressClaimFact(id: "id-127.0.0.1:1", node: node.node, address: "10.0.0.1:1", observers: 1, own: true)
+        ])
+        let found = try store.read(PlacementDerivation.derive)
+        #expect(found.map(\.host) == ["10.0.0.1"] && found.map(\.loopback) == [false])
+    }
+
     @Test("a stopped node at a loopback address is placed on the examined host")
     func deadNeighbour() throws {
         let store = try FactStore()

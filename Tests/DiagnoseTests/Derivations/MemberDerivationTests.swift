@@ -93,6 +93,19 @@ import Testing
         #expect(try store.read(MemberDerivation.derive).map(\.elsewhere) == [elsewhere])
     }
 
+    @Test(
+        "another server at a member's address has replaced the member only if the peers have lost it",
+        arguments: ["answered", "not_cluster"],
+        [true, false]
+    )
+    func otherServer(state: String, isConnected: Bool) throws {
+        var other = Given.node("h:1", state: state)
+        other.id = "other"
+        other.origin = .observed
+        let view = Given.nodeView("h:1", connected: isConnected, consensus: true)
+        #expect(try members([view], nodes: [other]).map(\.elsewhere) == [isConnected])
+    }
+
     @Test("a node that is marked PFAIL, or that responds, is not considered to run elsewhere")
     func notElsewhere() throws {
         let suspected = [

@@ -4,7 +4,7 @@ package import GRDB
 
 /// IDs that no server has: without an address, at an address now used by another ID, or replaced in its pod.
 ///
-/// A member that is only down does not count: no other node has its address.
+/// A member that is only down does not count: no other node has its address. Neither does one that its peers reach.
 package enum GhostMemberDerivation: Derivation {
     package static func derive(from db: Database) throws -> [GhostMemberFact] {
         let sql = """
@@ -33,6 +33,7 @@ package enum GhostMemberDerivation: Derivation {
             LEFT JOIN marked AS f ON f.id = m.id
             LEFT JOIN replaced AS r ON r.id = m.id
             WHERE m.id NOT IN (SELECT id FROM node WHERE state = 'answered' AND id IS NOT NULL)
+                AND m.elsewhere IS NOT 1
                 AND (coalesce(o.id, r.new_id) IS NOT NULL OR m.id IN (SELECT subject_id FROM node_view WHERE health = 'noaddr')
                     -- Redis 7.0.15 lists an ID that nodes.conf only refers to as ":0@0", without the noaddr flag.
                     OR m.node LIKE 'node %' AND m.config_epoch = 0 AND m.slot_count = 0 AND m.fail_votes > 0)

@@ -10,9 +10,24 @@ package enum MemberDerivation: Derivation {
         "not_cluster",
     ]
 
+    /// What rcdoctor found at an address.
+    private struct Listener {
+        let id: String?
+        let state: String
+        /// False if the facts come from files or pasted text.
+        let isObserved: Bool
+
+        /// Whether a running server that is not this cluster member has responded.
+        func isOtherServer(than memberID: String) -> Bool {
+            isObserved && (state == "not_cluster" || state == "answered" && id != nil && id != memberID)
+        }
+    }
+
     package static func derive(from db: Database) throws -> [MemberFact] {
-        let nodes = try db.rows("SELECT node, id, state FROM node")
-            .reduce(into: [NodeName: (id: String?, state: String)]()) { $0[$1["node"]] = ($1["id"], $1["state"]) }
+        let nodes = try db.rows("SELECT node, id, state, origin IS 'observed' AS observed FROM node")
+            .reduce(into: [NodeName: Listener]()) { nodes, row in
+                nodes[row["node"]] = Listener(id: row["id"], state: row["state"], isObserved: row["observed"])
+            }
         let nodeViews = try db.rows("SELECT * FROM node_view ORDER BY subject_id, observers DESC")
         let groups = Dictionary(grouping: nodeViews) { $0["subject_id"] as String }
         let silences = try silences(db)
@@ -41,7 +56,7 @@ package enum MemberDerivation: Derivation {
     private static func member(
         _ id: String,
         nodeViews: [Row],
-        nodes: [NodeName: (id: String?, state: String)],
+        nodes: [NodeName: Listener],
         silences: [NodeName: Bool],
         addresses: [String: NodeName]
     ) -> MemberFact? {
@@ -72,7 +87,17 @@ package enum MemberDerivation: Derivation {
             answered: alive.contains(process?.state ?? "") && (process?.id == nil || process?.id == id)
         )
         fact.elsewhere = runsAtAnotherAddress(fact, state: process?.state, silence: silences[address])
+        // Through a tunnel, an address such as 127.0.0.1:7000 leads rcdoctor to another server than it leads the peers.
+        if process?.isOtherServer(than: id) == true, isLinkedToAllPeers(fact, silence: silences[address]) {
+            fact.answered = false
+            fact.elsewhere = true
+        }
         return fact
+    }
+
+    private static func isLinkedToAllPeers(_ member: MemberFact, silence: Bool?) -> Bool {
+        member.observers > 0 && silence == nil
+            && member.failVotes == 0 && member.pfailVotes == 0 && member.disconnectedVotes == 0
     }
 
     /// Nodes with a pending ping, and whether one has waited for longer than its node timeout plus a second.
@@ -93,6 +118,6 @@ package enum MemberDerivation: Derivation {
             member.failVotes == 0, member.pfailVotes * 2 < member.observers
         else { return false }
         // Some peers may briefly flag the node PFAIL between two of its pings.
-        return silence ?? (member.disconnectedVotes == 0 && member.pfailVotes == 0)
+        return silence ?? isLinkedToAllPeers(member, silence: nil)
     }
 }

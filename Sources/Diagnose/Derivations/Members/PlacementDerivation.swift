@@ -18,10 +18,12 @@ package enum PlacementDerivation: Derivation {
         let hosts = try texts("SELECT node, min(machine) FROM host_process GROUP BY node", in: db)
             .merging(pods) { $1 }
         // The address that most peers use for each node, provided that the same node responds there.
+        // Through a tunnel, rcdoctor can't check that address, but its own end of the tunnel is certainly not the host.
         let announcements = try texts(
             """
-            SELECT id, address FROM address_claim WHERE own = 0 AND answers_id = id
-            ORDER BY id, observers, address DESC
+            SELECT id, address FROM address_claim
+            WHERE own = 0 AND answers_id = id OR answers_id IS NULL AND node IN (SELECT node FROM node WHERE forwarded)
+            ORDER BY id, answers_id IS NOT NULL, observers, address DESC
             """,
             in: db
         )

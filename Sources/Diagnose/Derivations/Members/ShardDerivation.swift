@@ -26,8 +26,7 @@ package enum ShardDerivation: Derivation {
                 slotCount: row["slot_count"],
                 replicas: row["replicas"],
                 liveReplicas: row["live"],
-                masterAlive: row["alive"],
-                ranges: SlotText.set(row["slots"]).ranges.count
+                masterAlive: row["alive"]
             )
         }
     }

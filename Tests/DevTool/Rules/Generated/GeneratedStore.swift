@@ -115,8 +115,8 @@ extension GeneratedStore {
         FROM g
         """,
         """
-        INSERT INTO shard (master, master_id, slots, slot_count, replicas, live_replicas, master_alive, ranges)
-        SELECT node, id, slots, slot_count, 1, 1, 1, 1 FROM g WHERE role = 'master'
+        INSERT INTO shard (master, master_id, slots, slot_count, replicas, live_replicas, master_alive)
+        SELECT node, id, slots, slot_count, 1, 1, 1 FROM g WHERE role = 'master'
         """,
         """
         INSERT INTO bus_silence (observer, node, ping_age_ms, pong_age_ms)

@@ -31,6 +31,6 @@ package struct MemberFact: Fact {
     package var disconnectedVotes: Int
     /// 1 if its process responded, even with an error; another ID at its address does not count.
     package var answered: Bool
-    /// 1 if nothing responds at its address but other nodes hear from it: it runs elsewhere.
+    /// 1 if other nodes hear from it, although rcdoctor finds no server or a different one at its address.
     package var elsewhere: Bool?
 }

@@ -18,6 +18,4 @@ package struct ShardFact: Fact {
     package var liveReplicas: Int
     /// 1 if the master responded, or no majority marks it fail.
     package var masterAlive: Bool
-    /// Number of its slot ranges.
-    package var ranges: Int?
 }
