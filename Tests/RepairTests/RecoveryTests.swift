@@ -4,6 +4,7 @@ import Diagnosis
 import Examination
 import Facts
 import Localization
+import RuleFormat
 import SampleCluster
 import TestSupport
 import Testing
@@ -35,6 +36,23 @@ import Testing
 
         let command = try #require(RepairPlanner.plan(examination(silent: silent + [9005])).next?.command)
         #expect(command.contains("127.0.0.1:9002,127.0.0.1:9005 --apply"))
+    }
+
+    @Test(
+        "promoting a replica may lose data if its master has restarted under a new node ID with more keys",
+        arguments: [(86, Risk.destructive), (216, .disruptive)]
+    )
+    func restartedWithNewID(replicaKeys: Int, risk: Risk) throws {
+        var cluster = try SampleCluster()
+        (cluster[9001].answers, cluster[9001].failure) = (false, "fail")
+        (cluster[9004].keys, cluster[9004].linkStatus) = (replicaKeys, "down")
+        var restarted = try SampleCluster.member(9007, slots: "3300")
+        restarted.keys = 216
+        restarted.forgotten = .init(cluster.members.map(\.id))
+        for port in 9001...9006 { cluster[port].forgotten = [restarted.id] }
+        cluster.members.append(restarted)
+        let plan = try LostNodes.plan(lost: ["127.0.0.1:9001"], in: Examining(cluster).examination)
+        #expect(plan.steps.first { $0.action == .failover(.force) }?.risk == risk)
     }
 
     @Test("a link that is still connecting does not prove that a node is reachable", arguments: [false, true])

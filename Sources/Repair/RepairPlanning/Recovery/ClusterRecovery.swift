@@ -108,10 +108,11 @@ struct ClusterRecovery {
 
     private func promote(_ replica: Member, over master: Member) -> [RepairStep] {
         guard let id = replica.line?.id, let masterID = master.line?.id else { return [] }
+        let newerData = newerData(of: master, missingOn: replica)
+        let isNewest = newerData == nil && !recovery.chosen.contains(replica.name)
         var step = Recovery.step(
             on: replica.name,
-            title: "promote this replica of \(master.name)"
-                + (recovery.chosen.contains(replica.name) ? "" : ", because it has the most recent data"),
+            title: "promote this replica of \(master.name)" + (isNewest ? ", because it has the most recent data" : ""),
             action: .failover(voters(for: replica.name, replacing: master)?.areEnough == true ? .force : .takeover)
         )
         if step.action == .failover(.takeover), recovery.copies[master.name].place == .unknown {
@@ -122,7 +123,15 @@ struct ClusterRecovery {
                 """
             )
         }
-        if examination.member(replica.name).map(examination.hasNoCopy) ?? recovery.copies[replica.name].isEmpty {
+        if let newerData {
+            step.risk = .destructive
+            step.impact.warning = language.localized(
+                """
+                \(newerData.node) runs outside the cluster, and has keys of these slots that this replica lacks. To keep \
+                them, restore the old nodes.conf of that server instead
+                """
+            )
+        } else if examination.member(replica.name).map(examination.hasNoCopy) ?? recovery.copies[replica.name].isEmpty {
             markDataLoss(of: master, in: &step)
         }
         step.guards = [Condition(replica.name, kind: .listsAsReplica(replica: id, master: masterID))]
@@ -134,6 +143,21 @@ struct ClusterRecovery {
         let knowsMasters = Condition(replica.name, kind: .knows(examination.masters.compactMap(\.id)))
         return start(replica, following: masterID).checked(by: [knowsMasters]) + [step]
             + examination.masters.flatMap { reopen($0.importedSlots.intersection(master.slots), from: replica, to: $0) }
+    }
+
+    /// The dataset of a master that has restarted with its data but a new node ID, if the replica lacks some of it.
+    ///
+    /// Such a server knows no other node, and claims the slots of the keys that it has loaded.
+    private func newerData(of master: Member, missingOn replica: Member) -> DataCopy? {
+        let promoted = recovery.copies[replica.name]
+        let restarted = examination.sample.nodes.filter { node in
+            guard node.nodes?.nodes.count == 1, let claimed = node.nodes?.myself?.slots else { return false }
+            return !claimed.intersection(master.slots).isEmpty
+        }
+        return restarted.map { recovery.copies[$0.name] }.first { dataset in
+            guard let keys = dataset.keys, let promotedKeys = promoted.keys else { return false }
+            return keys > promotedKeys || promoted.lacksWrites(of: dataset)
+        }
     }
 
     /// Steps for the masters that have missed the failover of a node from which they import slots.

@@ -89,9 +89,7 @@ struct SlotCheck: SafetyCheck {
             origin = "\(source) is not in the same cluster as \(target)"
         } else if !from.slots.isEmpty, from.slots.subtracting(to.slots).isEmpty {
             origin = "\(source) has been replaced by \(target) as the master of its shard"
-        } else if let process = copies[source].process, [.rdb, .aof].contains(process.loaded), !process.hasImported,
-            process.hasNoWrites
-        {
+        } else if let process = copies[source].process, [.rdb, .aof].contains(process.loaded), !process.hasImported {
             origin = "\(source) loaded these keys from a file that may be outdated"
         } else {
             return
