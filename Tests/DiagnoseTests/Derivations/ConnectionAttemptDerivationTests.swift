@@ -43,6 +43,28 @@ import Testing
         LogEventFact(node: "h:4", file: "/l", kind: kind, count: 3, ageSeconds: age, text: text)
     }
 
+    @Test(
+        "a bus link shows that connections open only if it was created after the unanswered ping",
+        arguments: [(2_000, true), (600_000, false)]
+    )
+    func oldBusLink(linkAge: Int, opens: Bool) throws {
+        let store = try FactStore()
+        try store.add([Given.node("h:2")])
+        try store.add([BusSilenceFact(observer: "h:2", node: "h:1", pingAgeMilliseconds: 20_000)])
+        try store.add([
+            BusLinkFact(
+                observer: "h:2",
+                peerID: "a",
+                peer: "h:1",
+                direction: "to",
+                made: true,
+                ageMilliseconds: linkAge
+            )
+        ])
+        try store.add(store.read(ConnectionAttemptDerivation.derive))
+        #expect(try store.read(BrokenConnectionDerivation.derive).map(\.holds) == [opens ? .packets : nil])
+    }
+
     @Test("the code of a TLS failure is the result, not its text")
     func tlsFailure() throws {
         let store = try FactStore()

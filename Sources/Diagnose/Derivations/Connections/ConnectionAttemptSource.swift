@@ -251,7 +251,8 @@ extension ConnectionAttemptSource {
                     CASE WHEN l.made THEN 'connected' ELSE 'connecting' END AS text
                 FROM bus_silence AS s
                 JOIN bus_link AS l ON l.observer = s.observer AND l.peer = s.node AND l.direction = 'to'
-                WHERE l.made IS NOT NULL
+                -- A node keeps an old link as long as the peer's own pings arrive, even if a firewall now blocks it.
+                WHERE NOT l.made OR l.made AND coalesce(l.age_ms, 0) <= s.ping_age_ms + 1000
                 """
         ),
     ]

@@ -10,13 +10,14 @@ package enum AbsentMemberDerivation: Derivation {
             guard let reason = absence(row) else { return nil }
             // A replaced pod has terminated, but a server whose address was reused may have moved.
             let mayHaveMoved = reason == .replaced && row.text("state") != "unreachable"
+            let mayServe = [.hostUnreachable, .addressLost].contains(reason) || mayHaveMoved || hasFullBacklog(row)
             return AbsentMemberFact(
                 node: row["node"],
                 id: row["id"],
                 host: row["host"],
                 reason: reason,
                 suspected: row["suspected"],
-                mayServe: [.hostUnreachable, .addressLost].contains(reason) || mayHaveMoved,
+                mayServe: mayServe,
                 lasting: row.number("lasting") == 1
             )
         }
@@ -25,7 +26,7 @@ package enum AbsentMemberDerivation: Derivation {
     private static func absence(_ row: Row) -> Absence? {
         if row.text("ghost") != nil { return row.text("new_id") == nil ? .addressLost : .replaced }
         let state = row.text("state")
-        if state == "unresponsive" { return .hung }
+        if state == "unresponsive" || hasFullBacklog(row) { return .hung }
         let isStopped = state == "refused" || state == "not_redis" || row.number("pid") != nil
         // A port forward closes the connection if it can't reach the server. Pasted nodes have no state.
         let isSilent =
@@ -34,6 +35,13 @@ package enum AbsentMemberDerivation: Derivation {
         if row.number("never_reached") == 1 { return .neverReached }
         guard isStopped else { return .hostUnreachable }
         return row.number("files_missing") == 1 ? .removed : .stopped
+    }
+
+    /// Whether the client port times out although the host responds, and the peers have lost the node too.
+    ///
+    /// When clients keep reconnecting to a frozen server, its accept queue fills up, and the kernel drops further SYNs.
+    private static func hasFullBacklog(_ row: Row) -> Bool {
+        row.text("state") == "timed_out" && row.number("bus_port_open") == 1 && row.number("suspected") == 1
     }
 
     private static let candidates = """
@@ -47,6 +55,7 @@ package enum AbsentMemberDerivation: Derivation {
                     OR node IN (SELECT node FROM recorded_link UNION SELECT master FROM recorded_link)
                     OR NOT EXISTS (SELECT 1 FROM member) AND node IN (SELECT address FROM nodes_conf_member)))
         SELECT c.node, c.id, c.suspected, n.host, n.state, g.id AS ghost, g.new_id, s.pid, s.files_missing,
+            c.node IN (SELECT node FROM probe WHERE kind = 'bus-port' AND result = 'open') AS bus_port_open,
             c.suspected AND w.observers * 2 > c.observers AS lasting,
             s.config_file IS NULL AND c.node NOT IN (SELECT master FROM sentinel_master) AND (
                 SELECT min(coalesce(l.never_connected = 1 AND r.keys = 0 AND r.cluster_enabled = 0, 0))
