@@ -136,3 +136,10 @@ tests:
       member: [{ id: bb, node: "b:1", elsewhere: 1, observers: 1 }]
       broken_connection: [{ origin: "a:1", target: "b:1", purpose: bus }]
     expect: []
+  - name: a master has lost its nodes.conf, and was added again with CLUSTER MEET
+    given:
+      ghost_member: [{ id: old, slot_count: 5461 }]
+      member: [{ id: old }, { id: rr, node: "h:4", role: replica, master_id: old }]
+      replication: [{ node: "h:4", master_host: h, master_port: 1 }]
+      node: [{ node: "h:1", host: h, port: 1, role: master, slots_owned: 0, known_nodes: 7 }]
+    expect: []

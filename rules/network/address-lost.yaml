@@ -37,8 +37,6 @@ words:
     duplicate: The host of another node has the same IP address
     other_node: The node announces {address}, where a different node responds
     forwarded: The port is forwarded to a different node
-  address:
-    unknown_address: "another node's address"
 explain: |
   A node announces its address in every cluster bus message, and the other nodes pass it on to clients. A wrong
   cluster-announce-ip, a copied config file or a changed container address misdirects both nodes and clients. The node
@@ -62,8 +60,6 @@ fix:
         shell: ss -ltnp
         where: local
         read_only: true
-      - text: If the server was restarted without its nodes.conf, also pass the server's address to rcdoctor fix.
-        if: address = unknown_address
       - text: If the announced address is wrong, correct it. Set REAL_IP to the node's actual IP address, and REAL_NODE
           to the host and port at which you can reach the node.
         on: REAL_NODE
@@ -86,14 +82,15 @@ cases:
         GROUP BY r.master_id
       )
       SELECT m.id AS id, m.node AS node, m.role AS role, m.slot_count AS slot_count, m.observers AS observers,
-        COALESCE(t.host || ':' || t.port, 'unknown_address') AS address, h.machine AS twin, t.host AS twin_address,
+        t.host || ':' || t.port AS address, h.machine AS twin, t.host AS twin_address,
         t.port AS twin_port,
         CASE WHEN is_loopback(t.host) THEN 'loopback'
           WHEN h.machine IS NOT NULL THEN 'duplicate' ELSE 'other_node' END AS how,
         IIF(h.machine IS NULL, NULL, 'duplicate_address') AS "case"
       FROM ghost_member AS g
       JOIN member AS m ON m.id = g.id
-      LEFT JOIN announced AS t ON t.id = g.id
+      -- Without a replica, nothing shows that the master still runs. The rule node-identity-lost reports that case.
+      JOIN announced AS t ON t.id = g.id
       LEFT JOIN (
         SELECT o.machine AS machine, ' ' || o.addresses || ' ' AS addresses, n.host AS host
         FROM host AS o
@@ -105,10 +102,10 @@ cases:
         AND (g.new_id IS NULL OR g.new_id IN (SELECT o.id FROM member AS o WHERE o.observers > 0))
         -- Skip a master whose slots are marked as failed, because that master is probably down.
         AND i.node IS NULL
-        -- A master that has lost its nodes.conf restarts as a new node without peers.
+        -- A master that has lost its nodes.conf restarts as a new node, which stays alone or is added without slots.
         -- Skip that case, because the master's address is not the problem.
         AND NOT EXISTS (SELECT 1 FROM node AS n
-          WHERE n.known_nodes = 1 AND (t.host IS NULL OR n.host = t.host AND n.port = t.port))
+          WHERE n.host = t.host AND n.port = t.port AND (n.known_nodes = 1 OR n.role = 'master' AND n.slots_owned = 0))
     message: The other nodes have no address for the {role} {node}. {how}
   duplicate_address:
     message: The other nodes have no address for the {role} {node}. {how}

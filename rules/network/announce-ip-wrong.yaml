@@ -11,7 +11,7 @@ sql: |
       c.answers_id AS answers_id,
       -- rcdoctor may be in another network than the clients, so its own failure does not always prove a fault.
       c.answers_id IS NOT NULL OR n.forwarded IS NOT NULL AND CASE a.name
-        WHEN 'cluster-announce-ip' THEN m.fail_votes + m.pfail_votes + m.disconnected_votes > 0 OR m.observers = 0
+        WHEN 'cluster-announce-ip' THEN m.fail_votes + m.pfail_votes + m.disconnected_votes > 0 OR n.known_nodes = 1
           OR n.node IN (SELECT s.node FROM bus_silence AS s)
         WHEN 'cluster-announce-port' THEN 1 END AS is_proved
     FROM address_claim AS c

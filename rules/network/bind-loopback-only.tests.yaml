@@ -165,6 +165,7 @@ tests:
     given:
       placement: [{ node: "10.0.0.1:1", loopback: 0 }]
       node: [{ node: "127.0.0.1:1", cluster_enabled: 0, origin: observed }, { node: "10.0.0.1:1", role: master }]
+      member: [{ node: "127.0.0.1:1", role: replica }]
       replica_link: [{ node: "127.0.0.1:1", status: up }]
       config: [{ node: "127.0.0.1:1", name: bind, value: 127.0.0.1 }]
     expect: [{ case: local_replica }]
@@ -172,6 +173,7 @@ tests:
     given:
       placement: [{ node: "10.0.0.1:1", loopback: 0 }]
       node: [{ node: "127.0.0.1:1", cluster_enabled: 0, origin: observed }, { node: "10.0.0.1:2", role: sentinel }]
+      member: [{ node: "127.0.0.1:1", role: replica }]
       replica_link: [{ node: "127.0.0.1:1", status: up }]
       config: [{ node: "127.0.0.1:1", name: bind, value: 127.0.0.1 }]
     expect: [{ case: unreachable }]

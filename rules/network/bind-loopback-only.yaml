@@ -14,9 +14,10 @@ sql: |
   ),
   -- Without a cluster or Sentinel, no other host needs to connect to a replica.
   local_replica AS (
-    SELECT l.node AS node FROM replica_link AS l JOIN node AS n ON n.node = l.node
-    WHERE l.status = 'up' AND n.cluster_enabled = 0 AND n.origin = 'observed'
-      AND NOT EXISTS (SELECT 1 FROM node AS s WHERE s.role = 'sentinel')
+    SELECT m.node AS node FROM member AS m LEFT JOIN replica_link AS l ON l.node = m.node
+    WHERE m.role = 'replica' AND (l.status = 'up' OR m.elsewhere = 1)
+      AND NOT EXISTS (SELECT 1 FROM node AS n
+        WHERE n.role = 'sentinel' OR n.cluster_enabled = 1 OR n.origin = 'predicted')
   )
   SELECT c.node AS node, c.value AS value, COALESCE(c.file || ':' || c.line, 'CONFIG GET') AS source,
     IIF(e.node = c.node, e.last, e.node) AS other, NULL AS machine, NULL AS host_ip,
@@ -24,7 +25,7 @@ sql: |
     -- The report therefore states that rcdoctor assumes separate hosts.
     (SELECT 'separate_hosts' FROM config_file AS s JOIN node AS m ON m.node = e.node AND m.origin = 'predicted'
       WHERE s.node = c.node AND s.in_container = 0 AND s.cluster_enabled IS NOT 1) AS assumption,
-    CASE WHEN c.node IN (SELECT l.node FROM local_replica AS l) THEN 'local_replica'
+    CASE WHEN c.node IN local_replica THEN 'local_replica'
       WHEN e.node = c.node AND e.last = c.node THEN 'alone' ELSE 'unreachable' END AS "case"
   FROM config AS c
   JOIN elsewhere AS e ON e.node IS NOT NULL
@@ -36,7 +37,7 @@ sql: |
   -- A node that refuses connections can't report its bind setting, but the host's listening sockets show whether the
   -- node's port is open only on loopback.
   SELECT n.node, l.address, 'sockets', (SELECT MIN(x.node) FROM node AS x WHERE x.node <> n.node), l.machine,
-    n.host, NULL, 'unreachable'
+    n.host, NULL, IIF(n.node IN local_replica, 'local_replica', 'unreachable')
   FROM node AS n
   JOIN node AS o ON o.host = n.host
   JOIN host_process AS p ON p.node = o.node

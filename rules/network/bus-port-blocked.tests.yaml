@@ -318,3 +318,9 @@ tests:
       cluster_info: [{ node: "c:1", size: 0, slots_assigned: 0, known_nodes: 1 }]
       probe: [{ kind: bus-port, node: "c:1", result: timed_out }]
     expect: [{ case: from_here, node: "c:1" }]
+  - name: a cluster of one node runs in a container that publishes only the client port
+    given:
+      node: [{ node: "c:1", host: c, state: answered, known_nodes: 1, slots_owned: 16384 }]
+      member: [{ node: "c:1", observers: 0, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
+      probe: [{ kind: bus-port, node: "c:1", result: refused }]
+    expect: []

@@ -57,7 +57,9 @@ sql: |
       )
     OR is_connect_failure(p.result) AND (
       MAX(COALESCE(c.observers, 0), m.disconnected_votes) * 2 > IIF(w.reach_bus, 0, m.observers)
-      OR (COALESCE(m.observers, 0) = 0 OR "case" = 'creation' AND (k.lacks_masters OR h.has_other_hosts))
+      -- A single node that owns all slots needs no cluster bus.
+      OR (COALESCE(m.observers, 0) = 0 AND n.slots_owned IS NOT 16384
+          OR "case" = 'creation' AND (k.lacks_masters OR h.has_other_hosts))
         -- If rcdoctor can't reach other running nodes either, the port may be blocked only for rcdoctor.
         AND NOT EXISTS (SELECT 1 FROM member AS o WHERE o.elsewhere = 1))
     OR t.tried * 2 > m.observers

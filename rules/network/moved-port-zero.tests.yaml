@@ -29,3 +29,12 @@ tests:
         - { id: b, observer: "h:2", endpoint: h, role: master, port: 2, plain_port: 2 }
       node_view: [{ subject_id: b, health: noaddr }, { subject_id: b, health: ok }]
     expect: []
+  - name: a cluster that uses only TLS is scanned through the plain-text port of one node
+    given:
+      advertised_endpoint:
+        - { source: CLUSTER SLOTS, id: a, role: master, endpoint: a, port: 1 }
+        - { source: CLUSTER SLOTS, id: b, role: master, endpoint: b, port: 0 }
+        - { source: CLUSTER SLOTS, id: c, role: master, endpoint: c, port: 0 }
+        - { source: CLUSTER SHARDS, id: b, role: master, node: "b:2", tls_port: 2, port: 2 }
+        - { source: CLUSTER SHARDS, id: c, role: master, node: "c:2", tls_port: 2, port: 2 }
+    expect: [{ node: "b:2", severity: warning }, { node: "c:2", severity: warning }]

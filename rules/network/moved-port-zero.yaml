@@ -11,7 +11,10 @@ sql: |
   -- CLUSTER SHARDS lists both kinds, and so reveals which port is missing.
   SELECT COALESCE(s.node, s.endpoint || ':' || COALESCE(s.plain_port, s.tls_port)) AS node, z.endpoint AS host,
     MIN(z.observer) AS observer, IIF(s.tls_port IS NULL, 'tls-port', 'port') AS setting,
-    IIF(s.tls_port IS NULL, 'tls', 'plain') AS clients
+    IIF(s.tls_port IS NULL, 'tls', 'plain') AS clients,
+    -- If most masters lack that kind of port, rcdoctor has probably used a port that is only for administration.
+    (SELECT 'warning' FROM advertised_endpoint AS e WHERE e.source = z.source AND e.role = 'master'
+      GROUP BY e.source HAVING SUM(e.port = 0) * 2 > COUNT(*)) AS severity
   FROM advertised_endpoint AS z
   JOIN advertised_endpoint AS s ON s.id = z.id AND (s.plain_port IS NULL) <> (s.tls_port IS NULL)
   -- CLUSTER SLOTS also shows port 0 for a master that is flagged noaddr, which is unrelated to TLS.

@@ -24,3 +24,8 @@ tests:
       pod: [{ node: "a:1", pod: a }]
       pod_service: [{ node: "a:1", address: "s:6379", service_name: s, fault: not_ready }]
     expect: []
+  - name: a pod uses the host's network, and an unrelated LoadBalancer Service lists the same address
+    given:
+      pod_service: [{ node: "10.0.0.1:1", address: "10.0.0.1:1", service_name: web, fault: other_pods }]
+      pod: [{ node: "10.0.0.1:1" }]
+    expect: []

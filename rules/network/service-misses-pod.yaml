@@ -9,11 +9,12 @@ sql: |
     MIN(port_of(s.address)) AS port, IIF(s.fault = 'no_service', 'gone', NULL) AS "case"
   FROM pod_service AS s
   JOIN pod AS p ON p.node = s.node
-  WHERE s.fault IN ('no_pod', 'other_pods', 'no_port')
+  -- A pod on the host's network announces its own address, which a LoadBalancer Service may list too.
+  WHERE host_of(s.address) <> host_of(s.node) AND (s.fault IN ('no_pod', 'other_pods', 'no_port')
     -- A Service can look broken just because it is in another namespace or its pod is still starting.
     -- Report such a Service only if other nodes fail to connect to the pod.
     OR s.fault IS NOT NULL
-      AND s.node IN (SELECT c.target FROM broken_connection AS c WHERE c.origin <> 'rcdoctor' AND c.layer = 'packets')
+      AND s.node IN (SELECT c.target FROM broken_connection AS c WHERE c.origin <> 'rcdoctor' AND c.layer = 'packets'))
   GROUP BY s.node
 message: "{node:node} is unreachable at its announced address {address}"
 cause: the Service "{service}" {fault}

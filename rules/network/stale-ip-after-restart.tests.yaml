@@ -91,28 +91,28 @@ tests:
       node: [{ node: "h:9001", state: answered }]
       pod_service: [{ node: "h:9001", address: "10.96.0.1:9001", fault: no_pod }]
     expect: []
-  - name: an address that the peers reach is not stale, even if rcdoctor in a management network can't reach it
+  - name: from a management network, the address that the peers reach is not stale, but one that they have lost is
     given:
       address_claim:
-        - { id: aa, node: "h:1", address: "10.0.0.9:1", own: 0, result: timed_out }
+        - { id: aa, node: "h:1", address: "10.0.0.9:1", own: 0, observers: 6, result: timed_out }
         - { id: aa, node: "h:1", address: "h:1", own: 1 }
-        - { id: bb, node: "h:2", address: "10.0.0.9:2", own: 0, result: timed_out }
+        - { id: bb, node: "h:2", address: "10.0.0.9:2", own: 0, observers: 6, result: timed_out }
         - { id: bb, node: "h:2", address: "h:2", own: 1 }
-        - { id: cc, node: "h:3", address: "10.0.0.9:3", own: 0, result: timed_out }
+        - { id: cc, node: "h:3", address: "10.0.0.9:3", own: 0, observers: 6, result: timed_out }
         - { id: cc, node: "h:3", address: "h:3", own: 1 }
-        - { id: dd, node: "h:4", address: "10.0.0.9:4", own: 0, result: timed_out }
+        - { id: dd, node: "h:4", address: "10.0.0.9:4", own: 0, observers: 1, result: timed_out }
         - { id: dd, node: "h:4", address: "h:4", own: 1 }
       node:
-        - { node: "h:1", state: answered, forwarded: 0 }
+        - { node: "h:1", state: answered }
         - { node: "h:2", state: answered }
         - { node: "h:3", state: answered }
         - { node: "h:4", state: answered }
-      node_view:
-        - { subject: "10.0.0.9:1", health: ok, connected: 1 }
-        - { subject: "10.0.0.9:2", health: ok, connected: 0 }
-        - { subject: "10.0.0.9:3", health: pfail, connected: 1 }
-        - { subject: "10.0.0.9:4", health: ok, connected: 1 }
-      bus_silence: [{ observer: "h:2", node: "10.0.0.9:4" }]
+      member:
+        - { id: aa, node: "h:1", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }
+        - { id: bb, node: "h:2", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 5 }
+        - { id: cc, node: "h:3", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }
+        - { id: dd, node: "h:4", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }
+      bus_silence: [{ observer: "h:2", node: "h:3" }]
     expect: [{ node: "h:2" }, { node: "h:3" }, { node: "h:4" }]
   - name: one node announces the address that the others use, and another has moved
     given:
@@ -149,3 +149,11 @@ tests:
         - { id: a, node: "10.0.0.1:1", address: "10.0.0.1:1", own: 1, answers_id: a }
         - { id: a, node: "10.0.0.1:1", address: "n1.example:1", own: 0, result: refused }
     expect: []
+  - name: all nodes have moved, and the only one that is scanned still lists its own old address
+    given:
+      address_claim:
+        - { id: aa, node: "h:1", address: "10.0.0.9:1", own: 0, observers: 1, result: timed_out }
+        - { id: aa, node: "h:1", address: "h:1", own: 1 }
+      node: [{ node: "h:1", state: answered }]
+      member: [{ id: aa, node: "h:1", observers: 0, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
+    expect: [{ node: "h:1" }]

@@ -31,14 +31,11 @@ address-lost:
       duplicate: 另一个节点的主机使用了相同的 IP 地址
       other_node: 该节点宣告的是 {address}，但在该地址应答的是另一个节点
       forwarded: 该端口被转发到了另一个节点
-    address:
-      unknown_address: 另一个节点的地址
   explain: "节点在每条消息中都把自己的地址告诉其他节点，它们再转告客户端。错误的 cluster-announce-ip、复制来的配置文\
     件，或容器下面变了的地址，会把所有人引错。节点自己与其他节点的连接仍在，所以它被视为存活。手动查看：其他节点的 \
     CLUSTER NODES 显示它没有地址（noaddr）或已断开（disconnected）。"
   fix:
     - 在 ID 为 {id} 的节点所在主机上，查看服务器监听哪些地址。如果宣告的地址正确却不在其中，把它加入配置文件的 bind。
-    - 如果该服务器重启时丢失了 nodes.conf，请把它的地址加入 rcdoctor fix 的目标。
     - 如果宣告的地址有误，让该节点宣告 REAL_IP，即其他节点能连到它的 IP 地址。REAL_NODE 是它实际应答的主机和端口。
     - 如果其他节点一分钟内仍找不到该节点，重新引入它。REAL_PORT 是它的客户端端口。
   cases:

@@ -165,5 +165,6 @@ tests:
       node: [{ node: "127.0.0.1:1", forwarded: 1 }, { node: "m:1", forwarded: 0 }, { node: "b:1" }]
       address_claim:
         - { id: aa, node: "127.0.0.1:1", address: "127.0.0.1:1", answers_id: aa }
+        - { id: cc, node: "m:1", address: "m:1", answers_id: cc }
         - { id: cc, node: "m:1", address: "c:1", result: unreachable }
     expect: [{ node: "b:1", severity: warning }]

@@ -7,9 +7,10 @@ confirm: 2s
 sql: |
   -- rcdoctor is in the cluster's network if it reaches some node at the address that the node announces.
   WITH route AS (
-    SELECT COUNT(*) > 0 AS is_direct FROM address_claim AS a
-    JOIN node AS n ON n.node = a.node AND n.forwarded IS NOT 1
-    WHERE a.answers_id = a.id
+    SELECT COUNT(*) > 0 AS is_direct FROM (
+      SELECT 1 FROM address_claim AS a JOIN node AS n ON n.node = a.node AND n.forwarded IS NOT 1
+      GROUP BY a.node HAVING MIN(a.answers_id IS a.id)
+    )
   )
   SELECT c.target AS node, c.layer AS layer, c.result AS result, c.source AS source, m.observers AS observers,
     b.result AS bus, s.host AS host, s.port AS port, IIF(c.layer = 'name', 'name', NULL) AS "case",

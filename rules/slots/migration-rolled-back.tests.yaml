@@ -61,11 +61,10 @@ tests:
         - { node: "h:3", command: migrate }
         - { node: "h:6", command: migrate }
     expect: [{ node: "h:6" }]
-  - name: deletions that are old, unrelated, too many, or from an AOF
+  - name: deletions that are old, unrelated, or from an AOF
     given:
       log_event:
         - { node: "h:1", kind: keys-of-foreign-slot, since_start: 0, count: 2, text: Deleting keys }
-        - { node: "h:1", kind: keys-of-foreign-slot, since_start: 1, count: 900, text: Deleting keys }
         - { node: "h:1", kind: keys-of-foreign-slot, since_start: 1, count: 2, text: Setting it to importing state }
         - { node: "h:1", kind: saved, since_start: 1, count: 2, text: Deleting keys }
         - { node: "h:2", kind: keys-of-foreign-slot, since_start: 1, count: 2, text: Deleting keys }

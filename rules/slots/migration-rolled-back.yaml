@@ -26,12 +26,11 @@ sql: |
       AND (o.node IN (SELECT s.node FROM restarted AS s)
         OR o.node IN (SELECT c.node FROM command_stat AS c WHERE c.command = 'migrate'))
     UNION ALL
-    -- Find the nodes that deleted the keys of unowned slots at startup. If 200 or more slots are affected, the rule
-    -- wrong-data-file reports the node instead.
+    -- Find the nodes that deleted the keys of unowned slots at startup.
     SELECT e.node, NULL, 'deleted', e.file, e.text FROM log_event AS e
     JOIN info AS i ON i.node = e.node AND i.field = 'rdb_saves' AND i.value = '0'
     JOIN persistence AS p ON p.node = e.node AND p.aof_enabled = 0 AND p.loaded_keys IS NOT 0
-    WHERE e.kind = 'keys-of-foreign-slot' AND e.since_start = 1 AND e.count < 200 AND e.text LIKE '%deleting%'
+    WHERE e.kind = 'keys-of-foreign-slot' AND e.since_start = 1 AND e.text LIKE '%deleting%'
   )
   SELECT a.node AS node, MIN(a.how) AS how, a.target AS target, a.log AS log, a.text AS text
   FROM affected AS a GROUP BY a.node
@@ -46,6 +45,8 @@ explain: |
   A server writes slot ownership to nodes.conf at once, but writes keys to the RDB file only at the next save. If the
   target of a migration crashes before that save, it keeps the slots and loses the migrated keys. The source has
   already deleted these keys from memory, but they remain in its RDB file until its own next save.
+  rcdoctor finds this only while a slot is still open, or if the source has restarted too. After a completed reshard,
+  the servers keep no record of which keys have moved, so run BGSAVE on the target when a reshard ends.
   To check manually: compare the time of the migration with the age of the RDB file that the target loaded.
 evidence:
   - { node: target, info: rdb_last_load_keys_loaded }

@@ -101,7 +101,7 @@ tests:
       node: *nodes
       command_stat: *rejected
       error_stat: [{ node: "h:2", error: NOAUTH, count: 1 }, { node: "h:2", error: OOM, count: 3 }]
-    expect: [{ case: null, reason: null }]
+    expect: [{ case: null, reason: unknown }]
   - name: the target has a key already
     given:
       open_slot: *stalled
@@ -121,7 +121,7 @@ tests:
         - { node: "h:3", command: migrate, calls: 1, failed: 1 }
         - { node: "h:2", command: restore-asking, calls: 1, rejected: 0, failed: 1 }
       error_stat: [{ node: "h:2", error: BUSYKEY, count: 1 }]
-    expect: [{ reason: null }]
+    expect: [{ reason: unknown }]
   - name: in a capture, a leftover key on the target
     given:
       traffic_error: &errors

@@ -25,7 +25,7 @@ sql: |
         FROM command_stat AS t WHERE t.node IN (o.node, o.peer)),
       SUM(o.keys_here) || '/' || SUM(o.keys_there)
     ) AS progress,
-    f.reason AS reason, s.version AS source_version, p.version AS target_version,
+    COALESCE(f.reason, 'unknown') AS reason, s.version AS source_version, p.version AS target_version,
     IIF(o.fails_requests, 'error', NULL) AS severity,
     CASE WHEN c.node IS NOT NULL THEN 'migrate_disabled'
       WHEN s.rdb_version > p.rdb_version AND SUM(o.keys_here) > 0 THEN 'older_target'
@@ -54,6 +54,7 @@ impact: "Requests for migrated keys need an extra round trip (ASK redirect), and
   TRYAGAIN. A client that waits in BLPOP on the source is not redirected, and misses what is pushed on the target."
 words:
   reason:
+    unknown: ""
     busy_key: "the target already has a key of the same name (BUSYKEY)"
     memory: "the target has reached maxmemory"
     login: "the target has rejected the credentials or permissions of MIGRATE"

@@ -87,16 +87,18 @@ tests:
       traffic_slot_map: [{ client: a, node: "h:1", covered_slots: 0, last_frame: 9 }]
       traffic_command: [{ command: CLUSTER ADDSLOTS, last_frame: 20 }]
     expect: []
-  - name: nodes that have met and have no slots, beside a spare one and one that is known from its files
+  - name: nodes that have met and have no slots, beside one in a handshake and one that is known from its files
     given:
       node: [{ node: "h:1", origin: observed }, { node: "h:2", origin: observed }, { node: "h:3", origin: predicted }]
       cluster_info:
         - { node: "h:1", known_nodes: 2, slots_assigned: 0 }
-        - { node: "h:2", known_nodes: 1, slots_assigned: 0 }
+        - { node: "h:2", known_nodes: 2, slots_assigned: 0 }
         - { node: "h:3", known_nodes: 2, slots_assigned: 0 }
+      member: [{ node: "h:1", observers: 1 }, { node: "h:2", observers: 0 }, { node: "h:3", observers: 1 }]
     expect: [{ case: no_slots, node: "h:1", nodes: 1 }]
   - name: one of them has slots
     given:
       node: [{ node: "h:1", origin: observed }]
       cluster_info: [{ node: "h:1", known_nodes: 2, slots_assigned: 9 }]
+      member: [{ node: "h:1", observers: 1 }]
     expect: []

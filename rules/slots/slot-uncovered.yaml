@@ -77,7 +77,8 @@ cases:
       SELECT MIN(c.node) AS node, COUNT(*) AS nodes
       FROM cluster_info AS c
       JOIN node AS n ON n.node = c.node AND n.origin = 'observed'
-      WHERE c.known_nodes > 1
+      -- cluster_known_nodes also counts handshakes that have not completed.
+      WHERE c.node IN (SELECT m.node FROM member AS m WHERE m.observers > 0)
       HAVING MAX(c.slots_assigned) = 0
     message: "The nodes have joined the cluster, but no slots have been assigned"
     impact: "All commands that access a key fail with CLUSTERDOWN."

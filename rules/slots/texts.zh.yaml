@@ -186,6 +186,7 @@ slot-migration-interrupted:
       login: 目标节点拒绝了 MIGRATE 的凭据或权限
       io: 目标节点不可达，或某个键太大而超时
       other: 目标节点拒绝接收这些键
+      unknown: ""
 slot-multiple-owners:
   title: 两个主节点声称拥有相同的槽
   message: "{node:node} 和 {other:node} 都声称拥有 {slot_count:number} 个槽：{slots:slots}"
@@ -320,20 +321,21 @@ slots-unbalanced:
     - 如果用 redis-cli 重新均衡槽，请选择流量较低的时段。
 migration-rolled-back:
   title: 已迁移的键可能只存在于原主节点的 RDB 文件中
-  message: "从 {node:node} 迁出的键现在可能只存在于它的 RDB 文件中"
+  message: 从 {node:node} 迁出的键现在可能只存在于它的 RDB 文件中
   cause: "{how}"
   impact: 客户端读不到这些键，而下一次保存会覆盖该文件。
   words:
     how:
       target_restarted: "{target:node} 在迁移期间从 RDB 文件重启"
       deleted: 该节点加载了已不属于它的槽中的键，并删除了这些键
-  explain: "服务器会立即把槽的归属写入 nodes.conf，但键要到下一次保存才写入 RDB 文件。如果迁移目标在保存之前崩溃，\
-    它会保留槽，却丢失迁入的键。源节点已从内存中删除这些键，但在它下一次保存之前，这些键仍在它的 RDB 文件中。\
-    手动查看：比较迁移的时间与目标节点所加载的 RDB 文件的时间。"
+  explain: "服务器会立即把槽的归属写入 nodes.conf，但键要到下一次保存才写入 RDB 文件。如果迁移目标在保存之前崩溃，它\
+    会保留槽，却丢失迁入的键。源节点已从内存中删除这些键，但在它下一次保存之前，这些键仍在它的 RDB 文件中。手动查看：\
+    比较迁移的时间与目标节点所加载的 RDB 文件的时间。rcdoctor 只有在仍有槽处于打开状态，或者源节点也重启过时才能发现\
+    这一点。reshard 完成后，服务器不会记录哪些键迁移过，所以请在 reshard 结束时在目标节点上执行 BGSAVE。"
   fix:
     - 备份 RDB 文件
     - 立即把 {node} 的 RDB 文件复制到其他目录，以免被下一次保存覆盖。
-    - 用一台未启用集群模式的服务器加载复制的文件，再用 DUMP 和 RESTORE 恢复已迁移槽中缺失的键（客户端有意删除的除外）。
+    - "用一台未启用集群模式的服务器加载复制的文件，再用 DUMP 和 RESTORE 恢复已迁移槽中缺失的键（客户端有意删除的除外）。"
 wrong-data-file:
   title: 主节点启动时用了另一个节点的数据
   message: "{node:node} 的数据中有属于其他主节点的 {slots:number} 个槽中的键"
@@ -344,14 +346,23 @@ wrong-data-file:
       swapped: 两者各有对方的数据文件：它们被对调了
       foreign: 它启动时用的是另一个服务器的数据文件
       deleted: 它在启动时删除了它们
-  explain: "节点的槽记在 nodes.conf 中，键在旁边的 RDB 或 AOF 中。如果恢复或复制时把一个主节点的文件放进了另一个的\
-    目录，它启动后持有的键就没有客户端会去那里找。5.0 到 7.0 的服务器随后会把数千个槽标记为 importing。手动查看：在它上\
-    面对另一方的槽执行 CLUSTER COUNTKEYSINSLOT。"
+  explain: "节点的槽记在 nodes.conf 中，键在旁边的 RDB 或 AOF 中。如果恢复或复制时把一个主节点的文件放进了另一个的目\
+    录，它启动后持有的键就没有客户端会去那里找。5.0 到 7.0 的服务器随后会把数千个槽标记为 importing。手动查看：在它\
+    上面对另一方的槽执行 CLUSTER COUNTKEYSINSLOT。"
   fix:
-    - 停止所有写入，并备份受影响的主节点及其从节点的数据文件。
+    - 停止所有写入。把受影响的主节点及其从节点的数据文件复制到另一个目录。以下命令显示这些文件的位置。
+    - 在受影响的分片中禁用故障转移。否则，主节点停止期间，持有错误数据集的从节点会被提升，并覆盖恢复的数据。
     - 备份之后，停止每台数据集有误的服务器，不要保存。它启动以来接受的写入会丢失。
-    - "把每台服务器自己的 RDB 文件或 AOF 目录放回其数据目录，保持 nodes.conf 不变，然后启动服务器。\
-      其从节点随后会同步正确的数据集。"
+    - "把每个主节点自己的 RDB 文件或 AOF 目录复制到其数据目录，保持 nodes.conf 不变，然后启动服务器。从节点同步完成\
+      后，把 cluster-slave-no-failover 改回 no。"
+  cases:
+    without_log:
+      title: 主节点丢弃了启动时加载的几乎所有键
+      message: "{node:node} 启动时加载了 {loaded_keys:number} 个键，现在却只有 {keys:number} 个，而没有客户端执行过 \
+        DEL 或 FLUSHALL"
+      impact: 该服务器可能是用另一个主节点的数据文件启动的，并删除了不属于自己的槽中的键。
+      fix:
+        - 请立即把数据文件复制到另一个目录，以免被下一次保存覆盖。然后在日志中查找这次删除。
 keys-deleted-with-slot:
   title: 槽迁移到其他节点时，主节点删除了其中的键
   message: "{node:node} 删除了它在被其他节点接管的 {slot_count:number} 个槽中剩余的键"

@@ -18,12 +18,15 @@ sql: |
   loaded AS MATERIALIZED (
     SELECT m.node AS node, m.owner AS owner, m.slots AS slots
     FROM misplaced AS m
-    JOIN node AS n ON n.node = m.node AND n.role = 'master'
+    JOIN node AS n ON n.node = m.node AND n.role = 'master' AND n.slots_owned IS NOT 0
     LEFT JOIN persistence AS p ON p.node = m.node
     -- A reshard migrates one slot at a time, so it cannot explain misplaced keys in 200 or more slots.
     WHERE m.slots >= 200
-      -- A node's own file from before a reshard also has keys of other masters, but most of its keys are in place.
-      AND (SELECT SUM(o.keys) FROM misplaced AS o WHERE o.node = m.node) * 2 > COALESCE(p.loaded_keys, n.keys)
+      -- A node's own file from before a reshard also has keys of other masters, but its other keys are in place.
+      -- The file of a standalone server has keys of all masters.
+      AND (SELECT SUM(o.keys) * 10 > COALESCE(p.loaded_keys, n.keys) * 9
+          OR COUNT(DISTINCT o.owner) >= MAX(2, (SELECT COUNT(*) - 1 FROM shard))
+        FROM misplaced AS o WHERE o.node = m.node AND o.keys > 0)
       AND m.keys <= COALESCE(p.loaded_keys, m.keys)
   )
   SELECT a.node AS node, a.owner AS other, MAX(a.slots) AS slots, IIF(b.node IS NULL, 'foreign', 'swapped') AS how
@@ -32,12 +35,13 @@ sql: |
   WHERE b.node IS NULL OR b.node > a.node
   GROUP BY a.node, a.owner
   UNION ALL
-  -- Valkey and Redis 8.8 delete the keys of other masters' slots at startup, and log the deletion.
+  -- Valkey and Redis 8.6 delete the keys of other masters' slots at startup, and log the deletion.
   -- Valkey 9.0.3 and 9.1.0 log the same line when a promoted replica discards an unfinished import.
   SELECT e.node, NULL, e.count, 'deleted'
   FROM log_event AS e
-  JOIN node AS n ON n.node = e.node
-  JOIN persistence AS p ON p.node = e.node AND n.keys * 2 < p.loaded_keys
+  JOIN node AS n ON n.node = e.node AND n.slots_owned IS NOT 0
+  JOIN persistence AS p ON p.node = e.node
+    AND (n.keys * 10 < p.loaded_keys OR e.count > 8192 AND n.keys < p.loaded_keys)
   WHERE e.kind = 'keys-of-foreign-slot' AND e.since_start = 1 AND e.count >= 200 AND e.text LIKE '%deleting%'
 message: "{node:node} loaded keys from {slots:plural(slot)} owned by other masters"
 cause: "{how}"
@@ -52,26 +56,63 @@ explain: |
   copy puts the files of one master into the directory of another, each master starts with keys for slots that it does
   not own, and clients can't find those keys. Versions 5.0 to 7.0 then mark thousands of slots as importing.
   To check manually: on each master, run CLUSTER COUNTKEYSINSLOT for a slot that the other master owns.
-explains: [slots/slot-half-open, slots/keys-in-unowned-slot, slots/slot-view-disagreement, persistence/data-lost]
+breaks: [migration]
+explains: [slots/slot-half-open, slots/keys-in-unowned-slot, slots/slot-view-disagreement, persistence/data-lost,
+  slots/migration-rolled-back]
 evidence:
   - { source: "{node:node} CLUSTER COUNTKEYSINSLOT or log", text: "keys in {slots:plural(slot)} of other masters" }
 falsepositives:
   - "Keys that an interrupted reshard left behind: these span few slots."
-  - "The node's own data file is older than a reshard that moved most of its keys away."
+  - "The node's own data file is older than a reshard that moved nearly all of its keys away."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"]
 fix:
   - advice:
-      - text: Stop all writes, and back up the data files of the affected masters and their replicas.
+      - text: Stop all writes. Copy the data files of the affected masters and their replicas to another directory. This
+          command shows where the files are.
         run: CONFIG GET dir
       - if: other
         on: other
         run: CONFIG GET dir
-      - text: After the backup, stop each server that has the wrong dataset with SHUTDOWN NOSAVE. The writes that the
+      - text: Disable failover in the affected shards. Otherwise, a replica with the wrong dataset would be promoted
+          while its master is stopped, and would overwrite the restored data.
+        on: node.shard
+        run: CONFIG SET cluster-slave-no-failover yes
+      - if: how = swapped
+        on: other.shard
+        run: CONFIG SET cluster-slave-no-failover yes
+      - text: After the backup, stop each master that has the wrong dataset with SHUTDOWN NOSAVE. The writes that the
           server accepted since startup will be lost.
         run: SHUTDOWN NOSAVE
         optional: true
       - if: how = swapped
         on: other
         run: SHUTDOWN NOSAVE
-      - text: Put each server's own RDB file or AOF directory in its data directory, leave nodes.conf unchanged, and
-          start the server. Its replicas then sync the correct dataset.
+      - text: Copy each master's own RDB file or AOF directory to its data directory, leave nodes.conf unchanged, and
+          start the server. When its replicas have synced, set cluster-slave-no-failover back to no.
+cases:
+  without_log:
+    title: A master has discarded nearly all the keys that it loaded at startup
+    severity: warning
+    key: [node, loaded_keys]
+    subjects: [node]
+    optional: [server_log]
+    sql: |
+      SELECT n.node AS node, p.loaded_keys AS loaded_keys, n.keys AS keys, NULL AS other, NULL AS how
+      FROM node AS n
+      JOIN persistence AS p ON p.node = n.node AND p.loaded_keys >= 200
+      WHERE n.slots_owned > 0 AND n.node NOT IN (SELECT l.node FROM server_log AS l)
+        AND 10 * (n.keys + (SELECT TOTAL(i.value) FROM info AS i
+          WHERE i.node = n.node AND i.field IN ('expired_keys', 'evicted_keys'))) < p.loaded_keys
+        AND n.node NOT IN (SELECT c.node FROM command_stat AS c
+          WHERE c.command IN ('del', 'unlink', 'flushall', 'flushdb', 'migrate'))
+    message: "{node:node} loaded {loaded_keys:plural(key)} at startup but has only {keys:number}, although no client has
+      run DEL or FLUSHALL"
+    impact: "The server may have been started with another master's data file, and deleted the keys of foreign slots."
+    evidence: [{ node: node, info: rdb_last_load_keys_loaded }]
+    breaks: []
+    explains: []
+    fix:
+      - advice:
+          - text: Copy the data files to another directory now, before the next save overwrites them. Then look for the
+              deletion in the log.
+            grep_log: I have keys for slot

@@ -176,3 +176,13 @@ tests:
         - { node: "h:2", other: "h:7", slot_count: 3277 }
       blind_spot: [{ observer: "h:1", node: "h:6" }, { observer: "h:2", node: "h:7" }]
     expect: []
+  - name: two clusters of three masters have merged, and a fourth master has kept one slot
+    given:
+      command_stat:
+        - { node: "h:1", command: cluster|addslots, calls: 1 }
+        - { node: "h:2", command: cluster|addslots, calls: 1 }
+        - { node: "h:4", command: cluster|addslots, calls: 1 }
+        - { node: "h:5", command: cluster|addslots, calls: 1 }
+      member: [{ node: "h:1", master: "h:4" }, { node: "h:5", master: "h:2" }]
+      shard: [{ master: "h:2" }, { master: "h:3" }, { master: "h:4" }, { master: "h:6" }]
+    expect: [{ doubled: 2, shards: 4 }]

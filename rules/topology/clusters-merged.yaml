@@ -47,8 +47,8 @@ sql: |
     COALESCE((SELECT d.master FROM pair AS d ORDER BY d.other LIMIT 1),
       (SELECT c.other FROM slot_conflict AS c ORDER BY c.node LIMIT 1), (SELECT MIN(s.master) FROM shard AS s)) AS two
   -- When two clusters merge, the masters of one cluster become replicas of the other cluster's masters.
-  -- An operator can also turn a master into a replica, so report a merge only if this happened in most shards.
-  WHERE ((SELECT COUNT(*) FROM pair) >= 2 AND (SELECT COUNT(*) FROM pair) * 2 > (SELECT COUNT(*) FROM shard))
+  -- An operator can also turn a master into a replica, so require this in at least half of the shards.
+  WHERE ((SELECT COUNT(*) FROM pair) >= 2 AND (SELECT COUNT(*) FROM pair) * 2 >= (SELECT COUNT(*) FROM shard))
     OR ((SELECT COUNT(*) FROM conflict) >= 2 AND (SELECT SUM(c.slot_count) FROM conflict AS c) >= 1000)
     OR (SELECT COUNT(*) FROM lost) >= 2
 message: "Two separate clusters have merged: nodes such as {one:node} and {two:node} were both masters of the same

@@ -75,3 +75,22 @@ tests:
       node: [{ node: "h:4", known_nodes: 6, uptime_seconds: 120 }]
       counter: [{ node: "h:4", name: vote_requests, recent: 20 }]
     expect: []
+  - name: without logs, old servers have had four elections in each shard, but only one shard had a recent outage
+    given:
+      shard: [{ master: "h:1" }, { master: "h:2" }]
+      member: [{ node: "h:1" }, { node: "h:4", master: "h:1" }, { node: "h:2" }]
+      node:
+        - { node: "h:1", known_nodes: 4, uptime_seconds: 9000 }
+        - { node: "h:2", known_nodes: 4, uptime_seconds: 9000 }
+        - { node: "h:4", known_nodes: 4, uptime_seconds: 9000 }
+        - { node: "h:5", known_nodes: 4, uptime_seconds: 60 }
+      counter:
+        - { node: "h:1", name: vote_requests, total: 6, trend: past, recent: 0 }
+        - { node: "h:4", name: vote_requests, total: 6, trend: past, recent: 0 }
+        - { node: "h:2", name: vote_requests, total: 12, trend: past, recent: 0 }
+      bus_link:
+        - { observer: "h:2", peer: "h:1", direction: to, age_ms: 40000 }
+        - { observer: "h:1", peer: "h:2", direction: to, age_ms: 8000000 }
+        - { observer: "h:1", peer: "h:2", direction: from, age_ms: 40000 }
+        - { observer: "h:5", peer: "h:2", direction: to, age_ms: 60000 }
+    expect: [{ case: undated, master: "h:1", times: 4 }]

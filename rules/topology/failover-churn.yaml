@@ -52,7 +52,7 @@ explain: |
   drops packets, or virtual machines that are migrated.
   To check manually: cluster_stats_messages_auth-req_sent in CLUSTER INFO counts vote requests (one per peer in each
   election), and cluster_current_epoch increases with each election. The log shows "Starting a failover election" and
-  "Failover election won". If the servers have run for more than ten minutes, this rule needs their logs.
+  "Failover election won". The counter does not show when the elections took place, but the log does.
 symptom: true
 symptom_of: [agreement]
 evidence:
@@ -73,3 +73,26 @@ fix:
         set: cluster-node-timeout 15000
       - text: Find out what stalls the master.
         rcdoctor: why slow {master}
+cases:
+  undated:
+    title: A shard has had several failover elections
+    severity: warning
+    for: cluster
+    sql: |
+      SELECT s.master AS master, (SELECT MAX(i.current_epoch) FROM cluster_info AS i) AS epoch,
+        SUM(MAX(0, c.total / MAX(1, n.known_nodes - 1) - COALESCE(w.failovers, 0))) AS times,
+        MAX(n.node_timeout_ms) < 15000 AS short_timeout
+      FROM shard AS s
+      JOIN member AS m ON s.master IN (m.node, m.master)
+      JOIN node AS n ON n.node = m.node
+      JOIN counter AS c ON c.node = m.node AND c.name = 'vote_requests' AND c.trend = 'past'
+      LEFT JOIN maintenance AS w ON w.node = m.node
+      WHERE m.node NOT IN (SELECT l.node FROM server_log AS l)
+        -- Peers reconnect to a node that stalls, so a new link to a server that has run for longer dates an outage.
+        AND EXISTS (SELECT 1 FROM bus_link AS b WHERE b.peer = s.master AND b.direction = 'to' AND b.age_ms < 600000
+          AND b.observer IN (SELECT o.node FROM node AS o WHERE o.uptime_seconds > 600))
+      GROUP BY s.master
+      HAVING times >= 3
+    message: "The shard of {master:node} has had {times} unplanned failover elections since its servers started, and
+      other nodes had to reconnect to the master in the last ten minutes"
+    optional: [server_log]

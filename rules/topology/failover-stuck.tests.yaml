@@ -110,7 +110,7 @@ tests:
         - { master: "h:8" }
       takeover: [{ replica: "h:4", master: "h:1", eligible: 0, obstacle: no-election }]
       unknown_member: [{ id: zz }]
-    expect: [{ why: null }]
+    expect: [{ why: unknown }]
   - name: the first election comes minutes after the failure
     given:
       traffic_event:
@@ -126,7 +126,7 @@ tests:
     given:
       shard: [{ master: "h:1", master_alive: 0, live_replicas: 1 }, { master: "h:2", master_alive: 1 }]
       takeover: [{ replica: "h:4", master: "h:1", eligible: 0, obstacle: no-majority }]
-    expect: [{ master: "h:1", owners: 2, why: few_masters }]
+    expect: [{ master: "h:1", owners: 2, case: few_masters }]
   - name: the replica is out of rcdoctor's reach, and may be about to be elected
     given:
       shard: [{ master: "h:1", master_alive: 0, live_replicas: 1 }]
@@ -147,7 +147,7 @@ tests:
         - { node: "h:3", file: /l, kind: vote-denied, subject_id: q, recent_count: 1, age_seconds: 5, text: x }
         - { node: "h:6", file: /l, kind: vote-denied, subject_id: q, recent_count: 9, age_seconds: 900, text: x }
         - { node: "h:6", file: /l, kind: vote-granted, subject_id: q, recent_count: 9, age_seconds: 5, text: x }
-    expect: [{ master: "h:1", why: votes_denied, log: /l }, { master: "h:2", why: null }]
+    expect: [{ master: "h:1", why: votes_denied, log: /l }, { master: "h:2", why: unknown }]
   - name: in a capture, two of three masters are dead
     given:
       traffic_event:
@@ -200,4 +200,4 @@ tests:
       takeover:
         - { replica: "h:4", master: "h:1", eligible: 0, obstacle: no-majority }
         - { replica: "h:5", master: "h:2", eligible: 0, obstacle: no-majority }
-    expect: [{ master: "h:1", why: few_masters }]
+    expect: [{ master: "h:1", case: few_masters }]

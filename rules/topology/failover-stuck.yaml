@@ -35,11 +35,11 @@ sql: |
     -- Choose the replica with the highest replication offset, because the other replicas will sync from the new master.
     (SELECT o.replica FROM takeover AS o LEFT JOIN replication AS p ON p.node = o.replica WHERE o.master = s.master
       ORDER BY p.applied_offset DESC, o.replica LIMIT 1) AS replica,
-    CASE WHEN (SELECT COUNT(*) FROM shard) < 3 THEN 'few_masters'
-      WHEN s.obstacle = 'too-old' AND s.is_login_refused THEN 'login_refused'
+    IIF((SELECT COUNT(*) FROM shard) < 3, 'few_masters', NULL) AS "case",
+    CASE WHEN s.obstacle = 'too-old' AND s.is_login_refused THEN 'login_refused'
       WHEN k.why IS NOT NULL THEN k.why
       WHEN s.master_id IN (SELECT u.id FROM unknown_member AS u) THEN 'forgotten'
-      WHEN d.master IS NOT NULL THEN 'votes_denied' END AS why
+      WHEN d.master IS NOT NULL THEN 'votes_denied' ELSE 'unknown' END AS why
   FROM stuck AS s
   LEFT JOIN known_obstacle AS k ON k.obstacle = s.obstacle
   LEFT JOIN denial AS d ON d.master = s.master
@@ -64,7 +64,7 @@ words:
     no_data: "no replica has synced since its start"
     no_majority: "too few masters are left to vote"
     marked_failed: "the other nodes mark the replica as failed too"
-    few_masters: "the cluster has only {owners:plural(master)} with slots, so no majority is left to elect a replica"
+    unknown: ""
     votes_denied: "the other masters refuse to vote for the replica"
     forgotten: "other nodes removed the master with CLUSTER FORGET, so they do not vote for its replicas"
     no_replica: "no live replica of the master was seen"
@@ -112,9 +112,22 @@ fix:
           replica. Writes that were not replicated will be lost.
         if: not why = disabled
         rcdoctor: fix {all.seed} --gone {master}
-      - text: After the recovery, spread the slots over at least three masters so that the next failover is automatic.
-        if: why = few_masters
 cases:
+  few_masters:
+    title: A master does not respond, and too few masters remain to authorize a failover
+    message: "The master {master:node} does not respond, and cannot fail over"
+    cause: "the cluster has only {owners:plural(master)} with slots, so no majority is left to elect a replica"
+    impact: "Requests for {slot_count:plural(slot)} ({slots:slots}) fail until the master returns, unless it still
+      serves clients behind a network partition."
+    fix:
+      - advice:
+          - text: Start the master only if its data files are current, because the replicas will copy the master's
+              dataset.
+          - text: If the master's data is lost or outdated, make sure that the master is stopped, and review the plan
+              for promoting a replica. Writes that were not replicated will be lost.
+            rcdoctor: fix {all.seed} --gone {master}
+          - text: After the recovery, spread the slots over at least three masters so that the next failover is
+              automatic.
   capture:
     explains: []
     title: A master failed, and no failover election started

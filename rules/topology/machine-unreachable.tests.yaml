@@ -190,3 +190,10 @@ tests:
         - { id: cc, node: "c:1", fail_votes: 0, pfail_votes: 0, observers: 1, elsewhere: 1 }
       node: [{ node: "b:1" }, { node: "c:1" }]
     expect: [{ case: out_of_reach, node: "b:1" }]
+  - name: the accept queue of a frozen server is full, and its bus port still accepts connections
+    given:
+      broken_connection: [{ origin: rcdoctor, target: "b:1", purpose: client, result: timed_out }]
+      member: [{ id: bb, node: "b:1", fail_votes: 5, pfail_votes: 0, observers: 5 }]
+      node: [{ node: "b:1" }]
+      probe: [{ kind: bus-port, node: "b:1", result: open }]
+    expect: []

@@ -30,6 +30,8 @@ sql: |
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client' AND is_unreachable(c.result)
     -- A name that does not resolve says nothing about the host.
     AND c.result <> 'unresolvable'
+    -- A host whose bus port accepts connections is up. The rule node-unresponsive reports that case.
+    AND NOT (c.result = 'timed_out' AND b.result IS 'open')
     AND (m.fail_votes + m.pfail_votes) * 2 > m.observers
     AND m.id NOT IN (SELECT g.id FROM ghost_member AS g WHERE g.new_id IS NOT NULL)
 message: "The host of the {role} {node:node} is unreachable from rcdoctor and from {votes:plural(other node)}{alive}"

@@ -26,7 +26,10 @@ tests:
     given:
       node: [{ node: "h:9001", id: aa, state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 5461 }]
       ghost_member: [{ id: dd, role: master, slot_count: 5462 }]
-      member: [{ id: dd, node: node dd, role: master, slot_count: 5462 }]
+      member:
+        - { id: dd, node: node dd, role: master, slot_count: 5462 }
+        - { id: rr, node: "h:9004", master_id: dd }
+      replication: [{ node: "h:9004", master_host: h, master_port: 9009 }]
       cluster_info: [{ node: "h:9001", state: ok, slots_fail: 0 }]
     expect: []
   - name: a replica lost its nodes.conf
@@ -178,3 +181,8 @@ tests:
       shard: [{ master: "h:1", live_replicas: 1 }]
       node: [{ node: "h:9", id: new, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }]
     expect: [{ node: "h:9", severity: warning }]
+  - name: a master without a replica has restarted without its nodes.conf, and only another node is scanned
+    given:
+      ghost_member: [{ id: old, slot_count: 5461, role: master }]
+      member: [{ id: old, node: "node old" }]
+    expect: [{ how: displaced, old_id: old }]

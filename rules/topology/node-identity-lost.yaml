@@ -41,7 +41,9 @@ sql: |
       -- Redis 7.2.11 and 8.8.0 never mark the old ID as failed, but its replicas now reach a master without slots.
       OR EXISTS (SELECT 1 FROM member AS r JOIN replication AS p ON p.node = r.node
         JOIN node AS e ON e.host = p.master_host AND e.port = p.master_port
-        WHERE r.master_id = g.id AND e.role = 'master' AND e.slots_owned = 0))
+        WHERE r.master_id = g.id AND e.role = 'master' AND e.slots_owned = 0)
+      -- Without a replica, a lost nodes.conf is the likelier of the two causes.
+      OR NOT EXISTS (SELECT 1 FROM member AS r JOIN replication AS p ON p.node = r.node WHERE r.master_id = g.id))
     AND NOT EXISTS (SELECT 1 FROM node AS n
       WHERE n.state = 'answered' AND n.cluster_enabled = 1 AND n.known_nodes = 1 AND n.slots_owned <= g.slot_count)
   GROUP BY g.id
@@ -80,7 +82,8 @@ fix:
     risk: disruptive
     procedure: meet-node
   - advice:
-      - text: Check whether the server belongs to another cluster before you change its files or reset it.
+      - text: Check whether the server belongs to another cluster before you change its files or reset it. Also check
+          that the old node is not still running with a wrong cluster-announce-ip.
         if: how = foreign displaced
       - text: Look for the old nodes.conf and data files, for example on an unmounted volume. If they exist, stop the
           server, restore the files and start the server again.

@@ -20,8 +20,8 @@ impact: >-
   All clients of the node see this latency.{#cluster} If the latency exceeds cluster-node-timeout, the node is marked as
   failed.{/cluster}
 explain: |
-  The node's host accepts connections immediately and no packets are lost, so the server itself is slow. Possible causes
-  are CPU throttling or contention, swapping, and a continuous series of slow commands.
+  If the network is fast, the server itself is slow. Possible causes are CPU throttling or contention, swapping, and a
+  continuous series of slow commands.
   To check manually: run redis-cli --latency against the node, and redis-cli --intrinsic-latency on its host.
 symptom_of: [speed]
 evidence:

@@ -37,3 +37,8 @@ tests:
       shard: [{ master: "h:2", live_replicas: 1 }, { master: "h:4", live_replicas: 0 }]
       bus_silence: [{ node: "h:5" }]
     expect: [{ successor: "h:4", why: frozen_or_paused }]
+  - name: clients have filled the accept queue of a frozen server, and the host of another node is down
+    given:
+      node: [{ node: "h:1", state: timed_out }, { node: "g:1", state: timed_out }]
+      absent_member: [{ node: "h:1", reason: hung }, { node: "g:1", reason: host_unreachable }]
+    expect: [{ case: full_backlog, node: "h:1" }]

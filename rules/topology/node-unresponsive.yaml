@@ -10,12 +10,13 @@ sql: |
     -- A master that has no live replica is therefore the best guess for the node that was promoted.
     CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN MIN(s.master) END AS successor,
     -- A frozen process also stops replying to cluster bus pings, whereas a node under CLIENT PAUSE still replies.
-    IIF(m.fail_votes > 0 OR b.node IS NOT NULL, 'frozen', 'frozen_or_paused') AS why
+    IIF(m.fail_votes > 0 OR b.node IS NOT NULL, 'frozen', 'frozen_or_paused') AS why,
+    IIF(n.state = 'unresponsive', NULL, 'full_backlog') AS "case"
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN shard AS s ON s.live_replicas = 0
   LEFT JOIN bus_silence AS b ON b.node = n.node
-  WHERE n.state = 'unresponsive'
+  WHERE n.state = 'unresponsive' OR n.node IN (SELECT a.node FROM absent_member AS a WHERE a.reason = 'hung')
   GROUP BY n.node
 message: "{node:node} accepts connections but does not respond"
 cause: "{why}"
@@ -60,3 +61,11 @@ fix:
         server: resume
       - text: Once the server responds, look for slow commands.
         rcdoctor: why slow {node}
+cases:
+  full_backlog:
+    title: A node does not respond, although its host is up
+    message: "{node:node} does not respond, although its host accepts connections on the cluster bus port"
+    cause: "the process is probably frozen, and waiting clients have filled its accept queue"
+    evidence:
+      - { source: "connect to {node:node}", text: "timed out, but its bus port is open" }
+      - { source: "CLUSTER NODES of the other nodes", text: "{fail_votes} of {observers} mark it as failed" }

@@ -77,7 +77,8 @@ fix:
         on: node.peer
         run: CLUSTER NODES
       - text: If the node owns slots, stop the server and replace the damaged file with a copy of another node's
-          nodes.conf. In the copy, move the "myself," flag to the line of the node that you are repairing.
+          nodes.conf. In the copy, remove the flag "myself," from the other node's line. Then set the flags of the
+          node that you are repairing to exactly "myself,master". Redis 7.2.11 stays down if "fail" remains there.
 cases:
   running:
     impact: "The server keeps running with the state in its memory, but cannot start again with this file."

@@ -40,6 +40,6 @@ fix:
       - text: Give every shard a replica outside the zone "{zone}".
         if: shards
       - text: Promote replicas in other zones, one at a time, until every zone has fewer than half of the masters. This
-          requires three zones. Set CHOSEN_REPLICA to the replica to promote.
+          requires three zones, or four zones for four masters. Set CHOSEN_REPLICA to the replica to promote.
         on: CHOSEN_REPLICA
         run: CLUSTER FAILOVER

@@ -115,13 +115,18 @@ failover-churn:
   message: "{master:node} 所在分片的节点在 {seconds:duration}内发起了 {times} 次选举"
   impact: 每次都有几秒不可用，并丢失尚未复制的写入。
   explain: "一次故障转移解决一次故障；如果接连发生，说明有什么使健康的节点看起来已经宕机。手动发起的故障转移不计入。\
-    可能是 cluster-node-timeout 短于节点最长的停顿（慢命令、fork、使用交换区），网络丢包，\
-    或者虚拟机被迁移。手动查看：CLUSTER INFO 中的 cluster_stats_messages_auth-req_sent 统计请求投票的次数，每次选举向其他每个节点各发一次；\
+    可能是 cluster-node-timeout 短于节点最长的停顿（慢命令、fork、使用交换区），网络丢包，或者虚拟机被迁移。手动查看：\
+    CLUSTER INFO 中的 cluster_stats_messages_auth-req_sent 统计请求投票的次数，每次选举向其他每个节点各发一次；\
     cluster_current_epoch 随每次选举增加；日志中有 “Starting a failover election” 和 “Failover election won”。"
   fix:
     - 在日志中查看每次故障转移之前哪个节点被标记为失效。
     - 在所有节点上把节点超时提高到默认值，避免短暂停顿引发故障转移。
     - 查明主节点停顿的原因。
+  cases:
+    undated:
+      title: 某个分片发生过多次故障转移选举
+      message: "{master:node} 的分片自其服务器启动以来发生过 {times} 次计划外的故障转移选举，而且最近十分钟内其他节\
+        点不得不重新连接该主节点"
 failover-disabled:
   title: 一个分片的从节点都不允许接管
   message: "{replica:node} 不允许接管 {master:node}，它的其他从节点也都不允许"
@@ -153,14 +158,13 @@ failover-stuck:
       all_disabled: 它的从节点设置了 cluster-replica-no-failover yes
       never_synced: 它的从节点从未完成同步
       probably_too_old: 它的从节点很可能认为自己的数据过旧（cluster-replica-validity-factor）
-      few_masters: 集群只有 {owners:number} 个持有槽的主节点，剩下的不足以选出从节点
       votes_denied: 其他主节点拒绝给该从节点投票
+      unknown: ""
   fix:
     - 提升它数据最新的从节点
     - 允许数据最新的从节点发起选举。尚未复制的写入会丢失。
     - 只有主节点的数据文件是最新的，才可以启动它，因为从节点会复制它加载的任何数据。
     - 如果主节点的数据已丢失或过旧，请让它保持停止，并查看提升从节点的计划。尚未复制的写入会丢失。
-    - 恢复之后，把槽分散到至少三个主节点上，使下一次故障转移能够自动进行。
   cases:
     capture:
       title: 主节点失效，却没有从节点请求接管
@@ -188,6 +192,16 @@ failover-stuck:
       impact: 只有多数其他主节点投票给它，从节点才能接管。
       fix:
         - 日志消息的末尾给出了原因。纪元过旧说明从节点错过了变更，请检查它到所有主节点的集群总线连接。
+    few_masters:
+      title: 主节点没有响应，而剩下的主节点不足以批准故障转移
+      message: 主节点 {master:node} 没有响应，也无法故障转移
+      cause: 集群只有 {owners:number} 个持有槽的主节点，剩下的不足以选出从节点
+      impact: "在主节点恢复之前，对 {slot_count:number} 个槽（{slots:slots}）的请求会失败，除非它仍在网络分区的另一\
+        侧服务客户端。"
+      fix:
+        - 只有主节点的数据文件是最新的，才可以启动它，因为从节点会复制它的数据集。
+        - 如果主节点的数据已丢失或过旧，请确认它已停止，再查看提升从节点的计划。尚未复制的写入会丢失。
+        - 恢复之后，把槽分散到至少三个主节点上，使下一次故障转移能够自动进行。
 ghost-node:
   title: 一个节点 ID 仍在列表中，却没有节点以它应答
   message: "{observers:number} 个节点仍列着一个已不存在的节点（节点 ID {id}）"
@@ -531,18 +545,22 @@ node-identity-lost:
   title: 节点以新的 ID 回来，失去了原来的位置
   message: "{node:node} {how}。集群仍列着旧的节点 ID {old_id}{owns}"
   impact: 它的分片少了一个副本；如果它是主节点，它的槽已下线。
-  explain: "节点把自己的 ID、槽和成员列表保存在工作目录的 nodes.conf 中。如果启动时找不到这个文件（目录不同、卷没有挂载、被重置），节点就会生成新的 ID，独自启动。如果它原来是从节点，\
-    把它作为新的从节点加入即可。如果它是主节点，而且没有节点接管它的槽，就不要让它空着加入：停止它，恢复 nodes.conf 和数据文件，再在正确的目录中启动。\
-    从另一个节点执行 redis-cli --cluster check 不会报告问题。手动查看：这里的 CLUSTER INFO 显示 cluster_known_nodes:1。"
+  explain: "节点把自己的 ID、槽和成员列表保存在工作目录的 nodes.conf 中。如果启动时找不到这个文件（目录不同、卷没有\
+    挂载、被重置），节点就会生成新的 ID，独自启动。如果它原来是从节点，把它作为新的从节点加入即可。如果它是主节点，\
+    而且没有节点接管它的槽，就不要让它空着加入：停止它，恢复 nodes.conf 和数据文件，再在正确的目录中启动。从另一个节\
+    点执行 redis-cli --cluster check 不会报告问题。手动查看：这里的 CLUSTER INFO 显示 cluster_known_nodes:1。"
   words:
-    owns: { slots: "，它拥有 {slot_count:number} 个槽", none: "" }
+    owns:
+      slots: ，它拥有 {slot_count:number} 个槽
+      none: ""
     how:
       alone: 以新的 ID 运行，不认识任何节点
       foreign: 带着另一个集群的 nodes.conf，不认识这里的任何节点
       displaced: 失去了位置：在它的地址上应答的是另一个 ID 的服务器
   fix:
     - 在所有节点上忘掉旧 ID，让该节点加入集群，并成为原主节点的从节点
-    - 该服务器可能属于另一个集群。修改其文件或重置它之前，请先确认。
+    - "该服务器可能属于另一个集群。修改其文件或重置它之前，请先确认。还要确认旧节点不是带着错误的 \
+      cluster-announce-ip 仍在运行。"
     - 如果原来的 nodes.conf 和数据文件还在（例如在未挂载的卷上），请停止服务器，恢复这些文件后再启动。
     - 如果原来的数据已永久丢失，请查看恢复计划。旧的节点 ID 仍拥有槽时，不要让节点忘记它。
     - 在一分钟内让所有节点忘记旧的节点 ID。
@@ -556,7 +574,8 @@ node-identity-lost:
         - 如果原来的 nodes.conf 和数据文件还在（例如在未挂载的卷上），请停止服务器，恢复这些文件后再启动。
         - 否则，请查看重新加入该节点的计划。CLUSTER_MEMBER 是仍在集群中的某个节点的地址。
     capture:
-      message: "{node:node} 从 {at:time} 起以新的节点 ID 运行：它被重置或丢失了 nodes.conf，或者它的地址被另一个服务器占用；集群仍在等待旧的 ID"
+      message: "{node:node} 从 {at:time} 起以新的节点 ID 运行：它被重置或丢失了 nodes.conf，或者它的地址被另一个服务\
+        器占用；集群仍在等待旧的 ID"
       impact: 其他节点不认识这个新节点，所以它的分片少一个副本。
       fix:
         - 如果新服务器属于另一个集群，请不要改动它，并从客户端中移除它的地址。
@@ -598,6 +617,11 @@ node-unresponsive:
     - 检查容器是否被暂停、达到了 CPU 或内存上限，或者在等待卷。
     - 如果服务器被暂停，请让它继续运行。已被取代的主节点会成为从节点，并丢弃尚未复制的写入。
     - 服务器恢复响应后，查找慢命令。
+  cases:
+    full_backlog:
+      title: 节点没有响应，但它的主机在线
+      message: "{node:node} 没有响应，但它的主机在集群总线端口上接受连接"
+      cause: 进程很可能已僵住，等待的客户端占满了它的 accept 队列
 nodes-conf-corrupt:
   title: nodes.conf 已损坏
   message: "{node:node} 的 {file} 已损坏：{problem}"
@@ -611,8 +635,9 @@ nodes-conf-corrupt:
     - 根据其他节点的文件重建已停止节点的 nodes.conf
     - 备份损坏的文件。节点仍拥有槽时，不要删除或清空该文件。
     - 在另一个节点上查看该节点是否拥有槽。如果没有，请移走该文件，启动服务器，并把它作为新的从节点加入。
-    - "如果该节点拥有槽，请在服务器停止时用另一个节点的 nodes.conf 替换该文件，并在新文件中把 “myself,” 标记移到本节\
-      点所在的行。"
+    - "如果该节点拥有槽，请在服务器停止时用另一个节点的 nodes.conf 替换该文件。在新文件中，从另一个节点的那一行删除 \
+      “myself,” 标记，再把本节点的标记改为恰好是 “myself,master”。如果那里仍留有 “fail”，Redis 7.2.11 会一直不提供服\
+      务。"
   cases:
     reported:
       message: "{node:node} 拒绝加载它的 nodes.conf：{text}"
@@ -794,11 +819,15 @@ one-zone-decides:
   message: 可用区“{zone}”中有 {masters:number} 个主节点里的 {here} 个{entire}
   impact: 目前没有故障；该可用区一旦宕机，其他可用区的从节点无法接管它的全部槽。
   words:
-    entire: { some: "，以及 {shards:number} 个分片的全部节点", none: "" }
-  explain: 故障转移需要故障可用区之外的从节点，以及过半主节点的投票。维护之后主节点不会自动迁回，因此会逐渐集中到一个可用区。可用区取自配置项 availability-zone。
+    entire:
+      some: ，以及 {shards:number} 个分片的全部节点
+      none: ""
+  explain: "故障转移需要故障可用区之外的从节点，以及过半主节点的投票。维护之后主节点不会自动迁回，因此会逐渐集中到一\
+    个可用区。可用区取自配置项 availability-zone。"
   fix:
     - 为每个分片在 {zone} 之外添加一个从节点。
-    - 逐个提升其他可用区的从节点，直到每个可用区的主节点都少于一半，这需要三个可用区。CHOSEN_REPLICA 是要提升的从节点。
+    - "逐个提升其他可用区的从节点，直到每个可用区的主节点都少于一半，这需要三个可用区。CHOSEN_REPLICA 是要提升的从节\
+      点。四个主节点需要四个可用区。"
 failover-waits:
   title: 节点超时过长，宕机的主节点迟迟不被取代
   message: "{node:node} 已宕机，它的从节点要等 {seconds:duration}才会接管：cluster-node-timeout 为 {timeout_ms}"

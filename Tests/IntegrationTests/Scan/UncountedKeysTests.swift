@@ -12,7 +12,7 @@ import Testing
         }
         try await ScriptedNode.with(stalls) { node in
             let scan = try await HostileScan.of(node, options: ["--timeout", "5"])
-            #expect(scan.run.exit == 1, "\(scan.run.text)")
+            #expect(scan.run.exit == 2, "\(scan.run.text)")
             #expect(scan.run.output.contains("not examined"), "\(scan.run.text)")
             #expect(scan.run.output.contains("Its keys were not counted"), "\(scan.run.text)")
 
