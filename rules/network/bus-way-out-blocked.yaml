@@ -46,6 +46,7 @@ fix:
       - text: Allow egress to the bus ports of the other pods in the NetworkPolicies.
         if: in kubernetes
         kubectl: describe networkpolicy
-      - text: Test the connection to one of the other nodes.
+      - text: Test the connection to one of the other nodes. If this host blocks nothing, check that the inbound rules
+          of the other hosts include its address.
         shell: nc -vz -w 3 {example.host} {example.bus_port}
         read_only: true

@@ -98,3 +98,8 @@ tests:
         - { kind: resp, client_host: a, server: "c:1", packets: 90, retransmissions: 50, client_unheard_s: 3,
             server_unheard_s: 0 }
     expect: [{ case: path, node: "c:1" }]
+  - name: only rcdoctor's own connections lose packets
+    given:
+      node: [{ node: "h:1", host: h, state: answered }]
+      probe: [{ kind: path, node: "h:1", result: lossy }]
+    expect: [{ case: from_here }]

@@ -1,5 +1,5 @@
 title: The network path to a node is losing packets
-severity: error
+severity: warning
 blocks: [promotion]
 key: [node]
 subjects: [node]
@@ -17,14 +17,17 @@ sql: |
     GROUP BY l.node HAVING SUM(l.is_bad) * 2 > COUNT(*)
     UNION ALL
     SELECT l.peer, SUM(l.resent), SUM(l.sent) FROM lossy AS l GROUP BY l.peer HAVING SUM(l.is_bad) * 2 > COUNT(*)
-  )
+  ),
+  affected AS (SELECT b.target AS node FROM broken_connection AS b WHERE b.purpose = 'bus' AND b.origin <> 'rcdoctor')
   SELECT n.node AS node, p.detail AS detail, n.state AS state, n.host AS host, n.port AS port,
     'packets' AS layer, 'client' AS purpose,
     (SELECT COUNT(*) FROM broken_connection AS b
       WHERE b.purpose = 'bus' AND b.origin <> 'rcdoctor' AND n.node IN (b.origin, b.target)) AS peers,
     MAX(m.resent) AS resent, MAX(m.sent) AS sent, k.device AS device, k.errors AS errors,
     CASE WHEN k.queue IN ('netem', 'tbf', 'red', 'choke', 'sfb') THEN k.queue END AS queue,
-    CASE WHEN k.queue IN ('netem', 'tbf', 'red', 'choke', 'sfb') THEN k.device END AS shaped
+    CASE WHEN k.queue IN ('netem', 'tbf', 'red', 'choke', 'sfb') THEN k.device END AS shaped,
+    -- rcdoctor's own probe does not show at which end of the path the packets are lost.
+    IIF(m.node IS NULL AND n.state = 'answered' AND n.node NOT IN affected, 'from_here', 'between_nodes') AS "case"
   FROM node AS n
   -- Ignore failed probes on loopback, where no packets are lost. A probe fails there because the server is frozen.
   LEFT JOIN probe AS p ON p.node = n.node AND p.kind = 'path' AND p.result = 'lossy'
@@ -41,6 +44,7 @@ explain: |
   not, so the network path is at fault: a bad cable or port, a saturated link, a limit of the cloud instance, or a
   firewall that drops packets at random.
   In a capture, packet loss appears as retransmissions. A rate of 1% is high for a local network.
+  A scan is short, so it often misses a loss of a few percent.
   To check manually: ping -i 0.2 -c 50, and "retransmitted" in nstat on both hosts.
 symptom_of: [network]
 breaks: [connections]
@@ -76,6 +80,10 @@ fix:
         where: host
         read_only: true
 cases:
+  between_nodes:
+    severity: error
+  from_here:
+    message: "Packets are lost between rcdoctor and {node:node}. The fault may be at either end"
   capture:
     severity: warning
     parameters:

@@ -72,3 +72,15 @@ tests:
         - { kind: peer-client-port, origin: "a:1", node: "c:1", result: open }
         - { kind: peer-client-port, origin: "c:1", node: "b:1", result: open }
     expect: [{ case: unusual, removable: 0 }]
+  - name: in a network with proxy ARP, one host blocks its bus port, and another is down
+    given:
+      network_path:
+        - { node: "a:1", peer: "b:1", device: eth0, home: eth0, near: 1, card: proxy }
+        - { node: "a:1", peer: "c:1", device: eth0, home: eth0, near: 1, card: proxy }
+      network_card: [{ node: "b:1", card: bb }, { node: "c:1", card: cc }]
+      broken_connection:
+        - { origin: "a:1", target: "b:1", purpose: bus, layer: packets }
+        - { origin: "a:1", target: "c:1", purpose: bus, layer: packets }
+      node: [{ node: "b:1", state: answered }, { node: "c:1", state: timed_out }]
+      probe: [{ kind: peer-client-port, origin: "a:1", node: "b:1", result: open }]
+    expect: []

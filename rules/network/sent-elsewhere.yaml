@@ -21,7 +21,8 @@ sql: |
     IIF(w.how = 'mac' OR w.route LIKE 'RTNETLINK%' OR w.route LIKE 'local %', NULL, w.route) AS wrong_route,
     -- Suggest deleting only a route that discards packets. Any other route may be the host's only one to the peer.
     w.how = 'blackhole' AND w.route NOT LIKE '%default%' AS removable,
-    IIF(w.how IN ('interface', 'router') AND w.route NOT LIKE 'local %', 'unusual', NULL) AS "case",
+    -- A second network, a gateway or proxy ARP may all be intended.
+    IIF(w.how IN ('interface', 'router', 'mac') AND (w.route LIKE 'local %') IS NOT 1, 'unusual', NULL) AS "case",
     IIF(w.how = 'mac', n.host, NULL) AS neighbour, IIF(w.how = 'mac', w.card, NULL) AS card,
     IIF(w.how = 'mac', w.real_card, NULL) AS real_card
   FROM wrong AS w
@@ -31,8 +32,8 @@ sql: |
   -- If a node on this same host refuses connections, the node has probably stopped and the route is correct.
   JOIN node AS n ON n.node = w.peer AND NOT (n.state = 'refused' AND COALESCE(w.route, '') LIKE 'local %')
   LEFT JOIN host_process AS h ON h.node = w.node
-  -- An unusual route works if it leads to the peer's client port.
-  WHERE "case" IS NULL OR NOT EXISTS (SELECT 1 FROM probe AS t
+  -- An unusual route works if it leads to the peer's client port, and is not to blame if the peer's host is down.
+  WHERE "case" IS NULL OR is_unreachable(n.state) IS NOT 1 AND NOT EXISTS (SELECT 1 FROM probe AS t
     WHERE t.kind = 'peer-client-port' AND t.origin = w.node AND t.node = w.peer AND t.result = 'open')
   GROUP BY w.node
 message: "Host \"{machine}\" misroutes packets addressed to {peers:plural(other node)}: {how}"

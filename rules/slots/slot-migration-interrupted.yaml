@@ -56,7 +56,7 @@ words:
   reason:
     unknown: ""
     busy_key: "the target already has a key of the same name (BUSYKEY)"
-    memory: "the target has reached maxmemory"
+    memory: "the target has rejected keys because of maxmemory"
     login: "the target has rejected the credentials or permissions of MIGRATE"
     io: "the target is unreachable, or a key is too large for the timeout"
     other: "the target rejects the keys"

@@ -78,7 +78,7 @@ cases:
       FROM cluster_info AS c
       JOIN node AS n ON n.node = c.node AND n.origin = 'observed'
       -- cluster_known_nodes also counts handshakes that have not completed.
-      WHERE c.node IN (SELECT m.node FROM member AS m WHERE m.observers > 0)
+      WHERE c.known_nodes > 1 AND c.node IN (SELECT m.node FROM member AS m WHERE m.observers > 0)
       HAVING MAX(c.slots_assigned) = 0
     message: "The nodes have joined the cluster, but no slots have been assigned"
     impact: "All commands that access a key fail with CLUSTERDOWN."

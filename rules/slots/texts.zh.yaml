@@ -182,7 +182,7 @@ slot-migration-interrupted:
   words:
     reason:
       busy_key: 目标节点已有同名的键（BUSYKEY）
-      memory: 目标节点已达到 maxmemory
+      memory: 目标节点曾因 maxmemory 拒绝接收键
       login: 目标节点拒绝了 MIGRATE 的凭据或权限
       io: 目标节点不可达，或某个键太大而超时
       other: 目标节点拒绝接收这些键

@@ -27,3 +27,9 @@ tests:
       node: [{ node: "h:1", origin: observed }]
       cluster_info: [{ node: "h:1", state: fail, known_nodes: 1, slots_assigned: 5461 }]
     expect: [{ node: "h:1", nodes: 1 }]
+  - name: a replica was reset, and the other nodes still list it
+    given:
+      node: [{ node: "h:1", origin: observed }]
+      cluster_info: [{ node: "h:1", state: fail, known_nodes: 1, slots_assigned: 0 }]
+      member: [{ node: "h:1", observers: 5 }]
+    expect: []

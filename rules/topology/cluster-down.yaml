@@ -11,7 +11,8 @@ sql: |
   FROM cluster_info AS c
   JOIN node AS n ON n.node = c.node AND n.origin = 'observed'
   -- Skip nodes that have not joined a cluster and own no slots, because clients are never redirected to these nodes.
-  WHERE c.state = 'fail' AND (c.slots_assigned > 0 OR c.node IN (SELECT m.node FROM member AS m WHERE m.observers > 0))
+  WHERE c.state = 'fail' AND (c.slots_assigned > 0
+    OR c.known_nodes > 1 AND c.node IN (SELECT m.node FROM member AS m WHERE m.observers > 0))
   HAVING COUNT(*) > 0
 message: "{nodes:plural(node rejects|nodes reject)} requests with CLUSTERDOWN"
 impact: "Writes fail on the affected nodes. Reads fail too, unless cluster-allow-reads-when-down is enabled."

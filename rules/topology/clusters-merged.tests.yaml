@@ -43,7 +43,11 @@ tests:
   - name: nodes of an old cluster that were reset first
     given:
       shard: [{ master: "h:9011" }, { master: "h:9012" }]
-      member: [{ node: "h:9001", role: replica, master: "h:9011" }, { node: "h:9002", role: replica, master: "h:9012" }]
+      member:
+        - { node: "h:9001", role: replica, master: "h:9011" }
+        - { node: "h:9002", role: replica, master: "h:9012" }
+        - { node: "h:9011" }
+        - { node: "h:9012" }
       command_stat:
         - { node: "h:9001", command: cluster|addslots, calls: 1 }
         - { node: "h:9002", command: cluster|addslots, calls: 1 }
@@ -55,7 +59,9 @@ tests:
   - name: a gap that was closed in one shard, and a slot claimed twice
     given:
       shard: [{ master: "h:9004" }, { master: "h:9002" }, { master: "h:9003" }]
-      member: [{ node: "h:9001", role: replica, master: "h:9004" }]
+      member:
+        - { node: "h:9001", role: replica, master: "h:9004" }
+        - { node: "h:9004" }
       command_stat:
         - { node: "h:9001", command: cluster|addslots, calls: 1 }
         - { node: "h:9004", command: cluster|addslots, calls: 1 }
@@ -88,7 +94,11 @@ tests:
   - name: ADDSLOTS was refused on the replicas
     given:
       shard: [{ master: "h:1" }, { master: "h:2" }]
-      member: [{ node: "h:3", role: replica, master: "h:1" }, { node: "h:4", role: replica, master: "h:2" }]
+      member:
+        - { node: "h:3", role: replica, master: "h:1" }
+        - { node: "h:4", role: replica, master: "h:2" }
+        - { node: "h:1" }
+        - { node: "h:2" }
       command_stat:
         - { node: "h:1", command: cluster|addslots, calls: 1 }
         - { node: "h:2", command: cluster|addslots, calls: 1 }
@@ -166,7 +176,13 @@ tests:
         - { node: "h:4", command: cluster|setslot, calls: 5460 }
         - { node: "h:6", command: cluster|setslot, calls: 3 }
       slot_migration: [{ node: "h:5", result: done }]
-      member: [{ node: "h:4", master: "h:1" }, { node: "h:5", master: "h:2" }, { node: "h:6", master: "h:3" }]
+      member:
+        - { node: "h:4", master: "h:1" }
+        - { node: "h:5", master: "h:2" }
+        - { node: "h:6", master: "h:3" }
+        - { node: "h:1" }
+        - { node: "h:2" }
+        - { node: "h:3" }
       shard: [{ master: "h:1" }, { master: "h:2" }, { master: "h:3" }]
     expect: []
   - name: two masters are cut off, and their replicas have been promoted
@@ -183,6 +199,24 @@ tests:
         - { node: "h:2", command: cluster|addslots, calls: 1 }
         - { node: "h:4", command: cluster|addslots, calls: 1 }
         - { node: "h:5", command: cluster|addslots, calls: 1 }
-      member: [{ node: "h:1", master: "h:4" }, { node: "h:5", master: "h:2" }]
+      member:
+        - { node: "h:1", master: "h:4" }
+        - { node: "h:5", master: "h:2" }
+        - { node: "h:4" }
+        - { node: "h:2" }
       shard: [{ master: "h:2" }, { master: "h:3" }, { master: "h:4" }, { master: "h:6" }]
     expect: [{ doubled: 2, shards: 4 }]
+  - name: two clusters have merged after failovers, so the nodes that created one of them are replicas
+    given:
+      command_stat:
+        - { node: "h:1", command: cluster|addslots, calls: 1 }
+        - { node: "h:2", command: cluster|addslots, calls: 1 }
+        - { node: "h:4", command: cluster|addslots, calls: 1 }
+        - { node: "h:5", command: cluster|addslots, calls: 1 }
+      member:
+        - { node: "h:1", master: "h:7" }
+        - { node: "h:4", master: "h:7" }
+        - { node: "h:2", master: "h:5" }
+        - { node: "h:5" }
+      shard: [{ master: "h:3" }, { master: "h:5" }, { master: "h:7" }]
+    expect: [{ doubled: 2 }]

@@ -16,16 +16,16 @@ sql: |
     -- After CLUSTER RESET, a node can join another cluster without merging the two clusters.
     HAVING SUM(c.command = 'cluster|reset') = 0
   ),
+  -- The shards with two such nodes. After a failover, both may be replicas.
   pair AS MATERIALIZED (
-    SELECT m.master AS master, MIN(m.node) AS other
+    SELECT COALESCE(m.master, m.node) AS master, MIN(IIF(m.master IS NULL, NULL, m.node)) AS other
     FROM member AS m
     JOIN creator AS a ON a.node = m.node
-    JOIN creator AS b ON b.node = m.master
     -- A master also becomes a replica when a reshard moves its last slot away.
-    WHERE m.node NOT IN (SELECT c.node FROM command_stat AS c
+    WHERE m.master IS NULL OR m.node NOT IN (SELECT g.node FROM slot_migration AS g WHERE g.result = 'done')
+      AND m.node NOT IN (SELECT c.node FROM command_stat AS c
         WHERE c.command = 'cluster|setslot' AND c.calls * 2 * (SELECT COUNT(*) FROM member) >= 16384)
-      AND m.node NOT IN (SELECT g.node FROM slot_migration AS g WHERE g.result = 'done')
-    GROUP BY m.master
+    GROUP BY COALESCE(m.master, m.node) HAVING COUNT(*) >= 2
   ),
   -- Slot conflicts suggest that two clusters have merged, but only if both masters have joined a cluster.
   conflict AS MATERIALIZED (

@@ -24,7 +24,7 @@ explain: |
   The other nodes recognize a node by the ID in its nodes.conf, regardless of its address. A container or pod without a
   persistent volume comes back with a new ID, a new address and no data. The cluster then has a failed member, while the
   new node runs outside the cluster. rcdoctor sees the new node only if you also specify it as a target.
-explains: [topology/isolated-node, topology/machine-unreachable]
+explains: [topology/isolated-node]
 evidence:
   - { source: "{living} CLUSTER NODES", text: "{gone}, {role}: no pong for {silent_seconds:duration}" }
   - { source: "{node:node} INFO, CLUSTER INFO", text: "started {uptime_seconds:duration} ago, cluster_known_nodes:1" }

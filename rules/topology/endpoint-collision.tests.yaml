@@ -46,3 +46,11 @@ tests:
         - { node: "h:2", host: h, id: cc, state: answered }
         - { node: "h:9", host: h, id: dd, state: refused }
     expect: []
+  - name: a node has moved, and only its own entry still has the address that another node now uses
+    given:
+      address_claim:
+        - { id: aa, node: "10.0.0.9:1", address: "10.0.0.6:1", observers: 1, answers_id: bb }
+        - { id: aa, node: "10.0.0.9:1", address: "10.0.0.9:1", observers: 6, answers_id: aa }
+        - { id: bb, node: "10.0.0.6:1", address: "10.0.0.6:1", observers: 6, answers_id: bb }
+      node: [{ node: "10.0.0.9:1", id: aa, state: answered }, { node: "10.0.0.6:1", id: bb, state: answered }]
+    expect: []

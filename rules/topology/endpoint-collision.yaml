@@ -20,6 +20,10 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM config AS c WHERE c.node IN (n.node, o.node) AND c.origin = 'live'
       AND c.name IN ('cluster-announce-client-ipv4', 'cluster-announce-client-ipv6', 'cluster-announce-client-port',
         'cluster-announce-client-tls-port') AND c.value NOT IN ('', '0'))
+    -- A node that has moved keeps its old address in its own entry, which stale-ip-after-restart reports.
+    AND NOT EXISTS (SELECT 1 FROM address_claim AS old
+      JOIN address_claim AS new ON new.id = old.id AND new.observers > old.observers AND new.answers_id = new.id
+      WHERE old.address = a.address AND old.id IN (a.id, b.id) AND old.observers = 1)
   GROUP BY a.address, a.id, b.id
 message: "{node:node} and {other:node} both announce the address {address}"
 impact: "Clients are redirected to the wrong node, and the cluster repeatedly loses contact with one of the two nodes."

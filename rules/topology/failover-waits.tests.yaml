@@ -56,3 +56,12 @@ tests:
         - { observer: "h:3", node: "h:1", ping_age_ms: 18000 }
         - { observer: "h:3", node: "h:2", ping_age_ms: 1500 }
     expect: [{ node: "h:1" }]
+  - name: the master has been down for three minutes, so the default timeout would disqualify its replica
+    given:
+      member: [{ node: "h:1", slot_count: 9, fail_votes: 0, answered: 0 }, { node: "h:4", master: "h:1" }]
+      node: [{ node: "h:4", node_timeout_ms: 240000 }]
+      broken_connection: [{ origin: "h:4", target: "h:1" }]
+      takeover:
+        - { replica: "h:4", data_age_seconds: 183, allowed_age_seconds: 2650 }
+        - { replica: "h:5", data_age_seconds: 900, allowed_age_seconds: 2650 }
+    expect: [{ node: "h:1", wanted_ms: 33147 }]

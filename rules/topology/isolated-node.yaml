@@ -52,7 +52,10 @@ fix:
       - text: >-
           If the node is meant to be a replica, add it to the cluster. If the command hangs, check that the nodes can
           reach each other's cluster bus port.
-        if: not keys
+        if: [not keys, how = never_met]
         cli: --cluster add-node {node} {living} --cluster-slave
+      - text: Introduce the node again, then make it a replica with CLUSTER REPLICATE.
+        if: [not keys, how = reset]
+        run: CLUSTER MEET {living.host} {living.port}
       - text: Only an empty node can be added. Back up any keys that you need, empty the node and scan again.
         if: keys

@@ -261,6 +261,7 @@ isolated-node:
   fix:
     - 让它加入集群；如果各分片都有从节点，就让它作为从节点
     - 把该节点作为从节点加入，除非它是备用节点或将用作主节点。如果命令卡住，请检查两个方向的集群总线端口。
+    - 重新引入该节点，然后用 CLUSTER REPLICATE 让它成为从节点。
     - 只有空节点才能加入。请备份需要的键，清空该节点后再次扫描。
 loopback-in-multihost:
   title: 节点在集群中使用其他主机无法访问的回环地址
@@ -832,9 +833,11 @@ failover-waits:
   title: 节点超时过长，宕机的主节点迟迟不被取代
   message: "{node:node} 已宕机，它的从节点要等 {seconds:duration}才会接管：cluster-node-timeout 为 {timeout_ms}"
   impact: 在此之前它的槽无法访问，而 cluster_state 仍为 ok。
-  explain: 即使对方拒绝连接，节点也要等到 cluster-node-timeout 之后才会怀疑它。这个超时常常为了维护而调大，之后被遗忘。
+  explain: "即使对方拒绝连接，节点也要等到 cluster-node-timeout 之后才会怀疑它。这个超时常常为了维护而调大，之后被遗\
+    忘。"
   fix:
-    - 除非主节点即将恢复，否则请在所有节点上恢复默认超时。随后故障转移会自动开始。
+    - "除非主节点马上就会恢复，否则请立即在所有节点上调低超时，故障转移随后会自动开始。故障转移之前不要使用更小的值，\
+      否则从节点的数据可能被视为过旧。"
 redis-and-valkey-mixed:
   title: 同一个集群中既有 Redis 8 节点又有 Valkey 节点
   message: Valkey 节点误读了 {who} 的地址：Redis 8 和 Valkey 不能组成同一个集群
