@@ -24,8 +24,7 @@ sql: |
   ) AS l ON l.node = n.node AND l.peers * 2 > m.observers
   WHERE n.state = 'answered' AND announced <> listening
     -- Behind NAT, the announced port differs on purpose. It is wrong only if most peers fail to connect to it.
-    AND CASE WHEN p.result <> 'open'
-        THEN m.disconnected_votes * 2 > m.observers OR m.observers = 0 OR l.node IS NOT NULL
+    AND CASE WHEN p.result <> 'open' THEN m.disconnected_votes * 2 > m.observers OR m.observers = 0
       -- If tls-cluster was changed at runtime, the node keeps its previous bus port.
       -- Both "port" + 10000 and "tls-port" + 10000 can therefore be correct.
       WHEN announced - 10000 IN (n.plain_port, n.tls_port) THEN 0

@@ -324,3 +324,10 @@ tests:
       member: [{ node: "c:1", observers: 0, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
       probe: [{ kind: bus-port, node: "c:1", result: refused }]
     expect: []
+  - name: redis-cli has tried to add a future replica, which has never received a bus message
+    given:
+      node: [{ node: "c:1", host: c, state: answered, known_nodes: 1 }]
+      member: [{ node: "c:1", observers: 0, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
+      cluster_info: [{ node: "c:1", size: 0, slots_assigned: 0, known_nodes: 1, my_epoch: 6, messages_received: 0 }]
+      probe: [{ kind: bus-port, node: "c:1", result: unreachable }]
+    expect: [{ case: creation, node: "c:1" }]

@@ -23,7 +23,9 @@ sql: |
   probes AS (SELECT TOTAL(b.result = 'open') > 0 AS reach_bus FROM probe AS b WHERE b.kind = 'bus-port'),
   -- While a cluster is being created, no node has keys, and some nodes know no owner for some slots.
   creation AS (
-    SELECT MAX(i.size) BETWEEN 1 AND 2 AS lacks_masters, MAX(i.size > 0 OR i.known_nodes > 1) AS has_begun
+    SELECT MAX(i.size) BETWEEN 1 AND 2 AS lacks_masters,
+      -- redis-cli gives every node a config epoch before it introduces the nodes.
+      MAX(i.size > 0 OR i.known_nodes > 1 OR i.my_epoch > 0 AND i.messages_received = 0) AS has_begun
     FROM cluster_info AS i
     HAVING MIN(i.slots_assigned) < 16384 AND NOT EXISTS (SELECT 1 FROM node AS a WHERE a.keys > 0)
   )

@@ -14,14 +14,15 @@ extension RealClusters {
                 let (ownerID, otherID) = (try cluster.id(of: owner), try cluster.id(of: other))
 
                 try owner.execute("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", otherID)
-                try await expectFoundAndClosed("slots/slot-half-open", on: owner, in: cluster)
+                try await expectFoundAndClosed(on: owner, in: cluster, exit: 1)
                 let undo = try await cluster.doctor("fix", "--undo", "--yes")
                 #expect(undo.exit == 0)
                 #expect(try cluster.view(of: owner).myself?.openSlots.map(\.slot) == [slot])
                 try owner.execute("CLUSTER", "SETSLOT", "\(slot)", "STABLE")
 
                 try other.execute("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", ownerID)
-                try await expectFoundAndClosed("slots/slot-half-open", on: other, in: cluster)
+                // No key has moved, so this is only a warning.
+                try await expectFoundAndClosed(on: other, in: cluster, exit: 0)
 
                 try other.execute("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", ownerID)
                 let key = TestCluster.key(inSlot: slot)
@@ -66,9 +67,10 @@ extension RealClusters {
             }
         }
 
-        private func expectFoundAndClosed(_ rule: String, on node: TestServer, in cluster: TestCluster) async throws {
+        private func expectFoundAndClosed(on node: TestServer, in cluster: TestCluster, exit: Int) async throws {
+            let rule = "slots/slot-half-open"
             let scan = try await cluster.scan()
-            #expect(scan.run.exit == 1)
+            #expect(scan.run.exit == exit)
             #expect(scan.report.problems.map(\.rule) == [rule])
             #expect(scan.report.finding(rule, on: node.name)?.fix?.risk == "safe")
             let fix = try await cluster.apply()

@@ -51,7 +51,7 @@ extension RealClusters {
                 let scan = try await cluster.scan()
                 #expect(scan.report.finding("topology/replica-follows-dead-or-replica", on: lost.name) != nil)
                 let fix = try await cluster.apply("--only", "topology/replica-follows-dead-or-replica")
-                #expect(fix.exit == 1, "\(fix.text)")
+                #expect(fix.exit == 0 && fix.output.contains("WARNING topology/orphaned-master"), "\(fix.text)")
                 #expect(try cluster.view(of: lost).myself?.masterID?.text == cluster.id(of: shards[1].master))
                 #expect(try cluster.linkStatus(of: lost) == "up")
                 // The replica returns to its old shard, which now has no replica.

@@ -33,9 +33,13 @@ extension RealClusters {
             defer { certificates.directory.remove() }
             try await TestCluster.with(executable: valkey, settings: settings(for: certificates)) { cluster in
                 let target = [try enableTLS(on: cluster[0])] + options(for: certificates)
-                let scan = try await cluster.doctor(["scan"] + target)
-                #expect(scan.exit == 1)
-                #expect(scan.output.contains("CRITICAL network/moved-port-zero"), "\(scan.text)")
+                // A TLS port on one node alone may be meant only for administration.
+                let single = try await cluster.doctor(["scan"] + target)
+                #expect(single.output.contains("WARNING network/moved-port-zero"), "\(single.text)")
+                _ = try enableTLS(on: cluster[1])
+                try await wait(for: "the only master without a TLS port to be reported as critical") {
+                    try await cluster.doctor(["scan"] + target).output.contains("CRITICAL network/moved-port-zero")
+                }
                 let answer = try await cluster.doctor(["why", "MOVED 15495 127.0.0.1:0"] + target)
                 #expect(answer.output.contains(/CONFIRMED +A node has no port/), "\(answer.text)")
             }

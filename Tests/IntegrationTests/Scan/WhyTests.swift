@@ -224,7 +224,7 @@ extension RealClusters {
                     why.exit == 1 && why.output.contains("CONFIRMED The address of a node is missing"),
                     "\(why.text)"
                 )
-                #expect(why.output.contains("CONFIG SET cluster-announce-ip 127.0.0.1"))
+                #expect(why.output.contains(#"CONFIG SET cluster-announce-ip "${NODE_IP:?}""#))
             }
         }
 
