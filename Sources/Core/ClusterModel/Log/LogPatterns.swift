@@ -49,6 +49,7 @@ enum LogPatterns {
     private static let summaries = [
         "Fatal: can't update cluster config", "Cluster config updated even", "Error downloading RDB",
         "Error reading sync metadata", "RDB download failure", " did not re", "save the DB, can't exit",
+        "Fatal error loading the DB, check",
     ]
 
     private static let prefixes = [
@@ -278,6 +279,7 @@ enum LogPatterns {
                 "short read or oom loading db", "wrong signature trying to load db", "wrong rdb checksum",
                 "internal error in rdb", "fatal error loading the db", "unknown type or opcode when loading",
                 "bad data format", "terminating server after rdb file reading failure",
+                "fatal error: can't open the rdb file",
             ]
         ),
         (

@@ -119,7 +119,9 @@ package struct LogSummary: Sendable {
         default: break
         }
         let isRequested = requests.consume(record)
-        kinds[record.kind, default: LogEvent(record.kind)].add(record, isRequested: isRequested)
+        // Health checks would hide the reason for which real clients fail.
+        let kind = record.message.isHealthCheck ? .routine : record.kind
+        kinds[kind, default: LogEvent(kind)].add(record, isRequested: isRequested)
         guard !isInCrashReport || record.kind != .other else { return }
         warningGroups.add(record, after: state)
         state.add(record)

@@ -29,6 +29,10 @@ package struct LogTimeline: Sendable {
     private var keysLoaded: Int?
     private var keysAtStart: Int?
     private var reason: String?
+    /// The master whose link has broken, until the next attempt to connect.
+    private var lostMaster: Endpoint?
+    /// Whether the replica has left its master for another one, and has not synced since.
+    private var isReassigned = false
 
     /// The oldest first.
     package var entries: [Entry] {
@@ -64,7 +68,7 @@ package struct LogTimeline: Sendable {
             // An empty RDB file has an offset too, from PUBLISH and the Sentinels, but no data that a sync could discard.
             let isJustStarted = [.synced, .linkLost, .promoted].allSatisfy { lastLine(of: $0) < lastLine(of: .started) }
             let wasEmpty = isJustStarted && keysAtStart == 0
-            amount = hasOtherReplicationID && !wasEmpty ? partialSync?.number : nil
+            amount = hasOtherReplicationID && !wasEmpty && !isReassigned ? partialSync?.number : nil
             partialSync = nil
             keysLoaded = nil
         case .fullSyncRequested, .partialSyncRefused, .backlogTooShort:
@@ -76,11 +80,13 @@ package struct LogTimeline: Sendable {
             kind = .synced
             peer = master?.description
             amount = keysLoaded
+            isReassigned = false
         case .replicaSynced:
             kind = .synced
             peer = message.peerName
         case .masterLinkLost:
             kind = .linkLost
+            lostMaster = master
             peer = master?.description
         case .replicaLinkLost:
             kind = .linkLost
@@ -134,6 +140,10 @@ package struct LogTimeline: Sendable {
             partialSync = message
             keysLoaded = nil
         case .keysLoaded: keysLoaded = message.number
+        // After a failure, a replica first retries its master. CLUSTER REPLICATE logs only the new address.
+        case .connecting:
+            if let lostMaster { isReassigned = message.peer != lostMaster }
+            lostMaster = nil
         case .syncTimeout, .replicaTimeout: reason = "timeout"
         case .replicaBufferOverflow: reason = "buffer"
         default: break

@@ -10,6 +10,23 @@ import Testing
     }
 
     @Test(
+        "a full sync discards a replica's data unexpectedly only if the replica has kept its master",
+        arguments: [("10.0.0.1:6379", 5000), ("10.0.0.2:6379", nil)] as [(String, Int?)]
+    )
+    func reassignedReplica(nextMaster: String, discardedOffset: Int?) throws {
+        let summary = log([
+            "* Connecting to MASTER 10.0.0.1:6379",
+            "* MASTER <-> REPLICA sync: Finished with success",
+            "# Connection with master lost.",
+            "* Connecting to MASTER \(nextMaster)",
+            "* Trying a partial resynchronization (request \(String(repeating: "a", count: 40)):5000).",
+            "* Full resync from master: \(String(repeating: "b", count: 40)):0",
+        ])
+        let fullSync = try #require(summary.timeline.entries.last { $0.kind == .fullSync })
+        #expect(fullSync.amount == discardedOffset)
+    }
+
+    @Test(
         "three attempts that never finish are a fault, whatever the wording of the error",
         arguments: [
             ("Connecting to MASTER 10.0.0.1:6379", "sync-failed", "Successful partial resynchronization"),

@@ -75,6 +75,24 @@ import Testing
         #expect(log.identity.replicationPeers.map(\.description).sorted() == ["10.0.0.2:7000", "10.0.0.4:7000"])
     }
 
+    @Test("an RDB file that can't be opened is quoted with the reason, not with the summary that follows")
+    func unreadableRDBFile() {
+        let denied = "Fatal error: can't open the RDB file dump.rdb for reading: Permission denied"
+        let lines = [
+            "Redis is starting oO0OoO0OoO0Oo", denied, "Fatal error loading the DB, check server logs. Exiting.",
+        ]
+        #expect(LogSummary(lines.map(Self.head).joined(separator: "\n"))[.rdbCorrupt]?.text == denied)
+    }
+
+    @Test("health checks of a TLS port do not hide the error of a real client")
+    func healthChecks() {
+        let failure = "Error accepting a client connection: error:0A000086:SSL routines::certificate verify failed"
+        let healthCheck = "Error accepting a client connection: error:0A000126:SSL routines::unexpected eof"
+        let log = LogSummary([failure, healthCheck, healthCheck].map(Self.head).joined(separator: "\n"))
+        #expect(log[.acceptFailed]?.count == 1)
+        #expect(log[.acceptFailed]?.text.contains("certificate verify failed") == true)
+    }
+
     private static func head(_ message: String) -> String { "7:M 22 Nov 2026 21:28:36.404 # \(message)" }
 
     @Test(
