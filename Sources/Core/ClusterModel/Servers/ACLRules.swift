@@ -123,6 +123,8 @@ package struct ACLRules: Sendable, Hashable {
         case "!": hashes.remove(Secret("#" + argument.lowercased()))
         case "<": hashes.remove(Self.hash(of: Secret(argument)))
         case "+", "-": commands.append(word.lowercased())
+        // The server lists a pattern with both permissions without its prefix.
+        case "%" where ["%RW~", "%WR~"].contains(word.prefix(4).uppercased()): keys.append(String(word.dropFirst(3)))
         case "~", "%": keys.append(word)
         case "&": channels.append(word)
         // Valkey 9.1.0 lists this default in each selector, and other versions do not.

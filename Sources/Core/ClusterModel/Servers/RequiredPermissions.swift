@@ -46,7 +46,7 @@ package struct RequiredPermissions: Sendable {
         if usesSentinelChannel, !user.allowsSentinelChannel { rules.append("allchannels") }
         guard writesKeys else { return rules }
         if !Self.writeCommands.allSatisfy(user.allows) { rules.append("+@write") }
-        if Set(user.keys).isDisjoint(with: ["~*", "%RW~*", "%W~*"]) { rules.append("~*") }
+        if Set(user.keys).isDisjoint(with: ["~*", "%W~*"]) { rules.append("~*") }
         return rules
     }
 }

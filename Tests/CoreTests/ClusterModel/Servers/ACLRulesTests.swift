@@ -10,6 +10,12 @@ import Testing
         #expect(old.canonicalForm == new.canonicalForm)
     }
 
+    @Test func `a key pattern with both permissions equals the plain pattern that the server lists`() throws {
+        let listed = try rules("user app on ~app:* +get")
+        #expect(try rules("user app on %RW~app:* +get").canonicalForm == listed.canonicalForm)
+        #expect(try rules("user app on %R~app:* +get").canonicalForm != listed.canonicalForm)
+    }
+
     @Test(
         "the default user of every version since 6.0",
         arguments: [
