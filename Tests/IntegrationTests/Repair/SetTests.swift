@@ -159,6 +159,17 @@ extension RealClusters {
             }
         }
 
+        @Test("persistence is not turned on if two servers would write the same files")
+        func sharedDataFiles() async throws {
+            let shared = try TemporaryDirectory()
+            defer { shared.remove() }
+            try await TestCluster.withDaemons(nodes: 2) { _ in
+                ["dir \(shared.path)", "appendonly no"]
+            } body: { group in
+                try await group.expectRefusal(of: "appendonly", to: "yes", saying: "would overwrite the data files")
+            }
+        }
+
         @Test("a harmful value, an unusable config file or a stopped member changes no server")
         func refusals() async throws {
             try await TestCluster.withDaemons(nodes: 2) { _ in

@@ -19,6 +19,7 @@ package enum SettingObstacle: Refusal, Equatable {
     case unsupportedPolicy(NodeName, policy: String)
     case failedSave(NodeName)
     case unusableDirectory(NodeName, path: String, bytes: Int)
+    case sharedDataFile(NodeName, with: NodeName)
     case belowPingPeriod(NodeName, seconds: Int)
     case tooFewReplicas(NodeName, count: Int)
     case shortNodeTimeout(leastMilliseconds: Int)
@@ -82,6 +83,13 @@ package enum SettingObstacle: Refusal, Equatable {
                 """
                 \(node) can't write its dataset (\(Self.size(bytes))) to \(path). Check the permissions and the free \
                 space of that directory.
+                """
+            )
+        case .sharedDataFile(let node, let other):
+            language.localized(
+                """
+                \(node) would overwrite the data files of \(other), because both use the same directory and file \
+                names. Give each server its own data directory first.
                 """
             )
         case .belowPingPeriod(let node, let seconds):

@@ -92,10 +92,10 @@ struct SettingChange {
         case .evictionPolicy:
             return policyObstacle(on: server)
         case .appendonly where old == "no":
-            return figure("master_sync_in_progress") == 1 ? .unfinishedSync(node) : diskObstacle(in: state)
+            return figure("master_sync_in_progress") == 1 ? .unfinishedSync(node) : fileObstacle(in: state)
         case .save where old == "":
             // With save points, a server whose last save has failed rejects writes.
-            return server.info["rdb_last_bgsave_status"] == "err" ? .failedSave(node) : diskObstacle(in: state)
+            return server.info["rdb_last_bgsave_status"] == "err" ? .failedSave(node) : fileObstacle(in: state)
         case .backlogSize where mayRaise:
             return backlogObstacle(on: server) ?? hostMemoryObstacle
         case .replicationTimeout where mayLower:
@@ -151,11 +151,23 @@ struct SettingChange {
         return shortage == nil ? nil : .noRoomForBacklog(node, bytes: size)
     }
 
-    /// Why the server could not write its dataset; nil if it can, or if its host was not examined.
-    private func diskObstacle(in state: ClusterState) -> SettingObstacle? {
+    /// Why the server must not write its dataset to disk; the disk is known only if the host was examined.
+    private func fileObstacle(in state: ClusterState) -> SettingObstacle? {
+        if let other = otherWriter(in: state) { return .sharedDataFile(node, with: other) }
         let bytes = figure("used_memory_dataset")
         guard let disk = state.facts.disks[node], !disk.canStore(bytes: bytes) else { return nil }
         return .unusableDirectory(node, path: disk.path, bytes: bytes)
+    }
+
+    /// Another server that already writes the AOF or the RDB file that this change would start writing.
+    private func otherWriter(in state: ClusterState) -> NodeName? {
+        guard let server, !state.facts.isInContainer(node) else { return nil }
+        let fileSettings = setting == .appendonly ? ["appenddirname", "appendfilename"] : ["dbfilename"]
+        return state.nodes.filter { otherNode, other in
+            let isWriting = other.value(of: name).map { $0 != old } == true
+            return isWriting && otherNode.endpoint?.host == node.endpoint?.host && server.mayShareDirectory(with: other)
+                && fileSettings.allSatisfy { other.value(of: $0) == server.value(of: $0) }
+        }.keys.min()
     }
 
     // MARK: - Consequences

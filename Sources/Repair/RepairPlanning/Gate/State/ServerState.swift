@@ -82,6 +82,14 @@ package struct ServerState: Sendable {
     /// The running value of a setting, by its canonical name; nil if the value is unknown or secret.
     func value(of name: String) -> String? { changedSettings[name] ?? config?[name]?.text }
 
+    /// Whether two servers have the same `dir`, and nothing shows that they run on different hosts or in containers.
+    func mayShareDirectory(with other: ServerState) -> Bool {
+        guard let directory = value(of: "dir"), directory == other.value(of: "dir") else { return false }
+        // On one host, two servers have different ports and process IDs, and can't lock the same nodes.conf.
+        let hasSameNodesConf = id != nil && value(of: "cluster-config-file") == other.value(of: "cluster-config-file")
+        return !hasSameNodesConf && ["tcp_port", "process_id"].allSatisfy { info[$0] != other.info[$0] }
+    }
+
     mutating func set(_ name: String, to value: String) {
         changedSettings[name] = value
         if name == "maxmemory" { limit = SettingText.bytes(value) ?? limit }
