@@ -287,7 +287,7 @@ import Testing
             skipped: [],
             hasPassword: true,
             errors: [
-                "replication/masterauth-missing", "auth/password-not-on-every-node", "sentinel/quorum-too-high",
+                "replication/masterauth-missing", "auth/password-not-on-every-node", "sentinel/quorum-unreachable",
                 "sentinel/login-refused",
             ],
             texts: ["\"main\" has a quorum of 4", "sentinel/start.sh:2)"]
@@ -373,11 +373,9 @@ import Testing
     @Test("every fixture has a case")
     func coverage() throws { #expect(try ProjectFiles.fixtureNames() == Self.cases.map(Self.directory).sorted()) }
 
-    @Test(
-        "a finding that depends on run-time roles is a warning that states its assumption and quotes only files",
-        arguments: ["roles-set-by-another-service", "file-that-nothing-starts", "replicas-until-one-is-promoted"]
-    )
-    func assumed(_ name: String) async throws {
+    @Test("a finding that depends on run-time roles is a warning that states its assumption and quotes only files")
+    func assumed() async throws {
+        let name = "replicas-until-one-is-promoted"
         let report = try await scan([try fixture(name)])
         let finding = try #require(report.findings.first { $0.rule.hasPrefix("replication/") })
         #expect(report.serious.isEmpty && finding.severity == "warning")
@@ -401,6 +399,8 @@ import Testing
         arguments: [
             ("master-copy-of-config-beside-node-folders", ["topology/node-identity-lost", "config/port-used-twice"]),
             ("one-folder-separate-file-names", ["config/data-folder-shared"]),
+            ("roles-set-by-another-service", ["replication/min-replicas-blocks-writes"]),
+            ("file-that-nothing-starts", ["replication/min-replicas-blocks-writes"]),
             ("mounts-in-use", ["config/file-not-read", "persistence/no-volume"]),
             ("one-container-cluster-without-saving", ["network/published-without-announce"]),
         ]

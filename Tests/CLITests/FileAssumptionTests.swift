@@ -74,10 +74,37 @@ import Testing
         try await FileClusterDirectory.with { cluster in
             try cluster.form()
             try cluster.add(9007)
-            try cluster.append(port, line: "tls-replication yes")
+            try cluster.append(port, line: "tls-cluster yes")
             let finding = try #require(try await cluster.scan().report.findings(of: "auth/tls-mismatch").first)
             #expect((finding.severity == "warning") == (port == 9007))
         }
+    }
+
+    @Test("advice about nodes.conf is printed only for the files of a cluster", arguments: ["yes", "no"])
+    func clusterAdvice(clusterEnabled: String) async throws {
+        let settings = "dir /srv/shared\ncluster-enabled \(clusterEnabled)\n"
+        let report = try await scan(["a.conf": "port 7001\n" + settings, "b.conf": "port 7002\n" + settings])
+        let finding = try #require(report.findings(of: "persistence/persistence-files-shared").first)
+        let advice = try #require(finding.fix?.advice)
+        #expect(advice.contains("nodes.conf") == (clusterEnabled == "yes"))
+    }
+
+    @Test("a Sentinel whose master name is unknown gets a placeholder in its advice")
+    func unknownMasterName() async throws {
+        let compose = """
+            services:
+              redis:
+                image: redis:7.2
+              sentinel:
+                image: redis:7.2
+                command: redis-sentinel /sentinel.conf
+                volumes: ["./sentinel.conf:/sentinel.conf"]
+                ports: ["26379:26379"]
+
+            """
+        let report = try await scan(["compose.yaml": compose, "sentinel.conf": "include /etc/monitors.conf\n"])
+        let advice = try #require(report.findings(of: "auth/default-user-open-and-exposed").first?.fix?.advice)
+        #expect(advice.contains("sentinel auth-pass NODE_GROUP "), "\(advice)")
     }
 
     @Test("a launch command proves a conflict that neighboring files only suggest")

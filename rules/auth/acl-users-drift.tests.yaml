@@ -14,7 +14,7 @@ tests:
         - { node: "h:2", origin: live, user: app, rules_no: 1, passwords: 1 }
         - { node: "h:3", origin: live, user: app, rules_no: 2, passwords: 1 }
         - { node: "h:3", origin: /etc/users.acl, user: app, rules_no: 1, passwords: 1 }
-    expect: [{ node: "h:3", user: app, how: different, nodes: 2, asked: 3 }]
+    expect: [{ node: "h:3", user: app, how: different, nodes: 2 }]
   - name: one node lacks the user, one user is on one node only
     given:
       node:
@@ -83,7 +83,7 @@ tests:
             channels: "" }
         - { node: "h:2", origin: live, user: app, rules_no: 2, passwords: 1, is_on: 1, commands: +@all, keys: "~*",
             channels: "" }
-    expect: [{ severity: warning, holder: "h:1" }]
+    expect: [{ case: rotating, holder: "h:1" }]
   - name: the password differs
     given:
       collection:
@@ -114,7 +114,24 @@ tests:
       node:
         - { node: "h:1", state: answered, known_nodes: 2, cluster_enabled: 0 }
         - { node: "h:2", state: answered, known_nodes: 2, cluster_enabled: 0 }
-      member: [{ node: "h:1", role: master }, { node: "h:2", role: replica }]
+      member: [{ node: "h:1", role: master }, { node: "h:2", role: replica, master: "h:1" }]
       collection: [{ node: "h:1", collector: ACL LIST, status: ok }, { node: "h:2", collector: ACL LIST, status: ok }]
       acl_user: [{ node: "h:1", origin: live, user: app, rules_no: 1 }]
-    expect: [{ node: "h:2", how: missing }]
+    expect: [{ node: "h:2", how: missing, severity: null }]
+  - name: a cluster node lacks the user of a connected client
+    given:
+      node: [{ node: a, state: answered, known_nodes: 2 }, { node: b, state: answered, known_nodes: 2 }]
+      collection: [{ node: a, collector: ACL LIST, status: ok }, { node: b, collector: ACL LIST, status: ok }]
+      acl_user: [{ node: a, origin: live, user: app, rules_no: 1 }]
+      client: [{ node: a, user: app }]
+    expect: [{ node: b, how: missing, severity: error }]
+  - name: during an upgrade, Redis 6 lists the same user in another notation
+    given:
+      node:
+        - { node: a, state: answered, known_nodes: 2, version_num: 60206 }
+        - { node: b, state: answered, known_nodes: 2, version_num: 70211 }
+      collection: [{ node: a, collector: ACL LIST, status: ok }, { node: b, collector: ACL LIST, status: ok }]
+      acl_user:
+        - { node: a, origin: live, user: app, rules_no: 1, is_on: 1, keys: "~*", commands: "+@all -@admin -keys" }
+        - { node: b, origin: live, user: app, rules_no: 2, is_on: 1, keys: "~*", commands: "+@all -@dangerous" }
+    expect: []

@@ -1,52 +1,67 @@
 title: An ACL user differs between nodes
-severity: error
+severity: warning
 blocks: [promotion]
 applies: ">=6.0"
 proved_by_files: true
 key: [node, user]
 subjects: [node]
 topics: [NOPERM, EXECABORT, ERR, "{user}"]
+optional: [client, sentinel]
 sql: |
-  WITH asked AS (
-    SELECT c.node AS node FROM collection AS c
+  WITH asked AS MATERIALIZED (
+    -- Outside a cluster, each master may have its own users, so a server is compared only within its group.
+    SELECT c.node AS node, IIF(n.cluster_enabled = 0, COALESCE(u.master, m.master, c.node), '') AS family,
+      n.version_num >= 70000 AS is_recent,
+      -- Only a cluster and Sentinels send clients to another server on their own.
+      n.cluster_enabled IS NOT 0 OR EXISTS (SELECT 1 FROM sentinel AS s) AS redirects
+    FROM collection AS c
     JOIN node AS n ON n.node = c.node AND n.state = 'answered' AND n.known_nodes > 1 AND n.role IS NOT 'sentinel'
+    LEFT JOIN member AS m ON m.node = c.node
+    LEFT JOIN member AS u ON u.node = m.master
     WHERE c.collector = 'ACL LIST' AND c.status = 'ok'
+      -- Every server has a default user, so files without any user could not be read completely.
+      AND (n.origin IS NOT 'predicted' OR c.node IN (SELECT k.node FROM acl_user AS k))
+  ),
+  named AS (
+    SELECT DISTINCT a.family AS family, u.user AS user
+    FROM acl_user AS u JOIN asked AS a ON a.node = u.node WHERE u.origin = 'live'
   ),
   -- rules_no identifies a user's set of ACL rules. The value 0 means that the user does not exist on the node.
-  held AS (
-    SELECT a.node AS node, w.user AS user, COALESCE(u.rules_no, 0) AS rules_no, u.passwords AS passwords,
+  held AS MATERIALIZED (
+    SELECT a.*, w.user AS user, COALESCE(u.rules_no, 0) AS rules_no, u.passwords AS passwords,
       u.password_no AS password_no, u.is_on || u.commands || u.keys || COALESCE(u.databases, '') AS access,
-      u.is_on || u.commands || u.keys || u.channels || COALESCE(u.databases, '') AS permissions
-    FROM asked AS a CROSS JOIN (SELECT DISTINCT u.user AS user FROM acl_user AS u WHERE u.origin = 'live') AS w
+      u.is_on || u.commands || u.keys || u.channels || COALESCE(u.databases, '') AS permissions,
+      u.is_on || u.keys || COALESCE(u.password_no, '') AS identity
+    FROM asked AS a JOIN named AS w ON w.family = a.family
     LEFT JOIN acl_user AS u ON u.node = a.node AND u.user = w.user AND u.origin = 'live'
   ),
   counted AS (
-    SELECT h.user AS user, h.rules_no AS rules_no, COUNT(*) AS nodes, MIN(h.node) AS example,
-      h.passwords AS passwords, h.permissions AS permissions, h.password_no AS password_no, h.access AS access,
+    SELECT h.*, COUNT(*) AS nodes, MIN(h.node) AS example,
       -- If two nodes have the same definition of a user, assume that the user should exist on all nodes.
-      ROW_NUMBER() OVER (PARTITION BY h.user
+      ROW_NUMBER() OVER (PARTITION BY h.family, h.user
         ORDER BY h.rules_no <> 0 AND COUNT(*) > 1 DESC, COUNT(*) DESC, h.rules_no DESC) AS place
-    FROM held AS h GROUP BY h.user, h.rules_no
+    FROM held AS h GROUP BY h.family, h.user, h.rules_no
   ),
   differing AS (
     SELECT h.node AS node, h.user AS user, c.nodes AS nodes, c.example AS example, h.passwords > c.passwords AS more,
-      h.passwords = c.passwords AND h.password_no <> c.password_no AS other_password,
+      h.passwords = c.passwords AND h.password_no <> c.password_no AS other_password, h.redirects AS redirects,
       CASE WHEN h.rules_no = 0 THEN 'missing' WHEN c.rules_no = 0 THEN 'extra'
         -- A user with an extra password on some nodes is probably in the middle of a password rotation.
         WHEN h.permissions = c.permissions AND h.passwords * c.passwords > 0 AND h.passwords <> c.passwords
         THEN 'rotating' ELSE 'different' END AS how
-    FROM held AS h JOIN counted AS c ON c.user = h.user AND c.place = 1
+    FROM held AS h JOIN counted AS c ON c.family = h.family AND c.user = h.user AND c.place = 1
     -- Skip the default user if the password is the only difference, because the password rules report that case.
     WHERE h.rules_no <> c.rules_no AND NOT (h.user = 'default' AND IFNULL(h.passwords, 0) < 2 AND h.access IS c.access)
+      -- Redis 6 lists the same command rules in another notation than later versions.
+      AND (h.is_recent <> c.is_recent AND h.identity = c.identity) IS NOT 1
   )
   SELECT d.node AS node, d.user AS user, d.nodes AS nodes, d.example AS example, d.how AS how,
-    (SELECT COUNT(*) FROM asked) AS asked, IIF(d.how = 'rotating', 'warning', NULL) AS severity,
+    IIF(d.how <> 'rotating' AND d.redirects
+      AND d.user IN (SELECT k.user FROM client AS k WHERE k.own IS NOT 1), 'error', NULL) AS severity,
     IIF(d.how = 'extra' OR d.how = 'rotating' AND d.more, d.node, d.example) AS holder,
     IIF(d.how = 'extra' OR d.how = 'rotating' AND d.more, d.example, d.node) AS other,
-    IIF(d.other_password, 'password', NULL) AS "case"
+    CASE WHEN d.other_password THEN 'password' WHEN d.how = 'rotating' THEN 'rotating' END AS "case"
   FROM differing AS d
-  -- Skip Sentinel deployments with several masters, because each master may have different users.
-  WHERE (SELECT TOTAL(t.role = 'master') FROM node g JOIN member t ON t.node = g.node WHERE g.cluster_enabled = 0) < 2
 message: "The ACL user \"{user}\" {how}"
 impact: >-
   Clients of this user may fail with NOPERM or WRONGPASS when a redirect or a failover sends them to a different node.
@@ -99,6 +114,10 @@ fix:
         on: all.servers
         run: ACL SAVE
 cases:
+  rotating:
+    blocks: []
+    breaks: []
+    explains: []
   password:
     title: A user has different passwords on different nodes
     message: "The ACL user \"{user}\" has a different password on {node:node} than on {nodes:plural(other node)}"

@@ -1,22 +1,28 @@
 title: A node's certificate is not valid for connections to other nodes
-severity: error
+severity: warning
 blocks: [promotion]
 applies: ">=6.0"
 key: [node]
 subjects: [node]
+optional: [member, sentinel]
 sql: |
   SELECT c.node AS node, MIN(s.name) AS setting,
     (SELECT f.value FROM config AS f
-      WHERE f.name = 'tls-cert-file' AND f.node = c.node AND f.origin = 'live') AS cert_file
+      WHERE f.name = 'tls-cert-file' AND f.node = c.node AND f.origin = 'live') AS cert_file,
+    -- Without a cluster or Sentinels, a master connects to no other server until an operator demotes it.
+    IIF(n.cluster_enabled = 0 AND m.master IS NULL AND NOT EXISTS (SELECT 1 FROM sentinel AS t), NULL, 'error')
+      AS severity
   FROM certificate AS c
   JOIN node AS n ON n.node = c.node
+  LEFT JOIN member AS m ON m.node = c.node
   JOIN config AS s ON s.node = c.node AND s.origin = 'live' AND s.value = 'yes'
     AND (s.name = 'tls-cluster' AND n.cluster_enabled = 1 OR s.name = 'tls-replication')
   WHERE c.client_auth = 0 AND NOT EXISTS (
     SELECT 1 FROM config AS o
-    WHERE o.node = c.node AND o.origin = 'live' AND (o.name = 'tls-client-cert-file' AND o.value <> ''
-      -- With "tls-auth-clients no", replication needs no client certificate, but the cluster bus still requires one.
-      OR o.name = 'tls-auth-clients' AND o.value = 'no' AND s.name = 'tls-replication')
+    WHERE o.origin = 'live' AND (o.node = c.node AND o.name = 'tls-client-cert-file' AND o.value <> ''
+      -- A master with "tls-auth-clients no" needs no client certificate, but the cluster bus still requires one.
+      OR o.node = COALESCE(m.master, c.node) AND o.name = 'tls-auth-clients' AND o.value = 'no'
+        AND s.name = 'tls-replication')
   )
   GROUP BY c.node
 message: "The certificate of {node:node} lacks the extended key usage clientAuth, which {setting} requires"

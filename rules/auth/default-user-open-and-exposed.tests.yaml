@@ -144,3 +144,15 @@ tests:
         - { node: "h:4", master: "198.18.0.1:8886" }
         - { node: "h:5", master: "10.0.0.1:8886" }
     expect: [{ case: follows_stranger, node: "h:1", peer: "198.18.0.1:8886" }]
+  - name: a scan as another user sees that the default user is open
+    given:
+      node: [{ node: "h:1", state: answered }]
+      placement: [{ node: "h:1", loopback: 0 }]
+      acl_user: [{ node: "h:1", origin: live, user: default, is_on: 1, nopass: 1, dangerous: 1 }]
+    expect: [{ node: "h:1" }]
+  - name: client certificates replace the password
+    given:
+      node: [{ node: "h:1", state: answered, auth_required: 0, tls_port: 1 }]
+      placement: [{ node: "h:1", loopback: 0 }]
+      config: [{ node: "h:1", name: tls-auth-clients, value: "yes", origin: live }]
+    expect: []

@@ -5,12 +5,18 @@ replaces: [auth/protected-mode-off-no-auth]
 proved_by_files: true
 key: [node]
 subjects: [node]
-optional: [acl_password, config_file]
+optional: [acl_password, acl_user, config, config_file]
 sql: |
   SELECT n.node AS node, n.host AS host
   FROM node AS n
   JOIN placement AS p ON p.node = n.node AND p.loopback = 0
-  WHERE n.state = 'answered' AND n.auth_required = 0
+  -- A scan with --user does not test the default user, but ACL LIST shows that user.
+  LEFT JOIN acl_user AS u ON u.node = n.node AND u.user = 'default' AND u.origin = 'live'
+  WHERE n.state = 'answered'
+    AND COALESCE(n.auth_required = 0, u.is_on AND u.nopass AND u.dangerous)
+    -- A server with only a TLS port requires a client certificate, unless tls-auth-clients allows other clients.
+    AND NOT (n.plain_port IS NULL AND n.tls_port IS NOT NULL AND n.node IN (
+      SELECT c.node FROM config AS c WHERE c.name = 'tls-auth-clients' AND c.origin = 'live' AND c.value = 'yes'))
     -- A config file without a password does not expose the server if bind or protected mode blocks remote clients.
     AND NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node = n.node AND n.origin = 'predicted'
       AND f.remote_access IN ('loopback', 'protected', 'protected_since_7'))
@@ -49,7 +55,7 @@ fix:
       - on: all.servers
         set: requirepass {NEW_PASSWORD}
       - text: The Sentinels need the same password, or they will consider the servers down.
-        if: [in files, node.group]
+        if: [in files, node.sentinels]
         on: node.sentinels
         config: sentinel auth-pass {node.group} {NEW_PASSWORD}
 cases:
@@ -64,6 +70,8 @@ cases:
       WHERE n.state = 'answered' AND n.auth_required = 0
         AND n.node NOT IN (SELECT p.node FROM acl_password AS p WHERE p.user = 'default' AND p.origin = 'live')
         AND NOT binds_only_loopback(b.value)
+        AND NOT (n.plain_port IS NULL AND n.tls_port IS NOT NULL AND n.node IN (
+          SELECT c.node FROM config AS c WHERE c.name = 'tls-auth-clients' AND c.origin = 'live' AND c.value = 'yes'))
     message: >-
       {node:node} accepts network connections (bind is "{bind}") with no password and with protected mode disabled
     evidence:
@@ -85,7 +93,7 @@ cases:
           - on: all.servers
             set: requirepass {NEW_PASSWORD}
           - text: The Sentinels need the same password, or they will consider the servers down.
-            if: [in files, node.group]
+            if: [in files, node.sentinels]
             on: node.sentinels
             config: sentinel auth-pass {node.group} {NEW_PASSWORD}
           - text: Turn protected-mode back on only after the password is set. Without a password, protected mode rejects
@@ -107,7 +115,7 @@ cases:
           - text: If an attacker has reconfigured the server, treat the host or container as compromised, and restore
               the data from a backup.
   follows_stranger:
-    title: A server was told to replicate from a public internet address
+    title: An open server tries to replicate from a public internet address
     severity: critical
     harm: now
     client_effect: writes_fail
@@ -119,7 +127,7 @@ cases:
       FROM replica_link AS l
       JOIN node AS n ON n.node = l.node AND n.origin = 'observed' AND n.auth_required = 0
       WHERE is_public_address(l.master) AND l.master NOT IN (SELECT m.node FROM node AS m)
-    message: "{node:node} has no password, and a client told it to replicate from {peer}, a public internet address"
+    message: "{node:node} has no password, and is configured to replicate from {peer}, a public internet address"
     impact: "The server rejects writes, and the remote master can replace all of its data."
     evidence:
       - { node: node, info: master_host }
@@ -129,7 +137,8 @@ cases:
       - advice:
           - text: If that address is not yours, an attacker has reconfigured the server. Don't connect to the address.
               Close the server's port to untrusted hosts.
-          - text: Stop the replication. If the server was a replica before, point it at its own master instead.
+          - text: If an attacker set the address, stop the replication. If the server was a replica before, point it at
+              its own master instead.
             run: REPLICAOF NO ONE
           - text: Set a password, treat the host or container as compromised, and check the data against a backup.
   in_files:

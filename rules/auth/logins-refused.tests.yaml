@@ -261,3 +261,13 @@ tests:
         - { client_host: c, server: "h:1", kind: resp, sent_password: 0, replies: 1, errors: 0 }
         - { client_host: c, server: "h:1", kind: replication, sent_password: 1, replies: 5, errors: 0 }
     expect: [{ case: wrong_password, connections: 1 }]
+  - name: a first scan has no rate yet, and sees rejected application commands
+    given:
+      counter: [{ node: "h:1", name: errorstat_NOAUTH, total: 900, increase: 0, trend: recent }]
+      command_stat: [{ node: "h:1", command: get, rejected: 900 }]
+    expect: [{ case: unmeasured, node: "h:1", total: 900 }]
+  - name: only a health check was rejected
+    given:
+      counter: [{ node: "h:1", name: errorstat_NOAUTH, total: 900, increase: 0, trend: recent }]
+      command_stat: [{ node: "h:1", command: ping, rejected: 900 }]
+    expect: []

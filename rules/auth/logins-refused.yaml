@@ -17,7 +17,9 @@ sql: |
       -- These commands usually come from replicas, Sentinels or monitoring tools rather than from applications.
       TOTAL(r.difference * (r.name GLOB 'cmdrejected_*' AND SUBSTR(r.name, 13) IN (
         'ping', 'info', 'role', 'replconf', 'psync', 'sync', 'publish', 'subscribe', 'cluster|nodes', 'cluster|info',
-        'cluster|myid', 'cluster', 'config|get', 'config', 'time'))) AS others
+        'cluster|myid', 'cluster', 'config|get', 'config', 'time',
+        -- Some libraries send these before AUTH, and ignore the errors.
+        'client', 'client|setinfo', 'client|setname'))) AS others
     FROM rate AS r
     WHERE r.window_ms >= 1000
     GROUP BY r.node
@@ -82,6 +84,23 @@ fix:
       - if: not in container
         rcdoctor: scan {node} --capture 5s
 cases:
+  # A scan reads the counters only milliseconds apart. This case requests the second check, which takes two seconds.
+  unmeasured:
+    title: A server has rejected many requests that had no password
+    severity: notice
+    client_effect: none
+    blocks: []
+    breaks: []
+    confirm: 2s
+    sql: |
+      SELECT c.node AS node, 'no_password' AS why, c.total AS total
+      FROM counter AS c
+      WHERE c.name = 'errorstat_NOAUTH' AND c.total >= 50 AND c.increase IS NOT NULL AND c.trend <> 'unmeasured'
+        AND NOT EXISTS (SELECT 1 FROM rate AS r WHERE r.node = c.node AND r.window_ms >= 1000)
+        AND EXISTS (SELECT 1 FROM command_stat AS s
+          WHERE s.node = c.node AND s.rejected >= 10 AND s.command NOT IN ('ping', 'info'))
+    message: "{node:node} has rejected {total:plural(request)} with NOAUTH since its start"
+    impact: "A client may still be unable to run commands."
   acl_log:
     blocks: []
     title: A client repeatedly fails to authenticate

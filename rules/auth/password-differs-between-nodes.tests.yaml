@@ -20,21 +20,15 @@ tests:
     given:
       authentication:
         - { origin: clients, target: a, purpose: client, variant: running, result: wrong_password }
-        - { origin: clients, target: b, purpose: client, variant: running, result: wrong_password }
-        - { origin: clients, target: c, purpose: client, variant: running, result: wrong_password }
         - { origin: clients, target: d, purpose: client, variant: running, result: wrong_password }
-      member: [{ node: a, master: m }, { node: b }, { node: c }, { node: d, master: monitored }]
+      member: [{ node: a, master: m }, { node: d, master: monitored }]
       node:
-        - { node: a, origin: predicted, cluster_enabled: 0 }
-        - { node: b, origin: predicted, cluster_enabled: 1 }
-        - { node: c, origin: observed, cluster_enabled: 0 }
-        - { node: d, origin: predicted, cluster_enabled: 0 }
+        - { node: a, origin: predicted, state: answered, cluster_enabled: 0 }
+        - { node: d, origin: predicted, state: answered, cluster_enabled: 0 }
       sentinel_monitor: [{ node: s, master: monitored }]
     expect:
-      - { node: a, severity: warning }
-      - { node: b, severity: null }
-      - { node: c, severity: null }
-      - { node: d, severity: null }
+      - { node: a, severity: null, case: unmanaged }
+      - { node: d, severity: critical }
   - name: a user line overrides requirepass on one node, and repeats it on another
     given:
       authentication:
@@ -63,8 +57,8 @@ tests:
     given:
       member: [{ node: a, role: replica }, { node: b, role: master }]
       node:
-        - { node: a, state: no_password, auth_required: 1, cluster_enabled: 0 }
-        - { node: b, state: answered, auth_required: 0, cluster_enabled: 0 }
+        - { node: a, state: no_password, auth_required: 1, cluster_enabled: 1 }
+        - { node: b, state: answered, auth_required: 0, cluster_enabled: 1 }
     expect: [{ node: a, how: refused, case: only_here }]
   - name: every node requires a password, and none was given
     given:

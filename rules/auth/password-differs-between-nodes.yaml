@@ -1,28 +1,27 @@
 title: A node has a different password than the other nodes
-severity: critical
+severity: warning
 fix_kind: repair
 blocks: [promotion]
 proved_by_files: true
 key: [node]
 subjects: [node]
-optional: [acl_password]
+optional: [acl_password, sentinel_master, sentinel_monitor]
 sql: |
   WITH required AS (
-    SELECT MAX(n.auth_required) AS by_some, MIN(n.auth_required) AS by_all
+    SELECT MAX(n.auth_required) AS by_some, MIN(n.auth_required) AS by_all, MAX(n.cluster_enabled) = 0 AS is_standalone
     FROM node AS n
     -- Compare only masters and replicas, because Sentinels have separate passwords.
     JOIN member AS m ON m.node = n.node
     WHERE n.state = 'answered'
-  )
+  ),
+  monitored AS (SELECT s.master AS master FROM sentinel_master AS s UNION SELECT s.master FROM sentinel_monitor AS s)
   SELECT m.node AS node, m.role AS role,
     IIF(n.state IN ('wrong_password', 'no_password'), 'refused', 'other_password') AS how,
     IIF(n.state IN ('wrong_password', 'no_password'), n.detail, NULL) AS answer,
-    -- Without cluster mode or Sentinel, clients are never redirected to another server.
-    -- Different passwords in such config files are therefore a warning rather than an error.
-    IIF(n.origin = 'predicted' AND n.cluster_enabled = 0
-      AND NOT EXISTS (SELECT 1 FROM sentinel_monitor AS s WHERE s.master IN (m.node, m.master)),
-      'warning', NULL) AS severity,
-    CASE WHEN 'no_password' IN (n.state, a.result) THEN 'only_here'
+    -- Without cluster mode or Sentinel, clients are never redirected, so a replica may have its own password.
+    IIF(o.is_standalone AND COALESCE(m.master, m.node) NOT IN monitored, NULL, 'critical') AS severity,
+    CASE WHEN o.is_standalone AND COALESCE(m.master, m.node) NOT IN monitored THEN 'unmanaged'
+      WHEN 'no_password' IN (n.state, a.result) THEN 'only_here'
       -- Detect a "user default" line that overrides requirepass with a different password.
       WHEN EXISTS (
         SELECT 1 FROM secret AS w JOIN acl_password AS p ON p.node = w.node AND p.origin = w.origin
@@ -36,8 +35,7 @@ sql: |
   WHERE a.result IN ('no_password', 'wrong_password')
     -- Independent masters may have different passwords on purpose, so skip deployments with several such masters.
     OR (n.state = 'wrong_password' AND o.by_some = 1 OR n.state = 'no_password' AND o.by_all = 0)
-      AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master'
-        WHERE g.cluster_enabled = 0) < 2
+      AND (o.is_standalone IS NOT 1 OR (SELECT COUNT(*) FROM member AS t WHERE t.role = 'master') < 2)
 message: "{node:node} does not accept the same password as the other nodes"
 impact: >-
   Clients fail when they are redirected to or from this node. Replication between this node and the others will fail at
@@ -101,10 +99,15 @@ fix:
       - on: all.servers
         set: requirepass {NEW_PASSWORD}
       - text: The Sentinels need the same password, or they will consider the servers down.
-        if: [in files, how = other_password, node.group]
+        if: [in files, how = other_password, node.sentinels]
         on: node.sentinels
         config: sentinel auth-pass {node.group} {NEW_PASSWORD}
 cases:
+  unmanaged:
+    fix_kind: choice
+    explains: []
+    breaks: []
+    impact: "This matters only if the same clients use both servers, for example after a manual failover."
   only_here:
     message: "{node:node} requires a password, but other nodes do not"
   user_line:

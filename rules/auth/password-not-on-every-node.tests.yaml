@@ -16,7 +16,7 @@ tests:
       member: [{ node: a }, { node: b }, { node: c }]
       node: [{ node: a }, { node: b }, { node: c }]
     expect: []
-  - name: in files, only a replica that nothing promotes is a warning
+  - name: only a replica that nothing promotes is a warning
     given:
       authentication:
         - { origin: clients, target: a, purpose: client, variant: running, result: no_password_wanted }
@@ -31,7 +31,7 @@ tests:
         - { node: d, origin: predicted, cluster_enabled: 0 }
       sentinel_monitor: [{ node: s, master: monitored }]
     expect:
-      - { node: a, severity: warning }
-      - { node: b, severity: null }
+      - { node: a, severity: null }
+      - { node: b, severity: error }
       - { node: c, severity: null }
-      - { node: d, severity: null }
+      - { node: d, severity: error }

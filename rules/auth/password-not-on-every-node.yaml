@@ -1,18 +1,19 @@
 title: A node has no password while the others have one
-severity: error
+severity: warning
 fix_kind: repair
 blocks: [promotion]
 proved_by_files: true
 key: [node]
 subjects: [node, master]
-optional: [sentinel_monitor]
+optional: [sentinel_master, sentinel_monitor]
 sql: |
+  WITH monitored AS (
+    SELECT s.master AS master FROM sentinel_master AS s UNION SELECT s.master FROM sentinel_monitor AS s
+  )
   SELECT m.node AS node, m.master AS master, m.role AS role,
     -- Different password settings break clients that are redirected between servers. Plain replication
-    -- redirects no clients, so a difference between its config files is only a warning.
-    IIF(n.origin = 'predicted' AND n.cluster_enabled = 0
-      AND NOT EXISTS (SELECT 1 FROM sentinel_monitor AS s WHERE s.master IN (m.node, m.master)),
-      'warning', NULL) AS severity
+    -- redirects no clients.
+    IIF(n.cluster_enabled = 0 AND COALESCE(m.master, m.node) NOT IN monitored, NULL, 'error') AS severity
   FROM member AS m
   JOIN node AS n ON n.node = m.node
   JOIN authentication AS a ON a.target = m.node AND a.purpose = 'client' AND a.variant = 'running'

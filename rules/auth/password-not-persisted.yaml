@@ -22,7 +22,9 @@ sql: |
     -- The config file is therefore correct if it has the password that the server really accepts.
     AND (d.name = 'requirepass' AND (d.node, written.value_no) IN accepted
       AND (d.node, live.value_no) NOT IN accepted) IS NOT TRUE
-message: "{name} is set on {node:node} but not in its config file, so the setting will be lost at the next restart"
+message: >-
+  {name} is set on {node:node} but not in its config file, so the setting will be lost at the next restart, unless it is
+  passed on the command line
 impact: >-
   After a restart, clients or replicas may be locked out, or the server may be open to anyone. Replication can stop
   silently.

@@ -112,4 +112,4 @@ tests:
       config: [{ node: "h:1", name: protected-mode, value: "yes", origin: live }]
       client_load: [{ node: "h:1", connected: 1, limit_clients: 99 }]
       counter: [{ node: "h:1", name: rejected_connections, total: 50, trend: recent }]
-    expect: [{ node: "h:1", severity: warning }]
+    expect: [{ node: "h:1", case: rejections, severity: notice }]

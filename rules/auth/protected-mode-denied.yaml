@@ -13,22 +13,14 @@ sql: |
     IIF(s.peer IS NOT NULL OR m.node IS NULL AND n.seed = 0
       AND EXISTS (SELECT 1 FROM node AS o WHERE o.cluster_enabled = 0), 'sentinel', NULL) AS "case",
     MIN(c.origin) AS refused,
-    MIN(c.source) AS source, IIF(n.state = 'protected', n.node, NULL) AS refuses_us,
-    MIN(i.total) AS rejected,
-    IIF(n.state = 'protected' OR COUNT(c.target) > 0 OR MIN(i.trend) = 'growing', NULL, 'warning') AS severity
+    MIN(c.source) AS source, IIF(n.state = 'protected', n.node, NULL) AS refuses_us
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN sentinel_peer AS s ON s.peer = n.node
   LEFT JOIN sentinel_master AS w ON w.node = s.node AND w.name = s.name
   -- Protected mode accepts local connections, so a node may accept rcdoctor but still refuse its remote replicas.
   LEFT JOIN broken_connection AS c ON c.target = n.node AND c.purpose = 'replication' AND c.result = 'protected'
-  -- Both protected mode and maxclients increase rejected_connections.
-  -- If a node is far below maxclients, frequent rejections therefore point to protected mode.
-  LEFT JOIN config AS p ON p.node = n.node AND p.name = 'protected-mode' AND p.value = 'yes' AND p.origin = 'live'
-  LEFT JOIN client_load AS l ON l.node = n.node AND l.connected * 2 < l.limit_clients
-  LEFT JOIN counter AS i ON i.node = p.node AND i.node = l.node AND i.name = 'rejected_connections'
-    AND i.total >= 5 AND i.trend <> 'past' AND n.auth_required = 0
-  WHERE n.state = 'protected' OR c.target IS NOT NULL OR i.node IS NOT NULL
+  WHERE n.state = 'protected' OR c.target IS NOT NULL
   GROUP BY n.node
 message: "{node:node} runs in protected mode and refuses connections from other hosts"
 impact: Clients and replicas on other hosts cannot connect.{#cluster} The cluster bus is not affected.{/cluster}
@@ -42,7 +34,6 @@ breaks: [replication, commands, sessions]
 evidence:
   - { source: "{refuses_us:node}", text: "DENIED: running in protected mode" }
   - { source: "{source}", text: "{refused} gets DENIED: running in protected mode" }
-  - { source: "{node:node} INFO stats, well below maxclients", text: "rejected_connections:{rejected}" }
 falsepositives:
   - "The node is for clients on its own host only."
   - "A config file without protected-mode is used with an official container image, in which the default is no."
@@ -69,10 +60,33 @@ fix:
       - on: all.servers
         set: requirepass {NEW_PASSWORD}
       - text: The Sentinels need the same password, or they will consider the servers down.
-        if: [in files, node.group]
+        if: [in files, node.sentinels]
         on: node.sentinels
         config: sentinel auth-pass {node.group} {NEW_PASSWORD}
 cases:
+  rejections:
+    title: A node in protected mode rejects connections
+    severity: warning
+    client_effect: none
+    sql: |
+      SELECT n.node AS node, i.total AS rejected, IIF(i.trend = 'growing', NULL, 'notice') AS severity
+      FROM node AS n
+      JOIN config AS p ON p.node = n.node AND p.name = 'protected-mode' AND p.value = 'yes' AND p.origin = 'live'
+      JOIN counter AS i ON i.node = n.node AND i.name = 'rejected_connections' AND i.total >= 5 AND i.trend <> 'past'
+      -- maxclients also increases this counter.
+      JOIN client_load AS l ON l.node = n.node AND l.connected * 2 < l.limit_clients
+      LEFT JOIN config AS b ON b.node = n.node AND b.name = 'bind' AND b.origin = 'live' AND b.value <> ''
+      -- Before 7.0, any bind address turns protected mode off.
+      WHERE n.auth_required = 0 AND (b.node IS NULL OR n.version_num >= 70000 AND NOT binds_only_loopback(b.value))
+    message: "{node:node} rejects connections, either because of protected mode or because bursts exceed maxclients"
+    impact: "Protected mode rejects all clients and replicas on other hosts."
+    evidence: [{ node: node, info: rejected_connections }, { node: node, config: protected-mode }]
+    fix:
+      - advice:
+          - text: Run this on a client's host. The reply is DENIED if protected mode is the cause.
+            run: PING
+          - text: In that case, save a password in a file (PASSWORD_FILE), and set it on the servers and their clients.
+            rcdoctor: password {node} --new-password-file {PASSWORD_FILE}
   sentinel:
     title: A Sentinel in protected mode refuses remote connections
     subjects: { node: node, master: shard }

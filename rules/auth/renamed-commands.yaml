@@ -4,7 +4,8 @@ harm: later
 key: [node, what]
 subjects: [node]
 sql: |
-  SELECT c.node AS node, c.collector AS what, c.detail AS detail
+  SELECT c.node AS node, c.collector AS what, c.detail AS detail,
+    IIF(c.collector LIKE 'CLUSTER%', NULL, 'notice') AS severity
   FROM collection AS c
   LEFT JOIN node AS n ON n.node = c.node
   -- Skip cloud services, because their customers cannot enable the commands that the provider has disabled.
@@ -13,10 +14,11 @@ sql: |
     AND n.cluster_enabled IS NOT 0
 message: "The command {what} is renamed or disabled on {node:node}"
 impact: >-
-  Tools such as redis-cli --cluster and rcdoctor cannot inspect or repair the node.
+  rcdoctor skips the checks and repairs that need this command. Without CLUSTER, cluster clients and redis-cli --cluster
+  fail too.
 explain: |
   rename-command in the config file gives a command another name or disables it. It was used to restrict dangerous
-  commands before ACLs were introduced in 6.0. A renamed CLUSTER or CONFIG breaks every tool that manages the cluster.
+  commands before ACLs were introduced in 6.0. A renamed CLUSTER breaks every tool that manages the cluster.
   For example, redis-cli --cluster check reports the node as "not available" and its slots as "not covered".
   ACLs provide the same protection without renaming. Apply -@dangerous to the application's user, and give tools a
   separate user with the permissions that they need.

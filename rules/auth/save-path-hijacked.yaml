@@ -8,7 +8,9 @@ sql: |
   FROM config AS d
   JOIN config AS f ON f.name = 'dbfilename' AND f.node = d.node AND f.origin = d.origin
   WHERE d.name = 'dir' AND (d.value GLOB '/var/spool/cron*' OR d.value GLOB '/etc/cron*' OR d.value GLOB '*/.ssh*'
-    OR f.value IN ('crontab', 'authorized_keys') OR f.value GLOB '*.so' OR f.value GLOB '*.php')
+    OR d.value GLOB '/etc/profile.d*' OR d.value = '/etc' AND f.value NOT GLOB '*.rdb'
+    OR f.value IN ('crontab', 'authorized_keys') OR f.value GLOB '*.s[oh]' OR f.value GLOB '*.php'
+    OR f.value GLOB '*.jsp')
 message: "{node:node} is configured to save its RDB file as {path}. An attacker is trying to compromise the host"
 impact: "The next successful save installs the attacker's cron job, SSH key, module or script."
 explain: |

@@ -46,28 +46,22 @@ certificate-lacks-name:
     - "从 7.0 起，也可以为每个节点设置其证书所涵盖的 cluster-announce-hostname，然后在所有节点上把 \
       cluster-preferred-endpoint-type 改为 hostname。"
 dangerous-commands-open:
-  title: 客户端可以执行超出数据范围的命令
-  message: "{node:node}：{kind}使客户端可以执行危险命令：{what}"
-  impact: 被盗用或写错的客户端可以让服务器崩溃、加载代码或删光数据。
-  words:
-    kind:
-      setting: 配置项
-      user: 用户权限
-  explain: "@dangerous 类别包含应用用不到的命令：CONFIG、DEBUG、FLUSHALL、KEYS、MODULE、SHUTDOWN 等。\
-    enable-debug-command 和 enable-module-command 会把其中最危险的两个开放给所有客户端（7.0 起默认关闭），拥有 +@all 的\
-    用户则可以执行其余的全部命令。应用的用户只应拥有应用所调用的命令，并加上 -@dangerous。"
+  title: 远程客户端可以使用 DEBUG 或 MODULE 命令
+  message: "{node:node} 的 {what} 为 yes"
+  impact: 任何有权执行该命令的客户端都能让服务器崩溃，或向其中加载代码。
+  explain: "从 7.0 起，DEBUG 和 MODULE 默认被禁用，因为攻击者可以借助它们控制主机。取值 local 只对来自服务器本机的连\
+    接启用它们。"
   fix:
-    - 确认该用户不需要 @dangerous 类别中的命令，其中包括 INFO、KEYS、SORT 以及从节点使用的命令。然后收回该类别的权限。
     - 在配置文件中关闭该设置，因为它无法在运行时修改。
     - 然后逐个重启节点，先重启从节点。每次重启前，先确认该节点可以安全停止。
 default-user-open-and-exposed:
   title: 网络上的任何人都可以执行命令
   message: "{node:node} 不需要密码就接受来自网络的命令"
   impact: 能连到这个地址的人可以读取和删除一切、修改配置，并以服务器用户的身份写文件。
-  explain: "default 用户没有密码，而节点监听着其他主机能够访问的地址。攻击者会扫描整个网段寻找这样的服务器：用 CONFIG \
-    SET dir 加 SAVE，或者加载一个模块，就能在主机上得到 shell。protected-mode 只保护既没有 bind 也没有密码的服务器。常\
-    常有人为了让从节点或容器连上来而关闭它；有了密码之后它不起作用，可以保持开启。顺序很重要：先给所有节点设置 \
-    masterauth，再设置 requirepass，否则从节点就会失去主节点。"
+  explain: "default 用户没有密码，而节点监听着其他主机能够访问的地址。攻击者会扫描整个网段寻找这样的服务器：用 \
+    CONFIG SET dir 加 SAVE，或者加载一个模块，就能在主机上得到 shell。protected-mode 只保护既没有 bind 也没有密码的\
+    服务器。常常有人为了让从节点或容器连上来而关闭它；有了密码之后它不起作用，可以保持开启。顺序很重要：先给所有节点\
+    设置 masterauth，再设置 requirepass，否则从节点就会失去主节点。"
   fix:
     - 把密码写入文件 PASSWORD_FILE，然后在所有服务器、从节点和 Sentinel 上设置它。
     - 在所有服务器的这两项设置中使用同一个密码 NEW_PASSWORD，并把它配置给客户端。
@@ -75,7 +69,7 @@ default-user-open-and-exposed:
   cases:
     sentinel_file:
       title: Sentinel 无需密码即可接受来自网络的命令
-      message: "Sentinel {node:node} 没有密码，且保护模式已关闭"
+      message: Sentinel {node:node} 没有密码，且保护模式已关闭
       impact: 任何能连接其端口的人都可以强制故障转移，或把客户端引向别的服务器。
       fix:
         - 先为客户端配置 Sentinel 密码 SENTINEL_PASSWORD，然后在每个 Sentinel 的配置文件中加入相同的一行。
@@ -90,27 +84,27 @@ default-user-open-and-exposed:
     reported:
       title: 服务器跟随了互联网上的主节点
       message: "{node:node} 试图从互联网上的地址 {peer} 复制数据"
-      impact: "它拒绝写入，那个主节点可以替换它的全部数据。"
+      impact: 它拒绝写入，那个主节点可以替换它的全部数据。
       fix:
         - 如果该地址不属于你，说明攻击者修改了服务器的配置。对不受信任的主机关闭端口，并设置密码。
         - 在这种情况下，应把主机或容器视为已被入侵，并从备份恢复数据。
     follows_stranger:
-      title: 服务器被指示从互联网上的地址复制数据
-      message: "{node:node} 没有密码，有客户端指示它从互联网上的地址 {peer} 复制数据"
-      impact: "它拒绝写入，那个主节点可以替换它的全部数据。"
+      title: 没有密码的服务器试图从互联网上的地址复制数据
+      message: "{node:node} 没有密码，且被配置为从互联网上的地址 {peer} 复制数据"
+      impact: 它拒绝写入，那个主节点可以替换它的全部数据。
       fix:
         - 如果该地址不属于你，说明攻击者修改了服务器的配置。不要连接该地址。对不受信任的主机关闭服务器的端口。
-        - 停止复制。如果该服务器原本是从节点，则改为让它指向自己的主节点。
+        - 如果该地址是攻击者设置的，请停止复制。如果该服务器原本是从节点，则改为让它指向自己的主节点。
         - 设置密码，把主机或容器视为已被入侵，并对照备份检查数据。
 known-cve-version:
   title: 服务器版本存在已知漏洞，用户可借此执行任意代码
   message: "{flavour} {version}：{cve}，{fixed} 已修复"
-  impact: "凡是能连接服务器的人，都有可能以服务器用户的身份运行程序。"
+  impact: 该版本缺少安全修复。取决于所用的功能，客户端可能借此执行代码。
   explain: "该发现列出的是最新的漏洞。Redis 的 CVE-2026-81934 是 TLS 连接处理中的释放后使用问题；Valkey 的 \
     CVE-2026-63639 位于流的加载过程，GHSA-fq2f-crmw-q97r 位于 Lua 调试器。更旧的版本漏洞更多，例如 CVE-2026-56684、\
-    -23479、-25243、-23631、-21863 和 CVE-2025-49844。Redis 7.0 和 8.0 已不再发布新版本。发行版修复漏洞时不会更改版本\
-    号。rcdoctor 会读取本机（使用 --ssh 时还包括其他主机）软件包的变更日志（dpkg、rpm），如果运行中的服务器已包含修\
-    复，则不会报告。"
+    -23479、-25243、-23631、-21863 和 CVE-2025-49844。Redis 7.0 和 8.0 已不再发布新版本。发行版修复漏洞时不会更改版\
+    本号。rcdoctor 会读取本机（使用 --ssh 时还包括其他主机）软件包的变更日志（dpkg、rpm），如果运行中的服务器已包含\
+    修复，则不会报告。"
   fix:
     - 规划升级到 {flavour} {fixed} 或更高版本。
     - 如果服务器来自发行版的软件包，检查该软件包是否已包含向后移植的修复。
@@ -118,17 +112,17 @@ password-differs-between-nodes:
   title: 某个节点的密码与其他节点不同
   message: "{node:node} 接受的密码与其他节点不同"
   impact: 客户端一旦被重定向到这个节点或离开这个节点就会失败；它与其他节点之间的复制在下次重连时会断开。
-  explain: "每个节点各自保存密码：CONFIG SET requirepass 只改变一个节点，而不是整个集群。集群的客户端在节点之间被重定\
-    向，到处使用同一个密码认证，所以只要有一个节点不同，访问它那部分槽就会失败。从节点用同一个 masterauth 向主节点认\
-    证，它必须对每个节点都有效。集群总线不使用密码，所以该节点仍然在线，CLUSTER NODES 看起来也正常。其他工具会说它已下\
-    线，或者说它的槽无人负责。这不对；如果据此“修复”，把它的槽交给其他主节点，就会丢失它的数据。手动查看：用平常的密码\
-    执行 redis-cli，其他节点应答 PONG，这里应答 WRONGPASS、“invalid password” 或 NOAUTH。"
+  explain: "每个节点各自保存密码：CONFIG SET requirepass 只改变一个节点，而不是整个集群。集群的客户端在节点之间被重\
+    定向，到处使用同一个密码认证，所以只要有一个节点不同，访问它那部分槽就会失败。从节点用同一个 masterauth 向主节点\
+    认证，它必须对每个节点都有效。集群总线不使用密码，所以该节点仍然在线，CLUSTER NODES 看起来也正常。其他工具会说它\
+    已下线，或者说它的槽无人负责。这不对；如果据此“修复”，把它的槽交给其他主节点，就会丢失它的数据。手动查看：用平常\
+    的密码执行 redis-cli，其他节点应答 PONG，这里应答 WRONGPASS、“invalid password” 或 NOAUTH。"
   fix:
     - 让所有节点使用相同的密码：先在各处设置 masterauth，再设置 requirepass，然后写入配置文件，最后逐对验证
     - 在此期间不要用其他工具修复槽。它可能认为该节点已丢失并重新分配其槽，导致其中的键丢失。
     - 把该节点接受的密码写入文件 PASSWORD_FILE，并用它规划修复。
-    - "如果没有人知道该密码，更正配置文件中的 requirepass、masterauth 和“user default”行，然后重启节点。未开启持久化的\
-      节点重启后会丢失数据。"
+    - "如果没有人知道该密码，更正配置文件中的 requirepass、masterauth 和“user default”行，然后重启节点。未开启持久化\
+      的节点重启后会丢失数据。"
     - 删除或更正“user default”行，它会在启动时覆盖 requirepass。
     - 把密码写入文件 PASSWORD_FILE，然后在所有服务器、从节点和 Sentinel 上设置它。
     - 在所有服务器的这两项设置中使用同一个密码 NEW_PASSWORD，并把它配置给客户端。
@@ -138,7 +132,9 @@ password-differs-between-nodes:
       message: "{node:node} 要求密码，而其他节点不要求"
     user_line:
       message: "{node:node} 的密码与其他节点不同"
-      cause: "user default 这一行覆盖了它的 requirepass"
+      cause: user default 这一行覆盖了它的 requirepass
+    unmanaged:
+      impact: 只有当同一批客户端同时使用这两台服务器时（例如手动故障转移之后），这才有影响。
 password-not-on-every-node:
   title: 其他节点都有密码，而某个节点没有
   message: "{node:node} 不需要密码就放行所有人，与其他节点不同"
@@ -152,11 +148,11 @@ password-not-on-every-node:
     - 让所有节点使用相同的密码：先在各处设置 masterauth，再设置 requirepass，然后写入配置文件
 password-not-persisted:
   title: 密码与配置文件中的不一致
-  message: "{node:node} 的 {name} 会在下次重启时改变：只有运行中的服务器有密码"
+  message: "{node:node} 设置了 {name}，但配置文件中没有；除非它是通过命令行传入的，否则下次重启就会丢失"
   impact: 重启后客户端或从节点会被拒之门外，或者所有人都被放行；复制会悄悄停止。
-  explain: "CONFIG SET 设置的 requirepass 和 masterauth 只在进程结束之前有效。重启的节点使用配置文件中的密码，其他节点\
-    保持不变，于是整个集群的密码不再一致。手动查看：把运行中节点的 CONFIG GET 与文件中的那一行对比。rcdoctor 只比较两\
-    者，不保存密码。"
+  explain: "CONFIG SET 设置的 requirepass 和 masterauth 只在进程结束之前有效。重启的节点使用配置文件中的密码，其他节\
+    点保持不变，于是整个集群的密码不再一致。手动查看：把运行中节点的 CONFIG GET 与文件中的那一行对比。rcdoctor 只比\
+    较两者，不保存密码。"
   fix:
     - 把密码写入文件
     - 如果运行中的密码是正确的，把它们写入配置文件。这会替换文件中的密码。
@@ -170,9 +166,9 @@ protected-mode-denied:
   title: 某个节点因保护模式而拒绝所有外部连接
   message: "{node:node} 处于保护模式，拒绝来自其他主机的连接"
   impact: 其他主机上的客户端都无法使用它，那里的从节点也无法从它同步{#cluster}，而集群总线仍照常工作{/cluster}。
-  explain: "protected-mode 默认开启：只要服务器既没有 bind 指令，default 用户也没有密码，它就只接受来自本机的连接，对其\
-    他连接一律应答 -DENIED。集群总线不受保护，所以 CLUSTER MEET 能够成功，两边的 CLUSTER NODES 都显示 “connected”，因此\
-    很难发现。正确的做法是设置密码（以及 bind 地址），而不是关闭保护。"
+  explain: "protected-mode 默认开启：只要服务器既没有 bind 指令，default 用户也没有密码，它就只接受来自本机的连接，\
+    对其他连接一律应答 -DENIED。集群总线不受保护，所以 CLUSTER MEET 能够成功，两边的 CLUSTER NODES 都显示 “connected\
+    ”，因此很难发现。正确的做法是设置密码（以及 bind 地址），而不是关闭保护。"
   fix:
     - 通过回环接口设置密码 NEW_PASSWORD，服务器在那里仍接受命令。如果其他节点已有密码，请使用同一个。
     - 所有服务器都能连接后，把该密码写入文件 PASSWORD_FILE，并设置到其他服务器和各个 Sentinel。客户端也需要它。
@@ -181,7 +177,7 @@ protected-mode-denied:
   cases:
     sentinel:
       title: 某个哨兵因保护模式而拒绝外部连接
-      message: "哨兵 {node:node} 处于保护模式，拒绝来自其他主机的连接"
+      message: 哨兵 {node:node} 处于保护模式，拒绝来自其他主机的连接
       impact: 客户端无法向它询问主节点，其他哨兵也无法在故障转移时得到它的投票。
       fix:
         - "逐个停止 Sentinel，在其配置文件中加入这一行，再启动它。如果不受信任的主机能访问该端口，则改为给所有 \
@@ -195,16 +191,23 @@ protected-mode-denied:
       message: "{node:node} 监听网络地址，且没有密码"
       impact: 从 Redis 7.0 起以及在 Valkey 中，保护模式只接受回环连接；在更旧的版本中，网络上的任何人都能执行命令。
     capture:
-      message: "{node:node} 处于保护模式，拒绝了 {connections:number} 个连接，首次是第 {first_frame} 帧中来自 {client} \
-        的连接"
+      message: "{node:node} 处于保护模式，拒绝了 {connections:number} 个连接，首次是第 {first_frame} 帧中来自 \
+        {client} 的连接"
+    rejections:
+      title: 处于保护模式的节点在拒绝连接
+      message: "{node:node} 在拒绝连接，原因是保护模式，或者突发连接超过了 maxclients"
+      impact: 保护模式会拒绝其他主机上的所有客户端和从节点。
+      fix:
+        - 在客户端所在主机上执行以下命令。如果原因是保护模式，应答为 DENIED。
+        - 如果是这样，请把密码写入文件 PASSWORD_FILE，并在服务器及其客户端上设置它。
 renamed-commands:
   title: 诊断工具或集群自带工具需要的命令被改名或禁用
   message: "{node:node} 不认识 {what}，而它的版本本应支持"
-  impact: redis-cli --cluster、运维人员和本诊断工具都无法查看或修复这个节点；有的工具会把它报为缺失。
-  explain: "配置文件中的 rename-command 可以给命令改名，或者禁用它。在用户有了各自的权限（ACL，6.0 起）之前，人们用它来\
-    保护危险命令。CLUSTER 或 CONFIG 一旦改名，所有维护集群的工具都无法工作：redis-cli --cluster check 会说这样的节点 “\
-    not available”，它的槽 “not covered”。有了 ACL，不改名也能得到同样的保护：给应用的用户加上 -@dangerous，另外保留一\
-    个拥有必要权限的用户给工具使用。"
+  impact: rcdoctor 会跳过需要该命令的检查和修复。如果缺少的是 CLUSTER，集群客户端和 redis-cli --cluster 也会失败。
+  explain: "配置文件中的 rename-command 可以给命令改名，或者禁用它。在用户有了各自的权限（ACL，6.0 起）之前，人们用\
+    它来保护危险命令。CLUSTER 或 CONFIG 一旦改名，所有维护集群的工具都无法工作：redis-cli --cluster check 会说这样的\
+    节点 “not available”，它的槽 “not covered”。有了 ACL，不改名也能得到同样的保护：给应用的用户加上 -@dangerous，另\
+    外保留一个拥有必要权限的用户给工具使用。"
   fix:
     - 改用 ACL 规则 -@dangerous（6.0+）限制应用的用户，并从配置文件中删除 rename-command 行。
     - 然后逐个重启节点，先重启从节点。每次重启前，先确认该节点可以安全停止。
@@ -229,22 +232,30 @@ tls-certificate-expiring:
         - 更新 {cert_file} 中的证书；如果不再使用，请将其删除。然后重新设置路径以重新加载文件。
 tls-mismatch:
   title: 节点之间有的使用 TLS，有的不使用
-  message: "{node:node} 的 {name} 为 {value}，{nodes:number} 个节点为 {usual}"
+  message: "{node:node} 的 {name} 为 {value}，而其他多数节点为 {usual}"
   impact: 这个节点在该通道上无法与其他节点通信：现有连接一旦断开，就再也连不上。
-  explain: "tls-cluster 决定集群总线是否使用 TLS，tls-replication 决定从节点是否用 TLS 连接主节点。两者都没有协商过程：\
-    在同一通道上，使用 TLS 的节点与不使用的节点无法通信。修改之前建立的连接会继续存在，所以要到下一次重启或网络抖动时才\
-    会断开。CLUSTER SLOTS 还会根据这一设置告诉客户端相应的端口：设置错误的节点会宣告端口 0 或非 TLS 端口，使用 TLS 的客\
-    户端就连不上。"
+  explain: "tls-cluster 决定集群总线是否使用 TLS，tls-replication 决定从节点是否用 TLS 连接主节点。两者都没有协商过\
+    程：在同一通道上，使用 TLS 的节点与不使用的节点无法通信。修改之前建立的连接会继续存在，所以要到下一次重启或网络\
+    抖动时才会断开。CLUSTER SLOTS 还会根据这一设置告诉客户端相应的端口：设置错误的节点会宣告端口 0 或非 TLS 端口，使\
+    用 TLS 的客户端就连不上。"
   fix:
     - 确认该节点已配置 TLS 端口、证书、私钥和 CA。
     - 把该节点设为多数节点使用的值。如果正在迁移到 {name} {value}，则改为修改其余节点。
+    - 然后重启该节点，因为它仍在监听原来的集群总线端口（Redis 7.2.11）。请先确认该节点可以安全停止。
   cases:
     capture:
       message: "{client} 上的节点用 TLS 连接总线端口 {port}，而该端口使用明文：{count:number} 个连接，首次在第 \
         {first_frame} 帧"
-      impact: "这两个节点无法通信，可能互相标记为失效。"
+      impact: 这两个节点无法通信，可能互相标记为失效。
       fix:
         - 在所有节点上把 tls-cluster 设为相同的值。
+    replication:
+      title: 节点的 tls-replication 与其主节点的端口不匹配
+      message: "{node:node} 的 tls-replication 为 {value}，而它当前或将来的主节点要求 {usual}"
+      impact: 除非有代理添加或去除 TLS，否则该节点无法连接那个主节点。
+      fix:
+        - 确认该节点已配置证书、私钥和 CA。
+        - 修改该设置。节点下次连接主节点时会使用新的值。
 tls-refused:
   title: 与某个节点的 TLS 失败，与其他节点则正常
   message: 无法与 {node:node} 建立连接
@@ -268,7 +279,8 @@ tls-refused:
   fix:
     - 让该节点使用与其他节点相同类型的端口：比较它们配置文件中的 port 和 tls-port。
     - 检查握手过程，替换有误的证书、私钥或 CA 文件。轮换 CA 期间，CA 文件需要同时包含新旧两个 CA。
-    - 然后从仍能连接的客户端重新设置 tls-cert-file，服务器会重新加载所有 TLS 文件。如果没有客户端能连接，重启服务器。
+    - "用当前路径执行 CONFIG SET tls-cert-file，服务器会重新加载所有 TLS 文件。即使服务器证书无效，redis-cli \
+      --insecure 也能连接，所以很少需要重启。"
   cases:
     other_port:
       title: 服务器被列出的端口类型与扫描所用的不同
@@ -382,15 +394,15 @@ clients-fail-tls:
         - 在应用切换到 TLS 之前，升级到 7.2 或更高版本，或者以 tls-cluster yes 重启所有节点。
 logins-refused:
   title: 某个客户端或未列出的从节点不断认证失败
-  message: "一个客户端无法向 {node:node} 认证"
+  message: 一个客户端无法向 {node:node} 认证
   cause: "{why}"
   impact: 该客户端无法执行需要认证的命令；如果没有人认识这个客户端，可能是有人在猜密码。
   words:
     why:
-      wrong_masterauth: "它的 masterauth 很可能不对"
-      no_masterauth: "它没有设置 masterauth"
-      wrong_login: "它的密码或用户名不对"
-      no_password: "它没有发送密码"
+      wrong_masterauth: 它的 masterauth 很可能不对
+      no_masterauth: 它没有设置 masterauth
+      wrong_login: 它的密码或用户名不对
+      no_password: 它没有发送密码
       lost_user: 没有这个用户；没有保存的用户在重启后会丢失
       no_user: 没有这个用户
       disabled_user: 该用户已停用
@@ -398,14 +410,14 @@ logins-refused:
       wrong_password: 密码错误
     difference:
       none: ""
-      reconnected: "（重连之后；它之前认证过）"
-      required_only_here: "，而它要求密码，与集群的其他节点不同"
-      accepted_elsewhere: "（集群的其他节点接受两者）"
-      no_user_name: "（其他客户端还发送了用户名，它可能也需要）"
-  explain: "多半是应用的某个实例没有跟上密码的修改，或者它的用户只存在于部分节点，或者用 ACL SETUSER 创建后从未保存。如\
-    果没有人认识这台主机，就是有人在试密码。错误计数也包括完全不发送密码的客户端。只有从节点会发送 REPLCONF，因此它被拒\
-    绝就说明存在 INFO replication 未列出的从节点。ACL LOG（6.0 起）和抓包能指出是哪个客户端。手动查看：比较两次 INFO \
-    errorstats 和 INFO commandstats 的结果，并查看 ACL LOG。"
+      reconnected: （重连之后；它之前认证过）
+      required_only_here: ，而它要求密码，与集群的其他节点不同
+      accepted_elsewhere: （集群的其他节点接受两者）
+      no_user_name: （其他客户端还发送了用户名，它可能也需要）
+  explain: "多半是应用的某个实例没有跟上密码的修改，或者它的用户只存在于部分节点，或者用 ACL SETUSER 创建后从未保存。\
+    如果没有人认识这台主机，就是有人在试密码。错误计数也包括完全不发送密码的客户端。只有从节点会发送 REPLCONF，因此\
+    它被拒绝就说明存在 INFO replication 未列出的从节点。ACL LOG（6.0 起）和抓包能指出是哪个客户端。手动查看：比较两\
+    次 INFO errorstats 和 INFO commandstats 的结果，并查看 ACL LOG。"
   fix:
     - 在 ACL 日志中找到该客户端，并更正它的用户名或密码。
     - 找出客户端的地址，并为它配置密码。在服务器所在主机上以 root 身份抓包即可看到该地址。
@@ -413,7 +425,7 @@ logins-refused:
     acl_log:
       title: 某个客户端不断认证失败
       message: "{client} 以 {user} 向 {node:node} 认证失败，最近一次在 {age_seconds:duration}前：{why}"
-      impact: "已失败 {failures:number} 次：在此期间该客户端无法工作；也可能是有人在试密码。"
+      impact: 已失败 {failures:number} 次：在此期间该客户端无法工作；也可能是有人在试密码。
       fix:
         - 如果不认识 {client}，在防火墙中屏蔽它，不要做其他改动。
         - 用密码 USER_PASSWORD 和键模式 KEY_PATTERN 重新创建该用户。请按该用户原有的权限调整命令和频道权限。
@@ -435,11 +447,15 @@ logins-refused:
         - 把密码写入 {client} 上应用的连接配置，使每个新连接都进行认证。
         - 规划修复，让所有节点使用相同的密码。
     replica:
-      message: "一个从节点无法向 {node:node} 认证"
+      message: 一个从节点无法向 {node:node} 认证
       cause: "{why}"
       impact: 无法认证的从节点复制不到任何数据。
       fix:
         - 加上缺失从节点的主机和端口 REPLICA_ADDRESS 再次扫描，以便比较密码。
+    unmeasured:
+      title: 服务器拒绝了许多没有密码的请求
+      message: "{node:node} 自启动以来以 NOAUTH 拒绝了 {total:number} 个请求"
+      impact: 可能仍有客户端无法执行命令。
 secret-changed:
   title: 各 Pod 使用着同一个 Secret 的不同值
   message: "{new:node} 已使用新密码，而 {old:node} 仍使用旧密码"

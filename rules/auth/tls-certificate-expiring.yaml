@@ -1,11 +1,11 @@
 title: A TLS certificate has expired or expires soon
-severity: error
+severity: warning
 applies: ">=6.0"
 key: [node]
 subjects: [node]
 sql: |
   SELECT c.node AS node, c.days_left AS days_left, c.valid_until AS valid_until,
-    IIF(c.days_left < 0, 'expired', 'expiring') AS how,
+    IIF(c.days_left < 0, 'expired', 'expiring') AS how, IIF(c.days_left < 0, 'error', NULL) AS severity,
     (SELECT f.value FROM config AS f
       WHERE f.name = 'tls-cert-file' AND f.node = c.node AND f.origin = 'live') AS cert_file
   FROM certificate AS c
@@ -22,6 +22,7 @@ words:
 explain: |
   The cluster gives no warning before a certificate expires. Established connections stay open, so the expiration has
   little immediate effect. Failures appear node by node, with each reconnect, restart and failover.
+  rcdoctor checks only the server's own certificate, not the intermediate certificates.
   Since 6.2, a certificate can be replaced without a restart. Install the new files and set the directive again. New
   connections then use the new certificate.
   Valkey 9.1.0 also reports its client certificate and the CA that expires first, in INFO tls. Its automatic reload
@@ -45,7 +46,8 @@ cases:
         VALUES ('server', 'tls-cert-file'), ('client', 'tls-client-cert-file'), ('ca', 'tls-ca-cert-file')
       )
       SELECT i.node AS node, k.setting AS setting, i.field AS field, i.value AS seconds, f.value AS cert_file,
-        IIF(CAST(i.value AS INTEGER) <= 0, 'expired', 'expiring') AS how
+        IIF(CAST(i.value AS INTEGER) <= 0, 'expired', 'expiring') AS how,
+        IIF(CAST(i.value AS INTEGER) <= 0 AND k.name <> 'ca', 'error', NULL) AS severity
       FROM kind AS k
       -- A missing certificate looks expired in INFO tls (0 seconds left).
       -- Only a loaded certificate has a serial number.

@@ -10,7 +10,7 @@ tests:
         - { node: "h:2", name: tls-cluster, value: "yes", origin: live }
         - { node: "h:3", name: tls-cluster, value: "no", origin: live }
         - { node: "h:3", name: tls-replication, value: "no", origin: live }
-    expect: [{ node: "h:3", name: tls-cluster, value: "no", usual: "yes", nodes: 2 }]
+    expect: [{ node: "h:3", name: tls-cluster, value: "no", usual: "yes" }]
   - name: all alike, other settings, files, a node that is down, one that is not a member
     given:
       node:
@@ -90,7 +90,8 @@ tests:
       config:
         - { node: a, name: tls-replication, value: "yes", origin: live }
         - { node: b, name: tls-replication, value: "no", origin: live }
-    expect: [{ node: b }]
+      replica_link: [{ node: a, master: b, status: up }]
+    expect: [{ node: a, usual: "no", case: replication, severity: null }]
   - name: one node runs 7.0
     given:
       node:
@@ -102,4 +103,17 @@ tests:
       config:
         - { node: a, name: tls-replication, value: "yes", origin: live }
         - { node: b, name: tls-replication, value: "no", origin: live }
-    expect: [{ node: b }]
+        - { node: a, name: tls-cluster, value: "yes", origin: live }
+        - { node: b, name: tls-cluster, value: "yes", origin: live }
+      replica_link: [{ node: b, master: a, status: down }]
+    expect: [{ node: b, usual: "yes", case: replication, severity: critical }]
+  - name: outside a cluster, a replica uses the plain-text port of a master that has both ports
+    given:
+      node:
+        - { node: a, state: answered, known_nodes: 2, plain_port: 1, tls_port: 2, cluster_enabled: 0 }
+        - { node: b, state: answered, known_nodes: 2, plain_port: 1, tls_port: 2, cluster_enabled: 0 }
+      config:
+        - { node: a, name: tls-replication, value: "yes", origin: live }
+        - { node: b, name: tls-replication, value: "no", origin: live }
+      replica_link: [{ node: b, master: a, status: up }]
+    expect: []

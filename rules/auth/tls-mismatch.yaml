@@ -1,34 +1,43 @@
 title: Only some nodes use TLS for connections between nodes
-severity: critical
+severity: warning
 blocks: [promotion]
+proved_by_files: true
 applies: ">=6.0"
 replaces: [traffic/bus-tls-mismatch]
 key: [node, name]
 subjects: [node]
+optional: [replica_link]
 sql: |
-  WITH held AS (
-    SELECT c.node AS node, c.name AS name, c.value AS value
+  WITH held AS MATERIALIZED (
+    SELECT c.node AS node, c.name AS name, c.value AS value, n.cluster_enabled AS in_cluster, n.version_num AS version,
+      n.plain_port IS NOT NULL AND n.tls_port IS NOT NULL AS has_both_ports
     FROM config AS c
     JOIN node AS n ON n.node = c.node AND n.state = 'answered' AND n.known_nodes > 1
     WHERE c.origin = 'live' AND c.name IN ('tls-cluster', 'tls-replication')
   ),
-  counted AS (
-    SELECT h.name AS name, h.value AS value, COUNT(*) AS nodes,
-      ROW_NUMBER() OVER (PARTITION BY h.name ORDER BY COUNT(*) DESC, h.value DESC) AS place
+  bus AS (
+    SELECT h.value AS value FROM held AS h WHERE h.name = 'tls-cluster' AND h.in_cluster IS NOT 0
+    GROUP BY h.value ORDER BY COUNT(*) DESC, h.value DESC LIMIT 1
+  ),
+  judged AS (
+    SELECT h.*, l.status AS link, CASE WHEN h.name = 'tls-cluster' THEN (SELECT b.value FROM bus AS b)
+        WHEN p.plain_port IS NULL AND p.tls_port IS NOT NULL THEN 'yes'
+        WHEN p.tls_port IS NULL AND p.plain_port IS NOT NULL THEN 'no'
+        -- Before 7.2, a cluster replica connects to the kind of port that the cluster bus uses.
+        WHEN h.version < 70200 THEN (SELECT b.value FROM bus AS b) END AS usual
     FROM held AS h
-    GROUP BY h.name, h.value
+    LEFT JOIN replica_link AS l ON l.node = h.node
+    -- The setting must fit the ports of the node's master. After a failover, that is one of its current replicas.
+    LEFT JOIN node AS p
+      ON p.node = COALESCE(l.master, (SELECT MIN(r.node) FROM replica_link AS r WHERE r.master = h.node))
   )
-  SELECT h.node AS node, h.name AS name, h.value AS value, c.value AS usual, c.nodes AS nodes
-  FROM held AS h
-  JOIN counted AS c ON c.name = h.name AND c.place = 1
-  WHERE h.value <> c.value
-    -- Since 7.2, a cluster replica can connect to either the TLS port or the plain-text port of its master.
-    -- Different values of tls-replication are therefore harmless if all nodes have both ports.
-    AND NOT (h.name = 'tls-replication' AND (
-      SELECT MIN(COALESCE(n.plain_port AND n.tls_port AND n.cluster_enabled AND n.version_num >= 70200, 0))
-      FROM node AS n WHERE n.state = 'answered'
-    ))
-message: "{name} is \"{value}\" on {node:node}, but \"{usual}\" on {nodes:plural(other node)}"
+  SELECT j.node AS node, j.name AS name, j.value AS value, j.usual AS usual,
+    j.name = 'tls-cluster' AND j.has_both_ports AS moves_port,
+    IIF(j.name = 'tls-cluster' OR j.link = 'down', 'critical', NULL) AS severity,
+    IIF(j.name = 'tls-cluster', NULL, 'replication') AS "case"
+  FROM judged AS j
+  WHERE j.value <> j.usual
+message: '{name} is "{value}" on {node:node}, but "{usual}" on most other nodes'
 impact: "Once a replication or cluster bus link with mismatched TLS settings drops, the nodes cannot reconnect."
 explain: |
   tls-cluster controls whether the cluster bus uses TLS, and tls-replication controls whether replicas use TLS to
@@ -60,7 +69,22 @@ fix:
           Change this node to match the majority. If you intend to set {name} to "{value}" on all nodes, change the
           other nodes instead.
         set: "{name} {usual}"
+      - text: Then restart the node, because it keeps listening on its old cluster bus port (Redis 7.2.11). Check first
+          that the node can be stopped safely.
+        if: moves_port
+        rcdoctor: ok-to-stop {all.seed} {node}
 cases:
+  replication:
+    title: A node's tls-replication does not fit the port of its master
+    message: 'tls-replication is "{value}" on {node:node}, but its current or future master requires "{usual}"'
+    impact: "Unless a proxy adds or removes TLS, the node cannot connect to that master."
+    breaks: [replication]
+    fix:
+      - advice:
+          - text: Check that the node has a certificate, a key and a CA.
+            if: usual = yes
+          - text: Change the setting. The node uses the new value for its next connection to a master.
+            set: tls-replication {usual}
   capture:
     severity: error
     key: [client, server]

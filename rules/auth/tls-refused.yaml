@@ -58,8 +58,8 @@ fix:
         shell: openssl s_client -connect {node} -showcerts < /dev/null
         where: local
         read_only: true
-      - text: Run CONFIG SET tls-cert-file with the current path, which reloads all TLS files. If no client can connect,
-          restart the server instead.
+      - text: Run CONFIG SET tls-cert-file with the current path, which reloads all TLS files. redis-cli --insecure can
+          connect despite an invalid server certificate, so a restart is rarely needed.
         if: not how = tls_only tls_off
 cases:
   other_port:

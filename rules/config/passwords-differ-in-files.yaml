@@ -50,6 +50,6 @@ fix:
         config: masterauth {SHARED_PASSWORD}
       - config: requirepass {SHARED_PASSWORD}
       - text: The Sentinels need the same password, or they will consider the servers down.
-        if: [in files, node.group]
+        if: [in files, node.sentinels]
         on: node.sentinels
         config: sentinel auth-pass {node.group} {SHARED_PASSWORD}

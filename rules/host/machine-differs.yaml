@@ -89,9 +89,8 @@ explain: |
   netmasks, kernel settings, I/O limits and busy processes. A difference is reported only for a node that shows symptoms
   that the difference can cause.
 breaks: [speed, network]
-explains: [network/sent-elsewhere, topology/replica-node-down, persistence/aof-fsync-stall,
-  persistence/appendfsync-always, clients/event-loop-blocked, host/server-not-started, host/server-crashed,
-  host/somaxconn-low, network/address-lost, topology/endpoint-collision]
+explains: [network/sent-elsewhere, topology/replica-node-down, persistence/aof-fsync-stall, clients/event-loop-blocked,
+  host/server-not-started, host/server-crashed, host/somaxconn-low, network/address-lost, topology/endpoint-collision]
 evidence:
   - { source: "host of {node:node}, {kind}", text: "{text}" }
 falsepositives:

@@ -37,7 +37,7 @@ explain: |
   is time in which the server was blocked. The slow log does not show it.
 symptom_of: [speed]
 breaks: [speed]
-explains: [persistence/appendfsync-always, replication/replica-lagging]
+explains: [replication/replica-lagging]
 evidence:
   - { node: node, info: eventloop_duration_sum }
   - { node: node, info: used_cpu_user_main_thread }

@@ -44,7 +44,7 @@ explain: |
   A server logs the errors that the operating system returns. Most of these errors have only one or two causes. This
   rule names the cause, but only while another finding shows that the node still fails.
 explains: [persistence/rdb-save-failing, persistence/aof-write-failing, persistence/aof-rewrite-failing,
-  persistence/disk-full, topology/nodes-conf-unwritable, host/server-ends-at-start, replication/sync-breaks-off]
+  persistence/disk-full, topology/nodes-conf-unwritable, host/server-ends-at-start, replication/full-sync-loop]
 evidence:
   - { source: "{file}", text: "{text}" }
 falsepositives:

@@ -36,5 +36,6 @@ falsepositives:
 references: ["redis/redis#3776", "redis/redis#13877", "valkey-io/valkey#2174"]
 fix:
   - advice:
-      - text: Plan a rolling upgrade to {fixed} or later. Back up the nodes.conf of every node before the first restart.
-        rcdoctor: upgrade {node} --to {flavour}-{fixed}
+      - text: Plan a rolling upgrade to the latest patch release of a series that has the fix. Set NEW_VERSION to that
+          release, and back up the nodes.conf of every node before the first restart.
+        rcdoctor: upgrade {node} --to {NEW_VERSION}

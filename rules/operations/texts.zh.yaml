@@ -21,14 +21,17 @@ known-cluster-bug-version:
   message: "{nodes:number} 个节点运行的 {flavour} {version} 有已知缺陷（{bug}）。在 {fixed} 之前，{what}"
   impact: 缺陷会在故障转移、槽迁移或重启时显现。
   words:
-    flavour: { redis: Redis, valkey: Valkey }
+    flavour:
+      redis: Redis
+      valkey: Valkey
     what:
       slot_map: 某个节点上不同的槽映射不会自行修复
       shard_ids: 从节点与主节点的分片 ID 可能不同，下次重启会失败
-  explain: "集群代码的一些缺陷只在少见的情况下出现。这里按版本列出，让计划升级的人知道升级有什么好处，以及在此之前要注\
-    意什么。"
+  explain: "集群代码的一些缺陷只在少见的情况下出现。这里按版本列出，让计划升级的人知道升级有什么好处，以及在此之前要\
+    注意什么。"
   fix:
-    - 规划滚动升级到 {fixed} 或更高版本。第一次重启之前，请备份每个节点的 nodes.conf。
+    - "规划滚动升级，目标为包含该修复的版本系列的最新补丁版本。把 NEW_VERSION 设为该版本，并在第一次重启之前备份每个\
+      节点的 nodes.conf。"
 libc-malloc-or-32bit:
   title: 没有使用 jemalloc 或者是 32 位的服务器存放着大量数据
   message: "{node:node} {what}，存放着 {used_bytes:bytes}"

@@ -102,18 +102,20 @@ fix:
 cases:
   short_write:
     title: An append-only file may be corrupt after a failed write
-    severity: error
+    severity: warning
     harm: later
     key: [node]
     breaks: []
     explains: []
     symptom_of: [disk]
+    optional: [data_file]
     sql: |
       SELECT l.node AS node, l.file AS log, l.aof_write_failure AS text
       FROM server_log AS l
       JOIN persistence AS p ON p.node = l.node AND p.aof_enabled = 1
       JOIN node AS n ON n.node = l.node AND CAST(n.version AS INTEGER) >= 7
       WHERE l.aof_write_failure IS NOT NULL
+        AND l.node NOT IN (SELECT f.node FROM data_file AS f WHERE f.kind LIKE 'aof%' AND f.state = 'corrupt')
     message: "{node:node} has not rewritten its AOF since a write to the file failed"
     impact: "The server may fail to restart with this file. The dataset in memory is not affected."
     evidence: [{ source: "{log}", text: "{text}" }, { node: node, info: aof_last_write_status }]

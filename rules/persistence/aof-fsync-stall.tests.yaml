@@ -6,13 +6,13 @@ tests:
         - { node: "h:2", name: aof_delayed_fsync, total: 100, trend: recent, recent: 1 }
       persistence: [{ node: "h:1", aof_enabled: 1 }, { node: "h:2", aof_enabled: 1 }]
       node: [{ node: "h:1", uptime_seconds: 1800000 }, { node: "h:2", uptime_seconds: 1800000 }]
-    expect: [{ node: "h:1", delayed: 100, severity: null }, { node: "h:2", severity: warning }]
+    expect: [{ node: "h:1", delayed: 100 }, { node: "h:2" }]
   - name: a stall during the scan
     given:
       counter: [{ node: "h:1", name: aof_delayed_fsync, total: 100, trend: growing, recent: 1 }]
       persistence: [{ node: "h:1", aof_enabled: 1 }, { node: "h:2", aof_enabled: 1 }]
       node: [{ node: "h:1", uptime_seconds: 1800000 }, { node: "h:2", uptime_seconds: 1800000 }]
-    expect: [{ node: "h:1", severity: null }]
+    expect: [{ node: "h:1" }]
   - name: no AOF
     given:
       counter: [{ node: "h:1", name: aof_delayed_fsync, total: 100, trend: recent, recent: 100 }]

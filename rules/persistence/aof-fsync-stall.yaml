@@ -1,22 +1,19 @@
-title: Slow AOF fsync calls are blocking writes
-severity: error
+title: The disk is too slow for the AOF
+severity: warning
+data_loss: true
 key: [node]
 subjects: [node]
 sql: |
-  SELECT c.node AS node, c.total AS delayed, n.uptime_seconds AS uptime_seconds,
-    IIF(c.trend = 'growing' OR c.trend = 'recent' AND c.recent >= 10, NULL, 'warning') AS severity
+  SELECT c.node AS node, c.total AS delayed, n.uptime_seconds AS uptime_seconds
   FROM counter AS c
   JOIN node AS n ON n.node = c.node
   JOIN persistence AS p ON p.node = c.node AND p.aof_enabled = 1
   WHERE c.name = 'aof_delayed_fsync' AND c.total >= 10 AND c.trend <> 'past'
-message: >-
-  {node:node} has stalled {delayed} times in {uptime_seconds:duration} because the disk could not keep up with AOF
-  writes
-impact: "Each stall blocks all clients for up to two seconds. During a long stall, other nodes may consider the node
-  down."
+message: "An AOF fsync on {node:node} took more than two seconds {delayed:plural(time)} in {uptime_seconds:duration}"
+impact: "Clients may stall while the server writes to the busy disk, and a power failure would lose more writes."
 explain: |
   With appendfsync everysec, a background thread calls fsync once a second. If the last fsync is not done after two
-  seconds, the main thread blocks on the next write. This stalls all processing, including cluster bus pings. The
+  seconds, the main thread writes anyway. If that write blocks, all processing stalls, including cluster bus pings. The
   counter aof_delayed_fsync rises each time. Common causes are a slow or shared disk, a rewrite or an RDB save that
   fills the disk's queue, and cloud volumes that have used up their burst credits.
   To check manually: aof_delayed_fsync in INFO persistence, "Asynchronous AOF fsync is taking too long" in the log,
@@ -42,11 +39,10 @@ fix:
           failure can then lose up to 30 seconds of writes.
 cases:
   reported:
-    severity: warning
     sql: |
       SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'aof-fsync-slow'
-    message: "{node:node} stalled {count:plural(time)} because an AOF fsync took more than two seconds"
+    message: "An AOF fsync on {node:node} took more than two seconds {count:plural(time)}"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice: *steps

@@ -22,3 +22,8 @@ tests:
       persistence: [{ node: "h:2", aof_enabled: 1, aof_rewrite_status: err }]
       disk: [{ node: "h:1", path: /1 }, { node: "h:2", path: /2 }]
     expect: [{ folder: /2 }]
+  - name: the first rewrite after CONFIG SET appendonly yes keeps failing
+    given:
+      persistence: [{ node: "h:1", aof_enabled: 1, aof_rewrite_status: err, aof_base_bytes: 0 }]
+      info: [{ node: "h:1", field: aof_rewrite_scheduled, value: "1" }]
+    expect: [{ case: first }]

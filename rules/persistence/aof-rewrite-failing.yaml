@@ -1,15 +1,20 @@
 title: A node cannot rewrite its AOF
-severity: error
+severity: warning
+data_loss: true
 key: [node]
 subjects: [node]
 sql: |
   SELECT p.node AS node, p.aof_bytes AS aof_bytes, p.aof_base_bytes AS base_bytes, d.path AS folder,
-    d.free_bytes AS free_bytes
+    d.free_bytes AS free_bytes, IIF(f.value + 0 >= 3, 'error', NULL) AS severity,
+    -- After CONFIG SET appendonly yes, the server retries the first rewrite until it succeeds.
+    IIF(s.value = '1' AND p.aof_base_bytes = 0, 'first', NULL) AS "case"
   FROM persistence AS p
   LEFT JOIN disk AS d ON d.node = p.node
+  LEFT JOIN info AS f ON f.node = p.node AND f.field = 'aof_rewrites_consecutive_failures'
+  LEFT JOIN info AS s ON s.node = p.node AND s.field = 'aof_rewrite_scheduled'
   WHERE p.aof_enabled = 1 AND p.aof_rewrite_status = 'err' AND COALESCE(p.aof_rewriting, 0) = 0
 message: "The last AOF rewrite on {node:node} failed"
-impact: "The AOF grows until the disk is full, and restarts take longer as it grows."
+impact: "Until a rewrite succeeds, the AOF keeps growing, and restarts take longer."
 explain: |
   The AOF holds every write since the last rewrite. A rewrite forks the server and writes the current dataset to a new
   file. The rewrite fails if the disk has no space for both files, there is not enough memory to fork, or the directory
@@ -38,6 +43,9 @@ fix:
       - text: Then rewrite the AOF.
         run: BGREWRITEAOF
 cases:
+  first:
+    severity: error
+    impact: "The AOF was enabled at runtime, and does not exist until a rewrite succeeds. A restart would lose data."
   reported:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text

@@ -13,7 +13,9 @@ sql: |
   LEFT JOIN disk AS d ON d.node = p.node
   WHERE p.aof_enabled = 1 AND p.aof_write_status = 'err'
 message: "{node:node} cannot append to its AOF and {effect}"
-impact: "The node refuses writes. There is no failover, because the process is still running."
+impact: >-
+  A master refuses writes, but is not failed over in a cluster. Since 7.0, a replica exits at the next write that it
+  receives.
 words:
   effect: { refuses: refuses every write with MISCONF, not_persisted: cannot persist the writes from its master }
 explain: |

@@ -49,3 +49,9 @@ tests:
         - { node: "h:2", name: appendonly, value: "no", origin: live }
         - { node: "h:2", name: daemonize, value: "yes", origin: live }
     expect: []
+  - name: a replica can get its data again
+    given:
+      data_file: [{ node: "h:1", kind: aof-manifest, path: /d/a.manifest, state: missing }]
+      node: [{ node: "h:1", state: answered, role: replica, version_num: 70015, keys: 5 }]
+      config: [{ node: "h:1", name: appendonly, value: "yes", origin: live }]
+    expect: [{ case: replica }]

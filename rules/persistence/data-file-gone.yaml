@@ -5,7 +5,7 @@ key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
-  SELECT f.node AS node, f.path AS path, n.keys AS keys
+  SELECT f.node AS node, f.path AS path, n.keys AS keys, IIF(n.role = 'replica', 'replica', NULL) AS "case"
   FROM data_file AS f
   JOIN node AS n ON n.node = f.node AND n.state = 'answered'
     -- Skip servers with an uptime of 0, which are not running and are known only from a config file.
@@ -41,3 +41,7 @@ fix:
       - if: node.replica
         rcdoctor: drain {all.seed} {node}
       - text: Find out what deleted the file, such as a cleanup job.
+cases:
+  replica:
+    severity: warning
+    impact: "After a restart, the replica is empty until it has synced. Once promoted, it has no data on disk."

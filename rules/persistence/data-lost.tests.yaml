@@ -393,3 +393,17 @@ tests:
         - { node: "h:3", state: answered, uptime_seconds: 900, keys: 5000 }
         - { node: "h:4", state: answered, uptime_seconds: 900, keys: 5000 }
     expect: [{ node: "h:2" }]
+  - name: the slow log dates a FLUSHALL on an old server, whose keys have been refilled
+    given:
+      node: [{ node: "h:1", role: master, cluster_enabled: 1, keys: 9000, uptime_seconds: 900000 }]
+      slow_entry: [{ node: "h:1", kind: slow, command: flushall, age_seconds: 60 }]
+      command_stat: [{ node: "h:1", command: flushall, calls: 1 }]
+      memory: [{ node: "h:1", peak_bytes: 90000000 }]
+    expect: [{ case: flushed_recently, severity: null }]
+  - name: an application flushes its cache every hour
+    given:
+      node: [{ node: "h:1", role: master, cluster_enabled: 1, keys: 9000, uptime_seconds: 900000 }]
+      slow_entry: [{ node: "h:1", kind: slow, command: flushall, age_seconds: 60 }]
+      command_stat: [{ node: "h:1", command: flushall, calls: 250 }]
+      memory: [{ node: "h:1", peak_bytes: 90000000 }]
+    expect: []

@@ -34,6 +34,10 @@ sql: |
     CASE WHEN c.calls > 0 AND (e.expected IS NULL OR EXISTS (SELECT 1 FROM owner AS w WHERE w.node NOT IN (
         SELECT f.node FROM command_stat AS f WHERE f.command = c.command AND f.calls >= c.calls
         UNION SELECT t.node FROM collection AS t WHERE t.status = 'timed_out'))) THEN 'flushed'
+      -- A server that was a replica after its start got its data from a sync.
+      WHEN r.received_bytes > 0 THEN NULL
+      -- A partial resync proves that the master restarted with all the data of its replicas.
+      WHEN a.partial_syncs > 0 AND a.full_syncs = 0 OR k.loaded = 'aof' AND p.aof_base_bytes >= 200 THEN NULL
       WHEN p.loaded_keys > 0 AND p.aof_enabled = 0 AND n.uptime_seconds + 5 < o.seconds THEN 'old_rdb'
       WHEN g.count > 1 OR n.uptime_seconds + 5 < o.seconds
         THEN IIF(v.persists = 0, 'no_persistence', 'no_files') END AS how
@@ -44,6 +48,9 @@ sql: |
   LEFT JOIN persistence AS p ON p.node = e.node
   LEFT JOIN log_event AS g ON g.node = e.node AND g.kind = 'started'
   LEFT JOIN server_status AS v ON v.node = e.node
+  LEFT JOIN replication AS r ON r.node = e.node
+  LEFT JOIN activity AS a ON a.node = e.node
+  LEFT JOIN copy AS k ON k.node = e.node
   -- Without a flush or a restart, a low key count does not prove data loss. The keys may simply have expired.
   WHERE how IS NOT NULL
   GROUP BY e.node
@@ -99,14 +106,30 @@ fix:
           persistent storage.
         if: not how = flushed
 cases:
+  # The slow log dates the flush of a large dataset, even if the keys have been refilled since.
+  flushed_recently:
+    sql: |
+      SELECT n.node AS node, COALESCE(n.keys, 0) AS keys, NULL AS expected, n.uptime_seconds AS uptime_seconds,
+        f.calls AS flushes, IIF(p.aof_enabled = 1, n.node, NULL) AS logged_on, 'flushed' AS how,
+        -- An application that uses several databases may flush one of them on purpose.
+        IIF(f.command = 'flushdb' AND n.node IN (SELECT s.node FROM command_stat AS s WHERE s.command = 'select'),
+          'warning', NULL) AS severity
+      FROM slow_entry AS e
+      JOIN node AS n ON n.node = e.node AND n.role = 'master'
+      -- Frequent flushes are intentional.
+      JOIN command_stat AS f ON f.node = e.node AND f.command = e.command AND f.calls <= 3 + n.uptime_seconds / 604800
+      LEFT JOIN persistence AS p ON p.node = n.node
+      WHERE e.kind = 'slow' AND e.command IN ('flushall', 'flushdb') AND e.age_seconds < 3600
+        -- FLUSHALL also saves the RDB file, which can be slow without any keys.
+        AND n.node IN (SELECT y.node FROM memory AS y WHERE y.peak_bytes > 4194304)
+      GROUP BY n.node
   flushed_standalone:
     confirm: 2s
     sql: |
       SELECT n.node AS node, COALESCE(n.keys, 0) AS keys, NULL AS expected, n.uptime_seconds AS uptime_seconds,
         f.calls AS flushes, IIF(p.aof_enabled = 1, n.node, NULL) AS logged_on, 'flushed' AS how,
-        -- INFO commandstats does not show when a flush happened.
-        -- Report only a notice if the server has keys again and has run for over an hour, because the flush may be old.
-        IIF(n.keys > 0 AND n.uptime_seconds > 3600, 'notice', NULL) AS severity
+        -- INFO commandstats does not show when a flush happened, so after an hour of uptime the flush may be old.
+        IIF(n.uptime_seconds > 3600, IIF(n.keys > 0, 'notice', 'warning'), NULL) AS severity
       FROM node AS n
       JOIN memory AS y ON y.node = n.node
         AND y.peak_bytes - y.used_bytes > 2 * COALESCE(y.dataset_bytes, y.used_bytes) + 524288
@@ -114,6 +137,9 @@ cases:
       JOIN command_stat AS f ON f.node = n.node AND f.command IN ('flushall', 'flushdb') AND f.calls BETWEEN 1 AND 3
       LEFT JOIN persistence AS p ON p.node = n.node
       WHERE n.cluster_enabled = 0 AND n.role = 'master'
+        -- An application that uses several databases may flush one of them on purpose.
+        AND NOT (f.command = 'flushdb' AND n.keys > 0
+          AND n.node IN (SELECT s.node FROM command_stat AS s WHERE s.command = 'select'))
       GROUP BY n.node
   restarted_empty:
     title: A master restarted empty, and its replicas synced the empty dataset
@@ -121,27 +147,34 @@ cases:
     subjects: { node: shard }
     sql: |
       SELECT n.node AS node, n.uptime_seconds AS uptime_seconds, n.keys AS keys, COUNT(*) AS replicas,
-        MIN(r.node) AS replica
+        MIN(r.node) AS replica, IIF(MAX(w.received_bytes) IS NULL AND e.node IS NULL, 'warning', NULL) AS severity
       FROM member AS m
       JOIN node AS n ON n.node = m.node AND n.uptime_seconds < 86400
       JOIN persistence AS p ON p.node = m.node AND COALESCE(p.loaded_keys, 0) = 0
-      JOIN server_status AS v ON v.node = m.node AND v.persists = 0
+      JOIN server_status AS v ON v.node = m.node
+      LEFT JOIN copy AS o ON o.node = m.node
+      LEFT JOIN replication AS h ON h.node = m.node
       JOIN replica_link AS r ON r.master = m.node AND r.status = 'up'
       LEFT JOIN log_event AS e ON e.node = m.node AND e.kind = 'started' AND e.count > 1
       -- A master with a shorter uptime than its replica has probably restarted. The servers of a new deployment also
       -- start a few seconds apart, so ignore up to 10 seconds unless the log confirms a restart.
       JOIN node AS q ON q.node = r.node AND q.uptime_seconds > n.uptime_seconds + IIF(e.node IS NULL, 10, 0)
+      LEFT JOIN replication AS w ON w.node = r.node
       -- If the server restarted as a replica and was promoted later, a full sync has restored its data.
       LEFT JOIN log_event AS s ON s.node = m.node AND s.kind = 'full-sync' AND s.since_start = 1
       -- RESTORE commands since the restart show that the keys were restored from a backup.
       LEFT JOIN command_stat AS b ON b.node = m.node AND b.command = 'restore' AND b.calls > COALESCE(b.failed, 0)
       WHERE m.role = 'master' AND s.node IS NULL AND b.node IS NULL
-        AND NOT EXISTS (SELECT 1 FROM replication AS h WHERE h.node = m.node AND h.replid2 GLOB '*[^0]*' AND n.keys > 0)
+        AND (h.replid2 GLOB '*[^0]*' AND (n.keys > 0 OR v.persists IS NOT 0)) IS NOT 1
+        -- The sync has reset the replica's offset, but not its count of received bytes (7.0+), which includes pings.
+        AND IIF(w.received_bytes IS NULL, v.persists = 0 AND o.loaded IS NOT 'rdb',
+          w.received_bytes - w.offset > 1000 + 2 * q.uptime_seconds AND (v.persists = 0 OR o.loaded = 'nothing'
+            AND r.node NOT IN (SELECT c.node FROM command_stat AS c WHERE c.command IN ('replicaof', 'slaveof'))))
         -- Report no data loss while any disconnected replica still has the data that the master lacks.
         AND NOT EXISTS (SELECT 1 FROM copy AS k WHERE k.in_master = 'lacking')
       GROUP BY m.node
     message: >-
-      {node:node} was restarted {uptime_seconds:duration} ago without persistence, and {replicas:plural(replica)} synced
+      {node:node} was restarted {uptime_seconds:duration} ago without its data, and {replicas:plural(replica)} synced
       its empty dataset
     impact: "All data written before the restart is lost, including on the replicas. The master now has
       {keys:plural(key)}."
@@ -216,6 +249,7 @@ cases:
     title: A replica synced an empty dataset
     severity: critical
     subjects: { replica: from, node: to }
+    optional: [copy, persistence]
     breaks: [full_sync]
     explains: [traffic/server-gone, traffic/cache-refilled, replication/master-restart-wipes-replicas,
       persistence/no-persistence-in-shard]
@@ -226,6 +260,9 @@ cases:
       LEFT JOIN command_stat AS b ON b.node = s.peer AND b.command = 'restore' AND b.calls > COALESCE(b.failed, 0)
       -- A sync from over a day ago is no longer relevant, unless the user pasted the log to have it explained.
       WHERE s.kind = 'empty-copy' AND b.node IS NULL
+        -- A master that has loaded commands from its AOF was empty before its restart, too.
+        AND s.peer NOT IN (SELECT k.node FROM copy AS k JOIN persistence AS p ON p.node = k.node
+          WHERE k.loaded = 'aof' AND p.aof_base_bytes >= 200)
         AND (COALESCE(s.age_seconds, 0) < 86400 OR (SELECT kind FROM run) = 'pasted')
     message: "{replica:node} synced an empty dataset from {node:node} at {at:time}. That master had a new replication ID
       and no keys"

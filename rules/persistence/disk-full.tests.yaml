@@ -64,3 +64,9 @@ tests:
       disk: [{ node: a, path: /d, free_inodes: 0 }, { node: b, path: /d, free_inodes: 0 }]
       node: [{ node: a, state: answered }, { node: b, state: refused }]
     expect: [{ node: a, stopped: 0 }, { node: b, stopped: 1 }]
+  - name: a cache without persistence has no inodes left
+    given:
+      node: [{ node: "h:1", state: answered, cluster_enabled: 0 }]
+      server_status: [{ node: "h:1", persists: 0 }]
+      disk: [{ node: "h:1", path: /d, free_inodes: 0 }]
+    expect: [{ case: cache, severity: null }]

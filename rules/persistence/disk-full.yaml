@@ -1,10 +1,10 @@
 title: A server can't save because its disk is full
-severity: critical
+severity: warning
 blocks: [promotion, start, restart]
 key: [node]
 subjects: [node]
 topics: [MISCONF, EXECABORT, ERR]
-optional: [data_file, persistence]
+optional: [data_file, log_event, persistence, server_status]
 sql: |
   WITH failing AS (
     SELECT p.* FROM persistence AS p WHERE 'err' IN (p.save_status, p.aof_write_status, p.aof_rewrite_status)
@@ -18,14 +18,19 @@ sql: |
     CASE WHEN d.largest_holder IS NOT NULL THEN 'deleted_file'
       WHEN d.total_bytes < 4 * (SELECT SUM(t.bytes) FROM data_file AS t
         WHERE t.node = n.node AND t.kind = 'temp' AND t.age_seconds > 600) THEN 'temp_files'
-      WHEN d.largest_bytes * 2 > d.total_bytes THEN 'large_file' ELSE 'unknown' END AS used_by
+      WHEN d.largest_bytes * 2 > d.total_bytes THEN 'large_file' ELSE 'unknown' END AS used_by,
+    -- A cache outside a cluster writes to its disk only for a full sync or a manual save.
+    IIF(v.persists = 0 AND n.cluster_enabled = 0, 'cache', NULL) AS "case",
+    IIF(v.persists = 0 AND n.cluster_enabled = 0, NULL, 'critical') AS severity
   FROM node AS n
   LEFT JOIN failing AS p ON p.node = n.node
+  LEFT JOIN server_status AS v ON v.node = n.node
   LEFT JOIN disk AS d ON d.node = n.node
   LEFT JOIN config AS c ON c.node = n.node AND c.origin = 'live' AND c.name = 'dir'
   -- Trust a logged "disk full" error for as long as saves fail.
   -- The disk may not look full, because the server deletes the temporary file after a failed save.
   LEFT JOIN log_event AS e ON e.node = p.node AND e.kind = 'disk-full' AND e.since_start IS NOT 0
+    AND NOT EXISTS (SELECT 1 FROM log_event AS k WHERE k.node = e.node AND k.kind = 'saved' AND k.last_at > e.last_at)
   WHERE e.kind IS NOT NULL OR d.free_inodes < 20
     OR d.free_bytes < 65536 AND n.state = 'refused'
     -- Assume a full disk if saves fail with less than 1 MB free, because the server logs no reason for a short write.
@@ -85,7 +90,10 @@ fix:
         if: stopped
         server: start
 cases:
+  cache:
+    impact: "Clients are not affected, because persistence is off. A full sync that needs an RDB file will fail."
   reported:
+    severity: critical
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'disk-full'

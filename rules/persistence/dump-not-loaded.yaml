@@ -4,6 +4,7 @@ data_loss: true
 client_effect: keys_missing
 key: [node]
 subjects: [node]
+optional: [log_event]
 sql: |
   SELECT n.node AS node, n.keys AS keys, d.path AS path, MAX(d.bytes) AS bytes,
     IIF(p.aof_enabled = 1, p.aof_base_bytes, NULL) AS aof_bytes,
@@ -13,7 +14,10 @@ sql: |
         WHERE a.node = n.node AND a.kind IN ('aof', 'aof-manifest') AND a.state = 'missing') THEN 'aof_missing'
       ELSE 'aof_empty' END AS why,
     RTRIM(d.path, REPLACE(d.path, '/', '')) AS file_dir,
-    SUBSTR(d.path, LENGTH(RTRIM(d.path, REPLACE(d.path, '/', ''))) + 1) AS file_name
+    SUBSTR(d.path, LENGTH(RTRIM(d.path, REPLACE(d.path, '/', ''))) + 1) AS file_name,
+    -- Another file in the directory may belong to another server, and a file that was old at the start may be unwanted.
+    CASE WHEN d.kind <> 'rdb' AND d.age_seconds - n.uptime_seconds > 7 * 86400 THEN 'notice'
+      WHEN d.kind = 'other-rdb' AND w.node IS NULL THEN 'warning' END AS severity
   FROM node AS n
   JOIN persistence AS p ON p.node = n.node
   JOIN data_file AS d ON d.node = n.node AND d.state = 'ok' AND d.bytes > 1000 AND d.age_seconds + 1 >= n.uptime_seconds
@@ -21,6 +25,9 @@ sql: |
   LEFT JOIN config AS w ON w.node = n.node AND w.origin = 'live' AND w.name = 'dir' AND d.kind = 'other-rdb'
     AND SUBSTR(d.path, 1, LENGTH(w.value) + 1) <> w.value || '/'
   WHERE n.role = 'master' AND CASE
+    -- The log shows a new AOF even after that AOF has outgrown the RDB file.
+    WHEN d.kind = 'rdb' AND d.has_keys AND p.aof_enabled = 1 AND p.aof_base_bytes < 200
+      AND n.node IN (SELECT e.node FROM log_event AS e WHERE e.kind = 'aof-created' AND e.since_start = 1) THEN 1
     WHEN d.kind = 'rdb' THEN p.aof_enabled = 1 AND p.aof_base_bytes < 200
       -- Include the incremental files in the AOF size, because the base file may be empty after a normal restart.
       AND (SELECT TOTAL(a.bytes) FROM data_file AS a WHERE a.node = n.node AND a.kind IN ('aof', 'aof-incr'))
@@ -78,9 +85,11 @@ fix:
       - text: Set dir to an absolute path in the config file, then restart the server.
         if: why = relative_dir
         config: dir {file_dir}
-      - text: Correct dbfilename in the config file, then restart the server.
+      - text: Make sure that the file holds this server's data, and that no other server uses it. Only then correct
+          dbfilename in the config file, and restart the server.
         if: why = dbfilename
         config: dbfilename {file_name}
+        optional: true
       - text: Enable the AOF in the config file, then restart the server. Don't enable it at runtime, which overwrites
           the existing AOF.
         if: why = aof_off

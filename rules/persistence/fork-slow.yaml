@@ -12,7 +12,7 @@ sql: |
   JOIN node AS n ON n.node = a.node
   WHERE a.fork_us / 1000 * 4 > n.node_timeout_ms
     -- Report forks that take more than 20 ms per GB of memory, because only slow hosts need that long.
-    OR (m.rss_bytes >= 1073741824 AND a.fork_us > 50000 AND a.fork_us > 20000.0 * m.rss_bytes / 1073741824)
+    OR (m.rss_bytes >= 1073741824 AND a.fork_us > 200000 AND a.fork_us > 20000.0 * m.rss_bytes / 1073741824)
 message: "The last fork of {node:node} took {fork_ms:number} ms for {rss_bytes:bytes} of memory"
 impact: >-
   All clients are blocked during a fork.{#cluster} If the fork time approaches cluster-node-timeout

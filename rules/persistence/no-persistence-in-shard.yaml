@@ -11,6 +11,9 @@ sql: |
     SELECT s.master AS master, s.replicas AS replicas, s.master AS node FROM shard AS s
     UNION ALL
     SELECT s.master, s.replicas, m.node FROM shard AS s JOIN member AS m ON m.master = s.master
+    UNION ALL
+    SELECT s.master, s.replicas, c.node FROM shard AS s JOIN member AS m ON m.master = s.master
+    JOIN member AS c ON c.master = m.node
   ),
   by_shard AS MATERIALIZED (
     SELECT a.master AS master, a.replicas AS replicas, MAX(k.persists) AS keeps, COUNT(k.persists) AS known
@@ -25,9 +28,10 @@ sql: |
   JOIN node AS n ON n.node = b.master
   LEFT JOIN memory AS y ON y.node = b.master
   -- A node whose settings are unknown may have persistence enabled, so skip shards that contain such a node.
-  WHERE b.keeps = 0 AND b.known = b.replicas + 1
+  WHERE b.keeps = 0 AND b.known >= b.replicas + 1
     AND (
-      EXISTS (SELECT 1 FROM by_shard AS o WHERE o.keeps = 1)
+      -- Outside a cluster, other masters serve other applications.
+      n.cluster_enabled IS NOT 0 AND EXISTS (SELECT 1 FROM by_shard AS o WHERE o.keeps = 1)
       -- A cluster without any persistence is probably a cache.
       -- However, a large shard with noeviction and few TTLs probably holds data that must not be lost.
       OR y.policy = 'noeviction' AND n.keys >= 100000 AND 2 * expires < n.keys

@@ -67,3 +67,17 @@ tests:
       config_file: [{ node: a, deployment: d, complete: 0 }, { node: b, deployment: d, complete: 1 }]
       data_file: [{ node: a, kind: rdb, real_path: /d }, { node: b, kind: rdb, real_path: /d }]
     expect: []
+  - name: both servers restart from an AOF of their own
+    given:
+      data_file:
+        - { node: "h:1", kind: rdb, path: /d/dump.rdb, real_path: /d/dump.rdb, state: ok }
+        - { node: "h:2", kind: rdb, path: /d/dump.rdb, real_path: /d/dump.rdb, state: ok }
+      config: [{ node: "h:1", name: appendonly, value: "yes" }, { node: "h:2", name: appendonly, value: "yes" }]
+    expect: [{ case: unloaded }]
+  - name: three servers write one RDB file
+    given:
+      data_file:
+        - { node: "h:1", kind: rdb, path: /d/dump.rdb, real_path: /d/dump.rdb, state: ok }
+        - { node: "h:2", kind: rdb, path: /d/dump.rdb, real_path: /d/dump.rdb, state: ok }
+        - { node: "h:3", kind: rdb, path: /d/dump.rdb, real_path: /d/dump.rdb, state: ok }
+    expect: [{ case: several, nodes: 3 }]

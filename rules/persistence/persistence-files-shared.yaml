@@ -8,11 +8,14 @@ sql: |
   WITH unsaved AS (
     SELECT c.node AS node FROM config AS c WHERE c.name = 'save' AND c.shadowed IS NULL
     GROUP BY c.node HAVING MAX(c.value) = ''
-  )
+  ),
+  appending AS (SELECT c.node AS node FROM config AS c WHERE c.name = 'appendonly' AND c.value = 'yes')
   SELECT MIN(a.node) AS node, MIN(b.node) AS other, a.real_path AS real_path, MIN(a.kind) AS kind, MIN(a.path) AS path,
-    MIN(b.path) AS other_path,
-    CASE WHEN MIN(a.kind = 'rdb' AND a.state = 'missing' AND a.node IN (SELECT u.node FROM unsaved AS u)
-        AND b.node IN (SELECT u.node FROM unsaved AS u)) THEN 'unsaved' END AS "case",
+    MIN(b.path) AS other_path, COUNT(DISTINCT b.node) + 1 AS nodes,
+    -- A server with an AOF does not load the RDB file.
+    CASE WHEN MIN(a.kind = 'rdb' AND a.node IN appending AND b.node IN appending) THEN 'unloaded'
+      WHEN MIN(a.kind = 'rdb' AND a.state = 'missing' AND a.node IN unsaved AND b.node IN unsaved) THEN 'unsaved'
+      WHEN COUNT(DISTINCT b.node) > 1 THEN 'several' END AS "case",
     'same_directory' AS assumption
   FROM data_file AS a
   JOIN data_file AS b ON b.real_path = a.real_path AND b.kind = a.kind AND b.node > a.node
@@ -58,3 +61,10 @@ cases:
     harm: later
     message: "{node:node} and {other:node} have automatic saves disabled, but would both write to {real_path} during a
       full sync or a manual save"
+  unloaded:
+    title: Two nodes use the same RDB file path
+    severity: warning
+    harm: later
+    impact: "Both nodes restart from their AOF, but the RDB file is not a reliable backup of either node."
+  several:
+    message: "{nodes} nodes, including {node:node} and {other:node}, write their data to the same file, {real_path}"

@@ -8,7 +8,12 @@ proved_by_files: true
 optional: [log_event, stopped_server, node, config, copy]
 sql: |
   WITH running AS (SELECT n.node AS node FROM node AS n WHERE n.state = 'answered' AND n.uptime_seconds IS NOT 0),
-  logged AS (SELECT e.* FROM log_event AS e WHERE e.kind = 'rdb-corrupt' AND e.since_start = 1)
+  -- A replica that has started logs the same errors when a diskless sync is interrupted (Redis 6.2.6 and 7.2.11).
+  logged AS (
+    SELECT e.* FROM log_event AS e
+    WHERE e.kind = 'rdb-corrupt' AND e.since_start = 1
+      AND e.node NOT IN (SELECT r.node FROM log_event AS r WHERE r.kind = 'ready' AND r.since_start = 1)
+  )
   SELECT f.node AS node, f.path AS path, COALESCE(f.problem, 'empty') AS problem, e.text AS text, e.file AS log,
     IIF(r.node IS NULL, 'no_start', 'no_restart') AS effect,
     (SELECT b.master FROM member AS b JOIN node AS o ON o.node = b.master
@@ -20,7 +25,8 @@ sql: |
     -- Skip servers with "appendonly yes", because these servers load the AOF instead of the RDB file.
     AND NOT EXISTS (SELECT 1 FROM config AS c WHERE c.node = f.node AND c.name = 'appendonly' AND c.value = 'yes')
   UNION ALL
-  SELECT e.node, COALESCE(f.path, 'dump.rdb'), 'not_loaded', e.text, e.file, 'no_start', NULL
+  SELECT e.node, COALESCE(f.path, 'dump.rdb'), 'not_loaded', e.text, e.file, 'no_start',
+    (SELECT b.master FROM member AS b JOIN node AS o ON o.node = b.master WHERE b.node = e.node AND o.keys > 0)
   FROM logged AS e
   JOIN (SELECT c.node AS node FROM config_file AS c UNION SELECT s.node FROM stopped_server AS s) AS k
     ON k.node = e.node

@@ -51,7 +51,7 @@ tests:
       - { node: "h:3", data_dir: null, case: set_dir }
   - name: a replica, whose settings are unknown
     given: { persistence: [{ node: "h:9004", save_status: err }], node: [{ node: "h:9004", role: replica }] }
-    expect: [{ node: "h:9004", effect: memory_only }]
+    expect: [{ node: "h:9004", effect: may_refuse, severity: null }]
   - name: save is empty by design
     given:
       persistence: [{ node: "h:9001", save_status: err }]
@@ -99,6 +99,7 @@ tests:
     given:
       persistence: [{ node: "h:1", save_status: err }]
       node: [{ node: "h:1", role: master }]
+      error_stat: [{ node: "h:1", error: MISCONF }]
       disk: [{ node: "h:2", path: /2, free_bytes: 0 }]
       nodes_conf: [{ node: "h:1", state: ok }, { node: "h:2", state: missing }]
       config:
@@ -121,3 +122,11 @@ tests:
       node: [{ node: a, role: master }]
       host_process: [{ node: b, user: other }, { node: a, user: redis }]
     expect: [{ server_user: redis }]
+  - name: since Redis 7.0, a replica exits at the next write
+    given:
+      persistence: [{ node: a, save_status: err }, { node: b, save_status: err }]
+      node: [{ node: a, role: replica, version_num: 70211 }, { node: b, role: replica, version_num: 60206 }]
+      config:
+        - { node: a, name: stop-writes-on-bgsave-error, value: "yes", origin: live }
+        - { node: b, name: stop-writes-on-bgsave-error, value: "yes", origin: live }
+    expect: [{ node: a, effect: exits }, { node: b, effect: memory_only }]

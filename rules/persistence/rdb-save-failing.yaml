@@ -1,5 +1,5 @@
 title: A node cannot save its RDB file
-severity: critical
+severity: warning
 data_loss: true
 blocks: [promotion]
 replaces: [traffic/misconf]
@@ -11,7 +11,10 @@ sql: |
   WITH failing AS (
     SELECT p.node AS node, n.role AS role, p.changes_since_save AS changes, l.text AS text, n.version_num AS version,
       COALESCE(NULLIF(d.path, ''), NULLIF(f.value, ''), w.value) AS data_dir, d.free_bytes AS free_bytes,
-      IIF(n.role = 'master' AND s.value IS NOT 'no', 'refuses', 'memory_only') AS effect,
+      CASE WHEN s.value = 'no' THEN 'memory_only'
+        -- Without the settings, only the errors of clients show that the server refuses writes.
+        WHEN s.value IS NULL AND x.node IS NULL THEN 'may_refuse' WHEN n.role = 'master' THEN 'refuses'
+        WHEN n.version_num >= 70000 THEN 'exits' ELSE 'memory_only' END AS effect,
       IIF(p.aof_enabled = 1 AND p.aof_write_status = 'ok', 'aof', 'unsaved') AS storage,
       CASE WHEN d.free_bytes < 1048576 OR l.kind = 'disk-full' THEN 'disk_full'
         WHEN l.text LIKE '%by signal 9' THEN 'killed'
@@ -22,6 +25,7 @@ sql: |
     FROM persistence AS p
     JOIN node AS n ON n.node = p.node
     LEFT JOIN config AS s ON s.node = p.node AND s.origin = 'live' AND s.name = 'stop-writes-on-bgsave-error'
+    LEFT JOIN error_stat AS x ON x.node = p.node AND x.error = 'MISCONF'
     LEFT JOIN disk AS d ON d.node = p.node
     LEFT JOIN config AS f ON f.node = p.node AND f.origin = 'live' AND f.name = 'dir'
     -- CONFIG GET dir returns an empty value if the directory was deleted, so read the path from the config file.
@@ -29,6 +33,7 @@ sql: |
     LEFT JOIN log_event AS l ON l.node = p.node AND l.age_seconds < 3600 AND l.since_start IS NOT 0
       AND (l.kind IN ('disk-full', 'fork-failed')
         OR l.kind = 'save-failed' AND (l.text NOT LIKE 'Background saving %' OR l.text LIKE '%by signal 9'))
+      AND NOT EXISTS (SELECT 1 FROM log_event AS k WHERE k.node = l.node AND k.kind = 'saved' AND k.last_at > l.last_at)
     -- A missing nodes.conf suggests that the data directory was deleted, even if no log is left to confirm that.
     LEFT JOIN nodes_conf AS g ON g.node = p.node AND g.state = 'missing'
     WHERE p.save_status = 'err'
@@ -37,6 +42,7 @@ sql: |
     GROUP BY p.node
   )
   SELECT f.*, IIF(f.effect = 'refuses', 'writes_fail', NULL) AS client_effect,
+    IIF(f.effect = 'may_refuse', NULL, 'critical') AS severity,
     (SELECT h.user FROM host_process AS h WHERE h.node = f.node) AS server_user, f.data_dir AS folder,
     IIF(f.why = 'folder_deleted', 'unsaved', f.storage) AS restart,
     CASE WHEN f.why = 'disk_full' THEN 'disk_full'
@@ -61,6 +67,8 @@ words:
     unknown: "(see the server log for the reason)"
   effect:
     refuses: The node refuses every write with MISCONF until a save succeeds
+    exits: A replica exits at the next write that it receives, unless stop-writes-on-bgsave-error is disabled
+    may_refuse: If the node has save points, it may refuse writes
     memory_only: Changes are missing from the RDB file
 explain: |
   A background save is a fork of the server that writes all data into a temporary file in dir and renames it. The save
@@ -68,13 +76,14 @@ explain: |
   stop-writes-on-bgsave-error yes, the default, the server then rejects writes with "MISCONF Redis is configured to save
   RDB snapshots, but it's currently unable to persist to disk", so that the failure is noticed. The failure is not
   reported on the cluster bus, so there is no failover. Switching stop-writes-on-bgsave-error off hides the error but
-  leaves the data at risk, so use it only as a temporary workaround.
+  leaves the data at risk, so use it only as a temporary workaround. A replica can't reject the writes of its master,
+  and panics instead (Redis 7.2.11 and 8.8.0, Valkey 9.1.0, but not Redis 6.2.6).
   To check manually: rdb_last_bgsave_status in INFO persistence is err, and the log shows the reason ("Failed opening
   the temp RDB file", "Can't save in background: fork: Cannot allocate memory").
 symptom: true
 symptom_of: [disk]
 breaks: [commands]
-explains: [config/refused-by-server, sentinel/failover-failing, persistence/last-save-too-old]
+explains: [config/refused-by-server, sentinel/failover-failing, sentinel/server-out-of-reach]
 evidence:
   - { source: "{node:node} log", text: "{text}" }
   - { node: node, info: rdb_last_bgsave_status }
@@ -185,6 +194,7 @@ cases:
             shell: chown -R {SERVER_USER} {DATA_DIR}
           - text: Then stop the replica without saving, and start it again. The replica syncs its data from its master.
   capture:
+    severity: critical
     client_effect: writes_fail
     title: A node refuses writes because it can't save
     sql: |
@@ -206,6 +216,7 @@ cases:
           - text: Then save the dataset. A successful save clears the error.
             run: BGSAVE
   reported:
+    severity: critical
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind IN ('save-failed', 'fork-failed')

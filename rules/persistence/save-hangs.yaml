@@ -1,5 +1,5 @@
 title: A background save does not finish
-severity: error
+severity: warning
 key: [node]
 subjects: [node]
 confirm: 2s
@@ -23,7 +23,6 @@ explain: |
   system, or sending an RDB file to a replica that reads very slowly.
   To check manually: rdb_current_bgsave_time_sec and current_save_keys_processed in INFO persistence.
 breaks: [full_sync]
-explains: [persistence/last-save-too-old]
 evidence:
   - { node: node, info: rdb_current_bgsave_time_sec }
   - { node: node, info: current_save_keys_processed }

@@ -29,7 +29,7 @@ explain: |
   Each save writes the entire dataset, not only what has changed. If you can't afford to lose more than a second of
   writes, use the append-only file, which writes only the changes.
   To check manually: CONFIG GET save; rdb_saves in INFO persistence (7.0+).
-explains: [persistence/fork-slow, persistence/saves-coincide]
+explains: [persistence/fork-slow]
 evidence:
   - { source: "{node:node} CONFIG GET save", text: "{value}" }
   - { node: node, info: rdb_saves }

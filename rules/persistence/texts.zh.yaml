@@ -31,14 +31,13 @@ aof-corrupt:
         - 如果某个从节点有数据，请提升该从节点。
         - 否则请在修复之前备份 AOF，因为修复会丢弃损坏处之后的全部内容。检查数据目录 DATA_DIR，了解会丢失多少数据。
 aof-fsync-stall:
-  title: 写入在等待磁盘
-  message: "{node:node} 在 {uptime_seconds:duration}内因磁盘跟不上 AOF 而停顿了 {delayed} 次"
-  impact: 每次停顿最长两秒内没有人得到应答；时间长的会使其他节点怀疑它。
-  explain: "在 appendfsync everysec 下，另一个线程每秒调用一次 fsync。如果上一次 fsync 两秒后仍未完成，\
-    主线程会在下一次写入时等待它：一切都停下来，包括集群总线的 ping。每次都会使 aof_delayed_fsync 增加。常见原因：\
-    慢速或共享的磁盘、AOF 重写或 RDB 保存占满磁盘队列、用完突发额度的云盘。手动查看：\
-    INFO persistence 中的 aof_delayed_fsync，日志中的 “Asynchronous AOF fsync is taking too long”，\
-    主机上的 iostat -x 1。"
+  title: 磁盘跟不上 AOF
+  message: 在 {uptime_seconds:duration}内，{node:node} 的 AOF fsync 有 {delayed:number} 次超过两秒
+  impact: 服务器写入繁忙的磁盘时，客户端可能停顿；断电会丢失更多写入。
+  explain: "在 appendfsync everysec 下，另一个线程每秒调用一次 fsync。如果上一次 fsync 两秒后仍未完成，主线程会在下\
+    一次写入时等待它：一切都停下来，包括集群总线的 ping。每次都会使 aof_delayed_fsync 增加。常见原因：慢速或共享的磁\
+    盘、AOF 重写或 RDB 保存占满磁盘队列、用完突发额度的云盘。手动查看：INFO persistence 中的 aof_delayed_fsync，日志\
+    中的 “Asynchronous AOF fsync is taking too long”，主机上的 iostat -x 1。"
   fix:
     - 检查磁盘的繁忙程度，并把 AOF 移到更快的或专用的磁盘上。
     - 如果只在保存和重写期间停顿，可以考虑启用 no-appendfsync-on-rewrite。这样主机故障时最多会丢失 30 秒的写入。
@@ -51,11 +50,11 @@ aof-fsync-stall:
 aof-rewrite-failing:
   title: 节点无法重写 AOF
   message: "{node:node} 上一次重写 AOF 失败"
-  impact: 文件随每次写入增长，直到磁盘被占满，重启所需的时间也越来越长。
-  explain: "AOF 保存上次重写以来的每次写入。重写会 fork 服务器，把当前数据写入新文件。\
-    如果空间不足（两个文件同时存在）、fork 的内存不足，或没有目录的写权限，重写就会失败。\
-    文件按 auto-aof-rewrite-percentage 增长后，服务器会再次尝试，失败后间隔越来越长。手动查看：\
-    INFO persistence 中的 aof_last_bgrewrite_status 为 err；比较 aof_current_size 与 aof_base_size。"
+  impact: 在重写成功之前，AOF 会不断增长，重启所需的时间也越来越长。
+  explain: "AOF 保存上次重写以来的每次写入。重写会 fork 服务器，把当前数据写入新文件。如果空间不足（两个文件同时存在）、\
+    fork 的内存不足，或没有目录的写权限，重写就会失败。文件按 auto-aof-rewrite-percentage 增长后，服务器会再次尝试，\
+    失败后间隔越来越长。手动查看：INFO persistence 中的 aof_last_bgrewrite_status 为 err；比较 aof_current_size 与 \
+    aof_base_size。"
   fix:
     - 从日志中找出原因并排除。重写需要磁盘空间、可写的数据目录和用于 fork 的内存。
     - "{node.volume_advice}"
@@ -65,16 +64,20 @@ aof-rewrite-failing:
       message: "{node:node} 无法重写 AOF：{text}"
       fix:
         - 准备好存放第二份 AOF 的磁盘空间和用于 fork 的内存，然后重写 AOF。信号 9 通常表示内存耗尽。
+    first:
+      impact: AOF 是在运行时启用的，重写成功之前并不存在。重启会丢失数据。
 aof-write-failing:
   title: 节点无法写入 AOF
   message: "{node:node} 无法追加写入 AOF：{effect}"
-  impact: 它拒绝写入，但进程还活着，所以没有从节点接管。
+  impact: 主节点会拒绝写入，但在集群中不会被故障转移。从 7.0 起，从节点在收到下一次写入时会退出。
   words:
-    effect: { refuses: 以 MISCONF 拒绝所有写入, not_persisted: 保存不了主节点发来的数据 }
-  explain: "每次写入在确认之前都会追加到 AOF。如果系统拒绝（空间不足、配额、文件大小限制、只读或损坏的文件系统），\
-    服务器会不断尝试，并对写请求应答 “MISCONF Errors writing to the AOF file”。在 appendfsync always 下，它会直接退出，\
-    以免违背承诺。一旦追加成功，它会自行恢复。手动查看：INFO persistence 中的 aof_last_write_status 为 err；\
-    日志中有 “Error writing to the AOF file: No space left on device”。"
+    effect:
+      refuses: 以 MISCONF 拒绝所有写入
+      not_persisted: 保存不了主节点发来的数据
+  explain: "每次写入在确认之前都会追加到 AOF。如果系统拒绝（空间不足、配额、文件大小限制、只读或损坏的文件系统），服\
+    务器会不断尝试，并对写请求应答 “MISCONF Errors writing to the AOF file”。在 appendfsync always 下，它会直接退出，\
+    以免违背承诺。一旦追加成功，它会自行恢复。手动查看：INFO persistence 中的 aof_last_write_status 为 err；日志中有 \
+    “Error writing to the AOF file: No space left on device”。"
   fix:
     - 释放磁盘空间（不要删除 AOF），或调高配额、文件大小限制。之后服务器无需重启即可恢复。
     - "{node.volume_advice}"
@@ -84,27 +87,20 @@ aof-write-failing:
       message: "{node:node} 无法写入 AOF：{text}"
       fix:
         - 检查数据目录的属主、剩余空间和磁盘。错误排除后，运行中的服务器无需重启即可恢复。
-appendfsync-always:
-  title: 每次写入都要等磁盘
-  message: "{node:node} 的 appendfsync 为 always：每次写入都要先 fsync 再应答"
-  impact: 写入和磁盘一样慢，一次慢的 fsync 会使整个节点停顿，磁盘满了进程就会退出。
-  explain: "appendfsync 决定追加的写入何时必须到达磁盘：always 在应答之前，everysec 由一个线程每秒一次，\
-    no 由系统决定。always 在主机故障时不丢失数据，但服务所有人的线程在每一轮事件循环中都要等待 fsync，\
-    而且追加失败时服务器会退出。在集群中，从节点上有另一份副本；通常 everysec 加上对少数重要写入使用 WAIT 更划算。"
-  fix:
-    - 改为每秒 fsync 一次
-    - 写盘，使重启后仍然有效
 data-file-gone:
   title: 运行中节点的 AOF 文件已被删除
   message: "{node:node} 正在写入一个已不存在的 AOF 文件：{path} 在它运行时被删除"
   impact: 下次重启之前一切正常；之后节点会丢失它的 {keys:number} 个键，它的从节点也会随之清空。
   explain: "只要有进程打开着，被删除的文件就仍然存在，所以服务器会继续写入，报告 aof_last_write_status:ok，毫无察觉。\
-    但文件名已经消失，进程一结束，数据也就没有了。清理脚本，或者在数据目录上挂载了别的文件系统，都会造成这种情况。\
-    手动查看：ls -l /proc/PID/fd 会在该文件后面显示 “(deleted)”。"
+    但文件名已经消失，进程一结束，数据也就没有了。清理脚本，或者在数据目录上挂载了别的文件系统，都会造成这种情况。手\
+    动查看：ls -l /proc/PID/fd 会在该文件后面显示 “(deleted)”。"
   fix:
     - 不要重启服务器，因为它的数据只在内存中。写入一份新的 AOF。
     - 如果数据目录本身已被删除，重写会失败。请重建目录，并且只有在另一个节点担任主节点且拥有数据时才重启服务器。
     - 查明是什么删除了文件，例如清理任务。
+  cases:
+    replica:
+      impact: 重启后，从节点在完成同步之前是空的。如果它被提升，磁盘上没有它的数据。
 data-lost:
   title: 一个主节点丢失了数据
   message: "{node:node} 丢失了数据，只剩 {keys:number} 个键"
@@ -116,27 +112,28 @@ data-lost:
       old_rdb: 它从旧的 RDB 重启，又没有 AOF
       no_persistence: 它被重启过，而磁盘上什么也不保存，从节点又复制了空的主节点
       no_files: 它在没有数据文件的情况下被重启
-  explain: "主节点会因为 FLUSHALL，或因为在没有持久化的情况下重启而丢失数据。\
-    如果 systemd 或容器平台在故障转移之前就重启了它，它是空的，却仍是主节点，从节点也会复制这个状态。在集群中，\
-    键按哈希分散到各个槽，所以键远少于应有份额的主节点很明显。手动查看：每个主节点上的 DBSIZE；\
-    INFO commandstats 中的 flushall；主节点及其从节点的 uptime_in_seconds。"
+  explain: "主节点会因为 FLUSHALL，或因为在没有持久化的情况下重启而丢失数据。如果 systemd 或容器平台在故障转移之前就\
+    重启了它，它是空的，却仍是主节点，从节点也会复制这个状态。在集群中，键按哈希分散到各个槽，所以键远少于应有份额的\
+    主节点很明显。手动查看：每个主节点上的 DBSIZE；INFO commandstats 中的 flushall；主节点及其从节点的 \
+    uptime_in_seconds。"
   fix:
     - 在完成备份之前暂停 AOF 重写。被清空的数据只会在 AOF 中保留到下一次重写。
     - 在保存操作覆盖文件之前，把数据目录复制到新目录 BACKUP_DIR。
     - 在备份中，把最后一个 AOF 文件截断到 FLUSHALL 或 FLUSHDB 之前。用一个单独的服务器加载该备份，再从那里恢复键。
-    - "停止写入，并在保存或同步覆盖文件之前，备份该分片每个节点的 RDB 和 AOF 文件。\
-      选择仍含有数据的最新文件或早先的备份，恢复到当前的主节点。"
+    - "停止写入，并在保存或同步覆盖文件之前，备份该分片每个节点的 RDB 和 AOF 文件。选择仍含有数据的最新文件或早先的\
+      备份，恢复到当前的主节点。"
     - 停止写入，并从备份或当时断开的从节点恢复数据。在这样的从节点同步之前先复制它的文件。
     - 禁止应用程序的 ACL 用户使用 FLUSHALL 和 FLUSHDB。
     - 恢复之后，在主节点及其从节点上启用 AOF，并把它们的数据目录放在持久存储上。
   cases:
     restarted_empty:
       title: 主节点重启后为空，从节点也复制了空数据
-      message: "{node:node} 在 {uptime_seconds:duration} 前重启，没有任何持久化，{replicas:number} 个从节点复制了它的空数据"
+      message: "{node:node} 在 {uptime_seconds:duration} 前重启，没有加载到原有数据，{replicas:number} 个从节点复制了它\
+        的空数据"
       impact: 此前写入的一切都已丢失，从节点上也一样（现在有 {keys:number} 个键）。
       fix:
-        - "停止写入，并在保存或同步覆盖文件之前，备份该分片每个节点的 RDB 和 AOF 文件。\
-          选择仍含有数据的最新文件或早先的备份，恢复到当前的主节点。"
+        - "停止写入，并在保存或同步覆盖文件之前，备份该分片每个节点的 RDB 和 AOF 文件。选择仍含有数据的最新文件或早\
+          先的备份，恢复到当前的主节点。"
         - 恢复之后，在主节点及其从节点上启用 AOF，并把它们的数据目录放在持久存储上。
         - 如果主节点必须在没有持久化的情况下运行，请把其 systemd 单元的 RestartSec 设得明显长于故障转移所需的时间。
     copied_new_node:
@@ -151,8 +148,8 @@ data-lost:
       message: "{node:node} 在 {at:time} 有了新的复制 ID 且没有任何键，{replica:node} 复制了它"
       impact: 原来的数据只存在于备份，以及尚未被覆盖的 RDB 或 AOF 文件中。
       fix:
-        - "停止写入，并在保存或同步覆盖文件之前，备份该分片每个节点的 RDB 和 AOF 文件。\
-          选择仍含有数据的最新文件或早先的备份，恢复到当前的主节点。"
+        - "停止写入，并在保存或同步覆盖文件之前，备份该分片每个节点的 RDB 和 AOF 文件。选择仍含有数据的最新文件或早\
+          先的备份，恢复到当前的主节点。"
         - 恢复之后，在主节点及其从节点上启用 AOF，并把它们的数据目录放在持久存储上。
 disk-full:
   title: 磁盘已满，服务器无法保存
@@ -165,11 +162,12 @@ disk-full:
       quota: 的配额已用完
       thin_pool: 还有空间，但它下层的存储（精简池）已满
     used_by:
-      deleted_file: "，被 {largest_file} 占用，它已被删除，但仍被 {holder} 打开着"
+      deleted_file: ，被 {largest_file} 占用，它已被删除，但仍被 {holder} 打开着
       temp_files: ，被中断的保存留下的 temp-* 旧文件占用
-      large_file: "，被 {largest_file} 占用"
+      large_file: ，被 {largest_file} 占用
       unknown: ""
-  explain: "保存时新文件写在旧文件旁边，所以必须放得下两份。失败后新文件会被删除：df 又显示有空间，但少于所需。手动查看：服务器日志中的“No space left on device”。"
+  explain: "保存时新文件写在旧文件旁边，所以必须放得下两份。失败后新文件会被删除：df 又显示有空间，但少于所需。手动\
+    查看：服务器日志中的“No space left on device”。"
   fix:
     - 让 {holder} 关闭已删除的文件，以释放它占用的空间。
     - 删除旧的备份、日志和临时文件，或扩容文件系统。切勿删除当前的 RDB 或 AOF。
@@ -185,6 +183,8 @@ disk-full:
       fix:
         - 删除旧的备份、日志和临时文件，或扩容文件系统。切勿删除当前的 RDB 或 AOF。
         - 然后保存数据集。保存成功之前不要重启服务器。
+    cache:
+      impact: 持久化已关闭，所以客户端不受影响。需要 RDB 文件的全量同步会失败。
 fork-slow:
   title: 节点 fork 时停顿过久
   message: "{node:node} 上一次 fork 用了 {fork_ms:number} 毫秒，内存为 {rss_bytes:bytes}"
@@ -196,15 +196,6 @@ fork-slow:
   fix:
     - 调高节点超时，避免 fork 触发故障转移。发现真正的故障也会因此变慢。
     - 要缩短 fork 的时间，请把数据分散到更多分片，或使用支持硬件虚拟化的主机。
-last-save-too-old:
-  title: 最近一次 RDB 比保存点允许的更旧
-  message: "{node:node} 在 {age_seconds:duration}前保存了 RDB，而 {seconds:duration}后就该保存一次（此后有 {changes:number} 次变更）"
-  impact: 没有 AOF 时，重启会退回到那么久以前。
-  explain: "每个保存点（save 指令：秒数和修改次数）在两个条件都满足时启动后台保存。如果早已到期却没有保存在运行，\
-    就有什么东西阻碍了它：永不结束的 AOF 重写、模块的 fork，或跳变的时钟。手动查看：\
-    INFO persistence 中的 rdb_last_save_time 和 rdb_changes_since_last_save，CONFIG GET save。"
-  fix:
-    - 立即保存数据集，并在日志中查看结果。
 loading-long:
   title: 节点仍在加载数据
   message: "{node:node} 正在从磁盘加载数据，完成之前一直应答 LOADING"
@@ -249,6 +240,11 @@ persistence-files-shared:
     unsaved:
       title: 两个节点的转储文件路径相同
       message: "{node:node} 和 {other:node} 没有保存点，但在同步或被要求保存时都会写 {real_path}"
+    unloaded:
+      title: 两个节点的转储文件路径相同
+      impact: 两个节点重启时都会加载各自的 AOF，但 RDB 文件不能作为任何一个节点的可靠备份。
+    several:
+      message: 包括 {node:node} 和 {other:node} 在内的 {nodes} 个节点把数据写进同一个文件 {real_path}
 rdb-corrupt:
   title: RDB 文件无法加载
   message: "{node:node} 的 RDB 文件 {path} 无法加载：{problem}"
@@ -290,18 +286,20 @@ rdb-save-failing:
     effect:
       refuses: 在保存成功之前，它以 MISCONF 拒绝所有写入
       memory_only: 它的变更没有写入 RDB 文件
-  explain: "后台保存由 fork 出的子进程把全部数据写入 dir 中的临时文件，然后改名。磁盘已满、目录不可写，\
-    或者内存不够 fork 时，保存就会失败。在 stop-writes-on-bgsave-error yes（默认值）下，\
-    服务器随后对写入应答 “MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to \
-    disk”，以便有人注意到。集群总线不知道这件事，所以没有从节点接管。关闭 stop-writes-on-bgsave-error 只会让提示消失，\
-    数据并不安全，最多是权宜之计。手动查看：INFO persistence 中的 rdb_last_bgsave_status 为 err，\
-    日志说明原因（“Failed opening the temp RDB file”、“Can't save in background: fork: Cannot allocate memory”）。"
+      exits: 除非关闭 stop-writes-on-bgsave-error，否则从节点在收到下一次写入时会退出
+      may_refuse: 如果该节点设置了保存点，它可能会拒绝写入
+  explain: "后台保存由 fork 出的子进程把全部数据写入 dir 中的临时文件，然后改名。磁盘已满、目录不可写，或者内存不够 \
+    fork 时，保存就会失败。在 stop-writes-on-bgsave-error yes（默认值）下，服务器随后对写入应答 “MISCONF Redis is \
+    configured to save RDB snapshots, but it's currently unable to persist to disk”，以便有人注意到。集群总线不知道\
+    这件事，所以没有从节点接管。关闭 stop-writes-on-bgsave-error 只会让提示消失，数据并不安全，最多是权宜之计。手动\
+    查看：INFO persistence 中的 rdb_last_bgsave_status 为 err，日志说明原因（“Failed opening the temp RDB file”、“\
+    Can't save in background: fork: Cannot allocate memory”）。"
   fix:
     - 从日志中找出原因并排除。不要重启服务器，因为它最新的数据可能只在内存中。
     - 确保数据目录属于服务器的用户且可写，并且文件系统以读写方式挂载。
     - 给主机或容器增加内存。保存期间被修改的页面需要额外的内存。
-    - "以 root 身份在主机上启用内存过量分配（overcommit）。如果日志显示“Resource temporarily unavailable”，\
-      则应调高服务器的进程数限制。"
+    - "以 root 身份在主机上启用内存过量分配（overcommit）。如果日志显示“Resource temporarily unavailable”，则应调高\
+      服务器的进程数限制。"
     - "{node.volume_advice}"
     - 然后保存数据集。保存成功后错误即会消除。
     - 如果修复耗时较长，请生成切换到从节点的计划。
@@ -324,8 +322,8 @@ rdb-save-failing:
         - 把 SERVER_USER 设为运行服务器的用户。
         - 以 root 身份重建数据目录。
         - 运行中的服务器无法写入新目录，因此要把数据集下载到那里。如果配置文件使用其他文件名，请相应改名。
-        - "确认下载成功之后，才能以不保存的方式停止服务器并重新启动。如果它使用 AOF，请以 appendonly no 启动，\
-          再在运行时启用 AOF。"
+        - "确认下载成功之后，才能以不保存的方式停止服务器并重新启动。如果它使用 AOF，请以 appendonly no 启动，再在运\
+          行时启用 AOF。"
     restart_replica:
       fix:
         - 把 DATA_DIR 设为配置文件中 dir 的值。
@@ -341,10 +339,10 @@ rdb-save-failing:
         - 然后保存数据集。保存成功后错误即会消除。
     reported:
       message: "{node:node} 无法保存：{text}"
-      impact: "默认情况下，保存成功之前它拒绝写入（MISCONF），从节点也无法全量同步。"
+      impact: 默认情况下，保存成功之前它拒绝写入（MISCONF），从节点也无法全量同步。
       fix:
-        - "不要重启服务器，因为它最新的数据可能只在内存中。如果错误是“Permission denied”，\
-          请把数据目录的属主改为服务器的用户。"
+        - "不要重启服务器，因为它最新的数据可能只在内存中。如果错误是“Permission denied”，请把数据目录的属主改为服务\
+          器的用户。"
         - 如果错误是“Cannot allocate memory”或信号 9，请增加内存，并以 root 身份启用内存过量分配（overcommit）。
         - 然后保存数据集。保存成功后错误即会消除。
 save-hangs:
@@ -359,14 +357,6 @@ save-hangs:
   fix:
     - 查看子进程的状态。T 表示已暂停，D 表示在等待磁盘。
     - 如果子进程已暂停，请恢复它。不要杀死它，因为保存失败后服务器可能拒绝写入。
-saves-coincide:
-  title: 一台主机上的节点同时保存
-  message: "{machine} 上的 {nodes:number} 个节点同时保存（数据 {used_bytes:bytes}，内存 {host_bytes:bytes}）"
-  impact: 所有的 fork 同时复制被修改的页：内存和磁盘一起达到峰值，内核正是在这时杀死服务器。
-  explain: "保存期间，每个被写入的页都会被复制：最坏情况下数据存在两份。保存点从启动时开始计时，所以同时启动、设置相同\
-    的节点会一直同时保存。在同一台主机上，它们的内存峰值会叠加。"
-  fix:
-    - 为这台主机上的各服务器设置不同的 save 间隔，或用 cron 安排它们依次保存。
 dump-not-loaded:
   title: 服务器启动时没有读取旁边的数据
   message: "{node:node} 没有加载 {path}（{bytes:bytes}）"
@@ -379,19 +369,19 @@ dump-not-loaded:
       aof_missing: appendonly yes 时它只读取 AOF，而 AOF 或它的清单文件不存在
       aof_empty: appendonly yes 时它只读取 AOF，而 AOF 是空的
       aof_off: appendonly no 时它只读取 RDB，而 RDB 更旧或不存在
-  explain: "服务器启动时只读取一个文件：appendonly yes 时是 AOF，否则是 dir 目录中 dbfilename 指定的 RDB。\
-    如果后者不存在，它就以空数据启动，不作任何提示。appendonly yes 时，服务器从不读取 RDB：\
-    把 dump.rdb 复制到目录中来恢复备份，得到的是空的服务器，第一次保存之后 dump.rdb 也会变空。\
-    如果用 CONFIG SET 打开 AOF 而没有写入配置文件，下次启动得到的是旧的 RDB。手动查看：比较 DBSIZE 与文件的大小；\
-    启动日志中没有 “DB loaded from disk”。"
+  explain: "服务器启动时只读取一个文件：appendonly yes 时是 AOF，否则是 dir 目录中 dbfilename 指定的 RDB。如果后者不\
+    存在，它就以空数据启动，不作任何提示。appendonly yes 时，服务器从不读取 RDB：把 dump.rdb 复制到目录中来恢复备份，\
+    得到的是空的服务器，第一次保存之后 dump.rdb 也会变空。如果用 CONFIG SET 打开 AOF 而没有写入配置文件，下次启动得\
+    到的是旧的 RDB。手动查看：比较 DBSIZE 与文件的大小；启动日志中没有 “DB loaded from disk”。"
   fix:
     - 在文件被覆盖之前先备份。
-    - "加载该文件会丢弃启动以来的全部写入，请先导出需要的部分。重启期间要避免故障转移，\
-      否则从节点的数据集会取代恢复的数据。"
+    - "加载该文件会丢弃启动以来的全部写入，请先导出需要的部分。重启期间要避免故障转移，否则从节点的数据集会取代恢复\
+      的数据。"
     - 如果 AOF 目录中有比 RDB 更新的文件，请备份它们并恢复其清单文件，而不要加载 RDB。
     - 停止服务器，把 AOF 移开，用备份覆盖 RDB。以 appendonly no 启动服务器，再在运行时启用 AOF。
     - 在配置文件中把 dir 设为绝对路径，然后重启服务器。
-    - 在配置文件中改正 dbfilename，然后重启服务器。
+    - "请确认该文件保存的是这台服务器的数据，且没有其他服务器在使用它。之后才能在配置文件中改正 dbfilename 并重启服\
+      务器。"
     - 在配置文件中启用 AOF，然后重启服务器。不要在运行时启用，那样会覆盖现有的 AOF。
   cases:
     reported:

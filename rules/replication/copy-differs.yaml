@@ -1,5 +1,5 @@
 title: A replica's data differs from its master's although the link is up
-severity: error
+severity: warning
 data_loss: true
 fix_kind: repair
 blocks: [promotion]
@@ -7,23 +7,25 @@ key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
 sql: |
+  WITH lasting AS (SELECT k.node AS node, SUM(k.keys - k.expires) AS keys FROM keyspace AS k GROUP BY k.node)
   SELECT l.node AS replica, l.master AS master, r.keys AS keys, m.keys AS master_keys,
-    CASE WHEN r.command_count < m.command_count THEN 'renamed'
-      WHEN p.read_only = 0 THEN 'writable'
+    CASE WHEN p.read_only = 0 THEN 'writable'
       WHEN r.keys < m.keys AND e.evicted_keys > 0 THEN 'evicts'
       ELSE 'other' END AS how,
-    r.command_count >= m.command_count AND p.read_only = 1 AND r.keys < m.keys AND e.evicted_keys > 0 AS evicts
+    p.read_only = 1 AND r.keys < m.keys AND e.evicted_keys > 0 AS evicts,
+    -- Applications use writable replicas for temporary keys, which have a TTL.
+    IIF(p.read_only = 0 AND r.keys > m.keys AND a.keys <= COALESCE(b.keys, 0) + 100, NULL, 'error') AS severity
   FROM replica_link AS l
   JOIN node AS r ON r.node = l.node AND r.state = 'answered'
   JOIN node AS m ON m.node = l.master AND m.state = 'answered'
   JOIN replication AS p ON p.node = l.node
+  LEFT JOIN replication AS q ON q.node = l.master
   LEFT JOIN activity AS e ON e.node = l.node
-  -- A lagging replica differs from its master anyway. Behind NAT, any unidentified replica may be this one.
-  LEFT JOIN attached_replica AS a ON a.node = l.master AND (a.lag_bytes >= 1048576 OR a.lag_seconds >= 3)
-    AND (a.replica = l.node OR l.attached IS NULL AND a.member IS NULL)
-  WHERE l.status = 'up' AND a.node IS NULL
-    -- Tolerate a difference of 100 keys plus 10%, because recent writes may not have reached the replica yet.
-    AND ABS(r.keys - m.keys) > 100 + MAX(r.keys, m.keys) / 10
+  LEFT JOIN lasting AS a ON a.node = l.node
+  LEFT JOIN lasting AS b ON b.node = l.master
+  -- The two counts come from different offsets, and a key takes at least 7 bytes of the stream in between.
+  WHERE l.status = 'up' AND COALESCE(ABS(q.offset - p.offset), 0) < 1048576
+    AND ABS(r.keys - m.keys) > 100 + MAX(r.keys, m.keys) / 10 + COALESCE(ABS(q.offset - p.offset), 0) / 7
 message: >-
   The replica {replica:node} is connected, but has {keys:plural(key)} while its master {master:node} has
   {master_keys:plural(key)}
@@ -31,10 +33,9 @@ cause: "{how}"
 impact: "If the replica is promoted, deleted keys may reappear and other keys may be missing."
 words:
   how:
-    renamed: some commands that the master sends are renamed or disabled on the replica
     writable: the replica accepts writes from clients (replica-read-only no)
     evicts: the replica evicts keys at its own maxmemory (replica-ignore-maxmemory no)
-    other: a replicated command had no effect on the replica
+    other: a replicated command had no effect on the replica, possibly because it is renamed or disabled there
 explain: |
   A replica runs the commands that its master sends. The datasets diverge if a command is unknown on the replica
   (rename-command on the replicas only) or not permitted there, or if clients write to the replica. The difference
@@ -63,9 +64,8 @@ fix:
         if: how = evicts
         on: replica
         set: replica-ignore-maxmemory yes
-      - text: Give the replica the same rename-command lines and modules as the master.
-        if: how = renamed
-      - text: Find out which commands failed on the replica.
+      - text: Find out which commands failed on the replica. It needs the same rename-command lines and modules as the
+          master.
         if: how = other
         on: replica
         grep_log: sending an error to its

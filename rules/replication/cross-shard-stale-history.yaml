@@ -12,11 +12,14 @@ sql: |
   JOIN node AS n ON n.node = t.replica AND n.keys > 0
   LEFT JOIN node AS m ON m.node = t.master
   LEFT JOIN replica_link AS l ON l.node = t.replica
+  LEFT JOIN config AS c ON c.node = t.master AND c.origin = 'live' AND c.name = 'repl-backlog-ttl'
   -- If the replica's replication ID matches neither master_replid nor master_replid2 of the master, the replica's data
   -- came from a different master.
   WHERE t.eligible = 1 AND r.replid <> w.replid AND r.replid <> w.replid2 AND COALESCE(r.syncing, 0) = 0
     -- Skip masters that restarted after the link went down, because a restart also changes the replication ID.
     AND COALESCE(m.uptime_seconds > l.down_seconds + 5, 1)
+    -- A master also changes its replication ID after repl-backlog-ttl seconds without replicas.
+    AND (l.down_seconds >= NULLIF(CAST(COALESCE(c.value, 3600) AS INTEGER), 0)) IS NOT 1
 message: >-
   {replica:node} is a replica of {master:node}, but still holds {keys:plural(key)} from another master (the replication
   IDs differ)

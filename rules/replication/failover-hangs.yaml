@@ -6,13 +6,11 @@ subjects: { node: shard }
 confirm: 2s
 sql: |
   SELECT r.node AS node, r.failover_state AS state FROM replication AS r WHERE r.failover_state <> 'no-failover'
-message: >-
-  A FAILOVER command on {node:node} is stuck in the state "{state}", because the target replica is lagging or not
-  responding
+message: 'A FAILOVER command on {node:node} is stuck in the state "{state}"'
 impact: "Writes are blocked until the failover completes or is aborted. CLIENT UNPAUSE does not help."
 explain: |
   FAILOVER pauses all writes until the chosen replica has caught up and been promoted. Without TIMEOUT it waits
-  indefinitely.
+  indefinitely. The target may be lagging, frozen, or unreachable from the master.
 explains: [clients/clients-paused]
 evidence:
   - { node: node, info: master_failover_state }

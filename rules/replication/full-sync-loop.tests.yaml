@@ -76,7 +76,7 @@ tests:
       activity: [{ node: "h:1", full_syncs: 9, output_limit_disconnections: 1 }]
       counter: [{ node: "h:1", name: sync_full, total: 9, trend: recent, recent: 9 }]
       process: [{ node: "h:1", uptime_seconds: 60 }]
-      log_event: [{ node: "h:2", kind: disk-full, age_seconds: 1 }]
+      broken_connection: [{ origin: "h:2", target: "h:1", result: no_room }]
     expect: [{ replica: "h:2", tunable: null }]
   - name: in a capture, and in a log that is all there is
     given:
@@ -212,4 +212,62 @@ tests:
       counter: [{ node: "h:1", name: sync_full, total: 80, trend: past, recent: 0 }]
       node: [{ node: "h:2", uptime_seconds: 300, keys: 0 }]
       command_stat: [{ node: "h:2", command: "cluster|replicate", calls: 1 }]
+    expect: []
+  - name: in a capture, killed in the middle
+    given:
+      resync:
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: full, transfer_finished: 0, transfer_seen: 5000,
+            transfer_bytes: 90000, closed_by_master: 1, frame: 9, stream: 1 }
+      flow: [{ stream: 1, holes: 0, one_sided: 0 }]
+    expect: [{ case: interrupted, replica: "d:7004", master: "a:7001", count: 1, seen: 5000, announced: 90000 }]
+  - name: in a capture, complete, still running, a gap, one direction
+    given:
+      resync:
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: full, transfer_finished: 1, transfer_seen: 5000,
+            frame: 9, stream: 1 }
+        - { replica: d, replica_port: 7005, master: "a:7001", answer: full, transfer_seen: 5000, frame: 9, stream: 2 }
+        - { replica: d, replica_port: 7006, master: "a:7001", answer: full, transfer_finished: 0, transfer_seen: 5000,
+            frame: 9, stream: 3 }
+        - { replica: d, replica_port: 7007, master: "a:7001", answer: full, transfer_finished: 0, transfer_seen: 5000,
+            frame: 9, stream: 4 }
+        - { replica: d, replica_port: 7008, master: "a:7001", answer: partial, transfer_finished: 0, transfer_seen: 0,
+            frame: 9, stream: 1 }
+      flow:
+        - { stream: 1, holes: 0, one_sided: 0 }
+        - { stream: 2, holes: 0, one_sided: 0 }
+        - { stream: 3, holes: 1, one_sided: 0 }
+        - { stream: 4, holes: 0, one_sided: 1 }
+    expect: []
+  - name: the masters have logged why the syncs fail
+    given:
+      replica_link:
+        - { node: "a:2", master: "a:1", status: down, down_seconds: 50 }
+        - { node: "b:2", master: "b:1", status: down, down_seconds: 50 }
+        - { node: "c:2", master: "c:1", status: down, down_seconds: 50 }
+        - { node: "d:2", master: "d:1", status: down, down_seconds: 50 }
+      activity: [{ node: "a:1" }, { node: "b:1" }, { node: "c:1" }, { node: "d:1" }]
+      process: [{ node: "a:1" }, { node: "b:1" }, { node: "c:1" }, { node: "d:1" }]
+      counter:
+        - { node: "a:1", name: sync_full, total: 2, trend: recent, recent: 2 }
+        - { node: "b:1", name: sync_full, total: 2, trend: recent, recent: 2 }
+        - { node: "c:1", name: sync_full, total: 2, trend: recent, recent: 2 }
+        - { node: "d:1", name: sync_full, total: 2, trend: recent, recent: 2 }
+      log_event:
+        - { node: "a:1", kind: rdb-version-too-old, text: x, recent_count: 2, age_seconds: 1 }
+        - { node: "b:1", kind: disk-full, text: x, recent_count: 2, age_seconds: 1 }
+        - { node: "c:1", kind: fork-failed, text: x, recent_count: 2, age_seconds: 1 }
+        - { node: "d:1", kind: replica-timeout, text: "timedout replica (full sync)", recent_count: 2, age_seconds: 1 }
+    expect:
+      - { replica: "a:2", case: old_format, tunable: null }
+      - { replica: "b:2", case: master_disk }
+      - { replica: "c:2", case: fork }
+      - { replica: "d:2", case: timeout }
+  - name: a full disk does not stop a diskless sync
+    given:
+      replica_link: [{ node: "a:2", master: "a:1", status: down, down_seconds: 50 }]
+      activity: [{ node: "a:1" }]
+      process: [{ node: "a:1" }]
+      counter: [{ node: "a:1", name: sync_full, total: 2, trend: recent, recent: 2 }]
+      config: [{ node: "a:1", name: repl-diskless-sync, value: "yes", origin: live }]
+      log_event: [{ node: "a:1", kind: disk-full, text: x, recent_count: 2, age_seconds: 1 }]
     expect: []

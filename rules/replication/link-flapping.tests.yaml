@@ -96,3 +96,13 @@ tests:
         - { node: "h:1", kind: full-sync, since_start: 1, text: BGSAVE for SYNC }
         - { node: "h:2", kind: replica-buffer-overflow, since_start: 1, text: Client closed }
     expect: [{ node: "h:1", text: Connection with replica lost }]
+  - name: a master's log shows that one replica keeps disconnecting
+    given:
+      timeline:
+        - &lost { node: m, kind: link-lost, role: master, peer: "h:2", file: /l, age_seconds: 9 }
+        - *lost
+        - *lost
+        - *lost
+        - *lost
+        - { node: m, kind: link-lost, role: master, peer: "h:3", file: /l, age_seconds: 9 }
+    expect: [{ case: logged, replica: "h:2", times: 5 }]

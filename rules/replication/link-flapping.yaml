@@ -27,7 +27,10 @@ explain: |
   A replication link normally stays up for months. If it reconnects every minute, possible causes are a timeout in a
   firewall or a load balancer, repl-timeout, the output buffer limit for replicas, lost packets, or a script with CLIENT
   KILL. A single large value can exceed the buffer limit. An idle master pings every repl-ping-replica-period seconds
-  (10 by default). A replica with a shorter repl-timeout mistakes the pause for a dead link.
+  (10 by default). A replica with a shorter repl-timeout mistakes the pause for a dead link. Before 7.0, an output
+  buffer limit below repl-backlog-size also disconnects a replica each time it catches up (Redis 6.2.6).
+  On a master with a long uptime, the counters alone do not date the reconnects. A scan then needs the master's log, or
+  else rcdoctor watch.
   To check manually: read sync_partial_ok and sync_full in INFO stats, and the logs of both sides.
 symptom: true
 symptom_of: [replication]
@@ -51,6 +54,21 @@ fix:
       - text: If the logs show neither a timeout nor a buffer limit, look for a firewall, proxy or script that closes
           the connection.
 cases:
+  logged:
+    key: [replica]
+    subjects: { replica: from, node: to }
+    optional: [node]
+    sql: |
+      SELECT t.node AS node, t.peer AS replica, COUNT(*) AS times, MAX(t.text) AS text, t.file AS log
+      FROM timeline AS t
+      WHERE t.kind = 'link-lost' AND t.role = 'master' AND t.file IS NOT NULL AND t.age_seconds < 600
+        AND NOT EXISTS (SELECT 1 FROM node AS n WHERE n.origin = 'observed')
+        -- replication/full-sync-loop reports replicas that need a full sync each time.
+        AND t.peer NOT IN (SELECT s.node FROM sequence AS s WHERE s.kind = 'sync-loop')
+      GROUP BY t.node, t.peer
+      HAVING COUNT(*) >= 5
+    message: "{node:node} lost the connection to its replica {replica} {times:plural(time)} within ten minutes"
+    evidence: [{ source: "{log}", text: "{text}" }]
   capture:
     severity: error
     key: [replica, master]

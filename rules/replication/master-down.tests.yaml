@@ -82,3 +82,12 @@ tests:
       node: [{ node: "h:1", state: refused }]
       member: [{ node: "h:1", role: master }, { node: "h:2", role: replica, master: "h:1", answered: 0 }]
     expect: [{ node: "h:1", living: 0, replica: null }]
+  - name: the middle of a chain is down
+    given:
+      node: [{ node: "h:1", state: answered, host: h, port: 1 }, { node: "h:2", state: refused }]
+      member:
+        - { id: "h:2", node: "h:2", role: master, observers: 1, fail_votes: 1 }
+        - { id: cc, node: "h:3", role: replica, master: "h:2", answered: 1 }
+      replica_link: [{ node: "h:3", master: "h:2", status: down }]
+      replication: [{ node: "h:1", role: master, replid: aa }, { node: "h:3", role: slave, replid: aa }]
+    expect: [{ case: chained, node: "h:2", source_master: "h:1", orphans: "h:3" }]

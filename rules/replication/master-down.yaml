@@ -21,11 +21,18 @@ sql: |
     (SELECT o.node FROM member AS o LEFT JOIN replication AS p ON p.node = o.node
       WHERE o.master = m.node AND o.answered = 1
       ORDER BY p.applied_offset DESC, o.node LIMIT 1) AS replica,
-    (SELECT a.reason FROM absent_member AS a WHERE a.node = m.node AND a.reason = 'never_reached'
-      AND n.state <> 'unresolvable') AS "case"
+    t.node AS source_master, t.host AS source_host, t.port AS source_port, GROUP_CONCAT(r.node, ' ') AS orphans,
+    IIF(t.node IS NOT NULL, 'chained', (SELECT a.reason FROM absent_member AS a
+      WHERE a.node = m.node AND a.reason = 'never_reached' AND n.state <> 'unresolvable')) AS "case"
   FROM member AS m
   JOIN node AS n ON n.node = m.node
   LEFT JOIN member AS r ON r.role = 'replica' AND r.master = m.node
+  -- A running master with the replication ID of these replicas is the source of their data.
+  LEFT JOIN node AS t ON t.node = (
+    SELECT w.node FROM replica_link AS l
+    JOIN replication AS p ON p.node = l.node
+    JOIN replication AS w ON w.replid = p.replid AND w.role = 'master'
+    WHERE l.master = m.node)
   -- Skip masters that still have connected replicas, because the master is running and only rcdoctor can't connect.
   WHERE m.role = 'master' AND m.elsewhere IS NOT 1
     AND (
@@ -91,6 +98,23 @@ fix:
         if: [replica, not how = never_answered]
         rcdoctor: fix {all.servers:words} --gone {node}
 cases:
+  chained:
+    title: A server in a replication chain is down
+    severity: error
+    client_effect: none
+    fix_kind: choice
+    message: "{replica:node} replicates from {node:node}, which {how}. The master {source_master:node} is running"
+    impact: "The replicas behind that server receive no writes, so their data becomes stale."
+    fix:
+      - advice:
+          - text: Find out why the server does not respond, and start it if it is down.
+            server: status
+          - text: If the server is permanently lost, point its replicas at the master.
+            on: orphans
+            run: REPLICAOF {source_host} {source_port}
+            optional: true
+          - on: orphans
+            run: CONFIG REWRITE
   never_reached:
     title: A replica has never reached its configured master
     severity: error

@@ -1,5 +1,5 @@
 title: A master has reached maxmemory, which is set lower than on its replica
-severity: critical
+severity: warning
 fix_kind: choice
 key: [master]
 subjects: { master: node, replica: about }
@@ -13,14 +13,14 @@ sql: |
   JOIN memory AS m ON m.node = s.node
   JOIN member AS r ON r.master = s.node
   JOIN memory AS w ON w.node = r.node AND (w.limit_bytes = 0 OR w.limit_bytes > m.limit_bytes)
-  -- Skip masters with an allkeys-* eviction policy, because a cache is meant to fill up.
-  WHERE s.role = 'master' AND m.limit_bytes > 0 AND m.policy NOT LIKE 'allkeys%'
+  -- A master that can evict keys is a cache, which is meant to fill up.
+  WHERE s.role = 'master' AND m.limit_bytes > 0 AND m.policy = 'noeviction'
     AND m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) >= m.limit_bytes
   GROUP BY s.node
 message: >-
   {master:node} has reached its maxmemory of {limit_bytes:bytes}, while maxmemory on its replica {replica:node} is
   {replica_limit_bytes:limit}
-impact: "The master rejects writes with OOM or evicts keys, although the data would fit within the replica's limit."
+impact: "The master rejects writes with OOM, although the data would fit within the replica's limit."
 explain: |
   Replicas ignore maxmemory (5.0+), so a limit that is too small takes effect only after a failover, when the replica
   has become the master. The difference is rarely intended. Usually the setting was raised on one server only, or not
@@ -40,7 +40,7 @@ fix:
   - title: "raise maxmemory on {master}"
     risk: safe
     on: master
-    run: [CONFIG, SET, maxmemory, "{replica_limit_bytes}"]
+    run: [CONFIG, SET, maxmemory, "{wanted_bytes}"]
     undo: [CONFIG, SET, maxmemory, "{limit_bytes}"]
     check: { gone_within: 10s }
   - { title: "persist the change on {master}", risk: safe, on: master, run: [CONFIG, REWRITE] }

@@ -1,9 +1,10 @@
 title: A master restarted with a different address
-severity: error
+severity: warning
 for: replication
 key: [node]
 subjects: { node: node, old: shard }
 confirm: 2s
+optional: [command_stat]
 sql: |
   SELECT n.node AS node, MIN(d.node) AS old, n.host AS host, n.port AS port, n.uptime_seconds AS uptime_seconds,
     (SELECT MIN(r.node) FROM member AS r JOIN node AS k ON k.node = r.node
@@ -20,6 +21,10 @@ sql: |
   JOIN member AS m ON m.node = d.node AND m.elsewhere IS NOT 1
   -- A master gets a new address by restarting, so a moved master should be the most recently started server.
   WHERE n.uptime_seconds < (SELECT MIN(o.uptime_seconds) FROM node AS o WHERE o.node <> n.node)
+    -- The replicas notice the loss of their master within repl-timeout, which is 60 seconds by default.
+    AND NOT EXISTS (SELECT 1 FROM replica_link AS l WHERE l.master = d.node AND n.uptime_seconds > l.down_seconds + 70)
+    -- A server that has run REPLICAOF is a promoted replica.
+    AND n.node NOT IN (SELECT c.node FROM command_stat AS c WHERE c.command IN ('replicaof', 'slaveof'))
     AND n.node NOT IN (SELECT r.master FROM member AS r WHERE r.master IS NOT NULL)
     AND NOT EXISTS (SELECT 1 FROM member AS k WHERE k.node = n.node AND k.observers > 0)
   GROUP BY n.node

@@ -5,6 +5,7 @@ harm: later
 proved_by_files: true
 key: [node]
 subjects: [node, target]
+optional: [config]
 sql: |
   SELECT a.origin AS node, COUNT(*) AS targets, MIN(a.target) AS target, a.user AS user, a.result AS result,
     a.result AS mismatch
@@ -15,6 +16,9 @@ sql: |
     -- Compare passwords across shards only for the default user, because a dedicated replication user may have a
     -- different password in each shard.
     AND (a.relation <> 'other_shard' OR a.user = 'default')
+    -- A replica with the priority 0 is not meant to become a master.
+    AND (a.relation = 'current' OR a.target NOT IN (
+      SELECT c.node FROM config AS c WHERE c.name = 'replica-priority' AND c.origin = 'live' AND c.value = '0'))
   GROUP BY a.origin
 message: "After a failover or reconnect, {node:node} could not sync from {target:node}: {mismatch}"
 impact: "Nothing is failing yet. A replica that cannot sync receives no writes, and cannot replace its master."

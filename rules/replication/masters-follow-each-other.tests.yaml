@@ -55,3 +55,11 @@ tests:
         - { node: "h:1", origin: /1.conf, name: replicaof, value: h 2 }
         - { node: "h:2", origin: live, name: replicaof, value: h 1 }
     expect: []
+  - name: a master that runs FAILOVER follows its target for a moment
+    given:
+      member:
+        - { node: "h:1", role: replica, master: "h:2", answered: 1 }
+        - { node: "h:2", role: replica, master: "h:1", answered: 1 }
+      node: [{ node: "h:1" }, { node: "h:2" }]
+      replication: [{ node: "h:1", failover_state: failover-in-progress }]
+    expect: []

@@ -5,7 +5,7 @@ client_effect: writes_fail
 for: replication
 key: [one, other]
 subjects: { one: node, other: node }
-optional: [sentinel_master]
+optional: [sentinel_master, replica_link, replication]
 sql: |
   SELECT a.node AS one, b.node AS other, n.keys AS keys, o.keys AS other_keys,
     w.node AS master, w.host AS host, w.port AS port,
@@ -16,6 +16,11 @@ sql: |
   LEFT JOIN node AS o ON o.node = b.node
   LEFT JOIN node AS w ON w.role = 'master'
     AND w.node = (SELECT IIF(COUNT(DISTINCT s.master) = 1, MIN(s.master), NULL) FROM sentinel_master AS s)
+  -- No server can sync from itself, so a working link means that a tunnel hides the address of the real master.
+  WHERE NOT (a.node = b.node AND a.node IN (SELECT l.node FROM replica_link AS l WHERE l.status = 'up'))
+    -- A master that runs FAILOVER becomes a replica of the target before the target is promoted.
+    AND NOT EXISTS (SELECT 1 FROM replication AS r
+      WHERE r.node IN (a.node, b.node) AND r.failover_state = 'failover-in-progress')
 message: "{one:node} and {other:node} are replicas of each other, so there is no master"
 impact: "All writes fail with READONLY."
 explain: |

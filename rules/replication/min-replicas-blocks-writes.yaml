@@ -10,14 +10,15 @@ confirm: 2s
 sql: |
   SELECT r.node AS node, CAST(c.value AS INTEGER) AS wanted, r.good_replicas AS good, r.replicas AS connected,
     g.value AS max_lag, s.replicas AS replicas,
-    (SELECT MIN(d.node) FROM member AS d WHERE d.master = r.node AND d.answered = 0) AS gone,
+    (SELECT MIN(d.node) FROM member AS d WHERE d.master = r.node AND d.answered = 0 AND d.elsewhere IS NOT 1)
+      AS gone,
     r.good_replicas = s.replicas AS all_in_sync
   FROM replication AS r
-  JOIN config AS c ON c.node = r.node AND c.origin = 'live' AND c.name = 'min-replicas-to-write'
+  LEFT JOIN config AS c ON c.node = r.node AND c.origin = 'live' AND c.name = 'min-replicas-to-write'
   LEFT JOIN config AS g ON g.node = r.node AND g.origin = 'live' AND g.name = 'min-replicas-max-lag'
   JOIN shard AS s ON s.master = r.node
-  -- Skip masters with "min-replicas-max-lag 0", because that value disables min-replicas-to-write.
-  WHERE r.role = 'master' AND r.good_replicas < CAST(c.value AS INTEGER)
+  -- A master counts its good replicas only while both settings are above 0, so it needs at least one.
+  WHERE r.role = 'master' AND r.good_replicas < CAST(COALESCE(c.value, 1) AS INTEGER)
     AND CAST(COALESCE(g.value, '10') AS INTEGER) > 0
 message: >-
   {node:node} rejects all writes with NOREPLICAS, because it has too few replicas in sync (min-replicas-to-write is
@@ -53,8 +54,8 @@ fix:
         on: gone
         server: start
       - text: >-
-          To accept writes now, lower min-replicas-to-write. Set it back to {wanted} once enough replicas are in sync. A
-          failover in the meantime may lose recent writes.
+          To accept writes now, lower min-replicas-to-write. Restore the old value once enough replicas are in sync.
+          A failover in the meantime may lose recent writes.
         run: CONFIG SET min-replicas-to-write {good}
       - text: >-
           The shard has too few replicas for the old min-replicas-to-write, although all are in sync. Unless you plan to
@@ -71,6 +72,8 @@ cases:
       JOIN shard AS s ON s.master = n.node
       JOIN config AS c ON c.node = n.node AND c.name = 'min-replicas-to-write'
       WHERE n.origin = 'predicted' AND s.replicas < CAST(c.value AS INTEGER)
+        -- The file of a single server does not show its replicas.
+        AND EXISTS (SELECT 1 FROM node AS o WHERE o.node <> n.node)
         AND n.node NOT IN (SELECT g.node FROM config AS g WHERE g.name = 'min-replicas-max-lag' AND g.value = '0')
         AND NOT EXISTS (SELECT 1 FROM config_file AS f JOIN node AS o ON o.node = f.node WHERE f.role_unknown = 1)
       GROUP BY n.node

@@ -6,24 +6,39 @@ blocks: [maintenance]
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 1s
+optional: [command_stat, sentinel]
 sql: |
-  SELECT c.node AS replica, c.master AS master, c.keys AS keys, m.keys AS master_keys, c.replid AS replid,
-    c.offset AS offset, m.replid AS master_replid, m.offset AS master_offset, m.loaded AS loaded,
-    IIF(p.is_proved OR c.master_flushed = 1, NULL, 'warning') AS severity,
-    CASE WHEN c.master_flushed = 1 THEN 'flushed' WHEN NOT p.is_proved THEN 'unproved'
-      WHEN c.holds_master IN ('contained', 'presumed') THEN 'only_copy'
-      ELSE 'diverged' END AS how
-  FROM copy AS c
-  JOIN copy AS m ON m.node = c.master AND m.place = 'memory'
-  JOIN replica_link AS l ON l.node = c.node AND l.status = 'down' AND l.syncing = 0
-  -- A higher replication offset does not prove that the replica has extra data, because pings and Sentinel hello
-  -- messages also increase the offset. Compare the key counts as well.
-  JOIN (
-    SELECT a.node AS node, b.loaded IS 'nothing' AND b.keys <> a.keys OR a.keys > b.keys
-      OR a.keys < b.keys AND NOT EXISTS (SELECT 1 FROM sentinel AS s) AS is_proved
-    FROM copy AS a JOIN copy AS b ON b.node = a.master
-  ) AS p ON p.node = c.node
-  WHERE c.in_master = 'lacking'
+  WITH pair AS (
+    SELECT c.node AS replica, c.master AS master, c.keys AS keys, m.keys AS master_keys, c.replid AS replid,
+      c.offset AS offset, m.replid AS master_replid, m.offset AS master_offset, m.loaded AS loaded,
+      l.syncing AS syncing, c.holds_master IN ('contained', 'presumed') AS has_all,
+      -- A replica counts the flushes of its master, but only since its own start.
+      c.master_flushed = 1 AND l.never_connected IS NOT 1 AS was_flushed,
+      -- A replica with the master's replication ID and a lower offset may only be behind.
+      (c.replid = m.replid AND c.offset <= m.offset) IS 1 AS is_behind,
+      -- After a planned change of roles, the former master or its replica waits for the sync that was requested.
+      l.attached IS 1 AND l.never_connected IS 1 AND c.node IN (
+        SELECT s.node FROM command_stat AS s WHERE s.command IN ('replicaof', 'slaveof')) AS is_reassigned,
+      -- A higher replication offset does not prove that the replica has extra data, because pings and Sentinel hello
+      -- messages also increase the offset. Compare the key counts as well.
+      m.loaded IS 'nothing' AND m.keys <> c.keys OR c.keys > m.keys
+        OR c.keys < m.keys AND NOT EXISTS (SELECT 1 FROM sentinel AS s) AS has_other_keys
+    FROM copy AS c
+    JOIN copy AS m ON m.node = c.master AND m.place = 'memory'
+    JOIN replica_link AS l ON l.node = c.node AND l.status = 'down'
+    -- A server in a chain accepts no replicas until it has synced with its own master.
+    WHERE c.in_master = 'lacking' AND c.master NOT IN (SELECT u.node FROM replica_link AS u WHERE u.status = 'down')
+  ),
+  judged AS (
+    SELECT p.*, CASE WHEN p.was_flushed THEN 'flushed'
+        WHEN p.is_behind OR p.is_reassigned OR p.has_other_keys IS NOT 1 THEN 'unproved'
+        WHEN p.has_all THEN 'only_copy' ELSE 'diverged' END AS how
+    FROM pair AS p
+  )
+  SELECT j.*, IIF(j.how = 'unproved', 'warning', NULL) AS severity
+  FROM judged AS j
+  -- The replica keeps its dataset until the transfer has finished.
+  WHERE j.syncing = 0 OR j.how = 'only_copy'
 message: "The replica {replica:node} ({keys:plural(key)}) {how} its master {master:node} ({master_keys:plural(key)})"
 impact: "The data survives only while the replication link is down. As soon as the replica reconnects, a full sync will
   overwrite the data."

@@ -99,3 +99,11 @@ tests:
         - { node: "g:1", kind: backlog-too-short, age_seconds: 800, recent_count: 3, since_start: 1 }
         - { node: "g:1", kind: full-sync, age_seconds: 5, recent_count: 3, since_start: 1 }
     expect: [{ node: "h:1" }]
+  - name: the input of a Redis 6 master may be only reads
+    given:
+      replication: [{ node: "h:1", role: master, replicas: 1, backlog_bytes: 1048576 }]
+      process: [{ node: "h:1", uptime_seconds: 900000 }]
+      activity: [{ node: "h:1", partial_syncs_refused: 3 }]
+      memory: [{ node: "h:1", dataset_bytes: 900000000 }]
+      info: [{ node: "h:1", field: instantaneous_input_kbps, value: "5000.00" }]
+    expect: []

@@ -8,8 +8,9 @@ subjects: [node]
 topics: [repl-backlog-size]
 sql: |
   WITH written AS (
-    -- The input includes reads, and the output to replicas (7.0+) includes full syncs, so each is an upper bound.
-    SELECT r.node AS node,
+    -- The input includes reads, and the output to replicas includes full syncs, so each is an upper bound.
+    -- Before 7.0, INFO has only the input, which says little about the writes.
+    SELECT r.node AS node, COUNT(i.field) = 2 AS has_output,
       CAST(COALESCE(MIN(IIF(i.field = 'instantaneous_input_kbps', i.value + 0, i.value / r.replicas)), 0) * 1024
         AS INTEGER) AS rate
     FROM replication AS r
@@ -33,7 +34,7 @@ sql: |
       r.backlog_bytes < 1048576
       -- A backlog of 1 MB or more is still too small if partial resyncs have failed and it holds
       -- less than a minute of writes.
-      OR (a.partial_syncs_refused > 2 AND (p.uptime_seconds >= 3600 OR e.recent_count > 2)
+      OR (a.partial_syncs_refused > 2 AND (p.uptime_seconds >= 3600 AND w.has_output OR e.recent_count > 2)
         AND w.rate * 60 > r.backlog_bytes AND wanted > r.backlog_bytes)
     )
 message: "The replication backlog of {node:node} is only {backlog_bytes:bytes} (repl-backlog-size)"

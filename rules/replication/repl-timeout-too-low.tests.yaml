@@ -20,3 +20,11 @@ tests:
         - { node: "h:1", name: repl-ping-replica-period, value: "10", origin: /1.conf }
         - { node: "g:1", name: repl-ping-replica-period, value: "10", origin: live }
     expect: []
+  - name: the default timeout is too low for the master's ping period, so the repair goes above the default
+    given:
+      member: [{ node: "h:2", master: "h:1" }]
+      config:
+        - { node: "h:1", name: repl-ping-replica-period, value: "60", origin: live }
+        - { node: "h:2", name: repl-ping-replica-period, value: "10", origin: live }
+        - { node: "h:2", name: repl-timeout, value: "60", origin: live }
+    expect: [{ node: "h:2", master: "h:1", wanted_seconds: 360 }]

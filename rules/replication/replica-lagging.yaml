@@ -10,10 +10,13 @@ parameters:
 sql: |
   SELECT a.replica AS replica, a.node AS master, a.lag_seconds AS lag_seconds, a.lag_bytes AS lag_bytes
   FROM attached_replica AS a
+  LEFT JOIN info AS i ON i.node = a.node AND i.field = 'instantaneous_input_kbps'
   WHERE a.state = 'online' AND a.member IS NOT 0
     -- A healthy replica sends an ACK every second, but can still fall behind under a heavy write load.
     -- A replica that is loading the data of a full sync is listed with the offset 0.
-    AND (a.lag_seconds >= 10 OR a.lag_bytes > :bytes AND a.offset IS NOT 0)
+    AND (a.lag_seconds >= 10 OR a.offset IS NOT 0 AND (a.lag_bytes > :bytes
+      -- On a slow link, far fewer bytes may be ten seconds of writes. The master's input includes all writes.
+      OR a.lag_bytes > MAX(:bytes / 16, i.value * 1024 * 10)))
 message: "{replica:node} is {lag_bytes:bytes} behind its master {master:node} (last ACK {lag_seconds:duration} ago)"
 impact: "If the replica is promoted now, the writes that it has not received will be lost."
 explain: |

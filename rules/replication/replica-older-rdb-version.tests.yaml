@@ -23,6 +23,7 @@ tests:
         - { node: "h:1", flavour: valkey, version: 9.1.0, version_num: 90100, rdb_version: 80 }
         - { node: "h:2", flavour: redis, version: 7.2.11, version_num: 70211, rdb_version: 11 }
       keyspace: [{ node: "h:1", database: 0, field_expires: 1 }, { node: "h:1", database: 1, field_expires: 2 }]
+      counter: [{ node: "h:1", name: sync_full, total: 3, trend: growing }]
     expect: [{ replica: "h:2", hashes: 3, severity: null }]
   - name: Redis 7.2 rejects SET IFEQ from Valkey 9.1
     given:
@@ -108,3 +109,10 @@ tests:
   - name: in a pasted log
     given: { reported_fault: [{ node: a, kind: rdb-version-too-new, peer: m }, { node: b, kind: exits }] }
     expect: [{ replica: a }]
+  - name: during a rolling upgrade, a link is down without any full sync
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: down }]
+      node:
+        - { node: "h:1", flavour: redis, version: 8.8.0, version_num: 80800, rdb_version: 13 }
+        - { node: "h:2", flavour: redis, version: 7.2.11, version_num: 70211, rdb_version: 11 }
+    expect: [{ how: next_sync, severity: warning }]

@@ -10,9 +10,12 @@ sql: |
       e.text AS text, e.file AS log,
       -- Valkey can't read RDB versions 12 to 79, which are reserved for Redis.
       (m.rdb_version > r.rdb_version OR r.flavour = 'valkey' AND m.rdb_version BETWEEN 12 AND 79)
-        -- Since Valkey 9.1, a master sends an RDB version that the replica can read, unless hash fields have TTLs.
+        -- Since Valkey 9.1, a master sends RDB version 11 to older replicas, unless hash fields have TTLs.
         -- A version error in the replica's log proves that the RDB file was unreadable anyway.
-        AND (m.flavour = 'redis' OR m.version_num < 90100 OR e.kind IS NOT NULL OR k.node IS NOT NULL) AS unreadable,
+        AND (m.flavour = 'redis' OR m.version_num < 90100 OR e.kind IS NOT NULL OR k.node IS NOT NULL
+          OR r.rdb_version < 11) AS unreadable,
+      -- A link may be down for another reason, and then recover with a partial resync.
+      l.status = 'down' AND (e.kind IS NOT NULL OR f.node IS NOT NULL) AS is_failing,
       CASE WHEN m.version_num / 100 > r.version_num / 100
         OR m.flavour <> r.flavour THEN NULLIF(a.replication_errors, 0) END AS rejected,
       k.field_expires AS hashes,
@@ -25,15 +28,17 @@ sql: |
     LEFT JOIN log_event AS e ON e.node = l.node AND e.kind = 'rdb-version-too-new' AND e.since_start = 1
     LEFT JOIN keyspace AS k ON k.node = l.master AND k.field_expires > 0
     LEFT JOIN activity AS a ON a.node = l.node
+    LEFT JOIN counter AS f ON f.node = l.master AND f.name = 'sync_full'
+      AND (f.trend <> 'past' OR f.total >= 5 OR l.never_connected OR l.attached)
   )
   SELECT p.replica AS replica, p.master AS master, p.replica_version AS replica_version,
     p.master_version AS master_version, p.replica_rdb AS replica_rdb, p.master_rdb AS master_rdb, p.text AS text,
     p.log AS log, p.rejected AS rejected, SUM(p.hashes) AS hashes,
-    CASE WHEN p.status = 'down' THEN 'cannot_load'
+    CASE WHEN p.is_failing THEN 'cannot_load'
       WHEN p.rejected AND p.marks THEN 'marks'
       WHEN p.rejected THEN 'rejected'
       ELSE 'next_sync' END AS how,
-    CASE WHEN p.status = 'up' AND (p.rejected IS NULL OR p.marks) THEN 'warning' END AS severity
+    CASE WHEN p.is_failing IS NOT 1 AND (p.rejected IS NULL OR p.marks) THEN 'warning' END AS severity
   FROM pair AS p
   WHERE p.unreadable OR p.status = 'up' AND p.rejected
   GROUP BY p.replica
@@ -45,7 +50,7 @@ words:
     cannot_load: the replica cannot load the RDB file, and keeps requesting a full sync
     marks: the replica has rejected replicated commands, possibly only slot migration markers
     rejected: the replica has rejected writes, but still acknowledged them
-    next_sync: the link is up, but the next full sync will fail
+    next_sync: the next full sync will fail
 explain: |
   A full sync transfers an RDB file, which has a format version: 8 with Redis 4.0, 9 with 5 and 6, 10 with 7.0, 11 with
   7.2 and Valkey up to 8, 12 with 7.4 to 8.4, 13 with 8.6, 14 with 8.8, 80 with Valkey 9. A server reads older formats,
@@ -64,7 +69,6 @@ evidence:
   - { source: "{replica:node} INFO stats", text: "unexpected_error_replies:{rejected}" }
   - { source: "{log}", text: "{text}" }
 falsepositives:
-  - "The link is down for another reason in the middle of a rolling upgrade that upgrades the replicas first."
   - "A full sync has replaced the replica's data since it rejected the writes. The counter keeps its value until CONFIG
     RESETSTAT."
 references:

@@ -64,3 +64,6 @@ cases:
       - advice:
           - text: Wait, and scan again. The master starts the sync after repl-diskless-sync-delay, once no save or AOF
               rewrite is running.
+          - text: If the wait lasts, read sync_full twice. A rising value means that the sync keeps starting over.
+            on: master
+            run: INFO stats

@@ -12,6 +12,7 @@ sql: |
 message: "The replica {node:node} is writable (replica-read-only no)"
 impact: "Writes to the replica are not replicated, and are lost at the next full sync."
 explain: |
+  A writable replica accepts the writes of clients that connect to it by mistake, for example after a failover.
   In cluster mode a replica redirects writes to its master anyway, so this is rarely noticed. Scripts and modules that
   bypass the redirect create values that only this node has.
 breaks: [saved_settings]

@@ -6,7 +6,7 @@ replaces: [traffic/replica-of-wrong-master]
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
-optional: [pod_service]
+optional: [address_claim, pod_service]
 sql: |
   SELECT l.node AS replica, m.master AS master, v.master_host AS host, v.master_port AS port, m.master_id AS master_id,
     l.down_seconds AS down_seconds, n.host AS real_host, n.port AS real_port
@@ -16,6 +16,9 @@ sql: |
   JOIN replication AS v ON v.node = l.node AND (v.master_host <> n.host OR v.master_port <> n.port)
   -- Skip masters whose Kubernetes Service is broken, because reconfiguring the replica would not restore the link.
   WHERE n.node NOT IN (SELECT s.node FROM pod_service AS s WHERE s.fault IS NOT NULL)
+    -- An address that the master announces itself may be right, although rcdoctor connects through a tunnel.
+    AND NOT EXISTS (SELECT 1 FROM address_claim AS c
+      WHERE c.id = m.master_id AND c.own = 1 AND c.address = v.master_host || ':' || v.master_port)
     -- A master can listen on both a plain-text port and a TLS port, and its replicas may use either port.
     AND (v.master_host, v.master_port, n.port) IS NOT (n.host, n.plain_port, n.tls_port)
     AND (v.master_host, v.master_port, n.port) IS NOT (n.host, n.tls_port, n.plain_port)
@@ -24,8 +27,8 @@ sql: |
 message: "{replica:node} tries to replicate from {host}:{port}, but its master is at {master:address}"
 impact: "Replication has stopped, although the master is healthy and the cluster bus works."
 explain: |
-  A replica connects to the address that its master announces through gossip. If that address is wrong
-  (cluster-announce-ip or -port), or has since changed, the replica uses the wrong address. The cluster bus uses
+  A replica connects to the address that its master announces through gossip. If that address has
+  changed, and the replica has missed the change, the replica keeps using the old address. The cluster bus uses
   separate connections, so CLUSTER NODES does not show the problem. If another node listens at that address (a reused
   address, a wrong port forward), the replica copies that node's data.
   To check manually: compare master_host and master_port in INFO replication on the replica with the address at which

@@ -4,7 +4,7 @@ proved_by_files: true
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
-optional: [server_log, server_status]
+optional: [replica_link, server_log, server_status]
 tables:
   known:
     columns: [pattern, candidates]
@@ -49,6 +49,9 @@ sql: |
   WHERE c.purpose = 'replication' AND c.layer NOT IN ('login', 'permissions')
     -- A replica connects to its master only after it has loaded its own data.
     AND c.origin NOT IN (SELECT s.node FROM server_status AS s WHERE s.loading)
+    -- In a chain, a server accepts no replicas during its own full sync.
+    AND c.target NOT IN (SELECT u.node FROM replica_link AS u
+      WHERE u.status = 'down' AND (u.syncing OR u.attached_state <> 'online'))
     AND (c.since_seconds >= 10 OR c.since_seconds IS NULL
       -- A link with a specific error is unlikely to recover by itself, so report it after only 4 seconds.
       OR c.result NOT IN ('down', 'unresponsive') AND c.since_seconds >= 4

@@ -15,7 +15,7 @@ sql: |
     AND a.result IN ('unknown_user', 'user_off', 'no_permission')
   GROUP BY a.origin
 message: "{node:node} would fail to replicate from {target:node}, where the replication user \"{account}\" {result}"
-impact: "Nothing is failing yet. After a failover or reconnect, the node may be unable to replicate."
+impact: "After a failover or reconnect, the node may be unable to replicate."
 words:
   result:
     unknown_user: does not exist
@@ -25,9 +25,11 @@ explain: |
   masteruser is used only when a replication link is established, so a missing user goes unnoticed until then. Any node
   of a shard may become the master after a failover. The user must therefore be enabled on every node, with permission
   to run psync and replconf.
+  Without psync, a replica falls back to SYNC, which sends no ACKs. Without replconf, the link breaks every second
+  (Redis 7.2.11 and 8.8.0, Valkey 9.1.0).
   With dual-channel replication (Valkey 9.1.0), a full sync also needs the sync command.
   To check manually: run ACL GETUSER on each node of the shard.
-explains: [auth/acl-not-persisted]
+explains: [auth/acl-not-persisted, replication/link-flapping]
 evidence:
   - { node: node, config: masteruser }
   - { source: "{target:node} ACL LIST", text: "{account}: {result}" }

@@ -6,7 +6,7 @@ replaces: [traffic/replica-no-permission]
 proved_by_files: true
 key: [replica]
 subjects: { replica: from, master: to }
-optional: [server_log]
+optional: [replica_link, server_log]
 sql: |
   SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.layer AS layer, c.result AS result,
     c.since_seconds AS since_seconds, c.source AS source, c.text AS text, NULLIF(a.user, 'default') AS user,
@@ -16,6 +16,7 @@ sql: |
   LEFT JOIN authentication AS a ON a.origin = c.origin AND a.target = c.target AND a.purpose = c.purpose
     AND a.variant = 'running'
   WHERE c.purpose = 'replication' AND c.result IN ('unknown_user', 'user_off', 'no_permission')
+    AND c.origin NOT IN (SELECT k.node FROM replica_link AS k WHERE k.status = 'up')
 message: "{replica:node} cannot sync: the user \"{account}\" {result} on the master {master:node}"
 impact: "Replication has stopped. The replica's data becomes stale, so promoting it is not safe."
 words:

@@ -6,18 +6,17 @@ copy-differs:
   impact: 故障转移之后以另一份数据为准：已删除的键会回来，或者有键缺失。
   words:
     how:
-      renamed: 它不认识主节点发来的全部命令（被改名或去掉）
       writable: 它接受自己的写入（replica-read-only no）
       evicts: 它按自己的 maxmemory 丢弃键（replica-ignore-maxmemory no）
-      other: 主节点的某条命令在那里没有生效
-  explain: "从节点执行主节点发来的命令。它不认识的命令（只在从节点上设置了 rename-command）、不允许执行的命令，或它自己的写入，会让两份数据逐渐不同，直到下一次全量复制才会纠正。手动查看：两边的 DBSIZE；\
-    从节点日志中的“This replica is sending an error to its master”。"
+      other: 主节点的某条命令在那里没有生效，可能是因为该命令在从节点上被改名或禁用
+  explain: "从节点执行主节点发来的命令。它不认识的命令（只在从节点上设置了 rename-command）、不允许执行的命令，或它\
+    自己的写入，会让两份数据逐渐不同，直到下一次全量复制才会纠正。手动查看：两边的 DBSIZE；从节点日志中的“This \
+    replica is sending an error to its master”。"
   fix:
     - 让它只丢弃主节点丢弃的键，并重新复制全部数据
     - 让写入从节点的客户端改为写入主节点，并把从节点设为只读。
     - 禁止从节点自行淘汰键。
-    - 让从节点的 rename-command 配置和模块与主节点一致。
-    - 查明哪些命令在从节点上执行失败。
+    - 查明哪些命令在从节点上执行失败。它的 rename-command 配置和模块必须与主节点一致。
     - 全量同步会删除只存在于从节点上的键，请先备份这些键。然后在不带 RDB 和 AOF 文件的情况下重启从节点，强制全量同步。
   cases:
     reported:
@@ -35,21 +34,28 @@ cross-shard-stale-history:
     - 查看从节点的日志，查明复制连接断开的原因。
 full-sync-loop:
   title: 从节点的全量同步一再重新开始
-  message: "{replica:node} 无法完成同步：{master:node} 在 {uptime_seconds:duration} 内开始了 {full_syncs:number} 次全量同步，{how}"
+  message: "{replica:node} 无法完成同步：{master:node} 在 {uptime_seconds:duration} 内开始了 {full_syncs:number} 次\
+    全量同步，{how}"
   impact: 每一轮都要主节点 fork 一次、网络传输全部数据，而该从节点没有可用的数据。
   words:
     how:
       repeats: 没有一次成功
       cut_off: 并中途断开它，因为 client-output-buffer-limit 容不下期间写入的内容
-    last: { synced: "；最后一次成功了" }
+    last:
+      synced: ；最后一次成功了
     why:
       synced: ""
       dropped: 从节点每次都未作确认就丢弃副本，无法加载该文件时就是这样
       timeout: 连接每次都因 repl-timeout 被断开
       buffer: 主节点每次都因输出缓冲区超限而断开它
-  explain: "全量同步期间，主节点把新的写入都存放在该从节点的输出缓冲区里。一旦超过 client-output-buffer-limit 为从节点规定的上限，主节点就断开它，同步只能从头再来。写入量足够大时，这会没完没了。\
-    复制积压缓冲区太小，同步完成之后也会出现同样的情况。repl-timeout 超时、从节点无法加载文件，或者主节点重启，也会让全量同步重来。手动查看：主节点 INFO stats 中的 sync_full 不断增加，\
-    日志里有 “overcoming of output buffer limits”。"
+    ending:
+      no_rdb: ：主节点没有发送数据，很可能是无法 fork 或无法写入 RDB 文件
+      master: ，由主节点断开
+      timeout: ：很可能在数据到达之前，从节点的 repl-timeout 就已到期
+  explain: "全量同步期间，主节点把新的写入都存放在该从节点的输出缓冲区里。一旦超过 client-output-buffer-limit 为从节\
+    点规定的上限，主节点就断开它，同步只能从头再来。写入量足够大时，这会没完没了。复制积压缓冲区太小，同步完成之后也\
+    会出现同样的情况。repl-timeout 超时、从节点无法加载文件，或者主节点重启，也会让全量同步重来。手动查看：主节点 \
+    INFO stats 中的 sync_full 不断增加，日志里有 “overcoming of output buffer limits”。"
   fix:
     - 在所有节点上提高从节点输出缓冲区的上限
     - 如果主节点内存充足，让它能缓存全量同步期间的全部写入。否则请减少写入，直到同步完成。
@@ -63,7 +69,8 @@ full-sync-loop:
       fix:
         - 一分钟后重新扫描。如果同步又重新开始，请查看两台服务器的日志。
     timeline:
-      message: "{replica:node} 在 {first_at:time} 至 {last_at:time} 之间从 {master:node} 开始了 {count:number} 次全量同步{last}"
+      message: "{replica:node} 在 {first_at:time} 至 {last_at:time} 之间从 {master:node} 开始了 {count:number} 次全\
+        量同步{last}"
       cause: "{why}"
       impact: 每一轮都让主节点 fork 一次，并通过网络传输全部数据。
       fix:
@@ -76,6 +83,37 @@ full-sync-loop:
       message: "{node:node} 有 {count:number} 次因输出缓冲区超限而断开从节点"
       fix:
         - 查看从节点当前的缓冲区上限。如果主节点内存充足，把上限提高到一次全量同步期间的写入量以上。
+    old_format:
+      message: "{replica:node} 始终无法完成与 {master:node} 的同步"
+      cause: 主节点有这个从节点所要求的格式无法容纳的数据（例如会过期的哈希字段）
+      fix:
+        - 如果从节点的版本低于主节点，请升级从节点。
+        - 在 Valkey 9.1.0 上，双通道复制会使从节点请求旧格式，请将其关闭。
+    master_disk:
+      message: "{replica:node} 始终无法完成与 {master:node} 的同步"
+      cause: 主节点的磁盘已满
+      fix:
+        - 让主节点不写文件直接发送快照，然后在它的磁盘上腾出空间。
+        - "{master.volume_advice}"
+    fork:
+      message: "{replica:node} 始终无法完成与 {master:node} 的同步"
+      cause: 主节点无法 fork
+      fix:
+        - 以 root 身份开启内存超额分配。如果 fork 仍然失败，请增加内存。
+    timeout:
+      message: "{replica:node} 始终无法完成与 {master:node} 的同步"
+      cause: 耗时超过了 repl-timeout
+      fix:
+        - 在两台服务器上把超时时间调到一次全量同步的耗时以上。
+        - 如果同步仍然超时，请排查磁盘或网络是否过慢。
+    interrupted:
+      title: 向从节点的全量同步被中断
+      message: 从 {master:node} 到 {replica:node} 的全量同步没有完成就结束了{ending}：{count:number} 次，第 {frame} 帧
+      fix:
+        - 从两台服务器的日志中查明同步失败的原因。
+        - 如果主节点内存充足，让它为从节点缓存更多写入。如果当前配置已达到以下数值，请选用更大的值。
+        - 在两台服务器上把超时时间调到一次全量同步的耗时以上。
+        - 检查主节点所在主机的剩余磁盘空间和内存。
 link-flapping:
   title: 从节点的链路反复断开又重建
   message: "{node:node} 的从节点在 {seconds:duration} 内至少连接了 {times} 次"
@@ -83,12 +121,14 @@ link-flapping:
   words:
     why:
       master: 主节点断开连接
-      timeout: "很可能是主节点没有数据可发时从节点就断开，因为它的 repl-timeout 短于主节点的 \
-        repl-ping-replica-period"
+      timeout: 很可能是主节点没有数据可发时从节点就断开，因为它的 repl-timeout 短于主节点的 repl-ping-replica-period
       network: 可能是网络问题
-  explain: "复制链路通常能持续几个月。如果每分钟都要重建，说明有什么在切断它：防火墙或负载均衡器的超时、repl-timeout、从节点的输出缓冲区限制、丢包，或执行 CLIENT KILL 的脚本。单个值就可能超过这个限制。\
-    空闲的主节点每隔 repl-ping-replica-period 秒（10）发送一次 ping；repl-timeout 更短的从节点会把这段停顿当作连接已断。手动查看：\
-    INFO stats 中的 sync_partial_ok 和 sync_full，以及两边的日志。"
+  explain: "复制链路通常能持续几个月。如果每分钟都要重建，说明有什么在切断它：防火墙或负载均衡器的超时、repl-timeout、\
+    从节点的输出缓冲区限制、丢包，或执行 CLIENT KILL 的脚本。单个值就可能超过这个限制。空闲的主节点每隔 \
+    repl-ping-replica-period 秒（10）发送一次 ping；repl-timeout 更短的从节点会把这段停顿当作连接已断。7.0 之前，输\
+    出缓冲区上限低于 repl-backlog-size 也会让从节点每次追赶时被断开（Redis 6.2.6）。主节点运行时间很长时，仅凭计数器\
+    无法确定重连的时间，此时扫描需要主节点的日志，或者使用 rcdoctor watch。手动查看：INFO stats 中的 sync_partial_ok \
+    和 sync_full，以及两边的日志。"
   fix:
     - 从主节点及其从节点的日志中查明连接断开的原因。
     - 如果日志中既没有超时也没有缓冲区超限，请排查是否有防火墙、代理或脚本关闭连接。
@@ -101,18 +141,21 @@ link-flapping:
         - 如果主节点内存充足，让它为从节点缓存更多写入。如果当前配置已达到以下数值，请选用更大的值。
         - 查找足以占满缓冲区的大值。
         - 排查两台主机之间是否丢包，以及是否有防火墙或代理关闭连接。
+    logged:
+      message: "{node:node} 在十分钟内与从节点 {replica} 断开了 {times:number} 次"
 master-down:
   title: 主节点宕机
-  message: "主节点 {node:node} {how}"
+  message: 主节点 {node:node} {how}
   impact: 在主节点恢复或从节点被提升之前，客户端无法写入。
   words:
     how:
       never_answered: 自从有人用这个地址执行 REPLICAOF 以来从未应答：可能是操作失误，也可能是攻击
       unresolvable: 的名称无法解析
       down: 宕机
-      silent: "没有响应：其主机可能已宕机或不可达，也可能是地址变了"
-  explain: "从节点不会自行接管。要由 Sentinel 在 down-after-milliseconds 之后提升其中一个，前提是有足够多的 Sentinel 同意，并且有可以提升的从节点。没有 Sentinel 时，\
-    只能人工处理。“Connection refused” 说明没有进程监听该端口；如果只是没有回应，则要多数本该收到它消息的节点也收不到，才算宕机。手动查看：从节点 INFO replication 中的 \
+      silent: 没有响应：其主机可能已宕机或不可达，也可能是地址变了
+  explain: "从节点不会自行接管。要由 Sentinel 在 down-after-milliseconds 之后提升其中一个，前提是有足够多的 Sentinel \
+    同意，并且有可以提升的从节点。没有 Sentinel 时，只能人工处理。“Connection refused” 说明没有进程监听该端口；如果\
+    只是没有回应，则要多数本该收到它消息的节点也收不到，才算宕机。手动查看：从节点 INFO replication 中的 \
     master_link_status:down。"
   fix:
     - 用最新的数据启动或替换已下线的节点
@@ -132,18 +175,27 @@ master-down:
         - 否则，让从节点指向真正的主节点（MASTER_HOST 和 MASTER_PORT）。同步会替换从节点的数据。
     reported:
       title: Sentinel 认为主节点已下线
-      message: "Sentinel 收不到主节点 {node:node} 的有效应答"
-      impact: "询问该 Sentinel 的客户端可能得不到主节点。"
+      message: Sentinel 收不到主节点 {node:node} 的有效应答
+      impact: 询问该 Sentinel 的客户端可能得不到主节点。
       fix:
         - "从 Sentinel 所在主机测试主节点。如果主节点在运行，请检查 Sentinel 的 auth-pass、防火墙，以及主节点的 bind \
           和 protected-mode。"
         - 如果主节点已宕机，请确认有足够多的 Sentinel 互相发现，能够进行故障转移。
+    chained:
+      title: 复制链中的一台服务器宕机
+      message: "{replica:node} 从 {node:node} 复制，而该服务器{how}。主节点 {source_master:node} 仍在运行"
+      impact: 该服务器下游的从节点收不到写入，数据会越来越旧。
+      fix:
+        - 查明该服务器为何不应答；如果它已宕机，请启动它。
+        - 如果该服务器已永久丢失，让它的从节点指向主节点。
 master-maxmemory-smaller:
   title: 主节点已满，而它的从节点可以使用更多内存
-  message: "{master:node} 已满：它的 maxmemory 为 {limit_bytes:bytes}，从节点 {replica:node} 为 {replica_limit_bytes:limit}"
-  impact: 它以 OOM 拒绝写入或丢弃键，而从节点放得下这些数据。
-  explain: "从节点忽略 maxmemory（5.0 起），所以过小的上限要到故障转移之后、从节点成为主节点时才显现。这很少是有意的：只在一个服务器上调高过，或者没有写入配置文件。手动查看：\
-    两边的 CONFIG GET maxmemory，以及 INFO memory 中的 used_memory。"
+  message: "{master:node} 已满：它的 maxmemory 为 {limit_bytes:bytes}，从节点 {replica:node} 为 \
+    {replica_limit_bytes:limit}"
+  impact: 它以 OOM 拒绝写入，而从节点放得下这些数据。
+  explain: "从节点忽略 maxmemory（5.0 起），所以过小的上限要到故障转移之后、从节点成为主节点时才显现。这很少是有意的：\
+    只在一个服务器上调高过，或者没有写入配置文件。手动查看：两边的 CONFIG GET maxmemory，以及 INFO memory 中的 \
+    used_memory。"
   fix:
     - 调高 {master} 的 maxmemory
     - 写盘，使 {master} 重启后仍然有效
@@ -283,13 +335,14 @@ min-replicas-blocks-writes:
   impact: 虽然服务器本身正常，但无法写入。
   words:
     why:
-      replica_left: "。一个从节点断开了连接，抓包中未见其重连"
-  explain: "设置了 min-replicas-to-write 后，只有足够多的从节点在 min-replicas-max-lag 秒内确认过，主节点才接受写入。它限制了故障转移可能丢失的数据量，代价是从节点不足时无法写入。\
-    手动查看：INFO replication 中的 min_slaves_good_slaves。"
+      replica_left: 。一个从节点断开了连接，抓包中未见其重连
+  explain: "设置了 min-replicas-to-write 后，只有足够多的从节点在 min-replicas-max-lag 秒内确认过，主节点才接受写入。\
+    它限制了故障转移可能丢失的数据量，代价是从节点不足时无法写入。手动查看：INFO replication 中的 \
+    min_slaves_good_slaves。"
   fix:
     - 要求的从节点数与现有的一致
     - 启动已宕机的从节点。
-    - 如需立即恢复写入，可先降低要求，待足够多的从节点同步后再改回 {wanted}。在此期间发生故障转移可能丢失最近的写入。
+    - 如需立即恢复写入，可先降低要求，待足够多的从节点同步后再改回 原值。在此期间发生故障转移可能丢失最近的写入。
     - 该分片没有更多的从节点。如果不打算添加，请持久化调低后的值。
   cases:
     in_files:
@@ -302,14 +355,6 @@ min-replicas-blocks-writes:
       fix:
         - 查看哪些从节点已连接，并启动缺少的从节点。
         - 如需立即恢复写入，可在从节点恢复之前暂时取消该要求。在此期间发生故障转移可能丢失最近的写入。
-min-replicas-unset:
-  title: 主节点没有从节点也确认写入，与其他主节点不同
-  message: "{node:node} 没有任何从节点也接受写入；{masters} 个主节点中有 {masters_with} 个要求至少 {usual:number} 个从节点"
-  impact: 网络分区时它继续接受写入，当另一侧提升了它的从节点，这些写入就会丢失。
-  explain: "设置 min-replicas-to-write N 后，如果已连接且落后不超过 min-replicas-max-lag 秒的从节点少于 N 个，主节点就拒绝写入。它以可用性为代价，限制网络分区可能造成的损失。\
-    这是整个集群的策略：某个分片没有设置（多半是故障转移到了配置不同的从节点），它的键就得不到这层保障。"
-  fix:
-    - 为该主节点及其从节点设置与其他主节点相同的值。此后只要保持同步的从节点少于该值，主节点就会拒绝写入。
 no-room-for-copy:
   title: 从节点存不下主节点发来的副本
   message: "{replica:node} 从 {master:node} 得到完整副本，却无法写入磁盘"
@@ -348,31 +393,11 @@ repl-timeout-too-low:
   title: 复制连接在下一次 ping 之前就超时
   message: "{node:node} 在 {timeout_seconds:duration}后放弃复制连接，而主节点每 {ping_seconds:duration}才 ping 一次"
   impact: 没有写入时，复制会不停地断开又恢复。
-  explain: 没有写入时，主节点每隔 repl-ping-replica-period 秒发送一次 ping。如果 repl-timeout 不比它长，空闲的复制连接就会被当成已断开。repl-timeout 应当是它的好几倍。
+  explain: "没有写入时，主节点每隔 repl-ping-replica-period 秒发送一次 ping。如果 repl-timeout 不比它长，空闲的复制\
+    连接就会被当成已断开。repl-timeout 应当是它的好几倍。"
   fix:
-    - 在 {node} 上等待 60 秒（默认值）
+    - 把 {node} 的 repl-timeout 提高到 {wanted_seconds} 秒
     - 写盘，使 {node} 重启后仍然有效
-replica-announce-conflict:
-  title: 从节点以两种不同的方式宣告自己
-  message: "{node:node} 的 {name} 为 {value}，而 {cluster_name} 为 {cluster_value}"
-  impact: 主节点列出这个从节点的地址与集群中的不同，工具和人都会被弄糊涂。
-  explain: "在集群中，节点通过 cluster-announce-ip 和 cluster-announce-port 宣告自己的地址。replica-announce-ip 和 replica-announce-port \
-    用于非集群的复制；在集群中，它们只影响主节点在 INFO replication 中显示的内容。"
-  fix:
-    - 让 {node} 只宣告一个地址
-    - 写盘，使 {node} 重启后仍然有效
-    - 集群使用的是 {cluster_name}，请重置 {name}。
-    - 集群使用的是 {cluster_name}，请重置 {name}。
-replica-buffer-limit-risky:
-  title: 从节点的输出缓冲区上限低于复制积压缓冲区
-  message: "{node:node} 在 {limit_bytes:bytes} 处断开从节点，却保留了 {backlog_bytes:bytes} 的复制积压缓冲区"
-  impact: 有资格取得积压内容的从节点会在接收途中被断开，然后开始全量同步。
-  explain: "client-output-buffer-limit 中 replica 一类限制等待发送给单个从节点的数据量。重新连上的从节点可能一次收到整个复制积压缓冲区的内容。如果超过上限，它就会被断开，\
-    再回来时只能做全量同步，缓冲区会占用得更多。手动查看：CONFIG GET client-output-buffer-limit 和 repl-backlog-size。"
-  fix:
-    - 在 {node} 上允许从节点落后两倍的复制积压缓冲区
-    - 写盘，使 {node} 重启后仍然有效
-    - 把从节点的输出缓冲区上限提高到复制积压缓冲区的两倍或以上。
 replica-lagging:
   title: 从节点落后于主节点
   message: "{replica:node} 落后 {master:node} {lag_bytes:bytes}，最近一次消息在 {lag_seconds:duration}前"
@@ -410,11 +435,13 @@ replica-older-rdb-version:
       cannot_load: 它无法加载快照，并且一再请求全量同步
       marks: 它拒绝过一些命令，但这些可能只是槽迁移的标记
       rejected: 它拒绝了一些写入，却仍然确认了它们
-      next_sync: 链路正常，但下一次全量同步会失败
-  explain: "全量同步传输的是 RDB，而 RDB 有版本号：Redis 4.0 为 8，5 和 6 为 9，7.0 为 10，7.2 和 Valkey 8 及以前为 11，7.4 到 8.4 为 12，8.6 为 13，\
-    8.8 为 14，Valkey 9 为 80。服务器能读取更旧的版本，却读不了更新的：“Can't handle RDB format version”。Valkey 读不了 12 到 79。\
-    Valkey 9.1 会为较旧的从节点写出版本 11，直到某个哈希字段带有 TTL。链路正常并不能说明问题：故障转移之后不需要快照，而从节点遇到不认识的命令或选项时会跳过它，偏移量照样前进。手动查看：\
-    从节点 INFO stats 中的 unexpected_error_replies。升级时先升级了主节点，或者故障转移到新节点时仍有旧的从节点，就会出现这种情况。"
+      next_sync: 下一次全量同步将会失败
+  explain: "全量同步传输的是 RDB，而 RDB 有版本号：Redis 4.0 为 8，5 和 6 为 9，7.0 为 10，7.2 和 Valkey 8 及以前为 \
+    11，7.4 到 8.4 为 12，8.6 为 13，8.8 为 14，Valkey 9 为 80。服务器能读取更旧的版本，却读不了更新的：“Can't \
+    handle RDB format version”。Valkey 读不了 12 到 79。Valkey 9.1 会为较旧的从节点写出版本 11，直到某个哈希字段带有 \
+    TTL。链路正常并不能说明问题：故障转移之后不需要快照，而从节点遇到不认识的命令或选项时会跳过它，偏移量照样前进。\
+    手动查看：从节点 INFO stats 中的 unexpected_error_replies。升级时先升级了主节点，或者故障转移到新节点时仍有旧的\
+    从节点，就会出现这种情况。"
   fix:
     - 在从节点上安装 {master_version}。不要降级主节点，因为旧版本无法加载它的数据。
     - 在不带 RDB 和 AOF 文件的情况下启动升级后的从节点，通过全量同步补回被拒绝的写入。
@@ -439,8 +466,8 @@ replica-sync-frozen:
   title: 全量同步停住了
   message: "{replica:node} 从 {master:node} 的全量同步已停顿 {silent_seconds:duration}"
   impact: 同步结束之前从节点没有最新的数据；超过 repl-timeout 后会重新开始。
-  explain: "从节点正在全量同步，却不再收到数据。可能是主节点正在写慢速磁盘，或者已经僵住，也可能是两者之间的网络放行小包、丢弃大包（MTU）。手动查看：INFO replication 中的 \
-    master_sync_last_io_seconds_ago 不断增加。"
+  explain: "从节点正在全量同步，却不再收到数据。可能是主节点正在写慢速磁盘，或者已经僵住，也可能是两者之间的网络放行\
+    小包、丢弃大包（MTU）。手动查看：INFO replication 中的 master_sync_last_io_seconds_ago 不断增加。"
   fix:
     - 查看主节点是否仍在写快照。
     - 测试大包能否到达主节点。如果不能，请修正 MTU。
@@ -451,11 +478,13 @@ replica-sync-frozen:
       impact: 全量同步结束之前它无法接管。
       fix:
         - 请稍后重新扫描。主节点会在 repl-diskless-sync-delay 之后、且没有保存或 AOF 重写在进行时开始同步。
+        - 如果一直在等待，请读取两次 sync_full。数值不断增加说明同步一再重新开始。
 replica-writable:
   title: 从节点接受写入
   message: "{node:node} 是从节点，而 replica-read-only 为 no"
   impact: 写在那里的内容不在任何其他副本中，下次全量同步就会消失。
-  explain: 在集群模式下，从节点仍会把写入重定向到主节点，所以这个问题很少被发现。绕过重定向写入的脚本和模块，会留下只有这个节点才有的数据。
+  explain: "可写的从节点会接受误连到它的客户端的写入，例如在故障转移之后。在集群模式下，从节点仍会把写入重定向到主节\
+    点，所以这个问题很少被发现。绕过重定向写入的脚本和模块，会留下只有这个节点才有的数据。"
   fix:
     - 让 {node} 变为只读
     - 写盘，使 {node} 重启后仍然有效
@@ -463,8 +492,8 @@ replica-wrong-master-address:
   title: 从节点到错误的地址去找主节点
   message: "{replica:node} 连接的是 {host}:{port}，而它的主节点在 {master:address} 应答"
   impact: 复制已停止，尽管主节点正常，集群总线也正常。
-  explain: "从节点通过集群的 gossip 得知主节点的地址，也就是主节点自己宣告的地址。如果这个地址不对（cluster-announce-ip 或 cluster-announce-port），或者后来变了，\
-    从节点就会连到错误的地方。集群总线使用自己的连接，所以在 CLUSTER NODES 中看不出来。如果在那个地址上应答的是另一个节点（地址被重复使用，或者端口转发有误），从节点就会复制那个节点的数据。手动查看：\
+  explain: "从节点通过集群的 gossip 得知主节点的地址，也就是主节点自己宣告的地址。如果这个地址后来变了，而从节点错过了这次变更，\
+    从节点就会继续使用旧地址。集群总线使用自己的连接，所以在 CLUSTER NODES 中看不出来。如果在那个地址上应答的是另一个节点（地址被重复使用，或者端口转发有误），从节点就会复制那个节点的数据。手动查看：\
     把从节点 INFO replication 中的 master_host 和 master_port 与主节点实际应答的地址对比。"
   fix:
     - 让 {replica} 重新查找它的主节点
@@ -476,15 +505,6 @@ replica-wrong-master-address:
       impact: "如果被提升，该从节点可能会提供另一个分片的数据。"
       fix:
         - 比较从节点连接的地址与 {rightful} 的实际地址，并改正该主节点的 cluster-announce-ip 和 cluster-announce-port。
-replicas-share-address:
-  title: 两个从节点向主节点宣告同一个地址
-  message: "{master:node} 有 {count} 个从节点宣告同一个地址 {address}：Sentinel 和客户端只认识其中一个"
-  impact: 没有人看得到的副本无法被提升，而询问它的人得到的是另一个。
-  explain: "replica-announce-ip 和 replica-announce-port 取代主节点列出从节点时使用的地址。如果配置文件是从另一台主机\
-    复制来的，它们就指向那台主机。手动查看：主节点的 INFO replication 中有两行的 ip 和 port 相同。"
-  fix:
-    - 列出各从节点实际从哪些主机发起连接。
-    - 在实际地址不是 {address} 的从节点 WRONG_REPLICA 上清除通告地址。修改会在从节点重新连接时生效。
 replication-link-down:
   title: 从节点失去了主节点
   message: "{replica:node} 没有连上它的主节点 {master:node}"
@@ -545,14 +565,16 @@ replication-link-down:
 replication-user-latent:
   title: 节点将无法用它的复制用户认证到新的主节点
   message: "{node:node} 会以用户 {account} 向 {target:node} 认证，而在那里{result}"
-  impact: 现在还没有失败；故障转移或重连之后，该节点可能无法复制。
+  impact: 故障转移或重连之后，该节点可能无法复制。
   words:
     result:
       unknown_user: 没有这个用户
       user_off: 它已被禁用
       no_permission: 它无权复制
-  explain: "只有在建立复制连接时才用到 masteruser，所以用户缺失的问题会一直潜伏到那时。分片中任何节点都可能成为其他节点的主节点，因此每个节点上都必须有这个用户，处于启用状态，并拥有 psync、\
-    replconf 和 ping 的权限。手动查看：在分片的每个节点上执行 ACL GETUSER。"
+  explain: "只有在建立复制连接时才用到 masteruser，所以用户缺失的问题会一直潜伏到那时。分片中任何节点都可能成为其他\
+    节点的主节点，因此每个节点上都必须有这个用户，处于启用状态，并拥有 psync、replconf 和 ping 的权限。没有 psync 权\
+    限时，从节点会退回到不发送 ACK 的 SYNC；没有 replconf 权限时，连接每秒都会断开（Redis 7.2.11 和 8.8.0，Valkey \
+    9.1.0）。手动查看：在分片的每个节点上执行 ACL GETUSER。"
   fix:
     - 让该用户在每个节点上都能复制
     - 在分片的每个节点上授予该用户复制权限。
@@ -595,64 +617,9 @@ rogue-replica:
   fix:
     - 查明 {replica} 由谁运行。它可能是备份或迁移工具。
     - 如果该从节点未经授权，请先修改所有节点的密码，再关闭它的连接。CLIENT_ID 是它在上述列表中的 id。
-sync-breaks-off:
-  title: 从节点的同步总是中途中断
-  impact: 该分片没有可用的副本，每一轮都要主节点 fork 一次，并通过网络传输全部数据。
-  words:
-    why:
-      no_rdb: "：主节点没有发送数据，很可能是无法 fork 或无法写入 RDB 文件"
-      master: ，由主节点断开
-      timeout: "：很可能在数据到达之前，从节点的 repl-timeout 就已到期"
-  explain: 全量同步一旦中断就要从头开始。原因写在主节点或从节点的日志里。从节点的输出缓冲区溢出，或者子进程异常结束时，主节点会关闭连接；超过 repl-timeout 没有收到数据时，从节点会关闭连接。
-  fix:
-    - 从两台服务器的日志中查明同步失败的原因。
-  cases:
-    old_format:
-      message: "{replica:node} 始终无法完成与 {master:node} 的同步"
-      cause: "主节点有这个从节点所要求的格式无法容纳的数据（例如会过期的哈希字段）"
-      fix:
-        - 如果从节点的版本低于主节点，请升级从节点。
-        - 在 Valkey 9.1.0 上，双通道复制会使从节点请求旧格式，请将其关闭。
-    replica_disk:
-      message: "{replica:node} 始终无法完成与 {master:node} 的同步"
-      cause: "从节点的磁盘已满"
-      fix:
-        - 在从节点的磁盘上腾出空间。
-        - "{replica.volume_advice}"
-    master_disk:
-      message: "{replica:node} 始终无法完成与 {master:node} 的同步"
-      cause: "主节点的磁盘已满"
-      fix:
-        - 让主节点不写文件直接发送快照，然后在它的磁盘上腾出空间。
-        - "{master.volume_advice}"
-    fork:
-      message: "{replica:node} 始终无法完成与 {master:node} 的同步"
-      cause: "主节点无法 fork"
-      fix:
-        - 以 root 身份开启内存超额分配。如果 fork 仍然失败，请增加内存。
-    buffer:
-      message: "{replica:node} 始终无法完成与 {master:node} 的同步"
-      cause: "期间写入的数据超过了从节点输出缓冲区的上限"
-      fix:
-        - 如果主节点内存充足，让它为从节点缓存更多写入。如果当前配置已达到以下数值，请选用更大的值。
-        - 如果缓冲区仍然溢出，请减少写入，直到同步完成。
-    timeout:
-      message: "{replica:node} 始终无法完成与 {master:node} 的同步"
-      cause: "耗时超过了 repl-timeout"
-      fix:
-        - 在两台服务器上把超时时间调到一次全量同步的耗时以上。
-        - 如果同步仍然超时，请排查磁盘或网络是否过慢。
-    capture:
-      title: 向从节点的全量同步被中断
-      message: 从 {master:node} 到 {replica:node} 的全量同步没有完成就结束了{why}：{count:number} 次，第 {frame} 帧
-      fix:
-        - 从两台服务器的日志中查明同步失败的原因。
-        - 如果主节点内存充足，让它为从节点缓存更多写入。如果当前配置已达到以下数值，请选用更大的值。
-        - 在两台服务器上把超时时间调到一次全量同步的耗时以上。
-        - 检查主节点所在主机的剩余磁盘空间和内存。
 two-masters:
   title: 同一组中有两个服务器接受写入
-  message: "{other:node} 原来是 {master:node} 的从节点，现在自己也是主节点，而 {master:node} 仍在接受写入{how}"
+  message: "{other:node} 原来是 {master:node} 的从节点，现在自己也是主节点，而 {master:node} 仍以主节点身份运行{how}"
   impact: 两边都有写入；当其中一个重新成为另一个的从节点时，它自己的写入会被丢弃。
   words:
     how:
@@ -660,16 +627,19 @@ two-masters:
     reason:
       by_hand: 有人向它发送了 REPLICAOF NO ONE
       sentinel: Sentinel 把它设为主节点
-  explain: "两者中有一个原来是另一个的从节点，现在以主节点的身份延续着同一段复制历史。执行 REPLICAOF NO ONE，重启时缺少 replicaof 一行，或者在联系不上旧主节点时做了故障转移，都会造成这种情况。\
-    Sentinel 一旦能连上旧主节点，就会把它变成从节点。没有什么会通知旧主节点的客户端：它们的连接仍然可用。手动查看：其中一个的 INFO replication 中的 master_replid2，\
-    等于另一个的 master_replid。"
+  explain: "两者中有一个原来是另一个的从节点，现在以主节点的身份延续着同一段复制历史。执行 REPLICAOF NO ONE，重启时\
+    缺少 replicaof 一行，或者在联系不上旧主节点时做了故障转移，都会造成这种情况。Sentinel 一旦能连上旧主节点，就会把\
+    它变成从节点。没有什么会通知旧主节点的客户端：它们的连接仍然可用。主节点在没有从节点 repl-backlog-ttl 秒之后会丢\
+    弃两个复制 ID（Redis 7.2.11），此后只有更早的扫描才能把两台服务器联系起来。手动查看：其中一个的 INFO replication \
+    中的 master_replid2，等于另一个的 master_replid。"
   fix:
     - 如果 {other} 是有意分离出去的，请保持两台服务器不变。否则请决定保留哪份数据，并把所有客户端切换到那台服务器。
     - 备份另一台服务器 DEMOTED_SERVER，因为下一步会删除它的数据。
     - 备份完成后，让该服务器成为所保留主节点（MASTER_HOST 和 MASTER_PORT）的从节点。
   cases:
     capture:
-      message: "{node:node} 在 {at:time} 成为主节点，而它原来的主节点 {other:node} 仍接受写入：两者的数据越来越不一致（{reason}）"
+      message: "{node:node} 在 {at:time} 成为主节点，而它原来的主节点 {other:node} 仍接受写入：两者的数据越来越不一\
+        致（{reason}）"
       fix:
         - 决定保留哪份数据，并把所有客户端切换到那台服务器。
         - 备份另一台服务器 DEMOTED_SERVER，因为下一步会删除它的数据。
@@ -683,9 +653,10 @@ two-masters:
         - 如果该服务器总是以主节点身份启动，请让它的启动脚本向 Sentinel 查询当前的主节点。
 failover-hangs:
   title: FAILOVER 在等待从节点，写入被暂停
-  message: "{node:node} 上的 FAILOVER 命令迟迟不能完成（{state}）：目标节点落后或没有响应"
+  message: "{node:node} 上的 FAILOVER 命令迟迟不能完成（{state}）"
   impact: 写入会一直挂起，直到它结束；CLIENT UNPAUSE 没有用。
-  explain: FAILOVER 会暂停所有写入，直到选定的从节点追上并接管。不带 TIMEOUT 时它会无限等待。
+  explain: "FAILOVER 会暂停所有写入，直到选定的从节点追上并接管。不带 TIMEOUT 时它会无限等待。目标节点可能落后、僵住，\
+    或者主节点连不上它。"
   fix:
     - 中止故障转移。下次请使用 FAILOVER 的 TIMEOUT 选项。
     - 确认分片中只有一个主节点。

@@ -7,6 +7,7 @@ replaces: [traffic/two-masters]
 key: [master, other]
 subjects: { master: shard, other: node }
 confirm: 2s
+optional: [recorded_link, sentinel, sentinel_master, sentinel_replica, server_status]
 sql: |
   WITH pair AS (
     SELECT a.node AS master, b.node AS other, b.replid2 AS history
@@ -34,16 +35,25 @@ sql: |
     WHERE r.role = 'master' AND c.in_master = 'lacking'
   )
   SELECT p.master AS master, p.other AS other, n.keys AS keys, o.keys AS other_keys, MAX(p.history) AS history,
-    -- Report diverged data only if the key counts differ, because pings also increase the replication offsets.
-    IIF(c.in_master = 'lacking' AND c.holds_master = 'lacking' AND n.keys <> o.keys, 'critical', NULL) AS severity,
+    -- Sentinels demote a server that they list as a replica and can reach, about ten seconds after a failover.
+    CASE WHEN EXISTS (SELECT 1 FROM sentinel_replica AS r
+        JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name AND m.down = 0
+        WHERE r.down = 0 AND (r.replica, m.master) IN (VALUES (p.master, p.other), (p.other, p.master)))
+        THEN 'warning'
+      -- Report diverged data only if the key counts differ, because pings also increase the replication offsets.
+      WHEN c.in_master = 'lacking' AND c.holds_master = 'lacking' AND n.keys <> o.keys THEN 'critical' END AS severity,
     CASE WHEN c.in_master = 'lacking' AND c.holds_master = 'lacking' AND n.keys <> o.keys
       THEN 'diverged' ELSE '' END AS how
   FROM pair AS p
   JOIN node AS n ON n.node = p.master
   JOIN node AS o ON o.node = p.other AND o.role IS NOT 'replica'
   LEFT JOIN copy AS c ON c.node = p.master AND c.master = p.other
+  WHERE NOT EXISTS (SELECT 1 FROM server_status AS t WHERE t.node IN (p.master, p.other) AND t.loading)
+    -- Groups that Sentinels monitor under different names may have been seeded from the same RDB file.
+    AND NOT EXISTS (SELECT 1 FROM sentinel_master AS x JOIN sentinel_master AS y ON y.name <> x.name
+      WHERE x.master = p.master AND y.master = p.other)
   GROUP BY p.master, p.other
-message: "{other:node} was promoted to master, but its former master {master:node} still accepts writes{how}"
+message: "{other:node} was promoted to master, but its former master {master:node} still runs as a master{how}"
 impact: >-
   Clients can write to both masters. When one master is demoted, the writes that only it received will be lost.
 words:
@@ -56,7 +66,8 @@ explain: |
   One server was a replica of the other and is now an independent master. This happens after REPLICAOF NO ONE, a restart
   without the replicaof line, or a failover while the old master could not be reached. Sentinels turn an old master into
   a replica as soon as they reach it. The clients of the old master are not notified, and their connections keep
-  working.
+  working. After repl-backlog-ttl seconds without replicas, a master discards both replication IDs (Redis 7.2.11), so
+  only an earlier scan can then relate the two servers.
   To check manually: in INFO replication, master_replid2 of the new master equals master_replid of the old master.
 breaks: [routing]
 explains: [sentinel/masters-differ, sentinel/no-replica-to-promote, traffic/dangerous-command, traffic/keys-missing,

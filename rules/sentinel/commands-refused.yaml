@@ -3,7 +3,7 @@ severity: error
 for: replication
 key: [server]
 subjects: { server: node, master: shard }
-optional: [client, error_stat]
+optional: [client, error_stat, missing_command]
 sql: |
   WITH gone AS (
     SELECT c.node AS node, GROUP_CONCAT(UPPER(c.command), ', ') AS commands, MAX(UPPER(c.command)) AS command
@@ -49,7 +49,8 @@ impact: "The Sentinels cannot promote a replica, so every failover is aborted."
 explain: |
   To promote a replica, a Sentinel sends MULTI, SLAVEOF NO ONE, CONFIG REWRITE, CLIENT KILL and EXEC. If any of these
   commands is rejected, the replica is not promoted. Sentinels find each other through the channel __sentinel__:hello on
-  the monitored servers. Since Redis 7.0, a new user has no channel access by default.
+  the monitored servers. Since Redis 7.0, a new user has no channel access by default, so a user line
+  without a channel pattern stops the failover on Redis 7.2.11 and 8.6.2, but not on 6.2.6.
   A Sentinel of Valkey 9.0.0 also sends FAILOVER in that transaction, so its user needs +failover. Valkey 9.0.3 and
   9.1.0 do not need that permission. +replicaof does not permit SLAVEOF (Redis 6.2 to 8.8, Valkey 9.1).
   To check manually: run ACL GETUSER, ACL LOG and COMMAND INFO SLAVEOF on the server, and look for

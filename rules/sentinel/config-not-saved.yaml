@@ -6,8 +6,11 @@ subjects: { node: node, master: about }
 sql: |
   SELECT l.node AS node, l.text AS text, f.file AS file, MIN(m.master) AS master,
     IIF(s.node IS NOT NULL, 'sentinel', NULL) AS "case",
+    -- A Sentinel before 7.0 does not log a successful write, so the failure may be over.
+    IIF(s.node IS NOT NULL AND n.version_num < 70000 AND l.age_seconds > 60, 'warning', NULL) AS severity,
     s.node AS sentinel, CASE WHEN s.node IS NULL THEN l.node END AS server
   FROM log_event AS l
+  LEFT JOIN node AS n ON n.node = l.node
   LEFT JOIN sentinel AS s ON s.node = l.node
   LEFT JOIN runs_from AS f ON f.node = l.node
   LEFT JOIN sentinel_master AS m ON m.node = l.node

@@ -183,3 +183,9 @@ tests:
     given:
       reported_fault: [{ node: "s:1", kind: sentinel-failover-aborted, count: 1, text: NOGOODSLAVE }]
     expect: [{ case: reported, why: no_replica }]
+  - name: the new master is promoted, and a replica still loads its full sync
+    given:
+      sentinel_master:
+        - { node: "s:1", name: main, master: "h:1", down: 1, agreed_down: 1, down_ms: 60000, down_after_ms: 5000,
+            failover_state: reconf_slaves }
+    expect: []

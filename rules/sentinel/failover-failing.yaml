@@ -24,6 +24,11 @@ sql: |
   LEFT JOIN log_event AS l ON l.node = m.node AND l.kind = 'sentinel-failover-aborted' AND l.age_seconds < 900
   -- Wait at least 10 seconds before reporting, because a normal failover takes a few seconds.
   WHERE m.agreed_down = 1 AND m.down_ms > 10000 + m.down_after_ms / 10
+    -- The leader keeps listing the old master until all replicas have synced with the new one.
+    AND m.failover_state IS NOT 'reconf_slaves'
+    -- A master that a majority of the Sentinels can reach needs no failover.
+    AND (SELECT TOTAL(o.down = 0) * 2 FROM sentinel_master AS o WHERE o.name = m.name AND o.master = m.master)
+      <= COALESCE(m.sentinels, 1)
   GROUP BY m.name, m.master
 message: >-
   The master {master:node} has been down for {seconds:duration}, but the Sentinels have not completed a failover: {why}.

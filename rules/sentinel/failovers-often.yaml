@@ -4,15 +4,25 @@ data_loss: true
 key: [master]
 subjects: { master: shard }
 sql: |
-  SELECT m.master AS master, MIN(m.name) AS name, l.node AS node,
-    MAX(l.recent_count - COALESCE(p.recent_failovers, 0)) AS times, m.down_after_ms AS down_after_ms, l.text AS text,
-    MAX(30000, COALESCE(m.down_after_ms, 0) * 2) AS wanted_ms,
-    (SELECT GROUP_CONCAT(w.node, ' ') FROM sentinel_master AS w WHERE w.master = m.master) AS nodes
-  FROM log_event AS l
-  JOIN sentinel_master AS m ON m.node = l.node
-  LEFT JOIN maintenance AS p ON p.node = l.node
-  WHERE l.kind = 'sentinel-failover' AND l.age_seconds < 600 AND l.recent_count - COALESCE(p.recent_failovers, 0) >= 3
-  GROUP BY m.master
+  WITH switched AS (
+    SELECT t.node AS node, m.name AS name, t.age_seconds AS age_seconds, t.text AS text
+    FROM timeline AS t
+    JOIN sentinel_master AS m ON m.node = t.node AND (t.peer = m.master
+      OR t.peer IN (SELECT r.replica FROM sentinel_replica AS r WHERE r.node = m.node AND r.name = m.name))
+    WHERE t.kind = 'master-switched' AND t.age_seconds < 600
+  ),
+  counted AS (
+    SELECT s.node AS node, s.name AS name, COUNT(*) AS times, MIN(s.age_seconds) AS age_seconds, s.text AS text
+    FROM switched AS s GROUP BY s.node, s.name
+  )
+  SELECT m.master AS master, m.name AS name, c.node AS node, MAX(c.times - COALESCE(p.recent_failovers, 0)) AS times,
+    m.down_after_ms AS down_after_ms, c.text AS text, MAX(30000, COALESCE(m.down_after_ms, 0) * 2) AS wanted_ms,
+    (SELECT GROUP_CONCAT(w.node, ' ') FROM sentinel_master AS w WHERE w.name = m.name) AS nodes
+  FROM counted AS c
+  JOIN sentinel_master AS m ON m.node = c.node AND m.name = c.name
+  LEFT JOIN maintenance AS p ON p.node = c.node
+  WHERE c.times - COALESCE(p.recent_failovers, 0) >= 3
+  GROUP BY m.name
 message: "The Sentinels performed {times} failovers of the master \"{name}\" within ten minutes"
 impact: "Each failover causes a few seconds of downtime, and loses the writes that were not yet replicated."
 explain: |

@@ -22,7 +22,7 @@ explain: |
   values remain, and Sentinel may save them in the config file.
   To check manually: CONFIG GET cluster-migration-barrier returns ten digits that begin with 177.
 explains: [replication/min-replicas-blocks-writes, replication/two-masters, clients/clients-paused,
-  config/running-differs-from-file]
+  config/running-differs-from-file, config/critical-config-drift]
 evidence:
   - { node: node, config: min-replicas-to-write }
   - { node: node, config: cluster-migration-barrier }

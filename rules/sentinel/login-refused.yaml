@@ -148,6 +148,8 @@ cases:
       JOIN node AS n ON n.node = a.node AND n.role = 'master' AND n.auth_required = 1
       JOIN client AS c ON c.node = a.node AND c.command IN ('publish', 'subscribe', 'info') AND c.subscriptions = 0
         AND c.own IS NOT 1
+        -- The counters may be old. A Sentinel that has authenticated has also named its connection.
+        AND c.sentinel IS NULL
       LEFT JOIN lost AS u ON u.node = a.node
       WHERE NOT EXISTS (SELECT 1 FROM sentinel AS s)
       GROUP BY n.node

@@ -29,3 +29,9 @@ tests:
         - { node: "h:26379", name: main, master: "h:1" }
         - { node: "h:26380", name: main, master: "h:9" }
     expect: [{ name: main, views: "h:26379 → h:1, h:26380 → h:9", node: "h:26379", quorum: 2 }]
+  - name: the leader of a failover lists the old master during a long full sync
+    given:
+      sentinel_master:
+        - { node: "s:1", name: main, master: "10.0.0.1:1", failover_state: reconf_slaves }
+        - { node: "s:2", name: main, master: "10.0.0.2:1" }
+    expect: []

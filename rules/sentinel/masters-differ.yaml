@@ -10,8 +10,14 @@ sql: |
     (SELECT MIN(w.node) FROM sentinel_master AS w WHERE w.name = a.name) AS node,
     COALESCE(MAX(a.quorum), 2) AS quorum
   FROM sentinel_master AS a
+  LEFT JOIN node AS n ON n.node = a.master
+  -- The leader of a failover lists the old master until all replicas have synced, but gives clients the new address.
+  WHERE a.failover_state IS NOT 'reconf_slaves'
   GROUP BY a.name
-  HAVING COUNT(DISTINCT a.master) > 1
+  -- Unless the server has responded under both, a host name and an IP address may be the same master.
+  HAVING COUNT(DISTINCT IIF(is_host_name(a.master), NULL, a.master)) > 1
+    OR COUNT(DISTINCT IIF(is_host_name(a.master), a.master, NULL)) > 1
+    OR COUNT(DISTINCT IIF(is_connect_failure(n.state), NULL, a.master)) > 1
 message: "The Sentinels disagree about whether the master \"{name}\" is at {one:address} or at {other:address}"
 impact: "Clients may be sent to either server, and writes to the wrong one will be lost."
 explain: |
@@ -39,7 +45,8 @@ fix:
         run: ROLE
       - text: >-
           Correct each Sentinel that reports the wrong master. Replace WRONG_SENTINEL with the Sentinel's address, and
-          MASTER_HOST and MASTER_PORT with the real master's address.
+          MASTER_HOST and MASTER_PORT with the real master's address. If several are wrong, run the first command on all
+          of them first.
         if: not in files
         on: WRONG_SENTINEL
         run: SENTINEL REMOVE {name}

@@ -52,11 +52,6 @@ tests:
       authentication:
         - { origin: "h:2", target: "h:1", purpose: replication, variant: running, result: unknown }
     expect: [{ why: wrong_password, shut_out: "h:2", obstacle: wrong_password, unexplained: null }]
-  - name: a replica that is not announced
-    given:
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 0 }]
-      replication: [{ node: "h:1", role: master, replicas: 1 }]
-    expect: [{ name: main, why: unannounced }]
   - name: stated in pasted text or a log (no-replicas)
     given:
       reported_fault:
@@ -95,3 +90,13 @@ tests:
         - { origin: "h:3", target: "h:1", purpose: replication, variant: running, result: unknown }
         - { origin: "h:2", target: "h:3", purpose: replication, variant: running, result: unknown }
     expect: [{ why: wrong_password, obstacle: null }]
+  - name: Sentinel counts and promotes a replica with "replica-announced no", but does not list it
+    given:
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 1, replicas: 2 }]
+      sentinel_replica: [{ node: "s:1", name: main, replica: "h:2", priority: 0, down: 0 }]
+    expect: []
+  - name: Sentinel has not discovered a new replica yet
+    given:
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 0, replicas: 0 }]
+      replication: [{ node: "h:1", role: master, replicas: 1 }]
+    expect: []

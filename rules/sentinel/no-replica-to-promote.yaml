@@ -3,6 +3,7 @@ severity: warning
 key: [name]
 subjects: { master: shard }
 confirm: 2s
+optional: [log_event]
 tables:
   obstacle:
     columns: [kind, why]
@@ -32,8 +33,7 @@ sql: |
   )
   SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, COUNT(DISTINCT r.replica) AS replicas,
     MIN(r.replica) AS replica,
-    CASE WHEN COUNT(r.replica) = 0 AND MAX(p.replicas) > 0 AND MAX(m.down) = 0 THEN 'unannounced'
-      WHEN COUNT(r.replica) = 0 THEN 'none' WHEN MAX(r.priority) = 0 THEN 'priority'
+    CASE WHEN COUNT(r.replica) = 0 THEN 'none' WHEN MAX(r.priority) = 0 THEN 'priority'
       WHEN MAX(CASE WHEN r.down = 0 THEN r.priority END) = 0 THEN 'running_priority'
       WHEN MIN(r.stale) = 1 THEN COALESCE(MAX(k.why), 'stale') ELSE 'mixed' END AS why,
     MIN(CASE WHEN r.priority = 0 AND r.down = 0 THEN r.replica END) AS never,
@@ -50,6 +50,10 @@ sql: |
   WHERE m.may_lack_replicas IS NOT 1
   GROUP BY m.name, m.master
   HAVING SUM(COALESCE(r.priority > 0 AND r.down = 0 AND r.stale = 0, 0)) = 0
+    -- Sentinel counts and promotes a replica with "replica-announced no", but does not list it.
+    AND MAX(m.replicas > (SELECT COUNT(*) FROM candidate AS o WHERE o.node = m.node AND o.name = m.name)) IS NOT 1
+    -- Sentinel reads the master's list of replicas only every ten seconds.
+    AND NOT (COUNT(r.replica) = 0 AND COALESCE(MAX(p.replicas), 0) > 0 AND MAX(m.down) = 0)
     -- A cache without replicas uses Sentinel only for discovery, so it needs no replica to promote.
     AND NOT (COUNT(r.replica) = 0
       AND COALESCE((SELECT y.policy FROM memory AS y WHERE y.node = m.master), '') LIKE 'allkeys%')
@@ -58,7 +62,6 @@ message: "The Sentinels have no replica to promote for the master \"{name}\" ({m
 impact: "If the master fails, there is no failover, and the outage continues until the master recovers."
 words:
   why:
-    unannounced: the connected replicas are hidden, because replica-announced is disabled
     none: the master has no replicas
     priority: all replicas have replica-priority 0
     running_priority: all running replicas have replica-priority 0
@@ -73,7 +76,8 @@ words:
 explain: |
   Sentinels promote a replica that responds, whose link to the master was up recently, and whose replica-priority is not
   0. A priority of 0 prevents promotion. It is intended for a replica at a remote site, and is easily copied to all
-  replicas with a configuration file.
+  replicas with a configuration file. A replica with "replica-announced no" is missing from SENTINEL REPLICAS, but is
+  still promoted (Redis 6.2.6, 7.2.11 and 8.6.2).
   To check manually: SENTINEL REPLICAS NAME shows slave-priority, flags and master-link-status.
 symptom_of: [sentinel_discovery]
 breaks: [sentinel_failover]
@@ -90,10 +94,6 @@ fix:
   - advice:
       - text: Add a replica on another host, using an empty server.
         if: why = none
-      - text: Enable replica-announced, so that the Sentinels can discover a replica.
-        if: why = unannounced
-        on: master.shard
-        set: replica-announced yes
       - text: Raise replica-priority above 0, so that the Sentinels can promote a replica.
         if: never
         on: never

@@ -19,3 +19,8 @@ tests:
       node: [{ node: "h:1", state: refused }]
       sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 60000, down: 1 }]
     expect: []
+  - name: the Sentinels reach a master that refuses only rcdoctor
+    given:
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 0, down_after_ms: 60000, ok_reply_age_ms: 300 }]
+      node: [{ node: "h:1", state: refused }]
+    expect: []

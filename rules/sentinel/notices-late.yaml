@@ -5,10 +5,11 @@ subjects: { master: shard }
 sql: |
   SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, MAX(m.down_after_ms) / 1000 AS seconds,
     n.state AS state, REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes,
-    IIF(n.state = 'refused', 'master_down', NULL) AS "case"
+    IIF(MAX(n.state = 'refused' AND COALESCE(m.ok_reply_age_ms, 5000) >= 5000), 'master_down', NULL) AS "case"
   FROM sentinel_master AS m
   LEFT JOIN node AS n ON n.node = m.master
-  WHERE m.down_after_ms > 120000 OR (m.down_after_ms > 30000 AND n.state = 'refused' AND m.down = 0)
+  WHERE m.down_after_ms > 120000 OR (m.down_after_ms > 30000 AND n.state = 'refused' AND m.down = 0
+    AND COALESCE(m.ok_reply_age_ms, 5000) >= 5000)
   GROUP BY m.name, m.master
 message: >-
   The Sentinels take {seconds:duration} to detect a failure of the master "{name}" at {master:node}
@@ -18,8 +19,9 @@ impact: "If the master fails, clients cannot write until the Sentinels have dete
 explain: |
   down-after-milliseconds is the time without a reply after which a server is considered down. The default is 30
   seconds, and many deployments use 5 seconds.
+  Don't lower the value during an outage. Sentinel promotes no replica that has been disconnected for more than ten
+  times this value, so a lower value can disqualify all replicas (Redis 7.2.11 and 8.6.2).
   To check manually: run SENTINEL MASTER NAME.
-breaks: [sentinel_failover]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "down-after-milliseconds {seconds}000" }
   - { source: "connect to {master:node}", text: "{state}" }
@@ -29,9 +31,15 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: Lower the timeout on each Sentinel. If the master is down, this starts a failover.
+      - text: While the master is up, lower the timeout on each Sentinel.
         on: nodes
         run: SENTINEL SET {name} down-after-milliseconds 10000
 cases:
   master_down:
     impact: "The master is down now, and the Sentinels have not yet started a failover."
+    breaks: [sentinel_failover]
+    fix:
+      - advice:
+          - text: Start the failover now. Don't lower down-after-milliseconds until the group has a master again,
+              because the Sentinels might then consider all replicas too stale.
+            run: SENTINEL FAILOVER {name}

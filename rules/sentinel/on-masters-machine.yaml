@@ -5,14 +5,16 @@ key: [name]
 subjects: { master: shard }
 sql: |
   WITH seen AS (
-    SELECT n.node AS node, COALESCE(h.machine, n.host) AS machine, h.node IS NOT NULL AS is_found,
-      MAX(h.node IS NOT NULL) OVER () AS any_found
-    FROM node AS n
-    LEFT JOIN host_process AS h ON h.node = n.node
+    SELECT n.node AS node, n.host AS host, h.machine AS machine
+    FROM node AS n LEFT JOIN host_process AS h ON h.node = n.node
     WHERE n.state IS NOT 'refused'
   ),
-  -- A server's process shows which host it runs on. If rcdoctor found only some processes, skip the other servers.
-  place AS (SELECT s.node AS node, s.machine AS machine FROM seen AS s WHERE s.is_found = s.any_found)
+  -- A server's process shows which host it runs on. Otherwise, servers at one address are taken to share a host.
+  place AS (
+    SELECT s.node AS node,
+      COALESCE(s.machine, (SELECT MIN(o.machine) FROM seen AS o WHERE o.host = s.host), s.host) AS machine
+    FROM seen AS s
+  )
   SELECT m.name AS name, m.master AS master, MAX(m.sentinels) AS sentinels, SUM(p.machine = q.machine) AS here,
     q.machine AS machine, MIN(m.node) AS node,
     MAX(m.down) AS master_down

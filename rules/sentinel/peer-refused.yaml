@@ -53,8 +53,8 @@ fix:
         if: why = blocked
         firewall: "{blocked}"
       - text: >-
-          Use the same requirepass on all Sentinels. On 6.2 and later, also set sentinel-pass, replacing
-          SENTINEL_PASSWORD with that password.
+          Use the same requirepass in the config files of all Sentinels, and restart the changed Sentinels one at a
+          time. If the other Sentinels have a sentinel-pass (6.2 and later), set it to that password, SENTINEL_PASSWORD.
         if: why = password
         on: observer_nodes
         run: SENTINEL CONFIG SET sentinel-pass {SENTINEL_PASSWORD}

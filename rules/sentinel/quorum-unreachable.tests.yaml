@@ -31,16 +31,14 @@ tests:
         - { node: "s:1", name: main, peer: "s:5", down: 1 }
         - { node: "s:1", name: main, peer: "s:6", down: 1 }
       member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
-      node: [{ node: "h:2", host: h, port: 2 }]
     expect:
-      - { name: main, master: "h:1", usable: 3, needed: 4, sentinels: 6, why: down, replica: "h:2", host: h, port: 2,
-          renew_on: "s:1", reset_on: null, case: master_down }
+      - { name: main, master: "h:1", usable: 3, needed: 4, sentinels: 6, why: down, replica: "h:2", reset_on: null,
+          case: master_down }
   - name: one of two has no majority
     given:
       sentinel_master:
         - { node: "s:1", name: main, master: "h:1", sentinels: 2, quorum: 1, down: 0, has_quorum: 0,
             quorum_word: NOQUORUM }
-        - { node: "s:2", name: main, master: "h:1", sentinels: 2, quorum: 1, down: 0, has_quorum: 1, quorum_word: OK }
       sentinel_peer:
         - { node: "s:1", name: main, peer: "s:2", down: 1 }
         - { node: "s:2", name: main, peer: "s:1", down: 0 }
@@ -57,7 +55,7 @@ tests:
       sentinel_peer:
         - { node: "s:1", name: main, peer: "s:2", down: 0 }
         - { node: "s:1", name: main, peer: "s:3", down: 1 }
-    expect: [{ name: main, usable: 2, needed: 3, why: quorum, willing: "s:1", majority: 2, nodes: "s:1" }]
+    expect: [{ name: main, usable: 2, needed: 3, why: quorum, majority: 2, nodes: "s:1" }]
   - name: all have one
     given: { sentinel_master: [{ node: "s:1", name: main, master: "h:1", has_quorum: 1 }] }
     expect: []
@@ -80,8 +78,34 @@ tests:
         - { node: "h:3", master: "h:1", answered: 1 }
         - { node: "g:2", master: "g:1", answered: 0 }
       replication: [{ node: "h:2", applied_offset: 10 }, { node: "h:3", applied_offset: 20 }]
-      node: [{ node: "h:2", port: 2 }, { node: "h:3", port: 3 }]
-    expect: [{ name: main, replica: "h:3", port: 3 }, { name: cart, replica: null, port: null, missing: none }]
+    expect: [{ name: main, replica: "h:3" }, { name: cart, replica: null, missing: none }]
   - name: a log with three votes and no majority
     given: { reported_fault: [{ node: a, kind: no-majority, count: 3 }, { node: b, kind: exits }] }
     expect: [{ node: a, known: 6 }]
+  - name: files with a quorum of four, in a compose file and in a directory
+    given:
+      sentinel_monitor:
+        - { node: "s:1", deployment: c, name: a, quorum: 4, sentinels: 3, all_known: 1 }
+        - { node: "t:1", deployment: f, name: b, quorum: 4, sentinels: 3, all_known: 0 }
+    expect: [{ case: in_files, name: a, assumption: null }, { case: in_files, name: b, assumption: no_other_sentinels }]
+  - name: the file of one Sentinel, and files that reach their quorum
+    given:
+      sentinel_monitor: [{ name: a, quorum: 2, sentinels: 1 }, { name: b, quorum: 3, sentinels: 3 }]
+    expect: []
+  - name: one container that can't be scaled
+    given: { sentinel_monitor: [{ name: a, quorum: 2, sentinels: 1, all_known: 1 }] }
+    expect: [{ case: in_files, assumption: no_other_sentinels }]
+  - name: one Sentinel is cut off, but the others can elect a leader
+    given:
+      sentinel_master:
+        - { node: "s:1", name: main, master: "h:1", sentinels: 3, quorum: 2, has_quorum: 0 }
+        - { node: "s:2", name: main, master: "h:1", sentinels: 3, quorum: 2, has_quorum: 1 }
+    expect: []
+  - name: CKQUORUM counts running Sentinels that no longer monitor the master
+    given:
+      sentinel: [{ node: "s:1" }, { node: "s:2" }, { node: "s:3" }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", sentinels: 3, quorum: 2, down: 0, has_quorum: 1 }]
+      sentinel_peer:
+        - { node: "s:1", name: main, peer: "s:2", down: 0, hello_age_ms: 60000 }
+        - { node: "s:1", name: main, peer: "s:3", down: 0, hello_age_ms: 60000 }
+    expect: [{ why: left, usable: 1, former: "s:2, s:3" }]

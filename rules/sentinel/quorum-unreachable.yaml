@@ -1,20 +1,32 @@
 title: Too few Sentinels are reachable for a failover
 severity: error
+replaces: [sentinel/quorum-too-high]
 key: [name]
 subjects: { master: shard }
 confirm: 2s
 optional: [authentication]
 sql: |
-  WITH lost AS (
-    SELECT p.node AS node, p.name AS name, SUM(a.target IS NULL) AS down, COUNT(a.target) AS voting,
-      GROUP_CONCAT(IIF(a.target IS NULL, p.peer, NULL), ', ') AS peers
+  WITH peer AS (
+    SELECT p.node AS node, p.name AS name, p.peer AS peer,
+      -- A Sentinel whose ACL denies only PING is flagged s_down but still votes, so it counts toward the quorum.
+      p.down = 1 AND a.target IS NULL AS is_down, p.down = 1 AND a.target IS NOT NULL AS is_miscounted,
+      -- SENTINEL CKQUORUM also counts a Sentinel that no longer monitors this master (Redis 7.2.11 and 8.8.0).
+      p.down = 0 AND p.hello_age_ms > 6000 AND p.peer IN (SELECT s.node FROM sentinel AS s)
+        AND (p.peer, p.name) NOT IN (SELECT o.node, o.name FROM sentinel_master AS o) AS has_left
     FROM sentinel_peer AS p
-    -- A Sentinel whose ACL denies only PING is flagged s_down but still votes, so it counts toward the quorum.
     LEFT JOIN authentication AS a
       ON (a.origin, a.target, a.name, a.variant, a.missing) = (p.node, p.peer, p.name, 'running', '+ping')
-    WHERE p.down = 1
-    GROUP BY p.node, p.name
   ),
+  counted AS (
+    SELECT m.*, MAX(m.quorum, m.sentinels / 2 + 1) AS needed,
+      m.sentinels - COALESCE(SUM(p.is_down OR p.has_left), 0) AS usable,
+      TOTAL(p.is_miscounted OR p.has_left) > 0 AS is_corrected,
+      GROUP_CONCAT(IIF(p.is_down, p.peer, NULL), ', ') AS down_peers,
+      GROUP_CONCAT(IIF(p.has_left, p.peer, NULL), ', ') AS former_peers
+    FROM sentinel_master AS m LEFT JOIN peer AS p ON p.node = m.node AND p.name = m.name
+    GROUP BY m.node, m.name
+  ),
+  judged AS (SELECT c.*, IIF(c.is_corrected, c.usable >= c.needed, c.has_quorum) AS can_lead FROM counted AS c),
   successor AS (
     SELECT r.master AS master, r.node AS node, MAX(COALESCE(p.applied_offset, 0)) AS offset
     FROM member AS r
@@ -23,26 +35,21 @@ sql: |
     GROUP BY r.master
   )
   SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, MAX(m.quorum_word) AS answer,
-    MAX(m.sentinels) AS sentinels, MIN(m.sentinels - COALESCE(l.down, 0)) AS usable,
-    MAX(MAX(m.quorum, m.sentinels / 2 + 1)) AS needed,
-    CASE WHEN MIN(m.sentinels - COALESCE(l.down, 0)) * 2 > MAX(m.sentinels) AND MAX(l.down) > 0 THEN 'quorum'
+    MAX(m.sentinels) AS sentinels, MIN(m.usable) AS usable, MAX(m.needed) AS needed,
+    CASE WHEN MAX(m.former_peers) IS NOT NULL THEN 'left'
+      WHEN MIN(m.usable) * 2 > MAX(m.sentinels) AND MAX(m.down_peers) IS NOT NULL THEN 'quorum'
       WHEN MIN(m.sentinels) >= 3 AND MAX(m.quorum) > MAX(m.sentinels) AND COUNT(*) <= MIN(m.sentinels) THEN 'quorum'
-      WHEN MAX(m.sentinels) = 2 THEN 'two' WHEN MAX(l.down) > 0 THEN 'down' ELSE 'unaware' END AS why,
-    COALESCE(MAX(l.peers), 'none') AS missing, MIN(m.sentinels - COALESCE(l.down, 0)) / 2 + 1 AS quorum,
-    CASE WHEN MIN(m.sentinels - COALESCE(l.down, 0)) * 2 > MAX(m.sentinels) AND MAX(l.down) > 0
-      THEN REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') END AS willing,
+      WHEN MAX(m.down_peers) IS NULL THEN 'unaware' WHEN MAX(m.sentinels) = 2 THEN 'two' ELSE 'down' END AS why,
+    COALESCE(MAX(m.down_peers), 'none') AS missing, MAX(m.former_peers) AS former, MAX(m.quorum) AS quorum,
     MAX(m.sentinels) / 2 + 1 AS majority, IIF(MAX(m.down), 'master_down', NULL) AS "case",
     -- Suggest SENTINEL RESET only while the master is up, because Sentinels rediscover replicas through the master.
     CASE WHEN MAX(m.down) = 0 THEN MIN(m.node) END AS reset_on,
-    CASE WHEN MAX(m.down) AND h.node IS NOT NULL THEN MIN(m.node) END AS renew_on,
-    CASE WHEN MAX(m.down) THEN h.node END AS replica, n.host AS host, n.port AS port,
+    CASE WHEN MAX(m.down) THEN h.node END AS replica,
     REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes
-  FROM sentinel_master AS m
-  LEFT JOIN lost AS l ON l.node = m.node AND l.name = m.name
+  FROM judged AS m
   LEFT JOIN successor AS h ON h.master = m.master
-  LEFT JOIN node AS n ON n.node = h.node
-  WHERE m.has_quorum = 0
-    AND (COALESCE(l.voting, 0) = 0 OR m.sentinels - l.down < MAX(m.quorum, m.sentinels / 2 + 1))
+  -- One Sentinel that reaches enough others can lead the failover.
+  WHERE m.can_lead = 0 AND m.name NOT IN (SELECT o.name FROM judged AS o WHERE o.can_lead = 1)
   GROUP BY m.name, m.master
 message: >-
   A failover of the master "{name}" needs {needed:plural(vote)}, but only {usable:plural(Sentinel)} can vote. {why}
@@ -52,7 +59,8 @@ words:
     quorum: The quorum is set higher than a majority
     two: With only two Sentinels, both must be up
     down: The other Sentinels are down or unreachable
-    unaware: Too few Sentinels have discovered each other
+    unaware: Too few Sentinels are running, or have discovered each other
+    left: Other Sentinels are running, but no longer monitor this master
   missing:
     none: none of the known Sentinels
 explain: |
@@ -76,13 +84,17 @@ fix:
         if: why = quorum
         on: nodes
         run: SENTINEL SET {name} quorum {majority}
+      - text: Add the master to these Sentinels again, with the same options as on the others.
+        if: why = left
+        on: former
+        run: SENTINEL MONITOR {name} {master.host} {master.port} {quorum}
       - text: Start the missing Sentinels. If they are already running, restore the network connection to them.
         if: not missing = none
         on: missing
         server: start
       - text: Run at least three Sentinels, and check that they use the same master name and can authenticate to the
           master.
-        if: [missing = none, not why = quorum]
+        if: why = unaware
       - text: >-
           If the master is permanently lost, preview how rcdoctor would replace it without a vote of the Sentinels.
           Writes that were not yet replicated will be lost.
@@ -134,3 +146,21 @@ cases:
               If those Sentinels are permanently lost and the master is still down, force a failover. Once a master is
               up, reset each remaining Sentinel so that it forgets the lost ones. Wait 30 seconds between resets.
             run: SENTINEL FAILOVER {MASTER_NAME}
+  in_files:
+    title: The quorum exceeds the number of Sentinels
+    severity: error
+    sql: |
+      SELECT m.name AS name, m.master AS master, MAX(m.quorum) AS quorum, m.sentinels AS sentinels, m.node AS node,
+        m.source AS place, IIF(m.all_known AND m.sentinels > 1, NULL, 'no_other_sentinels') AS assumption
+      FROM sentinel_monitor AS m
+      -- One config file alone does not show how many Sentinels exist, because more may run on other hosts.
+      WHERE m.quorum > m.sentinels AND (m.sentinels > 1 OR m.all_known)
+      GROUP BY m.deployment, m.name
+    message: >-
+      The master "{name}" has a quorum of {quorum}, but is monitored by only {sentinels:plural(Sentinel)} (see {place})
+    impact: "If {master:node} fails, no replica will be promoted."
+    evidence: [{ source: "{place}", text: "quorum {quorum}" }]
+    fix:
+      - advice:
+          - text: Add Sentinels, or lower the quorum in the config file of every Sentinel. The quorum is the last number
+              of the line at {place}.

@@ -19,6 +19,8 @@ sql: |
       AND EXISTS (SELECT 1 FROM member AS c WHERE c.master = f.node AND c.answered = 1)
   )
   SELECT m.node AS node, m.name AS name, m.master AS master, COUNT(*) + 1 AS others, MAX(m.quorum, 1) AS quorum,
+    (SELECT GROUP_CONCAT(o.node, ' ') FROM sentinel_master AS o WHERE o.name = m.name AND o.master = m.master
+      AND o.down = 1) AS nodes,
     (SELECT MIN(f.node) FROM free AS f) AS free, MAX(m.down_ms) / 1000 AS since_seconds,
     CASE WHEN SUM(n.state = 'answered') > 0 THEN 'cut_off'
       ELSE 'gone' END AS how
@@ -41,7 +43,8 @@ explain: |
   their addresses at once, as containers do on restart, each Sentinel is left with the old ones.
   To check manually: SENTINEL MASTER, REPLICAS and SENTINELS NAME show s_down for every entry.
 breaks: [sentinel_discovery]
-explains: [sentinel/sentinel-down, sentinel/replica-address-wrong, sentinel/address-wrong]
+explains: [sentinel/sentinel-down, sentinel/replica-address-wrong, sentinel/address-wrong,
+  sentinel/sentinel-address-wrong, sentinel/server-out-of-reach]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "{master} s_down" }
   - { source: "{node:node} SENTINEL REPLICAS and SENTINELS {name}", text: "all s_down" }
@@ -60,10 +63,13 @@ fix:
       - text: An unmonitored master is running at {free}. Check whether the monitored master has moved there.
       - text: >-
           If the servers have moved, monitor the master at its new address. Replace MASTER_HOST and MASTER_PORT with
-          that address.
+          that address. Remove the master on all these Sentinels first, because any
+          remaining Sentinel would spread the old address again.
         if: how = gone
+        on: nodes
         run: SENTINEL REMOVE {name}
-      - run: SENTINEL MONITOR {name} {MASTER_HOST} {MASTER_PORT} {quorum}
+      - on: nodes
+        run: SENTINEL MONITOR {name} {MASTER_HOST} {MASTER_PORT} {quorum}
       - text: If addresses change at every start, use host names (6.2 and later). Enable resolve-hostnames and
           announce-hostnames on the Sentinels, and set each server's replica-announce-ip to its name.
         if: how = gone

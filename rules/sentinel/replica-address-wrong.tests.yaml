@@ -71,4 +71,20 @@ tests:
       sentinel_master: [{ node: s, name: m, master: "h:1", down: 0 }]
       sentinel_replica: [{ node: s, name: m, replica: "gone:2", down: 1, heard: 0 }]
       node: [{ node: "gone:2", state: unresolvable }]
+      attached_replica: [{ node: "h:1", replica: "gone:2", state: online, lag_seconds: 0 }]
     expect: [{ address: "gone:2", how: unresolvable }]
+  - name: a replica has been down since before the Sentinels restarted
+    given:
+      sentinel_master: [{ node: s, name: m, master: "h:1", down: 0 }]
+      sentinel_replica: [{ node: s, name: m, replica: "h:2", down: 1, heard: 0 }]
+      node: [{ node: "h:2", state: refused }]
+    expect: []
+  - name: replicas behind NAT have one address, which matters only under Sentinel
+    given:
+      sentinel_master: [{ node: s, name: m, master: "h:1" }]
+      attached_replica:
+        - { node: "h:1", replica: "nat:2", host: nat, port: 2, state: online }
+        - { node: "h:1", replica: "nat:2", host: nat, port: 2, state: online }
+        - { node: "g:1", replica: "nat:2", host: nat, port: 2, state: online }
+        - { node: "g:1", replica: "nat:2", host: nat, port: 2, state: online }
+    expect: [{ case: shared, master: "h:1", count: 2 }]

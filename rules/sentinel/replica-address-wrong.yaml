@@ -1,5 +1,6 @@
 title: A replica announces an unreachable address
 severity: error
+replaces: [replication/replicas-share-address]
 key: [address]
 subjects: { address: node, master: shard }
 confirm: 2s
@@ -16,12 +17,14 @@ sql: |
   JOIN node AS n ON n.node = r.replica
     AND (is_connect_failure(n.state) OR n.state = 'not_redis' OR r.replica = m.master)
   LEFT JOIN attached_replica AS a ON a.node = m.master AND a.replica = r.replica AND a.state = 'online'
+    -- The master also lists a replica whose host has failed, until repl-timeout.
+    AND COALESCE(a.lag_seconds, 0) <= 2
   WHERE r.down = 1 OR r.replica = m.master
   GROUP BY r.replica
-  -- Sentinels discover only running replicas, so an address that has never replied is probably wrong.
   HAVING MAX(r.replica = m.master) OR MAX(a.replica) IS NOT NULL
-    -- After a failover (config epoch above 0), a replica that never replied may just be the failed master.
-    OR (MAX(COALESCE(r.heard, 1)) = 0 AND MAX(COALESCE(m.config_epoch, 0)) = 0)
+    -- Without the master's list, the only sign is that the address has never replied. After a failover (config epoch
+    -- above 0), that address may just be the failed master.
+    OR MAX(m.down) = 1 AND MAX(COALESCE(r.heard, 1)) = 0 AND MAX(COALESCE(m.config_epoch, 0)) = 0
 message: "A replica of {master:node} announces {address}, {how}"
 impact: "The replica is never promoted, and clients that read from replicas cannot find it."
 words:
@@ -66,6 +69,33 @@ fix:
           start the master. Otherwise, promote the replica.
         if: not reset_on
 cases:
+  shared:
+    title: Several replicas have the same address for the Sentinels
+    confirm: 2s
+    breaks: []
+    sql: |
+      SELECT a.node AS master, a.host || ':' || a.port AS address, COUNT(*) AS count
+      FROM attached_replica AS a
+      -- The master may still list the old connection of a replica that has reconnected.
+      WHERE a.state = 'online' AND COALESCE(a.lag_seconds, 0) <= 3 AND a.port <> 0
+        AND a.node IN (SELECT m.master FROM sentinel_master AS m)
+      GROUP BY a.node, a.host, a.port
+      HAVING COUNT(*) > 1
+    message: "{master:node} lists {count} replicas under the same address, {address}, so the Sentinels see only one"
+    impact: "The Sentinels can neither promote the other replicas nor point them at a new master."
+    evidence: [{ source: "{master:node} INFO replication", text: "{count} lines with {address}" }]
+    fix:
+      - advice:
+          - text: List the hosts that the replicas connect from.
+            on: master
+            run: CLIENT LIST TYPE slave
+          - text: >-
+              Make each replica (REAL_ADDRESS) announce an address of its own that the Sentinels can reach (REPLICA_HOST
+              and REPLICA_PORT). The change takes effect when the replica reconnects.
+            on: REAL_ADDRESS
+            set: replica-announce-ip {REPLICA_HOST}
+          - on: REAL_ADDRESS
+            set: replica-announce-port {REPLICA_PORT}
   in_files:
     subjects: { address: node, replica: node, master: shard }
     explains: [network/announced-port-unused, network/announced-address-shared]

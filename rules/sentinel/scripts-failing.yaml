@@ -4,20 +4,13 @@ key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
-  SELECT s.node AS node, s.queued_scripts AS queued, s.running_scripts AS running,
-    COALESCE(MAX(m.notification_script), MAX(m.reconfiguration_script), 'unknown') AS script
-  FROM sentinel AS s
-  LEFT JOIN sentinel_master AS m ON m.node = s.node
-  WHERE s.queued_scripts > s.running_scripts
-  GROUP BY s.node
-message: "The Sentinel {node:node} fails to run {script} ({queued:plural(call)} queued for retry)"
+  SELECT s.node AS node, s.queued_scripts AS queued FROM sentinel AS s WHERE s.queued_scripts > s.running_scripts
+message: "The Sentinel {node:node} fails to run a script ({queued:plural(call)} queued for retry)"
 impact: "Operators or clients that rely on the script learn of a failover late or not at all."
-words:
-  script:
-    unknown: a script
 explain: |
   A Sentinel calls a notification or reconfiguration script for each event. A script that exits with status 1 is retried
-  up to ten times, with increasing delays. A script that runs for longer than a minute is killed.
+  up to ten times, with increasing delays. A script that runs for longer than a minute is killed. Other exit statuses
+  are not retried, and appear only in the log, as "-script-error".
   To check manually: read sentinel_scripts_queue_length in INFO sentinel, and run SENTINEL PENDING-SCRIPTS.
 evidence:
   - { node: node, info: sentinel_scripts_queue_length }

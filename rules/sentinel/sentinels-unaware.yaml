@@ -28,7 +28,7 @@ explain: |
   To check manually: run SENTINEL SENTINELS NAME on both Sentinels, and ACL LOG on the master.
 symptom_of: [sentinel_discovery]
 breaks: [sentinel_quorum]
-explains: [sentinel/quorum-too-high]
+explains: [sentinel/quorum-unreachable]
 evidence:
   - { source: "{node:node} SENTINEL SENTINELS {name}", text: "without {other}" }
 falsepositives:

@@ -4,7 +4,7 @@ for: replication
 key: [server]
 subjects: { server: node, master: about, watched: shard }
 confirm: 2s
-optional: [authentication]
+optional: [authentication, sentinel_replica]
 sql: |
   SELECT c.target AS server, COUNT(DISTINCT c.origin) AS sentinels, MIN(c.origin) AS node, MIN(m.master) AS master,
     MIN(m.name) AS name,
@@ -24,7 +24,8 @@ sql: |
     CASE WHEN n.role = 'master' AND MAX(m.master = c.target) = 0 THEN 'replaced' ELSE '' END AS split
   FROM broken_connection AS c
   JOIN node AS n ON n.node = c.target AND n.state IN ('answered', 'tls')
-  LEFT JOIN sentinel_master AS m ON m.node = c.origin
+  LEFT JOIN sentinel_master AS m ON m.node = c.origin AND (m.master = c.target OR n.role IS 'sentinel'
+    OR (m.node, m.name, c.target) IN (SELECT r.node, r.name, r.replica FROM sentinel_replica AS r))
   LEFT JOIN config AS t ON t.name = 'tls-port' AND t.node = n.node AND t.origin = 'live' AND t.value + 0 = n.port
     AND c.result = 'silent'
   -- Skip authentication failures, because sentinel/login-refused and sentinel/peer-refused report these failures.
@@ -44,7 +45,7 @@ words:
     protected: the server is in protected mode
     errors: the server replies with errors
   split:
-    replaced: . The Sentinels have promoted a replica, so two masters now accept writes
+    replaced: . The server runs as a master, but the Sentinels list it as a replica
 explain: |
   Sentinels rely on their own connections. A firewall between their hosts and the server, a bind address that they
   cannot reach, protected mode, or TLS on one side only makes a healthy server appear down to the Sentinels, while other
@@ -61,8 +62,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: First move the clients away from the old master, and back up its dataset. As soon as the Sentinels reach
-          the old master, they make it a replica, which discards its recent writes.
+      - text: First move the clients away from that server, and back up its dataset. As soon as the Sentinels reach the
+          server, they make it a replica, which discards its recent writes.
         if: deposed
         on: deposed
         cli: --rdb old-master.rdb

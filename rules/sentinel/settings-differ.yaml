@@ -1,6 +1,5 @@
 title: Sentinels have different settings for the same master
 severity: warning
-fix_kind: choice
 for: replication
 key: [name, setting]
 subjects: { master: shard }
@@ -23,7 +22,7 @@ sql: |
     GROUP BY h.name, h.master, h.setting, h.value
   )
   SELECT o.name AS name, o.master AS master, o.setting AS setting, o.node AS node, o.value AS value, u.value AS usual,
-    u.node AS other
+    u.node AS other, (SELECT GROUP_CONCAT(m.node, ' ') FROM sentinel_master AS m WHERE m.name = o.name) AS nodes
   FROM counted AS o
   JOIN counted AS u ON u.name = o.name AND u.master = o.master AND u.setting = o.setting AND u.place = 1
   WHERE o.place = 2
@@ -41,10 +40,7 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - title: "change the setting on {node} to match the other Sentinels"
-    risk: safe
-    on: node
-    run: [SENTINEL, SET, "{name}", "{setting}", "{usual}"]
-    undo: [SENTINEL, SET, "{name}", "{setting}", "{value}"]
   - advice:
-      - text: Set {setting} to the same value on all Sentinels.
+      - text: Choose one value for {setting} (NEW_VALUE), and set it on all Sentinels.
+        on: nodes
+        run: SENTINEL SET {name} {setting} {NEW_VALUE}

@@ -1,9 +1,10 @@
 address-wrong:
   title: Sentinel 监视的地址上从未有主节点应答
-  message: "{node:node} 把 {master:node} 当作 {name} 监视，但自它启动以来，那里从未有过应答"
+  message: "{node:node} 把 {master:node} 当作 {name} 监视，但那里似乎从未有过应答"
   impact: 向它查询主节点的客户端会得到一个没有主节点的地址；真正的主节点故障转移时，它也不参与。
-  explain: "Sentinel 一直使用 sentinel monitor 指定的地址，直到得知某次故障转移改变了它。从未连上主节点的 Sentinel，也不认识任何从节点和其他 Sentinel：可能是输错了地址，地址已过时，\
-    或者被防火墙阻断。手动查看：SENTINEL MASTER NAME 显示 num-slaves 为 0，并带有 s_down。"
+  explain: "Sentinel 一直使用 sentinel monitor 指定的地址，直到得知某次故障转移改变了它。从未连上主节点的 Sentinel，\
+    也不认识任何从节点和其他 Sentinel：可能是输错了地址，地址已过时，或者被防火墙阻断。手动查看：SENTINEL MASTER \
+    NAME 显示 num-slaves 为 0，并带有 s_down。"
   fix:
     - 如果 {master} 是正确的地址，请确认主节点在运行，且端口未被防火墙拦截。
     - 否则，改为监控主节点的实际地址（MASTER_HOST 和 MASTER_PORT）。
@@ -61,16 +62,18 @@ config-not-saved:
         - 为每个 Sentinel 挂载单独的目录，或在启动时把配置文件复制到卷中。
 down-after-too-short:
   title: Sentinel 把繁忙的主节点当作已宕机
-  message: Sentinel 在 {down_after_ms:number} 毫秒后就认为 {name} 的主节点已宕机，而 {command} 会让 {server:node} 忙上 {pause_ms:number} 毫秒
+  message: "Sentinel 在 {down_after_ms:number} 毫秒后就认为 {name} 的主节点已宕机，而 {command} 会让 {server:node} \
+    忙上 {pause_ms:number} 毫秒"
   impact: 每个这样的命令都可能引起不必要的故障转移，并丢失写入。
-  explain: "服务器一次只执行一个命令，期间不应答 PING。如果超过 down-after-milliseconds，Sentinel 就会一致认为主节点已下线并提升从节点，尽管什么也没有坏。手动查看：\
-    服务器上的 SLOWLOG GET；Sentinel 日志中的 “+sdown” 和 “+switch-master”。"
+  explain: "服务器一次只执行一个命令，期间不应答 PING。如果超过 down-after-milliseconds，Sentinel 就会一致认为主节点\
+    已下线并提升从节点，尽管什么也没有坏。手动查看：服务器上的 SLOWLOG GET；Sentinel 日志中的 “+sdown” 和 “+\
+    switch-master”。"
   fix:
     - 给主节点更长的应答时间。
     - 找出发送慢命令的客户端，把操作拆分为较短的命令。
   cases:
     failed_over:
-      impact: 十分钟内发生了 {times:number} 次故障转移，每次都会丢失写入。
+      impact: 该命令执行期间，Sentinel 进行了故障转移。这样的故障转移会丢失写入。
 failover-failing:
   title: Sentinel 没有替换已宕机的主节点
   message: "{seconds:duration}以来，Sentinel 一致认为 {master:node} 已下线，却没有替换它：{why}；要等 {pause_seconds:duration}才会再次尝试"
@@ -199,7 +202,9 @@ loopback-address:
   explain: "Sentinel 告诉客户端的，就是设置它时所用的地址。在 sentinel monitor 中使用回环地址，只适合所有服务器、\
     Sentinel 和客户端都在同一台主机上的情况。手动查看：SENTINEL GET-MASTER-ADDR-BY-NAME NAME。"
   fix:
-    - 改用所有客户端和 Sentinel 都能访问的地址 MASTER_HOST 监控主节点。
+    - "改用所有客户端和 Sentinel 都能访问的地址 MASTER_HOST 监控主节点。请先在所有这些 Sentinel 上移除该主节点，否则\
+      剩下的 Sentinel 会再次传播旧地址。"
+    - 在每个从节点的 replicaof 中使用同一个地址。
   cases:
     in_container:
       title: Sentinel 在自己的容器中寻找主节点
@@ -211,12 +216,14 @@ masters-differ:
   title: 多个 Sentinel 用同一个名称监视不同的服务器
   message: Sentinel 对主节点 {name} 的地址意见不一：有的报告 {one:address}，有的报告 {other:address}
   impact: 客户端有的被引到这个，有的被引到那个；写到错误一方的数据会丢失。
-  explain: "Sentinel 会从其他 Sentinel 得知故障转移，并在几秒之内采用配置纪元较高的结果。一直使用另一个地址的 Sentinel，要么设置时就是如此（sentinel monitor \
-    指定了不属于这一组的服务器），要么收不到其他 Sentinel 的消息。手动查看：在每个 Sentinel 上执行 SENTINEL GET-MASTER-ADDR-BY-NAME NAME。"
+  explain: "Sentinel 会从其他 Sentinel 得知故障转移，并在几秒之内采用配置纪元较高的结果。一直使用另一个地址的 \
+    Sentinel，要么设置时就是如此（sentinel monitor 指定了不属于这一组的服务器），要么收不到其他 Sentinel 的消息。手\
+    动查看：在每个 Sentinel 上执行 SENTINEL GET-MASTER-ADDR-BY-NAME NAME。"
   fix:
     - "确定真正的主节点，即带有从节点的那个。如果这是两套独立的部署，则应保留两个主节点，给其中一个改名，并重置所有 \
       Sentinel。"
-    - "让每个记错主节点的 Sentinel（WRONG_SENTINEL）改为监控 MASTER_HOST 和 MASTER_PORT。"
+    - "让每个记错主节点的 Sentinel（WRONG_SENTINEL）改为监控 MASTER_HOST 和 MASTER_PORT。如果有多个 Sentinel 记错，\
+      请先在所有这些 Sentinel 上执行第一条命令。"
     - 让所有 Sentinel 监控同一个主节点（MASTER_HOST 和 MASTER_PORT），并把其他服务器设为它的从节点。
   cases:
     reported:
@@ -228,7 +235,6 @@ no-replica-to-promote:
   impact: 如果主节点宕机，在它自己恢复之前会一直不可用。
   words:
     why:
-      unannounced: 已连接的从节点没有宣告自己（replica-announced no）
       none: 它没有从节点
       priority: 所有从节点的 replica-priority 都为 0
       running_priority: 正在运行的从节点 replica-priority 都是 0
@@ -240,11 +246,12 @@ no-replica-to-promote:
       no_permission: 它们的副本太旧：它们的用户没有复制的权限
       protected: 它们的副本太旧：主节点的保护模式把它们挡在外面
       newer_version: 它们的副本太旧：它们读不了更新版本的数据
-  explain: "Sentinel 提升的从节点必须有应答，不久前还与主节点保持连接，并且 replica-priority 不为 0：0 表示“从不提升”。它用于远处的副本，却很容易随配置文件复制到所有从节点。手动查看：\
-    SENTINEL REPLICAS NAME 中的 slave-priority、flags 和 master-link-status。"
+  explain: "Sentinel 提升的从节点必须有应答，不久前还与主节点保持连接，并且 replica-priority 不为 0：0 表示“从不提升\
+    ”。它用于远处的副本，却很容易随配置文件复制到所有从节点。设置了 replica-announced no 的从节点不会出现在 SENTINEL \
+    REPLICAS 中，但仍然会被提升（Redis 6.2.6、7.2.11 和 8.6.2）。手动查看：SENTINEL REPLICAS NAME 中的 \
+    slave-priority、flags 和 master-link-status。"
   fix:
     - 在另一台主机上用一个空的服务器添加从节点。
-    - 让主节点向 Sentinel 通告从节点。
     - 允许 Sentinel 提升这个从节点。
     - 为从节点设置主节点的密码 MASTER_PASSWORD。
     - 主节点没有密码，请清空从节点的 masterauth。
@@ -254,19 +261,24 @@ no-replica-to-promote:
   cases:
     reported:
       message: "{node:node} 不知道主节点 {peer:node} 的任何从节点"
-      impact: "主节点故障时没有节点可以接替。"
+      impact: 主节点故障时没有节点可以接替。
       fix:
         - 确认有从节点连接到主节点，且 Sentinel 能通过主节点的认证。Sentinel 只通过主节点发现从节点。
 notices-late:
   title: Sentinel 很晚才发现主节点宕机
   message: "{name} 的 Sentinel 要在 {seconds:duration}没有应答之后，才认为 {master:node} 已宕机"
   impact: 在此期间无法写入。
-  explain: down-after-milliseconds 是服务器多久没有应答就算下线；默认 30 秒，很多人用 5 秒。手动查看：SENTINEL MASTER NAME。
+  explain: "down-after-milliseconds 是服务器多久没有应答就算下线；默认 30 秒，很多人用 5 秒。不要在故障期间调低该值：\
+    断开时间超过该值十倍的从节点不会被提升，所以调低它可能让所有从节点都失去资格（Redis 7.2.11 和 8.6.2）。手动查看：\
+    SENTINEL MASTER NAME。"
   fix:
-    - 在每个 Sentinel 上缩短超时时间。如果主节点已宕机，这会触发故障转移。
+    - 在主节点正常运行时，缩短每个 Sentinel 的超时时间。
   cases:
     master_down:
       impact: 它现在已宕机，而它们仍在等待。
+      fix:
+        - "立即开始故障转移。在该组重新有主节点之前，不要调低 down-after-milliseconds，否则 Sentinel 可能认为所有从\
+          节点的数据都太旧。"
 on-masters-machine:
   title: 过多的 Sentinel 运行在主节点的主机上
   message: "主机 {machine} 上同时运行着主节点 {name} 和它的 {here} 个 Sentinel"
@@ -278,92 +290,81 @@ on-masters-machine:
     - 然后在主节点正常运行时，让其余 Sentinel 忘记旧的 Sentinel。
 peer-refused:
   title: 其他 Sentinel 无法与某个 Sentinel 通信
-  message: "其他 {observers:number} 个 Sentinel 无法与 {node:node} 通信"
-  cause: "它{why}"
+  message: 其他 {observers:number} 个 Sentinel 无法与 {node:node} 通信
+  cause: 它{why}
   impact: 它们认为它已宕机，不计入它的投票：可能无法就故障转移达成一致。
   words:
     why:
       blocked: 在运行，但端口被防火墙阻断，或者它通告了错误的地址
       password: 要求另一个密码
       user: 没有用户 {user}，或已禁用该用户
-  explain: "设置了 requirepass 的 Sentinel 也会要求其他 Sentinel 提供密码。它们使用 sentinel sentinel-pass（以及 sentinel-user）；没有设置时，\
-    则使用自己的 requirepass。所以最简单的办法是让所有 Sentinel 使用同一个密码。手动查看：另一个 Sentinel 的 SENTINEL SENTINELS NAME 把正在运行的 Sentinel 显示为 \
-    s_down。"
+  explain: "设置了 requirepass 的 Sentinel 也会要求其他 Sentinel 提供密码。它们使用 sentinel sentinel-pass（以及 \
+    sentinel-user）；没有设置时，则使用自己的 requirepass。所以最简单的办法是让所有 Sentinel 使用同一个密码。手动查\
+    看：另一个 Sentinel 的 SENTINEL SENTINELS NAME 把正在运行的 Sentinel 显示为 s_down。"
   fix:
     - 确认该 Sentinel 通告的地址正确，然后以 root 身份向其他 Sentinel 开放它的端口。
-    - "让所有 Sentinel 使用相同的 requirepass。在 6.2 及以上版本中，还要把该密码 SENTINEL_PASSWORD 用于 Sentinel 之间\
-      的连接。"
+    - "在所有 Sentinel 的配置文件中使用相同的 requirepass，并逐个重启修改过的 Sentinel。如果其他 Sentinel 设置了 \
+      sentinel-pass（6.2 及以上），请把它设为该密码 SENTINEL_PASSWORD。"
     - 为其他 Sentinel 配置一个在所有 Sentinel 上都已启用的用户 SENTINEL_USER 及其密码 SENTINEL_PASSWORD。
   cases:
     predicted:
-      message: "Sentinel {node:node} 会拒绝其他 {observers:number} 个 Sentinel 的新连接"
-      cause: "它{why}"
+      message: Sentinel {node:node} 会拒绝其他 {observers:number} 个 Sentinel 的新连接
+      cause: 它{why}
       impact: 下次重连之后，该 Sentinel 将无法投票，故障转移可能得不到足够的票数。
     no_permission:
       title: Sentinel 拒绝其他 Sentinel 所需的命令
       message: "{sentinels:number} 个 Sentinel 拒绝其他 Sentinel 的命令"
-      cause: "ACL 用户 {user} 缺少 {permissions}"
+      cause: ACL 用户 {user} 缺少 {permissions}
       impact: Sentinel 可能无法就主节点 {name} 已宕机达成一致，因而无法进行故障转移。
       fix:
         - 在各 Sentinel 上授予缺少的权限。如果主节点已宕机，Sentinel 随后即可进行故障转移。
     ping_denied:
       title: Sentinel 拒绝其他 Sentinel 的 PING
       message: "{sentinels:number} 个 Sentinel 拒绝其他 Sentinel 的 PING"
-      cause: "ACL 用户 {user} 缺少 +ping"
+      cause: ACL 用户 {user} 缺少 +ping
       impact: 这些 Sentinel 仍能投票，但会被显示为 s_down，SENTINEL CKQUORUM 也不计入它们。
       fix:
         - 在各 Sentinel 上授予缺少的权限。
     votes_denied:
       title: Sentinel 拒绝其他 Sentinel 所需的命令
-      message: "Sentinel {node:node} 拒绝其他 Sentinel 的命令"
-      cause: "ACL 用户 {user} 缺少 +{command}"
+      message: Sentinel {node:node} 拒绝其他 Sentinel 的命令
+      cause: ACL 用户 {user} 缺少 +{command}
       impact: Sentinel 可能无法就主节点已宕机达成一致，因而无法进行故障转移。
       fix:
         - 授予缺少的权限，并在其他 Sentinel 上重复这些命令。
     in_files:
       message: "{node:node} 要求的密码是 Sentinel {other:node} 所没有的"
       fix:
-        - 在所有 Sentinel 的配置文件中使用相同的 requirepass。如果设置了 sentinel-pass，其他 Sentinel 都必须接受该密码。
+        - "在所有 Sentinel 的配置文件中使用相同的 requirepass。如果设置了 sentinel-pass，其他 Sentinel 都必须接受该\
+          密码。"
     timeline:
       title: Sentinel 得不到其他 Sentinel 的应答
-      message: "Sentinel {node:node} 发现了 Sentinel {peer}，但似乎从未收到它的应答"
+      message: Sentinel {node:node} 发现了 Sentinel {peer}，但似乎从未收到它的应答
       fix:
         - 从该 Sentinel 所在主机测试另一个 Sentinel。如果失败，请检查防火墙、通告的地址和密码。
-quorum-too-high:
-  title: quorum 大于 Sentinel 的数量
-  message: "{name} 的 quorum 为 {quorum}，而 Sentinel 只有 {sentinels:number} 个"
-  impact: 如果 {master:node} 宕机，永远不会有从节点被提升。
-  explain: "quorum 是开始故障转移之前，必须认定主节点已下线的 Sentinel 数量。它由 SENTINEL MONITOR 设置；移除了 Sentinel，或者从未全部加入，它都不会随之改变。手动查看：\
-    在任意 Sentinel 上执行 SENTINEL CKQUORUM NAME。"
-  fix:
-    - 启动缺少的 Sentinel。可靠的部署至少需要三个。
-    - 如果并不缺少 Sentinel，把 quorum 降为过半数。
-  cases:
-    in_files:
-      message: "{place}：{name} 的 quorum 是 {quorum}，但只有 {sentinels:number} 个 Sentinel"
-      fix:
-        - 增加 Sentinel，或在每个 Sentinel 的配置文件中调低 quorum。quorum 是 {place} 这一行的最后一个数字。
 quorum-unreachable:
   title: 可达的 Sentinel 太少，无法进行故障转移
-  message: "主节点 {name} 的故障转移需要 {needed:number} 票，但只有 {usable:number} 个 Sentinel 可以投票；{why}"
+  message: 主节点 {name} 的故障转移需要 {needed:number} 票，但只有 {usable:number} 个 Sentinel 可以投票；{why}
   impact: 如果主节点宕机，在有人手动提升从节点之前会一直不可用。
   words:
     why:
       quorum: 多数已经足够，但 quorum 更高
       two: 两个 Sentinel 缺一不可
       down: 其他 Sentinel 已宕机或无法连接
-      unaware: 互相认识的 Sentinel 太少
+      unaware: 正在运行或互相发现的 Sentinel 太少
+      left: 其他 Sentinel 在运行，但已不再监视该主节点
     missing:
       none: 它所知道的 Sentinel 中没有
-  explain: "故障转移需要两个条件：认定主节点已下线的 Sentinel 达到 quorum，并且超过半数的已知 Sentinel 投票选出由谁执行。永远不会回来的 Sentinel 仍然计算在内，\
-    直到其他 Sentinel 忘掉它们。手动查看：在每个 Sentinel 上执行 SENTINEL CKQUORUM NAME。"
+  explain: "故障转移需要两个条件：认定主节点已下线的 Sentinel 达到 quorum，并且超过半数的已知 Sentinel 投票选出由谁\
+    执行。永远不会回来的 Sentinel 仍然计算在内，直到其他 Sentinel 忘掉它们。手动查看：在每个 Sentinel 上执行 \
+    SENTINEL CKQUORUM NAME。"
   fix:
     - 把 quorum 降为过半数。如果主节点已宕机，这会触发故障转移。
+    - 在这些 Sentinel 上重新添加该主节点，选项与其他 Sentinel 保持一致。
     - 启动缺少的 Sentinel。如果它们已在运行，请恢复与它们之间的网络连接。
     - 至少运行三个 Sentinel，并确认它们使用相同的主节点名称，且能通过主节点的认证。
     - 如果主节点已永久丢失，请查看无需多数同意即可替换它的计划。尚未复制的写入将会丢失。
-    - "仅当缺少的 Sentinel 已永久丢失时，才逐个重置剩余的 Sentinel，每次间隔 30 秒。此时主节点必\
-      须正常运行。"
+    - 仅当缺少的 Sentinel 已永久丢失时，才逐个重置剩余的 Sentinel，每次间隔 30 秒。此时主节点必须正常运行。
   cases:
     no_majority:
       message: "{node:node} 得到 {votes:number} 票且无人反对，却仍未过半"
@@ -377,9 +378,15 @@ quorum-unreachable:
       impact: 主节点已宕机，没有从节点接替。
     reported:
       message: "{node:node} 能联系到的 Sentinel 不足以进行故障转移（NOQUORUM）"
-      impact: "主节点故障时不会被替换。"
+      impact: 主节点故障时不会被替换。
       fix:
         - 列出各 Sentinel，并启动标记为 s_down 的那些。MASTER_NAME 是它们监控主节点所用的名称。
+    in_files:
+      title: quorum 大于 Sentinel 的数量
+      message: "{place}：{name} 的 quorum 是 {quorum}，但只有 {sentinels:number} 个 Sentinel"
+      impact: 如果 {master:node} 宕机，永远不会有从节点被提升。
+      fix:
+        - 增加 Sentinel，或在每个 Sentinel 的配置文件中调低 quorum。quorum 是 {place} 这一行的最后一个数字。
 reaches-nobody:
   title: 一个 Sentinel 连不上它所知道的任何服务器
   message: "{node:node} 连不上 {name} 的 {others} 个服务器和 Sentinel 中的任何一个"
@@ -389,12 +396,13 @@ reaches-nobody:
     how:
       cut_off: 它们对 rcdoctor 有应答，所以是它自己的网络不通
       gone: 它们全部宕机，或者换了地址
-  explain: "Sentinel 只能通过它监视的服务器得知彼此和新的地址。如果所有服务器同时更换地址（例如容器重新启动），每个 Sentinel 就只剩下旧地址。手动查看：SENTINEL MASTER、\
-    REPLICAS 和 SENTINELS NAME 全部显示 s_down。"
+  explain: "Sentinel 只能通过它监视的服务器得知彼此和新的地址。如果所有服务器同时更换地址（例如容器重新启动），每个 \
+    Sentinel 就只剩下旧地址。手动查看：SENTINEL MASTER、REPLICAS 和 SENTINELS NAME 全部显示 s_down。"
   fix:
     - 测试从 Sentinel 到主节点的连接，并检查 Sentinel 所在主机的路由和防火墙。
     - 主节点 {free} 没有被任何 Sentinel 监控，它可能就是新地址。
-    - "如果服务器的地址已改变，改为监控主节点的新地址（MASTER_HOST 和 MASTER_PORT）。"
+    - "如果服务器的地址已改变，改为监控主节点的新地址（MASTER_HOST 和 MASTER_PORT）。请先在所有这些 Sentinel 上移除\
+      该主节点，否则剩下的 Sentinel 会再次传播旧地址。"
     - "如果每次启动地址都会变化，请使用主机名（6.2 及以上）。在 Sentinel 上启用 resolve-hostnames 和 \
       announce-hostnames，并把每台服务器的 replica-announce-ip 设为它的主机名。"
 replica-address-wrong:
@@ -406,8 +414,8 @@ replica-address-wrong:
       of_master: 而这是它的主节点的地址
       unresolvable: 而这个主机名无法解析
       unreachable: 而没有 Sentinel 连上过这个地址
-  explain: "Sentinel 从主节点的 INFO replication 中得知从节点的地址：那是从节点宣告的地址，或者是它的连接的来源地址。在 NAT 之后或容器中，两者都可能无法访问。手动查看：\
-    主节点 INFO replication 中的 slave0 一行。"
+  explain: "Sentinel 从主节点的 INFO replication 中得知从节点的地址：那是从节点宣告的地址，或者是它的连接的来源地址。\
+    在 NAT 之后或容器中，两者都可能无法访问。手动查看：主节点 INFO replication 中的 slave0 一行。"
   fix:
     - 通过实际地址 REAL_ADDRESS 连接从节点，让它通告 Sentinel 能够访问的主机和端口（REPLICA_HOST 和 REPLICA_PORT）。
     - 让从节点重新连接，使主节点获知新地址，再让 Sentinel 忘记错误的地址。
@@ -416,16 +424,22 @@ replica-address-wrong:
     in_files:
       message: "{place}：从节点通告的地址是 {address}，但它监听的是 {replica}"
       fix:
-        - "删除 replica-announce-ip 和 replica-announce-port，或者同时通告宿主机地址和发布的端口。发布的端口不能与容器\
-          自身的地址搭配使用。"
+        - "删除 replica-announce-ip 和 replica-announce-port，或者同时通告宿主机地址和发布的端口。发布的端口不能与容\
+          器自身的地址搭配使用。"
+    shared:
+      title: 在 Sentinel 看来，多个从节点的地址相同
+      message: "{master:node} 把 {count} 个从节点列在同一个地址 {address} 下，因此 Sentinel 只能看到其中一个"
+      impact: Sentinel 既不能提升其他从节点，也不能让它们指向新的主节点。
+      fix:
+        - 列出各从节点从哪些主机发起连接。
+        - "让每个从节点（REAL_ADDRESS）通告一个 Sentinel 能够访问的独立地址（REPLICA_HOST 和 REPLICA_PORT）。修改会\
+          在从节点重新连接时生效。"
 scripts-failing:
   title: Sentinel 的脚本执行失败，正在重试
-  message: "{script} 在 {node:node} 上执行失败：{queued:number} 次调用在等待重试"
+  message: "{node:node} 执行脚本失败：{queued:number} 次调用在等待重试"
   impact: 依赖这些脚本的人，以及等待新主节点的客户端，很晚才会得到通知，甚至永远得不到。
-  words:
-    script:
-      unknown: 脚本
-  explain: "每当发生事件，Sentinel 都会调用通知脚本或重新配置脚本。以状态 1 退出的脚本最多重试十次，间隔越来越长；运行超过一分钟的会被终止。手动查看：INFO sentinel 中的 \
+  explain: "每当发生事件，Sentinel 都会调用通知脚本或重新配置脚本。以状态 1 退出的脚本最多重试十次，间隔越来越长；运\
+    行超过一分钟的会被终止。其他退出状态不会重试，只以“-script-error”出现在日志中。手动查看：INFO sentinel 中的 \
     sentinel_scripts_queue_length，以及 SENTINEL PENDING-SCRIPTS。"
   fix:
     - 列出排队中的调用。要查明脚本失败的原因，请以 Sentinel 的运行用户手动执行它。
@@ -505,16 +519,16 @@ server-out-of-reach:
     how:
       tls: 它只使用 TLS，而它们不用
       tls_port: 它们在这个只接受 TLS 的端口上得不到应答
-      silent: "它们得不到应答"
+      silent: 它们得不到应答
       protected: 它处于保护模式
       errors: 它对它们应答错误
     split:
-      replaced: ；它已被替换，现在有两个主节点在接受写入
-  explain: "Sentinel 只根据自己的连接判断。它们的主机与服务器之间的防火墙、没有包括它们的 bind 地址、保护模式，或者只\
-    有一方使用 TLS，都会让正常的服务器看起来已宕机，而其他客户端不受影响。手动查看：SENTINEL MASTER NAME 显示 s_down，\
-    并且在 Sentinel 的主机上 redis-cli PING 失败。"
+      replaced: ；它以主节点身份运行，而 Sentinel 把它列为从节点
+  explain: "Sentinel 只根据自己的连接判断。它们的主机与服务器之间的防火墙、没有包括它们的 bind 地址、保护模式，或者\
+    只有一方使用 TLS，都会让正常的服务器看起来已宕机，而其他客户端不受影响。手动查看：SENTINEL MASTER NAME 显示 \
+    s_down，并且在 Sentinel 的主机上 redis-cli PING 失败。"
   fix:
-    - 先把客户端从旧主节点上迁走，并备份它的数据。Sentinel 一旦连上它，它最近的写入就会被丢弃。
+    - 先把客户端从该服务器上迁走，并备份它的数据。Sentinel 一旦连上它，它最近的写入就会被丢弃。
     - "在每个 Sentinel 的配置文件中启用 tls-replication，并设置 tls-port、tls-cert-file、tls-key-file 和 \
       tls-ca-cert-file。然后逐个重启 Sentinel。"
     - 位于容器中或其他主机上的 Sentinel 无法通过 {loopback} 访问该服务器。请为它们配置服务器的网络地址。
@@ -525,9 +539,10 @@ settings-differ:
   title: 各个 Sentinel 对同一个主节点的设置不同
   message: "{name} 的 {setting} 在 {node:node} 上为 {value}，在 {other:node} 上为 {usual}"
   impact: 故障转移比预期的晚，或者根本不会开始，取决于哪个 Sentinel 先发现。
-  explain: "SENTINEL SET 只改变一个 Sentinel，不会通知其他 Sentinel。如果判定下线的时间不同，一个 Sentinel 认为主节点已下线，另一个要过很久才会同意。手动查看：\
-    在每个 Sentinel 上执行 SENTINEL MASTER NAME。"
-  fix: ["把 {node} 改成与其他 Sentinel 相同的值", "在所有 Sentinel 上把 {setting} 设为相同的值。"]
+  explain: "SENTINEL SET 只改变一个 Sentinel，不会通知其他 Sentinel。如果判定下线的时间不同，一个 Sentinel 认为主节\
+    点已下线，另一个要过很久才会同意。手动查看：在每个 Sentinel 上执行 SENTINEL MASTER NAME。"
+  fix:
+    - 为 {setting} 选定一个值（NEW_VALUE），并在所有 Sentinel 上设置。
 tilt:
   title: Sentinel 进入了 TILT 模式，暂停故障转移
   message: "{node:node} 处于 TILT 模式：它被阻塞了两秒，或者时钟发生了跳变"
@@ -583,16 +598,19 @@ too-few-sentinels:
       message: "{place}：{name} 只有 {sentinels:number} 个 Sentinel 监视；要有三个才能承受一次故障"
 two-groups:
   title: Sentinel 把一个服务器算在两个主节点名下
-  message: "{server:node} 是 {name} 的主节点，而 Sentinel 仍把它算在 {old_name} 中：它们把它变成 {old_master:node} 的从节点"
+  message: "{server:node} 是 {name} 的主节点，而 Sentinel 仍把它算在 {old_name} 中：它们把它变成 {old_master:node} \
+    的从节点"
   impact: 每次发生时，{name} 的数据都会被丢弃，并换成 {old_master} 的副本。
-  explain: "Sentinel 从不自行忘掉从节点。如果把一个从节点取出来，用作别的主节点，Sentinel 一看到它自称主节点，就会让它重新跟随原来的主节点。交给另一个主节点的从节点则会被两组 Sentinel \
-    来回争夺（“+fix-slave-config”）。手动查看：旧 Sentinel 上的 SENTINEL REPLICAS NAME 仍然列出它；日志中有 “+convert-to-slave”。"
+  explain: "Sentinel 从不自行忘掉从节点。如果把一个从节点取出来，用作别的主节点，Sentinel 一看到它自称主节点，就会让\
+    它重新跟随原来的主节点。交给另一个主节点的从节点则会被两组 Sentinel 来回争夺（“+fix-slave-config”）。手动查看：\
+    旧 Sentinel 上的 SENTINEL REPLICAS NAME 仍然列出它；日志中有 “+convert-to-slave”。"
   fix:
-    - "如果 {name} 有自己的数据，请停止它的客户端，并立即备份 {server} 及其从节点的 RDB 和 AOF 文件，以免被同步或保存\
-      覆盖。"
-    - 然后停止这些服务器，先停从节点。在 {old_master} 正常运行时，让 {old_name} 的 Sentinel 忘记它们。
-    - 之后才能在 {server} 上恢复备份、删除它的 replicaof 配置，并重新启动这些服务器。
-    - 如果 {name} 从未有过自己的数据，只是误添加的，停止监控它即可。
+    - "如果 {name} 有自己的数据，请停止它的客户端，并立即备份 {server} 及其从节点的 RDB 和 AOF 文件，以免被同步或保\
+      存覆盖。"
+    - 停止监控 {name}，以免它的 Sentinel 撤销恢复操作。
+    - 然后停止已备份的服务器，先停从节点。在 {old_master} 正常运行时，让 {old_name} 的 Sentinel 忘记它们。
+    - "之后才能在 {server} 上恢复备份、删除它的 replicaof 配置，并重新启动这些服务器。让其他服务器指向 {server}，并\
+      用 SENTINEL MONITOR 把 {name} 重新添加到它的 Sentinel。"
   cases:
     reported:
       title: Sentinel 反复重新配置一个从节点
@@ -607,19 +625,19 @@ two-groups:
       message: "{replica:node} 同时算作 {first_name} 和 {second_name} 的从节点，Sentinel 让它在两者之间来回切换"
       impact: 每次切换都会用一次全量复制替换它的数据；如果它被提升，一组会得到另一组的数据。
       fix:
-        - 确定该从节点属于 {first_name} 还是 {second_name}。停止从节点，并把其配置文件中的 replicaof 设为该组的主节点。
+        - "确定该从节点属于 {first_name} 还是 {second_name}。停止从节点，并把其配置文件中的 replicaof 设为该组的主节\
+          点。"
         - 在两个主节点都正常运行时，让另一组（WRONG_NAME）的 Sentinel 忘记该从节点。然后重新启动从节点。
 watches-replica:
   title: Sentinel 监视的是从节点
-  message: "Sentinel {node:node} 把从节点 {server:node} 当作主节点监视：{how}"
+  message: Sentinel {node:node} 把从节点 {server:node} 当作主节点监视
   impact: 客户端会被引向 {master:node} 的从节点，因此写入失败。
-  words:
-    how:
-      wrong_address: 它的地址已过时或有误
-      demoted: 是某个客户端而不是 Sentinel 让它变成从节点的
-  explain: "SENTINEL MONITOR 需要主节点的地址，从节点由它自己查找。如果 Sentinel 以最初的配置文件启动（例如没有卷的容器），它知道的是历次故障转移之前的主节点。\
-    也可能是有人绕过 Sentinel 把主节点变成了从节点：某个脚本，或一再设置 replicaof 的配置管理工具。手动查看：SENTINEL MASTER NAME 中的 role-reported。"
+  explain: "SENTINEL MONITOR 需要主节点的地址，从节点由它自己查找。如果 Sentinel 以最初的配置文件启动（例如没有卷的\
+    容器），它知道的是历次故障转移之前的主节点。也可能是有人绕过 Sentinel 把主节点变成了从节点：某个脚本，或一再设置 \
+    replicaof 的配置管理工具。如果只纠正一个 Sentinel，它会从经历过故障转移的 Sentinel 那里重新采用旧地址，因为后者\
+    的配置纪元更高（Redis 7.2.11，Valkey 9.1.0）。手动查看：SENTINEL MASTER NAME 中的 role-reported。"
   fix:
-    - 停止把该服务器变为从节点的脚本或配置管理工具。角色只应由 Sentinel 来改变。
-    - 确认 {name} 的客户端都没有写入该服务器当前的主节点，然后重新提升该服务器。
-    - 让 Sentinel 监控真正的主节点。
+    - 如果是脚本或配置管理工具把该服务器变成了从节点，请停止它。角色只应由 Sentinel 来改变。
+    - "让 Sentinel 监控真正的主节点 {real_master}。请先在所有这些 Sentinel 上移除该主节点，否则剩下的 Sentinel 会再\
+      次传播旧地址。"
+    - 该服务器没有从任何正在运行的主节点复制。请确认 {name} 的客户端都没有写入其他服务器，然后提升该服务器。

@@ -1,5 +1,5 @@
 title: A Sentinel has entered TILT mode, which suspends failovers
-severity: error
+severity: warning
 key: [node]
 subjects: { node: node, master: shard, named: shard }
 optional: [log_event]
@@ -16,6 +16,10 @@ sql: |
   lookup AS MATERIALIZED (
     SELECT l.node AS node, 'connect to ' || n.node AS source, n.state AS text, n.node AS named
     FROM lost AS l JOIN node AS n ON n.node = l.address AND n.state = 'unresolvable'
+    -- If rcdoctor can't resolve a name that the Sentinel can reach, rcdoctor uses another DNS server.
+    WHERE NOT EXISTS (SELECT 1 FROM node AS o WHERE o.state = 'unresolvable' AND (l.node, o.node) IN (
+      SELECT m.node, m.master FROM sentinel_master AS m WHERE m.down = 0
+      UNION SELECT r.node, r.replica FROM sentinel_replica AS r WHERE r.down = 0))
     UNION ALL
     SELECT e.node, e.file, e.text, n.node FROM log_event AS e
     LEFT JOIN node AS n ON instr(e.text, quote(n.host))
@@ -99,7 +103,6 @@ cases:
       - advice:
           - text: Check the Sentinel's host for CPU throttling, a slow disk, slow DNS lookups and clock jumps.
   timeline:
-    severity: warning
     subjects: [node]
     sql: |
       SELECT s.node AS node, s.count AS count, s.first_at AS first_at, s.last_at AS last_at, s.file AS file

@@ -44,9 +44,11 @@ cases:
               password in auth-pass, and different values of myid.
   in_files:
     sql: |
-      SELECT m.name AS name, m.master AS master, m.sentinels AS sentinels, MIN(m.node) AS node, m.source AS place
+      SELECT m.name AS name, m.master AS master, m.sentinels AS sentinels, MIN(m.node) AS node, m.source AS place,
+        IIF(m.all_known, NULL, 'no_other_sentinels') AS assumption
       FROM sentinel_monitor AS m
-      WHERE m.all_known = 1 AND m.sentinels < 3
+      -- A Sentinel that has saved its ID has also saved every Sentinel that it knows.
+      WHERE m.all_known = 1 AND m.sentinels < 3 OR m.my_id IS NOT NULL AND m.sentinels = 2
       GROUP BY m.deployment, m.name
     message: >-
       The master "{name}" is monitored by only {sentinels:plural(Sentinel)} (see {place}). At least three are needed to

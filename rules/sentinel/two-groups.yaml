@@ -11,6 +11,7 @@ sql: |
     REPLACE(GROUP_CONCAT(DISTINCT b.node), ',', ' ') AS nodes
   FROM sentinel_replica AS r
   JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name AND m.master <> r.replica
+    AND m.failover_state IS NOT 'reconf_slaves'
   -- A single Sentinel can monitor both groups, under different master names.
   JOIN sentinel_master AS b ON b.master = r.replica AND (b.node <> r.node OR b.name <> r.name)
   -- Sentinels that know each other belong to one group, and will soon agree on the master.
@@ -43,16 +44,17 @@ fix:
       - text: >-
           If the group "{name}" has data of its own, stop its clients. Back up the RDB and AOF files of {server} and its
           replicas now, before a sync or save overwrites them.
+      - text: Stop monitoring the group "{name}", so that its Sentinels can't undo the restore.
+        on: nodes
+        run: SENTINEL REMOVE {name}
       - text: >-
           Then stop the servers that you backed up, replicas first. While {old_master} is up, reset the Sentinels of the
           group "{old_name}" so that they no longer list these servers.
         on: old_nodes
         run: SENTINEL RESET {old_name}
-      - text: Only then restore the backup on {server}, remove its replicaof line, and start the servers again.
-      - text: If the group "{name}" never had data of its own and was added by mistake, just stop monitoring it.
-        on: nodes
-        run: SENTINEL REMOVE {name}
-        optional: true
+      - text: >-
+          Only then restore the backup on {server}, remove its replicaof line, and start the servers again. Point the
+          other servers at {server}, and add the group "{name}" to its Sentinels again with SENTINEL MONITOR.
 cases:
   replica:
     title: Two groups of Sentinels manage the same replica
@@ -62,7 +64,7 @@ cases:
     confirm: 2s
     sql: |
       WITH claim AS (
-        SELECT r.replica AS replica, r.name AS name, m.master AS master, MIN(r.node) AS node,
+        SELECT r.replica AS replica, r.name AS name, m.master AS master, MIN(r.node) AS node, MIN(r.down) AS down,
           REPLACE(GROUP_CONCAT(DISTINCT r.node), ',', ' ') AS nodes
         FROM sentinel_replica AS r
         JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name AND m.master <> r.replica
@@ -70,12 +72,12 @@ cases:
       )
       SELECT a.replica AS replica, a.name AS first_name, a.master AS first_master, a.node AS first_node,
         a.nodes AS first_nodes, b.name AS second_name, b.master AS second_master, b.node AS second_node,
-        b.nodes AS second_nodes
+        b.nodes AS second_nodes, IIF(a.down AND b.down, 'warning', NULL) AS severity
       FROM claim AS a
       JOIN claim AS b ON b.replica = a.replica AND b.name > a.name AND b.master <> a.master
     message: >-
       {replica:node} is listed as a replica of two masters, "{first_name}" and "{second_name}", so the Sentinels keep
-      switching it between them
+      switching it between them while it runs
     impact: >-
       Each time the replica changes masters, a full sync replaces its dataset. If the replica is promoted, one group may
       get the other group's data.

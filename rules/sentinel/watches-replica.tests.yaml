@@ -4,14 +4,7 @@ tests:
       member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
       sentinel_master: [{ node: "s:1", name: main, master: "h:2", role_reported: slave }]
       log_event: [{ node: "h:2", file: /l, kind: told-to-follow, age_seconds: 3, text: "REPLICAOF h:1 enabled" }]
-    expect: [{ node: "s:1", name: main, how: demoted, told: "h:2", host: null }]
-  - name: the Sentinels were started again, with the file from before the failover
-    given:
-      member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
-      node: [{ node: "s:1", state: answered, uptime_seconds: 20 }, { node: "h:1", host: h, port: 1 }]
-      sentinel_master: [{ node: "s:1", name: main, master: "h:2", role_reported: slave }]
-      log_event: [{ node: "h:2", file: /l, kind: told-to-follow, age_seconds: 25, text: "REPLICAOF h:1 enabled" }]
-    expect: [{ node: "s:1", how: wrong_address, told: null, host: h, port: 1 }]
+    expect: [{ node: "s:1", name: main, told: "h:2", real_master: null }]
   - name: the Sentinel has heard of the change already
     given:
       member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
@@ -37,4 +30,17 @@ tests:
       log_event:
         - { node: "h:3", kind: told-to-follow, age_seconds: 3 }
         - { node: "h:2", kind: full-sync, age_seconds: 3 }
-    expect: [{ nodes: "s:1", how: wrong_address }]
+    expect: [{ nodes: "s:1", told: null }]
+  - name: after a manual swap of the roles, all Sentinels must monitor the new master
+    given:
+      member: [{ node: "h:1", role: master, answered: 1 }, { node: "h:2", role: replica, master: "h:1", answered: 1 }]
+      sentinel_master:
+        - { node: "s:1", name: main, master: "h:2", role_reported: slave }
+        - { node: "s:2", name: main, master: "h:2", role_reported: slave }
+      log_event: [{ node: "h:2", file: /l, kind: told-to-follow, age_seconds: 25, text: "REPLICAOF h:1 enabled" }]
+    expect: [{ nodes: "s:1 s:2", real_master: "h:1" }]
+  - name: the leader of a failover waits for a long full sync
+    given:
+      member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:2", role_reported: slave, failover_state: reconf_slaves }]
+    expect: []

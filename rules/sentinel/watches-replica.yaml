@@ -1,38 +1,31 @@
 title: A Sentinel monitors a replica as if it were the master
 severity: error
 client_effect: wrong_address
-key: [node, name]
+key: [name, server]
 subjects: { server: node, node: node }
 confirm: 2s
 sql: |
-  SELECT m.node AS node, m.name AS name, m.master AS server, r.master AS master, l.text AS text,
-    l.age_seconds AS age_seconds,
-    CASE WHEN l.node IS NULL THEN 'wrong_address' ELSE 'demoted' END AS how,
-    l.node AS told, CASE WHEN l.node IS NULL THEN n.host END AS host, n.port AS port, MAX(m.quorum, 1) AS quorum,
-    (
-      SELECT REPLACE(GROUP_CONCAT(o.node), ',', ' ') FROM sentinel_master AS o WHERE o.name = m.name
-        AND o.master = m.master
-    ) AS nodes
+  SELECT MIN(m.node) AS node, m.name AS name, m.master AS server, r.master AS master, s.node AS real_master,
+    l.node AS told, l.text AS text, l.age_seconds AS age_seconds, MAX(MAX(m.quorum), 1) AS quorum,
+    REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes
   FROM sentinel_master AS m
   JOIN member AS r ON r.node = m.master AND r.role = 'replica' AND r.answered = 1
-  LEFT JOIN node AS n ON n.node = r.master
-  LEFT JOIN node AS s ON s.node = m.node
-  -- A REPLICAOF in the server's log shows that the master was demoted.
-  -- If that happened before the Sentinel started, the real fault is an outdated address in sentinel.conf.
-  LEFT JOIN log_event AS l ON l.node = m.master AND l.kind = 'told-to-follow'
-    AND l.age_seconds < MIN(900, COALESCE(s.uptime_seconds, 900))
-  WHERE m.role_reported = 'slave'
-message: The Sentinel {node:node} monitors the replica {server:node} as if it were the master. {how}
+  -- In a chain, the server's master is itself a replica.
+  LEFT JOIN member AS u ON u.node = r.master
+  LEFT JOIN member AS s ON s.node = COALESCE(u.master, u.node) AND s.role = 'master' AND s.answered = 1
+  LEFT JOIN log_event AS l ON l.node = m.master AND l.kind = 'told-to-follow' AND l.age_seconds < 900
+  -- The leader of a failover lists the old master until all replicas have synced with the new one.
+  WHERE m.role_reported = 'slave' AND m.failover_state IS NOT 'reconf_slaves'
+  GROUP BY m.name, m.master
+message: The Sentinel {node:node} monitors the replica {server:node} as if it were the master
 impact: "Clients are sent to a replica of {master:node}, so their writes fail."
-words:
-  how:
-    wrong_address: The Sentinel has an outdated or wrong address
-    demoted: A client demoted that server with REPLICAOF, bypassing the Sentinels
 explain: |
   SENTINEL MONITOR needs the address of the master; the replicas are discovered automatically. A Sentinel that is
   started with its original configuration file, as in a container without a volume, monitors the original master even
   after a failover. The master may also have been demoted outside of Sentinel, by a script or by configuration
   management that keeps setting replicaof.
+  A Sentinel that is corrected alone adopts the old address again from any Sentinel that has seen a failover, because
+  that Sentinel has a higher config epoch (Redis 7.2.11, Valkey 9.1.0).
   To check manually: read role-reported in SENTINEL MASTER NAME.
 breaks: [sentinel_discovery, routing]
 explains: [replication/masters-follow-each-other, sentinel/masters-differ]
@@ -45,17 +38,20 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: Stop the script or configuration management tool that made the server a replica. Only the Sentinels should
-          change roles.
-        if: how = demoted
+      - text: If a script or configuration management tool made the server a replica, stop that tool. Only the Sentinels
+          should change roles.
       - text: >-
-          Make sure that no client of "{name}" is writing to the current master. Then promote the demoted server.
-        if: how = demoted
+          Make the Sentinels monitor the real master, {real_master}. Remove the master on all these Sentinels first,
+          because any remaining Sentinel would spread the old address again.
+        on: nodes
+        run: SENTINEL REMOVE {name}
+        if: real_master
+      - on: nodes
+        run: SENTINEL MONITOR {name} {real_master.host} {real_master.port} {quorum}
+      - text: The server does not replicate from a running master. Make sure that no client of "{name}" writes to
+          another server, and then promote this one.
+        if: not real_master
         on: server
         run: REPLICAOF NO ONE
       - on: server
         run: CONFIG REWRITE
-      - text: Make the Sentinel monitor the real master.
-        if: how = wrong_address
-        run: SENTINEL REMOVE {name}
-      - run: SENTINEL MONITOR {name} {master.host} {master.port} {quorum}

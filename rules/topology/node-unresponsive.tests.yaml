@@ -42,3 +42,10 @@ tests:
       node: [{ node: "h:1", state: timed_out }, { node: "g:1", state: timed_out }]
       absent_member: [{ node: "h:1", reason: hung }, { node: "g:1", reason: host_unreachable }]
     expect: [{ case: full_backlog, node: "h:1" }]
+  - name: a replica that discards its old dataset, and one that has frozen after its sync
+    given:
+      node: [{ node: "h:2", state: unresponsive }, { node: "h:3", state: unresponsive }]
+      attached_replica:
+        - { node: "h:1", replica: "h:2", state: online, offset: 0, lag_seconds: 1 }
+        - { node: "h:1", replica: "h:3", state: online, offset: 0, lag_seconds: 9 }
+    expect: [{ case: syncing, node: "h:2" }, { case: null, node: "h:3" }]

@@ -3,6 +3,7 @@ severity: error
 client_effect: requests_hang
 key: [node]
 subjects: { node: node, master: about, successor: shard }
+optional: [attached_replica]
 sql: |
   SELECT n.node AS node, n.port AS port, m.role AS role, m.master AS master, m.slot_count AS slot_count,
     COALESCE(m.fail_votes, 0) AS fail_votes, COALESCE(m.observers, 0) AS observers,
@@ -11,7 +12,10 @@ sql: |
     CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN MIN(s.master) END AS successor,
     -- A frozen process also stops replying to cluster bus pings, whereas a node under CLIENT PAUSE still replies.
     IIF(m.fail_votes > 0 OR b.node IS NOT NULL, 'frozen', 'frozen_or_paused') AS why,
-    IIF(n.state = 'unresponsive', NULL, 'full_backlog') AS "case"
+    CASE WHEN n.state <> 'unresponsive' THEN 'full_backlog'
+      -- While a replica discards its old dataset, it sends only newlines to its master, which count as ACKs.
+      WHEN n.node IN (SELECT a.replica FROM attached_replica AS a
+        WHERE a.state = 'online' AND a.offset = 0 AND a.lag_seconds <= 2) THEN 'syncing' END AS "case"
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN shard AS s ON s.live_replicas = 0
@@ -62,6 +66,15 @@ fix:
       - text: Once the server responds, look for slow commands.
         rcdoctor: why slow {node}
 cases:
+  syncing:
+    title: A replica does not respond during its full sync
+    severity: warning
+    message: "{node:node} does not respond, but its master still hears from it at the end of a full sync"
+    cause: "the replica is probably discarding its old dataset"
+    impact: "Reads from the replica hang until it starts loading the new dataset."
+    fix:
+      - advice:
+          - text: Wait, and scan again. With replica-lazy-flush yes, a replica discards its dataset in the background.
   full_backlog:
     title: A node does not respond, although its host is up
     message: "{node:node} does not respond, although its host accepts connections on the cluster bus port"

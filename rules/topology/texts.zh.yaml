@@ -619,6 +619,13 @@ node-unresponsive:
     - 如果服务器被暂停，请让它继续运行。已被取代的主节点会成为从节点，并丢弃尚未复制的写入。
     - 服务器恢复响应后，查找慢命令。
   cases:
+    syncing:
+      title: 从节点在全量同步期间没有响应
+      message: "{node:node} 没有响应，但在全量同步的末尾，其主节点仍能收到它的消息"
+      cause: 该从节点可能正在清空旧的数据集
+      impact: 在该从节点开始加载新数据集之前，对它的读请求会一直挂起。
+      fix:
+        - 请稍等，然后重新扫描。设置 replica-lazy-flush yes 后，从节点会在后台清空数据集。
     full_backlog:
       title: 节点没有响应，但它的主机在线
       message: "{node:node} 没有响应，但它的主机在集群总线端口上接受连接"

@@ -61,7 +61,7 @@ explain: |
   requested shutdown. PFAIL flags, a failover, refused clients and loading are shown as consequences.
 symptom_of: [startup, process]
 breaks: [responses, slot_owners, sessions]
-explains: [traffic/connect-refused, traffic/bus-port-refused, persistence/loading-long, replication/sync-breaks-off,
+explains: [traffic/connect-refused, traffic/bus-port-refused, persistence/loading-long, replication/full-sync-loop,
   network/unreachable-from-here, clients/script-not-loaded]
 evidence:
   - { source: "{node:node}",

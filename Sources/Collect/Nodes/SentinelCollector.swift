@@ -32,7 +32,10 @@ struct SentinelCollector {
                 watched.sentinels = Self.lines(answers[place + 1])
                 let quorum = answers[place + 2]
                 watched.quorumReply = quorum.error?.description ?? quorum.string
-                watched.hasQuorum = quorum.error == nil
+                // Another error, such as NOPERM, says nothing about the quorum.
+                if quorum.error == nil || watched.quorumReply?.hasPrefix("NOQUORUM") == true {
+                    watched.hasQuorum = quorum.error == nil
+                }
             }
             view.masters.append(watched)
         }

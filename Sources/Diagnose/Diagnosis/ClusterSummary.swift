@@ -37,7 +37,9 @@ package struct ClusterSummary: Sendable, Hashable {
     /// The other slots, even if their masters reject some requests; 0 outside a cluster.
     package var slotsServed: Int { topology == .cluster && !impact.shards.isEmpty ? HashSlot.count - slotsDown : 0 }
 
-    private init() {}
+    private init(topology: Topology) { self.topology = topology }
+
+    private static func topology(in row: Row) -> Topology { row["clustered"] as Int? == 0 ? .replication : .cluster }
 
     package init(_ store: FactStore) throws {
         self = try store.read { db in
@@ -64,8 +66,8 @@ package struct ClusterSummary: Sendable, Hashable {
                     """
             )
             guard let row else { throw DatabaseError(message: "no summary") }
-            // Files alone don't reveal the cluster state.
-            if row["at_rest"] { return ClusterSummary() }
+            // Files alone reveal the topology, but not the cluster state.
+            if row["at_rest"] { return ClusterSummary(topology: Self.topology(in: row)) }
             var summary = ClusterSummary(
                 row,
                 counts: NodeCounts(try NodeStatus.all(in: db)),
@@ -85,7 +87,7 @@ package struct ClusterSummary: Sendable, Hashable {
         unsyncedReplicas = row["unsynced"]
         masters = counts.masters
         replicas = counts.replicas
-        topology = row["clustered"] as Int? == 0 ? .replication : .cluster
+        topology = Self.topology(in: row)
         self.impact = impact
         self.version = version
         service = row["service"]

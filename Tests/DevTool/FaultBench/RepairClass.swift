@@ -21,11 +21,10 @@ enum RepairClass: String, Codable, Sendable {
         "ghost-node", "announce-ip-wrong", "announce-port-wrong", "announce-bus-port-wrong", "endpoint-collision",
         "failover-disabled", "replica-maxmemory-smaller", "replica-writable", "backlog-too-small", "moved-empty-host",
         "moved-question-mark", "nodes-conf-stale", "replication-user-noperm", "replication-user-latent",
-        "replica-wrong-master-address", "replica-buffer-limit-risky", "repl-timeout-too-low",
-        "replica-announce-conflict", "acl-users-drift", "acl-not-persisted", "password-not-persisted",
+        "repl-timeout-too-low", "acl-users-drift", "acl-not-persisted", "password-not-persisted",
         "node-timeout-drift", "node-timeout-too-low", "critical-config-drift", "coverage-drift",
         "running-differs-from-file", "replica-migration-ineffective", "idle-clients-cut-off",
-        "no-persistence-in-shard", "master-restart-wipes-replicas", "appendfsync-always", "script-cache-growth",
+        "no-persistence-in-shard", "master-restart-wipes-replicas", "script-cache-growth",
         "clients-paused", "functions-drift", "slowlog-off", "latency-monitor-off", "full-sync-loop",
     ]
 

@@ -60,6 +60,17 @@ import Testing
         #expect(master.role == .master && !master.answered && master.failVotes == 1 && master.elsewhere == false)
     }
 
+    @Test("a master that has accepted a replica's connection is running, although rcdoctor can't connect")
+    func firstSyncFromHiddenMaster() throws {
+        let store = try FactStore()
+        try store.add([server("10.0.0.1:1", state: "timed_out"), server("10.0.0.2:1")])
+        try store.add(replica("10.0.0.2:1", of: "10.0.0.1", link: "down"))
+        try store.add([
+            ProbeFact(kind: .replicationState, node: "10.0.0.2:1", target: "10.0.0.1:1", ok: false, result: .handshake)
+        ])
+        #expect(try members(store)["10.0.0.1:1"]?.elsewhere == true)
+    }
+
     @Test("Sentinels list a replica that its master no longer lists")
     func remembered() throws {
         let store = try FactStore()

@@ -61,7 +61,7 @@ import Testing
         "LIBRARY_CODE", "SCRIPT_SOURCE", "MODULE_PATH", "EVENT_FLAGS", "MEMORY_LIMIT", "NEW_DIRECTORY", "NEW_HOSTNAME",
         "NEW_VERSION", "NEW_NODE", "NEW_HOST", "NEW_PORT", "NEW_BUS_PORT", "NEW_OWNER", "DEMOTED_SERVER", "MASTER_HOST",
         "MASTER_PORT", "OTHER_NODES", "PEER_IP", "PEER_PORT", "REAL_ADDRESS", "REAL_IP", "REAL_NODE", "REAL_PORT",
-        "REPLICA_ADDRESS", "REPLICA_HOST", "REPLICA_PORT", "WRONG_REPLICA", "PASSWORD_FILE",
+        "REPLICA_ADDRESS", "REPLICA_HOST", "REPLICA_PORT", "WRONG_REPLICA", "PASSWORD_FILE", "NEW_VALUE",
     ]
 
     /// Whether the facts lack the value of a placeholder for a node of the finding; false for an unknown placeholder.

@@ -294,10 +294,10 @@ extension RealClusters {
 
         @Test("notices affect neither the plan nor the exit status, and the steps come last")
         func notices() async throws {
-            let settings = ["appendonly yes", "appendfsync always", "maxmemory 100mb"]
+            let settings = ["appendonly yes", "slowlog-log-slower-than -1", "maxmemory 100mb"]
             try await TestCluster.withDaemons(nodes: 2, settings: { _ in settings }) { group in
                 let scan = try await group.doctorOnAll("scan")
-                try #require(scan.output.contains("NOTICE persistence/appendfsync-always"), "\(scan.text)")
+                try #require(scan.output.contains("NOTICE clients/slowlog-off"), "\(scan.text)")
                 let healthy = try await group.doctorOnAll("fix")
                 #expect(healthy.output.contains("Nothing to repair"), "\(healthy.text)")
                 #expect(healthy.exit == 0)
@@ -305,7 +305,7 @@ extension RealClusters {
                 try group[0].execute("CONFIG", "SET", "maxmemory", "500kb")
                 group[1].kill()
                 let unconfirmed = try await group.doctorOnAll("fix", "--apply")
-                #expect(!unconfirmed.output.contains("appendfsync"))
+                #expect(!unconfirmed.output.contains("slowlog"))
                 #expect(
                     unconfirmed.output.contains(/(?s)manual steps.*start the server the same way/),
                     "\(unconfirmed.text)"

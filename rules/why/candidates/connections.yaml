@@ -697,7 +697,6 @@ sentinel-trouble:
     - sentinel/watches-replica
     - sentinel/failover-failing
     - sentinel/quorum-unreachable
-    - sentinel/quorum-too-high
     - sentinel/login-refused
     - sentinel/reaches-nobody
     - sentinel/tilt

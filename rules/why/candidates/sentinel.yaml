@@ -5,7 +5,6 @@ sentinel-majority:
     zh: 已知的 Sentinel 中能投票的太少
   confirmed_by:
     - sentinel/quorum-unreachable
-    - sentinel/quorum-too-high
     - sentinel/peer-refused
     - sentinel/sentinels-unaware
     - sentinel/sentinel-id-shared

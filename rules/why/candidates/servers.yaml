@@ -160,7 +160,6 @@ overloaded:
     - clients/slot-map-storm
     - traffic/noisy-client
     - host/too-many-nodes-per-host
-    - persistence/appendfsync-always
   check:
     - text: Compare the requests and CPU time of the masters.
       zh: 比较各主节点的请求量和 CPU 时间。
@@ -466,14 +465,12 @@ sync-fails:
     zh: 从节点的全量同步无法完成
   confirmed_by:
     - replication/full-sync-loop
-    - replication/sync-breaks-off
     - replication/replica-sync-frozen
     - replication/replica-older-rdb-version
     - replication/no-room-for-copy
     - traffic/replica-buffer-full
   suggested_by:
     - replication/repl-backlog-too-small
-    - replication/replica-buffer-limit-risky
     - replication/repl-timeout-too-low
     - replication/link-flapping
   unlikely_if:

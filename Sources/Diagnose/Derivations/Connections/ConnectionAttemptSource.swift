@@ -105,7 +105,7 @@ extension ConnectionAttemptSource {
             WHEN 'rdb-version-too-new' THEN 'rdb_too_new'
             WHEN 'sync-timeout' THEN CASE WHEN e.text LIKE '%connecting%' THEN 'timed_out' ELSE 'silent' END
             ELSE CASE
-                WHEN e.text LIKE '%DB dump file%' THEN 'no_room'
+                WHEN e.text LIKE '%DB dump file%' OR e.text LIKE '%Opening the temp file%' THEN 'no_room'
                 WHEN e.text LIKE '%DB from disk: No such file%' OR e.text LIKE '%DB from disk: Permission%' THEN 'no_room'
                 WHEN e.text LIKE '%refused%' THEN 'refused'
                 WHEN e.text LIKE '%unreachable%' OR e.text LIKE '%no route%' THEN 'unreachable'
@@ -113,6 +113,14 @@ extension ConnectionAttemptSource {
                 WHEN e.text LIKE '%ssl%' THEN 'tls'
             END
         END
+        """
+
+    /// Whether the replica `l` waits for a full sync, and its master lists it under a name that the scan can't reach.
+    private static let awaitsSyncUnderOtherName = """
+        l.node IN (SELECT node FROM probe WHERE kind = 'replication-state' AND result = 'handshake')
+        AND EXISTS (SELECT 1 FROM attached_replica AS w
+            WHERE w.state <> 'online' AND w.replica NOT IN (SELECT node FROM replica_link)
+                AND (w.node = l.master OR l.attached IS NULL))
         """
 
     private static let replication = [
@@ -133,7 +141,8 @@ extension ConnectionAttemptSource {
                     CASE WHEN a.node IS NOT NULL THEN 'silent'
                         WHEN l.status = 'up' OR l.syncing THEN 'ok'
                         -- A master that missed the end of the link lists the replica as online until repl-timeout.
-                        WHEN l.attached AND l.attached_state IS NOT 'online' THEN 'ok' ELSE 'down' END AS result,
+                        WHEN l.attached AND l.attached_state IS NOT 'online' THEN 'ok'
+                        WHEN \(awaitsSyncUnderOtherName) THEN 'ok' ELSE 'down' END AS result,
                     CASE l.status WHEN 'up' THEN 'data' ELSE 'protocol' END AS layer,
                     coalesce(a.lag_seconds, l.down_seconds) AS since_seconds, l.node || ' INFO replication' AS source,
                     'master_link_status:' || l.status || coalesce(', no ACK for ' || a.lag_seconds || ' s', '') AS text
@@ -203,6 +212,8 @@ extension ConnectionAttemptSource {
                     -- While the servers were stopped one after the other, each lost its master.
                     AND NOT (e.kind IN ('sync-timeout', 'sync-failed')
                         AND e.node IN (SELECT node FROM node WHERE origin = 'predicted'))
+                    AND NOT EXISTS (SELECT 1 FROM log_event AS s
+                        WHERE s.node = e.node AND s.kind = 'synced' AND s.last_at > e.last_at)
                 """
         ),
         // The master disconnects a replica whose output buffer grows too large.
@@ -212,6 +223,8 @@ extension ConnectionAttemptSource {
                     'cut_off' AS result, r.master || ' log' AS source, e.text
                 FROM log_event AS e JOIN replica_link AS r ON r.master = e.node AND r.status = 'down'
                 WHERE e.since_start IS NOT 0 AND e.kind = 'replica-buffer-overflow' AND e.age_seconds < 600
+                    -- An overflow from before this outage has not caused it.
+                    AND e.age_seconds <= coalesce(r.down_seconds, 600) + 5
                     -- The line may name a replica on another host, which has recovered since.
                     AND NOT EXISTS (SELECT 1 FROM replica_link AS o
                         WHERE o.master = r.master AND o.status = 'up' AND host_of(o.node) <> host_of(r.node)

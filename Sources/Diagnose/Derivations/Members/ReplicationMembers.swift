@@ -25,6 +25,8 @@ struct ReplicationMembers {
     private let allReports: ReplicationReports
     private let hasSentinels: Bool
     private let isLive: Bool
+    /// The replicas whose master has accepted their connection, but whose link is not up yet.
+    private let connectingReplicas: Set<NodeName>
     private var peerReports: [NodeName: PeerReports] = [:]
 
     static func all(_ db: Database) throws -> [MemberFact] {
@@ -39,6 +41,11 @@ struct ReplicationMembers {
         hasSentinels = nodes.contains { $0.role == .sentinel }
         isLive = nodes.allSatisfy { $0.text("origin") == "observed" }
         allReports = try ReplicationReports(db)
+        connectingReplicas = Set(
+            try db.nodeNames(
+                "SELECT node FROM probe WHERE kind = 'replication-state' AND result IN ('handshake', 'sync')"
+            )
+        )
         let own = nodes.filter {
             $0.number("cluster_enabled") == 0 && $0.role != .sentinel && $0.text("state") == "answered"
         }
@@ -72,9 +79,11 @@ struct ReplicationMembers {
     private mutating func addMaster(_ master: NodeName, of node: NodeName, report: ReplicationInfo) {
         peerReports[node, default: PeerReports()].master = master
         peerReports[master] = peerReports[master] ?? PeerReports()
+        // A connection outlives the master's host for up to repl-timeout, so Sentinels are better witnesses.
+        let isAccepted = connectingReplicas.contains(node) && !hasSentinels
         let isStreaming =
             ConnectionResult.isConnectFailure(states[master])
-            ? report.hearsMaster(underSentinel: hasSentinels) : report.linkStatus == .up
+            ? report.hearsMaster(underSentinel: hasSentinels) || isAccepted : report.linkStatus == .up
         if report.linkStatus != nil { record(observer: node, of: master, isReachable: isStreaming) }
         if isStreaming { peerReports[master, default: PeerReports()].isStreaming = true }
     }

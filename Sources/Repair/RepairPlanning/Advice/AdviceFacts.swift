@@ -171,7 +171,8 @@ struct AdviceFacts {
 
     /// Pairs each Sentinel with the servers of its deployment; the row of a server's own master name comes first.
     private static let monitorQuery = """
-        SELECT m.node AS sentinel, m.name, f.node AS server FROM sentinel_monitor AS m
+        SELECT m.node AS sentinel, nullif(m.name, '\(StatedFault.unnamedMaster)') AS name, f.node AS server
+        FROM sentinel_monitor AS m
         JOIN config_file AS f ON coalesce(f.deployment, '') = m.deployment
         LEFT JOIN member AS r ON r.node = f.node
         ORDER BY m.master = coalesce(r.master, f.node) DESC, m.node

@@ -76,13 +76,6 @@ enum PersistenceFaults {
             ]
         ),
         LabFault(
-            "appendfsync-always",
-            rule: "persistence/appendfsync-always",
-            summary: "appendfsync is set to always: each write waits for the disk",
-            at: .all,
-            steps: [.set(.all, name: "appendfsync", to: "always")]
-        ),
-        LabFault(
             "no-persistence-in-shard",
             rule: "persistence/no-persistence-in-shard",
             summary: "persistence is disabled on a master and its replica, unlike in the other shards",

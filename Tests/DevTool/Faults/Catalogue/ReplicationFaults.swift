@@ -33,19 +33,6 @@ enum ReplicationFaults {
             steps: .restart(.master, .appendConfig(.master, "rename-command PSYNC \"\"", "rename-command SYNC \"\""))
         ),
         LabFault(
-            "replica-wrong-master-address",
-            rule: "replication/replica-wrong-master-address",
-            summary:
-                "a replica's link breaks while its master announces an unreachable address (4.0+)",
-            at: .lastReplica,
-            ask: .also(.last),
-            settles: 14,
-            steps: [
-                .set(.last, name: "cluster-announce-ip", to: "127.255.255.254"), .wait(3),
-                .send(.last, "CLIENT", "KILL", "TYPE", "slave"),
-            ]
-        ),
-        LabFault(
             "full-sync-loop",
             rule: "replication/full-sync-loop",
             summary: "a full sync never completes: the master disconnects its replica and starts over",
@@ -67,13 +54,6 @@ enum ReplicationFaults {
                     ]
                 ),
             ]
-        ),
-        LabFault(
-            "replica-buffer-limit-risky",
-            rule: "replication/replica-buffer-limit-risky",
-            summary: "a master's output buffer limit for replicas is smaller than its backlog",
-            at: .other,
-            steps: [.set(.other, name: "client-output-buffer-limit", to: "slave 262144 0 0")]
         ),
         LabFault(
             "replica-lagging",
@@ -117,20 +97,6 @@ enum ReplicationFaults {
             at: .master,
             settles: 3,
             steps: [.extra("cluster-enabled no"), .send(.extra, "REPLICAOF", "{master.host}", "{master.port}")]
-        ),
-        LabFault(
-            "replica-announce-conflict",
-            rule: "replication/replica-announce-conflict",
-            summary: "a replica announces different ports to its master and to the cluster",
-            at: .replica,
-            steps: [.set(.replica, name: "replica-announce-port", to: "7777")]
-        ),
-        LabFault(
-            "min-replicas-unset",
-            rule: "replication/min-replicas-unset",
-            summary: "a master accepts writes with no replica, while the others require at least one (5.0+)",
-            at: .master,
-            steps: [.set(.rest, name: "min-replicas-to-write", to: "1")]
         ),
         LabFault(
             "masteruser-missing",

@@ -38,7 +38,7 @@ extension RealClusters {
                 ("maxmemory-near", "memory/maxmemory-near"), ("maxmemory-over-ram", "memory/maxmemory-over-ram"),
                 ("oom-noeviction", "replication/master-maxmemory-smaller"),
                 ("replica-maxmemory-smaller", "replication/replica-maxmemory-smaller"),
-                ("min-replicas-unset", "replication/min-replicas-unset"), ("failover-waits", "topology/failover-waits"),
+                ("failover-waits", "topology/failover-waits"),
                 ("node-timeout-too-high", "config/node-timeout-too-high"),
                 ("maxclients-below-cluster-need", "clients/maxclients-below-cluster-need"),
                 ("node-frozen", "host/process-stopped"),

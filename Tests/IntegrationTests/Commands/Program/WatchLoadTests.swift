@@ -224,27 +224,18 @@ import Watch
     }
 
     @Test(
-        "the writer of growing data is named; the measurement causes no finding and no further measurement",
+        "the writer of growing data is named; the measurement causes no further measurement",
         .requires(.server(.redis88))
     )
     func growth() async throws {
         // Older servers do not count the bytes of each connection.
         try await withServer(executable: ServerExecutable.redis88.path) { server in
-            // The rule takes three connections of such a user for an application.
-            try server.execute("ACL", "SETUSER", "admin", "on", ">secret", "~*", "+@all")
-            var operators: [RepeatingClient] = []
-            for host: UInt32 in 3...4 {
-                operators.append(
-                    try await RepeatingClient(of: server, host: host, pause: 1) { _ in [["AUTH", "admin", "secret"]] }
-                )
-            }
             let client = try await RepeatingClient(of: server, host: 7, pause: 0.02) { number in
                 (0..<10).map { ["SET", "upload:\(number * 10 + $0)", String(repeating: "v", count: 4000)] }
             }
-            defer { for client in operators + [client] { client.stop() } }
-            let rounds = try WatchRounds(of: server, rules: ["auth/dangerous-commands-open"], user: "admin")
+            defer { client.stop() }
+            let rounds = try WatchRounds(of: server)
             try await rounds.run(until: "the writer") { round in
-                #expect(round.report?.diagnosis.findings.map(\.message) == [])
                 // A measurement that can't name the writer is repeated.
                 rounds.clock.advance(by: .seconds(10))
                 return round.events.contains { $0.subject == "memory" && $0.text.contains("from 127.0.0.7") }
