@@ -92,6 +92,18 @@ extension AdviceGate {
         #expect(advice.text.contains("SENTINEL SET main auth-pass") == requiresPassword)
     }
 
+    @Test("SENTINEL REMOVE is run on all Sentinels before any of them monitors the new address")
+    func sentinelRemoval() throws {
+        let advice = try render(
+            """
+            [{ text: t, on: node.shard, run: SENTINEL REMOVE main },
+             { on: node.shard, run: SENTINEL MONITOR main h 1 2 }]
+            """
+        )
+        let subcommands = advice.flatMap(\.commands).compactMap { $0.firstMatch(of: /SENTINEL (REMOVE|MONITOR)/)?.1 }
+        #expect(subcommands == ["REMOVE", "REMOVE", "MONITOR", "MONITOR"])
+    }
+
     @Test("advice does not persist appendonly while the first AOF is being written")
     func firstAOF() throws {
         let advice = try render("[{ text: t, set: appendonly yes }]")

@@ -153,6 +153,35 @@ import Testing
     }
 
     @Test(
+        "saves are not turned on over an RDB file that is newer than the server's last save",
+        arguments: [(60, true), (500, false)]
+    )
+    func foreignRDB(fileAgeSeconds: Int, isRefused: Bool) {
+        var files = DataFiles()
+        files.facts = [
+            DataFileFact(
+                node: "h:1",
+                kind: "rdb",
+                path: "/data",
+                ageSeconds: fileAgeSeconds,
+                state: "ok",
+                hasKeys: true
+            )
+        ]
+        let info = InfoText(
+            """
+            role:master
+            uptime_in_seconds:900
+            server_time_usec:2000000000
+            rdb_last_save_time:1500
+            rdb_bgsave_in_progress:0
+            """
+        )
+        let gate = Gate(copies: Copies([DataCopy(node: "h:1", info: info, files: files)]))
+        #expect((gate.evaluate(.set("save", .text("60 1")), on: "h:1").refusal != nil) == isRefused)
+    }
+
+    @Test(
         "a replica whose master has no slots is not overwritten, because it can't be backed up",
         arguments: ["", "0-9"]
     )

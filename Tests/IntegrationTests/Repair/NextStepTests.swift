@@ -523,6 +523,18 @@ extension RealClusters {
             }
         }
 
+        @Test("after a manual promotion, the advice to start the former master warns of a second master")
+        func promotedManually() async throws {
+            try await TestCluster.withDaemons(nodes: 3) { group in
+                try group[0].writeKeys(count: 10, prefix: "key", replicas: 2)
+                group[0].kill()
+                try group[1].execute("REPLICAOF", "NO", "ONE")
+                let targets = "\(group.names[1]) \(group.names[2]) --no-host"
+                let scan = try await scan(targets, in: group, until: "manually")
+                #expect(scan.nextStep.contains("could start as a second master"), "\(scan.text)")
+            }
+        }
+
         @Test("empty servers with one copied nodes.conf become a cluster")
         func clones() async throws {
             try await TestCluster.withDaemons(

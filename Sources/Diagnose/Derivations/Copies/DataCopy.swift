@@ -104,6 +104,8 @@ package struct DataCopy: Sendable {
     private var startedEmptyAt: Int?
     /// When the file that a running server loaded was written.
     private var loadedFileWrittenAt: Int?
+    /// When a running master last wrote its RDB file, or else started; nil if a save or a sync may have written it since.
+    private var savedAt: Int?
     /// When a replica whose link is up last received anything from its master.
     private var lastContact: Int?
     /// `repl-backlog-ttl`, seconds: a master without replicas changes its replication ID after that long.
@@ -133,7 +135,16 @@ package struct DataCopy: Sendable {
         {
             return .aof
         }
-        return process.loaded == .nothing && files.rdbHasKeys && isOlder(files.rdbAge) ? .rdb : nil
+        let wasSkipped = process.loaded == .nothing && isOlder(files.rdbAge)
+        return files.rdbHasKeys && (wasSkipped || hasForeignRDB) ? .rdb : nil
+    }
+
+    /// Whether the RDB file is newer than the last save: another server writes it, or a backup was copied there.
+    private var hasForeignRDB: Bool {
+        // INFO and the file are read at different moments of a scan, and a save point may be reached in between.
+        let scanSeconds = 30
+        guard !hasSavePoints, let savedAt, let age = files.rdbAge else { return false }
+        return -age > savedAt.plus(scanSeconds)
     }
 
     /// The dataset of a stopped node, or, without files, one that can't be examined.
@@ -219,6 +230,11 @@ package struct DataCopy: Sendable {
         hasHistory = wasReplica || currentOffset > 0 && (link.role == .master || loaded != .aof)
         if !wasReplica {
             startedEmptyAt = loaded == .nothing ? started : loaded == .aof ? files.emptyAOFAge.map { -$0 } : nil
+        }
+        if !wasReplica, info["rdb_bgsave_in_progress"] == "0", let lastSave = info.integer("rdb_last_save_time"),
+            let serverMicroseconds = info.integer("server_time_usec")
+        {
+            savedAt = now.minus((serverMicroseconds / 1_000_000).minus(lastSave))
         }
         // A file that is older than the process is the one that it loaded.
         let written = (loaded == .aof ? files.aofAge : loaded == .rdb ? files.rdbAge : nil).map { -$0 }

@@ -25,10 +25,14 @@ struct CommandRenderer {
     init(facts: AdviceFacts) { self.facts = facts }
 
     /// Consecutive actions on the same nodes are written node by node.
+    ///
+    /// SENTINEL REMOVE is the exception, because a Sentinel that still monitors the old address would spread it again.
     mutating func write(_ actions: [Instruction.Action]) {
         var rest = actions[...]
         while let nodes = rest.first?.nodes {
-            let batch = rest.prefix { $0.nodes == nodes }.map { withPlaceholders($0) }
+            let onSameNodes = rest.prefix { $0.nodes == nodes }
+            let removal = onSameNodes.firstIndex { $0.arguments.starts(with: ["SENTINEL", "REMOVE"]) }
+            let batch = (removal.map { onSameNodes[...$0] } ?? onSameNodes).map { withPlaceholders($0) }
             rest = rest.dropFirst(batch.count)
             let isForAll = batch.allSatisfy { $0.serverAction != nil } && isWholeCluster(nodes)
             let targets: [NodeName?] = nodes.isEmpty || isForAll ? [nodes.first] : nodes

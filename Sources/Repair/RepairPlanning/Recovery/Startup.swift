@@ -19,7 +19,7 @@ enum Startup {
     /// The server would exit again, because of this finding.
     case blocked(Finding)
     /// A person has to start it, after making the correction to its role, if any.
-    case manual(StartupObstacle, correction: GateRefusal? = nil)
+    case manual(StartupObstacle, correction: (any Refusal)? = nil)
 
     /// The steps that start the server; nil unless it is ready.
     var steps: [RepairStep]? { if case .ready(let steps) = self { steps } else { nil } }
@@ -59,16 +59,17 @@ enum Startup {
 
     private static func withoutCommand(_ node: NodeName, in examination: Examination) -> Startup {
         let hosts = examination.hosts
+        let correction = objection(toSecondMaster: node, file: nil, in: examination)
         guard hosts.allContainers.isEmpty else {
-            return .manual(.container)
+            return .manual(.container, correction: correction)
         }
         if hosts.canAccessHost(of: node) {
-            return .manual(.unknownConfigFile(node))
+            return .manual(.unknownConfigFile(node), correction: correction)
         }
         guard examination.sample.commandLine.hasRemoteShell || node.endpoint?.isOnlyLocal == true else {
             return .needsShell
         }
-        return .manual(.noHostAccess)
+        return .manual(.noHostAccess, correction: correction)
     }
 
     private static func objection(
@@ -117,9 +118,18 @@ enum Startup {
         if let other = otherName(of: node, in: examination) {
             return .duplicateTarget(node, other: other)
         }
-        return examination.copies.rival(of: node).map { rival in
-            .secondMaster(node, rival: rival.node, file: config.file)
+        return objection(toSecondMaster: node, file: config.file, in: examination)
+    }
+
+    /// Why a server that may start as a master must not, because another server may have replaced it.
+    private static func objection(toSecondMaster node: NodeName, file: String?, in examination: Examination)
+        -> StartupObstacle?
+    {
+        let copies = examination.copies
+        guard examination.isOutsideCluster, !examination.isSentinel(node), copies[node].master == nil else {
+            return nil
         }
+        return copies.rival(of: node).map { .secondMaster(node, rival: $0.node, file: file) }
     }
 
     /// The address under which replicas know the same stopped server, for example its IP address instead of its name.

@@ -12,7 +12,7 @@ enum StartupObstacle: Refusal, Equatable {
     case missingSettings(NodeName, file: String, names: [String])
     case partialConfig(NodeName, file: String)
     case duplicateTarget(NodeName, other: NodeName)
-    case secondMaster(NodeName, rival: NodeName, file: String)
+    case secondMaster(NodeName, rival: NodeName, file: String?)
 
     func text(in language: Language) -> String {
         switch self {
@@ -55,8 +55,8 @@ enum StartupObstacle: Refusal, Equatable {
             language.localized(
                 """
                 \(node) could start as a second master, because \(rival) may have been promoted. If that promotion \
-                happened, first back up the data files of \(node), and add a replicaof line to \(file). Only one of \
-                the two servers may run as a master.
+                happened, first back up the data files of \(node), and add a replicaof line to \
+                \(file ?? "redis.conf"). Only one of the two servers may run as a master.
                 """
             )
         }

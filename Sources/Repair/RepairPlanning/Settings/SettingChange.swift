@@ -165,7 +165,7 @@ struct SettingChange {
         let fileSettings = setting == .appendonly ? ["appenddirname", "appendfilename"] : ["dbfilename"]
         return state.nodes.filter { otherNode, other in
             let isWriting = other.value(of: name).map { $0 != old } == true
-            return isWriting && otherNode.endpoint?.host == node.endpoint?.host && server.mayShareDirectory(with: other)
+            return isWriting && state.facts.areOnSameHost(otherNode, node) && server.mayShareDirectory(with: other)
                 && fileSettings.allSatisfy { other.value(of: $0) == server.value(of: $0) }
         }.keys.min()
     }

@@ -15,6 +15,8 @@ import Synchronization
 final class ScanFacts: Sendable {
     /// The file system of a server's data directory.
     struct Disk {
+        /// The name of the host, which may have several addresses.
+        let host: String?
         let path: String
         let isWritable: Bool
         let freeBytes: Int?
@@ -79,12 +81,26 @@ final class ScanFacts: Sendable {
     }
 
     private func readDisks() throws -> [NodeName: Disk]? {
-        let sql = "SELECT node, path, free_bytes, (read_only OR NOT writable) IS NOT TRUE AS writable FROM disk"
+        let sql = """
+            SELECT node, machine, path, free_bytes, (read_only OR NOT writable) IS NOT TRUE AS writable
+            FROM disk LEFT JOIN host_process USING (node)
+            """
         return try examination?.store.read { db in
             try Row.fetchAll(db, sql: sql).reduce(into: [NodeName: Disk]()) { disks, row in
-                disks[row["node"]] = Disk(path: row["path"], isWritable: row["writable"], freeBytes: row["free_bytes"])
+                disks[row["node"]] = Disk(
+                    host: row["machine"],
+                    path: row["path"],
+                    isWritable: row["writable"],
+                    freeBytes: row["free_bytes"]
+                )
             }
         }
+    }
+
+    /// Whether two servers have the same address, or their examined hosts have the same name.
+    func areOnSameHost(_ one: NodeName, _ other: NodeName) -> Bool {
+        if let host = disks[one]?.host, host == disks[other]?.host { return true }
+        return one.endpoint?.host == other.endpoint?.host
     }
 
     func isInContainer(_ node: NodeName) -> Bool { examination?.hosts.containers[node] != nil }
