@@ -26,7 +26,7 @@ fix:
   - advice:
       - text: Close the port to untrusted hosts, restore dir and dbfilename, and change all passwords. If saves are
           failing, don't make the directory writable, because that would let the attack succeed.
-      - text: Check whether the file exists. If it does, treat the host as compromised.
+      - text: Check when the file was last written. If the server has written it, treat the host as compromised.
         shell: ls -l -- {path}
         read_only: true
 cases:

@@ -272,7 +272,6 @@ tls-refused:
       tls_distrusts: 它不信任其他节点接受的证书
       tls_only: 与其他节点不同，它只使用 TLS
       tls_off: 它使用明文，而其他节点使用 TLS
-      tls: TLS 握手失败
   explain: "同样的证书和选项在其他节点上有效，所以问题出在这个节点：证书已过期，换了由另一个机构签发的证书，或者旧的 \
     tls-ca-cert-file 中没有新的签发机构。已经建立的连接会继续存在，所以这个节点会一条连接一条连接地脱离集群。手动查\
     看：openssl s_client -connect HOST:PORT -CAfile CA 会显示证书以及问题所在。"
@@ -288,6 +287,13 @@ tls-refused:
       impact: 本次扫描不完整；该服务器可能是正常的。
       fix:
         - 改为扫描 {host} 的端口 {port}（{option}）。服务器之间使用的是这类端口。
+    unexplained:
+      cause: TLS 握手失败，但没有证书错误
+      impact: 到该节点的新连接会失败。
+      fix:
+        - "检查服务器是否已达到 maxclients。连接已满的服务器会关闭新的 TLS 连接，且不返回错误消息（Redis 7.2.11）。请在\
+          其主机上统计连接数，并关闭不需要的连接。"
+        - 否则，请在服务器日志中查找原因，并与其他节点比较 tls-protocols 和 tls-ciphers。
     bus:
       title: 到某个节点集群总线端口的 TLS 连接失败
       message: "{node:node} 无法通过集群总线与其他 {peers:number} 个节点通信，很可能是因为 TLS 握手失败"
@@ -327,7 +333,7 @@ save-path-hijacked:
     暴露在互联网上的服务器。"
   fix:
     - 不要让该目录变为可写。对不受信任的主机关闭端口，恢复 dir 和 dbfilename，并更换所有密码。
-    - 检查该文件是否存在。如果存在，应把主机视为已被入侵。
+    - 检查该文件最后一次写入的时间。如果是服务器写入的，应把主机视为已被入侵。
   cases:
     reported:
       message: "{node:node} 试图把 RDB 保存到会被系统执行的位置：有人想控制它的主机"

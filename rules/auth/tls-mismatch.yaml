@@ -9,8 +9,7 @@ subjects: [node]
 optional: [replica_link]
 sql: |
   WITH held AS MATERIALIZED (
-    SELECT c.node AS node, c.name AS name, c.value AS value, n.cluster_enabled AS in_cluster, n.version_num AS version,
-      n.plain_port IS NOT NULL AND n.tls_port IS NOT NULL AS has_both_ports
+    SELECT c.node AS node, c.name AS name, c.value AS value, n.cluster_enabled AS in_cluster, n.version_num AS version
     FROM config AS c
     JOIN node AS n ON n.node = c.node AND n.state = 'answered' AND n.known_nodes > 1
     WHERE c.origin = 'live' AND c.name IN ('tls-cluster', 'tls-replication')
@@ -32,7 +31,7 @@ sql: |
       ON p.node = COALESCE(l.master, (SELECT MIN(r.node) FROM replica_link AS r WHERE r.master = h.node))
   )
   SELECT j.node AS node, j.name AS name, j.value AS value, j.usual AS usual,
-    j.name = 'tls-cluster' AND j.has_both_ports AS moves_port,
+    j.name = 'tls-cluster' AS moves_port,
     IIF(j.name = 'tls-cluster' OR j.link = 'down', 'critical', NULL) AS severity,
     IIF(j.name = 'tls-cluster', NULL, 'replication') AS "case"
   FROM judged AS j

@@ -99,3 +99,8 @@ tests:
         - { node: "g:2", name: tls-cluster, value: "yes", origin: live }
       log_event: [{ node: "g:2", kind: accept-failed, age_seconds: 5, text: "certificate verify failed (addr=h:36595" }]
     expect: [{ case: bus, node: "h:1" }]
+  - name: a server at maxclients closes the connection during the handshake
+    given:
+      broken_connection: [{ origin: rcdoctor, target: "h:7000", purpose: client, layer: tls, result: tls }]
+      node: [{ node: "i:7000", state: answered }]
+    expect: [{ node: "h:7000", case: unexplained }]

@@ -8,7 +8,8 @@ subjects: [node]
 sql: |
   SELECT c.target AS node, c.purpose AS purpose, c.layer AS layer, c.result AS result, c.source AS source,
     c.text AS text,
-    c.result AS how, IIF(b.node IS NULL, NULL, 'other_port') AS "case", b.host AS host,
+    c.result AS how, b.host AS host,
+    CASE WHEN b.node IS NOT NULL THEN 'other_port' WHEN c.result = 'tls' THEN 'unexplained' END AS "case",
     IIF(c.result = 'tls_off', b.plain_port, b.tls_port) AS port,
     IIF(c.result = 'tls_off', 'without', 'with') AS option
   FROM broken_connection AS c
@@ -36,7 +37,6 @@ words:
     tls_distrusts: the node rejects the client certificate that the other nodes accept
     tls_only: the node requires TLS, unlike the other nodes
     tls_off: the node does not use TLS, unlike the other nodes
-    tls: the TLS handshake fails
   option: { with: with --tls, without: without --tls }
 explain: |
   The same certificates and options work on the other nodes, so the problem is specific to this node. Possible causes
@@ -72,6 +72,19 @@ cases:
     fix:
       - advice:
           - text: Scan port {port} of {host} instead, {option}. The servers connect to each other in the same way.
+  unexplained:
+    cause: "the TLS handshake fails without a certificate error"
+    impact: "New connections to this node fail."
+    fix:
+      - advice:
+          - text: >-
+              Check whether the server has reached maxclients. A full server closes new TLS connections without an error
+              message (Redis 7.2.11). Count the connections on its host, and close those that are not needed.
+            shell: ss -Htn state established sport = :{node.port} | wc -l
+            read_only: true
+          - text: Otherwise, look for the reason in the server's log, and compare tls-protocols and tls-ciphers with the
+              other nodes.
+            server: log
   bus:
     title: TLS connections to the cluster bus port of a node fail
     client_effect: none

@@ -45,8 +45,3 @@ tests:
         - { node: "h:1", part: command, command: GET, percent: 10 }
         - { node: "h:1", part: command, command: SORT, percent: 90, client_host: app }
     expect: [{ node: "h:1", command: SORT, how: client, share: 90, commands_per_second: 70 }]
-  - name: a replica loads the data of a full sync
-    given:
-      rate: [{ node: "h:9001", name: used_cpu_user_main_thread, difference: 1.9, per_second: 0.95, window_ms: 2000 }]
-      server_status: [{ node: "h:9001", loading: 1 }]
-    expect: []

@@ -3,7 +3,7 @@ severity: error
 client_effect: slow
 key: [node]
 subjects: [node]
-optional: [config, server_status]
+optional: [config]
 sql: |
   WITH used AS MATERIALIZED (
     SELECT r.node AS node, MIN(r.window_ms) AS window_ms,
@@ -36,8 +36,6 @@ sql: |
   -- Azure recommends keeping the sustained load below 80%.
   -- A thread that shares its CPU with other processes can be saturated well below 100%.
   WHERE s.used > 0.8
-    -- Loading a dataset always takes the entire main thread.
-    AND s.node NOT IN (SELECT v.node FROM server_status AS v WHERE v.loading)
   GROUP BY s.node
 message: >-
   The main thread of {node:node} is busy {percent}% of the time ({commands_per_second:plural(command)} per second)

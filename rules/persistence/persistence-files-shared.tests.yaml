@@ -81,3 +81,11 @@ tests:
         - { node: "h:2", kind: rdb, path: /d/dump.rdb, real_path: /d/dump.rdb, state: ok }
         - { node: "h:3", kind: rdb, path: /d/dump.rdb, real_path: /d/dump.rdb, state: ok }
     expect: [{ case: several, nodes: 3 }]
+  - name: two servers are bound to different addresses of one host
+    given:
+      data_file:
+        - { node: "a:1", kind: rdb, path: dump.rdb, real_path: /data/dump.rdb }
+        - { node: "b:1", kind: rdb, path: dump.rdb, real_path: /data/dump.rdb }
+      config_file: [{ node: "a:1", host: a }, { node: "b:1", host: b }]
+      host_process: [{ node: "a:1", machine: db1 }, { node: "b:1", machine: db1 }]
+    expect: [{ node: "a:1", other: "b:1" }]

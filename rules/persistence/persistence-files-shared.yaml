@@ -25,7 +25,7 @@ sql: |
   LEFT JOIN host_process AS q ON q.node = b.node
   WHERE a.kind IN ('rdb', 'aof', 'aof-manifest')
     -- Skip servers on different hosts, because the same path then refers to different files.
-    AND (f.host IS NULL OR g.host IS NULL OR f.host = g.host OR f.in_container = 1)
+    AND (f.host IS NULL OR g.host IS NULL OR f.host = g.host OR f.in_container = 1 OR p.machine = q.machine)
     AND (f.deployment = g.deployment) IS NOT 0
     -- Skip servers whose configuration is only partly known, because an unknown setting may change the file name.
     AND (f.deployment IS NULL OR MIN(f.complete, g.complete) IS NOT 0)

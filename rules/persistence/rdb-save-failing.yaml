@@ -77,7 +77,7 @@ explain: |
   RDB snapshots, but it's currently unable to persist to disk", so that the failure is noticed. The failure is not
   reported on the cluster bus, so there is no failover. Switching stop-writes-on-bgsave-error off hides the error but
   leaves the data at risk, so use it only as a temporary workaround. A replica can't reject the writes of its master,
-  and panics instead (Redis 7.2.11 and 8.8.0, Valkey 9.1.0, but not Redis 6.2.6).
+  and exits instead (Redis 7.2.11 and 8.8.0, Valkey 9.1.0, but not Redis 6.2.6).
   To check manually: rdb_last_bgsave_status in INFO persistence is err, and the log shows the reason ("Failed opening
   the temp RDB file", "Can't save in background: fork: Cannot allocate memory").
 symptom: true

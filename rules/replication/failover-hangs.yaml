@@ -11,7 +11,7 @@ impact: "Writes are blocked until the failover completes or is aborted. CLIENT U
 explain: |
   FAILOVER pauses all writes until the chosen replica has caught up and been promoted. Without TIMEOUT it waits
   indefinitely. The target may be lagging, frozen, or unreachable from the master.
-explains: [clients/clients-paused]
+explains: [clients/clients-paused, replication/master-down]
 evidence:
   - { node: node, info: master_failover_state }
 falsepositives:

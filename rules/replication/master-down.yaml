@@ -39,13 +39,15 @@ sql: |
       n.state = 'refused'
       OR (is_unreachable(n.state) AND m.fail_votes * 2 > m.observers)
     )
+    -- The replicas may know a running master under a host name that only their own DNS resolves.
+    AND NOT (n.state = 'unresolvable' AND t.node IS NOT NULL)
   GROUP BY m.node
 message: "The master {node:node} {how}"
 impact: "Clients cannot write until the master is back or a replica is promoted."
 words:
   how:
     never_answered: "has never responded. A client set this address with REPLICAOF, either by mistake or in an attack"
-    unresolvable: has a host name that does not resolve
+    unresolvable: has a host name that rcdoctor cannot resolve
     down: is down
     silent: "does not respond: its host may be down or unreachable, or its address may have changed"
 explain: |
@@ -70,6 +72,12 @@ fix:
     risk: disruptive
     procedure: recover-nodes
   - advice:
+      - text: >-
+          Check whether the replica's log shows that the name does not resolve there either. If the name resolves there,
+          the master is down.
+        if: misled
+        on: misled
+        server: log
       - text: >-
           Add the master's host name to DNS. If the name is wrong, point the replica at the correct host (MASTER_HOST in
           the command).

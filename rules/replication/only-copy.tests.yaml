@@ -57,3 +57,12 @@ tests:
         - { node: "h:2", master: "h:1", status: down, syncing: 0 }
         - { node: "h:3", master: "h:1", status: up, syncing: 0 }
     expect: [{ replica: "h:2" }]
+  - name: a server in a chain has restarted, and has not yet synced with its own master
+    given:
+      copy:
+        - { node: "h:1", master: "h:0", place: memory, keys: 0 }
+        - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking, holds_master: contained }
+      replica_link:
+        - { node: "h:1", master: "h:0", status: down, syncing: 1 }
+        - { node: "h:2", master: "h:1", status: down, syncing: 0 }
+    expect: [{ replica: "h:2", severity: warning, how: unproved }]

@@ -17,8 +17,10 @@ sql: |
       -- A replica with the master's replication ID and a lower offset may only be behind.
       (c.replid = m.replid AND c.offset <= m.offset) IS 1 AS is_behind,
       -- After a planned change of roles, the former master or its replica waits for the sync that was requested.
-      l.attached IS 1 AND l.never_connected IS 1 AND c.node IN (
+      l.attached IS 1 AND l.never_connected IS 1 AND m.keys > 0 AND c.node IN (
         SELECT s.node FROM command_stat AS s WHERE s.command IN ('replicaof', 'slaveof')) AS is_reassigned,
+      -- A server in a chain accepts no replicas until it has synced with its own master, which may have all the data.
+      c.master IN (SELECT u.node FROM replica_link AS u WHERE u.status = 'down') AS awaits_chain,
       -- A higher replication offset does not prove that the replica has extra data, because pings and Sentinel hello
       -- messages also increase the offset. Compare the key counts as well.
       m.loaded IS 'nothing' AND m.keys <> c.keys OR c.keys > m.keys
@@ -26,12 +28,11 @@ sql: |
     FROM copy AS c
     JOIN copy AS m ON m.node = c.master AND m.place = 'memory'
     JOIN replica_link AS l ON l.node = c.node AND l.status = 'down'
-    -- A server in a chain accepts no replicas until it has synced with its own master.
-    WHERE c.in_master = 'lacking' AND c.master NOT IN (SELECT u.node FROM replica_link AS u WHERE u.status = 'down')
+    WHERE c.in_master = 'lacking'
   ),
   judged AS (
     SELECT p.*, CASE WHEN p.was_flushed THEN 'flushed'
-        WHEN p.is_behind OR p.is_reassigned OR p.has_other_keys IS NOT 1 THEN 'unproved'
+        WHEN p.is_behind OR p.is_reassigned OR p.awaits_chain OR p.has_other_keys IS NOT 1 THEN 'unproved'
         WHEN p.has_all THEN 'only_copy' ELSE 'diverged' END AS how
     FROM pair AS p
   )

@@ -10,10 +10,9 @@ tests:
       process: [{ node: "h:9001", uptime_seconds: 9000000 }]
       activity: [{ node: "h:9001", partial_syncs_refused: 3 }]
       memory: [{ node: "h:9001", dataset_bytes: 900000000 }]
-      info:
-        - { node: "h:9001", field: instantaneous_input_kbps, value: "900.00" }
-        - { node: "h:9001", field: instantaneous_output_repl_kbps, value: "200.00" }
-        - { node: "h:9001", field: instantaneous_ops_per_sec, value: "1" }
+      rate:
+        - { node: "h:9001", name: total_net_input_bytes, per_second: 900000.0 }
+        - { node: "h:9001", name: master_repl_offset, per_second: 102400.0 }
     expect: [{ node: "h:9001", rate: 102400, wanted: 12288000 }]
   - name: nobody came too late, the backlog holds a minute, or the dataset is small
     given:
@@ -33,10 +32,10 @@ tests:
         - { node: "h:1", dataset_bytes: 900000000 }
         - { node: "h:2", dataset_bytes: 900000000 }
         - { node: "h:3", dataset_bytes: 5000000 }
-      info:
-        - { node: "h:1", field: instantaneous_input_kbps, value: "100.00" }
-        - { node: "h:2", field: instantaneous_input_kbps, value: "100.00" }
-        - { node: "h:3", field: instantaneous_input_kbps, value: "100.00" }
+      rate:
+        - { node: "h:1", name: master_repl_offset, per_second: 102400.0 }
+        - { node: "h:2", name: master_repl_offset, per_second: 102400.0 }
+        - { node: "h:3", name: master_repl_offset, per_second: 102400.0 }
     expect: []
   - name: neither a full sync of an idle master nor a burst of writes inflates the backlog
     given:
@@ -45,10 +44,10 @@ tests:
         - { node: "h:2", role: master, replicas: 1, backlog_bytes: 16384, offset: 840000000 }
       process: [{ node: "h:1", uptime_seconds: 30 }, { node: "h:2", uptime_seconds: 30 }]
       memory: [{ node: "h:1", dataset_bytes: 900000000 }, { node: "h:2", dataset_bytes: 90000000 }]
-      info:
-        - { node: "h:1", field: instantaneous_input_kbps, value: "0.50" }
-        - { node: "h:1", field: instantaneous_output_repl_kbps, value: "90000.00" }
-        - { node: "h:2", field: instantaneous_input_kbps, value: "50000.00" }
+      rate:
+        - { node: "h:1", name: master_repl_offset, per_second: 512.0 }
+        - { node: "h:1", name: total_net_output_bytes, per_second: 90000000.0 }
+        - { node: "h:2", name: master_repl_offset, per_second: 51200000.0 }
     expect: [{ node: "h:1", rate: 512, wanted: 1048576 }, { node: "h:2", wanted: 9000000 }]
   - name: nobody replicates
     given:
@@ -79,7 +78,7 @@ tests:
         - { replica: d, replica_port: 7004, master: "a:7001", answer: full, asked_replid: abc, asked_offset: -1,
             replid: abc, offset: 100, frame: 9, stream: 1 }
     expect: []
-  - name: on a young master only recent refusals in its own log count
+  - name: on a young master, a few refusals count only if they are recent and in its own log
     given:
       replication:
         - { node: "h:1", role: master, replicas: 1, backlog_bytes: 1048576, offset: 720000000 }
@@ -91,19 +90,27 @@ tests:
         - { node: "h:2", uptime_seconds: 60 }
       activity: [{ node: "h:1", partial_syncs_refused: 3 }, { node: "g:1", partial_syncs_refused: 3 }]
       memory: [{ node: "h:1", dataset_bytes: 900000000 }, { node: "g:1", dataset_bytes: 900000000 }]
-      info:
-        - { node: "h:1", field: instantaneous_input_kbps, value: "100.00" }
-        - { node: "g:1", field: instantaneous_input_kbps, value: "100.00" }
+      rate:
+        - { node: "h:1", name: master_repl_offset, per_second: 102400.0 }
+        - { node: "g:1", name: master_repl_offset, per_second: 102400.0 }
       log_event:
         - { node: "h:1", kind: backlog-too-short, age_seconds: 5, recent_count: 3, since_start: 1 }
         - { node: "g:1", kind: backlog-too-short, age_seconds: 800, recent_count: 3, since_start: 1 }
         - { node: "g:1", kind: full-sync, age_seconds: 5, recent_count: 3, since_start: 1 }
     expect: [{ node: "h:1" }]
-  - name: the input of a Redis 6 master may be only reads
+  - name: the input of a master may be only reads
     given:
       replication: [{ node: "h:1", role: master, replicas: 1, backlog_bytes: 1048576 }]
       process: [{ node: "h:1", uptime_seconds: 900000 }]
       activity: [{ node: "h:1", partial_syncs_refused: 3 }]
       memory: [{ node: "h:1", dataset_bytes: 900000000 }]
-      info: [{ node: "h:1", field: instantaneous_input_kbps, value: "5000.00" }]
+      rate: [{ node: "h:1", name: total_net_input_bytes, per_second: 5000000.0 }]
     expect: []
+  - name: a young master has refused more partial resyncs than its start explains
+    given:
+      replication: [{ node: "h:1", role: master, replicas: 1, backlog_bytes: 1048576 }]
+      process: [{ node: "h:1", uptime_seconds: 600 }]
+      activity: [{ node: "h:1", partial_syncs_refused: 4 }]
+      memory: [{ node: "h:1", dataset_bytes: 900000000 }]
+      rate: [{ node: "h:1", name: master_repl_offset, per_second: 500000.0 }]
+    expect: [{ node: "h:1", wanted: 60000000 }]

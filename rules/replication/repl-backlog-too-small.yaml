@@ -6,24 +6,16 @@ replaces: [traffic/backlog-too-small]
 key: [node]
 subjects: [node]
 topics: [repl-backlog-size]
+confirm: 2s
 sql: |
-  WITH written AS (
-    -- The input includes reads, and the output to replicas includes full syncs, so each is an upper bound.
-    -- Before 7.0, INFO has only the input, which says little about the writes.
-    SELECT r.node AS node, COUNT(i.field) = 2 AS has_output,
-      CAST(COALESCE(MIN(IIF(i.field = 'instantaneous_input_kbps', i.value + 0, i.value / r.replicas)), 0) * 1024
-        AS INTEGER) AS rate
-    FROM replication AS r
-    LEFT JOIN info AS i ON i.node = r.node AND i.field IN ('instantaneous_input_kbps', 'instantaneous_output_repl_kbps')
-    GROUP BY r.node
-  )
-  SELECT r.node AS node, r.backlog_bytes AS backlog_bytes, a.partial_syncs_refused AS refused, w.rate AS rate,
+  SELECT r.node AS node, r.backlog_bytes AS backlog_bytes, a.partial_syncs_refused AS refused,
+    CAST(COALESCE(w.per_second, 0) AS INTEGER) AS rate,
     -- The current rate may be a burst, so the backlog is limited to a tenth of the dataset.
-    MAX(1048576, MIN(w.rate * 120, COALESCE(m.dataset_bytes, 0) / 10)) AS wanted,
+    MAX(1048576, MIN(CAST(COALESCE(w.per_second, 0) AS INTEGER) * 120, COALESCE(m.dataset_bytes, 0) / 10)) AS wanted,
     r.node AS tunable, 'repl-backlog-size' AS name
   FROM replication AS r
-  JOIN written AS w ON w.node = r.node
   JOIN process AS p ON p.node = r.node
+  LEFT JOIN rate AS w ON w.node = r.node AND w.name = 'master_repl_offset'
   LEFT JOIN activity AS a ON a.node = r.node
   LEFT JOIN memory AS m ON m.node = r.node
   LEFT JOIN log_event AS e ON e.node = r.node AND e.kind = 'backlog-too-short' AND e.age_seconds < 600
@@ -32,10 +24,11 @@ sql: |
     AND (
       -- Always report a backlog that is smaller than the default of 1 MB.
       r.backlog_bytes < 1048576
-      -- A backlog of 1 MB or more is still too small if partial resyncs have failed and it holds
-      -- less than a minute of writes.
-      OR (a.partial_syncs_refused > 2 AND (p.uptime_seconds >= 3600 AND w.has_output OR e.recent_count > 2)
-        AND w.rate * 60 > r.backlog_bytes AND wanted > r.backlog_bytes)
+      -- A larger backlog is too small if partial resyncs have failed and it holds less than a minute of writes.
+      -- After a start, each replica is refused once, whatever the size of the backlog.
+      OR (a.partial_syncs_refused > 2
+        AND (p.uptime_seconds >= 3600 OR a.partial_syncs_refused > 2 + r.replicas OR e.recent_count > 2)
+        AND w.per_second * 60 > r.backlog_bytes AND wanted >= 2 * r.backlog_bytes)
     )
 message: "The replication backlog of {node:node} is only {backlog_bytes:bytes} (repl-backlog-size)"
 impact: >-

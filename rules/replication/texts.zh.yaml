@@ -150,7 +150,7 @@ master-down:
   words:
     how:
       never_answered: 自从有人用这个地址执行 REPLICAOF 以来从未应答：可能是操作失误，也可能是攻击
-      unresolvable: 的名称无法解析
+      unresolvable: 的主机名无法被 rcdoctor 解析
       down: 宕机
       silent: 没有响应：其主机可能已宕机或不可达，也可能是地址变了
   explain: "从节点不会自行接管。要由 Sentinel 在 down-after-milliseconds 之后提升其中一个，前提是有足够多的 Sentinel \
@@ -159,6 +159,7 @@ master-down:
     master_link_status:down。"
   fix:
     - 用最新的数据启动或替换已下线的节点
+    - 查看从节点的日志，确认该名称在从节点上是否也无法解析。如果在那里可以解析，则主节点已宕机。
     - 把主节点的主机名加入 DNS。如果名称有误，让从节点指向正确的主机 MASTER_HOST。
     - 查明是谁让从节点指向了这个地址，并让它们重新指向真正的主节点。
     - 查明主节点为何不再应答。如果服务器仍在运行，请检查它的地址和 bind 配置。

@@ -209,3 +209,10 @@ tests:
         - { node: "h:1", master: "h:2", in_master: lacking }
         - { node: "h:3", master: "h:2", in_master: contained }
     expect: []
+  - name: the Sentinels reach the second master, but have failed to demote it for a minute
+    given:
+      sentinel_master: [{ node: "s:1", name: main, master: "h:2", down: 0 }]
+      sentinel_replica: [{ node: "s:1", name: main, replica: "h:1", down: 0, master_role_ms: 60000 }]
+      node: [{ node: "h:1", uptime_seconds: 900 }, { node: "h:2", uptime_seconds: 900 }]
+      replication: [{ node: "h:1", role: master, replid: aa }, { node: "h:2", role: master, replid: bb, replid2: aa }]
+    expect: [{ master: "h:1", other: "h:2", severity: null }]

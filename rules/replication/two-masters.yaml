@@ -38,7 +38,8 @@ sql: |
     -- Sentinels demote a server that they list as a replica and can reach, about ten seconds after a failover.
     CASE WHEN EXISTS (SELECT 1 FROM sentinel_replica AS r
         JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name AND m.down = 0
-        WHERE r.down = 0 AND (r.replica, m.master) IN (VALUES (p.master, p.other), (p.other, p.master)))
+        WHERE r.down = 0 AND COALESCE(r.master_role_ms, 0) < 30000
+          AND (r.replica, m.master) IN (VALUES (p.master, p.other), (p.other, p.master)))
         THEN 'warning'
       -- Report diverged data only if the key counts differ, because pings also increase the replication offsets.
       WHEN c.in_master = 'lacking' AND c.holds_master = 'lacking' AND n.keys <> o.keys THEN 'critical' END AS severity,

@@ -42,7 +42,7 @@ sql: |
       WHEN MAX(m.down_peers) IS NULL THEN 'unaware' WHEN MAX(m.sentinels) = 2 THEN 'two' ELSE 'down' END AS why,
     COALESCE(MAX(m.down_peers), 'none') AS missing, MAX(m.former_peers) AS former, MAX(m.quorum) AS quorum,
     MAX(m.sentinels) / 2 + 1 AS majority, IIF(MAX(m.down), 'master_down', NULL) AS "case",
-    -- Suggest SENTINEL RESET only while the master is up, because Sentinels rediscover replicas through the master.
+    -- Suggest SENTINEL RESET and MONITOR only while the master is up, because Sentinels discover replicas through it.
     CASE WHEN MAX(m.down) = 0 THEN MIN(m.node) END AS reset_on,
     CASE WHEN MAX(m.down) THEN h.node END AS replica,
     REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes
@@ -85,7 +85,7 @@ fix:
         on: nodes
         run: SENTINEL SET {name} quorum {majority}
       - text: Add the master to these Sentinels again, with the same options as on the others.
-        if: why = left
+        if: [why = left, reset_on]
         on: former
         run: SENTINEL MONITOR {name} {master.host} {master.port} {quorum}
       - text: Start the missing Sentinels. If they are already running, restore the network connection to them.

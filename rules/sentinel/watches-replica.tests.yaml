@@ -44,3 +44,9 @@ tests:
       member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
       sentinel_master: [{ node: "s:1", name: main, master: "h:2", role_reported: slave, failover_state: reconf_slaves }]
     expect: []
+  - name: the real master rejects rcdoctor, but still feeds its replica
+    given:
+      member: [{ node: "h:1", role: master, answered: 0 }, { node: "h:2", role: replica, master: "h:1", answered: 1 }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:2", role_reported: slave }]
+    expect: [{ real_master: "h:1" }]

@@ -4,6 +4,7 @@ client_effect: wrong_address
 key: [name, server]
 subjects: { server: node, node: node }
 confirm: 2s
+optional: [replica_link]
 sql: |
   SELECT MIN(m.node) AS node, m.name AS name, m.master AS server, r.master AS master, s.node AS real_master,
     l.node AS told, l.text AS text, l.age_seconds AS age_seconds, MAX(MAX(m.quorum), 1) AS quorum,
@@ -12,7 +13,9 @@ sql: |
   JOIN member AS r ON r.node = m.master AND r.role = 'replica' AND r.answered = 1
   -- In a chain, the server's master is itself a replica.
   LEFT JOIN member AS u ON u.node = r.master
-  LEFT JOIN member AS s ON s.node = COALESCE(u.master, u.node) AND s.role = 'master' AND s.answered = 1
+  LEFT JOIN member AS s ON s.node = COALESCE(u.master, u.node) AND s.role = 'master'
+    -- A master may reject rcdoctor, for example at maxclients, while its replicas stay connected.
+    AND (s.answered = 1 OR s.node IN (SELECT k.master FROM replica_link AS k WHERE k.status = 'up'))
   LEFT JOIN log_event AS l ON l.node = m.master AND l.kind = 'told-to-follow' AND l.age_seconds < 900
   -- The leader of a failover lists the old master until all replicas have synced with the new one.
   WHERE m.role_reported = 'slave' AND m.failover_state IS NOT 'reconf_slaves'

@@ -61,6 +61,12 @@ import Testing
         #expect(counters(later, after: .seconds(1)).commandsPerSecond(since: earlier) == Double(10 + load))
     }
 
+    @Test("the CPU time has no rate if the server was loading its data", arguments: [(1, 1), (1, 0), (0, 1), (0, 0)])
+    func loading(before: Int, after: Int) {
+        let found = rates(from: "loading:\(before)\nused_cpu_user:1\n", to: "loading:\(after)\nused_cpu_user:2\n")
+        #expect(found == (before + after == 0 ? ["used_cpu_user +1 2/s"] : []))
+    }
+
     @Test("failures of a command count only against earlier command statistics")
     func failures() {
         let later = "cmdstat_get:calls=9,rejected_calls=2,failed_calls=3\n"

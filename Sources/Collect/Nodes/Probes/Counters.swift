@@ -15,7 +15,7 @@ package struct Counters: Sendable {
         "expired_keys", "keyspace_hits", "keyspace_misses", "sync_partial_err", "total_error_replies",
         "total_net_input_bytes", "total_net_output_bytes", "used_cpu_sys", "used_cpu_user", "used_cpu_sys_main_thread",
         "used_cpu_user_main_thread", "eventloop_duration_sum", "eventloop_duration_cmd_sum",
-        "expire_cycle_cpu_milliseconds", "current_save_keys_processed",
+        "expire_cycle_cpu_milliseconds", "current_save_keys_processed", "master_repl_offset",
     ]
     /// The counters of events that are calls of a command, by the command.
     private static let commandEvents = [
@@ -56,6 +56,7 @@ package struct Counters: Sendable {
     }
 
     private var runID: String? { info["run_id"] }
+    private var isLoading: Bool { info["loading"] == "1" || info["async_loading"] == "1" }
     private var hasCommandStats: Bool { !commandStats.isEmpty }
 
     /// Returns the counters of events in one reading, by their names in the tables `rate` and `counter`.
@@ -120,10 +121,15 @@ package struct Counters: Sendable {
         let earlierValues = earlier.parseValues()
         // After CONFIG RESETSTAT a small counter may already exceed its earlier value, so if any counter decreased, the
         // window is invalid for all resettable counters.
-        func isResettable(_ name: String) -> Bool { !name.hasPrefix("used_cpu_") && !name.hasPrefix("current_save_") }
+        func isResettable(_ name: String) -> Bool {
+            !["used_cpu_", "current_save_", "master_repl_offset"].contains(where: name.hasPrefix)
+        }
         let isReset = values.contains { name, now in isResettable(name) && now < earlierValues[name, default: 0] }
+        // Loading a dataset takes the entire main thread, so the CPU time says nothing about the load from clients.
+        let includesLoading = isLoading || earlier.isLoading
         let rates = values.sorted { $0.key < $1.key }.compactMap { name, now -> RateFact? in
             if isReset, isResettable(name) { return nil }
+            if includesLoading, name.hasPrefix("used_cpu_") { return nil }
             guard let before = earlierValues[name] ?? earlier.valueIfMissing(name), now >= before else { return nil }
             var rise = now - before
             var window = time - earlier.time

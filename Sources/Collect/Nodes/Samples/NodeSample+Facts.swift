@@ -284,6 +284,7 @@ extension NodeSample {
                 let followed = line.text("master-host").flatMap { host in
                     line.integer("master-port").map { Endpoint(host: host, port: $0) }
                 }
+                let claimsMasterRole = line.text("role-reported") == "master"
                 return SentinelReplicaFact(
                     node: name,
                     name: master.line.text("name") ?? "",
@@ -297,7 +298,8 @@ extension NodeSample {
                     heard: line.text("runid").map { !$0.isEmpty },
                     linkDownMilliseconds: line.integer("master-link-down-time"),
                     replyAgeMilliseconds: line.integer("last-ping-reply"),
-                    okReplyAgeMilliseconds: line.integer("last-ok-ping-reply")
+                    okReplyAgeMilliseconds: line.integer("last-ok-ping-reply"),
+                    masterRoleMilliseconds: claimsMasterRole ? line.integer("role-reported-time") : nil
                 )
             }
         }

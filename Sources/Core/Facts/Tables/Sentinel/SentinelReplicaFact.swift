@@ -7,6 +7,7 @@ package struct SentinelReplicaFact: Fact {
         \.linkDownMilliseconds: "link_down_ms",
         \.replyAgeMilliseconds: "reply_age_ms",
         \.okReplyAgeMilliseconds: "ok_reply_age_ms",
+        \.masterRoleMilliseconds: "master_role_ms",
     ]
 
     /// Address of the Sentinel.
@@ -35,4 +36,6 @@ package struct SentinelReplicaFact: Fact {
     package var replyAgeMilliseconds: Int?
     /// Time since the last valid reply, milliseconds.
     package var okReplyAgeMilliseconds: Int?
+    /// For how long the server has told this Sentinel that it is a master, milliseconds; NULL if it is a replica.
+    package var masterRoleMilliseconds: Int?
 }
