@@ -98,13 +98,14 @@ tests:
         - { node: "g:1", kind: backlog-too-short, age_seconds: 800, recent_count: 3, since_start: 1 }
         - { node: "g:1", kind: full-sync, age_seconds: 5, recent_count: 3, since_start: 1 }
     expect: [{ node: "h:1" }]
-  - name: the input of a master may be only reads
+  - name: the second scan shows that the input of a master is only reads
     given:
       replication: [{ node: "h:1", role: master, replicas: 1, backlog_bytes: 1048576 }]
       process: [{ node: "h:1", uptime_seconds: 900000 }]
       activity: [{ node: "h:1", partial_syncs_refused: 3 }]
       memory: [{ node: "h:1", dataset_bytes: 900000000 }]
-      rate: [{ node: "h:1", name: total_net_input_bytes, per_second: 5000000.0 }]
+      info: [{ node: "h:1", field: instantaneous_input_kbps, value: "5000.00" }]
+      rate: [{ node: "h:1", name: master_repl_offset, per_second: 7.0 }]
     expect: []
   - name: a young master has refused more partial resyncs than its start explains
     given:
@@ -112,5 +113,5 @@ tests:
       process: [{ node: "h:1", uptime_seconds: 600 }]
       activity: [{ node: "h:1", partial_syncs_refused: 4 }]
       memory: [{ node: "h:1", dataset_bytes: 900000000 }]
-      rate: [{ node: "h:1", name: master_repl_offset, per_second: 500000.0 }]
-    expect: [{ node: "h:1", wanted: 60000000 }]
+      info: [{ node: "h:1", field: instantaneous_input_kbps, value: "500.00" }]
+    expect: [{ node: "h:1", wanted: 61440000 }]

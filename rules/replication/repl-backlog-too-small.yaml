@@ -8,14 +8,20 @@ subjects: [node]
 topics: [repl-backlog-size]
 confirm: 2s
 sql: |
-  SELECT r.node AS node, r.backlog_bytes AS backlog_bytes, a.partial_syncs_refused AS refused,
-    CAST(COALESCE(w.per_second, 0) AS INTEGER) AS rate,
+  WITH written AS (
+    -- Only the second scan has the rate of the offset. The first uses the input, which also includes reads.
+    SELECT r.node AS node, CAST(COALESCE(o.per_second, i.value * 1024, 0) AS INTEGER) AS rate
+    FROM replication AS r
+    LEFT JOIN rate AS o ON o.node = r.node AND o.name = 'master_repl_offset'
+    LEFT JOIN info AS i ON i.node = r.node AND i.field = 'instantaneous_input_kbps'
+  )
+  SELECT r.node AS node, r.backlog_bytes AS backlog_bytes, a.partial_syncs_refused AS refused, w.rate AS rate,
     -- The current rate may be a burst, so the backlog is limited to a tenth of the dataset.
-    MAX(1048576, MIN(CAST(COALESCE(w.per_second, 0) AS INTEGER) * 120, COALESCE(m.dataset_bytes, 0) / 10)) AS wanted,
+    MAX(1048576, MIN(w.rate * 120, COALESCE(m.dataset_bytes, 0) / 10)) AS wanted,
     r.node AS tunable, 'repl-backlog-size' AS name
   FROM replication AS r
+  JOIN written AS w ON w.node = r.node
   JOIN process AS p ON p.node = r.node
-  LEFT JOIN rate AS w ON w.node = r.node AND w.name = 'master_repl_offset'
   LEFT JOIN activity AS a ON a.node = r.node
   LEFT JOIN memory AS m ON m.node = r.node
   LEFT JOIN log_event AS e ON e.node = r.node AND e.kind = 'backlog-too-short' AND e.age_seconds < 600
@@ -28,7 +34,7 @@ sql: |
       -- After a start, each replica is refused once, whatever the size of the backlog.
       OR (a.partial_syncs_refused > 2
         AND (p.uptime_seconds >= 3600 OR a.partial_syncs_refused > 2 + r.replicas OR e.recent_count > 2)
-        AND w.per_second * 60 > r.backlog_bytes AND wanted >= 2 * r.backlog_bytes)
+        AND w.rate * 60 > r.backlog_bytes AND wanted >= 2 * r.backlog_bytes)
     )
 message: "The replication backlog of {node:node} is only {backlog_bytes:bytes} (repl-backlog-size)"
 impact: >-

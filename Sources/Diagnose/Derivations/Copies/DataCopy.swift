@@ -143,7 +143,7 @@ package struct DataCopy: Sendable {
     private var hasForeignRDB: Bool {
         // INFO and the file are read at different moments of a scan, and a save point may be reached in between.
         let scanSeconds = 30
-        guard !hasSavePoints, let savedAt, let age = files.rdbAge else { return false }
+        guard !hasSavePoints, let savedAt, let age = files.rdb?.ageSeconds else { return false }
         return -age > savedAt.plus(scanSeconds)
     }
 

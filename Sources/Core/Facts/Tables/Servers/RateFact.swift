@@ -12,7 +12,8 @@ package struct RateFact: Fact {
     /// cmdrejected_get are the failed_calls and rejected_calls of GET.
     ///
     /// total_commands_processed excludes monitoring. slot_cpu_N is the CPU time of slot N in microseconds, for the
-    /// busiest slots. slot_map_requests and publish_calls count commands.
+    /// busiest slots. slot_map_requests and publish_calls count commands. master_repl_offset has a rate only
+    /// after a second scan.
     package var name: PublicText
     /// Increase between the two samples, including the scan's own commands.
     package var difference: Double
