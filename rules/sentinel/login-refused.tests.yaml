@@ -12,7 +12,7 @@ tests:
       node: *servers
       sentinel_master:
         - { node: "s:1", name: main, master: "h:1", down: 0 }
-        - { node: "s:1", name: other, master: "h:2", down: 0 }
+        - { node: "s:1", name: other, master: "h:3", down: 0 }
         - { node: "s:2", name: main, master: "h:2", down: 0 }
       authentication:
         - { origin: "s:1", target: "h:2", purpose: sentinel_server, variant: running,
@@ -145,3 +145,43 @@ tests:
         - { node: "a:1", host: doctor, command: info, subscriptions: 0, own: 1 }
         - { node: "b:1", host: exporter, command: info, subscriptions: 0 }
     expect: [{ server: "a:1", sentinels: 1, node: sentinel, user: sentinel, case: no_user }]
+  - name: the rejections are old, and an application publishes
+    given:
+      node: [{ node: "h:1", state: answered, role: master, auth_required: 1 }]
+      command_stat:
+        - { node: "h:1", command: ping, rejected: 38 }
+        - { node: "h:1", command: info, rejected: 24 }
+        - { node: "h:1", command: publish, rejected: 30 }
+        - { node: "h:1", command: subscribe, rejected: 36 }
+      rate: [{ node: "h:1", name: cmdrejected_ping, difference: 0.0, window_ms: 2100 }]
+      client: [{ node: "h:1", host: a, command: publish, subscriptions: 0 }]
+    expect: []
+  - name: the ACL LOG names a user other than default, so the master's own password would not help
+    given:
+      node: *servers
+      sentinel_master: *monitored
+      acl_log: [{ node: "h:1", reason: auth, user: watcher, client_host: s, age_seconds: 5.0 }]
+      authentication:
+        - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: running,
+            name: main, result: wrong_password, failing: 1 }
+    expect: [{ server: "h:1", case: logged_user, logged_user: watcher }]
+  - name: a correction on the replica needs a new connection
+    given:
+      node: *servers
+      sentinel_master: *monitored
+      authentication: &replica_rejects
+        - { origin: "s:1", target: "h:2", purpose: sentinel_server, variant: running,
+            name: main, result: wrong_password, failing: 1 }
+    expect: [{ server: "h:2", needs_reset: 1 }]
+  - name: a former replica runs as a separate master
+    given:
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered, role: master }]
+      sentinel_master: *monitored
+      authentication: *replica_rejects
+    expect: [{ server: "h:2", case: separate, teach: null }]
+  - name: a former replica is the master of another group
+    given:
+      node: *servers
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }, { node: "s:1", name: other, master: "h:2" }]
+      authentication: *replica_rejects
+    expect: []

@@ -11,13 +11,22 @@ sql: |
       a.result AS result, a.failing AS failing, IIF(a.target = m.master, 'master', 'replica') AS role,
       -- The Sentinels should use the master's password.
       -- If the master is down, they need a replica's password instead, in order to promote that replica.
-      a.target = m.master OR m.down IS 1 AS is_reference
+      a.target = m.master OR m.down IS 1 AND n.role IS NOT 'master' AS is_reference,
+      a.target <> m.master AND n.role IS 'master' AS is_separate,
+      -- Without the Sentinel's config file, only the server's ACL LOG can name the user.
+      IIF(a.user IS NULL, (SELECT MIN(l.user) FROM acl_log AS l
+        WHERE l.node = a.target AND l.reason = 'auth' AND l.user <> 'default' AND l.age_seconds < 600
+          AND l.client_host = host_of(a.origin)), NULL) AS logged_user,
+      (SELECT o.version_num < 70000 FROM node AS o WHERE o.node = a.origin) AS is_old,
+      m.master IN (SELECT o.node FROM node AS o WHERE o.state = 'answered') AS is_master_up
     FROM authentication AS a
     JOIN sentinel_master AS m ON m.node = a.origin AND m.name = a.name
     JOIN node AS n ON n.node = a.target AND n.state IN ('answered', 'no_password', 'wrong_password')
     WHERE a.purpose = 'sentinel_server' AND a.variant = 'running'
       AND (a.result IN ('no_password', 'wrong_password', 'unknown_user', 'user_off')
         OR a.result = 'unknown' AND a.failing = 1)
+      -- A former replica may now be the master of another group (see sentinel/two-groups).
+      AND (a.target = m.master OR a.target NOT IN (SELECT o.master FROM sentinel_master AS o WHERE o.name <> a.name))
   )
   SELECT s.server AS server, s.name AS name, s.master AS master, s.role AS role, s.user AS user, s.result AS result,
     COUNT(DISTINCT s.node) AS sentinels, MIN(s.node) AS node,
@@ -27,7 +36,14 @@ sql: |
     REPLACE(GROUP_CONCAT(DISTINCT s.node), ',', ' ') AS nodes, NULLIF(s.user, 'default') AS own_user,
     IIF(s.is_reference AND s.result NOT IN ('unknown_user', 'user_off'), s.server, NULL) AS teach,
     IIF(s.role = 'replica', s.server, NULL) AS replica, IIF(s.failing, s.node, NULL) AS observer,
-    CASE WHEN s.result = 'unknown_user' THEN 'no_user' WHEN s.result = 'user_off' THEN 'user_off'
+    GROUP_CONCAT(DISTINCT s.logged_user) AS logged_user,
+    -- A Sentinel does not authenticate an open connection again, except after SENTINEL SET on 7.0 and later.
+    -- After SENTINEL RESET it needs the master to find the replicas.
+    s.is_master_up AND TOTAL(s.failing) > 0
+      AND (s.is_old OR NOT s.is_reference OR s.result IN ('unknown_user', 'user_off')) AS needs_reset,
+    CASE WHEN s.is_separate THEN 'separate'
+      WHEN s.result = 'unknown_user' THEN 'no_user' WHEN s.result = 'user_off' THEN 'user_off'
+      WHEN s.is_reference AND COUNT(s.logged_user) > 0 THEN 'logged_user'
       WHEN TOTAL(s.failing) = 0 THEN 'predicted' END AS "case"
   FROM refused AS s
   -- A Sentinel uses one password for a master and its replicas.
@@ -65,8 +81,8 @@ fix:
     procedure: tell-sentinels
   - advice:
       - text: >-
-          Set auth-pass on the Sentinels to the password that {teach:node} requires (MASTER_PASSWORD in the command). If
-          the default user is disabled, set auth-user in the same way.
+          Set auth-pass on the Sentinels to the password that {teach:node} requires of their user (MASTER_PASSWORD in
+          the command). If the default user is disabled, set auth-user in the same way.
         if: teach
         on: nodes
         run: SENTINEL SET {name} auth-pass {MASTER_PASSWORD}
@@ -85,7 +101,32 @@ fix:
         run: ACL SETUSER {user} >{AUTH_PASS}
       - on: server
         run: ACL SAVE
+      - &reconnect
+        text: Then make the Sentinels reconnect, because they don't authenticate an open connection again.
+        if: needs_reset
+        on: nodes
+        run: SENTINEL RESET {name}
 cases:
+  logged_user:
+    cause: "the server rejects the password of the user \"{logged_user}\" from their hosts"
+    fix:
+      - advice:
+          - text: >-
+              Check which user the Sentinels have as auth-user in their config files. Set auth-pass to the password of
+              that user (AUTH_PASS in the command).
+            on: nodes
+            run: SENTINEL SET {name} auth-pass {AUTH_PASS}
+          - *reconnect
+  separate:
+    cause: "that server runs as a separate master, with other credentials"
+    impact: "As soon as the Sentinels can authenticate, they make the server a replica of {master:node}."
+    fix:
+      - advice:
+          - text: If the server no longer belongs to this group, make the Sentinels forget it while {master} is up.
+            on: nodes
+            run: SENTINEL RESET {name}
+            optional: true
+          - text: Otherwise, back up the server's dataset and make it a replica of {master}. Then scan again.
   predicted:
     message: "{sentinels:plural(Sentinel)} cannot authenticate new connections to the {role} {server:node}"
     cause: "auth-pass is missing or does not match the server's password"
@@ -106,6 +147,7 @@ cases:
             optional: true
           - on: server
             run: ACL SAVE
+          - *reconnect
   no_user:
     message: "{sentinels:plural(Sentinel)} cannot authenticate to the {role} {server:node}"
     cause: "the Sentinel user does not exist on that server"
@@ -121,6 +163,7 @@ cases:
               +role +publish +info +client|setname +client|kill +script|kill
           - on: server.shard
             run: ACL SAVE
+          - *reconnect
   sentinels_unknown:
     confirm: 2s
     sql: |
@@ -130,6 +173,9 @@ cases:
         SELECT c.node AS node
         FROM command_stat AS c
         WHERE c.command IN ('ping', 'info', 'publish', 'subscribe') AND c.rejected >= 3
+          -- The counters may be old. A Sentinel sends PING every second, so the second scan must see more rejections.
+          AND NOT EXISTS (SELECT 1 FROM rate AS r
+            WHERE r.node = c.node AND r.name = 'cmdrejected_ping' AND r.window_ms >= 2000 AND r.difference = 0)
         GROUP BY c.node
         HAVING COUNT(*) = 4
       ),
@@ -143,12 +189,13 @@ cases:
       )
       SELECT n.node AS server, n.node AS master, 'master' AS role, COUNT(DISTINCT c.host) AS sentinels,
         MIN(c.host) AS node, u.user AS user, IIF(u.user IS NULL, 'sentinels_unknown', 'no_user') AS "case",
-        REPLACE(GROUP_CONCAT(DISTINCT c.host || ':26379'), ',', ' ') AS likely_sentinels
+        REPLACE(GROUP_CONCAT(DISTINCT c.host || ':26379'), ',', ' ') AS likely_sentinels,
+        NULL AS name, NULL AS nodes, 0 AS needs_reset
       FROM asked AS a
       JOIN node AS n ON n.node = a.node AND n.role = 'master' AND n.auth_required = 1
       JOIN client AS c ON c.node = a.node AND c.command IN ('publish', 'subscribe', 'info') AND c.subscriptions = 0
         AND c.own IS NOT 1
-        -- The counters may be old. A Sentinel that has authenticated has also named its connection.
+        -- A Sentinel that has authenticated has also named its connection.
         AND c.sentinel IS NULL
       LEFT JOIN lost AS u ON u.node = a.node
       WHERE NOT EXISTS (SELECT 1 FROM sentinel AS s)

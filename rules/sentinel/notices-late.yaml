@@ -2,17 +2,25 @@ title: Sentinels are slow to detect a master failure
 severity: warning
 key: [name]
 subjects: { master: shard }
+optional: [sentinel_replica]
 sql: |
+  WITH monitored AS (
+    SELECT m.*, n.state AS state,
+      -- The timeout delays the failover only if a replica could be promoted.
+      n.state = 'refused' AND m.down = 0 AND COALESCE(m.ok_reply_age_ms, 5000) >= 5000
+        AND EXISTS (SELECT 1 FROM sentinel_replica AS r
+          WHERE r.node = m.node AND r.name = m.name AND r.ok_reply_age_ms < 5000 AND r.priority > 0) AS is_waiting
+    FROM sentinel_master AS m
+    LEFT JOIN node AS n ON n.node = m.master
+  )
   SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, MAX(m.down_after_ms) / 1000 AS seconds,
-    n.state AS state, REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes,
-    IIF(MAX(n.state = 'refused' AND COALESCE(m.ok_reply_age_ms, 5000) >= 5000), 'master_down', NULL) AS "case"
-  FROM sentinel_master AS m
-  LEFT JOIN node AS n ON n.node = m.master
-  WHERE m.down_after_ms > 120000 OR (m.down_after_ms > 30000 AND n.state = 'refused' AND m.down = 0
-    AND COALESCE(m.ok_reply_age_ms, 5000) >= 5000)
+    m.state AS state, REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes,
+    IIF(MAX(m.is_waiting), 'master_down', NULL) AS "case"
+  FROM monitored AS m
+  WHERE m.down_after_ms > 120000 OR m.down_after_ms > 30000 AND m.is_waiting
   GROUP BY m.name, m.master
 message: >-
-  The Sentinels take {seconds:duration} to detect a failure of the master "{name}" at {master:node}
+  The Sentinels take up to {seconds:duration} to detect a failure of the master "{name}" at {master:node}
   (down-after-milliseconds)
 impact: "If the master fails, clients cannot write until the Sentinels have detected the failure and promoted a
   replica."

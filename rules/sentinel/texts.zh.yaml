@@ -171,7 +171,19 @@ login-refused:
     - "Sentinel 对主从节点使用同一个密码，因此请为从节点设置主节点的密码 MASTER_PASSWORD。从节点的客户端也需要改用该密\
       码。"
     - 在从节点上为 Sentinel 使用的用户添加它们的密码 AUTH_PASS。
+    - 之后让 Sentinel 重新连接，因为它们不会对已打开的连接再次认证。
   cases:
+    logged_user:
+      cause: "服务器拒绝了来自这些主机的用户 {logged_user} 的密码"
+      fix:
+        - 查看 Sentinel 配置文件中的 auth-user 是哪个用户。把 auth-pass 设置为该用户的密码 AUTH_PASS。
+        - 之后让 Sentinel 重新连接，因为它们不会对已打开的连接再次认证。
+    separate:
+      cause: 该服务器作为独立的主节点运行，并使用其他凭据
+      impact: 一旦 Sentinel 能够通过认证，就会把该服务器变成 {master:node} 的从节点。
+      fix:
+        - 如果该服务器已不属于这个组，请在 {master} 正常运行时让 Sentinel 忘记它。
+        - 否则，请备份该服务器的数据，并把它设为 {master} 的从节点。然后重新扫描。
     predicted:
       message: "{sentinels:number} 个 Sentinel 到 {server:node}（{role}）的新连接无法通过认证"
       cause: "auth-pass 未设置，或与服务器的密码不符"
@@ -182,6 +194,7 @@ login-refused:
       fix:
         - 为 Sentinel 配置一个已启用的用户 AUTH_USER 及其密码 AUTH_PASS。
         - 如果该用户是被误禁用的，则改为重新启用该用户。
+        - 之后让 Sentinel 重新连接，因为它们不会对已打开的连接再次认证。
     in_files:
       message: "{place}：{server:node} 要求密码，而 {sentinels:number} 个 Sentinel 没有这个密码"
       fix:
@@ -191,6 +204,7 @@ login-refused:
       cause: "它们的用户在那里不存在"
       fix:
         - 在主节点及其从节点上创建该用户。AUTH_PASS 是 Sentinel 的 auth-pass 配置中的密码。
+        - 之后让 Sentinel 重新连接，因为它们不会对已打开的连接再次认证。
     sentinels_unknown:
       fix:
         - 在 Sentinel 上查询主节点的名称。以下命令假定 Sentinel 使用默认端口。
@@ -612,6 +626,11 @@ two-groups:
     - "之后才能在 {server} 上恢复备份、删除它的 replicaof 配置，并重新启动这些服务器。让其他服务器指向 {server}，并\
       用 SENTINEL MONITOR 把 {name} 重新添加到它的 Sentinel。"
   cases:
+    not_yet:
+      message: "{server:node} 是 {name} 的主节点，而 {old_name} 的 Sentinel 仍把它列为 {old_master:node} 的从节点"
+      impact: 一旦这些 Sentinel 能够连接并通过认证，就会替换 {name} 的数据。
+      fix:
+        - 在 {old_master} 正常运行时，重置 {old_name} 的 Sentinel，使它们不再列出该服务器。
     reported:
       title: Sentinel 反复重新配置一个从节点
       message: "{node:node} 已 {count:number} 次让 {server:node} 跟随它的主节点，但都没有保持住"

@@ -64,3 +64,10 @@ tests:
       sentinel_replica: [{ node: "a:1", name: main, replica: "h:3" }, { node: "c:1", name: main, replica: "h:3" }]
       collection: [{ node: "a:1", status: timed_out }, { node: "c:1", status: ok }]
     expect: [{ old_nodes: "c:1" }]
+  - name: the old Sentinels can't authenticate to the former replica, so its data is intact
+    given:
+      sentinel_master:
+        - { node: "a:26379", name: main, master: "h:1" }
+        - { node: "a:26379", name: copy, master: "h:3", down: 0, role_reported: master }
+      sentinel_replica: [{ node: "a:26379", name: main, replica: "h:3", down: 1 }]
+    expect: [{ server: "h:3", case: not_yet }]

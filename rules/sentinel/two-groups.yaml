@@ -8,7 +8,8 @@ confirm: 2s
 sql: |
   SELECT r.replica AS server, r.name AS old_name, m.master AS old_master, b.name AS name, b.master AS master,
     MIN(r.node) AS old_node, MIN(b.node) AS node, REPLACE(GROUP_CONCAT(DISTINCT r.node), ',', ' ') AS old_nodes,
-    REPLACE(GROUP_CONCAT(DISTINCT b.node), ',', ' ') AS nodes
+    REPLACE(GROUP_CONCAT(DISTINCT b.node), ',', ' ') AS nodes,
+    IIF(MIN(r.down) = 1 AND MAX(b.down) = 0 AND MIN(b.role_reported = 'master'), 'not_yet', NULL) AS "case"
   FROM sentinel_replica AS r
   JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name AND m.master <> r.replica
     AND m.failover_state IS NOT 'reconf_slaves'
@@ -56,6 +57,20 @@ fix:
           Only then restore the backup on {server}, remove its replicaof line, and start the servers again. Point the
           other servers at {server}, and add the group "{name}" to its Sentinels again with SENTINEL MONITOR.
 cases:
+  not_yet:
+    message: >-
+      {server:node} is the master of the group "{name}", but the Sentinels of the group "{old_name}" still list it as a
+      replica of {old_master:node}
+    impact: "As soon as those Sentinels can connect and authenticate, they replace the data of the group \"{name}\"."
+    subjects: [server]
+    breaks: []
+    explains: [auth/logins-refused, sentinel/server-out-of-reach]
+    fix:
+      - advice:
+          - text: While {old_master} is up, reset the Sentinels of the group "{old_name}", so that they no longer list
+              the server.
+            on: old_nodes
+            run: SENTINEL RESET {old_name}
   replica:
     title: Two groups of Sentinels manage the same replica
     severity: error

@@ -152,7 +152,8 @@ struct Discovery {
             let steps = admit(sample)
             guard pendingQueries == 0 else { return steps }
             let elsewhere = isThorough ? searchElsewhere() : []
-            return steps + (elsewhere.isEmpty ? listenForUnlistedSentinels() : elsewhere)
+            // Only a query leads back here, so the search for Sentinels must not wait for a guess.
+            return steps + elsewhere + (pendingQueries == 0 ? listenForUnlistedSentinels() : [])
         case .guessed(let server, let listed):
             if mayBeMember(server) { guessedServers.append(server) }
             if let listed { return handle(.queried(listed)) }

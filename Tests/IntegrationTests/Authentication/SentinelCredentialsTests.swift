@@ -146,6 +146,27 @@ extension RealClusters {
             }
         }
 
+        @Test("a former replica that is the master of another group is not given the first group's password")
+        func reusedReplica() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { cluster in
+                let reused = cluster[1]
+                try reused.askAll([
+                    ["CONFIG", "SET", "requirepass", "other-secret"], ["CLIENT", "KILL", "TYPE", "normal"],
+                    ["REPLICAOF", "NO", "ONE"],
+                ])
+                for sentinel in cluster.sentinels {
+                    try sentinel.execute("SENTINEL", "MONITOR", "other", "127.0.0.1", "\(reused.port)", "2")
+                    try sentinel.execute("SENTINEL", "SET", "other", "auth-pass", "other-secret")
+                }
+                try await wait(for: "the Sentinels to mark the former replica as down") {
+                    cluster.sentinels.allSatisfy { $0.log.contains("+sdown slave") }
+                }
+                let report = try await scanWithoutHost(cluster)
+                #expect(report.serious.contains("sentinel/two-groups"), "\(report.overview)")
+                #expect(report.subjects(of: "sentinel/login-refused") == [])
+            }
+        }
+
         @Test("Sentinels that may not ask for votes are the cause of an outage", arguments: ServerExecutable.sample)
         func votesDenied(server: ServerExecutable) async throws {
             try await withUsers(server.path, omitting: "+\(Self.vote)") { cluster in

@@ -52,6 +52,14 @@ extension RealClusters {
                 let (run, report) = try await group.scan(from: [group.sentinels[0].name])
                 #expect(run.exit == 0, "\(report.overview)")
                 #expect(report.subjects(of: "auth/logins-refused") == [])
+
+                // Together with the old counters, a client that publishes resembles a rejected Sentinel.
+                let publisher = try await RepeatingClient(of: group[0], host: 9, pause: 0.05) { _ in
+                    [["AUTH", TestCluster.daemonPassword], ["PUBLISH", "news", "text"]]
+                }
+                defer { publisher.stop() }
+                let scan = try await group.doctor("scan", group[0].name)
+                #expect(scan.exit == 0 && scan.output.contains("5 of 5 nodes"), "\(scan.text)")
             }
         }
 

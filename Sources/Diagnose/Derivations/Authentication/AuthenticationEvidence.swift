@@ -13,8 +13,8 @@ struct AuthenticationEvidence: Sendable {
     private(set) var probes: [Pair: AuthenticationResult] = [:]
     /// The user of each Sentinel's open connection to a server.
     private(set) var sentinelUsers: [Pair: String] = [:]
-    /// The connections of Sentinels whose PINGs get only errors from a node that requires authentication.
-    private(set) var failing: Set<Pair> = []
+    /// The groups in which a Sentinel's PINGs get only errors from a node that requires authentication.
+    private var failingGroups: [Pair: Set<String>] = [:]
     /// The monitored servers that are known to accept the same passwords as at their start.
     private(set) var unchangedServers: Set<NodeName> = []
     /// By node, the users that have failed to authenticate in the last ten minutes.
@@ -37,7 +37,7 @@ struct AuthenticationEvidence: Sendable {
         for row in try db.rows("SELECT * FROM keyspace WHERE keys > 0") {
             usedDatabases[row["node"], default: []].insert(row["database"])
         }
-        failing = Set(try db.rows(Self.failingConnections).map(pair))
+        for row in try db.rows(Self.failingConnections) { failingGroups[pair(row), default: []].insert(row["name"]) }
         unchangedServers = try Set(sentinelUsers.keys.map(\.target)).filter {
             try !RuntimeChanges(of: $0, in: db).mayIncludePasswords
         }
@@ -52,6 +52,14 @@ struct AuthenticationEvidence: Sendable {
         }
     }
 
+    /// Whether a Sentinel's open connection gets only errors; it has a separate connection for each group.
+    ///
+    /// - Parameter group: the name of the monitored master; nil for any.
+    func isFailing(_ pair: Pair, in group: String?) -> Bool {
+        guard let groups = failingGroups[pair] else { return false }
+        return group.map(groups.contains) ?? true
+    }
+
     /// A Sentinel that was not queried is known only by its host.
     private static let sentinelClients = """
         SELECT coalesce(s.node, c.host) AS origin, c.node AS target, c.user
@@ -60,10 +68,11 @@ struct AuthenticationEvidence: Sendable {
         """
 
     private static let failingConnections = """
-        SELECT w.origin, w.target FROM (
-            SELECT node AS origin, master AS target FROM sentinel_master WHERE ok_reply_age_ms - reply_age_ms > 3000
-            UNION SELECT node, replica FROM sentinel_replica WHERE ok_reply_age_ms - reply_age_ms > 3000
-            UNION SELECT node, peer FROM sentinel_peer WHERE down AND replies_with_error IS NOT 0
+        SELECT w.origin, w.target, w.name FROM (
+            SELECT node AS origin, master AS target, name FROM sentinel_master
+            WHERE ok_reply_age_ms - reply_age_ms > 3000
+            UNION SELECT node, replica, name FROM sentinel_replica WHERE ok_reply_age_ms - reply_age_ms > 3000
+            UNION SELECT node, peer, name FROM sentinel_peer WHERE down AND replies_with_error IS NOT 0
         ) AS w
         JOIN node AS n ON n.node = w.target AND n.auth_required
             AND n.state IN ('answered', 'no_password', 'wrong_password')

@@ -112,7 +112,7 @@ package struct AuthenticationModel: Sendable {
             if !answer.missing.isEmpty { answer.result = .noPermission }
         }
         var fact = Self.fact(answer, about: link, in: isRunning ? .running : .saved)
-        fact.failing = isRunning && evidence.failing.contains(pair)
+        fact.failing = isRunning && evidence.isFailing(pair, in: link.group)
         return fact
     }
 
@@ -241,7 +241,7 @@ package struct AuthenticationModel: Sendable {
         let pair = Pair(origin: link.origin, target: link.target)
         let sentinel = credentials(of: link.origin, in: .running)
         let target = credentials(of: link.target, in: .running).access
-        let isFailing = evidence.failing.contains(pair)
+        let isFailing = evidence.isFailing(pair, in: link.group)
         let openUser = evidence.sentinelUsers[pair]
         switch predicted.result {
         case .accepted:
@@ -261,7 +261,8 @@ package struct AuthenticationModel: Sendable {
             )
             if open.result.isRefusal { return open }
             // A server with the same user as one that rejects the Sentinel would reject a new connection, too.
-            let rejecting = siblings(of: link).filter(evidence.failing.contains).first {
+            let failingSiblings = siblings(of: link).filter { evidence.isFailing($0, in: link.group) }
+            let rejecting = failingSiblings.first {
                 $0 == pair || target.treats(predicted.user, like: credentials(of: $0.target, in: .running).access)
             }
             guard let rejecting else { return predicted }
