@@ -98,7 +98,8 @@ cases:
       WHERE c.name = 'errorstat_NOAUTH' AND c.total >= 50 AND c.increase IS NOT NULL AND c.trend <> 'unmeasured'
         AND NOT EXISTS (SELECT 1 FROM rate AS r WHERE r.node = c.node AND r.window_ms >= 1000)
         AND EXISTS (SELECT 1 FROM command_stat AS s
-          WHERE s.node = c.node AND s.rejected >= 10 AND s.command NOT IN ('ping', 'info'))
+          WHERE s.node = c.node AND s.rejected >= 10
+            AND s.command NOT IN ('ping', 'info', 'replconf', 'psync', 'sync'))
     message: "{node:node} has rejected {total:plural(request)} with NOAUTH since its start"
     impact: "A client may still be unable to run commands."
   acl_log:

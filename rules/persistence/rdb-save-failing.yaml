@@ -6,7 +6,7 @@ replaces: [traffic/misconf]
 key: [node]
 subjects: [node]
 topics: [MISCONF, EXECABORT, ERR]
-optional: [config, server_status]
+optional: [config, log_event, server_status]
 sql: |
   WITH failing AS (
     SELECT p.node AS node, n.role AS role, p.changes_since_save AS changes, l.text AS text, n.version_num AS version,

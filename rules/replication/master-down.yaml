@@ -5,6 +5,7 @@ client_effect: writes_fail
 for: replication
 key: [node]
 subjects: { node: shard }
+optional: [replica_link, replication]
 sql: |
   SELECT m.node AS node, n.state AS state, n.detail AS detail, n.port AS port,
     CASE

@@ -5,6 +5,7 @@ for: replication
 key: [server]
 subjects: { server: node, master: shard }
 confirm: 2s
+optional: [acl_log]
 sql: |
   WITH refused AS (
     SELECT a.origin AS node, a.name AS name, a.target AS server, m.master AS master, a.user AS user,

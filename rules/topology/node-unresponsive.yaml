@@ -3,7 +3,7 @@ severity: error
 client_effect: requests_hang
 key: [node]
 subjects: { node: node, master: about, successor: shard }
-optional: [attached_replica]
+optional: [absent_member, attached_replica]
 sql: |
   SELECT n.node AS node, n.port AS port, m.role AS role, m.master AS master, m.slot_count AS slot_count,
     COALESCE(m.fail_votes, 0) AS fail_votes, COALESCE(m.observers, 0) AS observers,
