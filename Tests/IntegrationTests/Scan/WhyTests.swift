@@ -71,7 +71,7 @@ extension RealClusters {
             try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 0)) { group in
                 try group[0].execute("CONFIG", "SET", "maxmemory", "1")
                 let run = try await group.doctor("why", "memory full", group[0].name, "--for", "1s")
-                #expect(run.output.contains("ERROR config/wrong-unit"), "\(run.text)")
+                #expect(run.output.contains("CRITICAL config/wrong-unit"), "\(run.text)")
                 #expect(!run.output.contains(/(possible|\d\.) +A setting appears to use/), "\(run.text)")
             }
         }

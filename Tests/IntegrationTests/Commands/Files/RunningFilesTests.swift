@@ -33,7 +33,8 @@ extension RealClusters {
                 #expect(report.findings(of: "auth/password-not-persisted").count == 12)
                 #expect(report.subjects(of: "auth/acl-not-persisted") == [other.name])
                 #expect(report.subjects(of: "topology/nodes-conf-stale") == [lost.name], "\(run.text)")
-                #expect(report.serious == ["auth/acl-users-drift"])
+                // No client uses the new user, so the difference is only a warning.
+                #expect(report.serious == [] && !report.findings(of: "auth/acl-users-drift").isEmpty)
                 let bytes = try #require(FileManager.default.contents(atPath: snapshot))
                 #expect(bytes.range(of: Data(password.utf8)) == nil && !run.text.contains(password))
                 let offline = try ScanReport(try await cluster.doctor("scan", snapshot, "--format", "json"))
@@ -71,11 +72,7 @@ extension RealClusters {
                     try cluster.view(of: cluster.members[0] == replica ? cluster.members[1] : cluster.members[0])
                         .nodes.contains { $0.endpoint == replica.endpoint && $0.flags.contains(.fail) }
                 }
-                let line =
-                    "7:S 22 Nov 2026 21:28:36.404 # Bad file format reading the append only file: make a backup\n"
-                let log = "\(replica.path)/node.log"
-                let text = String(decoding: FileManager.default.contents(atPath: log) ?? Data(), as: UTF8.self)
-                try Data((text + line).utf8).write(to: URL(fileURLWithPath: log))
+                try replica.directory.write("not an RDB file", to: "dump.rdb")
 
                 let copies = cluster.directory.file("copies")
                 try FileManager.default.createDirectory(atPath: copies, withIntermediateDirectories: true)
@@ -98,8 +95,8 @@ extension RealClusters {
                 }
 
                 let (_, report) = try await cluster.scan(from: [cluster.directory.path, alive.name])
-                let corrupt = try #require(report.findings(of: "persistence/aof-corrupt").first)
-                #expect(corrupt.nodes == [replica.name] && report.findings(of: "topology/replica-node-down").count == 1)
+                #expect(report.subjects(of: "persistence/rdb-corrupt").contains(replica.name), "\(report.overview)")
+                #expect(report.findings(of: "topology/replica-node-down").count == 1)
             }
         }
 

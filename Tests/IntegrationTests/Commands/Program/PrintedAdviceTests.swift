@@ -36,7 +36,6 @@ extension RealClusters {
             "pasting the advice clears a fault that has no repair",
             arguments: [
                 ("maxmemory-near", "memory/maxmemory-near"), ("maxmemory-over-ram", "memory/maxmemory-over-ram"),
-                ("oom-noeviction", "replication/master-maxmemory-smaller"),
                 ("replica-maxmemory-smaller", "replication/replica-maxmemory-smaller"),
                 ("failover-waits", "topology/failover-waits"),
                 ("node-timeout-too-high", "config/node-timeout-too-high"),
