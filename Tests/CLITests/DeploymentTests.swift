@@ -398,7 +398,7 @@ import Testing
         "what only looks like a mistake is not reported",
         arguments: [
             ("master-copy-of-config-beside-node-folders", ["topology/node-identity-lost", "config/port-used-twice"]),
-            ("one-folder-separate-file-names", ["config/data-folder-shared"]),
+            ("one-folder-separate-file-names", ["topology/nodes-conf-shared"]),
             ("roles-set-by-another-service", ["replication/min-replicas-blocks-writes"]),
             ("file-that-nothing-starts", ["replication/min-replicas-blocks-writes"]),
             ("mounts-in-use", ["config/file-not-read", "persistence/no-volume"]),

@@ -49,7 +49,7 @@ explain: |
   manually, look at SLOWLOG GET (the third field, in microseconds), LATENCY LATEST, and "fail" in the logs of the other
   nodes at that time.
 breaks: [speed, bus]
-explains: [config/node-timeout-too-low, clients/lazyfree-off]
+explains: [config/node-timeout-too-low]
 evidence:
   - source: "{node:node} SLOWLOG GET, LATENCY LATEST"
     text: "{what} took {longest_ms} ms, {age_seconds:duration} ago; {times:plural(such stall)} in the last hour"

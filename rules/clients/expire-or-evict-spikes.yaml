@@ -30,7 +30,6 @@ explain: |
   eviction blocks all clients. To check manually, read LATENCY LATEST (with latency-monitor-threshold set),
   expire_cycle_cpu_milliseconds and expired_stale_perc in INFO stats.
 breaks: [speed]
-explains: [clients/lazyfree-off]
 evidence:
   - { source: "{node:node} LATENCY LATEST", text: "{what} {longest_ms} ms" }
   - { node: node, info: expire_cycle_cpu_milliseconds }

@@ -1,22 +1,3 @@
-ask-tryagain-storm:
-  title: 客户端在迁移中的槽的两个节点之间来回跳转
-  message: "{node:node} 每秒以 ASK 或 TRYAGAIN 应答 {per_second:number} 个请求（有 {open_slots:number} 个槽处于迁移状态）"
-  impact: 每个请求都多一次往返；在槽关闭之前 TRYAGAIN 会一直失败，因为一条命令的键分散在两个节点上。
-  words:
-    commands: { unnamed: 命令 }
-  explain: "槽在迁移时，它的键一部分在这边，一部分在那边。已经移走的键以 ASK 应答：这一次请去那边。涉及多个键而其中一些已移走的命令得到 TRYAGAIN。正常的 reshard 中，每个槽只持续片刻；如果持续几分钟，\
-    说明执行迁移的程序已经不在，槽仍处于打开状态，或者正在迁移一个巨大的键。手动查看：隔几秒两次执行 INFO errorstats，看 errorstat_ASK 和 errorstat_TRYAGAIN；\
-    CLUSTER NODES 在方括号中显示打开的槽。"
-  fix:
-    - 如果没有正在运行的 reshard，请完成中断的迁移。先查看修复计划。
-  cases:
-    stalled:
-      message: "{node:node} 在扫描期间以 TRYAGAIN 拒绝了 {count:number} 个请求，且槽 {slot} 处于迁移状态"
-      impact: 在迁移完成之前，键分散在两个节点上的命令都会失败。
-    capture:
-      message: "{node:node} 的一个槽处于半迁移状态已有 {seconds:duration}，\
-        因此使用多个键的 {commands} 以 TRYAGAIN 失败：{count:number} 次"
-      impact: 在槽迁移完成之前，这些命令会一直失败。
 big-key:
   title: 存在非常大的键
   message: "{node:node} 上有非常大的键：{what}，共 {keys:number} 个，最大的达到或超过 {size:number} {unit}"
@@ -322,22 +303,6 @@ idle-connection-leak:
   fix:
     - 让服务器关闭空闲达一小时的连接。
     - 修复 {client_host} 上应用的连接泄漏。
-latency-monitor-off:
-  title: 出现停顿，而延迟监控没有打开
-  message: "{node:node} 在过去一小时内有 {times:number} 次超过 100 毫秒的停顿，而它的延迟监控没有打开"
-  impact: 不由命令引起的停顿（fork、fsync、过期、淘汰）没有任何记录。
-  explain: 延迟监控记录耗时超过 latency-monitor-threshold 毫秒的事件及其类型，LATENCY DOCTOR 会解释它们。它默认关闭，几乎没有开销。
-  fix:
-    - 记录 100 毫秒以上的事件
-    - 写盘，使重启后仍然有效
-lazyfree-off:
-  title: 大键在主线程中释放
-  message: "{node:node} 释放内存时最长停顿 {longest_ms:number} 毫秒（{what}），这本可由另一个线程完成"
-  impact: 在拆除一个有数百万元素的键期间，没有任何人得到服务。
-  explain: "释放大键所需的时间与它的元素数量成正比。从 4.0 起可以由后台线程完成：UNLINK 和 FLUSHALL ASYNC 总是这样，DEL、过期、淘汰和覆盖只在 lazyfree-lazy-* 为 yes 时这样。\
-    Valkey 8 默认为 yes，Redis 默认为 no。"
-  fix:
-    - 让所有节点在后台释放这类键。
 library-fault:
   title: 连接着有已知缺陷的客户端库
   message: "{library} {what}（{bug}）：{connections:number} 个连接，例如从 {host} 到 {node:node}"

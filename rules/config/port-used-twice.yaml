@@ -40,7 +40,7 @@ explain: |
   already in use" and exits. With daemonize yes and no logfile the message is discarded: the shell shows success, and
   the node is missing from CLUSTER NODES. Copying a directory and forgetting to change the port is the usual cause. A
   file without a port directive uses port 6379.
-explains: [config/bus-port-collision, config/data-folder-shared]
+explains: [config/bus-port-collision, topology/nodes-conf-shared]
 evidence:
   - { source: "{place}", text: "port {port}" }
   - { source: "{own_place}", text: "sets a different port, which a later line overrides" }

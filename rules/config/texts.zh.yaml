@@ -77,31 +77,6 @@ daemonize-under-supervisor:
       impact: 容器以退出码 0 停止，服务器也随之停止。
       fix:
         - 在 {place} 处把 daemonize 设为 no。
-data-folder-shared:
-  title: 两个节点将使用同一个数据目录
-  message: "{file} 和 {other_file} 都把 {folder} 设为自己节点的目录"
-  impact: 两个节点配置了同一个集群配置文件（nodes.conf），因此无法同时运行。它们还可能互相覆盖 RDB 和 AOF 文件。
-  explain: "节点把 nodes.conf、RDB 和 AOF 放在自己的目录中：由 dir 指定，否则就是启动时所在的目录。两个节点要共用一个目\
-    录，以下名称必须全部不同：cluster-config-file、dbfilename、appendfilename，以及 7.0 起的 appenddirname；漏掉一个就\
-    会丢失数据。像教程那样每个节点用一个目录，就没有这种隐患。"
-  fix:
-    - "在 {other_file} 对应的服务器停止期间，为它指定单独的目录 NEW_DIRECTORY。只移动它自己写入的文件。\
-      共用的 nodes.conf 属于最后运行的那个节点。"
-keepalive-or-timeout-unsuited:
-  title: 失效的客户端连接不会被发现，或者仍在用的连接会被切断
-  message: "{node:node} 的 {name} 为 {value}：已消失的主机的连接会一直保留"
-  impact: 这些连接会一直堆到 maxclients。
-  explain: "tcp-keepalive 让内核不时探测空闲的连接；设为 0 时，如果客户端所在的主机断电，它的连接会永远保留，并计入 \
-    maxclients。默认值是 300 秒。timeout 会关闭空闲超过这一时间的客户端。小于一分钟的值会切断所有连接池中的备用连接：下\
-    一条命令失败，连接池重新连接，如此反复。默认值 0 表示从不切断。"
-  fix:
-    - 在 {node} 上把 {name} 设为 {wanted}
-    - 写盘，使 {node} 重启后仍然有效
-    - 恢复 {name} 的默认值。
-  cases:
-    timeout:
-      message: "{node:node} 的 {name} 为 {value}：空闲这么多秒的连接会被关闭，包括连接池中的"
-      impact: 连接池会失去空闲连接，这些连接上的下一条命令会失败。
 masterauth-missing-in-file:
   title: 配置文件中只有两个密码之一
   message: "{file} 设置了 {present}，但没有设置 {absent}"
@@ -254,16 +229,6 @@ relative-dir:
     nodes.conf “不见了”，节点生成新的 ID，旧的 ID 则作为幽灵节点留在集群中。使用绝对路径就不会有这种意外。"
   fix:
     - 使用绝对路径。请确认它就是存放该节点 nodes.conf 和数据文件的目录。
-replica-migration-ineffective:
-  title: 一个分片没有从节点，而其他分片也无法调一个过来
-  message: "{master:node} 没有从节点，{donor:node} 有 {replicas} 个，而从节点迁移被关闭或受限"
-  impact: 多余的从节点留在不需要它的地方，{master:node} 一旦失效，它的槽就会下线。
-  explain: "主节点失去最后一个从节点时，集群可以自动给它移来一个。条件是 cluster-allow-replica-migration 为 yes（6.2 \
-    起），并且让出从节点的主节点至少还保留 cluster-migration-barrier 个从节点。有人关闭了它，或者把 barrier 设得很高：\
-    移除节点期间这样做是对的，之后就不对了。从节点迁移只照顾曾经有过从节点的主节点；从未有过的，需要手动移动一个过去。"
-  fix:
-    - 把 {donor} 的一个多余从节点移给 {master}。该从节点的数据会在全量同步中被替换。
-    - 除非正在移除节点，否则应允许从节点自动迁移。
 running-differs-from-file:
   title: 节点运行时的设置与配置文件不同
   message: "{node:node} 运行时有 {settings:number} 项设置不在 {file} 中：{names}"

@@ -90,14 +90,6 @@ thp-enabled:
       fix:
         - 以 root 身份限制透明大页。要永久生效，请在内核命令行中加入 transparent_hugepage=madvise。
         - 逐个重启服务器（先重启从节点），使更改生效。
-too-many-nodes-per-host:
-  title: 一台主机上的服务器比 CPU 还多
-  message: "{machine} 上运行着 {nodes} 个服务器，只有 {cpus:number} 个 CPU"
-  impact: 负载高时服务器互相争抢时间，保存时最甚；一个服务器的停顿在其他节点看来就像故障。
-  explain: "服务器用一个 CPU 执行命令，保存时再用一个。如果服务器比 CPU 多，它们会互相等待，延迟增加，停顿可能达到节点\
-    超时。"
-  fix:
-    - 增加 CPU 或把部分服务器迁到其他主机，使每个服务器至少有一个 CPU。
 killed-for-memory:
   title: 内核因内存不足杀死了服务器
   message: "{machine} 的内核杀死了 {node:node}"

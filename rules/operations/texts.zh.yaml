@@ -32,19 +32,6 @@ known-cluster-bug-version:
   fix:
     - "规划滚动升级，目标为包含该修复的版本系列的最新补丁版本。把 NEW_VERSION 设为该版本，并在第一次重启之前备份每个\
       节点的 nodes.conf。"
-libc-malloc-or-32bit:
-  title: 没有使用 jemalloc 或者是 32 位的服务器存放着大量数据
-  message: "{node:node} {what}，存放着 {used_bytes:bytes}"
-  impact: libc 的分配器碎片更多，也没有主动碎片整理；32 位程序无法超过 3 GB。
-  words:
-    what:
-      bits_32: 是 32 位程序
-      libc: 使用 libc 的内存分配器
-  explain: "服务器是为 jemalloc 编写的：它会归还内存，报告碎片浪费了多少，并让服务器整理数据。用 MALLOC=libc 编译的版本\
-    （许多 Python 和 Alpine 软件包）没有这些功能。32 位程序只有 4 GB 地址空间，其中一部分属于系统。"
-  fix:
-    - 安装使用 jemalloc 的 64 位版本，例如 Debian 或 RHEL 的软件包。
-    - 逐个重启节点，从节点优先。每次重启前，先确认该节点可以停止。
 manual-slot-edit-in-history:
   title: 有人手动修改过槽或成员，而现在各节点并不一致
   message: "{nodes:number} 个节点上的集群配置被人用 {names} 手动修改过"

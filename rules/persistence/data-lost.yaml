@@ -70,8 +70,7 @@ explain: |
   have lost data.
   To check manually: DBSIZE on each master; flushall in INFO commandstats; uptime_in_seconds of the master and its
   replicas.
-explains: [clients/lazyfree-off, slots/data-unbalanced, replication/master-restart-wipes-replicas,
-  persistence/no-persistence-in-shard]
+explains: [slots/data-unbalanced, replication/master-restart-wipes-replicas, persistence/no-persistence-in-shard]
 evidence:
   - { source: "{node:node} INFO keyspace",
       text: "{keys:plural(key)}; about {expected:number} expected, based on the other masters" }
@@ -251,8 +250,7 @@ cases:
     subjects: { replica: from, node: to }
     optional: [copy, persistence]
     breaks: [full_sync]
-    explains: [traffic/server-gone, traffic/cache-refilled, replication/master-restart-wipes-replicas,
-      persistence/no-persistence-in-shard]
+    explains: [traffic/server-gone, replication/master-restart-wipes-replicas, persistence/no-persistence-in-shard]
     sql: |
       SELECT s.peer AS node, s.node AS replica, s.first_at AS at, s.first_frame AS frame, s.file AS file
       FROM sequence AS s

@@ -71,8 +71,8 @@ explain: |
   To check manually: run INFO commandstats twice on the source, and compare the calls of cmdstat_migrate. INFO
   errorstats on the target shows its errors.
 symptom_of: [migration]
-explains: [clients/ask-tryagain-storm]
-replaces: [slots/target-refuses-keys, slots/migrate-auth, slots/migrate-busykey, traffic/migration-fails]
+replaces: [slots/target-refuses-keys, slots/migrate-auth, slots/migrate-busykey, traffic/migration-fails,
+  clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}->-{peer_id}]" }
   - { source: "CLUSTER COUNTKEYSINSLOT {slots:slots}", text: "{keys_here} on {node}, {keys_there} on {peer}" }
@@ -104,7 +104,7 @@ cases:
     message: "The migration of {slot_count:number} slots ({slots:slots}) from {node:node} to {peer:node} has stalled"
     cause: "{reason}"
   login:
-    explains: [clients/ask-tryagain-storm, auth/logins-refused]
+    explains: [auth/logins-refused]
   older_target:
     message: "The migration of slot {slot} from {node:node} to {peer:node} has stalled"
     cause: "the target runs version {target_version}, which can't read the RDB format of version {source_version}"
@@ -138,7 +138,7 @@ cases:
     subjects: [source, target]
     symptom_of: []
     breaks: [migration]
-    explains: [auth/logins-refused, clients/commands-refused, memory/oom-noeviction, clients/ask-tryagain-storm]
+    explains: [auth/logins-refused, clients/commands-refused, memory/oom-noeviction]
     sql: |
       SELECT e.node AS source, t.node AS target, e.count AS count, e.first_frame AS first_frame,
         COALESCE(t.code, e.code) AS code,

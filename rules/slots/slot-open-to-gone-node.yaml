@@ -25,7 +25,6 @@ explain: |
   only there.
   To check manually: the end of the node's own line in CLUSTER NODES shows the slot in square brackets.
 symptom_of: [migration]
-explains: [clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "{direction} {slot}, other side {peer_id} ({peer})" }
   - { source: "CLUSTER COUNTKEYSINSLOT {slots:slots}", text: "{keys_here} on {node}" }

@@ -24,7 +24,7 @@ explain: |
   cluster_state stays ok and redis-cli --cluster check exits with code 0, so there is no other warning.
   To check manually: CLUSTER NODES lists no replica of this master (flag slave) without the fail flag.
 symptom_of: [redundancy]
-explains: [config/replica-migration-ineffective, replication/min-replicas-blocks-writes]
+explains: [replication/min-replicas-blocks-writes]
 evidence:
   - { source: "CLUSTER NODES", text: "{replicas:plural(replica)} of {master} known, none alive" }
   - { node: master, info: connected_slaves }

@@ -20,3 +20,14 @@ tests:
         - { client: 10.0.0.1, node: "h:2", command: RESTORE-ASKING, calls: 14 }
         - { client: 10.0.0.8, node: "h:5", command: MIGRATE, calls: 14 }
     expect: []
+  - name: seven seconds
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: MGET, code: TRYAGAIN, count: 14, seconds: 6.5, first_frame: 5 }
+    expect: [{ case: tryagain, node: "h:1", count: 14, clients: 1, seconds: 6, commands: MGET }]
+  - name: a short spell, another error
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: MGET, code: TRYAGAIN, count: 14, seconds: 4.5, first_frame: 5 }
+        - { client: 10.0.0.9, node: "h:1", command: MGET, code: CROSSSLOT, count: 14, seconds: 6.5, first_frame: 5 }
+    expect: []

@@ -18,12 +18,15 @@ sql: |
 message: "Clients received ASK for slot {slot} for {seconds:duration}, but the capture shows no keys being migrated from
   {node:node} to {target:node}"
 impact: "Requests for migrated keys need two extra round trips, and multi-key commands may fail with TRYAGAIN."
+words:
+  commands: { unnamed: unidentified commands }
 explain: |
   During a slot migration, the source node serves the keys that it still has and returns ASK for the rest. Keys are
   transferred with RESTORE-ASKING. If clients receive ASK for a long time and no key is transferred, the migration tool
   has exited early.
+replaces: [traffic/tryagain]
 symptom_of: [migration]
-explains: [clients/ask-tryagain-storm, traffic/ask-ignored]
+explains: [traffic/ask-ignored]
 evidence:
   - source: "{node:node}"
     text: "ASK for slot {slot} to {target}: {count:plural(time)} in {seconds:duration}, first in frame {first_frame}"
@@ -36,3 +39,25 @@ fix:
   - advice:
       - text: Preview the steps to finish the migration.
         rcdoctor: fix {node}
+cases:
+  tryagain:
+    key: [node]
+    subjects: [node]
+    client_effect: requests_fail
+    parameters:
+      tryagain_seconds: { default: 5, unit: s, meaning: how long TRYAGAIN errors are normal during a reshard }
+    sql: |
+      SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
+        CAST(MAX(e.seconds) AS INTEGER) AS seconds, MIN(e.first_frame) AS first_frame,
+        COALESCE(GROUP_CONCAT(DISTINCT NULLIF(e.command, '(unknown)')), 'unnamed') AS commands
+      FROM traffic_error AS e
+      WHERE e.code = 'TRYAGAIN'
+      GROUP BY e.node
+      HAVING MAX(e.seconds) >= :tryagain_seconds
+    message: >-
+      {node:node} rejected {count:plural(multi-key request)} ({commands}) with TRYAGAIN in {seconds:duration} because a
+      slot is only partly migrated
+    impact: "These commands fail until the slot migration finishes."
+    evidence:
+      - source: "{node:node}"
+        text: "{commands} returned -TRYAGAIN, {clients:plural(client)}: first in frame {first_frame}"

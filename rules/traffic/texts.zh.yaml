@@ -42,6 +42,8 @@ ask-ignored:
   fix:
     - 在 {client} 上使用支持 ASK 重定向的客户端库。在此之前，只在该客户端空闲时迁移槽。
 ask-stuck:
+  words:
+    commands: { unnamed: 命令 }
   title: "槽迁移似乎中途停止了"
   message: "客户端在 {seconds:duration} 内持续收到槽 {slot} 的 ASK，抓包中未见有键从 {node:node} 迁往 {target:node}"
   impact: 客户端为已迁走的键要多两次往返，多键命令可能以 TRYAGAIN 失败。
@@ -49,6 +51,11 @@ ask-stuck:
     迁移槽的工具提前退出了。"
   fix:
     - 查看完成迁移的计划。
+  cases:
+    tryagain:
+      message: "{node:node} 的一个槽处于半迁移状态已有 {seconds:duration}，\
+        因此使用多个键的 {commands} 以 TRYAGAIN 失败：{count:number} 次"
+      impact: 在槽迁移完成之前，这些命令会一直失败。
 auth-without-password:
   title: 客户端向没有设置密码的节点发送 AUTH
   message: "{client} 发送 AUTH 到 {node:node}，而它没有密码：{count:number} 次"
@@ -113,24 +120,6 @@ bus-versions-apart:
     无法从 3.2 滚动升级到 4.0：MEET 得不到应答，原来的成员也互相认为对方已失效。"
   fix:
     - 用新版本另建一个集群，并把数据迁移过去。3.x 无法滚动升级。
-cache-refilled:
-  title: 缓存中没有所请求的数据
-  message: "{client} 在 {node:node} 上的读取有 {percent}% 未命中（{reads:number} 次中的 {misses} 次）。该客户端发送了\
-    数量相近的 SET"
-  impact: "如果客户端从数据库获取缺失的值，每次未命中都会增加数据库的负载。"
-  explain: 键在再次被读取之前就已消失：maxmemory 对正在使用的数据来说太小，键被淘汰；键过期太快；或者键名中有每次都不同的内容。刚清空或刚启动的缓存在一段时间内也是这样。
-  fix:
-    - 检查键消失的原因。如果 evicted_keys 在增长，请调大 maxmemory；如果 expired_keys 在增长，请延长 TTL。
-busy-polling:
-  title: 客户端不停顿地反复询问有没有任务
-  message: "{client} 每秒向 {node:node} 发送 {per_second:number} 次 {command}，其中 {percent}% 什么也没取到：它在不停顿地轮询"
-  impact: 节点忙于没有内容的应答，留给其他客户端的时间更少。
-  explain: 循环查找任务的工作进程，或等待锁的程序，在无事可做时也让节点忙碌。阻塞到有数据为止的命令在此期间没有开销。
-  fix:
-    - 让 {client} 上的应用在两次尝试加锁之间等待一段时间。
-    - 让 {client} 上的应用在收到空应答后等待一段时间。
-    - 让 {client} 上的应用调用 {command} 时带上 BLOCK 选项。
-    - 让 {client} 上的应用改用阻塞命令 B{command}。
 client-gives-up:
   title: 客户端在命令得到应答之前就断开，然后重新请求
   message: "{client} 有 {times:number} 次在 {node:node} 应答 {command} 之前断开连接，很可能是因为超时"

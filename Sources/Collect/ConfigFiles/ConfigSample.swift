@@ -61,7 +61,6 @@ package struct ConfigSample: Sendable {
         let settings = ["cluster-enabled yes", "cluster-config-file \(ServerStart.quoted(path))"]
         start.options = (settings + ["port \(address?.port ?? 6379)"]).map { SourceText($0, at: place) }
         start.isComplete = false
-        start.deployment = "nodes.conf"
         self.init(start)
         assignedHost = address?.host
         isForeign = true
@@ -75,6 +74,9 @@ package struct ConfigSample: Sendable {
         // The default port is only a part of the name, and must not conflict with that of another excerpt.
         if assignedHost == nil, last("port") == nil { assignedHost = FilePath.name(of: directory) }
     }
+
+    /// Whether a nodes.conf is all that is known of the node.
+    var isOnlyNodesConf: Bool { start?.place.file == nodesFile }
 
     package var isReadable: Bool { lines.isReadable }
     var isComplete: Bool { lines.failure == nil && !lines.isPartial }

@@ -436,7 +436,8 @@ struct Deployments {
             }
         }
         guard areExamined else { return }
-        servers += paths(.nodesConf).map { ConfigSample(nodesConf: $0, disk: disk) }
+        let nodes = paths(.nodesConf).map { ConfigSample(nodesConf: $0, disk: disk) }
+        servers += Layout.deployments(of: nodes, named: "nodes.conf").joined()
         loose.aclFiles += paths(.acl).map { ACLFileSample(node: NodeName($0), file: $0, files: disk) }
         loose.dataFiles += paths(.rdb).map { DataFileSample(file: $0, isAOF: false, files: disk) }
         loose.dataFiles += paths(.aof).map { DataFileSample(file: $0, isAOF: true, files: disk) }

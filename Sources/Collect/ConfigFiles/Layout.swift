@@ -32,12 +32,26 @@ struct Layout {
         let used = Self.attaching(nodesConfs, to: configs.filter { !unused.contains($0.file) })
         let groups = areNamed ? [root: used] : Self.groups(used, root: root)
         for (key, group) in groups.sorted(by: { $0.key < $1.key }) {
-            var members = Self.assigningHosts(to: group)
-            let isRelated = members.contains { $0.clusterEnabled == true || $0.isSentinel || $0.master != nil }
-            // Standalone servers that can't run side by side are alternatives.
-            let areAlternatives = !isRelated && Set(members.map(\.node)).count < members.count
-            for index in members.indices { members[index].deployment = areAlternatives ? members[index].file : key }
-            servers += Self.separatingStandalone(in: members)
+            for var members in Self.deployments(of: Self.assigningHosts(to: group), named: key) {
+                let isRelated = members.contains { $0.clusterEnabled == true || $0.isSentinel || $0.master != nil }
+                // Standalone servers that can't run side by side are alternatives.
+                if !isRelated, Set(members.map(\.node)).count < members.count {
+                    for index in members.indices { members[index].deployment = members[index].file }
+                }
+                servers += Self.separatingStandalone(in: members)
+            }
+        }
+    }
+
+    /// Makes each set of connected servers a deployment; the largest one gets the given name.
+    static func deployments(of configs: [ConfigSample], named name: String) -> [[ConfigSample]] {
+        let sets = ConnectedServers.sets(in: configs).sorted { $0.count > $1.count }
+        return sets.enumerated().map { index, members in
+            members.map { config in
+                var config = config
+                config.deployment = index == 0 ? name : "\(name) (\(index + 1))"
+                return config
+            }
         }
     }
 

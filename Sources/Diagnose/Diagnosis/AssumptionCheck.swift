@@ -45,6 +45,23 @@ struct AssumptionCheck {
         }
     }
 
+    /// Removes the rows that describe the running state of stopped nodes, unless their rule is meant for files too.
+    func withoutRunningState(_ outcome: RuleOutcome) -> RuleOutcome {
+        guard isPredicted, !outcome.rows.isEmpty else { return outcome }
+        let rows = outcome.rows.filter { row in
+            let rule = outcome.rule.applying(row)
+            let isMeantForFiles = rule.isProvedByFiles != nil || row["assumption"]?.text != nil
+            return isMeantForFiles || !Self.readsRunningState(rule)
+        }
+        var outcome = outcome
+        outcome.status = rows.isEmpty ? .notEvaluated("needs running nodes") : .fired(rows)
+        return outcome
+    }
+
+    private static func readsRunningState(_ rule: Rule) -> Bool {
+        !SQLTokens(rule.statement).requiredTables.isDisjoint(with: runningStateTables)
+    }
+
     /// Returns the assumption of a finding as the first clause of its message; nil if there is none.
     func clause(for rule: Rule, row: ResultRow) -> String? {
         let named = servers(in: row)
@@ -63,7 +80,7 @@ struct AssumptionCheck {
         case .sameDirectory: return language.localized("Assumption: both servers run in the same working directory. ")
         case .separateHosts: return language.localized("Assumption: the servers run on different hosts. ")
         case .runningState:
-            return language.localized("Assumption: the roles and addresses at runtime match the files. ")
+            return language.localized("Assumption: the servers are started from these files. ")
         case .noOtherSentinels: return language.localized("Assumption: these files describe all Sentinels. ")
         case .paths:
             return language.localized("Assumption: the server finds the same files and directories as this scan. ")
@@ -97,7 +114,7 @@ struct AssumptionCheck {
                 declared == .sameCluster || countsNodes || !tables.isDisjoint(with: Self.comparisonTables)
             if named.count == 1, comparesWithAll, !isInMainCluster(named[0]) { return .sameCluster }
         }
-        let isProved = rule.isProvedByFiles ?? tables.isDisjoint(with: Self.runningStateTables)
+        let isProved = rule.isProvedByFiles ?? !Self.readsRunningState(rule)
         return isPredicted && !isProved ? .runningState : nil
     }
 

@@ -57,6 +57,7 @@ package struct Diagnosis: Sendable {
             let quoter = try EvidenceQuoter(db: db, labels: labels)
             let assumptions = try AssumptionCheck(db: db, isPredicted: quoter.isPredicted)
             for index in outcomes.indices {
+                outcomes[index] = assumptions.withoutRunningState(outcomes[index])
                 let outcome = outcomes[index]
                 do {
                     let own = try outcome.rows.map {

@@ -57,7 +57,9 @@ package struct Rule: Sendable, Hashable {
     package var warnsOfDataLoss = false
     /// The work that is refused while the rule has a finding.
     package var blocks: [BlockedWork] = []
-    /// Whether files alone prove its findings; nil if the tables that its query reads decide that.
+    /// Whether files alone prove its findings, or only predict them.
+    ///
+    /// If nil, files prove the findings of a query that reads no running state, and give no finding otherwise.
     package var isProvedByFiles: Bool?
     /// Ids of rules whose findings on the same subject are consequences of this one, whatever `breaks` says.
     package var explains: [String] = []

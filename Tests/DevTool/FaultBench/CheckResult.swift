@@ -43,7 +43,7 @@ struct CheckResult: Codable, Sendable {
     ]
     private static let open: Set<String> = [
         "slots/slot-half-open", "slots/slot-migration-interrupted", "slots/slot-open-to-gone-node",
-        "slots/slot-state-on-replica", "clients/ask-tryagain-storm",
+        "slots/slot-state-on-replica",
     ]
     private static let views: Set<String> = [
         "slots/slot-owner-dropped", "slots/slot-view-disagreement", "operations/manual-slot-edit-in-history",

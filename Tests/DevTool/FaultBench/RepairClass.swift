@@ -23,9 +23,9 @@ enum RepairClass: String, Codable, Sendable {
         "moved-question-mark", "nodes-conf-stale", "replication-user-noperm", "replication-user-latent",
         "repl-timeout-too-low", "acl-users-drift", "acl-not-persisted", "password-not-persisted",
         "node-timeout-drift", "node-timeout-too-low", "critical-config-drift", "coverage-drift",
-        "running-differs-from-file", "replica-migration-ineffective", "idle-clients-cut-off",
+        "running-differs-from-file",
         "no-persistence-in-shard", "master-restart-wipes-replicas", "script-cache-growth",
-        "clients-paused", "functions-drift", "slowlog-off", "latency-monitor-off", "full-sync-loop",
+        "clients-paused", "functions-drift", "slowlog-off", "full-sync-loop",
     ]
 
     private static let moving: Set<String> = [

@@ -159,7 +159,6 @@ overloaded:
     - clients/connection-churn
     - clients/slot-map-storm
     - traffic/noisy-client
-    - host/too-many-nodes-per-host
   check:
     - text: Compare the requests and CPU time of the masters.
       zh: 比较各主节点的请求量和 CPU 时间。

@@ -127,6 +127,7 @@ struct PlanReview {
             if step.action.rewritesFile {
                 let entries = stepsByNode[step.node, default: []].flatMap { $0.intendedEntries(given: findings) }
                 var rewrite = files.rewrite(by: step.action, on: step.node, changing: entries)
+                if mustKeepDeletedLines(step) { rewrite.adds = [] }
                 if let edits = files.objection(to: step.action, on: step.node, permitting: rewrite) {
                     guard !pendingEdits.contains(edits) else { continue }
                     pendingEdits.append(edits)
@@ -142,6 +143,14 @@ struct PlanReview {
             kept.append(step)
         }
         plan.steps = kept
+    }
+
+    /// Whether a rewrite undoes an earlier one, so that an entry which the file lacks now may have been deleted by hand.
+    ///
+    /// An indivisible undo only notes such entries, because a refusal would also leave the running values unchanged.
+    private func mustKeepDeletedLines(_ rewrite: RepairStep) -> Bool {
+        guard case .undo(let request)? = plan.maintenance else { return false }
+        return !request.isIndivisible && rewrite.parameters.mayHaveNothingToUndo != true
     }
 
     private var unreadFileWarning: String {

@@ -190,7 +190,10 @@ struct UndoPlanner {
         let hasChanges = steps.contains {
             $0.node == step.node && !$0.action.rewritesFile && $0.ordering.passwordStage == step.ordering.passwordStage
         }
-        guard hasChanges || isNeeded(step) else { return }
+        let isSaved =
+            files.hasReadFile(of: step.node, for: step.action)
+            && files.hasPersisted(entries, on: step.node, for: step.action)
+        guard hasChanges || isNeeded(step) && !isSaved else { return }
         var step = step
         step.parameters.fileRewrite = FileRewrite(changes: entries, wasRead: wasRead)
         steps.append(step)

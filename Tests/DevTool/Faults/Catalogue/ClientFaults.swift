@@ -52,13 +52,6 @@ enum ClientFaults {
             steps: [.set(.all, name: "slowlog-log-slower-than", to: "-1")]
         ),
         LabFault(
-            "latency-monitor-off",
-            rule: "clients/latency-monitor-off",
-            summary: "a master stalls while the latency monitor is disabled",
-            at: .other,
-            steps: [.sendRepeatedly(.other, count: 6, "EVAL", HeavyWork.script(milliseconds: 150), "0")]
-        ),
-        LabFault(
             "big-key",
             rule: "clients/big-key",
             summary: "one list has 600,000 elements (detection requires the key size statistics of Redis 8)",
@@ -146,16 +139,6 @@ enum ClientFaults {
             summary: "a function library is loaded on one master only (7.0+)",
             at: nil,
             steps: [.send(.other, "FUNCTION", "LOAD", libraryCode, undo: ["FUNCTION", "DELETE", "lab"])]
-        ),
-        LabFault(
-            "lazyfree-off",
-            rule: "clients/lazyfree-off",
-            summary: "a huge key was deleted synchronously, which blocked its master (4.0+)",
-            at: .master,
-            settles: 1,
-            steps: [.set(.all, name: "appendonly", to: "no"), .set(.all, name: "lazyfree-lazy-user-del", to: "no")]
-                + HeavyWork.hugeKey
-                + [.send(.master, "DEL", "{key}")]
         ),
         LabFault(
             "script-undeclared-key",

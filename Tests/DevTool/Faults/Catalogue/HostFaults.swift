@@ -83,14 +83,6 @@ enum HostFaults {
             settles: 3,
             steps: [.relocate([.all], at: "10.77.0.1", "protected-mode no")]
         ),
-        LabFault(
-            "too-many-nodes-per-host",
-            rule: "host/too-many-nodes-per-host",
-            summary: "a host runs more servers than it has CPUs (needs an extra address)",
-            at: .all,
-            settles: 3,
-            steps: [locked([.all], address: "10.77.0.1")]
-        ),
     ]
 
     private static func locked(_ places: [FaultTarget], address: String, _ more: String...) -> FaultStep {

@@ -28,19 +28,6 @@ enum LoadFaults {
             steps: [.load(.other, every: 0.02, rounds: 20, ["MSET", "one", "1", "two", "2"])]
         ),
         LabFault(
-            "ask-tryagain-storm",
-            rule: "clients/ask-tryagain-storm",
-            summary: "clients hit a half-migrated slot: every reply is ASK or TRYAGAIN",
-            at: .master,
-            settles: 5,
-            steps: [
-                .send(.master, "SET", "{tag}:1", "value"),
-                .send(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
-                .send(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
-                .load(.master, every: 0.02, rounds: 20, ["GET", "{tag}:gone"], ["MGET", "{tag}:1", "{tag}:2"]),
-            ]
-        ),
-        LabFault(
             "clusterdown-errors",
             rule: "clients/clusterdown-errors",
             summary: "a shard is down, and clients get CLUSTERDOWN for every key",

@@ -147,23 +147,5 @@ enum SecurityFaults {
                 ),
             ]
         ),
-        LabFault(
-            "replica-migration-ineffective",
-            rule: "config/replica-migration-ineffective",
-            summary: "a master's replica moved to another master, and cluster-migration-barrier prevents its return",
-            at: .master,
-            settles: 2,
-            steps: [
-                .set(.all, name: "cluster-migration-barrier", to: "10"),
-                .send(.replica, "CLUSTER", "REPLICATE", "{other.id}"),
-            ]
-        ),
-        LabFault(
-            "idle-clients-cut-off",
-            rule: "config/keepalive-or-timeout-unsuited",
-            summary: "a master closes connections that are idle for five seconds",
-            at: .other,
-            steps: [.set(.other, name: "timeout", to: "5")]
-        ),
     ]
 }

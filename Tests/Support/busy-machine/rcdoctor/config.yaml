@@ -11,7 +11,6 @@ ignore:
   - host/slow-clocksource
   - host/somaxconn-low
   - host/thp-enabled
-  - host/too-many-nodes-per-host
   - network/clock-skew
   - network/high-latency
   - topology/node-slow

@@ -291,6 +291,9 @@ struct ScriptReader {
             if tool.mayStartServer(source: source, disk: files.disk), project.spend(Self.stepsPerStart) {
                 starts.append(ServerStart(unknownAt: executable.place, files: files))
             }
+            if tool.reconfiguresServer {
+                for index in starts.indices { starts[index].isComplete = false }
+            }
             effects.apply(tool, in: scope, isCertain: uncertainty == nil)
         }
     }

@@ -18,6 +18,13 @@ struct ToolCommand {
     var name: String { FilePath.name(of: executable.text) }
     var isHarmless: Bool { Self.harmless.contains(name) || name == "command" && arguments.first == "-v" }
 
+    /// Whether this is a client that changes the settings, the users or the master of a running server.
+    var reconfiguresServer: Bool {
+        guard name.hasSuffix("-cli") else { return false }
+        let command = arguments.joined(separator: " ").lowercased()
+        return ["config set", "acl setuser", "replicaof", "slaveof", "sentinel set"].contains(where: command.mentions)
+    }
+
     /// Whether the tool may run a server, as `ssh`, `xargs` or `$REDIS` do.
     func mayStartServer(source: String, disk: FileTree) -> Bool {
         guard !isHarmless, !Self.fileTools.contains(name) else { return false }
