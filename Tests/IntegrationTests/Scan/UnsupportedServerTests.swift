@@ -43,5 +43,15 @@ extension RealClusters {
                 try await expectRefusal("\(node.endpoint)", exit: 69, message: "\(node.endpoint) is a proxy")
             }
         }
+
+        @Test("why names the proxy as the most likely cause of a closed connection")
+        func closedByProxy() async throws {
+            let directory = try TemporaryDirectory("proxy")
+            defer { directory.remove() }
+            try await ScriptedNode.with(.answer { $0 == ["PING"] ? .bytes("+PONG\r\n") : .close }) { node in
+                let run = try await directory.doctor(["why", "Connection closed by server.", "\(node.endpoint)"])
+                #expect(run.output.contains("1. A proxy such as twemproxy"), "\(run.text)")
+            }
+        }
     }
 }

@@ -447,6 +447,32 @@ proxy-protocol:
     - text: Remove send-proxy from the proxy, or turn off proxy protocol in the load balancer.
       zh: 从代理配置中去掉 send-proxy，或在负载均衡器中关闭 proxy protocol。
 
+proxy-rejects-command:
+  title:
+    en: A proxy such as twemproxy closes the connection when it receives a command that it does not support
+    zh: twemproxy 等代理收到不支持的命令时会关闭连接
+  suggested_by:
+    - sql: |
+        SELECT node FROM node WHERE state = 'unsupported' AND detail LIKE '%twemproxy%'
+      source: "connect to {node}"
+      text: the server replies to PING, but closes the connection on INFO
+  unlikely_if:
+    - sql: |
+        SELECT MIN(node) AS node
+        FROM client_route
+        WHERE source = 'seed' AND (:address IS NULL OR :node IS NOT NULL)
+        HAVING MIN(COALESCE(result = 'ok', 0))
+      source: "connect to {node}"
+      text: the server responds to commands
+  check:
+    - text: Look for "parsed unsupported command" in the log of twemproxy. Many libraries send HELLO and CLIENT SETINFO
+        when they connect. In redis-py, protocol=2, lib_name=None and lib_version=None turn off both commands.
+      zh: 在 twemproxy 的日志中查找“parsed unsupported command”。许多客户端库在连接时会发送 HELLO 和 CLIENT SETINFO。
+        在 redis-py 中，protocol=2、lib_name=None 和 lib_version=None 可以关闭这两个命令。
+  fix:
+    - text: Make the client use RESP2 and avoid the unsupported commands, or connect it directly to the servers.
+      zh: 让客户端使用 RESP2 并避免不支持的命令，或者直接连接服务器。
+
 wrong-port:
   title:
     en: A different service is listening on the port

@@ -27,6 +27,7 @@ candidates:
   - recent-restart
   - idle-dropped
   - wrong-port
+  - proxy-rejects-command
   - request-too-large
   - shared-connection
 settings: [timeout, tcp-keepalive]
