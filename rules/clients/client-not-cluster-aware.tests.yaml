@@ -25,11 +25,11 @@ tests:
         - { node: "h:1", name: errorstat_MOVED, total: 60000, trend: unmeasured, increase: 60000, per_second: 100 }
         - { node: "h:1", name: total_commands_processed, total: 90000, trend: unmeasured, increase: 90000 }
     expect: [{ node: "h:1", per_second: 100, period: average, severity: warning }]
-  - name: after a failover long ago, a few among many commands, another error
+  - name: after a failover long ago, a few redirects, another error
     given:
       counter:
         - { node: "h:1", name: errorstat_MOVED, total: 60000, trend: past, increase: 0, per_second: 0 }
-        - { node: "h:2", name: errorstat_MOVED, total: 60000, trend: growing, increase: 30, per_second: 15 }
+        - { node: "h:2", name: errorstat_MOVED, total: 60000, trend: growing, increase: 6, per_second: 3 }
         - { node: "h:2", name: total_commands_processed, total: 900000, trend: growing, increase: 90000 }
         - { node: "h:3", name: errorstat_ASK, total: 60000, trend: growing, increase: 200, per_second: 100 }
     expect: []
@@ -95,3 +95,16 @@ tests:
         - { client_host: b, server: "h:2", hole_bytes: 6000, desyncs: 9 }
         - { client_host: b, server: "h:1", hole_bytes: 6000, desyncs: 0 }
     expect: [{ case: capture, client: b }]
+  - name: one misconfigured client beside much healthy traffic
+    given:
+      counter:
+        - { node: "h:1", name: errorstat_MOVED, total: 900, trend: growing, increase: 90, per_second: 45 }
+        - { node: "h:1", name: total_commands_processed, total: 90000, trend: growing, increase: 7000 }
+    expect: [{ node: "h:1", per_second: 45, severity: warning }]
+  - name: the target of a half-open slot sends clients back, while an unrelated node has a real problem
+    given:
+      counter:
+        - { node: "h:2", name: errorstat_MOVED, total: 900, trend: growing, increase: 80, per_second: 40 }
+        - { node: "h:3", name: errorstat_MOVED, total: 900, trend: growing, increase: 80, per_second: 40 }
+      open_slot: [{ node: "h:1", slot: 3300, direction: migrating, peer: "h:2", partner_open: 0 }]
+    expect: [{ node: "h:3" }]

@@ -6,19 +6,21 @@ replaces: [traffic/moved-no-refresh, traffic/wrong-node]
 key: [node]
 subjects: [node]
 confirm: 2s
+optional: [open_slot]
 sql: |
   SELECT e.node AS node, e.total AS count, CAST(e.per_second AS INTEGER) AS per_second,
     IIF(n.role = 'replica', 'replica', 'master') AS how, IIF(e.trend = 'unmeasured', 'average', '') AS period,
-    IIF(e.trend = 'unmeasured', 'warning', NULL) AS severity
+    -- The server does not count redirected requests in total_commands_processed.
+    IIF(e.trend = 'unmeasured' OR e.increase * 20 <= c.increase, 'warning', NULL) AS severity
   FROM counter AS e
   LEFT JOIN node AS n ON n.node = e.node
   LEFT JOIN counter AS c ON c.node = e.node AND c.name = 'total_commands_processed'
-  -- The server does not count redirected requests in total_commands_processed.
-  WHERE e.name = 'errorstat_MOVED' AND e.per_second > 5 AND e.increase * 20 > COALESCE(c.increase, 0)
-message: "{node:node} redirects {per_second:plural(request)} per second{period} with MOVED because clients {how}"
-impact: >-
-  Each redirected request needs two round trips and a new connection. The request fails if the client does not handle
-  MOVED.
+  WHERE e.name = 'errorstat_MOVED' AND e.per_second > 5
+    -- Both ends of a slot migration also redirect clients that work correctly.
+    AND NOT EXISTS (SELECT 1 FROM open_slot AS o WHERE o.direction = 'migrating' AND e.node IN (o.node, o.peer))
+message: >-
+  {node:node} redirects {per_second:plural(request)} per second{period} with MOVED, probably because clients {how}
+impact: Each redirected request needs an extra round trip, or fails if the client does not handle MOVED.
 words:
   period: { average: " on average since startup" }
   how: { replica: "use this replica without READONLY or treat it as a master", master: ignore the slot map }

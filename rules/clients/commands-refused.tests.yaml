@@ -209,3 +209,19 @@ tests:
         - { client: c, node: "h:2", command: CONFIG GET, code: ERR, count: 20, optional: 1 }
       traffic_command: [{ client: c, node: "h:2", command: CONFIG GET, calls: 20 }]
     expect: []
+  - name: an unknown command, while consumers try to create a group that exists
+    given:
+      error_stat: [{ node: "h:1", error: ERR, count: 60 }, { node: "h:1", error: BUSYGROUP, count: 90 }]
+      rate:
+        - { node: "h:1", name: errorstat_ERR, difference: 40, window_ms: 2040 }
+        - { node: "h:1", name: errorstat_BUSYGROUP, difference: 60, window_ms: 2040 }
+        - { node: "h:1", name: "cmdfailed_xgroup|create", difference: 60, window_ms: 2040 }
+    expect: [{ error: ERR, command: null, meaning: err }]
+  - name: Redis 6.2 counts a script's write to a replica as ERR
+    given:
+      node: [{ node: "h:1", role: replica }]
+      error_stat: [{ node: "h:1", error: ERR, count: 594 }]
+      rate:
+        - { node: "h:1", name: errorstat_ERR, difference: 40, window_ms: 2040 }
+        - { node: "h:1", name: cmdfailed_eval, difference: 40, window_ms: 2040 }
+    expect: [{ command: eval, meaning: script_on_replica }]

@@ -45,7 +45,8 @@ tables:
       - [1, "bg*", null, null, no_save]
       - [1, "wait*", null, replica, replica]
       - [2, waitaof, null, null, no_aof]
-      - [1, "eval*", null, null, script_fails]
+      - [1, "eval*", null, replica, script_on_replica]
+      - [2, "eval*", null, null, script_fails]
       - [3, "*", 0, null, rejected]
       - [4, "*incr*", null, null, no_number]
       - [4, "decr*", null, null, no_number]
@@ -102,6 +103,10 @@ sql: |
   LEFT JOIN node AS n ON n.node = r.node
   LEFT JOIN failing AS f ON f.node = r.node AND f.command = (
     SELECT c.command FROM failing AS c WHERE c.node = r.node AND NOT c.monitors
+      -- XGROUP CREATE and EVALSHA routinely fail with their own error codes.
+      AND NOT EXISTS (SELECT 1 FROM rate AS o WHERE o.node = r.node AND o.difference * 2 >= c.times
+        AND (c.command GLOB 'xgroup*' AND o.name = 'errorstat_BUSYGROUP'
+          OR c.command GLOB 'evalsha*' AND o.name = 'errorstat_NOSCRIPT'))
       AND (c.times * 2 >= r.difference OR k.error = 'ERR' AND c.times >= 3 AND c.command LIKE 'cluster|%')
       AND (c.ran OR NOT k.ran OR c.times > 2 * (SELECT TOTAL(o.difference) FROM rate AS o
         WHERE o.node = r.node AND o.name GLOB 'errorstat_*' AND o.name <> r.name))
@@ -141,10 +146,11 @@ words:
     replica: the command can't be used on a replica
     no_aof: the command requires appendonly yes
     script_fails: a script fails
+    script_on_replica: a script fails, possibly because it writes to this replica
     rejected: >-
       the command has the wrong number of arguments for this server version, or is not allowed on that connection
     no_number: the value is not a plain number, often because another client serializes it
-    arguments: the arguments are probably invalid for the command or the stored value
+    arguments: the arguments are probably invalid, or the key is missing or holds an unsuitable value
     lacks_commands: >-
       the node supports fewer commands than other nodes, because it runs an older version or lacks a module
   lead_up:

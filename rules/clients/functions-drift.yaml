@@ -1,5 +1,5 @@
 title: A function library is missing or different on some masters
-severity: error
+severity: warning
 fix_kind: choice
 applies: ">=7.0"
 for: cluster
@@ -37,7 +37,7 @@ sql: |
   WHERE c.node IS NULL OR c.code_no <> u.code_no
   GROUP BY u.name
 message: The function library "{library}" {how}
-impact: "FCALL works for some keys and fails for others, depending on the slot."
+impact: "If clients call these functions, FCALL fails or behaves differently for the keys of some masters."
 words:
   how:
     missing: "is loaded on {holder:node} but missing on {node:node} ({lacking:plural(master)} affected)"

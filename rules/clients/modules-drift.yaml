@@ -1,5 +1,5 @@
 title: A module is missing or has a different version on some nodes
-severity: error
+severity: warning
 blocks: [promotion]
 applies: ">=4.0"
 key: [module]
@@ -36,8 +36,8 @@ sql: |
   GROUP BY u.name
 message: The module "{module}" {how}
 impact: >-
-  The module's commands fail on some nodes. A node without the module exits if an RDB file or full sync contains the
-  module's data types.
+  A node without the module rejects its commands, and can't load an RDB file or full sync that contains its data types.
+  Different versions may support different commands and formats.
 words:
   how:
     missing: "is loaded on {holders} of {nodes} nodes but missing on {node:node}"
@@ -59,8 +59,8 @@ references:
 fix:
   - advice:
       - text: >-
-          On each affected node, install the same version of "{module}" as on {holder}. Then add this line to the config
-          file. Replace MODULE_PATH with the path of the module file.
+          On each affected node, install the same version of "{module}" as on {holder}. Then put this line in the config
+          file, in place of any line that already loads the module. MODULE_PATH is the path of the module file.
         config: loadmodule {MODULE_PATH}
       - text: Check that each affected node can be stopped, then restart it. Restart one node at a time, replicas first.
         rcdoctor: ok-to-stop {holder} {node}

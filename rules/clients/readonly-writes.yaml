@@ -16,8 +16,8 @@ words:
 explain: |
   After a failover the old master rejoins as a replica. Clients that are configured with its address, instead of
   querying a Sentinel or using a DNS name that points to the current master, keep writing to it and get READONLY. In a
-  cluster a replica returns MOVED instead, except on a connection that sent READONLY, where it rejects writes in scripts
-  and transactions. To check manually, watch errorstat_READONLY in INFO errorstats. ROLE shows the current master.
+  cluster a replica returns MOVED instead, except for writes in some scripts. Before 7.0, the server counts errors in
+  scripts as ERR. To check manually, watch errorstat_READONLY in INFO errorstats. ROLE shows the current master.
 symptom_of: [routing]
 falsepositives:
   - "A few errors during a failover."

@@ -2,7 +2,7 @@ title: Clients are disconnected because their requests are too large
 severity: error
 client_effect: disconnected
 blocks: [promotion]
-applies: ">=7.2"
+applies: ">=7.4"
 key: [node]
 subjects: [node]
 topics: [client-query-buffer-limit]

@@ -120,3 +120,11 @@ tests:
         - { client: r, node: "h:1", code: NOPERM, command: GET, denied: unknown, count: 2 }
       traffic_login: [{ client: a, is_replica: 0 }, { client: r, is_replica: 1 }]
     expect: [{ client: a, grant: null }, { client: r, count: 2, grant: null }]
+  - name: only commands that many libraries and exporters can do without are denied
+    given:
+      node: [{ node: "h:1", role: master }]
+      acl_log:
+        - { node: "h:1", reason: command, object: "client|setname", user: app, count: 95, age_seconds: 0 }
+        - { node: "h:1", reason: command, object: "config|get", user: web, count: 95, age_seconds: 0 }
+        - { node: "h:1", reason: command, object: set, user: web, count: 30, age_seconds: 0 }
+    expect: [{ user: app, severity: warning }, { user: web, severity: null }]

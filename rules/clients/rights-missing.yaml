@@ -19,6 +19,7 @@ sql: |
   WITH refused AS (
     SELECT l.node AS node, l.user AS user, l.reason AS reason, SUM(l.count) AS refusals,
       MIN(l.client_host) AS client_host, MIN(l.age_seconds) AS age_seconds,
+      MIN(REPLACE(UPPER(l.object), '|', ' ') IN (SELECT p.command FROM preliminary AS p)) AS tolerable,
       -- Prefix each command with its number of denials, so that MAX picks the most frequently denied command.
       SUBSTR(MAX(PRINTF('%020d', l.count) || l.object), 21) AS command
     FROM acl_log AS l
@@ -42,12 +43,13 @@ sql: |
   )
   SELECT r.node AS node, r.user AS user, r.reason AS reason, r.refusals AS refusals, r.command AS command,
     r.client_host AS client_host, CAST(r.age_seconds AS INTEGER) AS age_seconds,
-    IIF(q.node IS NULL, NULL, 'warning') AS severity, is_dangerous(r.command) AS dangerous,
+    IIF(q.node IS NOT NULL OR r.reason = 'command' AND r.tolerable, 'warning', NULL) AS severity,
+    is_dangerous(r.command) AS dangerous,
     CASE r.reason WHEN 'channel' THEN 'channels' WHEN 'key' THEN 'keys' ELSE 'commands' END AS what
   FROM refused AS r
   LEFT JOIN past_failure AS q ON (q.node, q.name, q.client) = (r.node, r.reason, r.user)
 message: "{node:node} denied {refusals:number} requests from user \"{user}\" (last denied {age_seconds:duration} ago)"
-cause: "the user's ACL rules do not allow the requested {what}"
+cause: "the user's ACL rules did not allow the requested {what}"
 impact: >-
   The requests fail with NOPERM.{#cluster} A cluster client can't start without permission to run CLUSTER
   SLOTS.{/cluster}

@@ -9,15 +9,18 @@ subjects: [node]
 confirm: 2s
 sql: |
   SELECT e.node AS node, e.count AS count, CAST(r.difference AS INTEGER) AS now, r.window_ms AS window_ms,
-    IIF(CAST(i.value AS INTEGER) > 0, 'evicted', '') AS why
+    -- A client that handles NOSCRIPT adds one script to the cache for each error.
+    IIF(TOTAL(i.value) * 2 >= e.count, 'warning', NULL) AS severity,
+    IIF(TOTAL(i.value) * 2 >= e.count, 'many', '') AS why
   FROM rate AS r
   JOIN error_stat AS e ON e.node = r.node AND e.error = 'NOSCRIPT'
-  LEFT JOIN info AS i ON i.node = r.node AND i.field = 'evicted_scripts'
-  WHERE r.name = 'errorstat_NOSCRIPT' AND r.difference >= 2
+  LEFT JOIN info AS i ON i.node = r.node AND i.field IN ('number_of_cached_scripts', 'evicted_scripts')
+  WHERE r.name = 'errorstat_NOSCRIPT' AND r.difference >= IIF(e.count < 20, 2, 1)
+  GROUP BY e.node
 message: "{node:node} keeps rejecting EVALSHA with NOSCRIPT ({count:plural(error)} since startup){why}"
-impact: "These calls keep failing until the script is loaded on the node."
+impact: "Each of these calls fails, unless the client then loads the script and retries."
 words:
-  why: { evicted: ". The node evicts scripts because clients send more than 500 different scripts with EVAL" }
+  why: { many: ". Clients have loaded about as many scripts or more, so they may be recovering from each error" }
 explain: |
   EVALSHA calls a script by its hash, which the server must have in its cache. Each node has its own cache. The cache is
   empty after a restart, and a replica that becomes master has only the scripts that it was sent. A client must handle
@@ -31,6 +34,8 @@ references:
   - "https://redis.io/docs/latest/develop/programmability/eval-intro/"
 fix:
   - advice:
+      - text: If the application generates scripts, make it reuse one script and pass the values as arguments.
+        if: why = many
       - text: For each of the application's scripts, set SCRIPT_SOURCE to its exact source and load it.
         run: SCRIPT LOAD {SCRIPT_SOURCE}
       - text: Make the client fall back to EVAL after NOSCRIPT, or use functions (7.0 and later), which survive restarts
@@ -45,7 +50,7 @@ cases:
         unit: refusals
         meaning: minimum number of errors; a few are normal after a restart or failover
     sql: |
-      SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame
+      SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame, '' AS why
       FROM traffic_error AS e
       WHERE e.code = 'NOSCRIPT'
         AND NOT EXISTS (

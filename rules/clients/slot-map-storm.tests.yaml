@@ -41,3 +41,7 @@ tests:
         - { client: 10.0.0.9, node: "h:1", commands: 9000, map_reads: 200 }
         - { client: 10.0.0.8, node: "h:1", commands: 9, map_reads: 9 }
     expect: []
+  - name: the short measurement of a first scan
+    given:
+      counter: [{ node: "h:1", name: slot_map_requests, total: 110, trend: growing, increase: 10, per_second: 93.7 }]
+    expect: [{ node: "h:1", per_second: 93 }]

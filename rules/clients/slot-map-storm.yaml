@@ -20,8 +20,8 @@ sql: |
     k.clients AS clients, k.host AS host, k.library AS library, IIF(a.trend = 'unmeasured', 'average', '') AS period
   FROM counter AS a
   LEFT JOIN asking AS k ON k.node = a.node
-  -- rcdoctor itself requests the slot map a few times.
-  WHERE a.name = 'slot_map_requests' AND (a.increase >= 20 AND a.per_second > :rate OR k.clients >= :clients)
+  -- rcdoctor itself requests the slot map a few times, and a first scan measures for only about 100 ms.
+  WHERE a.name = 'slot_map_requests' AND (a.increase >= 5 AND a.per_second > :rate OR k.clients >= :clients)
 message: "{node:node} has received {calls:number} requests for the slot map ({per_second} per second{period})"
 words:
   period: { average: " on average since startup" }

@@ -16,8 +16,8 @@ big-key:
     measured: { message: "{node:node} 上有一个非常大的键：一个 {kind} 占 {bytes:bytes}" }
 client-not-cluster-aware:
   title: 客户端一再访问错误的节点
-  message: "{node:node} 的客户端{how}：它每秒用 MOVED 重定向 {per_second:number} 个请求{period}"
-  impact: 每个这样的请求都需要两次往返和一个新连接；如果客户端根本不懂 MOVED，请求就会失败。
+  message: "{node:node} 每秒用 MOVED 重定向 {per_second:number} 个请求{period}，很可能是因为客户端{how}"
+  impact: 每个这样的请求都需要多一次往返；如果客户端根本不懂 MOVED，请求就会失败。
   words:
     period: { average: （启动以来的平均值） }
     how: { replica: "没有发送 READONLY 就使用这个从节点，或把它当成了主节点", master: 不理会槽映射 }
@@ -109,9 +109,10 @@ commands-refused:
       replica: 它是从节点
       no_aof: 这个命令需要 appendonly yes
       script_fails: 脚本执行失败
+      script_on_replica: 脚本执行失败，可能是因为它向这个从节点写入
       rejected: 它在执行前就被拒绝：该连接上不允许此命令，或者参数个数不对，例如选项比服务器新
       no_number: 值不是纯数字，常见原因是另一个客户端把它序列化了
-      arguments: 通常是参数与命令或值不符
+      arguments: 很可能是参数有误，或者键不存在、值不合适
       lacks_commands: 它缺少其他节点有的命令：版本较旧，或缺少模块
     lead_up:
       written: "；就在此前，{writer} 发送了 {write}"
@@ -268,7 +269,7 @@ fd-limit-too-low:
 functions-drift:
   title: 函数库在各主节点上不一致
   message: "函数库“{library}”{how}"
-  impact: FCALL 对某些键成功，对另一些键失败，取决于槽。
+  impact: 如果客户端调用这些函数，FCALL 对部分主节点上的键会失败或行为不同。
   words:
     how:
       missing: "已在 {holder:node} 上加载，但在 {node:node} 上缺失（影响 {lacking:number} 个主节点）"
@@ -351,7 +352,7 @@ maxclients-reached:
 modules-drift:
   title: 模块没有在所有节点上加载，或版本不同
   message: "模块“{module}”{how}"
-  impact: 它的命令在某些节点上失败；没有该模块的节点无法加载含有其数据类型的 RDB 或全量同步，会自行退出。
+  impact: 没有该模块的节点会拒绝它的命令，也无法加载含有其数据类型的 RDB 或全量同步。不同版本支持的命令和格式可能不同。
   words:
     how:
       missing: "已在 {nodes} 个节点中的 {holders} 个上加载，但在 {node:node} 上缺失"
@@ -360,7 +361,7 @@ modules-drift:
   explain: "模块增加命令和数据类型。从节点如果没有主节点的模块，就读不懂收到的数据；主节点如果没有，就会拒绝它的槽上的命令。故障转移或 reshard 之后，键会落到无法理解它们的地方。手动查看：\
     在每个节点上执行 MODULE LIST。"
   fix:
-    - 在每个不一致的节点上安装与 {holder} 相同的 {module} 模块，并写入配置文件。MODULE_PATH 是模块文件的路径。
+    - 在每个不一致的节点上安装与 {holder} 相同的 {module} 模块，并写入配置文件，替换已有的加载该模块的行。MODULE_PATH 是模块文件的路径。
     - 逐个重启这些节点，从节点优先。每次重启前先确认该节点可以停止。
 monitor-attached:
   title: 有人用 MONITOR 监视节点的每条命令
@@ -377,7 +378,7 @@ readonly-writes:
     how: { stale: 它们把它当作主节点, reverted: "有人手动把它变成主节点，而 Sentinel 撤销了这一改变" }
     why: { demoted: "。此前的写入是成功的，节点可能已被降级，而客户端仍在使用旧连接或旧的槽映射" }
   explain: "故障转移之后，旧的主节点回来时是从节点。如果客户端的设置中写死了它的地址，而不是向 Sentinel 查询，也不使用跟随主节点的域名，就会继续向它写入，并得到 READONLY。在集群中，\
-    从节点改以 MOVED 应答；只有在发送过 READONLY 的连接上，脚本和事务中的写入才会以 READONLY 被拒绝。手动查看：INFO errorstats 中的 errorstat_READONLY 不断增加；\
+    从节点改以 MOVED 应答；只有部分脚本中的写入例外。7.0 之前，脚本中的错误计为 ERR。手动查看：INFO errorstats 中的 errorstat_READONLY 不断增加；\
     ROLE 说明谁是主节点。"
   cases:
     cluster:
@@ -470,12 +471,13 @@ script-busy:
 script-not-loaded:
   title: 客户端调用节点上没有的脚本
   message: "{node:node} 对 EVALSHA 应答 NOSCRIPT：启动以来 {count:number} 次{why}"
-  impact: 在有人把脚本加载到那里之前，这些调用每次都会失败。
+  impact: 除非客户端随后加载脚本并重试，否则这些调用都会失败。
   words:
-    why: { evicted: "；它在淘汰脚本，因为客户端用 EVAL 发送了超过 500 个不同的脚本" }
+    why: { many: "。客户端加载的脚本数与此相当或更多，因此可能每次出错后都已恢复" }
   explain: "EVALSHA 用哈希调用脚本，服务器的缓存中必须有它。缓存属于节点：重启后为空，成为主节点的从节点只有发给过它的脚本。客户端应当在收到 NOSCRIPT 时使用 EVAL 或 SCRIPT LOAD；\
     只在启动时加载一次脚本的客户端，会从下一次故障转移开始出错。手动查看：INFO errorstats 中的 errorstat_NOSCRIPT 不断增加。"
   fix:
+    - 如果应用动态生成脚本，请改为复用同一个脚本，并通过参数传值。
     - 加载应用的每个脚本，SCRIPT_SOURCE 必须与脚本源码完全一致。
     - 让客户端在收到 NOSCRIPT 后改用 EVAL，或改用函数（7.0 及以上），函数在重启和故障转移后仍然保留。
   cases:
@@ -602,9 +604,10 @@ wait-for-missing-replicas:
   message: "{node:node} 的 {clients:number} 个客户端卡在 WAIT 中，最长 {seconds:duration}；它有 {replicas:number} 个从节点"
   impact: 每个客户端都占住自己的连接，超时为 0 时永远如此。
   explain: "WAIT 会阻塞客户端，直到指定数量的从节点收到它的写入，或者超时。如果要求的从节点多于已连接的，就只有超时能结束它，而 0 表示没有超时。这常常在从节点故障时出现，\
-    或者在为两个从节点编写的代码遇到只有一个从节点的集群时出现。超时后 WAIT 返回从节点的数量而不是错误，所以应用常常察觉不到。手动查看：CLIENT LIST 显示 cmd=wait 和标志 b。"
+    或者在为两个从节点编写的代码遇到只有一个从节点的集群时出现。超时后 WAIT 返回从节点的数量而不是错误，所以应用常常察觉不到。\
+    只要还有从节点连接着，短于三秒的超时就只能通过抓包发现。手动查看：CLIENT LIST 显示 cmd=wait 和标志 b。"
   fix:
-    - 恢复缺失的从节点。让应用调用 WAIT 时设置超时，要求的从节点数不超过实际数量，并检查返回值。
+    - 恢复缺失的从节点。让应用调用 WAIT 时设置超时，要求的从节点数不超过实际数量，并检查返回值。WAITAOF 只统计设置了 appendonly yes 的从节点。
     - 解除等待最久的客户端的阻塞。它的 WAIT 会像超时一样返回。
   cases:
     capture:

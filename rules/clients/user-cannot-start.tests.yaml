@@ -15,3 +15,8 @@ tests:
     given:
       user_permission: [{ node: "h:1", user: app, command: "cluster|slots", allowed: 1 }]
     expect: []
+  - name: redis-py does not send COMMAND to a standalone server
+    given:
+      user_permission: [{ node: "h:1", user: app, command: command, allowed: 0, library: redis-py }]
+      node: [{ node: "h:1", cluster_enabled: 0 }]
+    expect: []

@@ -11,7 +11,9 @@ sql: |
     GROUP_CONCAT(DISTINCT IIF(is_dangerous(p.command), NULL, '+' || p.command)) AS grant,
     IIF(p.library IS NULL, 'unnamed', 'named') AS needs
   FROM user_permission AS p
-  WHERE p.allowed = 0
+  LEFT JOIN node AS n ON n.node = p.node
+  -- Only cluster clients need COMMAND, which tells them where the keys of a request are.
+  WHERE p.allowed = 0 AND (p.command <> 'command' OR n.cluster_enabled IS NOT 0)
   GROUP BY p.user
 message: "User \"{user}\" lacks permission to run {commands} on {nodes:plural(node)}. {needs}"
 impact: "The client fails at startup, often with an error that does not mention permissions."

@@ -25,3 +25,8 @@ tests:
         - { node: "h:2", command: wait, flags: "N", idle_seconds: 90 }
       replication: [{ node: "h:1", replicas: 2 }, { node: "h:2", replicas: 0 }]
     expect: [{ clients: 1, replicas: 0 }]
+  - name: WAIT with a short timeout after the only replica has failed
+    given:
+      client: [{ node: "h:1", command: wait, flags: b, idle_seconds: 0 }]
+      replication: [{ node: "h:1", replicas: 0 }]
+    expect: [{ clients: 1, replicas: 0 }]

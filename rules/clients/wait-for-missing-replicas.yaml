@@ -10,7 +10,8 @@ sql: |
     c.client_id AS client_id
   FROM client AS c
   LEFT JOIN replication AS r ON r.node = c.node
-  WHERE c.command IN ('wait', 'waitaof') AND c.flags GLOB '*b*' AND c.idle_seconds >= 3
+  WHERE c.command IN ('wait', 'waitaof') AND c.flags GLOB '*b*'
+    AND (c.idle_seconds >= 3 OR c.command = 'wait' AND r.replicas = 0)
   GROUP BY c.node
 message: >-
   {clients:plural(client has|clients have)} been blocked in WAIT on {node:node} for up to {seconds:duration}. The node
@@ -20,8 +21,8 @@ explain: |
   WAIT blocks a client until the given number of replicas have acknowledged its writes, or until its timeout. If WAIT
   specifies more replicas than are connected, it returns only at the timeout, and never if the timeout is 0. That often
   begins when a replica fails, or when code written for two replicas runs on a cluster with one. On timeout, WAIT
-  returns the number of replicas, not an error, so applications often miss the problem. To check manually, look for
-  cmd=wait and flag b in CLIENT LIST.
+  returns the number of replicas, not an error, so applications often miss the problem. While a replica is connected,
+  only a capture detects timeouts below three seconds. To check manually, look for cmd=wait and flag b in CLIENT LIST.
 symptom_of: [redundancy]
 evidence:
   - { source: "{node:node} CLIENT LIST", text: "{clients} with cmd=wait, blocked" }
@@ -35,7 +36,7 @@ fix:
   - advice:
       - text: >-
           Restore any missing replica. Make the application call WAIT with a timeout and check the result. WAIT must not
-          request more replicas than exist.
+          request more replicas than exist. WAITAOF counts only replicas that have appendonly yes.
       - text: Release the client that has waited longest. The client's WAIT command will return as if it had timed
           out.
         run: CLIENT UNBLOCK {client_id}
