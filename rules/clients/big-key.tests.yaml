@@ -29,3 +29,12 @@ tests:
   - name: a large reply of last week
     given: { slow_entry: [{ node: "h:1", kind: large-reply, command: get, bytes: 20000000, age_seconds: 600000 }] }
     expect: []
+  - name: Valkey 9.1.0 charges pushed messages to the subscriber's next command
+    given:
+      slow_entry:
+        - { node: "h:1", kind: large-reply, command: ping, bytes: 10003507, age_seconds: 1 }
+        - { node: "h:1", kind: large-reply, command: unsubscribe, bytes: 10003533, age_seconds: 1 }
+    expect: []
+  - name: a batch of a thousand small values
+    given: { slow_entry: [{ node: "h:1", kind: large-reply, command: mget, bytes: 10010007, age_seconds: 1 }] }
+    expect: []

@@ -9,7 +9,7 @@ sql: |
   WHERE k.keys > 0 AND ((k.unit = 'bytes' AND k.at_least >= 8388608) OR (k.unit = 'items' AND k.at_least >= 262144))
   GROUP BY k.node, k.kind, k.unit
 message: "{node:node} has {keys:plural(very large key)} ({what}). The largest has at least {size:number} {unit}"
-impact: Reading, deleting, expiring or migrating a very large key blocks the node. A reshard can time out on such a key.
+impact: Reading, deleting, expiring or migrating a very large key can block the node or make a reshard time out.
 words:
   unit: { items: elements, bytes: bytes }
   direction: { reply: reply, request: request }
@@ -18,11 +18,12 @@ explain: |
   the key element by element, MIGRATE sends it in one piece while both nodes are blocked, and a replica's output buffer
   must hold the entire key. Redis 8.0+ counts keys by size (INFO keysizes), and Valkey 8.1+ logs large requests and
   replies (COMMANDLOG). On all versions, a scan measures key sizes on masters that hold a small number of large keys.
-  rcdoctor keys examines all keys and shows their names.
+  rcdoctor keys examines all keys and shows their names. Valkey 9.1.0 adds the pub/sub messages that a subscriber has
+  received to the logged reply size of its next command, so a large PING or UNSUBSCRIBE reply is not a large key.
 breaks: [speed]
 explains: [slots/migrate-big-key-stall]
 evidence:
-  - { source: "{node:node} INFO keysizes", text: "{what}: {keys}, up to {size} {unit}" }
+  - { source: "{node:node} INFO keysizes", text: "{what}: {keys}, the largest at least {size} {unit}" }
 falsepositives:
   - "Large strings that are written once and rarely read do little harm."
 references:
@@ -42,13 +43,13 @@ cases:
         COUNT(*) AS times, MAX(s.bytes) AS size
       FROM slow_entry AS s
       WHERE s.bytes >= 8388608 AND s.age_seconds <= 86400
-        -- Skip commands such as KEYS and EVAL, whose requests or replies can be large even if all keys are small.
-        AND s.command NOT IN ('keys', 'scan', 'eval', 'evalsha', 'fcall', 'eval_ro', 'evalsha_ro', 'fcall_ro',
-          'cluster|nodes', 'cluster|slots', 'cluster|shards', 'monitor')
+        -- Consider only commands that transfer the value of one key.
+        AND (s.command GLOB '*range*' OR s.command IN ('get', 'getex', 'getdel', 'set', 'setex', 'psetex', 'setnx',
+          'hget', 'hset', 'hgetall', 'hkeys', 'hvals', 'smembers', 'dump', 'restore', 'json.get', 'json.set'))
       GROUP BY s.node, s.kind, s.command
     message: >-
-      {node:node} has very large keys. The command log shows a large {command} {direction} {times:plural(time)} (up to
-      {size:bytes})
+      {node:node} may have a very large key. The command log shows a large {command} {direction} {times:plural(time)}
+      (up to {size:bytes})
     evidence:
       - { source: "{node:node} COMMANDLOG GET", text: "{command}: {times}, up to {size} bytes" }
   measured:

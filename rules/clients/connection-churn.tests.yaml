@@ -21,14 +21,12 @@ tests:
         - { node: "h:1", name: total_commands_processed, total: 99999999, trend: growing, increase: 500 }
       replica_link: [{ node: "h:4", master: "h:1", status: down, syncing: 0 }]
     expect: []
-  - name: this scan, many commands for each connection, and churn that has ended
+  - name: this scan, a few health checks, and churn that has ended
     given:
       counter:
         - { node: "h:1", name: total_connections_received, total: 90, trend: growing, increase: 3, per_second: 300 }
         - { node: "h:1", name: total_commands_processed, total: 95, trend: growing, increase: 5 }
-        - { node: "h:2", name: total_connections_received, total: 90000, trend: growing, increase: 400,
-            per_second: 200 }
-        - { node: "h:2", name: total_commands_processed, total: 95000, trend: growing, increase: 9000 }
+        - { node: "h:2", name: total_connections_received, total: 90000, trend: growing, increase: 50, per_second: 25 }
         - { node: "h:3", name: total_connections_received, total: 90000, trend: past, increase: 0, per_second: 0 }
         - { node: "h:3", name: total_commands_processed, total: 95000, trend: past, increase: 0 }
     expect: []
@@ -74,3 +72,9 @@ tests:
         - { client_host: b, server: "h:1", closed_by: client, commands: 1, seconds: 0.3, said_quit: 1 }
         - { client_host: b, server: "h:2", closed_by: client, commands: 1, seconds: 0.3 }
     expect: [{ case: timeouts, client: a, timeouts: 2 }, { case: capture, client: b, timeouts: 1 }]
+  - name: one client reconnects for each request, beside a busy client with a persistent connection
+    given:
+      counter:
+        - { node: "h:1", name: total_connections_received, trend: growing, increase: 130, per_second: 127 }
+        - { node: "h:1", name: total_commands_processed, trend: growing, increase: 2072 }
+    expect: [{ node: "h:1", per_second: 127 }]

@@ -1,4 +1,4 @@
-title: Clients open a new connection for nearly every command
+title: Clients open new connections at a high rate
 severity: warning
 replaces: [traffic/connection-churn]
 key: [node]
@@ -8,16 +8,11 @@ sql: |
   SELECT r.node AS node, CAST(r.per_second AS INTEGER) AS per_second,
     IIF(r.trend = 'unmeasured', 'average', '') AS period
   FROM counter AS r
-  LEFT JOIN counter AS c ON c.node = r.node AND c.name = 'total_commands_processed'
   -- rcdoctor itself opens a few connections, so fewer than 20 new connections do not indicate churn.
-  WHERE r.name = 'total_connections_received' AND r.increase >= 20 AND r.per_second > 20
-    -- A server that refuses INFO commandstats has no measured increase of its commands.
-    AND COALESCE(r.increase * 5 > c.increase, r.total * 5 > c.total)
+  WHERE r.name = 'total_connections_received' AND r.increase >= 20 AND r.per_second > 30
     -- A replica with a broken link reconnects constantly, which looks like connection churn on its master.
     AND r.node NOT IN (SELECT l.master FROM replica_link AS l WHERE l.status = 'down')
-message: >-
-  {node:node} accepts {per_second:plural(new connection)} per second{period}, and each connection runs only a few
-  commands
+message: "{node:node} accepts {per_second:plural(new connection)} per second{period}"
 words:
   period: { average: " on average since startup" }
 impact: >-
@@ -26,13 +21,12 @@ explain: |
   Clients should reuse their connections. Opening a connection for each request (scripts, PHP without pconnect, cloud
   functions, a pool that is too small or closes too soon, health checks that are too frequent) makes the node spend its
   time accepting, authenticating and closing connections. Each closed connection ties up a client port for a minute.
-  Above a few hundred connections per second, the client runs out of ports. To check manually, compare the growth of
-  total_connections_received and total_commands_processed in INFO stats.
+  Above a few hundred connections per second, the client runs out of ports. To check manually, watch
+  total_connections_received in INFO stats.
 symptom_of: [sessions]
 breaks: [balance]
 evidence:
   - { node: node, info: total_connections_received }
-  - { node: node, info: total_commands_processed }
 falsepositives:
   - "A burst when an application starts. rcdoctor checks twice to rule this out."
   - "Health checks and this scan, which open only a few connections per second."

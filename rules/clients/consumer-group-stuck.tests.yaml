@@ -33,7 +33,8 @@ tests:
     given:
       node: [{ node: "h:1", role: master }, { node: "h:2", role: master }]
       command_stat: [{ node: "h:1", command: xreadgroup, calls: 900 }, { node: "h:1", command: xack, calls: 90 },
-        { node: "h:2", command: xreadgroup, calls: 9 }]
+        { node: "h:2", command: xreadgroup, calls: 9 }, { node: "h:1", command: xadd, calls: 900 },
+        { node: "h:2", command: xadd, calls: 900 }]
     expect: []
   - name: entries were trimmed unread, counted or not; a false lag proves nothing
     given:
@@ -59,8 +60,15 @@ tests:
         { node: "h:3", role: master, keys: 10 }, { node: "h:4", role: replica, keys: 10 }]
       command_stat: [{ node: "h:1", command: xreadgroup, calls: 900 }, { node: "h:2", command: xreadgroup, calls: 900 },
         { node: "h:3", command: xreadgroup, calls: 900 }, { node: "h:4", command: xreadgroup, calls: 900 },
-        { node: "h:5", command: xack, calls: 900 }, { node: "h:2", command: xack, calls: 0 }]
+        { node: "h:5", command: xack, calls: 900 }, { node: "h:2", command: xack, calls: 0 },
+        { node: "h:1", command: xadd, calls: 900 }, { node: "h:2", command: xadd, calls: 900 },
+        { node: "h:3", command: xadd, calls: 900 }, { node: "h:4", command: xadd, calls: 900 }]
       consumer_group: [{ node: "h:1", pending: 0 }, { node: "h:2", pending: 0 }, { node: "h:3", pending: 0 },
         { node: "h:5", pending: 7 }]
       keyspace: [{ node: "h:3", database: 1 }]
     expect: [{ node: "h:2" }, { node: "h:3" }]
+  - name: a consumer polls a stream that has no entries yet
+    given:
+      node: [{ node: "h:1", role: master }]
+      command_stat: [{ node: "h:1", command: xreadgroup, calls: 200 }, { node: "h:1", command: xadd, calls: 1 }]
+    expect: []

@@ -27,14 +27,14 @@ sql: |
   )
   SELECT g.node AS node, g.slot AS slot, g.pending AS pending, g.lag AS lag, g.consumers AS consumers,
     g.pending_seconds AS pending_seconds, g.deliveries AS deliveries, g.kind AS kind, g.kind AS why,
-    NULLIF(g.missed, 0) AS missed, IIF(g.kind = 'poison', 'error', NULL) AS severity
+    NULLIF(g.missed, 0) AS missed
   FROM judged AS g
   WHERE g.kind IS NOT NULL
 message: "On {node:node}, a consumer group of a stream in slot {slot} {why}"
 impact: "Entries remain unprocessed or memory usage grows, but clients get no error."
 words:
   why:
-    poison: keeps redelivering an entry that is never acknowledged
+    poison: has delivered or claimed an entry at least 20 times without an acknowledgment
     unread: has a backlog but no active consumer
     trimmed: "has lost {missed:plural(entry|entries)} because the stream is trimmed faster than it is read"
     full: is so far behind that each new entry pushes an unread entry out of the capped stream
@@ -53,7 +53,7 @@ evidence:
   - source: "{node:node} XPENDING"
     text: "idle for up to {pending_seconds:duration}, delivered up to {deliveries:plural(time)}"
 falsepositives:
-  - "Long-running jobs, or a group that is read in nightly batches."
+  - "Long-running jobs that renew their claim with XCLAIM, or a group that is read in nightly batches."
   - "Consumers that read with NOACK, or find nothing to read."
 references:
   - "https://redis.io/docs/latest/develop/data-types/streams/"
@@ -75,7 +75,7 @@ fix:
         if: kind = ahead
         run: XINFO STREAM {STREAM_KEY}
       - run: XGROUP SETID {STREAM_KEY} {GROUP_NAME} {LAST_ID}
-      - text: Make the running consumers call XAUTOCLAIM regularly.
+      - text: Make the consumers send XACK for each processed entry, and call XAUTOCLAIM regularly.
         if: kind = abandoned
       - text: Make the application use stable consumer names, and remove old consumers that have no pending entries.
         if: kind = leak
@@ -87,6 +87,7 @@ cases:
       SELECT r.node AS node, r.calls AS reads
       FROM command_stat AS r
       JOIN node AS n ON n.node = r.node AND n.role = 'master'
+      JOIN command_stat AS w ON w.node = r.node AND w.command = 'xadd' AND w.calls >= 100
       LEFT JOIN command_stat AS a ON a.node = r.node AND a.command IN ('xack', 'xackdel') AND a.calls > 0
       WHERE r.command = 'xreadgroup' AND r.calls >= 100 AND a.node IS NULL
         -- Consumers that read with NOACK need no XACK. Missing XACK calls are harmless if no entries are pending.
@@ -94,8 +95,8 @@ cases:
           AND NOT EXISTS (SELECT 1 FROM keyspace AS k WHERE k.node = r.node AND k.database > 0)) IS NOT 0
     message: "Clients of {node:node} have called XREADGROUP {reads:plural(time)} but have never called XACK"
     impact: >-
-      Every entry stays in the pending entries list, so memory usage grows. Consumers may receive all entries again
-      after a restart.
+      Unless the consumers read with NOACK, each delivered entry stays in the pending entries list, so memory usage
+      grows.
     evidence:
       - { source: "{node:node} INFO commandstats", text: "xreadgroup: {reads:plural(call)}, xack: none" }
     fix:

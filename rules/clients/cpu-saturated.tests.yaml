@@ -45,3 +45,8 @@ tests:
         - { node: "h:1", part: command, command: GET, percent: 10 }
         - { node: "h:1", part: command, command: SORT, percent: 90, client_host: app }
     expect: [{ node: "h:1", command: SORT, how: client, share: 90, commands_per_second: 70 }]
+  - name: the main thread may only be polling its I/O threads
+    given:
+      rate: [{ node: "h:1", name: used_cpu_user_main_thread, per_second: 0.95, window_ms: 2000 }]
+      config: [{ node: "h:1", name: io-threads, value: "2", origin: live }]
+    expect: [{ node: "h:1", polling: threaded }]

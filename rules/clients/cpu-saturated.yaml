@@ -1,6 +1,5 @@
 title: The main thread of a node is saturated
-severity: error
-client_effect: slow
+severity: warning
 key: [node]
 subjects: [node]
 optional: [config]
@@ -20,7 +19,8 @@ sql: |
   share AS (
     -- Before 6.2, INFO does not report the CPU time of the main thread.
     -- Use the CPU time of the process instead, unless I/O threads are enabled.
-    SELECT u.node AS node, u.window_ms, COALESCE(u.main, CASE WHEN t.node IS NULL THEN u.whole END) AS used
+    SELECT u.node AS node, u.window_ms, COALESCE(u.main, CASE WHEN t.node IS NULL THEN u.whole END) AS used,
+      IIF(t.node IS NULL, '', 'threaded') AS polling
     FROM used AS u
     LEFT JOIN threaded AS t ON t.node = u.node
   )
@@ -28,7 +28,7 @@ sql: |
     CAST(COALESCE(r.per_second, a.commands_per_second) AS INTEGER) AS commands_per_second,
     c.command AS command, c.amount * 1000 / c.count AS mean_us, c.percent AS share, c.client_host AS client_host,
     CASE WHEN c.client_host IS NOT NULL THEN 'client' WHEN c.node IS NOT NULL THEN 'command' ELSE '' END AS how,
-    IIF(s.window_ms < 1500, 'brief', NULL) AS "case"
+    IIF(s.window_ms < 1500, 'brief', NULL) AS "case", s.polling AS polling
   FROM share AS s
   LEFT JOIN activity AS a ON a.node = s.node
   LEFT JOIN rate AS r ON (r.node, r.name) = (s.node, 'total_commands_processed')
@@ -41,9 +41,9 @@ message: >-
   The main thread of {node:node} is busy {percent}% of the time ({commands_per_second:plural(command)} per second)
 cause: "{how}"
 impact: >-
-  Latency rises for all clients of the node.{#cluster} Cluster bus pings are also delayed, so other nodes may flag the
-  node as PFAIL.{/cluster}
+  Near 100%, latency rises for all clients of the node.{polling}
 words:
+  polling: { threaded: " With I/O threads, Valkey also uses CPU time to poll them, so the real load may be lower." }
   how:
     command: "most of the load is from {command} commands"
     client: "most of the load is from {command} commands sent by {client_host}"

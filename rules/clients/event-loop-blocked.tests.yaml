@@ -3,13 +3,19 @@ tests:
     given:
       slow_entry: [{ node: "h:9001", kind: slow, command: debug, duration_us: 4000000, age_seconds: 30 }]
       node: [{ node: "h:9001", node_timeout_ms: 2000 }]
-    expect: [{ node: "h:9001", what: debug, longest_ms: 4000, age_seconds: 30, kind: command,
-        wanted_timeout_ms: 15000 }]
-  - name: an fsync that took ten seconds
+    expect: [{ node: "h:9001", what: debug, longest_ms: 4000, age_seconds: 30 }]
+  - name: the process was not scheduled during a cheap command
     given:
-      latency_event: [{ node: "h:9001", event: aof-write, age_seconds: 30, last_ms: 10000, max_ms: 20000 }]
-      node: [{ node: "h:9001", node_timeout_ms: 15000 }]
-    expect: [{ node: "h:9001", what: aof-write, longest_ms: 10000, kind: event }]
+      slow_entry:
+        - { node: "h:1", kind: slow, command: info, duration_us: 1459000, age_seconds: 1 }
+        - { node: "h:1", kind: slow, command: set, duration_us: 9000000, age_seconds: 1 }
+      node: [{ node: "h:1", node_timeout_ms: 2000 }]
+    expect: []
+  - name: half an hour ago, on a server without a node timeout
+    given:
+      slow_entry: [{ node: "h:1", kind: slow, command: keys, duration_us: 8000000, age_seconds: 1800 }]
+      node: [{ node: "h:1" }]
+    expect: [{ what: keys, severity: warning }]
   - name: short, long ago, a move of a key, or a large reply
     given:
       slow_entry:
@@ -17,7 +23,6 @@ tests:
         - { node: "h:9001", kind: slow, command: keys, duration_us: 4000000, age_seconds: 30000 }
         - { node: "h:9001", kind: slow, command: restore-asking, duration_us: 4000000, age_seconds: 30 }
         - { node: "h:9001", kind: large-reply, command: keys, bytes: 4000000, age_seconds: 30 }
-      latency_event: [{ node: "h:9001", event: command, age_seconds: 30, last_ms: 9000, max_ms: 9000 }]
       node: [{ node: "h:9001", node_timeout_ms: 2000 }]
     expect: []
   - name: a union of sets, and its node is failed over

@@ -1,59 +1,50 @@
-title: A node was blocked long enough to risk a failover
+title: A command blocked a node for a long time
 severity: error
 replaces: [traffic/blocked-by-command]
 key: [node]
 subjects: [node]
+tables:
+  # Commands whose cost grows with the data. The slow log measures elapsed time, so a single entry for any other
+  # command usually means that the process was not scheduled.
+  costly:
+    columns: [pattern]
+    rows: [[keys], [del], [flush*], [save], [debug*], [sort*], [eval*], [fcall*], [exec], ["*range*"], ["[sz]union*"],
+      ["[sz]inter*"], ["[sz]diff*"], [hgetall], [hkeys], [hvals], [smembers], [lrem], ["[lx]trim"], [copy], [dump],
+      [lcs], [bitop], [geo*], [publish], ["*.*"]]
 sql: |
-  WITH stop AS (
-    SELECT s.node AS node, 'command' AS kind, s.command AS what, s.duration_us / 1000 AS ms,
-      s.age_seconds AS age_seconds
-    FROM slow_entry AS s
-    -- Skip MIGRATE and RESTORE, because a separate rule reports the migration of big keys.
-    WHERE s.command NOT IN ('migrate', 'restore', 'restore-asking')
-    UNION ALL
-    SELECT l.node, 'event', l.event, l.last_ms, l.age_seconds FROM latency_event AS l
-    WHERE l.event NOT IN ('command', 'fast-command')
-  )
-  SELECT s.node AS node, s.kind AS kind, s.what AS what, MAX(s.ms) AS longest_ms, n.node_timeout_ms AS node_timeout_ms,
-    COUNT(*) AS times, s.age_seconds AS age_seconds, 'server' AS layer,
-    MAX(15000, (MAX(s.ms) / 1000 + 1) * 3000) AS wanted_timeout_ms,
-    -- A killed script remains in the slow log, but no longer blocks the node.
-    -- If all stalls came from killed scripts, lower the severity to a warning.
-    IIF(SUM(s.what GLOB 'eval*' OR s.what GLOB 'fcall*') = COUNT(*) AND COUNT(*) <= (
-      SELECT TOTAL(k.calls - k.failed) FROM command_stat AS k
-      WHERE k.node = s.node AND k.command IN ('script|kill', 'function|kill')
-    ), 'warning', NULL) AS severity
-  FROM stop AS s
+  SELECT s.node AS node, s.command AS what, MAX(s.duration_us) / 1000 AS longest_ms,
+    COALESCE(n.node_timeout_ms, 15000) AS node_timeout_ms, COUNT(*) AS times, s.age_seconds AS age_seconds,
+    'server' AS layer,
+    -- Lower the severity if there was no stall in the last ten minutes, or if all stalls came from killed scripts.
+    IIF(SUM(s.age_seconds <= 600) = 0 OR SUM(s.command GLOB 'eval*' OR s.command GLOB 'fcall*') = COUNT(*)
+      AND COUNT(*) <= (SELECT TOTAL(k.calls - k.failed) FROM command_stat AS k
+        WHERE k.node = s.node AND k.command IN ('script|kill', 'function|kill')), 'warning', NULL) AS severity
+  FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
-  WHERE s.age_seconds <= 3600 AND s.ms * 2 >= n.node_timeout_ms
+  WHERE s.age_seconds <= 3600 AND s.duration_us / 500 >= COALESCE(n.node_timeout_ms, 15000)
+    AND EXISTS (SELECT 1 FROM costly AS c WHERE s.command GLOB c.pattern)
   GROUP BY s.node
-message: >-
-  The "{what}" {kind} blocked {node:node} for {longest_ms:number} ms ({age_seconds:duration} ago). The node timeout is
-  {node_timeout_ms:number} ms
+message: 'The "{what}" command blocked {node:node} for {longest_ms:number} ms ({age_seconds:duration} ago)'
 impact: >-
-  No clients were served while the node was blocked.{#cluster} With a cluster-node-timeout of {node_timeout_ms:number}
-  ms, such a stall can trigger a failover.{/cluster}
+  No clients were served while the node was blocked.{#cluster} A node that does not respond to the cluster bus for
+  {node_timeout_ms:number} ms (cluster-node-timeout) can be failed over.{/cluster}
 words:
-  kind: { command: command, event: event }
   outcome:
     promoted: a replica was promoted
     replaced: Sentinel promoted another node
     failed: the node was marked as FAIL
     suspected: the node was flagged as PFAIL
 explain: |
-  One thread serves all clients and the cluster bus. While a command runs, the node can't even respond to pings. A node
-  that does not respond for cluster-node-timeout is marked as FAIL by a majority, and its replica is promoted. When the
-  command finishes, the node rejoins as a replica, and its last writes are lost. Commands that can block a node for this
-  long include KEYS, FLUSHALL without ASYNC, DEL of a huge key, SORT, SUNION, LRANGE 0 -1 of long lists, and
-  long-running scripts. The new master gets the same command from the same client, and fails the same way. To check
-  manually, look at SLOWLOG GET (the third field, in microseconds), LATENCY LATEST, and "fail" in the logs of the other
-  nodes at that time.
+  One thread serves all clients and the cluster bus. While a command runs, the node can't even respond to pings, except
+  during a script that has exceeded busy-reply-threshold. If the stall outlasts cluster-node-timeout, or a Sentinel's
+  down-after-milliseconds, a replica can be promoted, and the old master's last writes are lost. Commands that can block
+  a node for this long include KEYS, FLUSHALL without ASYNC, DEL of a huge key, SORT, SUNION, LRANGE 0 -1 of long lists,
+  and long-running scripts. To check manually, look at SLOWLOG GET (the third field, in microseconds).
 breaks: [speed, bus]
 explains: [config/node-timeout-too-low]
 evidence:
-  - source: "{node:node} SLOWLOG GET, LATENCY LATEST"
+  - source: "{node:node} SLOWLOG GET"
     text: "{what} took {longest_ms} ms, {age_seconds:duration} ago; {times:plural(such stall)} in the last hour"
-  - { node: node, config: cluster-node-timeout }
 falsepositives:
   - "The stall was more than an hour ago."
   - "Blocking commands (BLPOP, XREAD BLOCK), whose waiting time is not recorded in SLOWLOG."
@@ -64,7 +55,6 @@ references:
 fix:
   - advice:
       - text: Look up the arguments and the client in the slow log.
-        if: kind = command
         run: SLOWLOG GET 20
       - text: Use SCAN instead of KEYS in the application.
         if: what = keys
@@ -83,14 +73,6 @@ fix:
         if: what = eval evalsha eval_ro evalsha_ro fcall fcall_ro
       - text: Use BGSAVE instead of SAVE.
         if: what = save
-      - text: Read the server's analysis of the latency event.
-        if: kind = event
-        run: LATENCY DOCTOR
-      - text: If such stalls can't be avoided, raise the node timeout on all nodes. Failovers will then take longer to
-          start.
-        if: kind = event
-        on: all.servers
-        set: cluster-node-timeout {wanted_timeout_ms}
 cases:
   capture:
     client_effect: requests_hang

@@ -2,27 +2,29 @@ title: Key expiration or eviction stalls a node
 severity: warning
 key: [node]
 subjects: [node]
+optional: [info]
 confirm: 2s
 sql: |
   WITH spike AS (
-    SELECT l.node AS node, l.event AS what, MAX(l.last_ms, COALESCE(l.max_ms, 0)) AS ms FROM latency_event AS l
+    SELECT l.node AS node, l.event AS what, l.last_ms AS ms FROM latency_event AS l
     WHERE l.event IN ('expire-cycle', 'expire-del', 'eviction-cycle', 'eviction-del', 'eviction-lazyfree')
-      AND l.age_seconds <= 3600 AND (l.last_ms >= 100 OR l.max_ms >= 100 AND l.age_seconds < 60)
+      AND l.age_seconds <= 3600 AND l.last_ms >= 100
     UNION ALL
     SELECT r.node, 'expire_share', NULL FROM rate AS r
-    WHERE r.name = 'expire_cycle_cpu_milliseconds' AND r.window_ms >= 200 AND r.per_second > 150
+    WHERE r.name = 'expire_cycle_cpu_milliseconds'
+      -- The short sample of a first scan can miss the expire cycle, so a backlog also leads to a second measurement.
+      AND (r.per_second > 150 OR r.window_ms < 2000 AND EXISTS (SELECT 1 FROM info AS i
+        WHERE i.node = r.node AND i.field = 'expired_stale_perc' AND i.value + 0 > 10))
   )
   SELECT s.node AS node, MIN(s.what) AS what, MAX(s.ms) AS longest_ms,
-    IIF(MIN(s.what) LIKE 'eviction%', 'eviction', 'expiry') AS how, a.expired_keys AS expired,
-    a.evicted_keys AS evicted, a.expire_cycle_ms AS expire_cycle_ms
+    IIF(MIN(s.what) LIKE 'eviction%', 'eviction', 'expiry') AS how
   FROM spike AS s
-  LEFT JOIN activity AS a ON a.node = s.node
   GROUP BY s.node
-message: "{node:node} stalls briefly because {how}"
+message: "{node:node} has stalled while deleting {how}"
 impact: "Commands are delayed during each stall, which causes latency spikes."
 words:
   what: { expire_share: high CPU time in the expire cycle }
-  how: { eviction: "it has reached maxmemory and is evicting keys", expiry: many keys expire at the same time }
+  how: { eviction: evicted keys, expiry: expired keys }
 explain: |
   The server looks for expired keys ten times a second, and keeps sampling while more than a tenth or a quarter of a
   sample has expired. When very many keys get the same TTL at once (a mass import, a daily job) they expire together,
@@ -41,12 +43,12 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice:
-      - text: Free expired keys in the background.
+      - text: If large keys expire, free them in the background, unless this is already enabled.
         if: how = expiry
         set: lazyfree-lazy-expire yes
-      - text: Add random jitter to the TTLs, so that keys do not expire together.
+      - text: If many keys expire together, add random jitter to their TTLs.
         if: how = expiry
-      - text: Free evicted keys in the background.
+      - text: If large keys are evicted, free them in the background, unless this is already enabled.
         if: how = eviction
         set: lazyfree-lazy-eviction yes
       - text: Find out what fills the memory.

@@ -37,3 +37,9 @@ tests:
         - { node: "h:1", kind: file-limit, text: x }
         - { node: "h:9", kind: other, text: x }
     expect: [{ case: reported, node: "h:1" }]
+  - name: the limit was raised after the server had logged its warning
+    given:
+      host_process: [{ node: "h:1", file_limit: 65535, open_files: 13 }]
+      config: [{ node: "h:1", name: maxclients, value: "10000", origin: live }]
+      log_event: [{ node: "h:1", kind: file-limit, since_start: 1 }]
+    expect: []

@@ -10,12 +10,14 @@ sql: |
   FROM host_process AS p
   JOIN config AS c ON c.node = p.node AND c.name = 'maxclients' AND c.origin = 'live'
   LEFT JOIN log_event AS e ON e.node = p.node AND e.kind = 'file-limit' AND e.since_start = 1
+    AND p.file_limit <= c.value + 32
   -- The server reserves 32 file descriptors, and lowers maxclients at startup if the open file limit is too low.
   WHERE p.file_limit < CAST(c.value AS INTEGER) + 32 OR e.kind IS NOT NULL OR p.open_files * 10 > p.file_limit * 9
 message: >-
   The open file limit of {node:node} is only {file_limit:number} ({open_files:number} in use), while maxclients is
   {max_clients:number}
-impact: "Connections from clients, replicas and other nodes can be refused before the configured maxclients is reached."
+impact: "Connections from clients, replicas and other nodes can be refused before the configured maxclients is reached.
+  At startup, the server lowers maxclients to fit the open file limit."
 explain: |
   Every connection uses a file descriptor: one per client, one per replica, and two for each other node in the cluster.
   The server tries to raise its limit at startup. If it can't, it lowers maxclients and only logs a warning.

@@ -16,10 +16,9 @@ sql: |
     l.slots * 100 / 16384 AS slot_percent
   FROM load AS l
   WHERE l.rate >= :rate AND l.rate > l.total * 0.9 AND l.slots <= 8192
-message: >-
-  {node:node} receives {percent}% of all requests but owns only {slot_percent}% of the slots, which indicates a hot key
-  or hash tag
-impact: "The hot node limits the throughput of the cluster. Adding nodes will not help."
+message: "{node:node} receives {percent}% of the requests to masters but owns only {slot_percent}% of the slots"
+impact: "The node can limit the throughput of the cluster. If a hot key or hash tag causes the load, adding nodes will
+  not help."
 explain: |
   Keys spread evenly over slots, and so do requests, unless most requests access the same key or the same hash tag. Load
   is also uneven if all clients send keyless commands to one seed node, or if one node owns more slots than the others.
@@ -35,7 +34,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
   - advice:
-      - text: Capture the traffic to find the hot key. Run this as root on the host of {node}.
+      - text: Check which commands dominate. Clients can spread keyless commands, such as PUBLISH, over all nodes.
+        run: INFO commandstats
+      - text: Capture the traffic to look for a hot key. Run this as root on the host of {node}.
         if: not in container
         rcdoctor: scan {node} --capture 5s --include-user-data
       - text: Look for hot keys and common hash tags.

@@ -18,3 +18,8 @@ tests:
       client_load: [{ node: "h:9001", limit_clients: 10000 }, { node: "h:9002", limit_clients: 3 },
         { node: "h:9003", limit_clients: 1 }]
     expect: []
+  - name: workers that wait in BLPOP without a timeout
+    given:
+      client: [{ node: "h:1", kind: normal, flags: b, command: blpop, idle_seconds: 7200 }]
+      client_load: [{ node: "h:1", limit_clients: 3 }]
+    expect: []

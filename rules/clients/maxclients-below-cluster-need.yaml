@@ -19,7 +19,7 @@ message: >-
   each replica needs one more
 impact: >-
   After a restart of any node, the cluster bus may use up this node's connection limit. Clients, replicas and operators
-  are then locked out permanently.
+  may then be unable to connect.
 explain: |
   Since 6.0, maxclients counts the links of the cluster bus as well: two for each other node. Existing connections are
   kept, so a value that is too small causes problems only later. When connections are reestablished, the bus links use

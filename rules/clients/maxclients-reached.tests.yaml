@@ -44,7 +44,7 @@ tests:
         - { node: "h:1", connected: 280, bus_connections: 10, limit_clients: 300 }
         - { node: "h:2", connected: 9, limit_clients: 300 }
       activity: [{ node: "h:1", rejected_connections: 31 }, { node: "h:2", rejected_connections: 31 }]
-    expect: [{ node: "h:1", how: earlier }]
+    expect: [{ node: "h:1", case: nearly, used: 290 }]
   - name: >-
       four full nodes: a low limit, a low file limit, a leaking host, and one that has a low limit in its file only
     given:
@@ -66,3 +66,6 @@ tests:
       - { node: "h:2", difference: file_limit }
       - { node: "h:3", holder: host }
       - { node: "h:4", difference: "" }
+  - name: nearly full, with no rejection yet
+    given: { client_load: [{ node: "h:1", connected: 476, limit_clients: 500 }] }
+    expect: [{ case: nearly, used: 476 }]

@@ -8,7 +8,7 @@ subjects: [node]
 sql: |
   SELECT n.node AS node, n.port AS port, n.detail AS detail, l.connected AS connected,
     COALESCE(l.limit_clients, CAST(c.value AS INTEGER)) AS limit_clients, CAST(r.difference AS INTEGER) AS refused,
-    CASE WHEN n.state = 'max_clients' THEN 'scan' WHEN r.difference > 0 THEN 'now' ELSE 'earlier' END AS how,
+    IIF(n.state = 'max_clients', 'scan', 'now') AS how,
     COALESCE(h.client_host, k.host) AS client_host, h.program AS program,
     COALESCE(h.connections, k.connections) AS held, COALESCE(h.total, MAX(k.connections, l.connected)) AS total,
     CASE WHEN h.program IS NOT NULL THEN 'program' WHEN COALESCE(h.client_host, k.host) IS NOT NULL THEN 'host'
@@ -28,19 +28,16 @@ sql: |
   LEFT JOIN connection_holder AS h ON h.node = n.node
   LEFT JOIN (SELECT i.node AS node, i.host AS host, COUNT(*) AS connections FROM client AS i GROUP BY 1, 2) AS k
     ON k.node = n.node AND k.connections * 2 > l.connected
-  LEFT JOIN activity AS a ON a.node = n.node
   -- Protected mode also rejects connections, so maxclients is the likely cause only if the node is near that limit.
   WHERE n.state = 'max_clients'
-    OR r.difference > 0 AND COALESCE(l.connected * 10 >= COALESCE(l.limit_clients, CAST(c.value AS INTEGER)) * 9, 1)
-    -- A node that has rejected connections and is still at 95% of maxclients will probably reject more.
-    OR a.rejected_connections > 0 AND (l.connected + COALESCE(l.bus_connections, 0)) * 100 >= l.limit_clients * 95
+    OR r.difference > 0 AND COALESCE(
+      (l.connected + COALESCE(l.bus_connections, 0)) * 10 >= COALESCE(l.limit_clients, CAST(c.value AS INTEGER)) * 9, 1)
 message: "{node:node} has reached maxclients and {how}{difference}{holder}"
 impact: "Existing connections still work, but new clients, replicas and admin tools can't connect."
 words:
   how:
     scan: rejects new connections, including those from rcdoctor
     now: "rejected {refused} connections during this scan"
-    earlier: has rejected connections
   difference:
     file_limit: ". The server lowered maxclients at startup because its open file limit (ulimit -n) is too low"
     lower: ". The limit is much lower than on other nodes"
@@ -53,7 +50,7 @@ explain: |
   cluster, so no failover occurs. Other tools report the node as unreachable or its slots as uncovered. To check
   manually, read connected_clients, cluster_connections and rejected_connections in INFO, over an existing connection.
 breaks: [sessions]
-explains: [clients/idle-connection-leak, topology/orphaned-master, topology/no-replica-can-take-over]
+explains: [topology/orphaned-master, topology/no-replica-can-take-over]
 evidence:
   - { source: "connect to {node:node}", text: "{detail}" }
   - { node: node, info: rejected_connections }
@@ -91,6 +88,28 @@ fix:
       - text: Raise the nofile limit of the container, and recreate the container.
         if: [difference = file_limit, in container]
 cases:
+  nearly:
+    title: A node is close to maxclients
+    severity: warning
+    client_effect: none
+    optional: [rate]
+    sql: |
+      SELECT l.node AS node, l.connected + COALESCE(l.bus_connections, 0) AS used, l.limit_clients AS limit_clients,
+        MAX(10000, 2 * l.limit_clients) AS wanted_clients
+      FROM client_load AS l
+      WHERE (l.connected + COALESCE(l.bus_connections, 0)) * 100 >= l.limit_clients * 95
+        AND l.node NOT IN (SELECT r.node FROM rate AS r WHERE r.name = 'rejected_connections' AND r.difference > 0)
+    message: "{node:node} uses {used:number} of the {limit_clients:number} connections that maxclients allows"
+    impact: At the limit, the node rejects new clients, replicas and admin tools.
+    evidence: [{ node: node, info: connected_clients }, { node: node, info: rejected_connections }]
+    fix:
+      - advice:
+          - text: Find out which clients hold the connections.
+            rcdoctor: why maxclients {node}
+          - text: If the connections are needed, raise maxclients. The open file limit must allow the new value.
+            set: maxclients {wanted_clients}
+    breaks: []
+    explains: []
   capture:
     sql: |
       SELECT l.node AS node, SUM(l.count) AS connections, COUNT(DISTINCT l.client) AS hosts,

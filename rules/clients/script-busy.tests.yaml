@@ -56,3 +56,13 @@ tests:
   - name: in a log
     given: { reported_fault: [{ node: a, kind: slow-script }, { node: b, kind: exits }] }
     expect: [{ node: a }]
+  - name: a master with a replica, in a cluster
+    given:
+      node: [{ node: "h:1", state: busy }, { node: "h:2", state: answered, cluster_enabled: 1 }]
+      shard: [{ master: "h:1", live_replicas: 1 }]
+    expect: [{ node: "h:1", last_resort: failover }]
+  - name: a master with a replica, outside a cluster
+    given:
+      node: [{ node: "h:1", state: busy }, { node: "h:2", state: answered, cluster_enabled: 0 }]
+      shard: [{ master: "h:1", live_replicas: 1 }]
+    expect: [{ node: "h:1", last_resort: promote }]

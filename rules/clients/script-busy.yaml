@@ -12,7 +12,8 @@ sql: |
       WHEN n.detail LIKE '%FUNCTION KILL%' THEN 'FUNCTION KILL'
       WHEN n.detail LIKE '%module%' THEN 'CLIENT KILL'
       ELSE 'SCRIPT KILL' END AS kill_command,
-    IIF(s.live_replicas > 0, 'failover', 'shutdown') AS last_resort,
+    IIF(s.live_replicas > 0, IIF(EXISTS (SELECT 1 FROM node AS o WHERE o.cluster_enabled = 1), 'failover', 'promote'),
+      'shutdown') AS last_resort,
     CASE WHEN n.detail LIKE '%FUNCTION KILL%' THEN 'function' WHEN n.detail LIKE '%module%' THEN 'module'
       ELSE 'script' END AS busy_with
   FROM node AS n
@@ -21,11 +22,12 @@ sql: |
   WHERE n.state = 'busy'
 message: "{node:node} is blocked by a script and rejects other commands with BUSY"
 impact: >-
-  The node serves no clients, and no failover starts. {kill_command} stops a script that has not written data. If the
-  script has written data, let it finish or run {last_resort}.
+  The node serves no clients{#cluster}, and no failover starts{/cluster}. {kill_command} stops a script that has not
+  written data. If the script has written data, let it finish or run {last_resort}.
 words:
   last_resort:
     failover: CLUSTER FAILOVER FORCE on a replica and then SHUTDOWN NOSAVE on the blocked node
+    promote: SHUTDOWN NOSAVE after a replica has been promoted
     shutdown: SHUTDOWN NOSAVE, which loses all writes since the last save
 explain: |
   Scripts and functions run in the single thread that serves all clients. After busy-reply-threshold (lua-time-limit
@@ -63,7 +65,7 @@ fix:
         optional: true
       - text: Only after a replica has become master, stop the busy node without saving. Then start the
           server again.
-        if: last_resort = failover
+        if: last_resort = failover promote
         on: node
         run: SHUTDOWN NOSAVE
         optional: true
@@ -132,7 +134,7 @@ cases:
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'slow-script'
     message: "A script blocked {node:node}, and the log does not show that the script finished"
-    impact: "While the script runs, all other clients get BUSY and no failover starts."
+    impact: "While the script runs, all other clients get BUSY."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

@@ -89,8 +89,11 @@ tests:
   - name: it blocks the node now
     given:
       node: [{ node: "h:1" }]
-      slow_entry: [{ node: "h:1", kind: slow, command: keys, duration_us: 1500000, age_seconds: 1 }]
-    expect: [{ severity: error }]
+      slow_entry:
+        - { node: "h:1", kind: slow, command: keys, duration_us: 1500000, age_seconds: 1 }
+        - { node: "h:1", kind: slow, command: keys, duration_us: 1500000, age_seconds: 3 }
+        - { node: "h:1", kind: slow, command: sort, duration_us: 1500000, age_seconds: 1 }
+    expect: [{ command: keys, severity: error }, { command: sort, severity: null }]
   - name: it was half an hour ago
     given:
       node: [{ node: "h:1" }]
@@ -147,19 +150,23 @@ tests:
         - { client: a, node: "h:1", command: EVAL, ms: 900, began_s: 1, ended_s: 1.9, stream: 1 }
         - { client: b, node: "h:1", command: EVAL, ms: 900, began_s: 1, ended_s: 1.9, stream: 2 }
     expect: [{ client: a }, { client: b }]
-  - name: a small CPU limit delays the commands of a scan
+  - name: a server that waits for a CPU logs cheap commands and those of a scan
     given:
-      node: [{ node: a }, { node: b }]
-      pod: [{ node: a, pod: a, processor_limit: 5 }, { node: b, pod: b, processor_limit: 200 }]
+      node: [{ node: a }]
       slow_entry:
-        - &scan { node: a, command: cluster|countkeysinslot, duration_us: 190000, age_seconds: 9 }
-        - *scan
-        - *scan
-        - &keys { node: a, command: keys, duration_us: 190000, age_seconds: 9 }
-        - *keys
-        - *keys
-        - { node: a, command: client|list, duration_us: 2000000, age_seconds: 9 }
-        - &info { node: b, command: info, duration_us: 190000, age_seconds: 9 }
+        - &info { node: a, command: info, duration_us: 1459000, age_seconds: 1 }
         - *info
         - *info
-    expect: [{ node: a, command: client|list }, { node: a, command: keys }, { node: b, command: info }]
+        - { node: a, command: set, duration_us: 2000000, age_seconds: 1 }
+        - { node: a, command: scan, duration_us: 2000000, age_seconds: 1 }
+        - &add { node: a, command: sadd, duration_us: 20000, age_seconds: 1 }
+        - *add
+        - *add
+        - *add
+        - *add
+        - *add
+        - *add
+        - *add
+        - *add
+        - *add
+    expect: []

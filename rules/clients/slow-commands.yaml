@@ -3,41 +3,50 @@ severity: warning
 replaces: [traffic/slow-command]
 key: [node, command]
 subjects: [node]
-optional: [pod]
 parameters:
   milliseconds: { default: 100, unit: ms, meaning: duration at which a command is considered slow }
+tables:
+  # Commands whose cost grows with the data. The slow log measures elapsed time, so a single entry for any other
+  # command usually means that the process was not scheduled.
+  costly:
+    columns: [pattern]
+    rows: [[keys], [del], [flush*], [save], [debug*], [sort*], [eval*], [fcall*], [exec], ["*range*"], ["[sz]union*"],
+      ["[sz]inter*"], ["[sz]diff*"], [hgetall], [hkeys], [hvals], [smembers], [lrem], ["[lx]trim"], [copy], [dump],
+      [lcs], [bitop], [geo*], [publish], ["*.*"], ["*scan"], ["m[gs]et"]]
 sql: |
   SELECT s.node AS node, s.command AS command, COUNT(*) AS times, MAX(s.duration_us) / 1000 AS longest_ms,
     MIN(s.age_seconds) AS age_seconds, IIF(s.command = 'save', 'save', NULL) AS "case",
-    -- Raise the severity to "error" if the command blocked the node for at least a quarter of the last five seconds.
+    -- Raise the severity to "error" if repeated calls blocked the node for a quarter of the last five seconds.
     CASE WHEN MIN(s.age_seconds) > 600 THEN 'notice'
-      WHEN MIN(s.age_seconds) <= 2 AND SUM(s.duration_us * (s.age_seconds < 5)) >= 1250000 THEN 'error' END AS severity,
+      WHEN MIN(s.age_seconds) <= 2 AND SUM(s.duration_us * (s.age_seconds < 5)) >= 1250000 AND COUNT(*) > 1
+        AND MAX(c.pattern) IS NOT NULL THEN 'error' END AS severity,
     IIF(s.command = 'publish' AND EXISTS (SELECT 1 FROM info AS i
       WHERE i.node = s.node AND i.field = 'pubsub_patterns' AND i.value + 0 > 5000), 'patterns', '') AS why,
     MIN(s.client_host) AS client_host, s.command AS command_name,
     IIF(COUNT(DISTINCT s.client_host) = 1 AND COUNT(s.client_host) = COUNT(*), 'one', '') AS who
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
+  LEFT JOIN costly AS c ON c.pattern = (SELECT MIN(o.pattern) FROM costly AS o WHERE s.command GLOB o.pattern)
   WHERE s.age_seconds <= 3600 AND s.duration_us >= :milliseconds * 100
-    -- Skip commands that took half the node timeout or more, because clients/event-loop-blocked reports them.
-    AND s.duration_us * 2 < COALESCE(n.node_timeout_ms, 15000) * 1000
-    -- Skip key migrations, which another rule reports, and CLUSTER SLOT-STATS, which rcdoctor itself sends.
-    AND s.command NOT IN ('migrate', 'restore', 'restore-asking', 'cluster|slot-stats')
-    -- Ignore monitoring commands that took under a second in a container with less than one CPU, because CPU throttling
-    -- delays even cheap commands.
-    AND NOT (s.duration_us < 1000000 AND s.node IN (SELECT p.node FROM pod AS p WHERE p.processor_limit < 100)
-      AND substr(s.command, 1, instr(s.command || '|', '|') - 1)
-        IN ('auth', 'client', 'cluster', 'command', 'config', 'info', 'memory', 'ping'))
+    -- Skip the stalls that clients/event-loop-blocked reports.
+    AND (c.pattern IS NULL OR c.pattern IN ('*scan', 'm[gs]et')
+      OR s.duration_us / 500 < COALESCE(n.node_timeout_ms, 15000))
+    -- Skip key migrations, which another rule reports, and the commands of monitoring tools such as rcdoctor.
+    AND substr(s.command, 1, instr(s.command || '|', '|') - 1) NOT IN ('migrate', 'restore', 'restore-asking', 'acl',
+      'auth', 'client', 'cluster', 'command', 'commandlog', 'config', 'hello', 'info', 'latency', 'memory', 'ping',
+      'replconf', 'slowlog')
   GROUP BY s.node, s.command
-  HAVING SUM(s.duration_us >= :milliseconds * 1000) >= 3 OR MAX(s.duration_us) >= :milliseconds * 10000
+  HAVING SUM(s.duration_us >= :milliseconds * 1000) >= 3 OR c.pattern IS NOT NULL AND (
+    MAX(s.duration_us) >= :milliseconds * 10000 AND s.command <> 'scan'
     -- Many moderately slow calls are a problem too, if together they block the node for at least 5% of the time.
-    OR COUNT(*) >= 10 AND SUM(s.duration_us) >= (MAX(s.age_seconds) + 1) * 50000
+    OR COUNT(*) >= 10 AND SUM(s.duration_us) - MAX(s.duration_us) >= (MAX(s.age_seconds) + 1) * 50000)
   -- List the findings that name a client first. A replica's slow log names no client for replicated commands.
   ORDER BY who DESC, s.node, SUM(s.duration_us) DESC
 message: >-
   The "{command}" command{who} took up to {longest_ms:number} ms on {node:node}
   ({times:plural(slow log entry|slow log entries)} in the last hour){why}
-impact: "A slow command delays all other clients of the node, because commands run in a single thread."
+impact: "A slow command delays all other clients of the node, because commands run in a single thread. If the
+  command does little work, the server was probably waiting for a CPU."
 words:
   who: { one: " from {client_host}" }
   why: { patterns: ". Each message is matched against thousands of PSUBSCRIBE patterns" }

@@ -14,7 +14,7 @@ tests:
             text: "Client id=6 age=0 flags=N omem=1053552" }
       output_limit: [{ node: "h:1", kind: normal, hard_bytes: 1048576 },
         { node: "h:1", kind: pubsub, hard_bytes: 268435456 }]
-    expect: [{ case: limited, node: "h:1", pubsub_raised: 1 }]
+    expect: [{ case: null, node: "h:1", pubsub_raised: 1 }]
   - name: yesterday
     given:
       node: [{ node: "h:1", state: answered }]
@@ -100,4 +100,4 @@ tests:
       log_event:
         - { node: "h:3", kind: client-buffer-overflow, count: 4, age_seconds: 9, since_start: 1, text: "flags=N" }
         - { node: "h:2", kind: client-buffer-overflow, count: 4, age_seconds: 9, since_start: 0, text: "flags=N" }
-    expect: [{ node: "h:3", times: 4, case: null }, { node: "h:1", times: 2, case: limited }]
+    expect: [{ node: "h:3", times: 4, case: null }, { node: "h:1", times: 2, case: null }]

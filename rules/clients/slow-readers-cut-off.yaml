@@ -30,14 +30,12 @@ sql: |
       AND c.node NOT IN (SELECT e.node FROM logged AS e)
   )
   SELECT e.node AS node, e.times AS times, e.text AS text, IIF(e.continues, NULL, 'warning') AS severity,
-    CASE WHEN e.pubsub THEN 'subscribers' WHEN l.hard_bytes > 0 THEN 'limited' END AS "case",
+    IIF(e.pubsub, 'subscribers', NULL) AS "case",
     (SELECT o.hard_bytes >= 268435456 FROM output_limit AS o
       WHERE (o.node, o.kind) = (e.node, 'pubsub')) AS pubsub_raised
   FROM cut AS e
-  -- Check whether normal clients have an output buffer limit. By default, their buffers are unlimited.
-  LEFT JOIN output_limit AS l ON l.node = e.node AND l.kind = 'normal'
 message: "{node:node} has disconnected clients {times:plural(time)} in a 10-minute period"
-cause: "the clients read too slowly and exceeded client-output-buffer-limit"
+cause: "their unread replies or messages exceeded client-output-buffer-limit"
 impact: "The disconnected clients lose their pending replies."
 words:
   who: { replica: replica, client: client }
@@ -61,6 +59,8 @@ fix:
   - advice:
       - text: Find the client in the log, and make it read faster or fetch less at once.
         grep_log: output buffer limits
+      - text: If the client needs that much data at once, raise the limit of its class (normal or pubsub).
+        run: CONFIG GET client-output-buffer-limit
 cases:
   subscribers:
     message: "{node:node} has disconnected subscribers {times:plural(time)} in a 10-minute period"
@@ -72,14 +72,6 @@ cases:
           - text: To absorb short bursts, raise the limit for subscribers.
             if: not pubsub_raised
             set: client-output-buffer-limit "pubsub 256mb 64mb 60"
-  limited:
-    message: "{node:node} has disconnected clients {times:plural(time)} in a 10-minute period"
-    cause: "their replies exceeded the client-output-buffer-limit for normal clients"
-    fix:
-      - advice:
-          - text: Remove the output buffer limit for normal clients. By default, they have no limit.
-            set: client-output-buffer-limit "normal 0 0 0"
-          - text: Make the application fetch large collections in batches.
   capture:
     key: [client, server]
     subjects: { server: node, client: about }

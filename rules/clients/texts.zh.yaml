@@ -1,18 +1,19 @@
 big-key:
   title: 存在非常大的键
   message: "{node:node} 上有非常大的键：{what}，共 {keys:number} 个，最大的达到或超过 {size:number} {unit}"
-  impact: 读取、删除、过期或迁移这样的键都会使节点停顿；迁移槽时遇到它会超时，而一个槽不能再拆分。
+  impact: 读取、删除、过期或迁移这样的键都可能使节点停顿，或使槽迁移超时。
   words:
     unit: { items: 个元素, bytes: 字节 }
     direction: { reply: 应答, request: 请求 }
   explain: "一个键无论多大都只在一个节点的一个槽里，大多数命令要处理整个键。DEL 逐个释放元素；MIGRATE 一次发送整个键，期间两个节点都停顿；从节点的缓冲区必须装得下它。\
     Redis 8.0 起按大小统计键（INFO keysizes），Valkey 8.1 起记录大的请求和应答（COMMANDLOG）。在所有版本上，如果主节点的键少而大，扫描会测量它们。\
-    rcdoctor keys 查看所有的键，并显示它们的名字。"
+    rcdoctor keys 查看所有的键，并显示它们的名字。\
+    Valkey 9.1.0 会把订阅者收到的消息计入其下一条命令的应答大小，因此很大的 PING 或 UNSUBSCRIBE 应答并不表示有大键。"
   fix:
     - 找出这些大键的名称。
     - 把每个大键拆成多个键。在此之前，请分批读取，并且只用 UNLINK 删除。
   cases:
-    logged: { message: "{node:node} 上有非常大的键：{command} 的{direction}最大达 {size:bytes}，共 {times:number} 次" }
+    logged: { message: "{node:node} 上可能有非常大的键：{command} 的{direction}最大达 {size:bytes}，共 {times:number} 次" }
     measured: { message: "{node:node} 上有一个非常大的键：一个 {kind} 占 {bytes:bytes}" }
 client-not-cluster-aware:
   title: 客户端一再访问错误的节点
@@ -147,14 +148,14 @@ commands-refused:
         - "用 Wireshark 查看第 {first_frame} 帧中的错误。如果命令名无误，请对比该节点与其他节点的版本、\
           模块和 rename-command 配置。"
 connection-churn:
-  title: 客户端几乎每条命令都新建连接
-  message: "{node:node} 每秒接受 {per_second:number} 个新连接{period}，每个连接只执行很少的命令"
+  title: 客户端频繁新建连接
+  message: "{node:node} 每秒接受 {per_second:number} 个新连接{period}"
   words:
     period: { average: （启动以来的平均值） }
   impact: 建立连接比执行命令更贵，用 TLS 时要贵上百倍；端口和文件描述符会耗尽。
   explain: "客户端应当保持连接。如果每个请求都新建连接（脚本、没有 pconnect 的 PHP、云函数、太小或关闭太快的连接池、过于频繁的健康检查），节点就忙于接受、认证和关闭连接。\
     每个关闭的连接还会占用客户端的一个端口一分钟：每秒超过几百个时，客户端会耗尽端口。手动查看：两次执行 INFO stats，\
-    比较 total_connections_received 与 total_commands_processed。"
+    比较 total_connections_received。"
   fix:
     - 找出连接的 age 最小的主机，在这些主机上使用连接池或持久连接。
   cases:
@@ -174,8 +175,9 @@ cpu-saturated:
   title: 节点的主线程已没有空闲时间
   message: "{node:node} 的主线程有 {percent}% 的时间在忙（每秒 {commands_per_second:number} 条命令）"
   cause: "{how}"
-  impact: "所有客户端都在排队{#cluster}；集群总线的 ping 也一样，其他节点可能会怀疑它{/cluster}。"
+  impact: "接近 100% 时，该节点所有客户端的延迟都会升高。{polling}"
   words:
+    polling: { threaded: 启用 I/O 线程时，Valkey 轮询这些线程也会占用 CPU 时间，因此实际负载可能更低。 }
     how: { command: "大部分用于 {command}", client: "大部分用于 {command}，来自 {client_host}" }
   explain: "所有命令都在一个线程、一个处理器上执行。它满负荷时，客户端再多也只会等得更久。少量昂贵的命令和大量便宜的命令都会造成这种情况，commands_per_second 能说明是哪一种。I/O 线程只分担读写，\
     不分担命令的执行。手动查看：两次执行 INFO cpu，比较 used_cpu_user_main_thread 和 used_cpu_sys_main_thread（6.2 起）；在主机上执行 top -H。"
@@ -194,17 +196,15 @@ crossslot-errors:
     capture:
       message: "{client} 在 {node:node} 上用一条命令访问多个槽的键（{commands}）：{count:number} 次 CROSSSLOT"
 event-loop-blocked:
-  title: 节点阻塞时间过长，可能触发故障转移
-  message: "{node:node} 在 {age_seconds:duration}前停顿了 {longest_ms:number} 毫秒：{kind} {what}；\
-    cluster-node-timeout 为 {node_timeout_ms:number} 毫秒"
-  impact: "期间没有客户端得到应答{#cluster}；cluster-node-timeout 为 {node_timeout_ms:number} 毫秒时，\
-    这足以让其他节点怀疑它并发起故障转移{/cluster}。"
+  title: 命令长时间阻塞了节点
+  message: "{what} 命令在 {age_seconds:duration}前使 {node:node} 停顿了 {longest_ms:number} 毫秒"
+  impact: "期间没有客户端得到应答。{#cluster}节点若在 {node_timeout_ms:number} 毫秒（cluster-node-timeout）内不响应集群总线，\
+    就可能被故障转移。{/cluster}"
   words:
-    kind: { command: 命令, event: 事件 }
     outcome: { promoted: 从节点已经接管, replaced: Sentinel 已把另一个节点设为主节点, failed: 它被宣布为 FAIL, suspected: 其他节点怀疑了它 }
-  explain: "一个线程服务所有客户端和集群总线。命令执行期间，其他事情都停下来，包括其他节点的 ping。静默超过 cluster-node-timeout 的节点会被多数主节点标记为 FAIL，由从节点接替；\
-    命令结束后它作为从节点回来，它最后接受的写入就丢失了。可能的命令：KEYS、不带 ASYNC 的 FLUSHALL、删除巨大键的 DEL、SORT、SUNION、长列表的 LRANGE 0 -1、长脚本。\
-    新的主节点又从同一个客户端收到同一条命令，落得同样的结果。手动查看：SLOWLOG GET，LATENCY LATEST，以及其他节点当时日志中的 fail。"
+  explain: "一个线程服务所有客户端和集群总线。命令执行期间，节点连 ping 也无法应答，但已超过 busy-reply-threshold 的脚本除外。\
+    如果停顿超过 cluster-node-timeout 或 Sentinel 的 down-after-milliseconds，从节点可能被提升，原主节点最后的写入会丢失。\
+    可能的命令：KEYS、不带 ASYNC 的 FLUSHALL、删除巨大键的 DEL、SORT、SUNION、长列表的 LRANGE 0 -1、长脚本。手动查看：SLOWLOG GET。"
   fix:
     - 在慢日志中查看命令的参数和客户端。
     - 在应用中用 SCAN 代替 KEYS。
@@ -215,8 +215,6 @@ event-loop-blocked:
     - 减少输入键的数量或大小，或降低计算频率并复用结果。
     - 把脚本的工作拆成多次短小的调用。
     - 用 BGSAVE 代替 SAVE。
-    - 查看服务器对该延迟事件的分析。
-    - 如果无法避免这类停顿，请在所有节点上调大节点超时。故障转移也会因此更晚开始。
   cases:
     capture:
       message: "{client} 的 {command} 于 {at:time} 在 {node:node} 上耗时 {ms} ms。随后，{outcome}"
@@ -233,18 +231,18 @@ event-loop-blocked:
         - 用 BGSAVE 代替 SAVE。
 expire-or-evict-spikes:
   title: 过期或淘汰使节点停顿
-  message: "{node:node} 在清除键时会停顿：{how}"
+  message: "{node:node} 在删除{how}时发生过停顿"
   impact: 期间命令只能等待，延迟一阵一阵地升高。
   words:
     what: { expire_share: 过期处理所占的时间 }
-    how: { eviction: "它已满，要淘汰键来腾出空间", expiry: 大量键同时到期 }
+    how: { eviction: 被淘汰的键, expiry: 过期的键 }
   explain: "服务器每秒查找十次过期的键，只要抽样中过期的键超过十分之一或四分之一，就继续查找。大量键同时设置相同的过期时间（批量导入、每日任务），就会同时到期，服务器会把四分之一的时间花在它们身上。\
     达到 maxmemory 时，淘汰在执行命令的过程中进行，淘汰一个大键会使所有命令停顿。手动查看：LATENCY LATEST（需设置 latency-monitor-threshold），\
     以及 INFO stats 中的 expire_cycle_cpu_milliseconds 和 expired_stale_perc。"
   fix:
-    - 在后台释放过期的键。
-    - 给 TTL 加上随机抖动，避免键同时过期。
-    - 在后台释放被淘汰的键。
+    - 如果过期的是大键，请启用后台释放（如尚未启用）。
+    - 如果大量键同时过期，请给 TTL 加上随机抖动。
+    - 如果被淘汰的是大键，请启用后台释放（如尚未启用）。
     - 查明是什么占满了内存。
 fd-limit-too-low:
   title: 打开文件数的上限低于客户端可能的需要
@@ -298,12 +296,28 @@ hot-key-or-slot:
 idle-connection-leak:
   title: 大多数连接已空闲一小时
   message: "{node:node} 的 {clients:number} 个连接中有 {idle:number} 个已一小时没有任何请求，其中多数来自 {client_host}"
-  impact: 每个连接都占用内存和一个文件描述符；泄漏连接的客户端最终会撞上 maxclients。
-  explain: "没有人关闭的连接会越积越多：应用为每个请求打开连接池，防火墙悄悄丢弃空闲连接，实例被杀死。服务器不会主动关闭它们：timeout 默认为 0。tcp-keepalive（300 秒）能发现已消失的对端，\
+  impact: 每个连接都占用内存和一个文件描述符，并计入 maxclients。
+  explain: "没有人关闭的连接会越积越多：应用为每个请求打开连接池，防火墙悄悄丢弃空闲连接，实例被杀死。只有设置了 timeout，服务器才会关闭它们。tcp-keepalive（300 秒）能发现已消失的对端，\
     发现不了被遗忘的连接。手动查看：CLIENT LIST 的 idle 字段。"
   fix:
-    - 让服务器关闭空闲达一小时的连接。
-    - 修复 {client_host} 上应用的连接泄漏。
+    - 检查 {client_host} 上的应用是否泄漏连接或连接池过大。
+    - 如果所有客户端都会自动重连，可让服务器关闭空闲达一小时的连接。
+latency-monitor-off:
+  title: 出现停顿，而延迟监控没有打开
+  message: "{node:node} 在过去一小时内有 {times:number} 次超过 100 毫秒的停顿，而它的延迟监控没有打开"
+  impact: 不由命令引起的停顿（fork、fsync、过期、淘汰）没有任何记录。
+  explain: 延迟监控记录耗时超过 latency-monitor-threshold 毫秒的事件及其类型，LATENCY DOCTOR 会解释它们。它默认关闭，几乎没有开销。
+  fix:
+    - 记录 100 毫秒以上的事件
+    - 写盘，使重启后仍然有效
+lazyfree-off:
+  title: 大键在主线程中释放
+  message: "{node:node} 释放内存时最长停顿 {longest_ms:number} 毫秒（{what}），这本可由另一个线程完成"
+  impact: 在拆除一个有数百万元素的键期间，没有任何人得到服务。
+  explain: "释放大键所需的时间与它的元素数量成正比。从 4.0 起可以由后台线程完成：UNLINK 和 FLUSHALL ASYNC 总是这样，DEL、过期、淘汰和覆盖只在 lazyfree-lazy-* 为 yes 时这样。\
+    Valkey 8 默认为 yes，Redis 默认为 no。"
+  fix:
+    - 让所有节点在后台释放这类键。
 library-fault:
   title: 连接着有已知缺陷的客户端库
   message: "{library} {what}（{bug}）：{connections:number} 个连接，例如从 {host} 到 {node:node}"
@@ -317,7 +331,7 @@ library-fault:
 maxclients-below-cluster-need:
   title: maxclients 除集群自身的连接外几乎没有余量
   message: "{node:node} 允许 {max_clients:number} 个连接；集群总线需要其中 {bus_connections} 个，每个从节点还需要一个"
-  impact: 一旦它或其他节点重启，它的客户端、从节点和所有运维人员都将再也进不来。
+  impact: 一旦它或其他节点重启，它的客户端、从节点和所有运维人员都可能无法连接。
   explain: "从 6.0 起，maxclients 也包括集群总线的连接：每个其他节点两个。已有的连接会保留，所以太小的值以后才会显现：重新建立连接时，总线优先。\
     留给客户端的是 maxclients 减去 2 ×（节点数 - 1）再减去从节点数。到那时 CONFIG SET 也没有用，因为没有人能连上。手动查看：CONFIG GET maxclients，\
     INFO clients 中的 cluster_connections。"
@@ -329,7 +343,7 @@ maxclients-reached:
   message: "{node:node} 已达到 maxclients{difference}，并且 {how}{holder}"
   impact: 已连上的能得到服务，其余的都被拒之门外：客户端、从节点、运维人员和工具。
   words:
-    how: { scan: "拒绝新连接，包括本次扫描", now: "正在拒绝客户端（本次扫描期间 {refused} 个）", earlier: 已经拒绝过客户端 }
+    how: { scan: "拒绝新连接，包括本次扫描", now: "正在拒绝客户端（本次扫描期间 {refused} 个）" }
     difference: { file_limit: "（因打开文件数限制 ulimit -n 过低，启动时被调低）", lower: "（这里的值远小于其他节点）" }
     holder:
       host: "；{total} 个连接中有 {held} 个属于 {client_host}"
@@ -344,6 +358,13 @@ maxclients-reached:
     - 以 root 身份提高进程的打开文件数上限，然后调大 maxclients。同时在 systemd 单元中设置 LimitNOFILE，供下次启动使用。
     - 调大容器的 nofile 上限，然后重建容器。
   cases:
+    nearly:
+      title: 节点的连接数接近 maxclients
+      message: "{node:node} 已使用 maxclients 允许的 {limit_clients:number} 个连接中的 {used:number} 个"
+      impact: 达到上限后，节点会拒绝新的客户端、从节点和管理工具。
+      fix:
+        - 查明哪些客户端占用了连接。
+        - 如果确实需要这些连接，请调大 maxclients。打开文件数上限必须允许新的值。
     capture:
       message: "{node:node} 拒绝了 {connections:number} 个连接：已达到 maxclients"
       fix:
@@ -429,11 +450,12 @@ rights-missing:
 script-busy:
   title: 脚本运行过久，节点应答 BUSY
   message: "{node:node} 正忙于一个脚本，对其他一切应答 BUSY"
-  impact: "没有人得到服务；由于进程还活着，没有从节点接管。{kill_command} 可以结束脚本，\
+  impact: "没有人得到服务{#cluster}，也不会开始故障转移{/cluster}。{kill_command} 可以结束脚本，\
     除非它已经写入过数据（UNKILLABLE）；那时只能等它自己结束，或者{last_resort}。"
   words:
     last_resort:
       failover: 在从节点上执行 CLUSTER FAILOVER FORCE，再在这里执行 SHUTDOWN NOSAVE
+      promote: 在提升从节点之后执行 SHUTDOWN NOSAVE
       shutdown: 执行 SHUTDOWN NOSAVE，上次保存之后写入的数据会丢失
   explain: "脚本和函数在服务所有人的那个线程中运行。超过 busy-reply-threshold（7.0 之前是 lua-time-limit；5 秒）后，服务器会不时暂停脚本来应答总线的 ping，\
     并对客户端应答 “BUSY Redis is busy running a script”。这时只有 SCRIPT KILL、FUNCTION KILL 和 SHUTDOWN NOSAVE 有效。\
@@ -451,7 +473,7 @@ script-busy:
     reported:
       title: 脚本运行时间过长
       message: "一个脚本阻塞了 {node:node}，之后的日志没有显示它已结束"
-      impact: 只要它还在运行，其他客户端都会得到 BUSY，从节点也不会接管。
+      impact: 只要它还在运行，其他客户端都会得到 BUSY。
       fix:
         - 检查脚本是否仍在运行，并查看终止它的计划。
         - 在慢日志中找到已结束的脚本，减少它每次调用的工作量。
@@ -522,7 +544,7 @@ slot-map-storm:
 slow-readers-cut-off:
   title: 客户端因读取太慢而被断开
   message: "{node:node} 在十分钟内断开了 {times:number} 次客户端"
-  cause: "它们读取太慢（client-output-buffer-limit）"
+  cause: "它们未读的应答或消息超过了 client-output-buffer-limit"
   impact: 这些客户端会丢失应答。
   words:
     who: { replica: 从节点, client: 客户端 }
@@ -531,6 +553,7 @@ slow-readers-cut-off:
     INFO stats 中的 client_output_buffer_limit_disconnections（7.0 起）。"
   fix:
     - 在日志中找到该客户端，让它加快读取或减少单次获取的数据量。
+    - 如果该客户端确实需要一次获取这么多数据，请调大其所属类别（normal 或 pubsub）的上限。
   cases:
     subscribers:
       message: "{node:node} 在十分钟内断开了 {times:number} 次订阅者"
@@ -539,12 +562,6 @@ slow-readers-cut-off:
       fix:
         - 避免订阅者在两条消息之间执行耗时操作，或用流代替发布订阅。
         - 为应对短时突发流量，提高订阅者的缓冲区上限。
-    limited:
-      message: "{node:node} 在十分钟内断开了 {times:number} 次客户端"
-      cause: "它对普通客户端设了上限，而它们的应答更大（client-output-buffer-limit）"
-      fix:
-        - 取消普通客户端的上限，它们默认不受限制。
-        - 让应用分批读取大集合。
     capture:
       message: "{who} {client} 停止读取后，被 {server:node} 断开了 {count:number} 次"
       impact: 订阅者会丢失消息；从节点要重新开始全量同步，而且可能永远如此。
@@ -558,7 +575,7 @@ slow-readers-cut-off:
 slow-commands:
   title: 命令耗时过长
   message: "{node:node} 执行{who} {command} 最长耗时 {longest_ms:number} 毫秒（最近一小时的慢日志中有 {times:number} 次）{why}"
-  impact: 期间其他人都在等：节点在一个线程中服务所有客户端。
+  impact: 期间其他人都在等：节点在一个线程中服务所有客户端。如果该命令的工作量很小，服务器很可能是在等待 CPU。
   words:
     who: { one: "来自 {client_host} 的" }
     why: { patterns: "；每条消息都要与成千上万个 PSUBSCRIBE 模式匹配" }
@@ -626,11 +643,12 @@ request-too-large:
     - 在日志中找到该客户端，让它发送更小的请求。
 hot-node:
   title: 一个节点收到的请求比例过高
-  message: "{node:node} 只有 {slot_percent}% 的槽，却承担 {percent}% 的请求：它有热键或热哈希标签"
-  impact: 这个节点限制了整个集群，增加节点也没有用。
+  message: "{node:node} 只有 {slot_percent}% 的槽，却承担发往主节点的 {percent}% 的请求"
+  impact: 该节点可能限制集群的吞吐量。如果负载来自热键或哈希标签，增加节点也没有用。
   explain: 键均匀分布在各个槽中，请求也是如此，除非大多数请求访问同一个键或同一个哈希标签。所有客户端都向一个种子节点发送不带键的命令时，看起来也一样。槽比其他节点多的节点也是如此。
   fix:
-    - 抓包找出热键。请在 {node} 所在主机上以 root 身份运行。
+    - 查看哪些命令最多。PUBLISH 等不带键的命令可以由客户端分散到所有节点。
+    - 抓包查找热键。请在 {node} 所在主机上以 root 身份运行。
     - 查找热键和共用的哈希标签。
     - 对于热键，可以在客户端缓存、从从节点读取或将其拆分。如果许多键共用一个哈希标签，请细化标签。
   cases:
@@ -645,7 +663,7 @@ consumer-group-stuck:
   impact: 任务得不到处理或内存增长，而客户端收不到任何错误。
   words:
     why:
-      poison: 有一个条目被反复投递，却从未得到确认
+      poison: 有一个条目已被投递或认领至少 20 次，仍未得到确认
       unread: 没有消费者在读取
       trimmed: "流被裁剪的速度快于这个组的读取速度，它已丢失 {missed:number} 个条目"
       full: 这个有长度上限的流里全是未读条目，每个新条目都会挤掉一个
@@ -660,25 +678,23 @@ consumer-group-stuck:
     - 启动该组的消费者；如果该组已不再使用，则将其删除。
     - 在生产者中调大 MAXLEN，或增加消费者。
     - 检查时钟。如果该组的位置超过了流的 last-generated-id，请将其退回到最后处理的条目 LAST_ID；GROUP_NAME 是组名。
-    - 让运行中的消费者定期调用 XAUTOCLAIM。
+    - 让消费者对处理完的每个条目发送 XACK，并定期调用 XAUTOCLAIM。
     - 让应用使用固定的消费者名称，并删除没有待确认条目的旧消费者。
   cases:
     never_acknowledged:
       message: "{node:node} 的客户端用 XREADGROUP 读取了 {reads:number} 次流，却从未用 XACK 确认"
-      impact: 每条消息都留在待确认列表中：内存不断增长，重启之后消费者可能会重新得到全部消息。
+      impact: 除非消费者使用 NOACK 读取，否则每个已投递的条目都会留在待确认列表中，内存不断增长。
       fix:
         - 让消费者处理完条目后发送 XACK；如果允许丢失条目，也可以用 NOACK 读取。
         - 找到该流，然后以其名称作为 STREAM_KEY 查看它的消费者组。
 messages-not-delivered:
   title: 生产者和消费者用的不是同一个地方
-  message: "{host} 在 {node:node} 上白白等待：worker 在一个空的数据库中等待，而任务被推入了另一个"
+  message: "{host} 在 {node:node} 上白白等待：混用了分片和普通的 pub/sub，SPUBLISH 只到达 SSUBSCRIBE，PUBLISH 只到达 SUBSCRIBE"
   impact: 什么也收不到，双方都没有错误。
-  explain: 列表只属于一个数据库，分片频道与同名的普通频道互不相通。
+  explain: 分片频道与同名的普通频道互不相通。
   fix:
-    - 对比生产者和工作进程的 db 字段，为两者配置同一个数据库。
     - 让发布者和订阅者使用配套的命令：SPUBLISH 配 SSUBSCRIBE，或 PUBLISH 配 SUBSCRIBE。
   cases:
-    sharded: { message: "{host} 在 {node:node} 上白白等待：混用了分片和普通的 pub/sub，SPUBLISH 只到达 SSUBSCRIBE，PUBLISH 只到达 SUBSCRIBE" }
     notifications:
       message: "一个订阅者在 {node:node} 上白白等待：它在等待键空间通知，而 notify-keyspace-events 为空"
       fix:
