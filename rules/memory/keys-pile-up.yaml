@@ -12,13 +12,13 @@ sql: |
     -- Skip nodes whose maxmemory settings differ from the other nodes, because the settings are the more likely cause.
     AND g.node NOT IN (SELECT d.node FROM config_drift AS d WHERE d.name LIKE 'maxmemory%')
 message: >-
-  Keys with the same prefix make up {percent}% of the data on {node:node}. They are jobs or results that a queue library
-  stores without a TTL
+  Keys with the same prefix make up {percent}% of the data on {node:node}. They look like the jobs or results of a queue
+  library, and most have no TTL
 impact: "Keys without a TTL never expire, and leave less memory for other data."
 explain: |
   On a master that is nearly full, a scan groups a sample of the keys by the prefix of their names. Key names are not
   stored.
-explains: [memory/oom-noeviction, memory/maxmemory-near, memory/evictions-running, slots/data-unbalanced]
+explains: [memory/oom-noeviction, memory/maxmemory-near, slots/data-unbalanced]
 evidence:
   - { source: "{node:node} SCAN", text: "{keys:plural(key)} in the sample, {expiring:number} with a TTL" }
   - { source: "key names", text: "typical of {writer}" }
@@ -48,5 +48,4 @@ cases:
           - text: Find the key prefix, and make the application set a TTL whenever it writes a key with that prefix. A
               plain SET removes an existing TTL.
             rcdoctor: keys {node}
-    breaks: [memory]
-    explains: []
+    explains: [memory/oom-noeviction, memory/maxmemory-near]

@@ -12,7 +12,7 @@ sql: |
 message: >-
   The workload "{workload}" has a memory limit of {limit_bytes:bytes}, which is too low for its maxmemory of
   {maxmemory:bytes} (see {place})
-impact: "The kernel will kill the server before it starts to evict keys or reject writes."
+impact: "If the dataset grows, the kernel may kill the server before it evicts keys or rejects writes."
 explain: |
   maxmemory limits the size of the dataset. The process needs additional memory for fragmentation, replication buffers,
   and the pages that change while a child process saves. A container that reaches its limit is killed, with exit code

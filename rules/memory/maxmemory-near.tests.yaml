@@ -3,7 +3,7 @@ tests:
     given:
       memory: [{ node: "h:9001", used_bytes: 950, limit_bytes: 1000, policy: noeviction }]
       node: [{ node: "h:9001", role: master }]
-    expect: [{ node: "h:9001", percent: 95 }]
+    expect: [{ node: "h:9001", percent: 95, severity: null }]
   - name: a full cache, a replica, no limit, half full
     given:
       memory:
@@ -23,7 +23,7 @@ tests:
       memory:
         - { node: "h:1", used_bytes: 99, limit_bytes: 100, policy: volatile-lru }
         - { node: "h:2", used_bytes: 99, limit_bytes: 100, policy: volatile-lru }
-      keyspace: [{ node: "h:1", keys: 500, expires: 500 }, { node: "h:2", keys: 500, expires: 0 }]
+      keyspace: [{ node: "h:1", keys: 500, expires: 375 }, { node: "h:2", keys: 500, expires: 0 }]
     expect: [{ node: "h:2" }]
   - name: a higher maxmemory must fit in the cgroup, the pod and the replica's host
     given:
@@ -40,7 +40,7 @@ tests:
       placement: [{ node: r, machine: m }, { node: s, machine: m }]
       node: [{ node: a, role: master }, { node: b, role: master }, { node: c, role: master }, { node: d, role: master }]
     expect:
-      - { node: a, new_maxmemory: 150000000 }
+      - { node: a, new_maxmemory: 150000000, severity: error }
       - { node: b, new_maxmemory: null }
       - { node: c, new_maxmemory: null }
       - { node: d, new_maxmemory: null }

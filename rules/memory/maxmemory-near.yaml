@@ -1,7 +1,9 @@
 title: A node is close to its maxmemory limit
-severity: error
+severity: warning
 key: [node]
 subjects: [node]
+topics: [OOM, EXECABORT, maxmemory, maxmemory-policy]
+confirm: 2s
 sql: |
   WITH need AS (SELECT y.*, MAX(y.used_bytes * 3 / 2, y.limit_bytes, 67108864) AS bytes FROM memory AS y),
   -- Compute the highest maxmemory that is safe to suggest. The servers on a host or in a container should together use
@@ -16,19 +18,18 @@ sql: |
   raised AS (SELECT o.master AS node, MAX(o.bytes) AS bytes, MIN(o.most) AS most FROM room AS o GROUP BY o.master)
   SELECT m.node AS node, m.used_bytes AS used_bytes, m.limit_bytes AS limit_bytes, m.policy AS policy,
     (m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0)) * 100 / m.limit_bytes AS percent,
+    IIF(m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) >= m.limit_bytes, 'error', NULL) AS severity,
     IIF(w.bytes BETWEEN m.limit_bytes + 1 AND w.most, w.bytes, NULL) AS new_maxmemory
   FROM memory AS m
   JOIN node AS n ON n.node = m.node AND n.role IS NOT 'replica'
-  LEFT JOIN (SELECT s.node AS node, SUM(s.keys) AS keys, SUM(s.expires) AS expires
-    FROM keyspace AS s GROUP BY s.node) AS k ON k.node = m.node
+  LEFT JOIN (SELECT s.node AS node, SUM(s.expires) AS expires FROM keyspace AS s GROUP BY s.node) AS k
+    ON k.node = m.node
   LEFT JOIN raised AS w ON w.node = m.node
   WHERE m.limit_bytes > 0 AND (m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0)) * 10 > m.limit_bytes * 9
-    -- Skip nodes with an allkeys eviction policy, because a cache is expected to be full.
-    AND m.policy NOT LIKE 'allkeys%'
-    -- If over 90% of the keys have a TTL, a volatile policy can evict almost any key, so a full node is normal.
-    AND NOT (m.policy LIKE 'volatile%' AND COALESCE(k.expires * 10 > k.keys * 9, 0))
+    -- A node that has keys to evict is expected to be full.
+    AND (m.policy = 'noeviction' OR m.policy LIKE 'volatile%' AND k.expires = 0)
 message: "{node:node} uses {percent}% of its maxmemory ({used_bytes:bytes} of {limit_bytes:bytes}, policy {policy})"
-impact: "At the limit, the node rejects writes with OOM or evicts keys that have a TTL."
+impact: "The node has no keys that it may evict, so it rejects writes with OOM at the limit."
 explain: |
   maxmemory limits the data plus all overhead and client buffers. What happens at the limit depends on the policy:
   noeviction refuses writes, volatile policies evict keys that would expire anyway, and allkeys policies evict any key.
@@ -40,7 +41,7 @@ evidence:
   - { node: node, config: maxmemory }
   - { node: node, config: maxmemory-policy }
 falsepositives:
-  - "A cache with an allkeys policy."
+  - "A dataset that no longer grows."
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:

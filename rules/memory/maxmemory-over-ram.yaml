@@ -19,7 +19,7 @@ sql: |
   HAVING SUM(m.limit_bytes) > h.memory_bytes
 message: 'Host "{machine}" has only {memory_bytes:bytes} of RAM, but runs {nodes:plural(server)} with a total maxmemory
   of {sum_bytes:bytes}'
-impact: "As the datasets grow, the kernel will swap or kill a server before maxmemory takes effect."
+impact: "If the datasets grow, the kernel may swap or kill a server before maxmemory takes effect."
 explain: |
   Each server enforces its own maxmemory, regardless of other servers or its cgroup. A server also needs memory beyond
   maxmemory for fragmentation, replication buffers, and copy-on-write during a save. Unless the host and the container
@@ -43,8 +43,6 @@ fix:
 cases:
   container:
     title: A container's memory limit is too low for maxmemory
-    severity: error
-    harm: now
     key: [node]
     sql: |
       SELECT m.node AS node, COALESCE(p.cgroup_limit_bytes, k.memory_limit) AS limit_bytes,
@@ -59,7 +57,7 @@ cases:
     message: >-
       {node:node} has a cgroup memory limit of {limit_bytes:bytes}, which is too low for its maxmemory of
       {maxmemory_bytes:bytes}
-    impact: "The kernel will kill the server before it starts to evict keys or reject writes."
+    impact: "If the dataset grows, the kernel may kill the server before it evicts keys or rejects writes."
     evidence: [{ node: node, config: maxmemory }, { source: cgroup memory limit, text: "{limit_bytes:bytes}" }]
     fix:
       - advice:
@@ -68,4 +66,3 @@ cases:
           - text: Raise the memory limit of the container or unit to at least 1.5 times maxmemory. Lowering maxmemory
               instead could cause evictions or OOM errors.
             if: not new_maxmemory
-    explains: [host/restart-loop]

@@ -34,3 +34,11 @@ tests:
       placement: [{ node: a, machine: a }, { node: b, machine: b }, { node: c, machine: c }]
       pod: [{ node: b, memory_limit: 500 }]
     expect: [{ node: a, share_fits: 1 }, { node: b, share_fits: 0 }, { node: c, share_fits: 0 }]
+  - name: each server on a host has its own container
+    given:
+      memory:
+        - { node: a, used_bytes: 20, limit_bytes: 0, host_bytes: 1000 }
+        - { node: b, used_bytes: 40, limit_bytes: 0, host_bytes: 1000 }
+      placement: [{ node: a, machine: h }, { node: b, machine: h }]
+      host_process: [{ node: a, cgroup_limit_bytes: 100 }, { node: b, cgroup_limit_bytes: 100 }]
+    expect: [{ node: b, nodes: 1, share_bytes: 70 }]

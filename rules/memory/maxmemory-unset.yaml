@@ -1,32 +1,31 @@
-title: A node has no maxmemory, and its host's memory is filling up
+title: A node has no maxmemory, and much of the available memory is in use
 severity: warning
 harm: later
 proved_by_files: true
 key: [node]
 subjects: [node]
 sql: |
-  WITH here AS (
-    SELECT l.machine AS machine, COUNT(*) AS nodes, SUM(m.used_bytes) AS used_bytes, MAX(m.host_bytes) AS host_bytes
-    FROM placement AS l
-    JOIN memory AS m ON m.node = l.node
-    GROUP BY l.machine
-  )
-  SELECT m.node AS node, m.used_bytes AS used_bytes, h.nodes AS nodes, h.used_bytes AS together_bytes,
-    MIN(COALESCE(p.cgroup_limit_bytes, h.host_bytes), h.host_bytes) AS memory_bytes,
-    MIN(COALESCE(p.cgroup_limit_bytes, h.host_bytes), h.host_bytes) * 7 / 10 / h.nodes AS share_bytes,
-    -- The suggested maxmemory must leave room for the dataset to grow, and must stay below the pod's memory limit.
-    MIN(COALESCE(p.cgroup_limit_bytes, h.host_bytes), h.host_bytes) / h.nodes
-      BETWEEN m.used_bytes * 1.6 AND COALESCE(k.memory_limit, h.host_bytes) AS share_fits
-  FROM memory AS m
-  JOIN placement AS l ON l.node = m.node
-  JOIN here AS h ON h.machine = l.machine
-  LEFT JOIN host_process AS p ON p.node = m.node
-  LEFT JOIN pod AS k ON k.node = m.node
+  WITH server AS (
+    -- Servers share the memory of their host, unless they have a memory limit of their own.
+    SELECT m.*, MIN(COALESCE(p.cgroup_limit_bytes, k.memory_limit, m.host_bytes), m.host_bytes) AS memory_bytes,
+      IIF(COALESCE(p.cgroup_limit_bytes, k.memory_limit) < m.host_bytes, m.node, l.machine) AS place
+    FROM memory AS m
+    JOIN placement AS l ON l.node = m.node
+    LEFT JOIN host_process AS p ON p.node = m.node
+    LEFT JOIN pod AS k ON k.node = m.node
+  ),
+  here AS (SELECT s.place AS place, COUNT(*) AS nodes, SUM(s.used_bytes) AS bytes FROM server AS s GROUP BY s.place)
+  SELECT s.node AS node, s.used_bytes AS used_bytes, h.nodes AS nodes, h.bytes AS together_bytes,
+    s.memory_bytes AS memory_bytes, s.memory_bytes * 7 / 10 / h.nodes AS share_bytes,
+    -- The suggested maxmemory must leave room for the dataset to grow.
+    s.memory_bytes / h.nodes > s.used_bytes * 2 AS share_fits
+  FROM server AS s
+  JOIN here AS h ON h.place = s.place
   -- Report a missing maxmemory only once the servers use over 25% of the memory, because the risk is low until then.
-  WHERE m.limit_bytes = 0 AND h.used_bytes * 4 > MIN(COALESCE(p.cgroup_limit_bytes, h.host_bytes), h.host_bytes)
+  WHERE s.limit_bytes = 0 AND h.bytes * 4 > s.memory_bytes
 message: >-
-  {node:node} has no maxmemory limit. On its host, {nodes:plural(node uses|nodes use)} {together_bytes:bytes} of the
-  {memory_bytes:bytes} available
+  {node:node} has no maxmemory limit. On its host or in its container, {nodes:plural(node uses|nodes use)}
+  {together_bytes:bytes} of the {memory_bytes:bytes} available
 impact: "When memory runs out, the kernel swaps or kills the largest process, which is usually a server."
 explain: |
   Without maxmemory a server allocates memory until the system runs out. With a limit it evicts keys or refuses writes

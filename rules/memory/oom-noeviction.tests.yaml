@@ -57,7 +57,7 @@ tests:
       memory: [{ node: "h:1", used_bytes: 6745528, limit_bytes: 6291456, policy: allkeys-lru }]
       error_stat: [{ node: "h:1", error: OOM, count: 464 }]
     expect: [{ refused: 464 }]
-  - name: only a replica, a dead master and a newcomer have no slots; the errors and the long TTLs are others
+  - name: only a replica, a dead master and a newcomer have no slots; the errors are on another node
     given:
       memory: [{ node: "h:1", used_bytes: 9000000, limit_bytes: 9000000, policy: volatile-lru }]
       node:
@@ -93,3 +93,11 @@ tests:
       - { node: b, new_maxmemory: null }
       - { node: c, new_maxmemory: null }
       - { node: d, new_maxmemory: null }
+  - name: large writes are rejected just below the limit; on another node, the errors have ended
+    given:
+      node: [{ node: a, role: master }, { node: b, role: master }]
+      memory:
+        - { node: a, used_bytes: 20818328, limit_bytes: 20971520, policy: noeviction }
+        - { node: b, used_bytes: 20818328, limit_bytes: 20971520, policy: noeviction }
+      counter: [{ node: a, name: errorstat_OOM, trend: growing }, { node: b, name: errorstat_OOM, trend: recent }]
+    expect: [{ node: a }]

@@ -6,7 +6,7 @@ replaces: [traffic/out-of-memory]
 key: [node]
 subjects: [node]
 topics: [OOM, EXECABORT, ERR]
-optional: [member]
+optional: [member, counter]
 sql: |
   WITH need AS (SELECT y.*, MAX(y.used_bytes * 3 / 2, y.limit_bytes, 67108864) AS bytes FROM memory AS y),
   -- Compute the highest maxmemory that is safe to suggest. The servers on a host or in a container should together use
@@ -25,12 +25,10 @@ sql: |
     WHERE o.role = 'master' AND o.slot_count = 0 AND o.observers > 1
   )
   SELECT m.node AS node, m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) AS used_bytes,
-    m.limit_bytes AS limit_bytes, m.policy AS policy, COALESCE(e.count, 0) AS refused, m.host_bytes AS host_bytes,
-    i.node AS idle,
+    m.limit_bytes AS limit_bytes, m.policy AS policy, COALESCE(e.count, 0) AS refused, i.node AS idle,
     CASE WHEN m.policy = 'noeviction' THEN 'none' WHEN m.policy LIKE 'allkeys%' THEN 'all'
       ELSE 'volatile' END AS evicts,
     CASE WHEN m.limit_bytes < 1048576 THEN 'no_unit'
-      WHEN EXISTS (SELECT 1 FROM keyspace AS k WHERE k.node = m.node AND k.average_ttl_ms > 1e12) THEN 'long_ttl'
       WHEN i.node IS NOT NULL THEN 'idle_master' ELSE 'full' END AS how,
     IIF(w.bytes BETWEEN m.limit_bytes + 1 AND w.most, w.bytes, NULL) AS new_maxmemory
   FROM memory AS m
@@ -38,7 +36,9 @@ sql: |
   LEFT JOIN error_stat AS e ON e.node = m.node AND e.error = 'OOM'
   LEFT JOIN idle AS i
   LEFT JOIN raised AS w ON w.node = m.node
-  WHERE m.limit_bytes > 0 AND m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) >= m.limit_bytes
+  -- A request counts toward the limit, so a node that rejects large writes stays below the limit between them.
+  WHERE m.limit_bytes > 0 AND m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) >= m.limit_bytes * IIF(EXISTS (
+      SELECT 1 FROM counter AS c WHERE c.node = m.node AND c.name = 'errorstat_OOM' AND c.trend = 'growing'), 0.9, 1)
     AND (
       m.policy = 'noeviction'
       OR m.policy LIKE 'allkeys%' AND n.keys = 0 AND e.count > 0
@@ -48,7 +48,7 @@ sql: |
 message: >-
   {node:node} has reached maxmemory ({used_bytes:bytes} used, limit {limit_bytes:bytes}) and rejects writes with OOM.
   The policy {policy} {evicts}{how}
-impact: Every command that needs memory fails.{#cluster} No failover happens, and cluster_state stays ok.{/cluster}
+impact: Commands that need memory fail.{#cluster} No failover happens, and cluster_state stays ok.{/cluster}
 words:
   evicts:
     none: does not allow evicting keys
@@ -56,7 +56,6 @@ words:
     volatile: evicts only keys with a TTL, and no key has one
   how:
     no_unit: . The unit of maxmemory may be missing or wrong
-    long_ttl: ". The TTLs are decades long, which suggests that a client passes a timestamp as a duration"
     idle_master: . Another master has free memory, but owns no slots
     full: ""
 explain: |
@@ -90,13 +89,12 @@ fix:
         if: not new_maxmemory
         on: node.shard
         set: maxmemory {NEW_MAXMEMORY}
-      - text: Move a share of the slots to the empty master.
+      - text: If the empty master is meant to hold data, move a share of the slots to it.
         if: how = idle_master
+        optional: true
         cli: --cluster rebalance {idle} --cluster-use-empty-masters
       - text: Alternatively, move slots to a master with free memory, or add a shard.
         if: [in cluster, not new_maxmemory, not idle]
-      - text: Correct the client that passes a timestamp as a TTL. It should use EXPIREAT, or pass a duration.
-        if: how = long_ttl
       - text: See which keys use the memory, and delete those that are not needed. If the data is only a cache,
           maxmemory-policy allkeys-lru lets the server evict any key instead.
         if: [not how = no_unit, not evicts = all]

@@ -1,10 +1,16 @@
 tests:
-  - name: a third
+  - name: a third for the backlog, and unexplained overhead above the limit
     given:
       memory:
-        - { node: "h:9001", overhead_bytes: 360000000, startup_bytes: 1000000, limit_bytes: 1000000000,
-            dataset_bytes: 5 }
-    expect: [{ node: "h:9001", percent: 35 }]
+        - { node: a, overhead_bytes: 360000000, backlog_bytes: 350000000, limit_bytes: 1000000000 }
+        - { node: b, overhead_bytes: 5600000000, limit_bytes: 2147483648 }
+    expect: [{ node: a, percent: 35, severity: notice }, { node: b, what: overhead, severity: null }]
+  - name: a full cache of small keys, and replies that refer to a stored value (Valkey 9.1)
+    given:
+      memory:
+        - { node: a, used_bytes: 73400000, overhead_bytes: 49700000, limit_bytes: 73400320 }
+        - { node: b, used_bytes: 3554584, overhead_bytes: 64996536, clients_bytes: 64068512, limit_bytes: 104857600 }
+    expect: []
   - name: little, a small node, no limit
     given:
       memory:

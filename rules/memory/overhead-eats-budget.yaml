@@ -6,11 +6,17 @@ subjects: [node]
 topics: [OOM, EXECABORT]
 sql: |
   WITH part AS (
-    SELECT m.node AS node, m.overhead_bytes - COALESCE(m.startup_bytes, 0) AS bytes,
-      CASE WHEN m.backlog_bytes * 2 > m.overhead_bytes THEN 'backlog'
-        WHEN m.clients_bytes * 2 > m.overhead_bytes THEN 'clients'
-        WHEN m.bus_links_bytes * 2 > m.overhead_bytes THEN 'bus_links' ELSE 'overhead' END AS what
-    FROM memory AS m
+    SELECT m.node AS node, m.clients_bytes AS bytes, 'clients' AS what FROM memory AS m
+    UNION ALL
+    SELECT m.node, m.backlog_bytes, 'backlog' FROM memory AS m
+    UNION ALL
+    SELECT m.node, m.bus_links_bytes, 'bus_links' FROM memory AS m
+    UNION ALL
+    -- The overhead includes the tables that hold the keys, so a large share is normal with small keys.
+    SELECT m.node, m.overhead_bytes - COALESCE(m.evictable_overhead_bytes, 0), 'overhead' FROM memory AS m
+    WHERE m.overhead_bytes - COALESCE(m.evictable_overhead_bytes, 0) > m.limit_bytes
+      AND COALESCE(m.clients_bytes, 0) + COALESCE(m.backlog_bytes, 0) + COALESCE(m.bus_links_bytes, 0)
+        < m.overhead_bytes / 2
     UNION ALL
     -- The server counts the client tracking table as part of the dataset. Each tracked key uses at least 100 bytes.
     SELECT l.node, CAST(i.value AS INTEGER) * 100, 'tracking'
@@ -21,14 +27,14 @@ sql: |
     SELECT a.node, a.channels * 200, 'channels' FROM activity AS a
   )
   SELECT m.node AS node, MAX(p.bytes) AS overhead_bytes, p.what AS what, m.limit_bytes AS limit_bytes,
-    p.bytes * 100 / m.limit_bytes AS percent, m.dataset_bytes AS dataset_bytes,
+    p.bytes * 100 / m.limit_bytes AS percent, IIF(p.bytes * 2 < m.limit_bytes, 'notice', NULL) AS severity,
     COALESCE(m.backlog_bytes, 0) AS backlog_bytes, COALESCE(m.clients_bytes, 0) AS clients_bytes,
     COALESCE(m.bus_links_bytes, 0) AS links_bytes, n.keys AS keys
   FROM memory AS m
   JOIN part AS p ON p.node = m.node
   LEFT JOIN node AS n ON n.node = m.node
-  WHERE m.limit_bytes >= 67108864 AND p.bytes * 4 > m.limit_bytes
-    OR m.limit_bytes >= 8388608 AND p.bytes * 2 > m.limit_bytes AND p.what <> 'overhead'
+  -- Valkey 9.1 also counts replies that only refer to a stored value, so a part can exceed the used memory.
+  WHERE m.limit_bytes >= 8388608 AND p.bytes * 4 > m.limit_bytes AND p.bytes <= COALESCE(m.used_bytes, p.bytes)
   GROUP BY m.node
 message: "{node:node} uses {overhead_bytes:bytes} ({percent}% of maxmemory) for {what}"
 impact: "Less memory is left for data, so evictions or OOM errors start earlier than expected."
@@ -42,8 +48,8 @@ words:
     channels: pub/sub channel subscriptions
 explain: |
   used_memory is data plus overhead: the tables that hold the keys (about 60 to 100 bytes for each key), buffers of
-  clients and replicas, the replication backlog, and cluster bus links. Many tiny keys, or a large backlog on a small
-  node, make the overhead as big as the data.
+  clients and replicas, the replication backlog, and cluster bus links. A large backlog or many connections can
+  leave a small node little memory for data.
   To check manually: compare used_memory_overhead with used_memory_dataset in INFO memory, and run MEMORY STATS for a
   breakdown.
 breaks: [memory]
@@ -55,7 +61,7 @@ evidence:
       text: "backlog {backlog_bytes:bytes}, clients {clients_bytes:bytes}, bus links {links_bytes:bytes}" }
   - { source: "{node:node} INFO keyspace", text: "{keys:plural(key)}" }
 falsepositives:
-  - "Nodes with less than 64 MB, where the backlog alone uses a large share of the memory."
+  - "A large backlog that was included when maxmemory was chosen."
 references:
   - "valkey-io/valkey#1792"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/memory-optimization/"
@@ -77,6 +83,6 @@ fix:
       - text: Find the clients with the most subscriptions (sub), and make them unsubscribe from unused channels.
         if: what = channels
         run: CLIENT LIST TYPE pubsub
-      - text: Check which part of the overhead is largest. If hash tables use the most, combine small keys into hashes.
+      - text: Check which part of the overhead is largest.
         if: what = overhead
         run: MEMORY STATS

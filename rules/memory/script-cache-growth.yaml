@@ -1,4 +1,4 @@
-title: Cached scripts use too much of a node's memory
+title: A node has cached an unusually large number of scripts
 severity: warning
 fix_kind: choice
 key: [node]
@@ -12,7 +12,7 @@ sql: |
   WHERE m.cached_scripts > 1000 OR (m.cached_scripts > 100 AND m.scripts_bytes > 104857600)
 message: "{node:node} has cached {scripts:plural(script)} ({bytes:bytes})"
 impact: >-
-  Memory use grows with every new script. Before Redis 7.4 and Valkey 8, the script cache never shrinks automatically.
+  Memory use grows with every new script, and the server does not evict scripts to make room for keys.
 explain: |
   EVAL caches each distinct script for EVALSHA. A client that embeds values in the script body instead of passing them
   as KEYS and ARGV creates a new script with each call. Since 7.4, the server keeps no more than 500 scripts sent by

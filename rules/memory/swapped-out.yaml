@@ -1,5 +1,5 @@
 title: A server's memory is swapped out
-severity: error
+severity: warning
 key: [node]
 subjects: [node]
 sql: |

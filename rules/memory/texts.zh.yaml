@@ -5,23 +5,23 @@ client-buffers-heavy:
   impact: 缓冲区计入 maxmemory：键会被淘汰或写入被拒绝。
   words:
     how:
-      many: "{master_link}"
-      multi: 其中一个在 MULTI 之后不断排入命令，却不发送 EXEC
+      many: 未发现某一个客户端占用其中大部分
+      multi: 一个客户端在 MULTI 之后排入了大量命令
       input: 其中一个发送的内容多于服务器已执行的
-      monitor: 其中一个在执行 MONITOR 却不读取
-      pubsub: 其中一个订阅者不读取
-      normal: 其中一个不读取它的应答
-    master_link: { "0": 未发现某一个客户端占用其中大部分, "1": 来自主节点的复制连接占用了其中大部分 }
+      monitor: 一个客户端在执行 MONITOR，但来不及读取输出
+      pubsub: 一个订阅者来不及读取消息
+      normal: 一个客户端尚未读取它的应答
+      master: 来自主节点的复制连接占用了其中大部分
   explain: "客户端没有取走的应答留在服务器的内存中。普通客户端默认没有限制（client-output-buffer-limit normal 0 0 \
     0），所以慢速线路上的一次 KEYS 或大列表的 LRANGE、一个 MONITOR，或一个停住的订阅者都可能占满节点。\
-    成千上万个查询缓冲区很大的连接也会这样。手动查看：CLIENT LIST 的 omem、tot-mem 和 qbuf 字段；\
+    手动查看：CLIENT LIST 的 omem、tot-mem 和 qbuf 字段；\
     INFO memory 中的 mem_clients_normal。"
   fix:
     - 缓冲区里是从节点尚未应用的主节点写入，因此断开客户端没有用。请检查从节点是否被暂停或过载。
-    - 断开占用大部分缓冲区内存的客户端。
+    - 如果缓冲区不缩小，请断开该客户端。它会丢失未读取的应答和未执行的命令。
     - 找出缓冲区最大的客户端（omem、qbuf 和 tot-mem）。从 7.0 起，可以用 maxmemory-clients 限制它们的总量。
     - 让应用程序使用更小的事务和管道，并以 EXEC 或 DISCARD 结束每个 MULTI。
-    - 限制输出缓冲区。此后服务器会断开超过限制的客户端。
+    - 要自动断开读取缓慢的客户端，请设置输出缓冲区限制，其值应大于应用程序所需的最大应答。先查看当前的限制。
 cow-oom-risk:
   title: 下一次保存所需的内存可能不够
   message: "{node:node} 上一次保存时复制了 {copied_bytes:bytes}，而 {machine} 上只有 {free_bytes:bytes} 空闲"
@@ -35,17 +35,13 @@ cow-oom-risk:
     - 查看哪些键占用了内存。
 evictions-running:
   title: 节点正在丢弃键以腾出内存
-  message: "{node:node} 按 {policy} 策略每秒淘汰 {rate:number} 个键{why}"
-  impact: 被淘汰的键会丢失；如果缓存的多数读取都不命中，说明它相对需求太小。
-  words:
-    why: { lower_limit: ，因为它的 maxmemory 比其他节点小, unknown: "" }
+  message: "{node:node} 按 {policy} 策略每秒淘汰 {rate:number} 个键"
+  impact: 淘汰对缓存来说是正常的。如果节点上还有会话或锁，它们可能提前消失。
   explain: "达到 maxmemory 时，服务器在执行命令之前淘汰键。缓存本来就是这样工作的。使用 volatile 策略时，\
     只淘汰设置了过期时间的键，而许多人用它们保存会话和锁：它们会提前消失，没有人得到通知。手动查看：\
     两次执行 INFO stats，看 evicted_keys，以及 keyspace_hits 与 keyspace_misses。"
   fix:
-    - 在主机或容器有足够可用内存的前提下，把主节点及其从节点的 maxmemory 调高到 {new_maxmemory:bytes}。
-    - 主节点及其从节点可能没有多余的内存。必要时先增加内存，再把 maxmemory 调高到 NEW_MAXMEMORY，该值应大于已用内存。
-    - 也可以把槽迁移到有空闲内存的主节点，或增加一个分片。
+    - 如果被淘汰的键仍然需要，且主机还有空闲内存，请把主节点及其从节点的 maxmemory 调高到 NEW_MAXMEMORY，该值应大于已用内存。
     - 查看哪些键占用了内存。
 fragmentation-high:
   title: 节点占用的内存远多于数据所需
@@ -55,12 +51,12 @@ fragmentation-high:
     jemalloc 可以在服务器运行时整理数据（activedefrag，4.0 起）。手动查看：\
     INFO memory 中的 mem_fragmentation_ratio 和 allocator_frag_ratio；MEMORY DOCTOR。"
   fix:
-    - 释放未使用的内存页并启用主动碎片整理，这会占用一些 CPU 时间。
+    - 启用主动碎片整理，这会占用一些 CPU 时间。
     - 如果服务器编译时不支持主动碎片整理，只有重启才能释放内存。先检查现在能否停止服务器。
 maxmemory-near:
   title: 节点的内存快满了
   message: "{node:node} 已使用 maxmemory 的 {percent}%（{limit_bytes:bytes} 中的 {used_bytes:bytes}，策略 {policy}）"
-  impact: 到 100% 时，它会以 OOM 拒绝写入，或者丢失设有过期时间的键。
+  impact: 节点没有可以淘汰的键，因此达到上限时会以 OOM 拒绝写入。
   explain: "maxmemory 限制数据以及所有管理信息和客户端缓冲区。达到限制时由策略决定：noeviction 拒绝写入，\
     volatile 策略淘汰本来就会过期的键，allkeys 策略淘汰任意键。集群中常常有一个分片比其他分片先满，\
     移走它的一些槽能立即缓解。手动查看：每个主节点 INFO memory 中的 used_memory 和 maxmemory。"
@@ -83,12 +79,12 @@ maxmemory-over-ram:
     container:
       title: 容器的内存限制相对 maxmemory 过低
       message: "{node:node} 按 maxmemory 可使用 {maxmemory_bytes:bytes}，而它的控制组上限是 {limit_bytes:bytes}"
-      impact: 在它淘汰任何一个键或拒绝写入之前，内核就会杀死服务器。
+      impact: 如果数据增长，内核可能在服务器淘汰键或拒绝写入之前杀死它。
       fix:
         - 把 maxmemory 设为当前内存限制的 60%，为缓冲区和保存留出空间。
         - 把容器或单元的内存限制调高到 maxmemory 的至少 1.5 倍。改为调低 maxmemory 可能导致淘汰或 OOM 错误。
 maxmemory-unset:
-  title: 节点没有内存上限，而主机的内存正在被占满
+  title: 节点没有内存上限，且已占用大量可用内存
   message: "{node:node} 没有设置 maxmemory；这里的 {nodes:number} 个节点使用了 {memory_bytes:bytes} 中的 {together_bytes:bytes}"
   impact: 内存用尽时由内核决定：使用交换区，或者杀死最大的进程，而那就是服务器。
   explain: "没有 maxmemory 时，服务器会一直占用内存，直到系统没有剩余。有了限制，它会淘汰键或拒绝写入，客户端能够处\
@@ -101,7 +97,7 @@ maxmemory-unset:
 oom-noeviction:
   title: 节点内存已满，拒绝写入
   message: "{node:node} 已使用 {limit_bytes:bytes} 中的 {used_bytes:bytes}，{evicts}（{policy}）：{how}"
-  impact: "所有需要内存的命令都会失败。{#cluster}不会发生故障转移，cluster_state 仍为 ok。{/cluster}"
+  impact: "需要内存的命令会失败。{#cluster}不会发生故障转移，cluster_state 仍为 ok。{/cluster}"
   words:
     evicts:
       none: 又不允许淘汰任何键
@@ -109,7 +105,6 @@ oom-noeviction:
       volatile: 又只允许淘汰设置了过期时间的键，而它没有这样的键
     how:
       no_unit: maxmemory 不足 1 MB，可能漏写或写错了单位
-      long_ttl: 它以 OOM 拒绝写入，而键的 TTL 长达几十年：有客户端把时间戳当成了时长
       idle_master: 它以 OOM 拒绝写入，而一个没有槽的主节点还有空间
       full: 它以 OOM 拒绝写入
   explain: "超过 maxmemory 时，服务器先淘汰键。如果策略是 noeviction，或是 volatile 策略而没有设置了过期时间的键，\
@@ -119,9 +114,8 @@ oom-noeviction:
   fix:
     - 在主机或容器有足够可用内存的前提下，把主节点及其从节点的 maxmemory 调高到 {new_maxmemory:bytes}。
     - 主节点及其从节点可能没有多余的内存。必要时先增加内存，再把 maxmemory 调高到 NEW_MAXMEMORY，该值应大于已用内存。
-    - 把一部分槽迁移到空的主节点。
+    - 如果空的主节点应当保存数据，请把一部分槽迁移给它。
     - 也可以把槽迁移到有空闲内存的主节点，或增加一个分片。
-    - 修正把时间戳当作 TTL 传入的客户端。它应该使用 EXPIREAT，或传入时长。
     - "查看哪些键占用了内存，并删除不需要的键。如果数据只是缓存，\
       也可以用 maxmemory-policy allkeys-lru 让服务器淘汰任意键。"
   cases:
@@ -134,23 +128,16 @@ oom-noeviction:
           也可以用 maxmemory-policy allkeys-lru 让服务器淘汰任意键。"
 one-key-takes-most:
   title: 一个键占用了节点的很大一部分内存
-  message: "{node:node} 使用了 {used_bytes:bytes}，其中一个 {kind} 占 {bytes:bytes}（{percent}%）{why}"
+  message: "{node:node} 使用了 {used_bytes:bytes}，其中一个 {kind} 占 {bytes:bytes}（{percent}%）"
   impact: 一个键只在一个节点上，无法分散：增加分片也没有用，凡是处理整个键的命令都会让节点停顿。
-  words:
-    why:
-      not_trimmed: ，尽管它的条目已被读取并确认：它没有被裁剪
-      no_consumer: ，而且没有客户端从中取出数据：它的消费者似乎不在了
-      no_xack: ，而它的消费者从不发送 XACK：裁剪不会释放待处理的条目
-      unknown: ""
   explain: "多半是一个不断写入却从不裁剪的列表、流或集合：没有消费者的队列、日志，或放在一个哈希里的全部会话。\
     无论集群有多少分片，它都会占满自己的主节点，而且移动时要停顿很久。rcdoctor 在主节点快满时，或少量键中有很多数据时，\
     查找这样的键。"
   fix:
     - 找出这个键的名字。
-    - 重启这个 {unread} 的消费者。不要裁剪未读的条目，那样会删除作业。
-    - 让消费者用 XACK 确认已处理的条目。
-    - 让应用程序用 XTRIM 删除已处理的条目。
-    - 如果这个键是队列，请增加 worker，因为裁剪会删除作业。否则请让应用程序删除旧条目，或把它拆成多个键。
+    - 如果这个键是队列，请检查消费者是否在运行并且跟得上。不要裁剪未读的条目，那样会删除作业。
+    - 让消费者用 XACK 确认条目，并用 XTRIM 删除已处理的条目。
+    - 如果这个键不应该这么大，请让应用程序删除旧条目，或把它拆成多个键。
 overhead-eats-budget:
   title: 管理开销占用了内存上限的很大一部分
   message: "{node:node} 把 maxmemory 的 {percent}%（{overhead_bytes:bytes}）用于{what}"
@@ -164,7 +151,7 @@ overhead-eats-budget:
       tracking: 为客户端缓存跟踪的键（tracking-table-max-keys）
       channels: 客户端一直订阅着的 pub/sub 频道
   explain: "used_memory 是数据加上开销：保存键的表（每个键约 60 到 100 字节）、客户端和从节点的缓冲区、\
-    复制积压缓冲区、集群总线的连接。大量很小的键，或小节点上设得很大的积压缓冲区，会使开销与数据一样大。手动查看：\
+    复制积压缓冲区、集群总线的连接。很大的积压缓冲区或大量连接，会使小节点上留给数据的内存很少。手动查看：\
     INFO memory 中的 used_memory_overhead 与 used_memory_dataset，各部分见 MEMORY STATS。"
   fix:
     - 调低 repl-backlog-size，或按积压缓冲区的大小调高 maxmemory。积压缓冲区越小，越容易发生全量同步。
@@ -172,22 +159,21 @@ overhead-eats-budget:
     - 找出发送缓冲区较大的集群总线连接。可以用 cluster-link-sendbuf-limit 限制其大小。
     - 调低 tracking-table-max-keys，或让客户端使用广播模式的跟踪。
     - 找出订阅数（sub）最多的客户端，让它们退订不再使用的频道。
-    - 查看哪一部分开销最大。如果是哈希表，请把小键合并到哈希中。
+    - 查看哪一部分开销最大。
 queue-evicted:
-  title: 作业队列会丢失作业，因为服务器可以丢弃任何键
-  message: "{node:node} 上有作业队列（{command}），却会丢弃任何键来腾出内存（{policy}）：等待中的作业会丢失"
-  impact: "启动以来已丢弃 {evicted:number} 个键；没有人得到通知，这些工作也永远不会完成。"
+  title: 作业队列可能丢失作业，因为服务器可以淘汰任何键
+  message: "{node:node} 正在按 {policy} 策略淘汰键，而它上面可能有作业队列（客户端调用过 {command}）"
+  impact: 如果节点上有队列，等待中的作业可能被淘汰。这些作业永远不会执行，也不会报错。
   explain: "allkeys 策略适合缓存，因为它的数据可以重新得到。列表、散列和流中的作业却不行。使用 noeviction 时，\
     已满的服务器会以 OOM 拒绝新的作业，发送作业的程序会注意到。手动查看：INFO stats 中的 evicted_keys，\
     INFO commandstats 中的阻塞命令。"
   fix:
-    - 在主机或容器有足够可用内存的前提下，把主节点及其从节点的 maxmemory 调高到 {new_maxmemory:bytes}。
-    - 主节点及其从节点可能没有多余的内存。必要时先增加内存，再把 maxmemory 调高到 NEW_MAXMEMORY，该值应大于已用内存。
-    - 关闭淘汰以保住作业。此后服务器写满时会拒绝写入，因此请把缓存数据移到单独的服务器。
+    - 如果节点同时用作缓存，请把队列移到使用 noeviction 策略的单独服务器。
+    - 如果节点上没有缓存数据，可以改为关闭淘汰。此后节点写满时会拒绝写入，因此请先调高 maxmemory 或清空积压的作业。
 script-cache-growth:
   title: 节点缓存了非常多的脚本
   message: "{node:node} 缓存了 {scripts:number} 个脚本（{bytes:bytes}）"
-  impact: 在 7.4 和 Valkey 8 之前，缓存不会自行清空：每个新的脚本文本都会增加内存。
+  impact: 每个新脚本都会增加内存占用，而服务器不会为了给键腾出空间而淘汰脚本。
   explain: "EVAL 为 EVALSHA 保存每个不同的脚本文本。把值直接写进文本，而不是用 KEYS 和 ARGV 传递的客户端，\
     每次调用都会产生一个新脚本。从 7.4 起，服务器最多保留 500 个由 EVAL 得到的文本；SCRIPT LOAD 在任何版本都没有限制。\
     手动查看：INFO memory 中的 number_of_cached_scripts 和 used_memory_scripts。"
@@ -206,14 +192,14 @@ swapped-out:
 volatile-policy-without-ttl:
   title: 淘汰策略几乎找不到可以淘汰的键
   message: "{node:node} 只允许淘汰设有过期时间的键（{policy}），而它的 {keys:number} 个键中这样的键不足 5%"
-  impact: 达到 maxmemory 时（已使用 {percent}%），它先淘汰这些键，然后以 OOM 拒绝写入：效果等同于 noeviction。
+  impact: 达到 maxmemory 时（已使用 {percent}%），如果没有键可以淘汰，它会以 OOM 拒绝写入。
   explain: "volatile 策略只淘汰设置了过期时间的键。如果客户端写入时不设置（SET 忘记了 EX，或覆盖键时去掉了过期时间），就没有可淘汰的键。手动查看：INFO keyspace 中的 expires 与 keys。"
   fix:
     - 找出没有 TTL 的键前缀，并让应用程序为它们设置 TTL。
     - 如果数据只是缓存，也可以在所有服务器上把 maxmemory-policy 改为 allkeys-lru。此后任何键都可能被淘汰。
 keys-pile-up:
   title: 一类键占满了主节点
-  message: "前缀相同的一类键占了 {node:node} 上 {percent}% 的数据，它们是队列库保存的、没有 TTL 的任务或结果"
+  message: "前缀相同的一类键占了 {node:node} 上 {percent}% 的数据，它们像是队列库的任务或结果，且大多没有 TTL"
   impact: "它们永不过期，挤占了其他数据的空间。"
   explain: "在内存将满的主节点上，扫描会按名字的前缀对抽样的键分组。名字不会被保存。"
   fix:
@@ -231,7 +217,7 @@ keys-pile-up:
 limit-below-maxmemory:
   title: 容器的内存限制不高于 maxmemory
   message: "{place}：{workload} 的内存限制是 {limit_bytes:bytes}，而 maxmemory 是 {maxmemory:bytes}"
-  impact: 服务器还没来得及淘汰键或拒绝写入，就会被内核杀死。
+  impact: 如果数据增长，内核可能在服务器淘汰键或拒绝写入之前杀死它。
   explain: |
     maxmemory 只限制数据。进程需要更多内存：碎片、复制缓冲区，以及子进程保存期间被修改的页。
     达到限制的容器会被杀死，退出码为 137。

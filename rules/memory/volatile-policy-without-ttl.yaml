@@ -5,7 +5,9 @@ subjects: [node]
 topics: [OOM, EXECABORT]
 sql: |
   SELECT m.node AS node, m.policy AS policy, k.keys AS keys, k.expires AS expires, m.limit_bytes AS limit_bytes,
-    m.used_bytes * 100 / m.limit_bytes AS percent
+    m.used_bytes * 100 / m.limit_bytes AS percent,
+    -- A small share of the keys can still hold most of the memory.
+    IIF(k.expires >= 100, 'notice', NULL) AS severity
   FROM memory AS m
   JOIN node AS n ON n.node = m.node AND n.role = 'master'
   JOIN (
@@ -16,7 +18,7 @@ sql: |
 message: >-
   {node:node} can evict only keys with a TTL (policy {policy}), but fewer than 5% of its {keys:number} keys have one
 impact: >-
-  The node is at {percent}% of maxmemory. At the limit, it will run out of keys to evict and reject writes with OOM.
+  The node is at {percent}% of maxmemory. If it runs out of keys to evict at the limit, it rejects writes with OOM.
 explain: |
   Volatile policies evict only keys that have a TTL. If clients write keys without a TTL, there is nothing to evict. A
   SET without EX creates such a key, and also removes the TTL of a key that it overwrites.
@@ -27,7 +29,7 @@ evidence:
   - { node: node, config: maxmemory-policy }
   - { source: "{node:node} INFO keyspace", text: "{keys} keys, {expires} with a TTL" }
 falsepositives:
-  - "Less than half of maxmemory is used."
+  - "The few keys with a TTL hold most of the memory."
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:

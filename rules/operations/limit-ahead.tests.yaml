@@ -21,7 +21,7 @@ tests:
         - { node: "a:1", policy: allkeys-lru }
         - { node: "b:1", policy: noeviction }
         - { node: "c:1", policy: volatile-lru }
-      keyspace: [{ node: "c:1", database: 0, keys: 100, expires: 99 }]
+      keyspace: [{ node: "c:1", database: 0, keys: 100, expires: 30 }]
       growth:
         - { node: "a:1", resource: memory, amount: 1, per_minute: 1, seconds_left: 400, seconds: 90 }
         - { node: "b:1", resource: memory, amount: 1, per_minute: 1, seconds_left: 400, seconds: 90 }

@@ -13,10 +13,10 @@ sql: |
   JOIN node AS n ON n.node = g.node
   LEFT JOIN memory AS m ON m.node = g.node
   WHERE g.seconds >= 60 AND g.seconds_left < :within
-    -- Memory growth matters only on a master that can't evict most of its keys.
+    -- Memory growth matters only on a master that has almost no keys to evict.
     -- A cache is meant to fill up, and a replica only mirrors the growth of its master.
-    AND (g.resource = 'connections' OR n.role = 'master' AND m.policy NOT LIKE 'allkeys%' AND NOT (
-      m.policy LIKE 'volatile%' AND (SELECT SUM(k.expires) * 2 > SUM(k.keys) FROM keyspace AS k WHERE k.node = g.node)))
+    AND (g.resource = 'connections' OR n.role = 'master' AND (m.policy = 'noeviction' OR m.policy LIKE 'volatile%'
+      AND (SELECT SUM(k.expires) < MIN(100, SUM(k.keys) / 20) FROM keyspace AS k WHERE k.node = g.node)))
 message: "{node:node} will reach maxmemory in {seconds_left:duration}: its memory usage is growing by {per_minute:bytes}
   per minute"
 impact: "At the limit, the node will reject writes with an OOM error."
