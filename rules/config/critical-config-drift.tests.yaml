@@ -10,11 +10,22 @@ tests:
       config_drift:
         - { node: "h:2", name: loglevel, value: debug, usual: notice, nodes_usual: 5, nodes: 6, kind: other }
     expect: []
-  - name: the node timeout is another finding
+  - name: node timeouts that are close, much lower and much higher
     given:
       config_drift:
-        - { node: "h:2", name: cluster-node-timeout, value: "1", usual: "2", nodes_usual: 5, nodes: 6, kind: danger }
-    expect: []
+        - { node: "h:1", name: cluster-node-timeout, value: "16000", usual: "15000", nodes_usual: 3, nodes: 6,
+            kind: danger }
+        - { node: "h:2", name: cluster-node-timeout, value: "9000", usual: "15000", nodes_usual: 3, nodes: 6,
+            kind: danger }
+        - { node: "h:3", name: cluster-node-timeout, value: "60000", usual: "15000", nodes_usual: 3, nodes: 6,
+            kind: danger }
+    expect: [{ node: "h:2" }, { node: "h:3" }]
+  - name: one node serves without full coverage
+    given:
+      config_drift:
+        - { node: "h:2", name: cluster-require-full-coverage, value: "no", usual: "yes", nodes_usual: 5, nodes: 6,
+            kind: danger }
+    expect: [{ node: "h:2", value: "no", usual: "yes" }]
   - name: a backlog below the default and a smaller replica are other findings
     given:
       config_drift:

@@ -3,6 +3,7 @@ severity: warning
 fix_kind: choice
 harm: later
 proved_by_files: true
+replaces: [config/node-timeout-drift, config/coverage-or-reads-when-down-drift]
 key: [node, name]
 subjects: [node]
 topics: ["{name}"]
@@ -18,9 +19,10 @@ sql: |
   ) AS p ON p.node = d.node AND p.value = d.value
   WHERE d.kind IN ('danger', 'capacity', 'persistence', 'format')
     -- Skip settings that other rules check.
-    AND d.name NOT IN ('cluster-node-timeout', 'cluster-require-full-coverage', 'cluster-allow-reads-when-down',
-      'cluster-allow-pubsubshard-when-down', 'cluster-replica-no-failover', 'cluster-preferred-endpoint-type',
-      'replica-read-only', 'min-replicas-to-write', 'tls-cluster', 'tls-replication')
+    AND d.name NOT IN ('cluster-replica-no-failover', 'cluster-preferred-endpoint-type', 'replica-read-only',
+      'min-replicas-to-write', 'tls-cluster', 'tls-replication')
+    -- Similar node timeouts work well together.
+    AND NOT (d.name = 'cluster-node-timeout' AND d.value * 1.5 > d.usual + 0 AND d.usual * 1.5 > d.value + 0)
     -- Since 7.0, the ziplist settings are aliases of the listpack settings, so report only the listpack names.
     AND NOT (d.name LIKE '%ziplist%'
       AND EXISTS (SELECT 1 FROM config AS a WHERE a.node = d.node AND a.name = REPLACE(d.name, 'ziplist', 'listpack')))
@@ -29,7 +31,9 @@ sql: |
     -- If a master and its replica have the same unusual maxmemory, their shard was probably sized that way on purpose.
     AND NOT (d.name = 'maxmemory' AND p.node IS NOT NULL)
     -- Assume that the most common value of a setting is correct only if at least two thirds of the nodes use it.
-    AND d.nodes_usual * 3 >= d.nodes * 2 AND d.name <> 'notify-keyspace-events'
+    -- Some settings should be equal throughout the cluster, so they need no majority.
+    AND (d.nodes_usual * 3 >= d.nodes * 2 OR d.name IN ('cluster-node-timeout', 'cluster-require-full-coverage'))
+    AND d.name <> 'notify-keyspace-events'
   UNION ALL
   -- Applications often enable keyspace notifications only on the current masters.
   -- The nodes without notifications are therefore the misconfigured ones, even if they are the majority.
@@ -41,8 +45,8 @@ sql: |
   GROUP BY c.node
 message: The {name} setting is {quote}{value}{quote} on {node:node}, but {nodes_usual:plural(other node uses|other nodes
   use)} {quote}{usual}{quote}
-impact: "The node behaves differently from the others under load or during a failure. A failover can change the behavior
-  of its shard."
+impact: "The node may behave differently from the others under load or during a failure. A failover can change the
+  behavior of its shard."
 explain: |
   Settings are not propagated through the cluster. Each node uses its own config file, and CONFIG SET affects only one
   node. A value that was changed on one node in an emergency, or a file that was copied before a change, stays different
@@ -55,7 +59,6 @@ evidence: [{ node: node, config: "{name}" }]
 falsepositives:
   - "The nodes intentionally differ in size, or only replicas use persistence. Mute the finding for that setting."
   - "The setting is being changed node by node right now."
-  - "Half of the nodes have one value and half the other: there is no majority to show which is intended."
 references: ["valkey-io/valkey#1193", "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
   - title: "change the setting on {node} to match the other nodes"
@@ -70,3 +73,4 @@ fix:
       # Print no command for appendonly or save, because pasting the command could disable persistence.
       - if: not name = appendonly save
         set: "{name} {usual}"
+        optional: true

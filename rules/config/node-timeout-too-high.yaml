@@ -10,11 +10,11 @@ sql: |
   LEFT JOIN config_file AS f ON f.file = c.origin
   WHERE c.name = 'cluster-node-timeout' AND c.shadowed IS NULL
     AND n.known_nodes IS NOT 1 AND f.cluster_enabled IS NOT 0
-    -- The default node timeout is 15 seconds. With a timeout above a minute, a failover can take over two minutes.
+    -- The default node timeout is 15 seconds.
     AND CAST(c.value AS INTEGER) > 60000
   GROUP BY CAST(c.value AS INTEGER)
 message: cluster-node-timeout is {timeout_ms:number} ms on {nodes:plural(node)}, so failures are detected late
-impact: "When a master fails, its slots stay down for at least the node timeout, and usually twice as long."
+impact: "When a master fails, its slots stay down for at least the node timeout."
 explain: |
   A node is marked PFAIL after cluster-node-timeout without a reply, and marked FAIL when most masters agree; only then
   may a replica start an election. With a timeout of several minutes, the slots of a failed master are unavailable for

@@ -8,10 +8,10 @@ sql: |
   WITH pause AS (
     SELECT s.node AS node, s.duration_us / 1000 AS pause_ms, s.command AS what, 'SLOWLOG' AS source
     FROM slow_entry AS s
-    WHERE s.kind = 'slow'
+    WHERE s.kind = 'slow' AND s.age_seconds < 86400
     UNION ALL
-    SELECT l.node, l.max_ms, l.event, 'LATENCY LATEST'
-    FROM latency_event AS l
+    SELECT l.node, l.last_ms, l.event, 'LATENCY LATEST'
+    FROM latency_event AS l WHERE l.age_seconds < 86400
     UNION ALL
     SELECT a.node, a.fork_us / 1000, 'fork', 'INFO stats'
     FROM activity AS a

@@ -39,7 +39,6 @@ explain: |
   spellings. A directive that resembles no known directive may come from a newer server and is not reported, nor are
   module directives. A name is shown only if it is unlikely to be a password on a line of its own.
 breaks: [startup, saved_passwords, equal_settings]
-explains: [config/node-timeout-drift]
 evidence: [{ source: "{file}:{line}", text: "{text}" }]
 falsepositives:
   - "The file was copied without the files that it includes."

@@ -1,9 +1,9 @@
 tests:
   - name: a relative directory
     given:
-      config_file: [{ node: "h:1", file: /c/redis.conf, cluster_enabled: 1, data_folder: /c/data }]
+      config_file: [{ node: "h:1", file: /c/redis.conf, cluster_enabled: 1 }]
       config: [{ node: "h:1", name: dir, value: data, origin: /c/redis.conf, file: /c/redis.conf, line: 3 }]
-    expect: [{ place: "/c/redis.conf:3", data_folder: /c/data }]
+    expect: [{ place: "/c/redis.conf:3" }]
   - name: an absolute one, the shipped one, and none
     given:
       config_file:

@@ -4,8 +4,7 @@ data_loss: true
 key: [node, file]
 subjects: [node]
 sql: |
-  SELECT f.node AS node, f.file AS file, c.value AS value, COALESCE(c.file || ':' || c.line, f.file) AS place,
-    f.data_folder AS data_folder
+  SELECT f.node AS node, f.file AS file, c.value AS value, COALESCE(c.file || ':' || c.line, f.file) AS place
   FROM config_file AS f
   JOIN config AS c ON c.origin = f.file AND c.node = f.node AND c.name = 'dir'
   WHERE f.cluster_enabled = 1 AND c.value NOT LIKE '/%' AND c.value NOT IN ('', '.', './')
@@ -25,4 +24,4 @@ references: ["redis/redis#6391"]
 fix:
   - advice:
       - text: Use an absolute path. Check that the directory holds the node's nodes.conf and data files.
-        config: dir {DATA_FOLDER}
+        config: dir {node.dir}

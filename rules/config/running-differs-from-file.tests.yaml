@@ -18,3 +18,8 @@ tests:
       config_difference: [{ node: "h:2", name: hz, running: "50", written: "10", secret: 0 }]
       runs_from: [{ node: "h:1", file: /1.conf }, { node: "h:2", file: /2.conf }]
     expect: [{ settings: 1, file: /2.conf }]
+  - name: the port is a command-line option, so the file may be shared
+    given:
+      config_difference: [{ node: "h:1", name: port, running: "9001", written: "6379", secret: 0 }]
+      runs_from: [{ node: "h:1", file: /base.conf }]
+    expect: [{ other_port: 1, is_new: 0 }]

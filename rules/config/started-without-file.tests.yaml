@@ -19,12 +19,35 @@ tests:
         - { node: "h:3", role: master }
         - { node: "h:4", master: "h:3" }
     expect: []
-  - name: two replicas were started with options, and one of them can't sync
+  - name: two replicas lack the password of their master, and one of them can't sync
     given:
       node:
-        - { node: "h:1", state: answered, config_file: /r.conf }
-        - { node: "h:2", state: answered, config_file: "" }
-        - { node: "h:3", state: answered, config_file: "" }
+        - { node: "h:1", state: answered, config_file: /r.conf, auth_required: 1 }
+        - { node: "h:2", state: answered, config_file: "", auth_required: 0 }
+        - { node: "h:3", state: answered, config_file: "", auth_required: 0 }
       member: [{ node: "h:1" }, { node: "h:2", master: "h:1" }, { node: "h:3", master: "h:1" }]
       replica_link: [{ node: "h:2", status: up }, { node: "h:3", status: down }]
-    expect: [{ node: "h:3", how: defaults }]
+    expect: [{ node: "h:3", how: no_password }]
+  - name: one master restarted with the defaults, one with options, and one is older than its replica
+    given:
+      node:
+        - { node: "h:1", state: answered, config_file: "", auth_required: 0, uptime_seconds: 9 }
+        - { node: "i:1", state: answered, config_file: "", auth_required: 0, uptime_seconds: 9 }
+        - { node: "j:1", state: answered, config_file: "", auth_required: 0, uptime_seconds: 999 }
+        - { node: "h:2", state: answered, config_file: /r.conf, auth_required: 0, uptime_seconds: 900 }
+        - { node: "i:2", state: answered, config_file: /r.conf, auth_required: 0, uptime_seconds: 900 }
+        - { node: "j:2", state: answered, config_file: /r.conf, auth_required: 0, uptime_seconds: 900 }
+      member:
+        [{ node: "h:1" }, { node: "i:1" }, { node: "j:1" }, { node: "h:2", master: "h:1" },
+         { node: "i:2", master: "i:1" }, { node: "j:2", master: "j:1" }]
+      config:
+        - { node: "h:1", name: maxmemory, value: "0", origin: live }
+        - { node: "h:1", name: appendonly, value: "no", origin: live }
+        - { node: "h:1", name: save, value: 3600 1 300 100 60 10000, origin: live }
+        - { node: "i:1", name: maxmemory, value: "104857600", origin: live }
+        - { node: "i:1", name: appendonly, value: "no", origin: live }
+        - { node: "i:1", name: save, value: 3600 1 300 100 60 10000, origin: live }
+        - { node: "j:1", name: maxmemory, value: "0", origin: live }
+        - { node: "j:1", name: appendonly, value: "no", origin: live }
+        - { node: "j:1", name: save, value: 3600 1 300 100 60 10000, origin: live }
+    expect: [{ node: "h:1", how: defaults }]

@@ -1,20 +1,25 @@
-title: A server was started without its config file
-severity: error
+title: A server appears to have been started without its config file
+severity: warning
 blocks: [promotion]
 for: replication
 key: [node]
 subjects: { node: node, other: node }
+optional: [config]
 sql: |
   SELECT n.node AS node, o.node AS other, o.config_file AS path, n.uptime_seconds AS uptime_seconds, n.keys AS keys,
-    IIF(n.auth_required = 0 AND o.auth_required = 1, 'no_password', 'defaults') AS how
+    IIF(o.auth_required = 1, 'no_password', 'defaults') AS how
   FROM member AS m
-  JOIN node AS n ON n.node = m.node AND n.state = 'answered' AND n.config_file = ''
+  JOIN node AS n ON n.node = m.node AND n.state = 'answered' AND n.config_file = '' AND n.auth_required = 0
   -- Some deployments use only command-line options.
   -- A missing config file is therefore suspicious only if the server's master or replica has one.
   JOIN member AS r ON r.master = n.node OR r.node = m.master
   JOIN node AS o ON o.node = r.node AND o.config_file <> ''
   -- If a replica has no config file but replication works, the replica was probably set up that way on purpose.
   WHERE NOT EXISTS (SELECT 1 FROM replica_link AS l WHERE l.node = n.node AND l.status = 'up')
+    -- Without the password as evidence, the server must have restarted, and its options must set none of these.
+    AND (o.auth_required = 1 OR n.uptime_seconds < o.uptime_seconds AND 3 = (
+      SELECT COUNT(*) FROM config AS c WHERE c.node = n.node AND c.origin = 'live'
+        AND c.name IN ('maxmemory', 'appendonly', 'save') AND c.value IN ('0', 'no', '3600 1 300 100 60 10000')))
   GROUP BY n.node
 message: "{node:node} was started {uptime_seconds:duration} ago without a config file, unlike {other:node}. The server
   {how}"
@@ -22,8 +27,8 @@ impact: "The server's passwords, limits and data directory may differ from those
   started without its data, any replicas may sync an empty dataset."
 words:
   how:
-    no_password: has no password and uses default settings
-    defaults: uses default settings
+    no_password: has no password, although the other server has one
+    defaults: uses the default memory limit and persistence settings
 explain: |
   A server that is started manually as "redis-server --port 6379" reads no config file, not even the one in /etc. It
   listens on the right port, but all other settings have their default values.

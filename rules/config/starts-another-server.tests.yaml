@@ -4,8 +4,16 @@ tests:
       stopped_server:
         - { node: "h:7000", machine: db1, config_file: /etc/redis.conf, config_port: 6379, unit: redis.service }
       node: [{ node: "h:7000", port: 7000 }]
-      config_file: [{ node: "h:7000", file: /etc/redis.conf, cluster_enabled: 0 }]
-    expect: [{ node: "h:7000", port: 6379, mode: standalone }]
+      config_file: [{ node: "h:7000", file: /etc/redis.conf, cluster_enabled: 0, age_seconds: 60 }]
+      log_event: [{ node: "h:7000", kind: started, age_seconds: 9000 }]
+    expect: [{ node: "h:7000", port: 6379, mode: standalone, case: changed }]
+  - name: a shared file is older than the server, which had its port as an option
+    given:
+      stopped_server: [{ node: "h:7000", machine: db1, config_file: /etc/base.conf, config_port: 6379 }]
+      node: [{ node: "h:7000", port: 7000 }]
+      config_file: [{ node: "h:7000", file: /etc/base.conf, cluster_enabled: 1, age_seconds: 600 }]
+      log_event: [{ node: "h:7000", kind: started, age_seconds: 590 }]
+    expect: [{ node: "h:7000", case: null }]
   - name: a drop-in
     given:
       stopped_server:

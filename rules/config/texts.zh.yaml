@@ -38,20 +38,10 @@ cluster-mode-off:
   fix:
     - 在已停止节点的配置文件中开启集群模式
     - 确认服务器只在数据库 0 中有键，因为集群模式不提供其他数据库。然后加入这一行并重启服务器。
-coverage-or-reads-when-down-drift:
-  title: 各节点对槽下线时是否继续服务的设置不一致
-  message: "{node:node} 的 {name} 为“{value}”，而其他 {nodes_usual:number} 个节点为“{usual}”"
-  impact: 一个分片失效时，有的节点继续服务，有的拒绝一切：客户端看到的是半个集群。
-  explain: "cluster-require-full-coverage 决定只要有槽下线，节点是否就拒绝所有命令；cluster-allow-reads-when-down 和 \
-    cluster-allow-pubsubshard-when-down 则分别对读取和分片频道放宽限制。每个节点只看自己的设置。集群完整时看不出差别；\
-    出现故障时，同一条命令的结果取决于由哪个节点应答。"
-  fix:
-    - 把 {node} 改成与其他节点相同的值
-    - 写盘，使 {node} 重启后仍然有效
 critical-config-drift:
   title: 某个节点的配置与其他节点不同
   message: "{node:node} 的 {name} 为 {quote}{value}{quote}，而其他 {nodes_usual:number} 个节点为 {quote}{usual}{quote}"
-  impact: 这个节点在负载高或出故障时表现不同；故障转移之后，它所在的分片也会如此。
+  impact: 这个节点在负载高或出故障时可能表现不同；故障转移之后，它所在的分片也会如此。
   explain: "集群不会同步设置：每个节点的设置都来自它自己的配置文件，以及只对它执行过的 CONFIG SET。紧急情况下只在一个节\
     点上改过的值，或者修改之前就复制走的文件，会一直与其他节点不同，直到有人发现。这很重要，因为角色会变。内存更小、淘\
     汰策略不同、没有持久化或者缓冲区更小的从节点，恰恰会在最糟糕的时刻带着这些设置接管。端口、地址、目录、文件名和密码\
@@ -119,22 +109,10 @@ no-config-file:
         - 让服务器的用户能写入配置文件及其目录。如果该文件是有意设为只读的，则改为在其来源处修改。
         - 然后持久化运行中的设置。
         - 在挂载文件的来源处（例如 ConfigMap）修改，或者用该文件的可写副本启动服务器。
-node-timeout-drift:
-  title: 某个节点的 cluster-node-timeout 与其他节点不同
-  message: "{node:node} 等待 {timeout_ms:number} 毫秒后才怀疑一个节点，而 {nodes:number} 个节点等待 {usual_ms:number} \
-    毫秒"
-  impact: 这个节点会误判健康的节点，或者迟迟不认定宕机的节点，使故障转移过早或过晚。
-  explain: "cluster-node-timeout 是节点沉默多久之后，其他节点才开始怀疑它。如果多数主节点在两倍于此的时间窗口内都怀疑某\
-    个主节点，它就被标记为 FAIL；从节点的数据不能比这个超时的若干倍更旧，才能参加选举。每个节点都按自己的值计算这些时\
-    间，所以只有各处设置相同，它们才能配合。值小得多的节点，会在其他节点每次停顿时都产生怀疑；值大得多的节点则迟迟不表\
-    态，使分片的下线时间不必要地延长。这个值不通过 gossip 传播：每个节点的值来自它自己的配置文件。手动查看：在每个节点\
-    上执行 CONFIG GET cluster-node-timeout。"
-  fix:
-    - 把 {node} 的超时改成与其他节点相同
 node-timeout-too-high:
   title: cluster-node-timeout 超过一分钟
   message: "{nodes:number} 个节点等待 {timeout_ms:number} 毫秒后才怀疑没有回应的节点"
-  impact: 主节点宕机后，它的槽至少有这么长时间不可用，通常是两倍。
+  impact: 主节点宕机后，它的槽至少有这么长时间不可用。
   explain: "节点沉默超过 cluster-node-timeout 后才会被怀疑，多数主节点都同意后才会被标记为 FAIL；在那之后，从节点才能参\
     加选举。超时长达数分钟，就意味着主节点宕机后，它的槽会有数分钟一直出错。这么长的值，多半是有人在迁移大键或启动缓慢\
     时临时调高，之后忘了改回来。"
@@ -232,17 +210,14 @@ relative-dir:
 running-differs-from-file:
   title: 节点运行时的设置与配置文件不同
   message: "{node:node} 运行时有 {settings:number} 项设置不在 {file} 中：{names}"
-  impact: 下次重启后它的行为会与现在不同，而且多半发生在最糟糕的时刻。
-  words:
-    why:
-      unsaved: 它们是在运行中修改的，从未写入文件
-      unsaved_or_edited: 它们是在运行中修改的，或者文件后来被编辑过
+  impact: 下次重启时节点会改用配置文件中的值，除非命令行选项覆盖了它们。
   explain: "CONFIG SET 只改变运行中的服务器。重启、崩溃或被进程管理程序重新拉起之后，又会回到配置文件中的设置。反过来，\
     在文件中修改过的行，要到下次启动才生效。比较之前，已统一了单位、旧名称（slave-*）和单词顺序；文件中没有的行按默认值\
     处理。不要等到意外重启时，才去弄清两者中哪一个才是本意。"
   fix:
     - 把运行中的值写入文件
     - 如果运行中的值是正确的，把它们写入配置文件。否则跳过这条命令，在服务器上恢复文件中的值。
+    - 如果这些设置不是命令行选项，请手动更正配置文件。如果多个服务器共用该文件，不要使用 CONFIG REWRITE。
 shutdown-failover:
   title: 关闭时的故障转移不能按配置工作
   message: '{node:node} 的 {name} 为 "{value}"，但是{reason}'
@@ -281,19 +256,19 @@ wrong-unit:
     - 设置 MEMORY_LIMIT，即带单位的预期上限，例如 4gb。对于已停止的节点，改为修改配置文件。
   cases:
     milliseconds:
-      impact: 健康的节点不断被标记为失败，主节点无故被取代。
+      impact: 即使短暂的停顿也可能使健康的节点被标记为 FAIL，造成不必要的故障转移。
     bytes:
-      impact: 每次写入都被拒绝，或每个键都立即被淘汰。
+      impact: 在主节点上，写入会被拒绝，或者键会立即被淘汰。
     seconds:
       impact: 停住的复制连接要几小时后才会被发现。
 started-without-file:
-  title: 服务器启动时没有使用它的配置文件
+  title: 服务器启动时似乎没有使用它的配置文件
   message: "{node:node} 在 {uptime_seconds:duration}前启动时没有配置文件，与 {other:node} 不同：{how}"
   impact: 该服务器的密码、上限和数据目录可能与其他节点不同。如果它启动时没有加载数据，其从节点可能会同步到空数据集。
   words:
     how:
-      no_password: 它没有密码，只有默认设置
-      defaults: 它只有默认设置
+      no_password: 它没有密码，而另一个服务器有
+      defaults: 它使用默认的内存上限和持久化设置
   explain: "手动以 “redis-server --port 6379” 启动的服务器不读取任何文件，连 /etc 中的也不读。它监听正确的端口，其余都\
     是默认值。手动查看：INFO server 中的 config_file 为空。"
   fix:
@@ -301,9 +276,9 @@ started-without-file:
     - 如果数据不对，在从节点同步之前停止服务器，且不要保存。这会丢弃它启动以来的所有写入。
     - 然后通过服务启动它，或者把它的配置文件作为第一个参数来启动。作为参考，{other} 使用的是 {path}。
 starts-another-server:
-  title: 节点的配置文件现在启动的是另一个服务器
-  message: "{node:node} 没有在 {machine} 上运行：{how}，{file} 启动的服务器使用端口 {port}{mode}"
-  impact: 无论启动多少次它的服务，集群都缺少这个节点。
+  title: 已停止节点的配置文件指定了另一个端口
+  message: "{node:node} 没有在 {machine} 上运行，而 {file} 启动的服务器使用端口 {port}{mode}"
+  impact: 除非服务器通过命令行获得端口，否则重启不会使它回到这个地址。
   words:
     how:
       file: 它的配置文件被替换或修改过
@@ -314,59 +289,30 @@ starts-another-server:
   explain: "升级软件包时，如果对配置文件的提问选择了“安装维护者的版本”，节点原来的文件就没有了；部署工具重新写入模板时\
     也一样。服务在运行，在那台主机上看不出任何问题。"
   fix:
-    - 恢复原来的配置文件。包管理器会把它以 .dpkg-old 或 .rpmsave 为后缀保存在新文件旁边。
+    - 如果配置文件被替换过，请恢复它。包管理器会把它以 .dpkg-old 或 .rpmsave 为后缀保存在新文件旁边。
     - 以 root 身份让 drop-in 文件 {drop_in} 指向该节点自己的配置文件，或者删除该 drop-in。然后重新加载 systemd。
-    - 用正确的配置文件重启服务器。
+    - 用正确的配置文件和平常的命令行选项重启服务器。
+  cases:
+    changed:
+      message: "{node:node} 没有在 {machine} 上运行，而且{how}。{file} 现在启动的服务器使用端口 {port}{mode}"
 suspect-setting:
-  title: 一项不寻常的设置与节点的故障相符
-  message: "{node:node} 出现问题，可能是因为 {name} {value}：{effect}"
-  impact: "只要这项设置不变，问题就会再次出现。"
+  title: 一项不寻常的设置产生了可能并非本意的效果
+  message: "{node:node} 的 {name} 为“{value}”：{effect}"
+  impact: 在修改这项设置之前，该效果会一直存在。
   words:
     effect:
-      linear_search: "大键要从头到尾查找"
-      copies_key: "每次写入都要复制整个键"
-      slow_eviction: "每次淘汰都很耗时"
-      background_cpu: "后台工作占用大量 CPU 时间"
-      idle_threads: "空闲线程争抢 CPU"
-      unkillable_script: "陷入循环的脚本无法被终止"
-      early_busy: "很短的脚本就会导致 BUSY 错误"
-      log_in_memory: "这份日志保存在内存中"
-      unlimited_tracking: "跟踪键的表没有上限"
-      small_keys: "小键占用数倍的内存"
-      wrong_evictions: "它淘汰了不该淘汰的键"
-      aof_grows: "AOF 不断增长"
-      test_delay: "这项测试用的设置会延迟每个键"
-      backlog_dropped: "短暂中断就会导致全量同步"
-      sync_delayed: "它的从节点要等这么多秒才开始全量同步"
-      long_ban: "被遗忘的节点要被禁止这么多秒"
-      gives_up: "它放弃得太早"
-      replicas_leave: "从节点会迁走，使主节点没有副本"
-      other_path: "它发起的连接走了另一条路径"
-      values_refused: "更大的值会被拒绝"
-      closes_idle: "它会关闭连接池中的空闲连接"
-      min_replicas_off: "它使 min-replicas-to-write 失效"
-      coarse_trimming: "近似裁剪只能释放流的整个节点"
-      rare_acks: "从节点每秒只确认一次"
-      keys_stay: "键既不会过期也不会被淘汰"
-      no_final_save: "重启会丢失上次保存之后的所有写入"
-      double_memory: "全量同步需要两倍内存"
-      oom_target: "内存耗尽时内核优先杀死它"
-      panics: "复制来的命令失败时它会退出"
-      slow_loading: "加载要花数倍的时间"
-      large_files: "它的文件大好几倍"
-      one_large_write: "每次保存都以一次大量写盘结束"
-      delayed_writes: "写入最多晚 40 ms 到达从节点"
-      logs_connections: "它记录每个连接"
-      others_evict: "其他节点会淘汰键"
-      open_default_user: "requirepass 被忽略，而这个文件没有给 default 用户设置密码"
-      loopback_address: "集群是在 127.0.0.1 上创建的，会把远程客户端引到那里"
-      too_many_threads: "它的线程比 CPU 多，彼此等待"
-  explain: "远离默认值的设置可能是有意的，也可能无害。只有节点同时出现这项设置会引起的问题、且没有其他解释时，才会指出\
-    它。"
+      sync_delayed: 有从节点正在等待，而无盘全量同步要等这么多秒才开始
+      min_replicas_off: 这个值使 min-replicas-to-write 失效
+      keys_stay: 键既不会过期也不会被淘汰，因此达到 maxmemory 后写入失败
+      large_log: 每个连接都会写入日志，而日志已占用一半以上的磁盘空间
+      open_default_user: 使用 ACL 文件时 requirepass 会被忽略，而 default 用户没有密码
+      too_many_threads: 服务器很忙，且 I/O 线程数多于 CPU 数
+  explain: 远离默认值的设置往往是有意且无害的。本规则只报告少数效果容易被忽视的设置，而且只在节点出现该效果时报告。
   fix:
-    - 下面的修改会允许服务器通过淘汰或过期删除键。如果该节点必须保留所有键，请跳过。
-    - 如果 {name} 的当前值并非有意设置，修改它，并观察问题是否消失。
-    - 如果 {name} 的当前值并非有意设置，在配置文件中修改它。修改在下次重启时生效。
+    - 如果导入已经结束，关闭 import-mode。之后服务器会通过淘汰和过期删除键。
+    - 如果 {name} 的当前值并非有意设置，请修改它。
+    - 截断或轮转日志以释放磁盘空间。
+    - 在配置文件中调低 io-threads。修改在下次重启时生效。
     - 在 {value} 中为 default 用户设置密码。服务器加载该文件后，客户端和从节点就需要这个密码。
 variable-ignored:
   title: 镜像不会读取为它设置的变量

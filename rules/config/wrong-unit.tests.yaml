@@ -24,3 +24,11 @@ tests:
   - name: a file gives maxmemory with a unit
     given: { config: [{ node: "h:1", name: maxmemory, value: 512mb, origin: /c }] }
     expect: []
+  - name: a repl-timeout of hours, and a node timeout outside a cluster
+    given:
+      node: [{ node: "h:1", cluster_enabled: 0 }]
+      config:
+        - { node: "h:1", name: cluster-node-timeout, value: "15", origin: live }
+        - { node: "h:1", name: repl-timeout, value: "7200", origin: live }
+        - { node: "h:2", name: repl-timeout, value: "86400", origin: live }
+    expect: []

@@ -1,5 +1,5 @@
 title: A setting appears to use the wrong unit
-severity: error
+severity: warning
 data_loss: true
 blocks: [promotion]
 key: [name, value]
@@ -10,7 +10,7 @@ tables:
     rows:
       - [cluster-node-timeout, 1, 120, milliseconds]
       - [maxmemory, 1, 1048575, bytes]
-      - [repl-timeout, 5000, 2147483647, seconds]
+      - [repl-timeout, 10000, 2147483647, seconds]
 sql: |
   SELECT MIN(c.node) AS node, COUNT(*) AS nodes, c.name AS name, CAST(c.value AS INTEGER) AS value, m.unit AS unit,
     COALESCE(c.file || ':' || c.line, 'CONFIG GET ' || c.name) AS place, m.unit AS "case",
@@ -19,7 +19,11 @@ sql: |
       WHEN 'seconds' THEN MIN(MAX(c.value / 1000, 60), 3600) END AS wanted
   FROM config AS c
   JOIN implausible AS m ON m.name = c.name AND CAST(c.value AS INTEGER) BETWEEN m.low AND m.high
+  LEFT JOIN node AS n ON n.node = c.node
   WHERE c.shadowed IS NULL AND c.value NOT GLOB '*[^0-9]*'
+    AND NOT (m.unit = 'milliseconds' AND n.cluster_enabled IS 0)
+    -- A repl-timeout of whole hours, such as 86400, was meant as seconds.
+    AND NOT (m.unit = 'seconds' AND c.value % 3600 = 0 AND c.value % 10000 <> 0)
   GROUP BY c.name, c.value
 message: "{name} on {node:node}{more} is set to {value} {unit}"
 words:
@@ -32,10 +36,7 @@ explain: |
   Each setting has its own unit: cluster-node-timeout is in milliseconds (15000), repl-timeout in seconds (60), and
   maxmemory in bytes unless it ends in kb, mb or gb.
   To check manually: CONFIG GET shows the plain number.
-breaks: [memory, bus, saved_settings, equal_settings]
-explains: [memory/overhead-eats-budget, memory/volatile-policy-without-ttl, replication/replica-maxmemory-smaller,
-  topology/failover-stuck, network/partition, replication/link-flapping, config/node-timeout-too-low,
-  config/node-timeout-drift]
+breaks: [saved_settings, equal_settings]
 evidence: [{ source: "{place}", text: "{name} {value}" }]
 falsepositives: ["A test that needs failovers within a tenth of a second."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
@@ -52,8 +53,15 @@ fix:
         set: maxmemory {MEMORY_LIMIT}
 cases:
   milliseconds:
-    impact: "Healthy nodes are frequently marked FAIL, which causes unnecessary failovers."
+    severity: error
+    impact: "Even a brief pause can get a healthy node marked FAIL, which causes an unnecessary failover."
+    breaks: [bus, saved_settings, equal_settings]
+    explains: [topology/failover-stuck, network/partition, replication/link-flapping, config/node-timeout-too-low]
   bytes:
-    impact: "Every write is refused, or every key is evicted immediately."
+    severity: error
+    impact: "On a master, writes are refused, or keys are evicted immediately."
+    breaks: [memory, saved_settings, equal_settings]
+    explains: [memory/overhead-eats-budget, memory/volatile-policy-without-ttl, replication/replica-maxmemory-smaller]
   seconds:
+    topics: ["{name}"]
     impact: "A hung replication link can go undetected for hours."

@@ -1,4 +1,4 @@
-title: The cluster is inconsistent after manual changes to slots or membership
+title: The cluster is inconsistent, and slots or members were once changed manually
 severity: notice
 applies: ">=7.0"
 for: cluster
@@ -22,8 +22,8 @@ sql: |
         OR EXISTS (SELECT 1 FROM slot_conflict AS f) OR EXISTS (SELECT 1 FROM slot_disagreement AS t)
     END
   HAVING COUNT(*) > 0
-message: "The cluster configuration was changed manually with {names} on {nodes:plural(node)}"
-impact: "The manual changes may have made the cluster inconsistent, and someone may still be making more changes."
+message: "{names} ran on {nodes:plural(node)} at some time since startup"
+impact: "If the commands ran recently, they may have made the cluster inconsistent."
 explain: |
   The server counts calls by subcommand (7.0+). DELSLOTS, FLUSHSLOTS, FORGET, RESET and BUMPEPOCH change the
   configuration of one node only, and gossip does not reliably propagate the change. Each command must be sent to all
@@ -40,9 +40,3 @@ fix:
       - text: Find out who ran the commands and whether that work is finished. Then review how rcdoctor would repair the
           cluster.
         rcdoctor: fix {node}
-      - text: Deny administrative commands to the application. Set APP_USER to the application's ACL user. Replicas and
-          operators must have a different user.
-        on: all.servers
-        run: ACL SETUSER {APP_USER} -@admin
-      - on: all.servers
-        run: ACL SAVE

@@ -64,3 +64,10 @@ tests:
         - { node: "h:1", id: b, bus_version: 1, extensions: 0 }
         - { node: "h:2", id: c, bus_version: 1, extensions: 0 }
     expect: [{ node: "h:2", without_extensions: 1 }]
+  - name: two patch releases of one series
+    given:
+      node:
+        - { node: "h:1", flavour: redis, version: 7.2.10, version_num: 70210, uptime_seconds: 900000 }
+        - { node: "h:2", flavour: redis, version: 7.2.11, version_num: 70211, uptime_seconds: 900000 }
+      member: [{ node: "h:1" }, { node: "h:2" }]
+    expect: []

@@ -22,7 +22,8 @@ sql: |
   WHERE (o.number, o.flavour) = (SELECT s.number, s.flavour FROM seen AS s ORDER BY s.number, s.flavour LIMIT 1)
     AND (w.number, w.flavour)
       = (SELECT s.number, s.flavour FROM seen AS s ORDER BY s.number DESC, s.flavour DESC LIMIT 1)
-    AND (o.number, o.flavour) <> (w.number, w.flavour)
+    -- Patch releases of one series use the same formats.
+    AND (o.number / 100, o.flavour) <> (w.number / 100, w.flavour)
     -- Report nothing if any node restarted in the last day, because a rolling upgrade may be in progress.
     AND (SELECT MIN(s.youngest) FROM seen AS s) > 86400
 message: "{old_nodes:plural(node runs|nodes run)} version {old_version} (for example {old_node:node}), while
@@ -36,7 +37,6 @@ explain: |
   added in 7.0. Redis 7.2.0 to 7.2.6 and 7.4.0 to 7.4.1 send them to every node, and nodes older than 7.0 can't read
   these messages. Newer releases and Valkey first check that the peer supports them.
   To check manually: redis_version in INFO server of each node.
-explains: [traffic/pfail]
 evidence:
   - { node: old_node, info: redis_version }
   - { node: new_node, info: redis_version }
@@ -55,6 +55,7 @@ cases:
     title: Nodes of different versions share the cluster bus
     severity: notice
     subjects: []
+    explains: [traffic/pfail]
     sql: |
       SELECT SUM(b.extensions = 1) AS with_extensions, SUM(b.extensions = 0) AS without_extensions,
         MIN(IIF(b.extensions = 0, b.node, NULL)) AS node, MIN(b.last_frame) AS frame

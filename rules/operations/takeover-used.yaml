@@ -14,7 +14,6 @@ explain: |
   TAKEOVER makes a replica the owner of its master's slots unilaterally: it takes a new config epoch without an
   election. TAKEOVER is intended for use when the majority of masters is down. This finding shows when it was used, so
   that later anomalies (epochs, lost writes) can be traced to it.
-explains: [topology/config-epoch-collision]
 evidence: [{ source: "{log}", text: "{text}" }]
 falsepositives:
   - "The takeover was part of a drill or a planned switch to another data center."

@@ -1,11 +1,11 @@
 config-file-gone:
   title: 运行中节点的配置文件已被删除
   message: "{node:node} 是用 {path} 启动的，而这个文件已不存在"
-  impact: 现在没有影响；但节点无法再次启动，CONFIG REWRITE 也没有文件可写。
+  impact: 现在没有影响；但节点无法再用该文件启动。
   explain: "服务器只在启动时读取一次配置文件。之后文件被删除或移走，在下次重启之前不会有任何影响。手动查看：INFO \
     server 中的 config_file，再对该路径执行 ls。"
   fix:
-    - 在服务器停止之前，以运行服务器的用户身份创建一个空文件，并写入当前运行的设置。
+    - 恢复配置文件。如果没有副本，让运行中的服务器写一个新文件。目录必须存在，且服务器的用户对它有写权限。
     - 重新添加原有的 include 和 rename-command 行，因为服务器不会恢复它们。
 end-of-life-version:
   title: 已无人维护的服务器版本
@@ -18,30 +18,26 @@ end-of-life-version:
       件。"
 known-cluster-bug-version:
   title: 服务器版本的集群代码有已知缺陷
-  message: "{nodes:number} 个节点运行的 {flavour} {version} 有已知缺陷（{bug}）。在 {fixed} 之前，{what}"
-  impact: 缺陷会在故障转移、槽迁移或重启时显现。
+  message: "{nodes:number} 个节点运行的 {flavour} {version} 有已知缺陷（{bug}）。从节点与主节点的分片 ID 可能不同"
+  impact: CLUSTER SHARDS 的结果可能有误；如果 nodes.conf 中有这样的分片 ID，某些版本会拒绝启动。
   words:
     flavour:
       redis: Redis
       valkey: Valkey
-    what:
-      slot_map: 某个节点上不同的槽映射不会自行修复
-      shard_ids: 从节点与主节点的分片 ID 可能不同，下次重启会失败
   explain: "集群代码的一些缺陷只在少见的情况下出现。这里按版本列出，让计划升级的人知道升级有什么好处，以及在此之前要\
     注意什么。"
   fix:
-    - "规划滚动升级，目标为包含该修复的版本系列的最新补丁版本。把 NEW_VERSION 设为该版本，并在第一次重启之前备份每个\
+    - "规划滚动升级，目标为同一版本系列的最新补丁版本。把 NEW_VERSION 设为该版本，并在第一次重启之前备份每个\
       节点的 nodes.conf。"
 manual-slot-edit-in-history:
   title: 有人手动修改过槽或成员，而现在各节点并不一致
-  message: "{nodes:number} 个节点上的集群配置被人用 {names} 手动修改过"
-  impact: 混乱可能就是这样造成的；做过的人可能还会再做。
+  message: "{nodes:number} 个节点在启动后的某个时间执行过 {names}"
+  impact: 如果这些命令是最近执行的，集群的不一致可能由它们造成。
   explain: "服务器按子命令统计调用（7.0 起）。DELSLOTS、FLUSHSLOTS、FORGET、RESET 和 BUMPEPOCH 只改变一个节点的认识，其\
     他节点只能通过 gossip 得知，而 gossip 不一定一致。每个命令都必须一次性发给所有相关的节点。redis-cli --cluster 和 \
     rcdoctor 也使用它们，所以这只是提示，不是结论。手动查看：INFO commandstats。"
   fix:
     - 查明是谁执行了这些命令，以及相关操作是否已结束。然后查看针对不一致问题的修复计划。
-    - 禁止应用的 ACL 用户 APP_USER 执行管理命令。不要选择从节点或运维人员也在使用的用户。
 mixed-versions:
   title: 各节点运行不同的版本，而且已持续一天
   message: "{old_nodes:number} 个节点运行 {old_version}（{old_node:node}），{new_nodes:number} 个运行 {new_version}（\

@@ -448,7 +448,6 @@ node-timeout-short:
       source: "PING to {node}"
       text: "a pause of {worst_ms} ms, with cluster-node-timeout {node_timeout_ms}"
   suggested_by:
-    - config/node-timeout-drift
     - sql: |
         SELECT node, value
         FROM config
