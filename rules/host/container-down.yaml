@@ -13,7 +13,7 @@ sql: |
   -- The container's state may be out of date. If the server responded, its container is running.
   LEFT JOIN node AS n ON n.node = p.node AND n.state = 'answered'
   WHERE p.state <> 'running' AND n.node IS NULL
-message: The container "{pod}" exited with code {exit_code} and is not being restarted
+message: The container "{pod}" exited with code {exit_code}
 impact: "The server and its dataset are unavailable to clients."
 explain: |
   Kubernetes and Docker report why a container is not running: it can't be scheduled, its image or a Secret is missing,

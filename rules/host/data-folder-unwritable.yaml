@@ -3,26 +3,35 @@ severity: critical
 blocks: [promotion, start, restart]
 key: [node]
 subjects: [node]
+optional: [node, server_status, config]
 sql: |
-  WITH missing AS (
+  -- A cache outside a cluster needs no disk, unless it is a replica that stores the RDB file of a full sync.
+  WITH diskless AS (
+    SELECT n.node AS node FROM node AS n
+    JOIN server_status AS t ON t.node = n.node AND t.persists = 0
+    JOIN config AS c ON c.node = n.node AND c.origin = 'live' AND c.name = 'repl-diskless-load'
+    WHERE n.cluster_enabled = 0 AND (n.role = 'master' OR c.value <> 'disabled')
+  ),
+  missing AS (
     SELECT d.node AS node, d.path AS path, COALESCE(s.user, p.user) AS user, 'write' AS permission, NULL AS owner
     FROM disk AS d
     LEFT JOIN host_process AS p ON p.node = d.node
     LEFT JOIN stopped_server AS s ON s.node = d.node
-    WHERE d.writable = 0 AND COALESCE(p.user, s.user) IS NOT NULL
+    WHERE d.writable = 0 AND COALESCE(p.user, s.user) IS NOT NULL AND d.node NOT IN (SELECT node FROM diskless)
     UNION ALL
     SELECT m.node, m.path, m.user, CASE m.permission WHEN 'read' THEN 'read' ELSE 'write' END, m.owner
       FROM missing_permission AS m
   )
   SELECT m.node AS node, m.path AS path, m.user AS user, m.permission AS permission, m.owner AS owner,
-    (SELECT GROUP_CONCAT(DISTINCT o.path) FROM missing AS o WHERE o.node = m.node) AS paths,
+    -- Never suggest a new owner for a path that other programs may use, such as / or /var/log.
+    GROUP_CONCAT(DISTINCT IIF(m.path LIKE '%redis%' OR m.path LIKE '%valkey%', m.path, NULL)) AS paths,
     m.node IN (SELECT t.node FROM stopped_server AS t) AS stopped
   FROM missing AS m
   GROUP BY m.node
 message: '{node:node} runs as user "{user}", which has no permission to {permission} {path}'
 impact: >-
-  A server exits on startup if it can't open its log, data files or nodes.conf. A running node can't save, and exits
-  when it next has to update nodes.conf.
+  A server exits on startup if it can't open its log, data files or nodes.conf. A running server can't save{#cluster},
+  and exits when it next has to update nodes.conf{/cluster}.
 words:
   permission: { read: read, write: "write to" }
 explain: |
@@ -40,7 +49,9 @@ references:
   - "src/cluster.c (clusterSaveConfig)"
 fix:
   - advice:
-      - text: As root, make the server's user the owner of these paths, with read and write access.
+      - text: If only this server uses {path}, give the user "{user}" read and write access to it. Otherwise, move the
+          server's files to a directory of its own.
+      - text: As root, make the server's user the owner of its files.
         if: not in container
         shell: chown -R {user} {paths:words}
       - shell: chmod -R u+rwX {paths:words}

@@ -31,6 +31,7 @@ tests:
             text: "CONFIG REWRITE failed: Read-only file system" }
         - { node: b, kind: last-word, since_start: 1, age_seconds: 5,
             text: "Can't open the append-only file: Read-only file system" }
+      stopped_server: [{ node: a }, { node: b }]
     expect: [{ node: b, case: sandboxed }]
   - name: errors of last week, of another host's disk, and a hung task are not errors of this disk
     given:
@@ -58,3 +59,26 @@ tests:
       host_process: [{ node: a, machine: m, user: redis }]
       stopped_server: [{ node: b, machine: m, user: redis }]
     expect: [{ node: a, stopped: 0 }, { node: b, stopped: 1 }]
+  - name: one server has saved since its disk was remounted, and the errors are on another logical volume
+    given:
+      disk: [{ node: a, device: /dev/vda, read_only: 0 }, { node: b, read_only: 0 }]
+      host_process: [{ node: a, machine: m }]
+      kernel_trouble: [{ machine: m, kind: disk, device: dm-3, age_seconds: 60 }]
+      persistence: [{ node: a, save_status: ok }, { node: b, save_status: err }]
+      log_event:
+        - { node: a, kind: save-failed, since_start: 1, age_seconds: 5, text: Read-only file system }
+        - { node: b, kind: save-failed, age_seconds: 5, text: Read-only file system }
+    expect: [{ node: b, case: sandboxed }]
+  - name: of three caches, the replica and the cluster node need a writable disk
+    given:
+      disk: [{ node: a, read_only: 1 }, { node: b, read_only: 1 }, { node: c, read_only: 1 }]
+      node:
+        - { node: a, role: master, cluster_enabled: 0 }
+        - { node: b, role: replica, cluster_enabled: 0 }
+        - { node: c, role: master, cluster_enabled: 1 }
+      server_status: [{ node: a, persists: 0 }, { node: b, persists: 0 }, { node: c, persists: 0 }]
+      config:
+        - { node: a, origin: live, name: repl-diskless-load, value: disabled }
+        - { node: b, origin: live, name: repl-diskless-load, value: disabled }
+        - { node: c, origin: live, name: repl-diskless-load, value: disabled }
+    expect: [{ node: b }, { node: c }]

@@ -4,7 +4,15 @@ data_loss: true
 blocks: [promotion, start]
 key: [node]
 subjects: [node]
+optional: [node, server_status, config, persistence]
 sql: |
+  -- A cache outside a cluster needs no disk, unless it is a replica that stores the RDB file of a full sync.
+  WITH diskless AS (
+    SELECT n.node AS node FROM node AS n
+    JOIN server_status AS t ON t.node = n.node AND t.persists = 0
+    JOIN config AS c ON c.node = n.node AND c.origin = 'live' AND c.name = 'repl-diskless-load'
+    WHERE n.cluster_enabled = 0 AND (n.role = 'master' OR c.value <> 'disabled')
+  )
   SELECT d.node AS node, COALESCE(p.machine, s.machine) AS machine, d.path AS path, d.device AS device,
     d.kind AS file_system, d.unmounted AS mount_point, s.unit AS unit, s.node IS NOT NULL AS stopped,
     COALESCE(k.source, e.file) AS source, COALESCE(k.text, e.text) AS text,
@@ -13,22 +21,25 @@ sql: |
   FROM disk AS d
   LEFT JOIN host_process AS p ON p.node = d.node
   LEFT JOIN stopped_server AS s ON s.node = d.node
+  LEFT JOIN persistence AS w ON w.node = d.node
   LEFT JOIN kernel_trouble AS k ON k.machine = COALESCE(p.machine, s.machine) AND k.kind = 'disk'
-    AND k.age_seconds < 86400 AND (d.device GLOB '*/' || k.device || '*' OR k.device GLOB 'dm-*')
+    AND k.age_seconds < 86400 AND (d.device GLOB '*/' || k.device || '*' OR k.device GLOB 'dm-*' AND d.read_only = 1)
     -- Ignore disk errors from before the server started, unless the disk is still read-only.
     AND (d.read_only = 1 OR k.age_seconds <= COALESCE(p.started_seconds, s.silent_seconds + 60, 86400))
   -- A container or systemd's ProtectSystem= can make a directory read-only for the server alone.
   -- The disk then looks writable, but the server logs "Read-only file system".
-  LEFT JOIN log_event AS e ON e.node = d.node AND e.since_start = 1 AND e.text LIKE '%read-only file system%'
+  LEFT JOIN log_event AS e ON e.node = d.node AND e.since_start IS NOT 0 AND e.text LIKE '%read-only file system%'
     -- Only errors about data files show that the data disk is read-only. Other files may be on another volume.
     AND (e.kind IN ('save-failed', 'aof-write-failed', 'aof-rewrite-failed', 'sync-failed', 'nodes-conf-unwritable')
       OR e.text LIKE '%append%only%')
-    AND (s.node IS NOT NULL OR e.age_seconds < 86400)
-  WHERE d.unmounted IS NOT NULL OR d.read_only = 1 OR k.kind IS NOT NULL OR e.kind IS NOT NULL
+    AND (s.node IS NOT NULL OR e.kind = 'sync-failed' AND e.age_seconds < 10
+      OR e.age_seconds < 86400 AND 'err' IN (w.save_status, w.aof_write_status, w.aof_rewrite_status))
+  WHERE d.unmounted IS NOT NULL OR k.kind IS NOT NULL OR e.kind IS NOT NULL
+    OR d.read_only = 1 AND d.node NOT IN (SELECT node FROM diskless)
   GROUP BY d.node
 impact: >-
-  The node can't save to that disk, and exits if it fails to update nodes.conf. If the node started in an empty
-  directory, it has lost its data and node ID.
+  The server may be unable to save to that disk{#cluster}, and exits if it fails to update nodes.conf{/cluster}. If it
+  started in an empty directory, it runs without its data.
 explain: |
   The kernel remounts a file system with errors as read-only to prevent further damage. A disk that is missing from
   /etc/fstab, or fails to mount at boot, leaves an empty directory in which the server starts as a new node.
@@ -83,11 +94,11 @@ cases:
             where: host
           - text: "{node.volume_advice}"
   sandboxed:
-    message: The data disk of {node:node} ({path} on host "{machine}") is read-only inside the sandbox of its service
+    message: '{node:node} logged that {path} is read-only, although the disk is mounted read-write on host "{machine}"'
     fix:
       - advice:
-          - text: Add ReadWritePaths={path} to the [Service] section of the server's systemd unit, and reload systemd.
-              The change takes effect at the next restart.
+          - text: Unless the disk was remounted after that error, add ReadWritePaths={path} to the [Service] section of
+              the server's systemd unit, and reload systemd. The change takes effect at the next restart.
             if: not in container
           - if: unit
             shell: systemctl --no-pager cat {unit}

@@ -1,39 +1,32 @@
 tests:
-  - name: less than twice the data
-    given:
-      disk: [{ node: "h:9001", path: /data, free_bytes: 1500, total_bytes: 9000, kind: ext4, free_inodes: 5000 }]
-      memory: [{ node: "h:9001", used_bytes: 1000 }]
-    expect: [{ node: "h:9001", free_bytes: 1500 }]
-  - name: room enough, a disk in memory, another node's data
+  - name: the last RDB file would fit again, would not fit, and the disk is full before the first save
     given:
       disk:
-        - { node: "h:9001", path: /data, free_bytes: 5000, total_bytes: 9000, kind: ext4, free_inodes: 5000 }
-        - { node: "h:9002", path: /dev/shm, free_bytes: 10, total_bytes: 9000, kind: tmpfs }
+        - { node: a, free_bytes: 27000000 }
+        - { node: b, free_bytes: 2000000, kind: tmpfs }
+        - { node: c, free_bytes: 108544 }
       memory:
-        - { node: "h:9001", used_bytes: 1000 }
-        - { node: "h:9002", used_bytes: 1000 }
-        - { node: "h:9003", used_bytes: 9999999 }
+        - { node: a, used_bytes: 66000000 }
+        - { node: b, used_bytes: 66000000 }
+        - { node: c, used_bytes: 66000000 }
+      data_file:
+        - { node: a, kind: rdb, bytes: 2437956 }
+        - { node: a, kind: other-rdb, bytes: 90000000 }
+        - { node: b, kind: rdb, bytes: 2437956 }
+    expect: [{ node: a, severity: null }, { node: b, severity: error }, { node: c, severity: error }]
+  - name: room for one more copy, beside another node's data
+    given:
+      disk: [{ node: a, free_bytes: 1500, total_bytes: 9000 }]
+      memory: [{ node: a, used_bytes: 1000 }, { node: b, used_bytes: 9999999 }]
     expect: []
-  - name: a small disk that is nearly empty is only a risk
+  - name: of three caches, only the one with disk-based replication would write an RDB file as a master
     given:
-      disk: [{ node: "h:1", path: /d, kind: ext4, free_bytes: 55, total_bytes: 57 }]
-      memory: [{ node: "h:1", used_bytes: 58 }]
-    expect: [{ severity: warning }]
-  - name: of two servers without persistence, only the replica may write an RDB file
-    given:
-      disk:
-        - { node: "h:1", kind: ext4, path: /d, free_bytes: 100, total_bytes: 9000 }
-        - { node: "h:2", kind: ext4, path: /d, free_bytes: 100, total_bytes: 9000 }
-      memory: [{ node: "h:1", used_bytes: 900 }, { node: "h:2", used_bytes: 900 }]
-      server_status: [{ node: "h:1", persists: 0 }, { node: "h:2", persists: 0 }]
-      replica_link: [{ node: "h:2", master: "h:3" }]
-      config: [{ node: "h:2", origin: live, name: repl-diskless-sync, value: "yes" }]
-    expect: [{ node: "h:2", severity: warning }]
-  - name: after a promotion, a replica without persistence would write an RDB file for each full sync
-    given:
-      disk: [{ node: "h:2", kind: ext4, path: /d, free_bytes: 100, total_bytes: 9000 }]
-      memory: [{ node: "h:2", used_bytes: 900 }]
-      server_status: [{ node: "h:2", persists: 0 }]
-      replica_link: [{ node: "h:2", master: "h:3" }]
-      config: [{ node: "h:2", origin: live, name: repl-diskless-sync, value: "no" }]
-    expect: [{ node: "h:2", severity: null }]
+      disk: [{ node: a, free_bytes: 100 }, { node: b, free_bytes: 100 }, { node: c, free_bytes: 100 }]
+      memory: [{ node: a, used_bytes: 900 }, { node: b, used_bytes: 900 }, { node: c, used_bytes: 900 }]
+      server_status: [{ node: a, persists: 0 }, { node: b, persists: 0 }, { node: c, persists: 0 }]
+      replica_link: [{ node: b, master: m }, { node: c, master: m }]
+      config:
+        - { node: a, origin: live, name: repl-diskless-sync, value: "no" }
+        - { node: b, origin: live, name: repl-diskless-sync, value: "yes" }
+        - { node: c, origin: live, name: repl-diskless-sync, value: "no" }
+    expect: [{ node: c, severity: null }]

@@ -20,7 +20,7 @@ words:
   kind:
     conntrack-full: the conntrack table is full and packets are being dropped
     neighbours-full: the neighbour (ARP) table is full and packets are being dropped
-    hung-task: processes were blocked on disk I/O for minutes
+    hung-task: processes were blocked for minutes, usually on disk I/O
     denied: AppArmor or SELinux denied access to a server
     lockup: a CPU locked up
     file-max: the system-wide limit on open files was reached
@@ -28,8 +28,6 @@ explain: |
   The kernel log records events that a server can't see: packets that were dropped, disks that don't respond, and file
   access that a security module denies.
   To check manually: dmesg -T, or journalctl -k.
-breaks: [speed, network]
-explains: [persistence/aof-fsync-stall, persistence/rdb-save-failing, host/server-ends-at-start]
 evidence:
   - { source: "{machine} {source}", text: "{text}" }
 falsepositives:

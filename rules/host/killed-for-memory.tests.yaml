@@ -97,3 +97,10 @@ tests:
         - { node: b, pod: b, restarts: 1, reason: OOMKilled, memory_limit: 1000 }
         - { node: c, pod: c, restarts: 1, reason: OOMKilled, memory_limit: 1000 }
     expect: [{ node: a, new_maxmemory: 600 }, { node: b, new_maxmemory: null }, { node: c, new_maxmemory: null }]
+  - name: one server was restarted last week, on a host that once had a kill
+    given:
+      host: [{ machine: m, oom_kills: 1 }]
+      host_process:
+        - { node: "h:1", machine: m, started_seconds: 600000 }
+        - { node: "h:2", machine: m, started_seconds: 800000 }
+    expect: []

@@ -20,7 +20,7 @@ sql: |
   GROUP BY s.node
 message: The OOM killer on host "{machine}" killed {node:node}
 cause: "{why}"
-impact: "The node is down until it is restarted, and will be killed again unless the memory shortage is fixed."
+impact: "The node is down until it is restarted, and may be killed again unless the memory shortage is fixed."
 words:
   bound: { limit: "the container reached its memory limit of {limit_bytes:bytes}", none: "" }
   why:
@@ -60,7 +60,7 @@ cases:
   restarted:
     blocks: []
     title: The OOM killer has terminated processes on a node's host
-    severity: error
+    severity: warning
     sql: |
       WITH process AS (
         SELECT p.*, p.cgroup_oom_kills > 0 AND p.cgroup_limit_bytes IS NOT NULL AS in_cgroup,
@@ -77,12 +77,10 @@ cases:
       LEFT JOIN host AS h ON h.machine = p.machine
       -- The host's count of OOM kills does not show which process was killed.
       -- A likely victim is a server that started over an hour later than another server on the host.
-      WHERE p.in_cgroup OR h.oom_kills > 0 AND p.oldest_seconds - p.started_seconds > 3600
-    message: "{node:node} started {started_seconds:duration} ago, possibly after an OOM kill. The OOM killer has killed
-      {kills:plural(process)} {place}"
-    impact: >-
-      A killed server loses its unsaved writes. Without persistence it restarts empty, and its replicas lose their data
-      too.
+      WHERE p.in_cgroup OR h.oom_kills > 0 AND p.started_seconds < MIN(86400, p.oldest_seconds - 3600)
+    message: "{node:node} started {started_seconds:duration} ago, and the OOM killer has killed {kills:plural(process)}
+      {place} at an unknown time"
+    impact: If the victim was this server, it lost its unsaved writes. If it was a child process, a save failed.
     evidence:
       - { source: "{machine} memory.events or /proc/vmstat", text: "oom_kill {kills}" }
       - { source: "cgroup memory limit", text: "{limit_bytes:bytes}" }
@@ -98,7 +96,7 @@ cases:
           - text: Give the server more memory. Neither the dataset nor maxmemory should exceed 60% of that memory.
             if: not new_maxmemory
     breaks: []
-    explains: [host/recent-restarts, host/restart-loop]
+    explains: [host/restart-loop]
   container:
     blocks: [promotion, start]
     title: A container ran out of memory, and its server was killed
@@ -113,7 +111,7 @@ cases:
       WHERE p.reason = 'OOMKilled' AND (p.state <> 'running' OR COALESCE(p.age_seconds, 0) < 86400)
     message: "The server in {pod} was OOM-killed"
     cause: "{bound}"
-    impact: "The server lost its unsaved writes, and will be killed again unless the memory shortage is fixed."
+    impact: "The server lost its unsaved writes, and may be killed again unless the memory shortage is fixed."
     evidence:
       - { source: "status of {pod}", text: "OOMKilled, {restarts:plural(restart)}" }
       - { source: "status of {pod}", text: "last exited {age_seconds:duration} ago" }

@@ -32,13 +32,13 @@ tests:
         - { node: "h:1", file: /l, kind: save-failed,
             text: "Failed opening the temp RDB file: No such file or directory" }
     expect: []
-  - name: units with LimitFSIZE and LimitAS
+  - name: LimitFSIZE makes a save fail, but LimitAS does not apply to fork
     given:
       host_process: [{ node: "h:1", file_size_limit: 4096 }, { node: "h:2", address_limit: 8192 }]
       log_event:
         - { node: "h:1", kind: save-failed, age_seconds: 5, text: "Background saving terminated by signal 25" }
         - { node: "h:2", kind: fork-failed, age_seconds: 5, text: "fork: Cannot allocate memory" }
-    expect: [{ case: file_size, amount: 4096 }, { case: address_space, amount: 8192 }]
+    expect: [{ case: file_size, amount: 4096 }]
   - name: two hosts have no free ports, one of them because a client leaks connections
     given:
       host: [{ machine: a, local_ports: 3 }, { machine: b, local_ports: 3 }]

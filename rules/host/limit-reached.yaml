@@ -15,7 +15,7 @@ sql: |
       WHEN e.kind = 'fork-failed' AND e.text LIKE '%temporarily unavailable%'
         THEN IIF(p.tasks >= p.task_limit - 1, 'tasks', 'processes')
       WHEN e.text LIKE '%too large%' OR e.text LIKE '%signal 25%' OR e.text LIKE 'Short write%' THEN 'file_size'
-      WHEN e.text LIKE '%cannot allocate memory%' THEN 'address_space' END AS resource
+      END AS resource
     FROM log_event AS e
     JOIN host_process AS p ON p.node = e.node
     LEFT JOIN persistence AS s ON s.node = e.node
@@ -26,7 +26,7 @@ sql: |
   SELECT p.node AS node, p.machine AS machine, p.pid AS pid, f.file AS source, f.text AS text,
     f.resource AS resource, NULLIF(f.resource, 'tasks') AS "case",
     CASE f.resource WHEN 'tasks' THEN p.task_limit WHEN 'processes' THEN p.process_limit
-      WHEN 'file_size' THEN p.file_size_limit WHEN 'address_space' THEN p.address_limit END AS amount
+      WHEN 'file_size' THEN p.file_size_limit END AS amount
   FROM failure AS f
   JOIN host_process AS p ON p.node = f.node
   WHERE amount IS NOT NULL
@@ -38,9 +38,8 @@ words:
     tasks: "tasks in its cgroup (TasksMax, pids.max), so it can't fork to save"
     processes: "processes per user (ulimit -u), so it can't fork to save"
     file_size: "bytes per file (ulimit -f), so saves fail at that size"
-    address_space: "bytes of address space (ulimit -v), so it can't allocate memory for a save"
     cpu: "percent of one CPU (CPUQuota, cpu.max) and is being throttled"
-    conntrack: "tracked connections (nf_conntrack_max), so new connections are dropped"
+    conntrack: "tracked connections (nf_conntrack_max) and has used over 99% of them, so new connections may fail"
     ports: "ports for outgoing connections (ip_local_port_range), so it can't connect to other nodes"
 explain: |
   A server that exceeds a system limit gets an error, which it logs without explanation: "fork: Resource temporarily
@@ -85,18 +84,6 @@ cases:
             if: not in container
             shell: prlimit --pid {pid} --fsize=unlimited:unlimited
           - text: Raise the ulimit "fsize" in the container's settings or in the container runtime. If the server is a
-              master, fail over before you recreate the container, because the newest data is not on disk.
-            if: in container
-          - text: Then save the dataset to clear the failed-save status.
-            run: BGSAVE
-  address_space:
-    fix:
-      - advice:
-          - text: As root, raise the limit of the running process. To persist the change, set LimitAS=infinity in the
-              server's systemd unit.
-            if: not in container
-            shell: prlimit --pid {pid} --as=unlimited:unlimited
-          - text: Raise the ulimit "as" in the container's settings or in the container runtime. If the server is a
               master, fail over before you recreate the container, because the newest data is not on disk.
             if: in container
           - text: Then save the dataset to clear the failed-save status.
@@ -176,7 +163,7 @@ cases:
         MAX(h.tracked_connections_max * 2, 1048576) AS wanted
       FROM host AS h
       JOIN host_process AS p ON p.machine = h.machine
-      WHERE h.tracked_connections * 20 > h.tracked_connections_max * 19
+      WHERE h.tracked_connections * 100 > h.tracked_connections_max * 99
       GROUP BY h.machine
     evidence: [{ source: nf_conntrack_count, text: "{tracked} now" }]
     fix:

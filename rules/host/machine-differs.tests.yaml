@@ -40,7 +40,7 @@ tests:
       host: [{ machine: a, addresses: 127.0.0.1 10.0.0.1 ::1 }, { machine: b, addresses: 127.0.0.1 10.0.0.9 ::1 }]
       host_process: [{ node: "b:1", machine: b }, { node: "c:1", machine: b }, { node: "d:1", machine: b }]
       broken_connection: &lost [{ origin: "a:1", target: "b:1", layer: packets }]
-    expect: [{ node: "b:1", kind: address }]
+    expect: [{ node: "b:1", case: no_address }]
   - name: all nodes are behind NAT
     given:
       host_setting: *three
@@ -60,10 +60,10 @@ tests:
       host_process: [{ node: "b:1" }]
       broken_connection: *lost
     expect: []
-  - name: a host with a route of its own fails to authenticate to one peer, and can't reach a peer that is down
+  - name: a host with a NAT rule of its own fails to authenticate to one peer, and can't reach a peer that is down
     given:
       host_setting: &route
-        - { node: "a:1", kind: route, text: blackhole 10.9.0.0/16 }
+        - { node: "a:1", kind: nat, text: DNAT to 172.17.0.2 }
         - { node: "b:1", kind: netmask, text: /24 }
         - { node: "c:1", kind: netmask, text: /24 }
       node: [{ node: "b:1", state: timed_out }, { node: "c:1", state: answered }, { node: "d:1", state: answered }]
@@ -78,24 +78,32 @@ tests:
       host_process: [{ node: "a:1" }]
       broken_connection: [{ origin: "b:1", target: "a:1", layer: packets, filter_node: "a:1" }]
     expect: []
-  - name: a backup takes the CPU of a replica that lags
+  - name: a node with an I/O limit waits for fsync
     given:
-      host_setting: &busy
-        - { node: "a:1", kind: cpu-hog, text: gzip }
-        - { node: "a:1", kind: disk-wait, text: state D }
+      host_setting: &limited
+        - { node: "a:1", kind: io-limit, text: "blkio.throttle.write_iops_device:7:1 4" }
         - { node: "b:1", kind: netmask, text: /24 }
         - { node: "c:1", kind: netmask, text: /24 }
       node: [{ node: "a:1", state: answered, reply_ms: 1 }]
-      attached_replica: [{ replica: "a:1", state: online, lag_bytes: 9000000 }]
-    expect: [{ node: "a:1", kind: cpu-hog, how: slow }]
-  - name: the same backup during a full sync, with all nodes far away; it is another node that lags and waits for fsync
+      rate: [{ node: "a:1", name: aof_delayed_fsync, difference: 1 }]
+    expect: [{ node: "a:1", kind: io-limit, how: slow, case: null }]
+  - name: the same limit, with all nodes far away; it is another node that waits for fsync
     given:
-      host_setting: *busy
+      host_setting: *limited
       node: [{ node: "a:1", state: answered, reply_ms: 150 }, { node: "b:1", state: answered, reply_ms: 140 }]
-      attached_replica:
-        - { replica: "a:1", state: send_bulk, lag_bytes: 9000000 }
-        - { replica: "b:1", state: online, lag_bytes: 9000000 }
       rate:
         - { node: "a:1", name: keyspace_hits, difference: 50 }
         - { node: "b:1", name: aof_delayed_fsync, difference: 1 }
     expect: []
+  - name: a route and a kernel setting of an unreachable host are only differences, but a missing binary is a fault
+    given:
+      host_setting:
+        - { node: "a:1", kind: route, text: 10.79.0.4/30 dev tun0 scope link linkdown }
+        - { node: "a:1", kind: sysctl, text: "net/core/somaxconn:128" }
+        - { node: "b:1", kind: start-error, text: /usr/bin/redis-server is missing or not executable }
+        - { node: "c:1", kind: netmask, text: /24 }
+      node: [{ node: "a:1", state: timed_out }]
+      host_process: [{ node: "a:1" }]
+      stopped_server: [{ node: "b:1" }]
+      broken_connection: [{ origin: "c:1", target: "a:1", layer: packets }]
+    expect: [{ node: "b:1", case: not_started }]

@@ -1,27 +1,20 @@
-title: A node's host has an unusual configuration or load
-severity: error
+title: A node has problems, and its host differs from the other hosts
+severity: warning
 blocks: [promotion]
 key: [node]
 subjects: [node]
 confirm: 2s
 tables:
-  # This table maps each kind of host difference to the symptom that the difference can cause.
-  # The most likely causes come first.
+  # Each kind of difference, with the symptom that it can cause. The most likely causes come first.
   effect:
-    columns: [place, kind, trouble]
+    columns: [place, kind, trouble, "case"]
     rows:
-      - [1, address, cut_off]
-      - [2, start-error, dead]
-      - [3, nat, cut_off]
-      - [4, netmask, cut_off]
-      - [5, route, cut_off]
-      - [6, resolver, unresolved]
-      - [7, io-limit, slow]
-      - [8, memory-high, slow]
-      - [9, cpu-hog, any]
-      - [10, disk-wait, slow]
-      - [11, sysctl, any]
-      - [12, unit-limit, dead]
+      - [1, address, cut_off, no_address]
+      - [2, start-error, dead, not_started]
+      - [3, nat, cut_off, null]
+      - [4, resolver, unresolved, null]
+      - [5, io-limit, slow, null]
+      - [6, memory-high, slow, null]
 sql: |
   WITH seen AS (SELECT COUNT(DISTINCT t.node) AS nodes FROM host_setting AS t),
   counted AS (SELECT t.*, COUNT(*) OVER (PARTITION BY t.kind, t.text) AS nodes FROM host_setting AS t),
@@ -47,50 +40,34 @@ sql: |
     UNION SELECT l.target, l.how FROM lost AS l WHERE l.state <> 'unresponsive'
     UNION SELECT s.node, 'dead' FROM stopped_server AS s
     UNION SELECT n.node, 'slow' FROM node AS n
-    LEFT JOIN attached_replica AS a ON a.replica = n.node AND a.state = 'online'
     LEFT JOIN rate AS r ON r.node = n.node AND r.name = 'aof_delayed_fsync'
-    WHERE n.state = 'unresponsive' OR a.lag_bytes > 1048576 OR r.difference > 0
+    WHERE n.state = 'unresponsive' OR r.difference > 0
       OR n.reply_ms > 100 AND n.reply_ms > 2 * (SELECT AVG(o.reply_ms) FROM node AS o)
-    UNION SELECT r.node, 'slow' FROM rare AS r WHERE r.kind IN ('disk-wait', 'io-limit')
-    GROUP BY r.node HAVING COUNT(DISTINCT r.kind) = 2
   )
-  SELECT r.node AS node, r.kind AS what, r.kind AS kind, r.text AS text, t.how AS how, MIN(e.place) AS place
+  SELECT r.node AS node, r.kind AS what, r.kind AS kind, r.text AS text, t.how AS how, e."case" AS "case",
+    MIN(e.place) AS place
   FROM rare AS r JOIN odd AS k ON k.kind = r.kind JOIN effect AS e ON e.kind = r.kind
   -- An SNAT rule changes a node's source address, which can make the firewalls of other hosts drop the packets.
-  JOIN troubled AS t ON t.node = r.node AND CASE t.how WHEN 'filtered' THEN r.text LIKE '%SNAT%'
-    WHEN 'dead' THEN e.trouble = 'dead' ELSE e.trouble IN (t.how, 'any') END
+  JOIN troubled AS t ON t.node = r.node AND IIF(t.how = 'filtered', r.text LIKE '%SNAT%', t.how = e.trouble)
   -- Skip nodes whose own firewall blocks connections, because the firewall is the more likely cause.
   WHERE r.node NOT IN (SELECT c.filter_node FROM broken_connection AS c WHERE c.filter_node IS NOT NULL)
   GROUP BY r.node
-message: "{node:node} {how}, probably because {what}"
-impact: "The node is slow or unreachable for clients, replicas or other nodes."
+message: "{node:node} {how}. Unlike most other nodes, it {what}"
+impact: "The difference can cause this symptom, but may also be unrelated."
 words:
   how:
     slow: is slow
-    dead: went down
     cut_off: has connection failures
     filtered: has its connections dropped by a firewall
     unresolved: has DNS lookup failures
   what:
-    address: its IP address is not configured on the host
-    start-error: its binary can't be started
-    nat: a NAT rule rewrites or diverts its traffic
-    netmask: its host has a different netmask than the other hosts
-    route: a routing rule diverts its packets
-    resolver: it uses a different DNS server than the other nodes
-    io-limit: its disk I/O is throttled
-    memory-high: its cgroup throttles it above a memory limit
-    cpu-hog: another process on its host uses too much CPU
-    disk-wait: it is blocked on disk I/O
-    sysctl: its host has different kernel settings than the other hosts
-    unit-limit: its systemd unit sets a resource limit
+    nat: runs on a host with an additional NAT rule
+    resolver: uses a different DNS server
+    io-limit: has a disk I/O limit
+    memory-high: is throttled above a memory limit (memory.high)
 explain: |
-  The hosts of a cluster are normally set up alike. With --ssh, rcdoctor compares their NAT rules, routing rules,
-  netmasks, kernel settings, I/O limits and busy processes. A difference is reported only for a node that shows symptoms
-  that the difference can cause.
-breaks: [speed, network]
-explains: [network/sent-elsewhere, topology/replica-node-down, persistence/aof-fsync-stall, clients/event-loop-blocked,
-  host/server-not-started, host/server-crashed, host/somaxconn-low, network/address-lost, topology/endpoint-collision]
+  The hosts of a cluster are normally set up alike. With --ssh, rcdoctor compares their addresses, NAT rules, DNS
+  servers and cgroup limits. A difference is reported only for a node with a symptom that the difference can cause.
 evidence:
   - { source: "host of {node:node}, {kind}", text: "{text}" }
 falsepositives:
@@ -101,3 +78,27 @@ fix:
   - advice:
       - text: Compare the hosts. Unless the difference is intended, configure this host like the others.
         rcdoctor: query "SELECT * FROM host_setting WHERE kind = '{kind}'"
+cases:
+  no_address:
+    title: A node's IP address is not configured on its host
+    severity: error
+    message: "{node:node} is unreachable, and its IP address is not configured on its host"
+    impact: Clients, replicas and other nodes can't connect to the node at this address.
+    breaks: [network]
+    explains: [network/sent-elsewhere, network/address-lost, topology/endpoint-collision, topology/replica-node-down]
+    fix:
+      - advice:
+          - text: Check the addresses of the host. Restore the old address, or make the node announce the new one.
+            shell: ip -br address
+            where: host
+            read_only: true
+  not_started:
+    title: A server's binary can't be started
+    severity: error
+    message: '{node:node} is not running, and its host reports the start error "{text}"'
+    impact: The server is unavailable to clients.
+    breaks: [startup]
+    fix:
+      - advice:
+          - text: Repair the server's installation or its systemd unit, then start the server.
+            server: start

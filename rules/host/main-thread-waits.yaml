@@ -1,44 +1,39 @@
 title: The main thread of a server is blocked most of the time
-severity: error
-client_effect: slow
+severity: warning
 applies: ">=7.2"
 key: [node]
 subjects: [node]
 confirm: 2s
+parameters:
+  cycle_ms: { default: 20, unit: milliseconds, meaning: Shortest event loop iteration that is reported. }
 sql: |
-  WITH loop AS (
-    -- Event loop time minus CPU time is the time that the main thread spent waiting.
-    -- The column "now" is the wait during the scan, and the column "ever" is the wait since startup.
-    SELECT n.node AS node, l.window_ms AS window_ms, l.difference / 1e6 - u.difference - s.difference AS now,
-      CAST(i.value AS INTEGER) / 1e6 - a.main_cpu_user_seconds - a.main_cpu_system_seconds AS ever,
-      n.origin IS NOT 'pasted' AND n.uptime_seconds <= 600 AS is_new
-    FROM node AS n
-    JOIN info AS i ON i.node = n.node AND i.field = 'eventloop_duration_sum'
-    JOIN activity AS a ON a.node = n.node
-    LEFT JOIN rate AS l ON l.node = n.node AND l.name = 'eventloop_duration_sum'
-    LEFT JOIN rate AS u ON u.node = n.node AND u.name = 'used_cpu_user_main_thread'
-    LEFT JOIN rate AS s ON s.node = n.node AND s.name = 'used_cpu_sys_main_thread'
-  )
-  SELECT l.node AS node, IIF(p.aof_enabled AND c.value = 'always', 'fsync', 'unknown') AS what
-  FROM loop AS l
+  SELECT l.node AS node, CAST(i.value AS INTEGER) / 1000 AS cycle_ms,
+    IIF(p.aof_enabled AND c.value = 'always', 'fsync', 'unknown') AS what
+  FROM rate AS l
+  JOIN rate AS u ON u.node = l.node AND u.name = 'used_cpu_user_main_thread'
+  JOIN rate AS s ON s.node = l.node AND s.name = 'used_cpu_sys_main_thread'
+  JOIN info AS i ON i.node = l.node AND i.field = 'instantaneous_eventloop_duration_usec'
   LEFT JOIN persistence AS p ON p.node = l.node
   LEFT JOIN config AS c ON c.node = l.node AND c.name = 'appendfsync' AND c.origin = 'live'
-  WHERE l.now > 0.15 AND l.now * 1000 > l.window_ms * 0.8
-    -- A sample of under a second may miss the waits, so recent ones make rcdoctor take a longer sample.
-    OR COALESCE(l.window_ms, 0) < 1000 AND l.is_new AND l.ever > 5
-message: "The main thread of {node:node} spends most of its time waiting {what}"
-impact: "All requests to the node are delayed, although no command is slow."
+  -- Event loop time minus CPU time is the time that the main thread spent waiting.
+  WHERE l.name = 'eventloop_duration_sum'
+    AND l.difference / 1e3 - (u.difference + s.difference) * 1e3 > MAX(150, l.window_ms * 0.8)
+    -- Many short waits are normal with appendfsync always, or on a busy host.
+    AND cycle_ms >= :cycle_ms
+message: "The main thread of {node:node} spends most of its time waiting, probably {what}"
+impact: "Each iteration of the event loop takes about {cycle_ms:number} ms, which delays all requests to the node."
 words:
   what:
-    fsync: for fsync on a slow disk (appendfsync always)
-    unknown: for CPU time, disk I/O or swap
+    fsync: for fsync (appendfsync always)
+    unknown: for CPU time, disk I/O, swap or DNS
 explain: |
   A server measures how long its event loop is busy, and the kernel counts the CPU time of that thread. The difference
-  is time in which the server was blocked. The slow log does not show it.
+  is time in which the server was blocked. The slow log shows only the waits during a command.
 symptom_of: [speed]
 breaks: [speed]
 explains: [replication/replica-lagging]
 evidence:
+  - { node: node, info: instantaneous_eventloop_duration_usec }
   - { node: node, info: eventloop_duration_sum }
   - { node: node, info: used_cpu_user_main_thread }
 falsepositives:

@@ -16,7 +16,7 @@ explain: |
   Kubernetes and Docker restart a container when it exits, and keep only the last reason. The reason "Error" means that
   the server exited or was killed. The log of that run has the details.
 symptom_of: [startup]
-breaks: [process]
+explains: [host/recent-restarts]
 evidence:
   - { source: "status of {pod}", text: "{pod}: {restarts:plural(restart)}, last {reason}" }
   - { source: "status of {pod}", text: "exit code {exit_code}" }

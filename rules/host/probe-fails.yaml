@@ -19,7 +19,7 @@ sql: |
     AND IIF(p.probe IN ('readiness', 'health'), p.ready = 0 AND n.state = 'answered', p.probe_kills > 0)
 message: The container "{pod}" was killed {kills:plural(time)} because its {probe} probe failed
 cause: "{why}"
-impact: "The server is restarted repeatedly, which disconnects its clients each time."
+impact: "Each restart disconnects the clients of the server."
 words:
   why:
     loading: "the probe does not wait until the server has loaded its data"
@@ -52,7 +52,7 @@ cases:
     title: A server responds, but its container probe fails
     severity: warning
     message: The container "{pod}" is marked not ready because its {probe} probe fails
-    impact: "Services route no clients to the pod, and anything that depends on its readiness is blocked."
+    impact: "Anything that waits for the container to be ready is blocked, such as a rollout or a Kubernetes Service."
     symptom_of: [service, replication]
     breaks: []
     explains: []

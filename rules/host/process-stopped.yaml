@@ -21,7 +21,7 @@ tables:
 sql: |
   SELECT p.node AS node, p.machine AS machine, p.pid AS pid, p.waits_in AS waits_in,
     IIF(p.stopped = 1, 'signal', COALESCE(k.how, 'cgroup')) AS how,
-    CASE WHEN p.stopped = 1 THEN 'signal' WHEN k.how IS NULL THEN 'cgroup' END AS "case"
+    CASE WHEN p.stopped = 1 THEN 'signal' WHEN COALESCE(k.how, 'cgroup') = 'cgroup' THEN 'cgroup' END AS "case"
   FROM host_process AS p
   LEFT JOIN node AS n ON n.node = p.node
   LEFT JOIN wait AS k ON p.waits_in GLOB k.pattern AND n.state = 'unresponsive'
@@ -29,8 +29,8 @@ sql: |
   WHERE p.stopped = 1 AND n.state IS NOT 'answered' OR p.frozen = 1 OR k.how IS NOT NULL
 message: "{node:node} is frozen"
 cause: process {pid} on host "{machine}" is {how}
-impact: "Requests to the node hang, and the other nodes mark it as failed. A master is failed over if it has an eligible
-  replica."
+impact: "Requests to the server hang.{#cluster} The other nodes mark it as failed, and a master is failed over if it has
+  an eligible replica.{/cluster}"
 words:
   how:
     signal: stopped by a signal or a debugger
@@ -57,13 +57,6 @@ fix:
       - text: As root, unfreeze the file system, unless a snapshot is still in progress.
         if: how = fsfreeze
         shell: findmnt -fno TARGET -T /proc/{pid}/cwd/ | xargs fsfreeze --unfreeze
-      - text: Resume the container. If a failover has happened in the meantime, the server rejoins as a replica.
-        if: [in container, how = cgroup]
-        server: resume
-      - text: As root, thaw the server's systemd unit, or unpause its container if it has one. If a failover has
-          happened in the meantime, the server rejoins as a replica.
-        if: [not in container, how = cgroup]
-        shell: ps -o unit= -p {pid} | xargs systemctl thaw
       - text: Restart the process that reads the server's log from the pipe.
         if: how = log_pipe
       - text: As root, restart the syslog daemon.

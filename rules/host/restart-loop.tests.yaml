@@ -1,11 +1,11 @@
 tests:
-  - name: a health check
+  - name: a health check or an operator
     given:
       log_event:
         - { node: "h:1", kind: ready, recent_count: 5, age_seconds: 2 }
         - { node: "h:1", kind: started, recent_count: 5, age_seconds: 2 }
         - { node: "h:1", kind: shutdown-requested, recent_count: 4 }
-    expect: [{ how: shut_down }]
+    expect: [{ how: shut_down, severity: null }]
   - name: it crashes
     given:
       log_event:
@@ -18,7 +18,7 @@ tests:
       log_event:
         - { node: "h:1", kind: started, recent_count: 6, age_seconds: 2 }
         - { node: "h:1", kind: shutdown-requested, recent_count: 5 }
-    expect: [{ stage: while_loading }]
+    expect: [{ stage: while_loading, severity: error }]
   - name: earlier this hour one was killed repeatedly, a watchdog restarted one, and an operator the third
     given:
       node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }, { node: "h:3", state: answered }]
@@ -28,7 +28,7 @@ tests:
         - { node: "h:2", kind: shutdown-requested, recent_count: 8 }
         - { node: "h:3", kind: started, recent_count: 6, age_seconds: 600 }
         - { node: "h:3", kind: shutdown-requested, recent_count: 5 }
-    expect: [{ node: "h:1", how: killed }, { node: "h:2", how: shut_down }]
+    expect: [{ node: "h:1", how: killed, severity: null }, { node: "h:2", how: shut_down }]
   - name: three passes of a rolling restart
     given:
       log_event:

@@ -1,12 +1,15 @@
 title: A server is restarted repeatedly
-severity: error
+severity: warning
 blocks: [promotion, start]
 key: [node]
 subjects: [node]
 sql: |
   SELECT e.node AS node, e.file AS file, e.recent_count AS times,
     IIF(s.recent_count * 2 > e.recent_count, 'shut_down', 'killed') AS how,
-    IIF(COALESCE(y.recent_count, 0) * 2 < e.recent_count, 'while_loading', 'when_ready') AS stage
+    IIF(COALESCE(y.recent_count, 0) * 2 < e.recent_count, 'while_loading', 'when_ready') AS stage,
+    -- A few clean restarts may be an operator's work, and a loop that has ended does no more harm.
+    IIF(e.age_seconds < 600 AND (e.recent_count >= 8 OR MIN(COALESCE(s.recent_count, 0),
+      COALESCE(y.recent_count, 0)) * 2 <= e.recent_count), 'error', NULL) AS severity
   FROM log_event AS e
   LEFT JOIN log_event AS s ON s.node = e.node AND s.kind = 'shutdown-requested'
   LEFT JOIN log_event AS y ON y.node = e.node AND y.kind = 'ready'
@@ -27,10 +30,8 @@ sql: |
     )
     AND c.node IS NULL AND o.node IS NULL
   GROUP BY e.node
-message: >-
-  {node:node} was repeatedly {how} and restarted ({times} starts in ten minutes), probably by a health check or
-  supervisor{stage}
-impact: "Each restart disconnects the clients and forces a resync in the shard."
+message: "{node:node} was repeatedly {how} and restarted ({times} starts in ten minutes){stage}"
+impact: "Each restart disconnects the clients. Unless the restarts were manual, suspect a health check or supervisor."
 words:
   how: { shut_down: shut down, killed: killed }
   stage: { while_loading: ". The server had no time to finish loading its data", when_ready: "" }
@@ -61,6 +62,7 @@ fix:
 cases:
   reported:
     title: A server restarts repeatedly without becoming ready
+    severity: error
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'unfinished-start'

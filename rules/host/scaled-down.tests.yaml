@@ -11,7 +11,7 @@ tests:
         - { node: "a:6379", state: answered, known_nodes: 3 }
         - { node: "b:6379", state: unreachable }
         - { node: "c:6379", state: unreachable }
-    expect: [{ node: "c:6379", former: 3 }]
+    expect: [{ node: "c:6379", former: 3, severity: null }]
   - name: a pod has only changed its address
     given:
       pod: *pods
@@ -37,3 +37,9 @@ tests:
       node: [{ node: "h:1", state: timed_out }, { node: "h:2", known_nodes: 6 }]
       pod: [{ node: "h:2", workload: redis, wanted_pods: 5, spare_claims: 1 }]
     expect: []
+  - name: the removed pod served slots
+    given:
+      pod: *pods
+      member: [{ node: "c:6379", slot_count: 5461 }]
+      node: [{ node: "a:6379", known_nodes: 3 }, { node: "c:6379", state: unreachable }]
+    expect: [{ severity: error }]

@@ -1,5 +1,5 @@
 title: A StatefulSet was scaled down below the size of its cluster
-severity: error
+severity: warning
 blocks: [start]
 for: cluster
 key: [node]
@@ -10,7 +10,8 @@ sql: |
     FROM pod AS p GROUP BY p.workload
   )
   SELECT m.node AS node, w.name AS workload, w.namespace AS namespace, w.wanted AS wanted, w.spare AS spare,
-    w.wanted + w.spare AS former, (SELECT MAX(a.known_nodes) FROM node AS a) AS members
+    w.wanted + w.spare AS former, (SELECT MAX(a.known_nodes) FROM node AS a) AS members,
+    IIF(m.slot_count > 0, 'error', NULL) AS severity
   FROM member AS m
   JOIN node AS n ON n.node = m.node AND is_unreachable(n.state)
   JOIN workload AS w ON w.spare > 0
@@ -33,6 +34,6 @@ references:
   - "https://kubernetes.io/docs/tasks/run-application/scale-stateful-set/"
 fix:
   - advice:
-      - text: Scale the StatefulSet up again. Before you shrink a cluster, move the slots off the last pods and remove
-          their nodes from the cluster.
+      - text: Unless you meant to remove this node, scale the StatefulSet up again. Before you shrink a cluster, move
+          the slots off the last pods and remove their nodes from the cluster.
         kubectl: scale statefulset {workload} --replicas {former}

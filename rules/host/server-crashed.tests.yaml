@@ -75,3 +75,12 @@ tests:
         - { node: "h:1", kind: crash, age_seconds: 60 }
         - { node: "h:1", kind: signal, age_seconds: 60, text: "crashed by signal: 11" }
     expect: [{ text: "crashed by signal: 11" }]
+  - name: logs without a start, of a crashed server and of one that was shut down later; a third crashed an hour ago
+    given:
+      node: [{ node: a, state: refused }, { node: b, state: refused }, { node: c, state: answered }]
+      log_event:
+        - { node: a, kind: crash, last_at: "2027-01-04T11:10:20" }
+        - { node: b, kind: crash, last_at: "2027-01-04T11:10:20" }
+        - { node: b, kind: stopped, last_at: "2027-01-04T11:10:30" }
+        - { node: c, kind: crash, age_seconds: 3600, since_start: 0 }
+    expect: [{ node: a, case: null }, { node: c, case: earlier }]

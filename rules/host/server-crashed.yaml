@@ -16,7 +16,8 @@ tables:
       - ["*OUT OF MEMORY*", out_of_memory]
       - ["*isPausedActions(PAUSE_ACTION_REPLICA)*", module_write]
 sql: |
-  SELECT n.node AS node, n.state AS state, c.file AS file, c.count AS times, k."case" AS "case",
+  SELECT n.node AS node, n.state AS state, c.file AS file, c.count AS times,
+    COALESCE(k."case", IIF(n.state = 'answered' AND c.age_seconds > 600, 'earlier', NULL)) AS "case",
     COALESCE(a.age_seconds, c.age_seconds) AS age_seconds, COALESCE(a.text, g.text, c.text) AS text,
     -- A crash that was caused by a disk error is only a warning if the disk now has free space and writes succeed.
     IIF(k."case" = 'replica_disk' AND p.save_status = 'ok' AND p.aof_write_status = 'ok'
@@ -30,11 +31,14 @@ sql: |
   LEFT JOIN known AS k ON a.text GLOB k.pattern
   LEFT JOIN persistence AS p ON p.node = n.node
   LEFT JOIN disk AS d ON d.node = n.node
-  WHERE n.state = 'answered' AND c.age_seconds < 86400 OR n.state IN ('answered', 'refused') AND c.since_start = 1
+  LEFT JOIN log_event AS s ON s.node = n.node AND s.kind = 'stopped' AND s.last_at > c.last_at
+  WHERE n.state = 'answered' AND c.age_seconds < 86400
+    -- After log rotation, or with loglevel warning, the log shows no start.
+    OR n.state = 'refused' AND COALESCE(c.since_start, s.node IS NULL)
   GROUP BY n.node
 message: "{node:node} {state} {times:plural(time)} (last crash {age_seconds:duration} ago: {text})"
 impact: >-
-  Each crash disconnects the clients and loses writes that were not saved or replicated. The crash is likely to recur.
+  Each crash disconnects the clients and loses writes that were not saved or replicated. The crash may recur.
 words:
   state: { answered: crashed, refused: is down after crashing }
 explain: |
@@ -61,6 +65,9 @@ fix:
         server: previous_log
       - text: Upgrade to the latest patch release, and report the crash if it happens again.
 cases:
+  # A server that has been running again for a while is not the cause of a current outage.
+  earlier:
+    breaks: []
   slot_stats:
     fix:
       - advice:

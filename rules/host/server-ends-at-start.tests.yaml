@@ -115,3 +115,9 @@ tests:
     given:
       reported_fault: [{ node: "s:1", kind: exits, text: "Can't resolve instance hostname" }]
     expect: [{ case: host_name }]
+  - name: a crash while loading is left to host/server-crashed
+    given:
+      node: [{ node: "h:1", state: refused }]
+      stopped_server: [{ node: "h:1" }]
+      log_event: [{ node: "h:1", kind: crash, since_start: 1, text: BUG REPORT }]
+    expect: []

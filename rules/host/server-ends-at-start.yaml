@@ -17,8 +17,9 @@ sql: |
           'module-error', 'nodes-conf-in-use', 'nodes-conf-unwritable', 'disk-full', 'acl-error',
           'rdb-version-too-new', 'last-word')
         OR e.kind IN ('rdb-corrupt', 'aof-corrupt') AND e.text LIKE '%permission denied%'
-        -- Count only crashes during startup, because host/server-crashed reports later crashes.
-        OR e.kind IN ('crash', 'out-of-memory') AND NOT ran)
+        -- host/server-crashed reports later crashes, and all crashes of a server that refuses connections.
+        OR e.kind IN ('crash', 'out-of-memory') AND NOT ran
+          AND e.node NOT IN (SELECT o.node FROM node AS o WHERE o.state = 'refused'))
     GROUP BY e.node
   ),
   dead AS (
@@ -45,8 +46,8 @@ sql: |
     AND (NOT e.ran OR e.kind = 'last-word')
     -- Skip unrecognized errors in a pasted log, because a separate query below reports them.
     AND ("case" IS NOT NULL OR d.node NOT IN (SELECT l.node FROM server_log AS l, run WHERE run.kind = 'pasted'))
-message: '{node:node} is not running because it exits on startup. The last log message is "{text}"'
-impact: "The server will fail on every start until the cause is fixed."
+message: '{node:node} is not running, and its last start failed with the log message "{text}"'
+impact: "The next start will fail too, unless the cause has been fixed."
 words:
   machine: { not_known: its host }
 explain: |
@@ -54,7 +55,7 @@ explain: |
   messages written before the log file is opened appear in the unit's journal.
 symptom_of: [startup]
 breaks: [process]
-explains: [host/server-not-started, topology/failover-stuck, host/server-crashed]
+explains: [host/server-not-started, topology/failover-stuck]
 replaces: [network/bus-port-out-of-range]
 evidence:
   - { source: "{machine} {file}", text: "{text}" }

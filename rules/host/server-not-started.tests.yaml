@@ -64,3 +64,9 @@ tests:
         - { node: "h:3", kind: rdb-corrupt, since_start: 1, text: x }
         - { node: "h:3", kind: rdb-version-too-new, since_start: 1, text: x }
     expect: [{ node: "h:1", what: not_loaded }]
+  - name: shut down after its log was rotated
+    given:
+      stopped_server: [{ node: "h:1", machine: m, log_file: /l, silent_seconds: 50 }]
+      host: [{ machine: m, uptime_seconds: 600 }]
+      log_event: [{ node: "h:1", file: /l, kind: stopped, text: bye }]
+    expect: [{ what: shut_down }]

@@ -13,7 +13,8 @@ sql: |
   FROM stopped_server AS s
   JOIN host AS h ON h.machine = s.machine
   LEFT JOIN absent_member AS a ON a.node = s.node
-  LEFT JOIN log_event AS e ON e.node = s.node AND e.file = s.log_file AND e.kind = 'stopped' AND e.since_start = 1
+  LEFT JOIN log_event AS e ON e.node = s.node AND e.file = s.log_file AND e.kind = 'stopped'
+    AND e.since_start IS NOT 0
   -- The log still has this error after the damaged file has been repaired or moved away.
   LEFT JOIN log_event AS d ON d.node = s.node AND d.kind IN ('rdb-corrupt', 'aof-corrupt') AND d.since_start = 1
     AND d.text NOT LIKE '%permission denied%'
@@ -31,7 +32,7 @@ sql: |
   GROUP BY s.node
 message: '{node:node} is not running on host "{machine}"'
 cause: "{what}"
-impact: "The server is unavailable to clients, and one fewer node holds its data."
+impact: "The server and its dataset are unavailable to clients."
 words:
   what:
     booted: "the server has not been started since the host booted {seconds:duration} ago"

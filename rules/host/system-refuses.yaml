@@ -26,6 +26,8 @@ sql: |
   JOIN known AS k ON e.text LIKE k.pattern
   WHERE e.since_start IS NOT 0 AND e.kind IN (
     'save-failed', 'fork-failed', 'aof-write-failed', 'aof-rewrite-failed', 'disk-full', 'nodes-conf-unwritable')
+    -- An old error is not the cause of a current failure.
+    AND (e.recent_count IS NOT 0 OR e.age_seconds < 3600)
   GROUP BY e.node
 message: "{node:node} can't write its files, probably because {why}"
 impact: "Changes that are not on disk are lost if the node restarts."

@@ -1,25 +1,26 @@
 data-folder-unwritable:
   title: 服务器没有访问自己文件的权限
   message: "{node:node} 以用户 {user} 运行，不能{permission} {path}"
-  impact: 打不开日志、数据或 nodes.conf 的服务器会立即退出；正在运行的则无法保存，并在集群下次变化时退出。
+  impact: 打不开日志、数据或 nodes.conf 的服务器会立即退出；正在运行的则无法保存{#cluster}，并在集群下次变化时退出{/cluster}。
   words:
     permission: { read: 读取, write: 写入 }
   explain: "角色、地址或纪元变化时，集群节点都会写入 nodes.conf，写不了就退出。转储和 AOF 也在同一个目录。通常是因为服务器曾经以 root 启动，或目录是从备份恢复的，现在属于别的用户。"
   fix:
-    - 以 root 身份把这些文件的属主改为服务器的用户，并授予读写权限。
+    - 如果 {path} 只供该服务器使用，请授予用户 {user} 读写权限。否则，请把服务器的文件移到专用目录。
+    - 以 root 身份把服务器文件的属主改为服务器的用户。
     - "{node.volume_advice}"
     - 启动服务器。
 disk-nearly-full:
-  title: 磁盘剩余空间不足以进行下一次保存
-  message: "{node:node} 在 {path} 上剩余 {free_bytes:bytes}，数据有 {used_bytes:bytes}{used_by}"
-  impact: 下一次保存或 AOF 重写可能失败；在 stop-writes-on-bgsave-error 下，节点随后会拒绝所有写入。
+  title: 磁盘剩余空间可能不足以进行下一次保存
+  message: "{node:node} 在 {path} 上剩余 {free_bytes:bytes}，而内存用量为 {used_bytes:bytes}{used_by}"
+  impact: 如果放不下新文件，下一次保存或 AOF 重写就会失败。默认情况下，配置了保存点的服务器随后会拒绝所有写入。
   words:
     used_by:
       deleted_file: "，空间被 {largest_file} 占用，它已被删除，但仍被 {holder} 打开着"
       large_file: "，空间被 {largest_file} 占用"
       unknown: ""
-  explain: "保存时先在旧文件旁边写入新文件，完成后再替换旧文件；AOF 重写也一样。所以磁盘需要约两倍数据的空间。\
-    磁盘写满后，保存失败，服务器随后拒绝写入（MISCONF），使用 AOF 时甚至完全停止。不能写入的节点不会被故障转移，\
+  explain: "保存时先在旧文件旁边写入新文件，完成后再替换旧文件；AOF 重写也一样。\
+    新文件可能与内存中的数据集一样大，不过压缩后通常小得多。不能写入的节点不会被故障转移，\
     因为它仍应答其他节点。"
   fix:
     - 让 {holder} 关闭已删除的文件，以释放它占用的空间。
@@ -94,7 +95,7 @@ killed-for-memory:
   title: 内核因内存不足杀死了服务器
   message: "{machine} 的内核杀死了 {node:node}"
   cause: "{why}"
-  impact: 在重新启动之前该节点不可用；如果没有其他改变，它还会再次被杀死。
+  impact: 在重新启动之前该节点不可用；如果没有其他改变，它可能再次被杀死。
   words:
     bound: { limit: "它的容器达到了 {limit_bytes:bytes} 的限制", none: "" }
     why:
@@ -102,7 +103,7 @@ killed-for-memory:
       machine: 主机内存不足
     place:
       cgroup: 在它的控制组中
-      machine: 在这台主机上，而且该节点比其他节点启动得晚
+      machine: 在它的主机上
   explain: "主机、容器或服务的内存用尽时，内核会杀死一个进程，通常是最大的，也就是服务器，而且多半在保存期间，因为 \
     fork 需要额外内存。进程管理程序会立即重启它，所以人们只看到短暂的中断，以及很短的运行时间。maxmemory 必须低于限制，\
     为缓冲区、碎片和保存时的复制留出空间。"
@@ -114,8 +115,8 @@ killed-for-memory:
   cases:
     restarted:
       title: 内核因内存不足杀死过进程
-      message: "{node:node} 已运行 {started_seconds:duration}；内核杀死过 {kills:number} 个进程（{place}）"
-      impact: 被杀死的服务器会丢失尚未写盘的内容；没有持久化时，它启动后是空的，它的从节点也随之变空。
+      message: "{node:node} 已运行 {started_seconds:duration}；内核{place}杀死过 {kills:number} 个进程，时间不明"
+      impact: 如果被杀死的是该服务器，尚未保存的写入已丢失；如果是子进程，则有一次保存失败。
       fix:
         - 以 root 身份查看内核杀死了哪个进程。
         - 把 maxmemory 设为当前内存限制的 60%，为缓冲区和保存留出空间。
@@ -124,7 +125,7 @@ killed-for-memory:
       title: 容器内存耗尽，服务器被杀死
       message: "{pod} 中的服务器因内存不足被杀死"
       cause: "{bound}"
-      impact: 没有保存的数据会丢失；如果不做改变，它还会被杀死。
+      impact: 没有保存的数据会丢失；如果不做改变，它可能再次被杀死。
       fix:
         - 如果数据集需要的内存超过容器限制的 60%，请提高该限制。maxmemory 也不应超过这一比例。
         - 把 maxmemory 设为当前内存限制的 60%，为缓冲区和保存留出空间。
@@ -132,7 +133,7 @@ server-not-started:
   title: 服务器停止后没有人再启动它
   message: "{node:node} 没有在 {machine} 上运行"
   cause: "{what}"
-  impact: 它的客户端得不到应答，数据少了一份副本。
+  impact: 客户端无法使用该服务器及其数据。
   words:
     what:
       booted: "主机在 {seconds:duration}前重启，此后它没有再启动"
@@ -147,8 +148,8 @@ server-not-started:
     - 以 root 身份启用该单元，使服务器开机自启。
 server-ends-at-start:
   title: 服务器一启动就退出
-  message: "{node:node} 启动时即退出。最后一条日志：{text}"
-  impact: 在问题解决之前，无论启动多少次，该节点都不可用。
+  message: "{node:node} 没有在运行，它最后一次启动失败，日志为：{text}"
+  impact: 除非原因已经排除，否则下次启动仍会失败。
   words:
     machine: { not_known: 它的主机 }
   explain: "服务器得不到所需的端口、文件或内存时，会在日志中写明原因，然后退出。由 systemd 启动时，它在打开日志之前输出的内容保存在该单元的 journal 中。"
@@ -221,7 +222,7 @@ pod-restarted:
 server-crashed:
   title: 服务器崩溃后又被启动
   message: "{node:node} {state}，共 {times:number} 次，最近一次在 {age_seconds:duration} 前：{text}"
-  impact: 每次客户端的连接都会断开，没有保存或复制的数据会丢失；还会再次发生。
+  impact: 每次客户端的连接都会断开，没有保存或复制的数据会丢失；崩溃可能再次发生。
   words:
     state: { answered: 崩溃了, refused: 崩溃后未再运行 }
   explain: 进程管理器会在几秒内重新启动服务器，留下的只有日志中的崩溃报告：不成立的检查（“==> 文件:行 … is not true”）或信号，以及当时执行的命令。
@@ -257,7 +258,7 @@ process-stopped:
   title: 服务器的进程被停住，没有人让它继续
   message: "{node:node} 停住了"
   cause: "它在 {machine} 上的进程 {pid} {how}，之后没有人让它继续"
-  impact: 客户端会一直等待；其他节点把它标记为失败，如果它是主节点并有合适的从节点，就会被取代。
+  impact: 发往该服务器的请求会挂起。{#cluster}其他节点把它标记为失败，如果它是主节点并有合适的从节点，就会被取代。{/cluster}
   words:
     how:
       signal: 被信号或调试器停住
@@ -271,8 +272,6 @@ process-stopped:
     之前失败，进程就会一直停着。没有退出的调试器或 gcore，以及 docker pause，效果相同。"
   fix:
     - 如果快照已不在进行，请以 root 身份解冻文件系统。
-    - 恢复容器运行。在此期间已被取代的主节点会成为从节点。
-    - 以 root 身份解冻服务器的 systemd 单元；如果它在容器中，则取消容器的暂停。在此期间已被取代的主节点会成为从节点。
     - 重启从管道读取服务器日志的进程。
     - 以 root 身份重启 syslog 守护进程。
     - 以 root 身份找出杀毒软件的进程 ID。重启杀毒软件，并把数据目录排除在扫描范围之外。
@@ -295,9 +294,8 @@ limit-reached:
       tasks: 个控制组任务（TasksMax、pids.max）：它无法 fork，所以无法保存
       processes: 个该用户的进程（ulimit -u）：它无法 fork，所以无法保存
       file_size: 字节的单个文件（ulimit -f）：保存到这个大小就会失败
-      address_space: 字节的地址空间（ulimit -v）：它得不到保存所需的内存
       cpu: "% 的单个 CPU 时间（CPUQuota、cpu.max）：它一再停住，直到得到下一份时间"
-      conntrack: 条由防火墙跟踪的连接（nf_conntrack_max）：更多连接的数据包会被丢弃
+      conntrack: 条由防火墙跟踪的连接（nf_conntrack_max）：已用去 99% 以上，新连接可能失败
       ports: 个对外连接的端口（ip_local_port_range）：它无法连接其他节点
   explain: "服务器想要的超过允许的数量时，系统会返回错误；服务器只是把它写进日志，并不明白其中的含义：\
     “fork: Resource temporarily unavailable” 是进程数的限制，“File too large” 是文件大小的限制。这些限制来自服务文件、\
@@ -317,11 +315,6 @@ limit-reached:
       fix:
         - 以 root 身份调高运行中进程的限制。要永久生效，请在服务器的 systemd 单元中设置 LimitFSIZE=infinity。
         - 在容器的设置或容器运行时中调高 ulimit“fsize”。重建主节点之前先做故障转移，因为它最新的数据尚未写盘。
-        - 然后保存数据集。保存成功后错误即会消除。
-    address_space:
-      fix:
-        - 以 root 身份调高运行中进程的限制。要永久生效，请在服务器的 systemd 单元中设置 LimitAS=infinity。
-        - 在容器的设置或容器运行时中调高 ulimit“as”。重建主节点之前先做故障转移，因为它最新的数据尚未写盘。
         - 然后保存数据集。保存成功后错误即会消除。
     cpu:
       fix: &raise
@@ -348,7 +341,7 @@ limit-reached:
         - 以 root 身份找出占用这些连接的客户端。重启该客户端，并让它关闭或复用连接。
 disk-fails:
   title: 存放服务器数据的磁盘不在，或不能写入
-  impact: 什么都保存不了；写不了 nodes.conf 的节点会在集群下次变化时退出，在空目录上启动的节点则丢失了数据和 ID。
+  impact: 服务器可能无法保存到该磁盘{#cluster}，更新 nodes.conf 失败时还会退出{/cluster}。如果它是在空目录上启动的，则没有加载原有数据。
   explain: "文件系统出错时，内核会把它改为只读，以免继续损坏。/etc/fstab 中缺少的磁盘，或开机时挂载失败的磁盘，会留下一个空目录，服务器在上面像新的一样启动。"
   fix:
     - 先把数据备份到另一块磁盘，再以 root 身份检查内核日志和磁盘的健康状况。
@@ -367,9 +360,10 @@ disk-fails:
         - 以 root 身份把文件系统重新挂载为可读写。如果内核日志报告它有错误，请先修复文件系统。
         - "{node.volume_advice}"
     sandboxed:
-      message: "存放 {node:node} 数据的磁盘（{machine} 上的 {path}）只对它的服务是只读的"
+      message: "{node:node} 的日志显示 {path} 是只读的，但该磁盘在 {machine} 上以读写方式挂载"
       fix:
-        - 在服务器的 systemd 单元的 [Service] 部分加入 ReadWritePaths={path}，并重新加载 systemd。这项修改在下次重启时生效。
+        - "除非磁盘在该错误之后已重新挂载，否则请在服务器的 systemd 单元的 [Service] 部分加入 ReadWritePaths={path}，\
+          并重新加载 systemd。这项修改在下次重启时生效。"
         - 在 {path} 挂载一个可写的卷。
         - 最新的数据只在内存中，因此请先检查现在能否停止服务器。
 kernel-complains:
@@ -395,49 +389,53 @@ kernel-complains:
     - 以 root 身份在内核日志中查看详情。
 machine-differs:
   title: 出问题的节点所在的主机与其他主机不同
-  message: "{node:node} {how}，很可能是因为{what}"
-  impact: "客户端、从节点或其他节点在等待该节点，或者连不上它。"
+  message: "{node:node} {how}。与多数其他节点不同，它{what}"
+  impact: 这个差异可能引起该症状，但也可能无关。
   words:
     how:
       slow: 很慢
-      dead: 宕机了
       cut_off: 有连接失败
       filtered: 有连接被防火墙丢弃
       unresolved: 有连接因名字解析而失败
     what:
-      address: 主机上没有它的地址
-      start-error: 它的程序无法启动
-      nat: " NAT 规则改写了它的流量"
-      netmask: 它的子网掩码不同
-      route: 路由规则改变了数据包的去向
-      resolver: 它使用了不同的 DNS 服务器
-      io-limit: 它的磁盘 I/O 被限速
-      memory-high: 内存超限后它被 cgroup 限速
-      cpu-hog: 另一个程序占用了 CPU
-      disk-wait: 服务器在等待磁盘
-      sysctl: 某个内核参数不同
-      unit-limit: 它运行时带有资源限制
-  explain: "集群中的主机通常配置相同。使用 --ssh 时，rcdoctor 会比较它们的 NAT 规则、路由规则、子网掩码、内核参数、I/O \
-    限制和繁忙的程序。只有当节点出现该差异可能引起的问题时才会报告。"
+      nat: 所在的主机多了一条 NAT 规则
+      resolver: 使用不同的 DNS 服务器
+      io-limit: 的磁盘 I/O 受到限制
+      memory-high: 在内存超过 memory.high 后会被限速
+  explain: "集群中的主机通常配置相同。使用 --ssh 时，rcdoctor 会比较它们的地址、NAT 规则、DNS 服务器和 cgroup 限制。\
+    只有当节点出现该差异可能引起的症状时才会报告。"
   fix:
     - 比较各台主机。如果这个差异不是有意的，请把该主机配置得与其他主机一致。
+  cases:
+    no_address:
+      title: 节点的 IP 地址没有配置在它的主机上
+      message: "{node:node} 无法访问，它的主机上没有配置这个 IP 地址"
+      impact: 客户端、从节点和其他节点无法通过该地址连接它。
+      fix:
+        - 检查主机的地址。恢复原来的地址，或让节点通告新地址。
+    not_started:
+      title: 服务器的程序无法启动
+      message: "{node:node} 没有在运行，它的主机报告了启动错误：{text}"
+      impact: 客户端无法使用该服务器。
+      fix:
+        - 修复服务器的安装或它的 systemd 单元，然后启动服务器。
 main-thread-waits:
   title: 主线程大部分时间都在等待
-  message: "{node:node} 的主线程大部分时间都在等待{what}"
-  impact: "它的所有客户端也在等待，尽管没有慢命令。"
+  message: "{node:node} 的主线程大部分时间都在等待，很可能是在等待{what}"
+  impact: "事件循环每轮约需 {cycle_ms:number} 毫秒，发往该节点的所有请求都会延迟。"
   words:
     what:
-      fsync: 缓慢的磁盘（appendfsync always）
-      unknown: 被其他程序占用的 CPU、磁盘或交换区
-  explain: "服务器统计事件循环的工作时间，内核统计该线程的 CPU 时间。两者之差就是服务器有事可做却做不了的时间。慢日志看不到这部分时间。"
+      fsync: 磁盘同步（appendfsync always）
+      unknown: 处理器、磁盘、交换区或 DNS
+  explain: "服务器统计事件循环的工作时间，内核统计该线程的 CPU 时间。两者之差就是服务器有事可做却做不了的时间。慢日志只包含命令执行期间的等待。"
   fix:
     - 把 AOF 移到更快的磁盘上。如果能接受崩溃时丢失一秒的写入，也可以改用 appendfsync everysec。
     - 检查主机是否 CPU 不足、在等待磁盘或在使用交换空间。
     - 检查容器的 CPU 限制、卷的速度，以及同一主机上的其他负载。
 restart-loop:
   title: 有程序在不断重启服务器
-  message: "{node:node} {how}后又被重启，十分钟内启动了 {times} 次：通常是健康检查或进程管理器所为{stage}"
-  impact: "每次它的客户端都会断开，它的分片不断重新同步。"
+  message: "{node:node} {how}后又被重启，十分钟内启动了 {times} 次{stage}"
+  impact: "每次重启都会断开客户端。如果不是手动重启，原因可能是健康检查或进程管理器。"
   words:
     how: { shut_down: 被要求关闭, killed: 被杀死 }
     stage: { while_loading: ；它来不及加载数据, when_ready: "" }
@@ -482,7 +480,7 @@ system-refuses:
     - 扩容数据卷。
 container-down:
   title: 服务器的容器没有运行
-  message: "{pod} 已停止：它以退出码 {exit_code} 结束，而且不会被再次启动"
+  message: "{pod} 已停止：它以退出码 {exit_code} 结束"
   impact: 它的客户端得不到应答，它的那份数据无法使用。
   explain: "Kubernetes 和 Docker 知道容器为什么没有运行：无法调度、缺少镜像或 Secret、卷无法挂载，或者服务器每次启动后很快就退出。最后一种情况的原因写在那次运行的日志里，rcdoctor 也会读取它。"
   fix:
@@ -513,7 +511,7 @@ probe-fails:
   title: 探针失败导致服务器被杀死
   message: "{pod} 因为 {probe} 探针失败而被杀死了 {kills:number} 次"
   cause: "{why}"
-  impact: 它被反复重启，每次都会断开所有连接。
+  impact: 每次重启都会断开服务器的所有客户端。
   words:
     why:
       loading: 探针没有等服务器加载完数据
@@ -528,7 +526,7 @@ probe-fails:
     not_ready:
       title: 服务器有应答，但它的探针失败
       message: "{pod} 被视为未就绪，因为它的 {probe} 探针失败"
-      impact: Service 不会把客户端发给它，等待它的组件会一直等下去。
+      impact: 等待该容器就绪的组件都会受阻，例如滚动更新或 Kubernetes Service。
 scaled-down:
   title: StatefulSet 被缩容到小于集群的规模
   message: "没有 Pod 拥有 {node:node} 的地址"
@@ -536,4 +534,4 @@ scaled-down:
   impact: 只存在于被删除 Pod 上的数据无法访问；它们的卷还在。
   explain: "Kubernetes 会删除编号最大的 Pod，不管它们的角色是什么，也不会通知集群。它们的卷声明会保留，所以再次扩容后，同样的节点会带着数据回来。"
   fix:
-    - 把 StatefulSet 重新扩容。缩容之前，应先迁走编号最大的几个 Pod 上的槽，并把这些节点移出集群。
+    - 除非有意移除该节点，否则请把 StatefulSet 重新扩容。缩容之前，应先迁走编号最大的几个 Pod 上的槽，并把这些节点移出集群。
