@@ -1,34 +1,55 @@
 title: An ACL file has an invalid line
-severity: error
+severity: warning
 blocks: [start, restart]
 key: [node, file]
 subjects: [node]
-optional: [node, log_event]
+optional: [node, config_file, log_event]
 sql: |
-  SELECT p.node AS node, p.file AS file, p.line AS line, p.text AS text
-  FROM config_problem AS p
+  WITH server AS (
+    SELECT n.node, n.flavour, n.version_num FROM node AS n WHERE n.version_num IS NOT NULL
+    UNION SELECT f.node, f.flavour, f.version_num FROM config_file AS f WHERE f.version_num IS NOT NULL
+  ),
+  problem AS (
+    SELECT p.*, EXISTS (
+        SELECT 1 FROM log_event AS e WHERE e.node = p.node AND e.kind = 'acl-error' AND e.since_start = 1
+      ) AS logged,
+      p.text LIKE '%user NAME RULES%'
+        AND p.node IN (SELECT s.node FROM server AS s WHERE s.flavour = 'redis' AND s.version_num >= 80800) AS lenient
+    FROM config_problem AS p
+  )
+  SELECT p.node AS node, p.file AS file, p.line AS line, p.text AS text,
+    IIF(p.lenient AND NOT p.logged, 'perhaps_comment', NULL) AS "case",
+    IIF(p.lenient AND NOT p.logged, NULL, 'error') AS severity
+  FROM problem AS p
   WHERE p.kind = 'bad-acl-line'
     -- Valkey 9.1.0 saves a database rule for every ACL user, and older servers reject an ACL file with database rules.
     OR p.kind = 'young-acl-rule' AND (
-      EXISTS (SELECT 1 FROM node AS n WHERE n.flavour = 'redis' OR n.version_num < 90100)
-        AND p.node NOT IN (SELECT n.node FROM node AS n WHERE n.version_num >= 90100)
-      OR EXISTS (SELECT 1 FROM log_event AS e WHERE e.node = p.node AND e.kind = 'acl-error' AND e.since_start = 1)
+      p.logged OR EXISTS (SELECT 1 FROM server AS s WHERE s.flavour = 'redis' OR s.version_num < 90100)
+        AND p.node NOT IN (SELECT s.node FROM server AS s WHERE s.version_num >= 90100)
     )
   GROUP BY p.file, p.line
 message: "Line {line} of {file} is invalid: {text}"
 impact: "The server will not start with this file, and ACL LOAD rejects the entire file."
 explain: |
-  An aclfile holds one user per line, "user NAME RULES", and nothing else, not even comments. A server that finds any
-  other line at startup logs "Aborting startup because of ACL errors" and exits. On a running server, ACL LOAD fails and
-  changes nothing. The line is not quoted here, since it may hold a password. ACL SAVE in Valkey 9.1.0 adds alldbs to
-  every user; older servers refuse such a file, so the rollback of rcdoctor upgrade removes that rule.
+  An aclfile holds one user per line, "user NAME RULES". Redis 8.8 also accepts comments, but Redis 8.6 and Valkey 9.1
+  do not. A server that finds an invalid line at startup logs "Aborting startup because of ACL errors" and exits. On a
+  running server, ACL LOAD fails and changes nothing. The line is not quoted here, since it may hold a password. ACL
+  SAVE in Valkey 9.1.0 adds alldbs to every user; older servers refuse such a file, so the rollback of rcdoctor upgrade
+  removes that rule.
 breaks: [startup]
 explains: [auth/acl-users-drift]
 evidence: [{ source: "{file}:{line}", text: "{text}" }]
-falsepositives: ["Only Valkey 9.1 and later ever read the file."]
+falsepositives:
+  - "The line has a database rule, and only Valkey 9.1 or later reads the file."
+  - "The line is a comment, and only Redis 8.8 or later reads the file."
 references: ["valkey-io/valkey#3915", "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice:
       - text: Correct line {line} of {file} before the server next starts.
         shell: sed -n {line}p {file}
         read_only: true
+cases:
+  perhaps_comment:
+    title: An ACL file may have an invalid line
+    message: "Line {line} of {file} is invalid unless it is a comment, which Redis accepts since 8.8"
+    impact: "If the line is not a comment, the server will not start with this file."

@@ -1,12 +1,10 @@
 title: The daemonize setting does not match the systemd service type
-severity: error
+severity: warning
 key: [source]
 subjects: [node]
 sql: |
   SELECT f.node AS node, f.file AS file, s.source AS source, s.type AS type,
-    CASE COALESCE(s.daemonize, c.value, 'no') WHEN 'yes' THEN 'yes' ELSE 'no' END AS daemonize,
-    CASE WHEN s.type = 'forking' THEN 'no' ELSE 'yes' END AS wrong,
-    CASE WHEN s.type = 'forking' THEN 'yes' ELSE 'no' END AS right
+    IIF(s.type = 'forking', 'no', 'yes') AS daemonize, IIF(s.type = 'forking', 'yes', 'no') AS right
   FROM config_file AS f
   JOIN supervisor AS s ON s.config = f.file
   LEFT JOIN config AS c ON c.origin = f.file AND c.node = f.node AND c.name = 'daemonize'
@@ -16,13 +14,11 @@ sql: |
       -- A server ignores "daemonize yes" when the "supervised" setting enables systemd supervision.
       AND NOT (s.type = 'notify' AND LOWER(COALESCE(s.supervised, v.value, 'no')) IN ('systemd', 'auto'))
 message: '{node:node} is configured with "daemonize {daemonize}", which conflicts with Type={type} in {source}'
-impact: >-
-  The service appears dead or not started to systemd, which repeatedly kills or restarts it. The server may keep running
-  unsupervised.
+impact: If this unit starts the server, systemd considers the service finished or failed, and stops the server.
 explain: |
   With daemonize yes a server goes into the background and the original process exits. A service of Type=simple, exec or
   notify treats that as the server exiting; a service of Type=forking expects the process to exit, and times out if it
-  does not. Each restart then finds the port and nodes.conf in use.
+  does not.
 explains: [host/restart-loop]
 evidence: [{ source: "{source}", text: "Type={type}" }, { source: "{file}", text: "daemonize {daemonize}" }]
 falsepositives: ["The unit is not enabled and the server is started by hand."]
@@ -31,16 +27,14 @@ fix:
   - advice:
       - text: Set daemonize to the value that a unit with Type={type} expects. If {source} passes --daemonize, change
           that option too, and reload systemd.
-        if: not in container
         config: daemonize {right}
-      - if: type = notify
+      - text: Type=notify also requires a server that was built with systemd support. Otherwise, use Type=simple.
+        if: type = notify
         config: supervised systemd
-      - text: Keep the server in the foreground.
-        if: in container
-        config: daemonize no
 cases:
   container:
     title: The main process of a container is configured to daemonize
+    severity: error
     key: [place]
     sql: |
       SELECT MIN(c.node) AS node, s.file || ':' || s.line AS place

@@ -20,6 +20,6 @@ falsepositives: ["The file is meant for another process in the container."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
   - advice:
-      - text: First check whether {path} changes dir or enables appendonly. If so, the server will not load its existing
-          RDB file when it starts with this config file.
+      - text: Review {path} first. If it changes dir or dbfilename, or enables appendonly, the server will not load its
+          existing RDB file. With "bind 127.0.0.1", as in the stock file, other containers can't connect.
       - text: Make {path} the first argument of the server, in command or args.

@@ -2,9 +2,14 @@ bad-acl-file:
   title: aclfile 中有服务器不接受的行
   message: "{file}:{line}：{text}"
   impact: 服务器会因这个文件而拒绝启动，ACL LOAD 会拒绝整个文件。
-  explain: "aclfile 中每行定义一个用户，格式为 “user NAME RULES”，不能有其他内容，注释也不行。服务器启动时遇到其他内\
+  explain: "aclfile 中每行定义一个用户，格式为 “user NAME RULES”，Redis 8.8 起还允许注释。服务器启动时遇到其他内\
     容，会报 “Aborting startup because of ACL errors” 并退出；在运行中的服务器上执行 ACL LOAD，则什么也不会改变。这里不\
     引用该行的内容，因为其中可能有密码。"
+  cases:
+    perhaps_comment:
+      title: aclfile 中可能有无效的行
+      message: "{file} 的第 {line} 行无效，除非它是注释（Redis 8.8 起允许注释）"
+      impact: 如果该行不是注释，服务器会因这个文件而拒绝启动。
   fix:
     - 在服务器下次启动之前，更正 {file} 的第 {line} 行。
 bus-port-collision:
@@ -53,13 +58,12 @@ critical-config-drift:
 daemonize-under-supervisor:
   title: daemonize 设置与 systemd 服务类型不匹配
   message: "{source}（Type={type}）启动 {node:node}，而 daemonize 为 {daemonize}"
-  impact: 服务会被当作已停止或从未启动：它会被反复杀死或重启，而旁边运行着一个无人看管的服务器。
+  impact: 如果用这个单元启动服务器，systemd 会认为服务已退出或启动失败，并停止服务器。
   explain: "daemonize 为 yes 时，服务器转入后台，最初启动的进程随即结束。Type=simple、exec 或 notify 的服务会认为服务器\
-    已经停止；Type=forking 的服务则正在等待这一刻，等不到就会超时放弃。之后每次重启，都会遇到已被占用的端口和 \
-    nodes.conf。"
+    已经停止；Type=forking 的服务则正在等待这一刻，等不到就会超时放弃。"
   fix:
     - 把 daemonize 设为 Type={type} 的单元所需的值。如果 {source} 传入了 --daemonize，也要修改该选项并重新加载 systemd。
-    - 让服务器在前台运行。
+    - Type=notify 还要求服务器编译时启用了 systemd 支持。否则请改用 Type=simple。
   cases:
     container:
       title: 容器的主进程转入后台
@@ -89,8 +93,8 @@ file-not-read:
     服务器的配置文件没有默认路径。它只读取作为第一个参数的文件，而官方镜像不传入任何文件。
     手动查看：INFO server 中的 config_file。
   fix:
-    - "如果服务器中有数据，先检查 {path} 是否修改了 dir 或开启了 appendonly。那样的话，服务器启动时不会加载原有的 RDB \
-      文件。"
+    - 先检查 {path}。如果它修改了 dir 或 dbfilename，或启用了 appendonly，服务器将不会加载现有的 RDB
+      文件。如果像默认配置文件那样设置了“bind 127.0.0.1”，其他容器将无法连接。
     - 在 command 或 args 中，把 {path} 作为服务器的第一个参数。
 no-config-file:
   title: 节点无法保存对它所做的设置
@@ -329,7 +333,8 @@ variable-ignored:
       message: "{place}：{directive} 引用了变量，但服务器不会展开配置文件中的变量"
       impact: 服务器会把变量名当作值，或者拒绝启动。
       fix:
-        - 删除 {place} 这一行，改在容器的命令中传入 --{directive}。
+        - 删除 {place} 这一行，改在容器的命令中传入 --{directive}。Kubernetes 会展开 $(NAME)。Compose 从主机或 .env
+          文件读取变量，而不是从服务的 environment 读取。
     undefined:
       title: 参数引用了 Pod 没有定义的变量
       message: "{place}：这个容器没有定义 $({variable})，除非 Pod 启动之前有别的东西添加它"

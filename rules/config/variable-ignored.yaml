@@ -50,4 +50,5 @@ cases:
     evidence: [{ source: "{place}", text: "{directive}" }]
     fix:
       - advice:
-          - text: Remove the line at {place}, and pass --{directive} in the command of the container.
+          - text: Remove the line at {place}, and pass --{directive} in the command of the container. Kubernetes expands
+              $(NAME). Compose takes variables from the host or the .env file, not from the service's environment.

@@ -82,8 +82,6 @@ toolchain:
       new_gem: "redis gem {version} 缺少 redis-trib.rb 使用的调用：reshard 和 fix 会中途失败"
       no_cluster_option: 取代 redis-trib.rb 的 redis-cli --cluster 从 5.0 开始才有
       no_user_option: default 以外的用户需要 --user 选项，从 6.0 开始才有
-      no_timeout_option: 它的 --cluster 命令会无限等待不应答的节点；-t 选项从 7.4 开始才有
-      only_trib: 它拒绝 5.0 及以后的服务器，也不支持密码
   explain: "5.0 之前的服务器由 redis-trib.rb 管理，它是随源代码提供的 Ruby 脚本：需要 Ruby 2.2.2 或更高版本和 redis \
     gem，而 Ruby 需要 OpenSSL 和 zlib 才能获取 gem。redis gem 4.0 去掉了 redis-trib 使用的一个调用：create 仍然有效，\
     reshard 和 fix 却会在槽移动到一半时停止。从 5.0 起，redis-cli --cluster 不用 Ruby 就能完成同样的工作。较新的 \
@@ -118,6 +116,19 @@ unexplained:
       impact: 未知：rcdoctor 无法从这些行判断原因。
       fix:
         - 查明第一次出现之前发生了什么变化。警告也可能来自模块或脚本。
+    newer_peer:
+      title: 节点忽略了较新节点在集群总线上发送的数据
+      message: "{node:node} 忽略了较新节点发送的额外数据（{times}）：{text}"
+      impact: 集群不受影响，但较新节点的每条消息都会使日志增长。
+      fix:
+        - 把该节点升级到其他节点的版本。
+    made_replica:
+      title: 客户端把服务器变成了从节点
+      message: "一个客户端把 {node:node} 变成了从节点：{text}"
+      impact: 从节点默认以 READONLY 拒绝写入。全量同步会用主节点的数据替换它的数据。
+      fix:
+        - 日志行中“addr=”之后是该客户端的地址。如果你不认识该客户端或主节点，请对不受信任的主机关闭端口，设置密码，
+          并把服务器视为已被入侵。
     past:
       title: 服务器早先出现过问题
       message: "{node:node} 早先的日志记录（{times}）：{text}"

@@ -51,7 +51,7 @@ tests:
         - { machine: db1, name: redis-server, path: /s, version: 7.0.15, version_num: 70015, works: 1 }
         - { machine: db1, name: redis-trib.rb, path: /x/redis-trib.rb }
         - { machine: db1, name: redis-cli, path: /c, version: 4.0.14, version_num: 40014, works: 1 }
-    expect: [{ problem: no_cluster_option }, { problem: no_user_option }, { problem: only_trib }]
+    expect: [{ problem: no_cluster_option }, { problem: no_user_option }]
   - name: Redis 7 with its own redis-cli and no Ruby
     given:
       tool:
@@ -71,16 +71,16 @@ tests:
         - { machine: db1, name: ruby zlib, path: /r, works: 1 }
         - { machine: db1, name: gem redis, path: /r, version: 3.3.5, version_num: 30305, works: 1 }
     expect: []
-  - name: it would hang on a frozen node
+  - name: a newer redis-cli would hang on a frozen node too, even with -t
     given:
       tool: [{ machine: m, name: redis-cli, path: /usr/bin/redis-cli, version: 7.0.15, version_num: 70015 }]
       node: [{ node: "h:1", state: unresponsive }, { node: "h:2", flavour: redis, version_num: 70015 }]
-    expect: [{ case: too_old, problem: no_timeout_option }]
+    expect: []
   - name: redis-trib.rb and nothing newer
     given:
       tool: [{ machine: m, name: redis-trib.rb, path: /opt/redis-trib.rb }]
       node: [{ node: "h:1", flavour: redis, version_num: 60205, state: answered }]
-    expect: [{ problem: only_trib }, { problem: no_client }]
+    expect: [{ problem: no_client }]
   - name: "new enough, and a second host without any tool"
     given:
       tool:
@@ -111,7 +111,7 @@ tests:
         - { machine: a, name: redis-cli, path: /c, version_num: 80203 }
         - { machine: a, name: ruby, path: /r, version_num: 30102 }
         - { machine: b, name: redis-trib.rb, path: /t }
-    expect: [{ machine: b, problem: only_trib }, { machine: b, problem: no_client }]
+    expect: [{ machine: b, problem: no_client }]
   - name: a server is installed and does not report its version
     given: { tool: [{ machine: a, name: redis-server, path: /s, works: 0 }, { machine: a, name: redis-cli, path: /c }] }
     expect: []

@@ -65,9 +65,6 @@ words:
       through"
     no_cluster_option: the --cluster option, which replaces redis-trib.rb, requires version 5.0 or later
     no_user_option: authenticating as an ACL user (--user) requires version 6.0 or later
-    no_timeout_option: its --cluster commands hang if a node does not respond. The timeout option -t requires version
-      7.4 or later
-    only_trib: it supports neither passwords nor Redis 5.0 or later
 explain: |
   Servers before 5.0 are managed by redis-trib.rb, a Ruby script included in the Redis source. The script requires Ruby
   2.2.2 or later and the redis gem, and Ruby needs OpenSSL and zlib to fetch a gem. The redis gem 4.0 removed a call
@@ -133,23 +130,12 @@ cases:
         UNION ALL
         SELECT t.*, 'no_user_option' FROM cli AS t
         WHERE t.version_num < 60000 AND EXISTS (SELECT 1 FROM node AS n WHERE n.user <> 'default')
-        UNION ALL
-        SELECT t.*, 'no_timeout_option' FROM cli AS t
-        WHERE t.version_num BETWEEN 50000 AND 70399
-          AND EXISTS (SELECT 1 FROM node AS n WHERE n.state IN ('timed_out', 'unresponsive'))
-        UNION ALL
-        SELECT t.*, 'only_trib' FROM tool AS t CROSS JOIN newest AS w
-        WHERE t.name = 'redis-trib.rb' AND t.path IS NOT NULL AND w.number >= 50000
-          AND NOT EXISTS (
-            SELECT 1 FROM tool AS c
-            WHERE c.machine = t.machine AND c.name IN ('redis-cli', 'valkey-cli') AND c.version_num >= 50000
-          )
       )
       SELECT f.machine AS machine, f.name AS tool, f.path AS path, COALESCE(f.version, 'unknown') AS version,
         f.problem AS problem
       FROM found AS f
     message: "{tool} on host \"{machine}\" is too old for this cluster: {problem}"
-    impact: "Commands that rcdoctor or the Redis documentation suggests may fail or hang on this host."
+    impact: "Commands that rcdoctor or the Redis documentation suggests may fail on this host."
     evidence: [{ source: "{machine} {path}", text: "version {version}" }]
     fix:
       - advice:

@@ -66,3 +66,28 @@ tests:
         - { node: b, form: down, kind: crash, topic: crash, is_over: 0, age_seconds: 9000, last_at: "2" }
         - { node: c, form: files, kind: other, is_over: 0, age_seconds: 9000, last_at: "1" }
     expect: [{ form: fresh, severity: notice, examined: null }, { form: down, examined: b }, { form: files }]
+  - name: running Valkey 9.0.3 beside 9.1.0 with availability zones, and Redis 7.2.11 beside 8.8.0
+    given:
+      run: [{ kind: live }]
+      node: [{ node: a, origin: observed, state: answered }, { node: b, origin: observed, state: answered }]
+      log_warning:
+        - { node: a, form: "Received unknown extension type #", text: Received unknown extension type 8, kind: other,
+            is_over: 0, age_seconds: 0 }
+        - { node: b, form: "Received unknown extension type #", text: Received unknown extension type 4, kind: other,
+            is_over: 0, age_seconds: 0 }
+    expect: []
+  - name: the pasted log of Valkey 9.0.3 beside 9.1.0 with availability zones
+    given:
+      run: [{ kind: pasted }]
+      log_warning:
+        - { node: a, form: "Received unknown extension type #", text: Received unknown extension type 8, kind: other,
+            is_over: 0, count: 69 }
+    expect: [{ case: newer_peer }]
+  - name: pasted logs with REPLICAOF, one of which continues with a sync
+    given:
+      run: [{ kind: pasted }]
+      log_event:
+        - { node: a, kind: told-to-follow, last_at: "1", text: "REPLICAOF 203.0.113.40:7411 enabled" }
+        - { node: b, kind: told-to-follow, last_at: "1", text: "REPLICAOF 10.0.0.1:6379 enabled" }
+        - { node: b, kind: synced, last_at: "2" }
+    expect: [{ case: made_replica, node: a }]

@@ -26,6 +26,8 @@ explain: |
   Rules cover known faults. Anything unusual that none of them covers is listed here: a status that isn't ok, errors
   that clients are still receiving during the scan or at the end of a capture, or a warning in a log that is not known
   to be harmless.
+  "Received unknown extension type" is harmless: a node skips data that a newer node adds to its cluster bus messages.
+  Valkey 9.0.3 logs type 8 beside 9.1.0 nodes that have an availability zone, and Redis 7.2.11 logs type 4 beside 8.8.0.
 fallback: true
 symptom: true
 evidence: [{ source: "{source}", text: "{text}" }]
@@ -71,13 +73,14 @@ cases:
       SELECT w.node AS node, w.form AS form, w.topic AS topic, w.file AS source, w.text AS text, w.count AS count,
         w.first_at AS first_at, w.last_at AS last_at, w.age_seconds AS age,
         CASE WHEN w.first_at IS NULL THEN 'undated' WHEN w.count = 1 THEN 'once' ELSE 'often' END AS times,
-        IIF(w.is_over, 'past', 'logged') AS "case", IIF(r.kind IS NULL, 'notice', NULL) AS severity,
+        CASE WHEN w.form = 'Received unknown extension type #' THEN 'newer_peer' WHEN w.is_over THEN 'past'
+          ELSE 'logged' END AS "case", IIF(r.kind IS NULL, 'notice', NULL) AS severity,
         IIF(w.topic IS NULL OR r.kind IS NOT NULL, NULL, n.node) AS examined
       FROM log_warning AS w
       LEFT JOIN node AS n ON n.node = w.node
       LEFT JOIN run AS r ON r.kind = 'pasted'
       -- If the user pasted the log, report every warning. Otherwise, report only warnings that may still apply.
-      WHERE r.kind IS NOT NULL OR NOT w.is_over AND w.kind NOT GLOB '*-warning' AND (
+      WHERE r.kind IS NOT NULL OR NOT w.is_over AND w.kind NOT GLOB '*-warning' AND "case" <> 'newer_peer' AND (
         n.state IS NOT 'answered' OR n.origin = 'predicted'
         OR w.age_seconds < MIN(600, COALESCE(n.uptime_seconds + 2, 600))
           AND COALESCE(w.topic, '') NOT IN (SELECT topic FROM asked)
@@ -101,3 +104,30 @@ cases:
       - advice:
           - text: To examine the earlier problem, run rcdoctor on a copy of the log that ends at the last occurrence of
               this message.
+  newer_peer:
+    title: A node ignores data that newer nodes send on the cluster bus
+    severity: notice
+    symptom: false
+    key: [node, form]
+    message: "{node:node} ignores extra data that newer nodes send, logged {times}: \"{text}\""
+    impact: "The cluster is not affected, but the log grows with each message from a newer node."
+    evidence: [{ source: "{node:node}", text: "{text}" }]
+    fix: [{ advice: [{ text: Upgrade this node to the version of the other nodes. }] }]
+  made_replica:
+    title: A client made a server a replica
+    symptom: false
+    key: [node]
+    sql: |
+      SELECT e.node AS node, e.file AS source, e.text AS text, e.kind AS topic
+      FROM log_event AS e JOIN run AS r ON r.kind = 'pasted'
+      WHERE e.kind = 'told-to-follow' AND e.since_start IS NOT 0 AND NOT EXISTS (
+        SELECT 1 FROM log_event AS l WHERE l.node = e.node AND l.last_at >= e.last_at AND l.kind IN (
+          'told-to-lead', 'promoted-by-sentinel', 'demoted-by-sentinel', 'synced', 'sync-failed')
+      )
+    message: "A client made {node:node} a replica: \"{text}\""
+    impact: "By default, a replica rejects writes with READONLY. A full sync replaces its data with the master's."
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix:
+      - advice:
+          - text: The log line names the client after "addr=". If you don't recognize the client or the master, close
+              the port to untrusted hosts, set a password, and treat the server as compromised.

@@ -2,6 +2,7 @@ title: A manual failover timed out
 severity: warning
 key: [node]
 subjects: [node]
+optional: [member]
 sql: |
   SELECT e.node AS node, e.count AS count, e.last_at AS last_at, e.text AS text, e.file AS log,
     (SELECT m.role FROM member AS m WHERE m.node = e.node) AS role

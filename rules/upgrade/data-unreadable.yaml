@@ -12,13 +12,13 @@ sql: |
     AND (n.rdb_version >= 80 AND n.version_num >= 90100 AND u.rdb_version = 11) IS NOT 1
   GROUP BY n.flavour, n.version
 message: "{target} cannot load the data of {nodes:plural(node)}, because {version} writes RDB format version {rdb}"
-impact: "A rolling upgrade is not possible. An upgraded server starts without its data or fails to start, and an
-  upgraded replica cannot sync."
+impact: "An upgraded server cannot load its RDB file. Between most such versions, a replica cannot sync either, which
+  rules out a rolling upgrade."
 explain: |
   Files, full syncs and MIGRATE use the RDB format. A server can read older RDB versions of the same product, but not
   newer ones. Redis and Valkey share the RDB versions up to 11 (Redis 7.2, Valkey 8.1). The formats used since Redis 7.4
   and Valkey 9.0 are mutually incompatible.
-  A Valkey 9.1.0 master can still send version 11 to a replica, unless a hash field has a TTL.
+  A Valkey 9.1.0 master can still send version 11 to a replica, even to Redis 8.8, unless a hash field has a TTL.
 topics: [upgrade]
 evidence:
   - { source: "{node} {version}", text: "writes RDB version {rdb}" }
@@ -31,8 +31,8 @@ fix:
   - advice:
       - text: Set up separate servers with {target}. Migrate the data with a tool that reads and rewrites each key, or
           let the application write to both deployments for a while.
-      - text: Alternatively, set aof-use-rdb-preamble to "no" and rewrite the AOF. Then load that AOF into the new
-          servers.
+      - text: Alternatively, set aof-use-rdb-preamble to "no" and rewrite the AOF. Then start the new servers from
+          a copy of that AOF, with appendonly yes. This works only if {target} supports all commands in the AOF.
 cases:
   hash_field_ttls:
     key: [node]

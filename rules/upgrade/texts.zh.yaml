@@ -1,12 +1,13 @@
 data-unreadable:
   title: 新版本读不了旧版本的数据
   message: "{target} 无法加载 {nodes:number} 个运行 {version} 的节点写出的数据：RDB 版本 {rdb}"
-  impact: 新服务器启动后没有数据，或者根本无法启动，新的从节点永远无法同步，因此不能滚动升级。
+  impact: 升级后的服务器无法加载其 RDB 文件。在大多数这样的版本之间，从节点也无法同步，因此不能滚动升级。
   explain: "文件、全量同步和 MIGRATE 都使用 RDB 格式。服务器能读自己系列的所有旧版本，但读不了更新的版本。Redis 和 \
     Valkey 共用 11 及以前的版本（Redis 7.2、Valkey 8.1）；从 Redis 7.4 和 Valkey 9.0 起互不兼容。"
   fix:
     - 另行部署运行 {target} 的服务器。用逐键读出再写入的工具迁移数据，或者让应用在一段时间内同时写两边。
-    - 也可以让新服务器加载在 aof-use-rdb-preamble no 下重写过的 AOF。
+    - 也可以让新服务器加载在 aof-use-rdb-preamble no 下重写过的 AOF 的副本（需设置 appendonly yes）。前提是
+      {target} 支持 AOF 中的所有命令。
   cases:
     hash_field_ttls:
       message: "{target} 无法加载 {node:node} 的数据，其中 {hashes:number} 个哈希有字段 TTL"
@@ -14,13 +15,13 @@ data-unreadable:
       fix:
         - 让应用停止为哈希字段设置 TTL。然后用 HPERSIST 去掉现有的 TTL，或等待这些字段过期。
 default-changed:
-  title: 新版本的默认值不同，用户会失去权限
+  title: 新版本的默认值不同，用户可能失去权限
   message: "{target} 默认不给用户任何频道：{users:number} 个用户（例如 {user}）可能无法使用 Pub/Sub"
   impact: 规则中没有写明频道的用户执行 SUBSCRIBE 和 PUBLISH 会得到 NOPERM。
   explain: "6.2 及以前，没有频道规则的用户可以使用所有频道（acl-pubsub-default allchannels）。7.0 起默认值是 \
     resetchannels：没有任何频道。"
   fix:
-    - 在每个节点重启之前，把这一行加入其配置文件，以保留原来的默认值。也可以在每个用户的 ACL 规则中写明允许的频道。
+    - 在每个节点启动新版本时，把这一行加入其配置文件，以保留原来的默认值。也可以在每个用户的 ACL 规则中写明允许的频道。
 known-bug:
   title: 新版本有这次升级会遇到的已知缺陷
   message: "{target}：{what}（{bug}）"

@@ -178,7 +178,10 @@ enum LogPatterns {
         (.keysOfForeignSlot, ["i've keys for slot", "i have keys for slot"]),
         (.slotsExported, ["slot migration {…slots are now owned by target node"]),
         (.slotKeysDeleted, ["deleting keys in dirty slot"]),
-        (.busConnectFailed, ["unable to connect to cluster node"]),
+        (
+            .busConnectFailed,
+            ["unable to connect to cluster node", "i/o error reading from node link: connection timed out"]
+        ),
         (.busJunk, ["bad message length or signature", "received invalid … packet", "received unknown packet type"]),
         (.busLinkOverflow, ["freeing cluster link("]),
         (.handshakeTimeout, ["clusterbus handshake timeout"]),
