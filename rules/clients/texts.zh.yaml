@@ -302,32 +302,6 @@ idle-connection-leak:
   fix:
     - 检查 {client_host} 上的应用是否泄漏连接或连接池过大。
     - 如果所有客户端都会自动重连，可让服务器关闭空闲达一小时的连接。
-latency-monitor-off:
-  title: 出现停顿，而延迟监控没有打开
-  message: "{node:node} 在过去一小时内有 {times:number} 次超过 100 毫秒的停顿，而它的延迟监控没有打开"
-  impact: 不由命令引起的停顿（fork、fsync、过期、淘汰）没有任何记录。
-  explain: 延迟监控记录耗时超过 latency-monitor-threshold 毫秒的事件及其类型，LATENCY DOCTOR 会解释它们。它默认关闭，几乎没有开销。
-  fix:
-    - 记录 100 毫秒以上的事件
-    - 写盘，使重启后仍然有效
-lazyfree-off:
-  title: 大键在主线程中释放
-  message: "{node:node} 释放内存时最长停顿 {longest_ms:number} 毫秒（{what}），这本可由另一个线程完成"
-  impact: 在拆除一个有数百万元素的键期间，没有任何人得到服务。
-  explain: "释放大键所需的时间与它的元素数量成正比。从 4.0 起可以由后台线程完成：UNLINK 和 FLUSHALL ASYNC 总是这样，DEL、过期、淘汰和覆盖只在 lazyfree-lazy-* 为 yes 时这样。\
-    Valkey 8 默认为 yes，Redis 默认为 no。"
-  fix:
-    - 让所有节点在后台释放这类键。
-library-fault:
-  title: 连接着有已知缺陷的客户端库
-  message: "{library} {what}（{bug}）：{connections:number} 个连接，例如从 {host} 到 {node:node}"
-  impact: 应用会得到错误的数据，或者耗尽服务器的连接；服务器无法防止。
-  words:
-    what: { wrong_reply: 可能把别的请求的应答交给某个请求, leak: 的 asyncio 集群客户端每次刷新槽映射都会泄漏连接 }
-  explain: "客户端库会告诉服务器自己的名称和版本（CLIENT SETINFO，2023 年起）。少数版本的缺陷看起来像是服务器的问题。go-redis 在握手超时的连接上会按错误的顺序读取应答；\
-    8.0 之前的 redis-py 会忘记已打开的连接。"
-  fix:
-    - 把 {host} 上应用所用的库升级到 {fixed} 或更高版本。
 maxclients-below-cluster-need:
   title: maxclients 除集群自身的连接外几乎没有余量
   message: "{node:node} 允许 {max_clients:number} 个连接；集群总线需要其中 {bus_connections} 个，每个从节点还需要一个"

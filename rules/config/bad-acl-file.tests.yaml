@@ -35,15 +35,15 @@ tests:
         - { node: "h:1", kind: started, since_start: 1 }
         - { node: "h:2", kind: acl-error, since_start: 1 }
     expect: []
-  - name: Redis 8.8 accepts comments, and Redis 8.6 does not
+  - name: Redis 8.8 accepts comments, and Redis 6.2 accepts duplicate users
     given:
       config_problem:
-        - { node: "h:1", file: /1, line: 1, kind: bad-acl-line, text: "not of the form 'user NAME RULES'" }
-        - { node: "h:2", file: /2, line: 1, kind: bad-acl-line, text: "not of the form 'user NAME RULES'" }
-        - { node: "h:1", file: /3, line: 1, kind: bad-acl-line, text: an unknown rule }
-      node: [{ node: "h:1", flavour: redis, version_num: 80800 }, { node: "h:2", flavour: redis, version_num: 80602 }]
-    expect: [{ file: /1, case: perhaps_comment, severity: null }, { file: /2, severity: error },
-      { file: /3, severity: error }]
+        - { node: "h:1", file: /1, line: 1, kind: acl-comment, text: x }
+        - { node: "h:2", file: /2, line: 1, kind: acl-comment, text: x }
+        - { node: "h:1", file: /3, line: 1, kind: duplicate-acl-user, text: x }
+        - { node: "h:2", file: /4, line: 1, kind: duplicate-acl-user, text: x }
+      node: [{ node: "h:1", flavour: redis, version_num: 80800 }, { node: "h:2", flavour: redis, version_num: 60206 }]
+    expect: [{ file: /2 }, { file: /3 }]
   - name: database rules in the files of two containers, whose images state the version
     given:
       config_problem:
@@ -52,4 +52,4 @@ tests:
       config_file:
         - { node: "a:1", flavour: redis, version_num: 70299 }
         - { node: "b:1", flavour: valkey, version_num: 90199 }
-    expect: [{ file: /a, severity: error }]
+    expect: [{ file: /a }]

@@ -1,5 +1,5 @@
 title: An ACL file has an invalid line
-severity: warning
+severity: error
 blocks: [start, restart]
 key: [node, file]
 subjects: [node]
@@ -12,16 +12,15 @@ sql: |
   problem AS (
     SELECT p.*, EXISTS (
         SELECT 1 FROM log_event AS e WHERE e.node = p.node AND e.kind = 'acl-error' AND e.since_start = 1
-      ) AS logged,
-      p.text LIKE '%user NAME RULES%'
-        AND p.node IN (SELECT s.node FROM server AS s WHERE s.flavour = 'redis' AND s.version_num >= 80800) AS lenient
+      ) AS logged
     FROM config_problem AS p
   )
-  SELECT p.node AS node, p.file AS file, p.line AS line, p.text AS text,
-    IIF(p.lenient AND NOT p.logged, 'perhaps_comment', NULL) AS "case",
-    IIF(p.lenient AND NOT p.logged, NULL, 'error') AS severity
+  SELECT p.node AS node, p.file AS file, p.line AS line, p.text AS text
   FROM problem AS p
   WHERE p.kind = 'bad-acl-line'
+    OR p.kind = 'duplicate-acl-user' AND p.node NOT IN (SELECT s.node FROM server AS s WHERE s.version_num < 70000)
+    OR p.kind = 'acl-comment'
+      AND p.node NOT IN (SELECT s.node FROM server AS s WHERE s.flavour = 'redis' AND s.version_num >= 80800)
     -- Valkey 9.1.0 saves a database rule for every ACL user, and older servers reject an ACL file with database rules.
     OR p.kind = 'young-acl-rule' AND (
       p.logged OR EXISTS (SELECT 1 FROM server AS s WHERE s.flavour = 'redis' OR s.version_num < 90100)
@@ -41,15 +40,10 @@ explains: [auth/acl-users-drift]
 evidence: [{ source: "{file}:{line}", text: "{text}" }]
 falsepositives:
   - "The line has a database rule, and only Valkey 9.1 or later reads the file."
-  - "The line is a comment, and only Redis 8.8 or later reads the file."
+  - "The version is unknown, and the server accepts comments (Redis 8.8) or duplicate users (Redis 6.2)."
 references: ["valkey-io/valkey#3915", "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice:
       - text: Correct line {line} of {file} before the server next starts.
         shell: sed -n {line}p {file}
         read_only: true
-cases:
-  perhaps_comment:
-    title: An ACL file may have an invalid line
-    message: "Line {line} of {file} is invalid unless it is a comment, which Redis accepts since 8.8"
-    impact: "If the line is not a comment, the server will not start with this file."

@@ -5,11 +5,6 @@ bad-acl-file:
   explain: "aclfile 中每行定义一个用户，格式为 “user NAME RULES”，Redis 8.8 起还允许注释。服务器启动时遇到其他内\
     容，会报 “Aborting startup because of ACL errors” 并退出；在运行中的服务器上执行 ACL LOAD，则什么也不会改变。这里不\
     引用该行的内容，因为其中可能有密码。"
-  cases:
-    perhaps_comment:
-      title: aclfile 中可能有无效的行
-      message: "{file} 的第 {line} 行无效，除非它是注释（Redis 8.8 起允许注释）"
-      impact: 如果该行不是注释，服务器会因这个文件而拒绝启动。
   fix:
     - 在服务器下次启动之前，更正 {file} 的第 {line} 行。
 bus-port-collision:

@@ -50,30 +50,6 @@ recent-restarts:
     - 在服务器日志中查找关闭请求或崩溃报告。
     - 查看上一次运行的日志，了解服务器退出的原因。
     - 以 root 身份检查内核是否因内存不足杀死了服务器。
-slow-clocksource:
-  title: 主机的时钟读取很慢
-  message: "{machine} 使用时钟源 {clocksource}，每次读取时钟都要一次系统调用"
-  impact: 每条命令都要读几次时钟：吞吐量会下降十分之一或更多。
-  explain: "服务器为每个命令读取时钟。时钟源为 tsc、kvm-clock 和 arch_sys_counter 时只需几条指令；为 xen、hpet 和 acpi_pm 时需要调用内核或访问慢速设备。"
-  fix:
-    - 以 root 身份切换到 {faster}。要永久生效，请在内核命令行中加入 clocksource={faster}。
-    - 把服务器迁移到提供 tsc 或 kvm-clock 时钟源的主机或实例类型上。
-somaxconn-low:
-  title: 内核截短了服务器的新连接队列
-  message: "{machine} 上的服务器要求长度为 {backlog} 的新连接队列，实际只有 {somaxconn}"
-  impact: 大量客户端同时连接时（例如故障转移之后），即使服务器还有余力，也会有人超时。
-  explain: "新连接在队列中等待，直到服务器接受它。tcp-backlog 决定队列长度，但内核不允许超过 net.core.somaxconn。故障转移或重启之后，应用的所有客户端在同一秒连接，装不下的会被丢弃，一秒后重试。"
-  fix:
-    - 以 root 身份调高内核的上限。
-    - 在容器或 Pod 的 sysctls 中把 net.core.somaxconn 设为 {backlog}。
-    - 逐个重启服务器（先重启从节点），使更改生效。
-  cases:
-    reported:
-      message: "{node:node} 启动时警告 net.core.somaxconn 低于 tcp-backlog"
-      fix:
-        - 以 root 身份调高内核的上限。
-        - 在容器或 Pod 的 sysctls 中把 net.core.somaxconn 设为 4096。
-        - 逐个重启服务器（先重启从节点），使更改生效。
 thp-enabled:
   title: 服务器的内存位于透明大页中
   message: "{machine} 上 {node:node} 有 {huge_bytes:bytes} 位于透明大页（THP）中"

@@ -49,3 +49,16 @@ tests:
       pod: [{ node: a, memory_limit: 1000 }, { node: b, memory_limit: 1000 }]
       memory: [{ node: a, used_bytes: 100, limit_bytes: 2000 }, { node: b, used_bytes: 700, limit_bytes: 2000 }]
     expect: [{ node: a, new_maxmemory: 600 }, { node: b, new_maxmemory: null }]
+  - name: equal, and lower
+    given:
+      container:
+        - { node: "a:1", workload: a, memory_limit: 100, maxmemory: 100 }
+        - { node: "b:1", workload: b, memory_limit: 50, maxmemory: 100 }
+    expect: [{ case: in_files, workload: a }, { workload: b, limit_bytes: 50 }]
+  - name: room to spare, or no limit
+    given: { container: [{ node: "a:1", memory_limit: 200, maxmemory: 100 }, { node: "b:1", maxmemory: 100 }] }
+    expect: []
+  - name: the advised limit
+    given:
+      container: [{ node: a, deployment: d, workload: w, memory_limit_at: f, memory_limit: 900, maxmemory: 1000 }]
+    expect: [{ wanted_bytes: 1500 }]

@@ -1,7 +1,7 @@
 title: The total maxmemory of the servers on a host exceeds its RAM
 severity: warning
 harm: later
-replaces: [host/container-limit-below-maxmemory]
+replaces: [host/container-limit-below-maxmemory, memory/limit-below-maxmemory]
 key: [machine]
 subjects: [node]
 sql: |
@@ -66,3 +66,23 @@ cases:
           - text: Raise the memory limit of the container or unit to at least 1.5 times maxmemory. Lowering maxmemory
               instead could cause evictions or OOM errors.
             if: not new_maxmemory
+  in_files:
+    title: A container's memory limit is at or below maxmemory
+    key: [deployment, workload]
+    sql: |
+      SELECT c.deployment AS deployment, c.workload AS workload, MIN(c.node) AS node, c.memory_limit_at AS place,
+        c.memory_limit AS limit_bytes, c.maxmemory AS maxmemory, c.maxmemory * 3 / 2 AS wanted_bytes
+      FROM container AS c
+      WHERE c.memory_limit <= c.maxmemory
+      GROUP BY c.deployment, c.workload
+    message: >-
+      The workload "{workload}" has a memory limit of {limit_bytes:bytes}, which is too low for its maxmemory of
+      {maxmemory:bytes} (see {place})
+    impact: "If the dataset grows, the kernel may kill the server before it evicts keys or rejects writes."
+    evidence:
+      - { source: "{place}", text: "memory limit {limit_bytes:bytes}" }
+      - { node: node, config: maxmemory }
+    fix:
+      - advice:
+          - text: Raise the memory limit at {place} to {wanted_bytes:bytes}, or to twice maxmemory if the server saves under
+              heavy writes.

@@ -83,6 +83,12 @@ maxmemory-over-ram:
       fix:
         - 把 maxmemory 设为当前内存限制的 60%，为缓冲区和保存留出空间。
         - 把容器或单元的内存限制调高到 maxmemory 的至少 1.5 倍。改为调低 maxmemory 可能导致淘汰或 OOM 错误。
+    in_files:
+      title: 容器的内存限制不高于 maxmemory
+      message: "{place}：{workload} 的内存限制是 {limit_bytes:bytes}，而 maxmemory 是 {maxmemory:bytes}"
+      impact: 如果数据增长，内核可能在服务器淘汰键或拒绝写入之前杀死它。
+      fix:
+        - 把 {place} 处的内存限制调高到 {wanted_bytes:bytes}；如果服务器在大量写入时保存，则调到 maxmemory 的两倍。
 maxmemory-unset:
   title: 节点没有内存上限，且已占用大量可用内存
   message: "{node:node} 没有设置 maxmemory；这里的 {nodes:number} 个节点使用了 {memory_bytes:bytes} 中的 {together_bytes:bytes}"
@@ -214,12 +220,3 @@ keys-pile-up:
       message: "前缀相同的一类键占了 {node:node} 上 {percent}% 的数据，它们大多缺少其中一部分键所具有的 TTL"
       fix:
         - 找出该前缀，并让应用程序每次写入这些键时都设置 TTL。不带选项的 SET 会清除已有的 TTL。
-limit-below-maxmemory:
-  title: 容器的内存限制不高于 maxmemory
-  message: "{place}：{workload} 的内存限制是 {limit_bytes:bytes}，而 maxmemory 是 {maxmemory:bytes}"
-  impact: 如果数据增长，内核可能在服务器淘汰键或拒绝写入之前杀死它。
-  explain: |
-    maxmemory 只限制数据。进程需要更多内存：碎片、复制缓冲区，以及子进程保存期间被修改的页。
-    达到限制的容器会被杀死，退出码为 137。
-  fix:
-    - 把 {place} 处的内存限制调高到 {wanted_bytes:bytes}；如果服务器在大量写入时保存，则调到 maxmemory 的两倍。

@@ -3,6 +3,7 @@ severity: warning
 fix_kind: choice
 blocks: [promotion]
 applies: ">=4.0"
+predicts_startup: true
 key: [node, setting]
 subjects: [node, claimed]
 sql: |

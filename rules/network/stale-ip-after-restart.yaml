@@ -3,6 +3,7 @@ severity: error
 fix_kind: repair
 client_effect: wrong_address
 blocks: [promotion]
+predicts_startup: true
 key: [node]
 subjects: [node, claimed]
 confirm: 2s

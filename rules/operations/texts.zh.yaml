@@ -16,28 +16,6 @@ end-of-life-version:
   fix:
     - "规划滚动升级到仍在维护的版本 NEW_VERSION，例如 redis-8.2 或 valkey-9.1。请先备份数据，因为旧版本读不了新版本的文\
       件。"
-known-cluster-bug-version:
-  title: 服务器版本的集群代码有已知缺陷
-  message: "{nodes:number} 个节点运行的 {flavour} {version} 有已知缺陷（{bug}）。从节点与主节点的分片 ID 可能不同"
-  impact: CLUSTER SHARDS 的结果可能有误；如果 nodes.conf 中有这样的分片 ID，某些版本会拒绝启动。
-  words:
-    flavour:
-      redis: Redis
-      valkey: Valkey
-  explain: "集群代码的一些缺陷只在少见的情况下出现。这里按版本列出，让计划升级的人知道升级有什么好处，以及在此之前要\
-    注意什么。"
-  fix:
-    - "规划滚动升级，目标为同一版本系列的最新补丁版本。把 NEW_VERSION 设为该版本，并在第一次重启之前备份每个\
-      节点的 nodes.conf。"
-manual-slot-edit-in-history:
-  title: 有人手动修改过槽或成员，而现在各节点并不一致
-  message: "{nodes:number} 个节点在启动后的某个时间执行过 {names}"
-  impact: 如果这些命令是最近执行的，集群的不一致可能由它们造成。
-  explain: "服务器按子命令统计调用（7.0 起）。DELSLOTS、FLUSHSLOTS、FORGET、RESET 和 BUMPEPOCH 只改变一个节点的认识，其\
-    他节点只能通过 gossip 得知，而 gossip 不一定一致。每个命令都必须一次性发给所有相关的节点。redis-cli --cluster 和 \
-    rcdoctor 也使用它们，所以这只是提示，不是结论。手动查看：INFO commandstats。"
-  fix:
-    - 查明是谁执行了这些命令，以及相关操作是否已结束。然后查看针对不一致问题的修复计划。
 mixed-versions:
   title: 各节点运行不同的版本，而且已持续一天
   message: "{old_nodes:number} 个节点运行 {old_version}（{old_node:node}），{new_nodes:number} 个运行 {new_version}（\

@@ -3,6 +3,7 @@ severity: warning
 data_loss: true
 fix_kind: choice
 harm: later
+predicts_startup: true
 key: [master]
 subjects: { master: shard, replica: about }
 topics: [save, appendonly]

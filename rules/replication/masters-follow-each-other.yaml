@@ -3,6 +3,7 @@ severity: critical
 fix_kind: choice
 client_effect: writes_fail
 for: replication
+predicts_startup: true
 key: [one, other]
 subjects: { one: node, other: node }
 optional: [sentinel_master, replica_link, replication]

@@ -3,6 +3,7 @@ severity: critical
 fix_kind: choice
 client_effect: writes_fail
 replaces: [traffic/noreplicas]
+predicts_startup: true
 key: [node]
 subjects: { node: shard }
 topics: [NOREPLICAS, EXECABORT, ERR, min-replicas-to-write, min-replicas-max-lag]

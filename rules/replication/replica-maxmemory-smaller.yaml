@@ -3,6 +3,7 @@ severity: warning
 data_loss: true
 fix_kind: choice
 harm: later
+predicts_startup: true
 key: [replica]
 subjects: { replica: from, master: to }
 topics: [maxmemory]

@@ -2,6 +2,7 @@ title: Sentinels cannot authenticate to a server that they monitor
 severity: error
 fix_kind: repair
 for: replication
+predicts_startup: true
 key: [server]
 subjects: { server: node, master: shard }
 confirm: 2s

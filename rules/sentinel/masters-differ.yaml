@@ -1,6 +1,7 @@
 title: Sentinels disagree about which server is the master
 severity: critical
 data_loss: true
+predicts_startup: true
 key: [name]
 subjects: { one: node, other: node }
 confirm: 2s

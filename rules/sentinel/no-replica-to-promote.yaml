@@ -1,5 +1,6 @@
 title: No replica can be promoted
 severity: warning
+predicts_startup: true
 key: [name]
 subjects: { master: shard }
 confirm: 2s

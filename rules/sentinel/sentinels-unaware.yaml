@@ -1,5 +1,6 @@
 title: Sentinels of the same master have not discovered each other
 severity: error
+predicts_startup: true
 key: [node, name]
 subjects: { node: node, master: shard }
 confirm: 2s

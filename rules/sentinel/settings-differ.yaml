@@ -1,6 +1,7 @@
 title: Sentinels have different settings for the same master
 severity: warning
 for: replication
+predicts_startup: true
 key: [name, setting]
 subjects: { master: shard }
 sql: |

@@ -1,6 +1,7 @@
 title: A Sentinel monitors a replica as if it were the master
 severity: error
 client_effect: wrong_address
+predicts_startup: true
 key: [name, server]
 subjects: { server: node, node: node }
 confirm: 2s

@@ -2,6 +2,7 @@ title: Two masters claim the same slots
 severity: critical
 data_loss: true
 fix_kind: repair
+predicts_startup: true
 key: [node, other, slots]
 subjects: { node: node, other: node, slots: slots }
 confirm: 2s

@@ -2,6 +2,7 @@ title: Some slots have no owner
 severity: critical
 fix_kind: repair
 client_effect: slots_down
+predicts_startup: true
 key: [slots]
 subjects: { owner: node, slots: slots }
 confirm: 2s
@@ -31,7 +32,7 @@ explain: |
 symptom: true
 symptom_of: [slot_owners]
 breaks: [service]
-explains: [slots/keys-in-unowned-slot, operations/manual-slot-edit-in-history]
+explains: [slots/keys-in-unowned-slot]
 replaces: [traffic/slots-uncovered, traffic/slot-not-served]
 evidence:
   - { source: "CLUSTER NODES of all nodes", text: "slots {slots:slots}: not assigned to any node" }
@@ -72,7 +73,7 @@ cases:
     subjects: []
     confirm: 3s
     client_effect: cluster_down
-    explains: [slots/keys-in-unowned-slot, operations/manual-slot-edit-in-history]
+    explains: [slots/keys-in-unowned-slot]
     sql: |
       SELECT MIN(c.node) AS node, COUNT(*) AS nodes
       FROM cluster_info AS c

@@ -24,7 +24,6 @@ explain: |
   To check manually: compare CLUSTER SLOTS of the two nodes.
 symptom: true
 symptom_of: [agreement]
-explains: [operations/manual-slot-edit-in-history]
 evidence:
   - { source: "{observer:node} CLUSTER NODES", text: "{slots} of {seen_owner}, epoch {seen_epoch}" }
   - { source: "{owner:node} CLUSTER NODES, own line", text: "{slots}, epoch {owner_epoch}" }

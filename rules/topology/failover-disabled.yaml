@@ -2,6 +2,7 @@ title: Automatic failover is disabled for a shard
 severity: warning
 fix_kind: choice
 applies: ">=4.0"
+predicts_startup: true
 key: [replica]
 subjects: { replica: from, master: to }
 sql: |

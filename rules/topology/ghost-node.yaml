@@ -20,7 +20,7 @@ explain: |
   ID, and keep its entry with the noaddr flag. The entry is never removed automatically, and redis-cli --cluster check
   does not report it.
   To check manually: CLUSTER NODES shows an entry with noaddr or ":0@0".
-explains: [topology/orphaned-master, operations/manual-slot-edit-in-history]
+explains: [topology/orphaned-master]
 evidence:
   - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{id} {flags}" }
   - { source: "current node ID at that address", text: "{new_id}" }

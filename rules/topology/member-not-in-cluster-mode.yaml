@@ -1,6 +1,7 @@
 title: A cluster node was started without cluster mode
 severity: error
 for: cluster
+predicts_startup: true
 key: [node]
 subjects: [node]
 sql: |

@@ -2,6 +2,7 @@ title: A node has a new node ID and is no longer part of the cluster
 severity: error
 data_loss: true
 fix_kind: repair
+predicts_startup: true
 key: [node]
 subjects: { node: node, master: shard }
 optional: [cluster_info]

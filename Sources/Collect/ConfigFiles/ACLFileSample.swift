@@ -25,13 +25,13 @@ struct ACLFileSample: Sendable {
                 ConfigProblemFact(node: node, origin: file, file: file, line: line, kind: kind, text: text)
             }
             if let line = content.badLine {
-                problem = note(
-                    line,
-                    kind: "bad-acl-line",
-                    text: "the line is not of the form 'user NAME RULES', or defines a user twice"
-                )
+                problem = note(line, kind: "bad-acl-line", text: "the line is not of the form 'user NAME RULES'")
             } else if let (line, what) = content.badRule {
                 problem = note(line, kind: "bad-acl-line", text: "the user definition has \(what)")
+            } else if let line = content.duplicateLine {
+                problem = note(line, kind: "duplicate-acl-user", text: "the line defines a user a second time")
+            } else if let line = content.commentLine {
+                problem = note(line, kind: "acl-comment", text: "comments require Redis 8.8 or later")
             } else if let line = content.databaseLine {
                 let text = "database rules (alldbs, resetdbs or db=) require Valkey 9.1 or later"
                 problem = note(line, kind: "young-acl-rule", text: text)

@@ -50,11 +50,11 @@ struct AssumptionCheck {
         guard isPredicted, !outcome.rows.isEmpty else { return outcome }
         let rows = outcome.rows.filter { row in
             let rule = outcome.rule.applying(row)
-            let isMeantForFiles = rule.isProvedByFiles != nil || row["assumption"]?.text != nil
+            let isMeantForFiles = rule.predictsStartup || rule.isProvedByFiles != nil || row["assumption"]?.text != nil
             return isMeantForFiles || !Self.readsRunningState(rule)
         }
         var outcome = outcome
-        outcome.status = rows.isEmpty ? .notEvaluated("needs running nodes") : .fired(rows)
+        outcome.status = rows.isEmpty ? .notEvaluated("running nodes are required") : .fired(rows)
         return outcome
     }
 

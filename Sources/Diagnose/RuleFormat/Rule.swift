@@ -57,10 +57,10 @@ package struct Rule: Sendable, Hashable {
     package var warnsOfDataLoss = false
     /// The work that is refused while the rule has a finding.
     package var blocks: [BlockedWork] = []
-    /// Whether files alone prove its findings, or only predict them.
-    ///
-    /// If nil, files prove the findings of a query that reads no running state, and give no finding otherwise.
+    /// Whether files alone prove its findings; nil if the tables that its query reads decide that.
     package var isProvedByFiles: Bool?
+    /// Whether a finding about the running state also holds for stopped nodes, once they start from their files.
+    package var predictsStartup = false
     /// Ids of rules whose findings on the same subject are consequences of this one, whatever `breaks` says.
     package var explains: [String] = []
     /// Ids of former rules that this one replaced: settings, mutes and baselines may still name them.

@@ -14,7 +14,7 @@ package enum RuleReader {
         caseKeys + [
             "applies", "tables", "words", "cases", "explain", "replaces", "fallback", "stops_repairs", "blocks_restart",
             "data_loss",
-            "proved_by_files", "falsepositives",
+            "proved_by_files", "predicts_startup", "falsepositives",
             "references", "tests",
         ]
 
@@ -38,6 +38,7 @@ package enum RuleReader {
         rule.isFallback = top.flag("fallback") ?? false
         rule.warnsOfDataLoss = top.flag("data_loss") ?? false
         rule.isProvedByFiles = top.flag("proved_by_files")
+        rule.predictsStartup = top.flag("predicts_startup") ?? false
         // Custom rules that were written for version 1.3 must keep their refusals.
         if top.flag("stops_repairs") == true { rule.blocks.append(.repairs) }
         if let scope = top.optionalString("blocks_restart") {

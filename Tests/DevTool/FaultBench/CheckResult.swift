@@ -46,7 +46,7 @@ struct CheckResult: Codable, Sendable {
         "slots/slot-state-on-replica",
     ]
     private static let views: Set<String> = [
-        "slots/slot-owner-dropped", "slots/slot-view-disagreement", "operations/manual-slot-edit-in-history",
+        "slots/slot-owner-dropped", "slots/slot-view-disagreement",
     ]
     private static let meanings: [(words: String, rules: Set<String>)] = [
         ("slots are covered", uncovered), ("open slots", open), ("importing state", open), ("migrating state", open),

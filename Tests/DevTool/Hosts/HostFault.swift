@@ -67,12 +67,6 @@ struct HostFault: Sendable {
             script: "stop $host; start $host 'ulimit -n 100;'"
         ),
         HostFault(
-            name: "host-kernel-setting",
-            rule: "host/somaxconn-low",
-            summary: "net.core.somaxconn is 8 on one host",
-            script: "on $host sh -c 'echo 8 >/proc/sys/net/core/somaxconn'; stop $host; start $host"
-        ),
-        HostFault(
             name: "host-not-started",
             rule: "host/server-not-started",
             summary: "the server was not started after the host booted",

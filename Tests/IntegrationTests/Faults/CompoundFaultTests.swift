@@ -70,10 +70,8 @@ extension RealClusters {
                 #expect(
                     report.cause(of: "topology/orphaned-master", on: shard.master.name) == "topology/replica-node-down"
                 )
-                // The counter of CLUSTER DELSLOTS shows how it came about.
                 let below = report.consequences(of: "slots/slot-owner-dropped").map(\.rule)
-                let others = ["clients/clusterdown-errors", "operations/manual-slot-edit-in-history"]
-                #expect(below.allSatisfy { $0.hasPrefix("slots/") || others.contains($0) }, "\(below)")
+                #expect(below.allSatisfy { $0.hasPrefix("slots/") || $0 == "clients/clusterdown-errors" }, "\(below)")
             }
         }
 

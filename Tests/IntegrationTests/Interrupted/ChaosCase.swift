@@ -47,7 +47,7 @@ struct ChaosCase: Sendable, CustomTestStringConvertible {
         ChaosCase("share-slots", targets: { [$0.names[0], "--only", "slots/slots-unbalanced"] }) {
             try await $0.unbalance(byServers: true)
         },
-        ChaosCase("config drift", targets: { [$0.names[0], "--only", "config/node-timeout-drift"] }) {
+        ChaosCase("config drift", targets: { [$0.names[0], "--only", "config/critical-config-drift"] }) {
             try $0.set("cluster-node-timeout", to: "9000", on: [$0.members[1]])
         },
         ChaosCase("add-replica", members: 6, settings: ["cluster-allow-replica-migration no"]) {

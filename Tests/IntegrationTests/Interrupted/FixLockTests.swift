@@ -5,7 +5,7 @@ import Testing
 
 extension RealClusters {
     @Suite struct FixLockTests {
-        private let rule = "config/node-timeout-drift"
+        private let rule = "config/critical-config-drift"
 
         @Test("a repair on another host is reported and not disturbed; a later claim yields; nothing is written")
         func twoDoctors() async throws {

@@ -21,7 +21,7 @@ extension RealClusters {
                     "fix",
                     cluster.names[0],
                     "--only",
-                    "config/node-timeout-drift",
+                    "config/critical-config-drift",
                     "--apply"
                 )
                 #expect(silent.exit == 3 && silent.errors.contains("Add --yes"), "\(silent.text)")
@@ -36,7 +36,7 @@ extension RealClusters {
                     "fix",
                     cluster.names[0],
                     "--only",
-                    "config/node-timeout-drift",
+                    "config/critical-config-drift",
                     "--apply",
                     "--confirm",
                     cluster.names[0]
@@ -49,7 +49,7 @@ extension RealClusters {
         /// Runs `fix --apply` at a terminal of its own and types into it.
         private func type(_ text: String, in cluster: TestCluster, options: String = "") async throws -> ProcessRun {
             let call =
-                "\(try BuiltBinary.path()) fix \(cluster.names[0]) --only config/node-timeout-drift --apply \(options)"
+                "\(try BuiltBinary.path()) fix \(cluster.names[0]) --only config/critical-config-drift --apply \(options)"
             // script gives rcdoctor a terminal and records its output.
             let line = """
                 shown=$(mktemp)

@@ -17,7 +17,7 @@ extension RealClusters {
                     "fix",
                     cluster.names[0],
                     "--only",
-                    "config/node-timeout-drift",
+                    "config/critical-config-drift",
                     "--plan-out",
                     file,
                     password: password

@@ -6,7 +6,7 @@ import Testing
 extension RealClusters {
     /// `fix` keeps to the operator's rules and settings, as `scan` does.
     @Suite struct FixSettingsTests {
-        private let rule = "config/node-timeout-drift"
+        private let rule = "config/critical-config-drift"
 
         @Test("muted, ignored and known findings are not repaired; custom rules are, but can't understate risk")
         func settings() async throws {

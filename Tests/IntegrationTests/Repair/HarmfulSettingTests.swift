@@ -55,7 +55,7 @@ extension RealClusters {
                 for (server, timeout) in zip(cluster.members, ["15000", "900", "900"]) {
                     try server.execute("CONFIG", "SET", "cluster-node-timeout", timeout)
                 }
-                let fix = try await repair("node-timeout-drift", in: cluster)
+                let fix = try await repair("critical-config-drift", in: cluster)
                 #expect(try cluster.settings("cluster-node-timeout") == ["15000", "900", "900"], "\(fix.text)")
                 #expect(fix.text.contains("=cluster-node-timeout:15000"))
             }

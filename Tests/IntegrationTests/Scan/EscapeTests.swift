@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Escape sequences and bidirectional overrides in all text from a node, which ``HostileScan`` expects to be escaped.
-@Suite(.scheduled, .tags(.allRules)) struct EscapeTests {
+@Suite(.scheduled) struct EscapeTests {
     private static let evil = "\u{1B}]0;owned\u{7}\u{1B}[2J\u{202E}\u{9B}31m\u{8}"
 
     @Test(

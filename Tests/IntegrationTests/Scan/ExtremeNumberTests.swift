@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Extreme, out-of-range and invalid numbers in any reply never crash rcdoctor.
-@Suite(.scheduled, .tags(.allRules)) struct ExtremeNumberTests {
+@Suite(.scheduled) struct ExtremeNumberTests {
     @Test(
         "in place of each number in real replies",
         arguments: Variants.of(

@@ -45,7 +45,6 @@ extension RealClusters {
             Fault(name: "host-directive-misspelt", host: 4, rule: "config/refused-by-server"),
             Fault(name: "host-folder-not-writable", host: 5, rule: "host/data-folder-unwritable"),
             Fault(name: "host-not-started", host: 6, rule: "host/server-not-started"),
-            Fault(name: "host-kernel-setting", host: 1, rule: "host/somaxconn-low"),
             Fault(name: "host-disk-full", host: 2, rule: "host/disk-nearly-full"),
             Fault(name: "host-few-open-files", host: 3, rule: "clients/fd-limit-too-low"),
         ]
@@ -63,7 +62,7 @@ extension RealClusters {
             "what is wrong with one host or its network comes first",
             arguments: [
                 Fault(name: "host-process-stopped", host: 2, rule: "host/process-stopped"),
-                Fault(name: "host-route-elsewhere", host: 2, rule: "host/machine-differs"),
+                Fault(name: "host-route-elsewhere", host: 2, rule: "network/sent-elsewhere"),
                 Fault(name: "host-jumbo-frames", host: 1, rule: "network/large-packets-lost"),
                 Fault(name: "host-packet-loss", host: 3, rule: "network/packet-loss"),
                 Fault(name: "host-bus-way-out", host: 5, rule: "network/firewall-drops"),
@@ -152,11 +151,11 @@ extension RealClusters {
         @Test("scans from several hosts are merged")
         func joined() async throws {
             try await PracticeHosts.with(3) { hosts in
-                try await hosts.inject("host-kernel-setting", on: 2)
+                try await hosts.inject("host-few-open-files", on: 2)
                 let files = try await hosts.scanFromWithin([1, 2, 3])
                 let scan = try ScanReport(try await hosts.doctor(["scan", "--format", "json"] + files))
                 #expect(scan.cluster.reachable == 3 && scan.cluster.slots_served == 16384)
-                let low = scan.findings.filter { $0.rule == "host/somaxconn-low" }
+                let low = scan.findings.filter { $0.rule == "clients/fd-limit-too-low" }
                 #expect(low.map(\.nodes) == [[hosts.node(2)]], "\(scan.findings.map(\.message))")
                 let serious = scan.findings.filter { $0.severity == "critical" || $0.severity == "error" }
                 #expect(serious.map(\.message) == [])

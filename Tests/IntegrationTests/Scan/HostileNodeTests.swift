@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Nodes that send false data, flood, stall or disconnect cause an error or a finding, and never a hang.
-@Suite(.scheduled, .tags(.allRules)) struct HostileNodeTests {
+@Suite(.scheduled) struct HostileNodeTests {
     static let floods: [(name: String, behaviour: ScriptedBehaviour, expectedText: String)] = [
         ("an endless line", .flood("+", then: "x"), "a line of more than"),
         ("10 GB announced", .flood("$10737418240\r\n", then: "x"), "declared string length exceeds 16777216 bytes"),

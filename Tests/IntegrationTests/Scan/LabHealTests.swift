@@ -8,9 +8,9 @@ extension RealClusters {
         func healing() async throws {
             try await TestCluster.withLab { lab in
                 let faults = [
-                    ("node-timeout-drift", "config/node-timeout-drift"),
+                    ("node-timeout-drift", "config/critical-config-drift"),
                     ("monitor-attached", "clients/monitor-attached"),
-                    ("coverage-drift", "config/coverage-or-reads-when-down-drift"),
+                    ("coverage-drift", "config/critical-config-drift"),
                 ]
                 for (fault, rule) in faults {
                     let node = try await lab.inject(fault).first

@@ -48,7 +48,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a FLUSHALL and a KEYS of the past are no cause of anything now", .tags(.allRules))
+        @Test("a FLUSHALL and a KEYS of the past are no cause of anything now")
         func past() async throws {
             try await TestServer.with(settings: ["slowlog-log-slower-than 0"]) { server in
                 var client = try NodeClient(port: server.endpoint.port)

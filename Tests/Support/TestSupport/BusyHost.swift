@@ -1,6 +1,5 @@
 import Foundation
 import Synchronization
-package import Testing
 
 /// Timeouts and settings that keep the load of this host out of the results of `.scheduled` tests.
 package enum BusyHost {
@@ -21,14 +20,11 @@ package enum BusyHost {
         silent?.ports.withLock { $0.isEmpty } == false ? shortTimeout : timeout
     }
 
-    /// Variables that give rcdoctor the current timeout, and make it ignore the rules on time, load and the kernel.
+    /// Variables that give rcdoctor the current timeout, and make it ignore the rules on the kernel.
     static var environment: [String: String] {
         guard silent != nil else { return [:] }
         var variables = ["RCDOCTOR_TEST_TIMEOUT": "\(currentTimeout.components.seconds)"]
-        if Test.current?.tags.contains(.allRules) != true {
-            variables["XDG_CONFIG_HOME"] = try? ProjectDirectory.url().appending(path: "Tests/Support/busy-machine")
-                .path
-        }
+        variables["XDG_CONFIG_HOME"] = try? ProjectDirectory.url().appending(path: "Tests/Support/test-host").path
         return variables
     }
 
@@ -44,9 +40,4 @@ package enum BusyHost {
     static func withScope(_ test: () async throws -> Void) async rethrows {
         try await $silent.withValue(SilentPorts(), operation: test)
     }
-}
-
-extension Tag {
-    /// A test that also needs the rules on time, load and the kernel, which ``BusyHost`` otherwise ignores.
-    @Tag package static var allRules: Self
 }

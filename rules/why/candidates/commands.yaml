@@ -98,7 +98,6 @@ library-too-old:
   title:
     en: The client library is too old to parse this server's replies
     zh: 客户端库太旧，无法解析该服务器的应答
-  suggested_by: [clients/library-fault]
   check:
     - text: Try a newer version of the library. The reply of CLUSTER NODES gained a bus port in 4.0, and the reply of
         CLUSTER SLOTS gained a fourth element in 7.0.
@@ -112,7 +111,6 @@ library-bug:
   title:
     en: The client library has a bug
     zh: 客户端库存在缺陷
-  suggested_by: [clients/library-fault]
   check:
     - text: If the error occurs only under load or when the topology changes, search the library's changelog for the
         error, and try the latest version.

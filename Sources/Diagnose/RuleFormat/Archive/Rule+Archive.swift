@@ -6,7 +6,7 @@ extension Rule: Archivable {
         archive.transfer(&self, fields: \.id, \.sql, \.optionalTables, \.parameters, \.tableUsage, \.title, \.severity)
         archive.transfer(&self, fields: \.harm, \.clientEffect, \.topology, \.key, \.subjects, \.confirmMilliseconds)
         archive.transfer(&self, fields: \.message, \.impact, \.breaks, \.symptomOf, \.isSuspect, \.explains, \.topics)
-        archive.transfer(&self, fields: \.cause, \.isSymptom, \.isProvedByFiles)
+        archive.transfer(&self, fields: \.cause, \.isSymptom, \.isProvedByFiles, \.predictsStartup)
         archive.transfer(&self, fields: \.evidence, \.fixes, \.applies, \.tables, \.cases, \.explain, \.isFallback)
         archive.transfer(&self, fields: \.blocks, \.warnsOfDataLoss)
         archive.transfer(&self, fields: \.replaces, \.falsePositives, \.references, \.words, \.fixKind)

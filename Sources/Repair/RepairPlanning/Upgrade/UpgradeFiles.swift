@@ -22,10 +22,13 @@ struct UpgradeFiles {
         let options = server.role == .sentinel ? "--sentinel --end-of-file" : "--end-of-file"
         var command = "\(executable) FILE \(options)"
         if let sedScript { command = "sed \(sedScript) FILE | \(executable) - \(options)" }
-        let text =
+        var text =
             server.role == .sentinel
             ? language.localized("Test each Sentinel's config file. An error about 'end-of-file' means success:")
             : language.localized("Test each server's config and ACL file. An error about 'end-of-file' means success:")
+        if target.version.flavour == .redis, target.version.number >= 80_000 {
+            text = language.localized("Redis 8 reports an unknown directive only when it really starts. ") + text
+        }
         return UpgradeInstruction(text, commands: [command])
     }
 

@@ -69,20 +69,12 @@ enum LoadFaults {
 
     static let operations: [LabFault] = [
         LabFault(
-            "slots-edited-by-hand",
-            rule: "operations/manual-slot-edit-in-history",
-            summary: "a slot was manually removed from a master, as its command statistics show (7.0+)",
-            at: nil,
-            settles: 1,
-            steps: [.send(.master, "CLUSTER", "DELSLOTS", "{slot}")]
-        ),
-        LabFault(
             "takeover-used",
             rule: "operations/takeover-used",
             summary: "a replica replaced its master without an election (CLUSTER FAILOVER TAKEOVER)",
             at: .replica,
             settles: 4,
             steps: [.send(.replica, "CLUSTER", "FAILOVER", "TAKEOVER")]
-        ),
+        )
     ]
 }

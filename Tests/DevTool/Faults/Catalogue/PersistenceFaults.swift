@@ -2,6 +2,16 @@ import Foundation
 import Lab
 
 enum PersistenceFaults {
+    /// Newer servers send a large string without copying it, so only the reply for a list fills an output buffer.
+    private static let fillList = FaultStep.sendRepeatedly(
+        .master,
+        count: 2_000,
+        "RPUSH",
+        "{tag}:list",
+        String(repeating: "x", count: 1_000)
+    )
+    private static let readList = ["LRANGE", "{tag}:list", "0", "-1"]
+
     static let all: [LabFault] = [
         LabFault(
             "rdb-save-failing",
@@ -189,8 +199,8 @@ enum PersistenceFaults {
             at: .master,
             settles: 2,
             steps: [
-                .send(.master, "SETRANGE", "{key}", "2000000", "x"),
-                .load(.master, every: nil, rounds: 12, connections: 4, reads: false, ["GET", "{key}"]),
+                fillList,
+                .load(.master, every: nil, rounds: 12, connections: 4, reads: false, readList),
             ]
         ),
         LabFault(
@@ -200,8 +210,8 @@ enum PersistenceFaults {
             at: .master,
             settles: 2,
             steps: [
-                .set(.all, name: "maxmemory", to: "100mb"), .send(.master, "SETRANGE", "{key}", "2000000", "x"),
-                .load(.master, every: nil, rounds: 8, connections: 4, reads: false, ["GET", "{key}"]),
+                .set(.all, name: "maxmemory", to: "100mb"), fillList,
+                .load(.master, every: nil, rounds: 8, connections: 4, reads: false, readList),
             ]
         ),
         LabFault(

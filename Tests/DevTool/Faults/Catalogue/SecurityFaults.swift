@@ -85,7 +85,7 @@ enum SecurityFaults {
     static let settings: [LabFault] = [
         LabFault(
             "node-timeout-drift",
-            rule: "config/node-timeout-drift",
+            rule: "config/critical-config-drift",
             summary: "one master's cluster-node-timeout is three times that of the other nodes",
             at: .other,
             steps: [.set(.other, name: "cluster-node-timeout", to: "15000")]
@@ -117,7 +117,7 @@ enum SecurityFaults {
         ),
         LabFault(
             "coverage-drift",
-            rule: "config/coverage-or-reads-when-down-drift",
+            rule: "config/critical-config-drift",
             summary: "one node keeps serving when slots are missing, the others do not",
             at: .other,
             steps: [.set(.other, name: "cluster-require-full-coverage", to: "no")]

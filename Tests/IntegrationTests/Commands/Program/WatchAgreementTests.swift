@@ -4,7 +4,7 @@ import Testing
 
 extension RealClusters {
     /// A watch that runs while a fault begins names the causes that a scan names.
-    @Suite(.tags(.allRules)) struct WatchAgreementTests {
+    @Suite struct WatchAgreementTests {
         /// `make watched` goes through all faults of the lab.
         private static let faults = SlowRun.selectedCases
 

@@ -16,7 +16,7 @@ import Testing
 import Watch
 
 /// A watch measures who causes the load, and remembers it.
-@Suite(.scheduled, .tags(.allRules)) struct WatchLoadTests {
+@Suite(.scheduled) struct WatchLoadTests {
     private static let slowLog = ["slowlog-log-slower-than 10000"]
 
     /// Runs the body beside a server with that many keys and an innocent client on 127.0.0.2.

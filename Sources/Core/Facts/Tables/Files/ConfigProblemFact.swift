@@ -14,7 +14,7 @@ package struct ConfigProblemFact: Fact {
     package var line: Int
     /// unknown-directive, unlisted-directive (a newer server may know it), bad-value, unbalanced-quotes, not-utf8,
     /// unreadable, include-cycle, include-depth, conflict (lines exclude each other), missing-path, undefined-variable,
-    /// unexpanded-variable, bad-acl-line or young-acl-rule.
+    /// unexpanded-variable, bad-acl-line, duplicate-acl-user, acl-comment or young-acl-rule.
     package var kind: PublicText
     /// The offending text, as far as it can be shown: never a value.
     package var text: MessageText

@@ -6,7 +6,7 @@ package struct HostSettingFact: Fact {
 
     /// Address of the node.
     package var node: NodeName
-    /// nat, route, netmask, sysctl, resolver, unit-limit, start-error, cpu-hog, io-limit, memory-high or disk-wait.
+    /// nat, resolver, start-error, io-limit or memory-high.
     package var kind: PublicText
     /// The setting, as the host shows it.
     package var text: MessageText
