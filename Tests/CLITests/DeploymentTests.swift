@@ -43,6 +43,7 @@ import Testing
     ].map { Data($0.utf8) }
 
     private static let cases: [Case] = [
+        Case(name: "master-stopped-before-its-failover", servers: 4, skipped: []),
         Case(name: "container-paths", servers: 3, skipped: []),
         Case(name: "password-read-from-file-argument", servers: 0, skipped: ["store.yaml"], hasPassword: true),
         Case(name: "nodes-conf-edited-at-start", servers: 6, skipped: [], hasPassword: true),
@@ -379,7 +380,7 @@ import Testing
         let report = try await scan([try fixture(name)])
         let finding = try #require(report.findings.first { $0.rule.hasPrefix("replication/") })
         #expect(report.serious.isEmpty && finding.severity == "warning")
-        #expect(finding.message.hasPrefix("Assumption: the roles and addresses at runtime"))
+        #expect(finding.message.hasPrefix("Assumption: the servers are started from"))
         #expect(!finding.evidence.isEmpty && finding.evidence.allSatisfy { $0.source.contains(name) })
     }
 

@@ -63,6 +63,40 @@ import Testing
         }
     }
 
+    @Test(
+        "a neighboring file is compared with the nodes of a cluster only if it is a near copy",
+        arguments: [
+            ("7004/redis.conf", "port 7004\nappendonly yes\n", "config/cluster-mode-off"),
+            ("cache/redis.conf", "port 7004\nappendonly yes\n", nil),
+            ("spare/redis.conf", "port 7001\ncluster-enabled yes\nappendonly yes\n", "config/port-used-twice"),
+            ("load-test/redis.conf", "port 7001\ncluster-enabled yes\nmaxmemory 1gb\nhz 50\nsave ''\n", nil),
+        ]
+    )
+    func nearCopy(path: String, text: String, rule: String?) async throws {
+        var files = [path: text]
+        for port in 7001...7003 { files["\(port)/redis.conf"] = "port \(port)\ncluster-enabled yes\nappendonly yes\n" }
+        let rules = try await scan(files).findings.filter { $0.severity != "notice" }.map(\.rule)
+        #expect(rules == [rule].compactMap(\.self))
+    }
+
+    @Test("stopped nodes get no finding about their running state")
+    func stoppedNodes() async throws {
+        let report = try await ProjectFiles.fixture("master-stopped-before-its-failover").scan()
+        #expect(report.findings.filter { $0.severity != "notice" }.map(\.rule) == [])
+    }
+
+    @Test("a password that a start script sets at runtime is not reported as missing")
+    func passwordSetAtRuntime() async throws {
+        var files = [
+            "a/redis.conf": "port 7001\ndir /srv/a\nrequirepass fixture-secret\nmasterauth fixture-secret\n",
+            "b/redis.conf": "port 7002\ndir /srv/b\nreplicaof 127.0.0.1 7001\n",
+            "start.sh": "redis-server a/redis.conf &\nredis-server b/redis.conf &\n",
+        ]
+        #expect(try await scan(files).serious == ["replication/masterauth-missing"])
+        files["start.sh"]? += "redis-cli -p 7002 CONFIG SET masterauth \"$PASSWORD\"\n"
+        #expect(try await scan(files).serious == [])
+    }
+
     @Test("a different word is not corrected to a similar directive", arguments: ["minmemory 1mb", "host a", "db 0"])
     func similarWord(_ line: String) async throws {
         let plan = try await ProjectFiles(texts: ["redis.conf": "port 7001\n\(line)\n"]).run(["fix"])
@@ -147,6 +181,7 @@ import Testing
             ["b.conf": "port 1194\nproto udp\ndev tun\nuser nobody\n"],
             ["b.backup.conf": "port 7002\nreplicaof 127.0.0.1 7001\n"],
             ["b.yaml": "kind: ConfigMap\nmetadata: {name: store}\ndata:\n  redis.conf: appendonly yes\n"],
+            ["b.conf": "port 7002\nbind 10.0.x.x\n"],
             ["b.conf.j2": "port {{ port }}\n"],
             ["b.conf": "port 7002\ninclude /srv/elsewhere.conf\n"],
             ["b.conf": "port later\n", "setup.sh": "sed -i s/later/7002/ b.conf\nredis-server b.conf\n"],

@@ -8,8 +8,11 @@ sql: |
   SELECT r.node AS node, CAST(r.per_second AS INTEGER) AS per_second,
     IIF(r.trend = 'unmeasured', 'average', '') AS period
   FROM counter AS r
+  LEFT JOIN counter AS c ON c.node = r.node AND c.name = 'total_commands_processed'
   -- rcdoctor itself opens a few connections, so fewer than 20 new connections do not indicate churn.
-  WHERE r.name = 'total_connections_received' AND r.increase >= 20 AND r.per_second > 30
+  WHERE r.name = 'total_connections_received' AND r.increase >= 20
+    -- A moderate rate is reported only if each connection runs fewer than five commands.
+    AND r.per_second > IIF(r.increase * 5 > c.increase, 30, 100)
     -- A replica with a broken link reconnects constantly, which looks like connection churn on its master.
     AND r.node NOT IN (SELECT l.master FROM replica_link AS l WHERE l.status = 'down')
 message: "{node:node} accepts {per_second:plural(new connection)} per second{period}"

@@ -27,9 +27,10 @@ fix:
   - advice:
       - text: Set daemonize to the value that a unit with Type={type} expects. If {source} passes --daemonize, change
           that option too, and reload systemd.
+        if: not in container
         config: daemonize {right}
       - text: Type=notify also requires a server that was built with systemd support. Otherwise, use Type=simple.
-        if: type = notify
+        if: [type = notify, not in container]
         config: supervised systemd
 cases:
   container:

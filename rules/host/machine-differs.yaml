@@ -100,5 +100,5 @@ cases:
     breaks: [startup]
     fix:
       - advice:
-          - text: Repair the server's installation or its systemd unit, then start the server.
+          - text: Repair the server's installation or its start command, then start the server.
             server: start

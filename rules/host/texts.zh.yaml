@@ -394,7 +394,7 @@ machine-differs:
       message: "{node:node} 没有在运行，它的主机报告了启动错误：{text}"
       impact: 客户端无法使用该服务器。
       fix:
-        - 修复服务器的安装或它的 systemd 单元，然后启动服务器。
+        - 修复服务器的安装或它的启动命令，然后启动服务器。
 main-thread-waits:
   title: 主线程大部分时间都在等待
   message: "{node:node} 的主线程大部分时间都在等待，很可能是在等待{what}"

@@ -84,5 +84,5 @@ cases:
       - { node: node, config: maxmemory }
     fix:
       - advice:
-          - text: Raise the memory limit at {place} to {wanted_bytes:bytes}, or to twice maxmemory if the server saves under
-              heavy writes.
+          - text: Raise the memory limit at {place} to {wanted_bytes:bytes}, or to twice maxmemory if the server
+              saves under heavy writes.

@@ -21,6 +21,7 @@ explain: |
   To check manually: config_file in INFO server, and ls on that path.
 breaks: [saved_settings]
 evidence: [{ node: node, info: config_file }]
+falsepositives: ["The file was moved, and the start command already has the new path."]
 references: ["https://redis.io/docs/latest/commands/config-rewrite/"]
 fix:
   - advice:

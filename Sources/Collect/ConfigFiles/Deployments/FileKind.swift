@@ -124,7 +124,9 @@ package enum Placeholder {
         // The third word of a Sentinel's option is the name of a master.
         return tokens.indices.filter { index in
             let isName = index == 0 || name == "sentinel" && index == 2 && tokens.count > 3
-            return isPlaceholder(tokens[index], countingCapitals: isStrict && !isName)
+            let isStrictValue = isStrict && !isName
+            return isPlaceholder(tokens[index], countingCapitals: isStrictValue)
+                || isStrictValue && isMask(tokens[index][...])
         }
     }
 
@@ -138,6 +140,15 @@ package enum Placeholder {
             return first == "$" || ["<>", "%%", "@@", "__", "{}"].contains("\(first)\(last)")
                 || isCapital && (part.contains("_") || ["PORT", "HOST", "IP"].contains(where: part.hasSuffix))
         }
+    }
+
+    /// Whether a word hides the real value, as `***` and `10.0.x.x` do.
+    static func isMask(_ word: Substring) -> Bool {
+        let value = word.lowercased().filter { !"\"'[]()".contains($0) }
+        let parts = value.split(separator: ".")
+        let isAddress = parts.count == 4 && parts.contains { $0.allSatisfy("x*".contains) }
+        return isAddress || ["hidden", "removed", "masked", "omitted"].contains(value)
+            || ["...", "…", "***", "xxx", "redacted", "<masked>"].contains { value.contains($0) }
     }
 
     /// Whether a line holds a password or a name for a command, which may look like anything.

@@ -20,19 +20,14 @@ extension PastedFile {
         let joined = line.contains("<") ? String(line).replacing(/<[\w .-]{1,40}>/, with: "<masked>") : String(line)
         let words = joined.split(whereSeparator: \.isWhitespace)
         let marked = words.enumerated().map { index, word -> Substring in
-            guard words[0] == "user" else { return index > 0 && isMask(word) ? Substring(String.unknown) : word }
-            let isPassword = word.first.map("#>".contains) == true && isMask(word.dropFirst())
+            guard words[0] == "user" else {
+                return index > 0 && Placeholder.isMask(word) ? Substring(String.unknown) : word
+            }
+            let isPassword = word.first.map("#>".contains) == true && Placeholder.isMask(word.dropFirst())
             let isRule = word.first.map("~&%+-(".contains) == true
-            return index > 1 && !isRule && (isPassword || isMask(word)) ? Substring(">" + String.unknown) : word
+            return index > 1 && !isRule && (isPassword || Placeholder.isMask(word))
+                ? Substring(">" + String.unknown) : word
         }
         return marked == words ? String(line) : marked.joined(separator: " ")
-    }
-
-    private static func isMask(_ word: Substring) -> Bool {
-        let value = word.lowercased().filter { !"\"'[]()".contains($0) }
-        let parts = value.split(separator: ".")
-        let isAddress = parts.count == 4 && parts.contains { $0.allSatisfy("x*".contains) }
-        return isAddress || ["hidden", "removed", "masked", "omitted"].contains(value)
-            || ["...", "…", "***", "xxx", "redacted", "<masked>"].contains { value.contains($0) }
     }
 }

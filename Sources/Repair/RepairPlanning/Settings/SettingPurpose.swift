@@ -56,7 +56,7 @@ enum SettingPurpose: CaseIterable {
                 "cluster-announce-tls-port", "cluster-announce-bus-port",
             ]
         case .election: ["cluster-replica-no-failover", "cluster-replica-validity-factor", "replica-priority"]
-        case .eviction: ["maxmemory-policy", "maxmemory-samples"]
+        case .eviction: ["maxmemory-policy", "maxmemory-samples", "import-mode"]
         case .persistence:
             [
                 "appendonly", "appendfsync", "save", "stop-writes-on-bgsave-error", "no-appendfsync-on-rewrite",
