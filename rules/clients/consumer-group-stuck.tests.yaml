@@ -72,3 +72,16 @@ tests:
       node: [{ node: "h:1", role: master }]
       command_stat: [{ node: "h:1", command: xreadgroup, calls: 200 }, { node: "h:1", command: xadd, calls: 1 }]
     expect: []
+  - name: a slow consumer of a stream with an approximate cap, and a first burst in an uncapped stream
+    given:
+      consumer_group:
+        - { node: "h:1", slot: 1, length: 1073, lag: 1069, trimmed: 1, consumers: 1, idle_seconds: 0 }
+        - { node: "h:1", slot: 2, length: 200, lag: 200, trimmed: 0, consumers: 1, idle_seconds: 0 }
+      command_stat: [{ node: "h:1", command: xack, calls: 50 }]
+    expect: [{ slot: 1, kind: full }]
+  - name: groups without consumers, whose lag the server does not know
+    given:
+      consumer_group:
+        - { node: "h:1", slot: 1, length: 50010, has_unread: 1, consumers: 0 }
+        - { node: "h:1", slot: 2, length: 50010, has_unread: 0, consumers: 0 }
+    expect: [{ slot: 1, kind: unread }]

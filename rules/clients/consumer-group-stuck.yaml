@@ -12,9 +12,12 @@ sql: |
     SELECT g.*, CASE
       WHEN g.deliveries >= 20 THEN 'poison'
       WHEN g.missed > 0 THEN 'trimmed'
-      WHEN g.lag >= 1000 AND (g.consumers = 0 OR g.idle_seconds >= :seconds) THEN 'unread'
-      -- If an active group lags by the whole length of the stream, entries are probably trimmed before they are read.
-      WHEN g.lag = g.length AND g.length >= 50 AND (g.idle_seconds < 5 OR g.before_start = 1)
+      -- The lag is unknown before 7.0, and for a group that has not read since it was created at a later position.
+      WHEN COALESCE(g.lag, g.has_unread * g.length) >= 1000 AND (g.consumers = 0 OR g.idle_seconds >= :seconds)
+        THEN 'unread'
+      -- If an active group reads the oldest entries of a capped stream, others are probably trimmed unread.
+      WHEN g.lag * 10 >= g.length * 9 AND g.length >= 50 AND g.trimmed IS NOT 0
+        AND (g.idle_seconds < 5 OR g.before_start = 1)
         AND EXISTS (SELECT 1 FROM command_stat AS c WHERE c.node = g.node AND c.command = 'xack')
         AND NOT EXISTS (SELECT 1 FROM command_stat AS c
           WHERE c.node = g.node AND c.command IN ('xdel', 'xdelex', 'xackdel', 'xtrim')) THEN 'full'
@@ -35,9 +38,9 @@ impact: "Entries remain unprocessed or memory usage grows, but clients get no er
 words:
   why:
     poison: has delivered or claimed an entry at least 20 times without an acknowledgment
-    unread: has a backlog but no active consumer
+    unread: has unread entries but no active consumer
     trimmed: "has lost {missed:plural(entry|entries)} because the stream is trimmed faster than it is read"
-    full: is so far behind that each new entry pushes an unread entry out of the capped stream
+    full: is so far behind that new entries can push unread entries out of the capped stream
     ahead: skips new entries because its last-delivered ID is in the future
     abandoned: has old pending entries that no consumer acknowledges or claims
     leak: accumulates consumers that are never deleted

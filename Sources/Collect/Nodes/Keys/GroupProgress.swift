@@ -16,6 +16,10 @@ struct GroupProgress {
     private(set) var missed: Int?
     /// Whether the stream has been trimmed past the last entry that the group read.
     private(set) var isBeforeStart: Bool?
+    /// Whether the stream has entries after the last one that the group read; known even if their number is not.
+    private(set) var hasUnread: Bool?
+    /// Whether entries have ever been removed from the stream.
+    private(set) var isTrimmed: Bool?
 
     /// - Parameters:
     ///   - group: an element of XINFO GROUPS.
@@ -37,6 +41,8 @@ struct GroupProgress {
             missed = isCounterValid && excess != 0 ? excess : nil
             return
         }
+        hasUnread = position < last
+        isTrimmed = stream?["entries-added"]?.integer.map { $0 > length }
         let deleted = Self.id(stream?["max-deleted-entry-id"]) ?? (0, 0)
         let first = Self.id(stream?["first-entry"]?.array?.first)
         let oldest = first ?? last
@@ -58,7 +64,7 @@ struct GroupProgress {
 
     /// Whether XINFO STREAM is needed, because the reported lag could hide lost entries or be far too high.
     static func needsStream(group: RESPValue, length: Int) -> Bool {
-        group["lag"]?.integer.map { Int($0) >= min(length, 1000) } ?? true
+        group["lag"]?.integer.map { Int($0) >= min(length - length / 10, 1000) } ?? true
     }
 
     /// Parses a stream ID into milliseconds and sequence number.

@@ -78,6 +78,8 @@ struct StreamSearch {
                     lag: progress.lag,
                     missed: progress.missed,
                     beforeStart: progress.isBeforeStart,
+                    hasUnread: progress.hasUnread,
+                    trimmed: progress.isTrimmed,
                     pending: Int(group["pending"]?.integer ?? 0),
                     consumers: Int(consumers),
                     idleSeconds: members?.compactMap { $0["idle"]?.integer }.min().map { Int($0 / 1000) },

@@ -18,6 +18,10 @@ package struct ConsumerGroupFact: Fact {
     package var missed: Int?
     /// 1 if the last entry that it has read and all earlier entries were removed from the stream.
     package var beforeStart: Bool?
+    /// 1 if it has not read the newest entry; known if the lag is unknown or large.
+    package var hasUnread: Bool?
+    /// 1 if entries have been removed from the stream (7.0+); known if the lag is unknown or large.
+    package var trimmed: Bool?
     /// Entries that were delivered and not acknowledged.
     package var pending: Int
     /// Consumers that the group has registered.
