@@ -54,3 +54,13 @@ tests:
         - { node: b, kind: normal, output_bytes: 14000007, memory_bytes: 17664 }
         - { node: c, kind: normal, output_bytes: 16000104, memory_bytes: 16017128 }
     expect: []
+  - name: Valkey 9 reports 100 kB for a subscriber that holds 18 MB of messages
+    given:
+      node: [{ node: "h:1", flavour: valkey, version_num: 90003 }, { node: "h:2", flavour: redis, version_num: 70211 }]
+      memory:
+        - { node: "h:1", used_bytes: 67000000, limit_bytes: 67108864 }
+        - { node: "h:2", used_bytes: 67000000, limit_bytes: 67108864 }
+      client:
+        - { node: "h:1", client_id: 5, host: 10.0.0.9, kind: pubsub, output_bytes: 102520 }
+        - { node: "h:2", client_id: 5, host: 10.0.0.9, kind: pubsub, output_bytes: 102520 }
+    expect: [{ case: uncounted, node: "h:1", client_id: 5, clients: 1 }]

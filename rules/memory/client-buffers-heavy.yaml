@@ -41,7 +41,7 @@ words:
 explain: |
   Replies that a client has not read are buffered in the server's memory. Normal clients have no limit by default
   (client-output-buffer-limit normal 0 0 0), so one KEYS or LRANGE of a huge list over a slow link, a MONITOR, or a
-  subscriber that hangs can exhaust a node's memory.
+  subscriber that hangs can exhaust a node's memory. Valkey 9.0.3 and 9.1.0 leave large messages out of omem.
   To check manually: read omem, tot-mem and qbuf in CLIENT LIST, and mem_clients_normal in INFO memory.
 breaks: [memory]
 explains: [clients/monitor-attached, topology/node-slow, memory/overhead-eats-budget]
@@ -75,3 +75,26 @@ fix:
           the application needs. Check the current limits first.
         if: not how = multi input master
         run: CONFIG GET client-output-buffer-limit
+cases:
+  uncounted:
+    title: Subscribers that do not read may hold much of a node's memory
+    key: [node, client_id]
+    sql: |
+      SELECT c.node AS node, MIN(c.client_id) AS client_id, c.host AS client_host, COUNT(*) AS clients
+      FROM client AS c
+      JOIN node AS n ON n.node = c.node AND n.flavour = 'valkey' AND n.version_num >= 90000
+      JOIN memory AS m ON m.node = c.node AND m.limit_bytes > 0 AND m.used_bytes * 10 > m.limit_bytes * 9
+      -- Here omem counts only the references to messages, so it stays small however large the messages are.
+      WHERE c.kind = 'pubsub' AND c.output_bytes BETWEEN 32768 AND 8388608
+      GROUP BY c.node
+    message: >-
+      {node:node} is close to maxmemory, and holds unread messages for {clients:plural(subscriber)}. Valkey 9 does not
+      report the size of large unread messages
+    evidence: [{ source: "{node:node} CLIENT LIST", text: "id={client_id}, a client from {client_host}, has output" }]
+    fix:
+      - advice:
+          - text: Find the subscribers whose omem does not return to 0, and check why they do not read.
+            run: CLIENT LIST TYPE pubsub
+          - text: Disconnecting a subscriber frees its messages, which the subscriber then loses.
+            optional: true
+            run: CLIENT KILL ID {client_id}

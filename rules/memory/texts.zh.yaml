@@ -22,6 +22,13 @@ client-buffers-heavy:
     - 找出缓冲区最大的客户端（omem、qbuf 和 tot-mem）。从 7.0 起，可以用 maxmemory-clients 限制它们的总量。
     - 让应用程序使用更小的事务和管道，并以 EXEC 或 DISCARD 结束每个 MULTI。
     - 要自动断开读取缓慢的客户端，请设置输出缓冲区限制，其值应大于应用程序所需的最大应答。先查看当前的限制。
+  cases:
+    uncounted:
+      title: 不读取消息的订阅者可能占用了节点的大量内存
+      message: "{node:node} 已接近 maxmemory，并为 {clients:number} 个订阅者保留着未读消息。Valkey 9 不报告较大未读消息的大小"
+      fix:
+        - 找出 omem 一直不归零的订阅者，并检查它们为什么不读取。
+        - 断开订阅者会释放它的消息，该订阅者也会因此丢失这些消息。
 cow-oom-risk:
   title: 下一次保存所需的内存可能不够
   message: "{node:node} 上一次保存时复制了 {copied_bytes:bytes}，而 {machine} 上只有 {free_bytes:bytes} 空闲"

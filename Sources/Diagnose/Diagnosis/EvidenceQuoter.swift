@@ -87,7 +87,8 @@ final class EvidenceQuoter {
         let rows = try Row.fetchCursor(db, sql: sql, arguments: [field])
         while let row = try rows.next() {
             let node: String = row[0]
-            let source = "\(labels[node]) INFO \(row[1] as String)"
+            // The facts of a rule's test may omit the section.
+            let source = [labels[node], "INFO", row[1] as String?].compactMap(\.self).joined(separator: " ")
             let line = Evidence(source: source, text: "\(field):\(row[2] as String)")
             lines[node, default: []].append(line)
         }
