@@ -275,7 +275,7 @@ import Testing
             servers: 4,
             skipped: [],
             hasPassword: true,
-            errors: ["config/refused-by-server", "topology/nodes-conf-shared", "persistence/persistence-files-shared"],
+            errors: ["config/refused-by-server", "topology/nodes-conf-shared"],
             texts: [
                 "Redis 6.2 does not support the directive \"cluster-port\" on line 4 of", "base.yaml",
                 "\"first\" has a memory limit", "compose.yaml:12)",

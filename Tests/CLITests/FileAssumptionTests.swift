@@ -97,6 +97,13 @@ import Testing
         #expect(try await scan(files).serious == [])
     }
 
+    @Test("a data directory in ~ is an error, and PostgreSQL's config file is not listed")
+    func homeDirectory() async throws {
+        let report = try await scan(["redis.conf": "port 7001\ndir ~/data\n", "postgresql.conf": "port = 5432\n"])
+        #expect(report.serious == ["config/refused-by-server"])
+        #expect(report.inputs?.map { $0.path.hasSuffix("redis.conf") } == [true])
+    }
+
     @Test("a different word is not corrected to a similar directive", arguments: ["minmemory 1mb", "host a", "db 0"])
     func similarWord(_ line: String) async throws {
         let plan = try await ProjectFiles(texts: ["redis.conf": "port 7001\n\(line)\n"]).run(["fix"])

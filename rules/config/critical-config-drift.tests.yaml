@@ -73,3 +73,15 @@ tests:
         - { node: "h:2", name: notify-keyspace-events, value: "", origin: live }
         - { node: "h:3", name: notify-keyspace-events, value: "", origin: live }
     expect: [{ node: "h:2", usual: Ex }, { node: "h:3", usual: Ex }]
+  - name: the eviction policy was changed only on the masters, and matters only with a memory limit
+    given:
+      config_drift:
+        - { node: "h:4", name: maxmemory-policy, value: noeviction, usual: allkeys-lru, nodes_usual: 3, nodes: 6,
+            kind: capacity }
+        - { node: "h:5", name: maxmemory-policy, value: noeviction, usual: allkeys-lru, nodes_usual: 3, nodes: 6,
+            kind: capacity }
+      member: [{ node: "h:4", role: replica }, { node: "h:5", role: replica }]
+      config:
+        - { node: "h:4", name: maxmemory, value: "104857600", origin: live }
+        - { node: "h:5", name: maxmemory, value: "0", origin: live }
+    expect: [{ node: "h:4" }]

@@ -32,7 +32,9 @@ sql: |
     AND NOT (d.name = 'maxmemory' AND p.node IS NOT NULL)
     -- Assume that the most common value of a setting is correct only if at least two thirds of the nodes use it.
     -- Some settings should be equal throughout the cluster, so they need no majority.
-    AND (d.nodes_usual * 3 >= d.nodes * 2 OR d.name IN ('cluster-node-timeout', 'cluster-require-full-coverage'))
+    AND (d.nodes_usual * 3 >= d.nodes * 2 OR d.name IN ('cluster-node-timeout', 'cluster-require-full-coverage')
+      OR d.name = 'maxmemory-policy' AND m.node IS NOT NULL AND EXISTS (SELECT 1 FROM config AS l
+        WHERE l.node = d.node AND l.name = 'maxmemory' AND l.origin = 'live' AND l.value <> '0'))
     AND d.name <> 'notify-keyspace-events'
   UNION ALL
   -- Applications often enable keyspace notifications only on the current masters.

@@ -23,5 +23,6 @@ falsepositives:
 references: ["redis/redis#6391"]
 fix:
   - advice:
-      - text: Use an absolute path. Check that the directory holds the node's nodes.conf and data files.
-        config: dir {node.dir}
+      - text: Set DATA_DIRECTORY to the absolute path of the directory that holds the node's nodes.conf and data files.
+          For a running node, CONFIG GET dir shows that path.
+        config: dir {DATA_DIRECTORY}

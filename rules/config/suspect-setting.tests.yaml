@@ -75,3 +75,10 @@ tests:
         - { node: "h:2", name: used_cpu_user, per_second: 0.01 }
         - { node: "i:1", name: used_cpu_user, per_second: 1.5 }
     expect: [{ node: "h:1", effect: too_many_threads, wanted: 1 }]
+  - name: an aclfile overrides requirepass, and the scan has sent a password
+    given:
+      node: [{ node: "h:1" }]
+      acl_user: [{ node: "h:1", origin: live, user: default, is_on: 1, nopass: 1 }]
+      config: [{ node: "h:1", name: aclfile, value: /u.acl, origin: live }]
+      secret: [{ node: "h:1", name: requirepass, is_set: 1 }]
+    expect: [{ case: login, node: "h:1" }]

@@ -4,7 +4,7 @@ proved_by_files: true
 key: [node, name]
 subjects: [node]
 confirm: 2s
-optional: [attached_replica, counter, disk, host_process, persistence, rate, secret, server_log]
+optional: [acl_user, attached_replica, counter, disk, host_process, persistence, rate, secret, server_log]
 sql: |
   -- Each row of "effect" is evidence that the setting takes effect on the node. The value alone is no finding.
   WITH effect(node, name, effect, wanted, "case") AS MATERIALIZED (
@@ -21,7 +21,8 @@ sql: |
     WHERE d.largest_bytes * 2 > d.total_bytes
     UNION SELECT n.node, 'aclfile', 'open_default_user', NULL, 'login'
     FROM node AS n JOIN secret AS s ON s.node = n.node AND s.name = 'requirepass' AND s.is_set = 1
-    WHERE n.auth_required = 0
+    WHERE n.auth_required = 0 OR n.node IN (
+      SELECT u.node FROM acl_user AS u WHERE u.origin = 'live' AND u.user = 'default' AND u.is_on AND u.nopass)
     UNION SELECT p.node, 'io-threads', 'too_many_threads', MAX(1, p.processors - 1), NULL
     FROM host_process AS p JOIN rate AS r ON r.node = p.node AND r.name = 'used_cpu_user' AND r.per_second > 0.3
     JOIN config AS c ON c.name = 'io-threads' AND c.node = p.node AND c.origin = 'live'
@@ -81,7 +82,6 @@ cases:
     breaks: []
     explains: [persistence/disk-full, host/disk-nearly-full]
   login:
-    suspect: true
     topics: []
     breaks: []
     explains: [replication/masterauth-wrong, auth/password-not-on-every-node]

@@ -205,7 +205,7 @@ relative-dir:
   explain: "相对路径的 dir 以启动服务器的 shell 或服务的当前目录为准。主机重启之后，当前目录常常与安装那天不同。于是 \
     nodes.conf “不见了”，节点生成新的 ID，旧的 ID 则作为幽灵节点留在集群中。使用绝对路径就不会有这种意外。"
   fix:
-    - 使用绝对路径。请确认它就是存放该节点 nodes.conf 和数据文件的目录。
+    - 把 DATA_DIRECTORY 设为保存该节点 nodes.conf 和数据文件的目录的绝对路径。对于运行中的节点，CONFIG GET dir 会显示该路径。
 running-differs-from-file:
   title: 节点运行时的设置与配置文件不同
   message: "{node:node} 运行时有 {settings:number} 项设置不在 {file} 中：{names}"

@@ -136,6 +136,10 @@ struct StartObstacles {
         if config.files.isFile(data) {
             return note("dir", text: "\(data) is a file, not a directory")
         }
+        let isInConfigFile = config.last("dir")?.file != config.start?.place.file
+        if config.text("dir")?.hasPrefix("~") == true, isInConfigFile, !config.files.isDirectory(data) {
+            return note("dir", text: "the server does not expand ~ in the path of its directory")
+        }
         guard exists(data) else {
             if config.text("dir")?.hasPrefix("/") == true, exists(FilePath.directory(of: data)) {
                 note("dir", text: "the directory \(data) does not exist", kind: "missing-path")

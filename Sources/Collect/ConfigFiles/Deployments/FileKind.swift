@@ -104,7 +104,8 @@ package enum FileKind {
         if hasPlaceholder || templateEndings.contains(where: name.hasSuffix) { return .template }
         let isServerFile = ["redis", "valkey", "kvrocks"].contains(where: name.contains) || text.mentions("rocksdb.")
         guard isNamed || isServerFile || known == names || !commonDirectives.isSuperset(of: known) else {
-            return .notes
+            let hasOnlyAssignments = sample.allSatisfy { $0.contains("=") }
+            return hasOnlyAssignments ? nil : .notes
         }
         return hasConfigName || known.count * 4 >= names.count * 3 ? .config : .notes
     }

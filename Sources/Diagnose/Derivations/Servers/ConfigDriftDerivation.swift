@@ -44,8 +44,9 @@ package enum ConfigDriftDerivation: Derivation {
             let setting = running ?? Setting(name: name, generation: "")
             settings[setting, default: [:]].merge(values, uniquingKeysWith: +)
         }
+        let masters = Set(try db.nodeNames("SELECT node FROM node WHERE role = 'master'"))
         return settings.filter { $0.value.count > 1 }.sorted { $0.key.name < $1.key.name }
-            .flatMap { setting, values in drift(setting.name, values: values) }
+            .flatMap { setting, values in drift(setting.name, values: values, masters: masters) }
     }
 
     /// The root master of each non-cluster server.
@@ -99,8 +100,13 @@ package enum ConfigDriftDerivation: Derivation {
         var group: NodeName?
     }
 
-    private static func drift(_ name: String, values: [String: [NodeName]]) -> [ConfigDriftFact] {
-        let held = values.sorted { ($0.value.count, $1.key) > ($1.value.count, $0.key) }
+    /// Of two equally common values, the one that more masters use counts as the usual value.
+    private static func drift(_ name: String, values: [String: [NodeName]], masters: Set<NodeName>) -> [ConfigDriftFact]
+    {
+        let held = values.sorted { first, second in
+            (first.value.count, first.value.count(where: masters.contains), second.key)
+                > (second.value.count, second.value.count(where: masters.contains), first.key)
+        }
         let nodes = held.reduce(0) { $0 + $1.value.count }
         return held.dropFirst().flatMap { value, holders in
             holders.map { node in
