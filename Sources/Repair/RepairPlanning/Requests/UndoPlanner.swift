@@ -17,6 +17,8 @@ struct UndoPlanner {
     private var obstacles: [any Refusal] = []
     /// The entries of each server's files that the undo restores.
     private var restoredEntries: [NodeName: [ConfigEntry]] = [:]
+    /// The restored entries that were edited in the file since, and that a save must therefore not overwrite.
+    private var editedEntries: [NodeName: [ConfigEntry]] = [:]
 
     /// The steps, which have passed the gate, and advice for each change that they don't undo.
     ///
@@ -150,7 +152,8 @@ struct UndoPlanner {
             if hasNewValue { obstacles.append(UndoObstacle.oldPasswordUnknown(step)) }
             return
         }
-        let entries = step.action.changedEntries.filter { !wasEdited($0, on: step.node) }
+        let entries = step.action.changedEntries
+        editedEntries[step.node, default: []] += entries.filter { wasEdited($0, on: step.node) }
         guard isNeeded(step) else {
             if change.mayHaveRun { restoredEntries[step.node, default: []] += entries }
             return
@@ -195,7 +198,8 @@ struct UndoPlanner {
             && files.hasPersisted(entries, on: step.node, for: step.action)
         guard hasChanges || isNeeded(step) && !isSaved else { return }
         var step = step
-        step.parameters.fileRewrite = FileRewrite(changes: entries, wasRead: wasRead)
+        let unedited = entries.filter { !editedEntries[step.node, default: []].contains($0) }
+        step.parameters.fileRewrite = FileRewrite(changes: unedited, wasRead: wasRead)
         steps.append(step)
     }
 }
