@@ -8,7 +8,10 @@ package enum OpenSlotDerivation: Derivation {
         let sql = """
             SELECT h.node, h.slot, h.direction, h.peer_id, p.node AS peer, self.id AS own_id,
                 CASE WHEN pn.state = 'answered' THEN o.slot IS NOT NULL END AS partner_open,
-                kh.keys AS keys_here, kt.keys AS keys_there, r.difference > 0 AS fails_requests
+                kh.keys AS keys_here, kt.keys AS keys_there,
+                -- Either side can return TRYAGAIN; before Redis 7.0, only the target does.
+                (SELECT MAX(r.difference) > 0 FROM rate AS r
+                    WHERE r.node IN (h.node, p.node) AND r.name = 'errorstat_TRYAGAIN') AS fails_requests
             FROM open_half AS h
             LEFT JOIN member AS p ON p.id = h.peer_id
             LEFT JOIN node AS pn ON pn.node = p.node
@@ -17,7 +20,6 @@ package enum OpenSlotDerivation: Derivation {
                 ON o.node = p.node AND o.slot = h.slot AND o.direction <> h.direction AND o.peer_id = self.id
             LEFT JOIN slot_keys AS kh ON kh.node = h.node AND kh.slot = h.slot
             LEFT JOIN slot_keys AS kt ON kt.node = p.node AND kt.slot = h.slot
-            LEFT JOIN rate AS r ON r.node = h.node AND r.name = 'errorstat_TRYAGAIN'
             ORDER BY h.slot, h.node
             """
         let rows = try db.rows(sql)

@@ -22,7 +22,7 @@ package struct OpenSlotFact: Fact {
     package var keysHere: Int?
     /// Keys of the slot on the other side; NULL if not counted.
     package var keysThere: Int?
-    /// 1 if this node replied TRYAGAIN, for any slot, while the scan measured rates; NULL if there is no such rate.
+    /// 1 if either side replied TRYAGAIN, for any slot, while the scan measured rates; NULL if there is no such rate.
     package var failsRequests: Bool?
     /// Master that claims the slot.
     package var owner: NodeName?
