@@ -103,9 +103,10 @@ package enum FileKind {
         }
         if hasPlaceholder || templateEndings.contains(where: name.hasSuffix) { return .template }
         let isServerFile = ["redis", "valkey", "kvrocks"].contains(where: name.contains) || text.mentions("rocksdb.")
-        guard isNamed || isServerFile || known == names || !commonDirectives.isSuperset(of: known) else {
+        if !isNamed, !isServerFile, commonDirectives.isSuperset(of: known) {
             let hasOnlyAssignments = sample.allSatisfy { $0.contains("=") }
-            return hasOnlyAssignments ? nil : .notes
+            if hasOnlyAssignments { return nil }
+            if known != names { return .notes }
         }
         return hasConfigName || known.count * 4 >= names.count * 3 ? .config : .notes
     }
