@@ -33,8 +33,8 @@ references:
 fix:
   - advice:
       - text: If the evicted keys are needed and the hosts have memory to spare, raise maxmemory on the master and its
-          replicas. Replace NEW_MAXMEMORY with a value above the used memory.
+          replicas. Replace NEW_VALUE with a value above the used memory.
         on: node.shard
-        set: maxmemory {NEW_MAXMEMORY}
+        set: maxmemory {NEW_VALUE}
       - text: To reduce memory use, find the keys that use the most.
         rcdoctor: keys {node}

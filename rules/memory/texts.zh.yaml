@@ -48,7 +48,7 @@ evictions-running:
     只淘汰设置了过期时间的键，而许多人用它们保存会话和锁：它们会提前消失，没有人得到通知。手动查看：\
     两次执行 INFO stats，看 evicted_keys，以及 keyspace_hits 与 keyspace_misses。"
   fix:
-    - 如果被淘汰的键仍然需要，且主机还有空闲内存，请把主节点及其从节点的 maxmemory 调高到 NEW_MAXMEMORY，该值应大于已用内存。
+    - 如果被淘汰的键仍然需要，且主机还有空闲内存，请把主节点及其从节点的 maxmemory 调高到 NEW_VALUE，该值应大于已用内存。
     - 查看哪些键占用了内存。
 fragmentation-high:
   title: 节点占用的内存远多于数据所需

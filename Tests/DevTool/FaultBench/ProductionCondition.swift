@@ -32,7 +32,7 @@ enum ProductionCondition: String, CaseIterable, Codable, Sendable, ExpressibleBy
     /// These need a feature of Redis 7.0, so Redis 6.2 is not drawn for them.
     static let needRedis7: Set<String> = [
         "bus-link-buffer-overflow", "moved-empty-host", "moved-question-mark", "functions-drift",
-        "slots-edited-by-hand", "dangerous-commands-open", "functions-everywhere",
+        "dangerous-commands-open", "functions-everywhere",
     ]
     private static let needInstalledServer: Set<String> = [
         "member-forgotten", "rolling-upgrade",

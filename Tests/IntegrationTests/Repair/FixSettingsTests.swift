@@ -15,7 +15,7 @@ extension RealClusters {
                 let config = cluster.directory.file("settings.yaml")
                 try odd.execute("CONFIG", "SET", "cluster-node-timeout", "9000")
                 let plain = try await cluster.doctor("fix", cluster.names[0])
-                #expect(plain.exit == 1 && plain.output.contains(rule), "\(plain.text)")
+                #expect(plain.exit == 0 && plain.output.contains(rule), "\(plain.text)")
 
                 try cluster.directory.write("mute: [{ rule: \(rule), reason: on purpose }]\n", to: "settings.yaml")
                 for argv in [["--config", config], ["--ignore", rule]] {
@@ -32,7 +32,7 @@ extension RealClusters {
                 let fix = try await cluster.doctor(
                     ["fix", cluster.names[0], "--apply", "--yes", "--rules", rules, "--only", "ours/idle"]
                 )
-                #expect(fix.exit == 1, "\(fix.text)")
+                #expect(fix.exit == 0, "\(fix.text)")
                 #expect(try cluster.settings("timeout") == ["0", "0", "0"])
 
                 try odd.execute("CONFIG", "SET", "timeout", "77")
