@@ -104,6 +104,19 @@ import Testing
         #expect(report.inputs?.map { $0.path.hasSuffix("redis.conf") } == [true])
     }
 
+    @Test("masked addresses are neither equal nor host names, and the other lines are still examined")
+    func maskedAddresses() async throws {
+        let server = "port 6379\nbind 10.0.x.x\n"
+        let files = [
+            "master.conf": server,
+            "replica.conf": server + "replicaof 10.0.x.x 6379\n",
+            "sentinel.conf": "port 26379\nbind 10.0.x.x\nsentinel monitor shop 10.0.x.x 6379 2\n",
+        ]
+        #expect(try await scan(files).serious == [])
+        let misspelled = try await scan(["redis.conf": server + "appendonyl yes\n"])
+        #expect(misspelled.serious == ["config/refused-by-server"])
+    }
+
     @Test("a different word is not corrected to a similar directive", arguments: ["minmemory 1mb", "host a", "db 0"])
     func similarWord(_ line: String) async throws {
         let plan = try await ProjectFiles(texts: ["redis.conf": "port 7001\n\(line)\n"]).run(["fix"])
@@ -188,7 +201,6 @@ import Testing
             ["b.conf": "port 1194\nproto udp\ndev tun\nuser nobody\n"],
             ["b.backup.conf": "port 7002\nreplicaof 127.0.0.1 7001\n"],
             ["b.yaml": "kind: ConfigMap\nmetadata: {name: store}\ndata:\n  redis.conf: appendonly yes\n"],
-            ["b.conf": "port 7002\nbind 10.0.x.x\n"],
             ["b.conf.j2": "port {{ port }}\n"],
             ["b.conf": "port 7002\ninclude /srv/elsewhere.conf\n"],
             ["b.conf": "port later\n", "setup.sh": "sed -i s/later/7002/ b.conf\nredis-server b.conf\n"],

@@ -65,6 +65,7 @@ package struct ConfigLines: Sendable {
     private var isStartDirectoryKnown = false
     private let files: FileTree
     private var filesRead = 0
+    private var mayHaveMasks = false
     private var deployed: DeployedFiles?
     /// The variables of a container in which nothing runs before the server.
     private var unexpandedVariables: Variables?
@@ -75,9 +76,11 @@ package struct ConfigLines: Sendable {
         "replicaof", "cluster-preferred-", "unixsocket",
     ]
 
-    init(_ file: String, files: FileTree = FileTree()) {
+    /// - Parameter mayHaveMasks: true for a copy of a file, in which a value such as `10.0.x.x` is unknown.
+    init(_ file: String, files: FileTree = FileTree(), mayHaveMasks: Bool = false) {
         startDirectory = FilePath.directory(of: file)
         self.files = files
+        self.mayHaveMasks = mayHaveMasks
         read(file, from: nil, above: [])
     }
 
@@ -161,6 +164,18 @@ package struct ConfigLines: Sendable {
         return tokens[...(line.contains("{{") || line.contains("<%") ? first : tokens.count - 1)].joined(separator: " ")
     }
 
+    /// Marks masked addresses and numbers as unknown values, and leaves all other lines as they are.
+    private static func withoutMasks(_ bytes: [UInt8]) -> [UInt8] {
+        let newline = UInt8(ascii: "\n")
+        let lines = bytes.split(separator: newline, omittingEmptySubsequences: false).map { line in
+            guard line.first != UInt8(ascii: "#") else { return line }
+            let text = String(decoding: line, as: UTF8.self)
+            let tokens = text.split(whereSeparator: \.isWhitespace).map(String.init)
+            return Placeholder.maskPositions(in: tokens).isEmpty ? line : ArraySlice(withoutPlaceholders(text).utf8)
+        }
+        return Array(lines.joined(separator: [newline]))
+    }
+
     private mutating func follow(_ line: Line, above: [String]) {
         let directive = line.directive
         let name = line.name
@@ -205,7 +220,8 @@ package struct ConfigLines: Sendable {
         }
         let config: ConfigFile
         do throws(FileError) {
-            config = ConfigFile(bytes: try files.read(file))
+            let bytes = try files.read(file)
+            config = ConfigFile(bytes: mayHaveMasks ? Self.withoutMasks(bytes) : bytes)
         } catch {
             if error.mayExistElsewhere, includer != nil {
                 isPartial = true

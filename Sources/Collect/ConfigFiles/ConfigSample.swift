@@ -32,10 +32,10 @@ package struct ConfigSample: Sendable {
     /// Lines, as file:line, whose problems are already reported for another server.
     var reportedElsewhere: Set<String> = []
 
-    package init(_ file: String, files: FileTree = FileTree()) {
+    package init(_ file: String, files: FileTree = FileTree(), mayHaveMasks: Bool = false) {
         self.file = file
         self.files = files
-        lines = ConfigLines(file, files: files)
+        lines = ConfigLines(file, files: files, mayHaveMasks: mayHaveMasks)
     }
 
     init(_ start: ServerStart) {

@@ -390,7 +390,8 @@ struct Deployments {
 
     private func sample(_ path: String, root: String) -> ConfigSample {
         let visibleDirectory = visibleRoot(from: path, root: root)
-        var config = ConfigSample(path, files: FileTree(DeployedFiles(disk: disk, root: visibleDirectory)))
+        let visibleFiles = FileTree(DeployedFiles(disk: disk, root: visibleDirectory))
+        var config = ConfigSample(path, files: visibleFiles, mayHaveMasks: true)
         // A file belongs to this host if it is installed here or refers to nearby files by absolute path.
         let isInstalled = ["/etc", "/usr/local/etc"].contains { FilePath.isWithin(path, of: $0) }
         let hasLocalPaths = config.lines.lines.contains { line in
@@ -400,7 +401,7 @@ struct Deployments {
                 }
         }
         if !isForeign(path), isInstalled || hasLocalPaths {
-            config = ConfigSample(path, files: disk)
+            config = ConfigSample(path, files: disk, mayHaveMasks: !isInstalled)
         }
         config.isForeign = isForeign(path)
         if let block = pasted[path] { config.setOrigin(block) }

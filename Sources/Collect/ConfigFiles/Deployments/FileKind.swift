@@ -99,7 +99,9 @@ package enum FileKind {
         guard !sample.contains(where: { $0.hasSuffix(";") }) || isNamed || isSpecific else { return nil }
         let hasPlaceholder = sample.contains { line in
             let tokens = line.split(whereSeparator: \.isWhitespace).map(String.init)
-            return !Placeholder.isPassword(tokens) && !Placeholder.positions(in: tokens).isEmpty
+            // Nothing will fill in a masked value, so its file is no template.
+            return !Placeholder.isPassword(tokens)
+                && Placeholder.positions(in: tokens) != Placeholder.maskPositions(in: tokens)
         }
         if hasPlaceholder || templateEndings.contains(where: name.hasSuffix) { return .template }
         let isServerFile = ["redis", "valkey", "kvrocks"].contains(where: name.contains) || text.mentions("rocksdb.")
@@ -130,6 +132,11 @@ package enum Placeholder {
             return isPlaceholder(tokens[index], countingCapitals: isStrictValue)
                 || isStrictValue && isMask(tokens[index][...])
         }
+    }
+
+    /// Returns the indices of the words in a config line that hide an address or a number.
+    static func maskPositions(in tokens: [String]) -> [Int] {
+        isPassword(tokens) ? [] : positions(in: tokens).filter { isMask(tokens[$0][...]) }
     }
 
     /// `{{ port }}`, `${PORT}`, `$PORT`, `<%= port %>`, `<port>`, `%PORT%`, `@PORT@`, `__PORT__` or `REDIS_PORT`.
