@@ -44,3 +44,13 @@ tests:
       - { node: b, new_maxmemory: null }
       - { node: c, new_maxmemory: null }
       - { node: d, new_maxmemory: null }
+  - name: a node that has just rejected writes, and one that did so long ago
+    given:
+      node: [{ node: a, role: master }, { node: b, role: master }]
+      memory:
+        - { node: a, used_bytes: 98, limit_bytes: 100, policy: noeviction }
+        - { node: b, used_bytes: 98, limit_bytes: 100, policy: noeviction }
+      counter:
+        - { node: a, name: errorstat_OOM, total: 72, trend: recent }
+        - { node: b, name: errorstat_OOM, total: 72, trend: past }
+    expect: [{ node: a, severity: error }, { node: b, severity: null }]

@@ -4,6 +4,7 @@ key: [node]
 subjects: [node]
 topics: [OOM, EXECABORT, maxmemory, maxmemory-policy]
 confirm: 2s
+optional: [counter]
 sql: |
   WITH need AS (SELECT y.*, MAX(y.used_bytes * 3 / 2, y.limit_bytes, 67108864) AS bytes FROM memory AS y),
   -- Compute the highest maxmemory that is safe to suggest. The servers on a host or in a container should together use
@@ -18,13 +19,16 @@ sql: |
   raised AS (SELECT o.master AS node, MAX(o.bytes) AS bytes, MIN(o.most) AS most FROM room AS o GROUP BY o.master)
   SELECT m.node AS node, m.used_bytes AS used_bytes, m.limit_bytes AS limit_bytes, m.policy AS policy,
     (m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0)) * 100 / m.limit_bytes AS percent,
-    IIF(m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) >= m.limit_bytes, 'error', NULL) AS severity,
+    IIF(m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) >= m.limit_bytes OR c.node IS NOT NULL, 'error', NULL)
+      AS severity,
     IIF(w.bytes BETWEEN m.limit_bytes + 1 AND w.most, w.bytes, NULL) AS new_maxmemory
   FROM memory AS m
   JOIN node AS n ON n.node = m.node AND n.role IS NOT 'replica'
   LEFT JOIN (SELECT s.node AS node, SUM(s.expires) AS expires FROM keyspace AS s GROUP BY s.node) AS k
     ON k.node = m.node
   LEFT JOIN raised AS w ON w.node = m.node
+  -- A full node falls just below its limit when the rejected clients disconnect.
+  LEFT JOIN counter AS c ON c.node = m.node AND c.name = 'errorstat_OOM' AND c.trend IN ('growing', 'recent')
   WHERE m.limit_bytes > 0 AND (m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0)) * 10 > m.limit_bytes * 9
     -- A node that has keys to evict is expected to be full.
     AND (m.policy = 'noeviction' OR m.policy LIKE 'volatile%' AND k.expires = 0)
@@ -40,6 +44,7 @@ evidence:
   - { node: node, info: used_memory }
   - { node: node, config: maxmemory }
   - { node: node, config: maxmemory-policy }
+  - { node: node, info: errorstat_OOM }
 falsepositives:
   - "A dataset that no longer grows."
 references:
