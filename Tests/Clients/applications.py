@@ -2,7 +2,7 @@
 
 usage: Tests/Clients/run-applications [incidents] [cost] [history] [watch] [--only PATTERN] [--show]
 
-incidents  the first three lines of `why` hold the cause, and never blame the busier client that is innocent
+incidents  the last paragraph of `why` names the cause, and never blames the busier client that is innocent
 cost       a measurement uses less than 2% of the time of a server with 1,000 connections
 history    a watch records which client caused the load, and warns that a subscriber will be disconnected
 watch      ten healthy set-ups get no warning in five minutes, and growing memory usage is reported in time
@@ -115,14 +115,14 @@ def incident(name, version, settings, keys, workloads, complaint, cause, is_visi
         time.sleep(start - time.time())
         text = server.doctor("why", complaint.format(port=server.port), "--include-user-data")
         end.set()
-    first = " ".join(text.splitlines()[:3])
+    conclusion = " ".join(text.strip().split("\n\n")[-1].split())
     if OPTIONS.show:
         print(text)
-    if INNOCENT in first:
-        return report(name, "blames the innocent client: " + first)
-    if not re.search(cause, first):
-        return report(name, "misses the cause: " + first)
-    return report(name, "misses the client: " + first if is_visible and GUILTY not in first else None)
+    if INNOCENT in conclusion:
+        return report(name, "blames the innocent client: " + conclusion)
+    if not re.search(cause, conclusion):
+        return report(name, "misses the cause: " + conclusion)
+    return report(name, "misses the client: " + conclusion if is_visible and GUILTY not in conclusion else None)
 
 
 def cost():
