@@ -37,7 +37,7 @@ import Testing
         #expect(found.map(\.keysHere) == [7, 2] && found.map(\.keysThere) == [2, 7])
     }
 
-    @Test("only new TRYAGAIN replies of the node itself count as failing requests", arguments: [0.0, 3.0])
+    @Test("new TRYAGAIN replies of either side count as failing requests", arguments: [0.0, 3.0])
     func failingRequests(count: Double) throws {
         let rates = [
             RateFact(
@@ -49,7 +49,7 @@ import Testing
             ),
             RateFact(node: "h:2", name: "errorstat_MOVED", difference: 9, perSecond: 9, windowMilliseconds: 1000),
         ]
-        #expect(try open([migrating, importing], rates: rates).map(\.failsRequests) == [count > 0, nil])
+        #expect(try open([migrating, importing], rates: rates).map(\.failsRequests) == [count > 0, count > 0])
     }
 
     @Test("one side only: the peer was queried and has no open slot")
