@@ -144,7 +144,7 @@ def history():
         events = subprocess.run(command, text=True, capture_output=True).stdout
     past = subprocess.run([os.environ["RCDOCTOR"], "history", "--at", "20s"], text=True, capture_output=True).stdout
     return [report("who it was", None if re.search(rf"KEYS,\s+from\s+{GUILTY}", past) else past),
-            report("a buffer that fills", None if f"pubsub client on {GUILTY}" in events else events)]
+            report("a buffer that fills", None if f"pubsub client on host {GUILTY}" in events else events)]
 
 
 def watch():
