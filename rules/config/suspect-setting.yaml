@@ -6,7 +6,7 @@ subjects: [node]
 confirm: 2s
 optional: [acl_user, attached_replica, counter, disk, host_process, persistence, rate, secret, server_log]
 sql: |
-  -- Each row of "effect" is evidence that the setting takes effect on the node. The value alone is no finding.
+  -- Each row of "effect" is evidence that the setting takes effect on the node. The value alone is not enough.
   WITH effect(node, name, effect, wanted, "case") AS MATERIALIZED (
     SELECT a.node, 'repl-diskless-sync-delay', 'sync_delayed', 5, 'sync_wait'
     FROM attached_replica AS a JOIN persistence AS p ON p.node = a.node

@@ -46,7 +46,7 @@ enum ConnectedServers {
     static func sets(in configs: [ConfigSample]) -> [[ConfigSample]] {
         var sets: [Set<Link>] = []
         for config in configs { sets.join(statedLinks(of: config, among: configs)) }
-        // A nodes.conf without a config file is no copy of anything.
+        // A nodes.conf without a config file is not a copy of anything.
         let copies = Dictionary(grouping: configs.filter { !$0.isOnlyNodesConf }, by: Template.init)
         for template in copies.keys {
             let similar = copies.filter { template.isNearCopy(of: $0.key) }.values.joined()

@@ -99,7 +99,7 @@ package enum FileKind {
         guard !sample.contains(where: { $0.hasSuffix(";") }) || isNamed || isSpecific else { return nil }
         let hasPlaceholder = sample.contains { line in
             let tokens = line.split(whereSeparator: \.isWhitespace).map(String.init)
-            // Nothing will fill in a masked value, so its file is no template.
+            // Nothing will fill in a masked value, so its file is not a template.
             return !Placeholder.isPassword(tokens)
                 && Placeholder.positions(in: tokens) != Placeholder.maskPositions(in: tokens)
         }
