@@ -158,10 +158,8 @@ let package = Package(
         .target(
             name: "Capture",
             dependencies: [
-                "CPcap", "ClusterBus", "ClusterModel", "Facts", "Platform", "RESP", "Replication",
+                "CPcap", "ClusterBus", "ClusterModel", "Facts", "Keyspace", "Platform", "RESP", "Replication",
                 .product(name: "SystemPackage", package: "swift-system"),
-                // Indirect
-                "Keyspace",
             ],
             path: "Sources/Collect/Capture",
             swiftSettings: settings

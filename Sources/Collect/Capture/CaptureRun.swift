@@ -9,6 +9,8 @@ package struct CaptureRun: Sendable {
     package let filter: String?
     /// Whether key names are recorded.
     package let keepsUserData: Bool
+    /// The packets that are analyzed, by their time.
+    package var window = CaptureWindow()
     /// Display names by path, for files that reports don't identify by their path.
     package var names: [String: String] = [:]
 
@@ -32,45 +34,56 @@ package struct CaptureRun: Sendable {
     ///
     /// A truncated or damaged file is read as far as possible; see ``CaptureFile/failure``.
     ///
-    /// - Parameter progress: called periodically; return false to stop and summarize the packets read so far.
-    /// - Throws: if a file can't be opened, is empty or is not a capture, or if the filter is invalid.
-    package func analyze(_ progress: (Progress) -> Bool = { _ in true }) throws(CaptureError) -> TrafficSummary {
-        guard paths.count == 1 else { return try merge(paths, names: names, progress: progress) }
+    /// - Parameters:
+    ///   - listing: receives the requests while they are read. A single file is then read once, in its own order.
+    ///   - progress: called periodically; return false to stop and summarize the packets read so far.
+    /// - Throws: if a file can't be opened, is empty or is not a capture, if the filter is invalid, or if the window
+    ///   contains no packet.
+    package func analyze(
+        listing: RequestListing? = nil,
+        _ progress: (Progress) -> Bool = { _ in true }
+    ) throws(CaptureError) -> TrafficSummary {
+        guard paths.count == 1 else { return try merge(paths, names: names, listing: listing, progress: progress) }
         // Most files hold one capture, so a single pass is tried first.
-        let copy = CaptureInput.isPipe(paths[0]) ? PipeCopy() : nil
-        if let summary = try read(paths[0], copy: copy, progress: progress) { return summary }
+        let copy = CaptureInput.isPipe(paths[0]) && listing == nil ? PipeCopy() : nil
+        if let summary = try read(paths[0], copy: copy, listing: listing, progress: progress) { return summary }
         defer { withExtendedLifetime(copy) {} }
         let path = copy?.path ?? paths[0]
-        return try merge([path], names: [path: CaptureInput.name(paths[0], given: names[paths[0]])], progress: progress)
+        let name = CaptureInput.name(paths[0], given: names[paths[0]])
+        return try merge([path], names: [path: name], listing: nil, progress: progress)
     }
 
     /// Reads one file in a single pass; returns nil if it has several tracks and can be read again to merge them.
     private func read(
         _ path: String,
         copy: PipeCopy?,
+        listing: RequestListing?,
         progress: (Progress) -> Bool
     ) throws(CaptureError) -> TrafficSummary? {
-        var filter = try PacketFilter(filter)
+        var selection = try PacketSelection(filter: filter, window: window)
         var input = try CaptureInput.open(path, as: names[path], copy: copy)
-        var engine = TrafficEngine(keepsUserData: keepsUserData)
+        input.reader.source.whenIdle = listing?.flush
+        var engine = TrafficEngine(keepsUserData: keepsUserData, listing: listing)
         var packet = Packet(in: input.reader.source.bytes)
         var monitor = CaptureTrack.Monitor()
         var readToEnd = true
-        let isFile = copy == nil
+        let canReadAgain = copy == nil && listing == nil
         while readToEnd, input.reader.next(&packet) {
             monitor.consume(packet)
-            if monitor.hasSeveralTracks, isFile {
+            if monitor.hasSeveralTracks, canReadAgain {
                 _ = input.finish(readToEnd: false)
                 return nil
             }
-            if filter.passes(packet) { engine.consume(packet) }
+            listing?.advance(to: packet.time)
+            if selection.selects(packet, stream: &engine.assignedStream) { engine.consume(packet) }
             if packet.frame & (Self.progressInterval - 1) == 0 { readToEnd = progress(input.progress) }
         }
         engine.finish()
         var file = input.finish(readToEnd: readToEnd)
         if monitor.hasSeveralTracks, readToEnd, copy?.path != nil { return nil }
         if let failure = file.failure, file.frames == 0 { throw failure }
-        if monitor.hasTimeReversal, file.failure == nil {
+        try selection.requirePacketInWindow()
+        if monitor.hasTimeReversal, file.failure == nil, listing == nil {
             file.failure = CaptureError(
                 .unsupported,
                 description:
@@ -84,20 +97,23 @@ package struct CaptureRun: Sendable {
     private func merge(
         _ paths: [String],
         names: [String: String],
+        listing: RequestListing?,
         progress: (Progress) -> Bool
     ) throws(CaptureError) -> TrafficSummary {
-        var filter = try PacketFilter(filter)
+        var selection = try PacketSelection(filter: filter, window: window)
         let survey = try CaptureSurvey(paths, names: names, progress: progress)
         var merge = CaptureMerge(survey)
-        var engine = TrafficEngine(keepsUserData: keepsUserData)
+        var engine = TrafficEngine(keepsUserData: keepsUserData, listing: listing)
         var packet = merge.emptyPacket
         var readToEnd = true
         while readToEnd, merge.next(&packet) {
-            if filter.passes(packet) { engine.consume(packet) }
+            listing?.advance(to: packet.time)
+            if selection.selects(packet, stream: &engine.assignedStream) { engine.consume(packet) }
             if packet.frame & (Self.progressInterval - 1) == 0 { readToEnd = progress(merge.progress) }
         }
         engine.finish()
         let files = merge.finish()
+        try selection.requirePacketInWindow()
         return engine.summary(files: files, isComplete: readToEnd && survey.isComplete, isRenumbered: merge.renumbers)
     }
 }

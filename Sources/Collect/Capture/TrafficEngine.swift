@@ -18,8 +18,12 @@ struct TrafficEngine: ~Copyable {
     private var quality = QualityCounters()
     private var segment = Segment()
     private var streams: UInt32 = 0
+    /// The number of the next packet's connection, if the engine does not get all connections of the capture.
+    var assignedStream: UInt32?
 
-    init(keepsUserData: Bool = false) { records = TrafficRecords(keepsUserData: keepsUserData) }
+    init(keepsUserData: Bool = false, listing: RequestListing? = nil) {
+        records = TrafficRecords(keepsUserData: keepsUserData, listing: listing)
+    }
 
     /// Processes the next packet.
     @inline(__always)
@@ -42,6 +46,8 @@ struct TrafficEngine: ~Copyable {
             return quality.countDuplicate()
         }
         quality.note(packet.time)
+        let frame = packet.frame
+        records.timing.series.update(at: packet.time) { $0.lastFrame = frame }
         if flow.pointee.isClosed {
             guard segment.isOpening else { return consumeAfterEnd(flow, direction: direction) }
             (flow, direction) = reopen(flow, packet: packet)
@@ -91,8 +97,9 @@ struct TrafficEngine: ~Copyable {
         )
         let ends = direction == 0 ? (source, target) : (target, source)
         defer { streams &+= 1 }
+        let stream = assignedStream ?? streams
         return flows.insert(
-            Flow(key: key, ends: ends, stream: streams, time: packet.time, frame: packet.frame, file: packet.file)
+            Flow(key: key, ends: ends, stream: stream, time: packet.time, frame: packet.frame, file: packet.file)
         )
     }
 
@@ -158,7 +165,7 @@ struct TrafficEngine: ~Copyable {
             return
         }
         let isReset = segment.flags & Segment.rst != 0
-        flow.pointee.end(direction, at: time, isReset: isReset)
+        flow.end(by: segment, direction: direction, at: time, into: &records)
         if isReset
             || reassembly.consume(segment, flow: flow, direction: direction, at: time, frame: frame, into: &records)
         {
@@ -169,6 +176,7 @@ struct TrafficEngine: ~Copyable {
     /// Records a finished connection and frees its buffers.
     private mutating func close(_ flow: UnsafeMutablePointer<Flow>, endedOpen: Bool = false) {
         guard !flow.pointee.isClosed else { return }
+        reassembly.discardUndelivered(flow)
         reassembly.deliverHeld(flow, givesUp: true, records: &records)
         let isOpen = endedOpen && !Reassembly.isFinished(flow)
         flow.close(endedOpen: isOpen, at: isOpen ? quality.lastTime : flow.pointee.lastTime, into: &records)
@@ -179,6 +187,7 @@ struct TrafficEngine: ~Copyable {
     /// Closes and records the connections that are still open at the end of the capture.
     mutating func finish() {
         for flow in flows.open { close(flow, endedOpen: true) }
+        records.listing?.flush()
     }
 
     /// Summarizes all packets.
@@ -200,6 +209,15 @@ struct TrafficEngine: ~Copyable {
             to: &summary,
             origin: origin,
             with: records.replication.events(origin) + records.outages.events(origin, members: members)
+                + records.clients.sentinels.events(origin)
+        )
+        let redis = RedisAddresses(summary, members: members)
+        summary.removeOtherServices(keeping: redis)
+        records.timing.addFacts(
+            to: &summary,
+            origin: origin,
+            until: quality.lastTime,
+            servesClients: redis.isClientPort
         )
         return summary
     }

@@ -5,13 +5,16 @@ package import Facts
 package struct TrafficSummary: Sendable {
     package let files: [CaptureFile]
     /// How reliable the other facts are.
-    package let quality: CaptureQualityFact
+    package internal(set) var quality: CaptureQualityFact
     package internal(set) var flows: [FlowFact] = []
     package internal(set) var commands: [TrafficCommandFact] = []
     package internal(set) var totals: [TrafficTotalFact] = []
     package internal(set) var slots: [TrafficSlotFact] = []
     /// The hottest keys, if the user wants key names.
     package internal(set) var keys: [TrafficKeyFact] = []
+    package internal(set) var keyPatterns: [TrafficKeyPatternFact] = []
+    package internal(set) var intervals: [TrafficIntervalFact] = []
+    package internal(set) var stalls: [TrafficStallFact] = []
     package internal(set) var peers: [TrafficPeerFact] = []
     package internal(set) var errors: [TrafficErrorFact] = []
     package internal(set) var actions: [TrafficActionFact] = []
@@ -55,6 +58,9 @@ package struct TrafficSummary: Sendable {
             try writer.add(totals)
             try writer.add(slots)
             try writer.add(keys)
+            try writer.add(keyPatterns)
+            try writer.add(intervals)
+            try writer.add(stalls)
             try writer.add(peers)
             try writer.add(errors)
             try writer.add(actions)
@@ -163,7 +169,7 @@ extension TrafficSummary {
     }
 
     /// Why no Redis traffic could be read, and how to capture some; nil if there is any.
-    private var unreadableReason: String? {
+    package var unreadableReason: String? {
         guard quality.respConnections + quality.busMessages + quality.replicationConnections == 0 else { return nil }
         let ports = "'tcp portrange 7000-7005 or tcp portrange 17000-17005'"
         let command = "on a node, with its client and bus ports: tcpdump -i any -s 0 -w redis.pcap \(ports)"
@@ -173,14 +179,16 @@ extension TrafficSummary {
             if quality.frames == 0 {
                 "no frame matches the filter. Change it, or capture \(command)"
             } else if quality.tlsConnections > 0 {
-                "its connections use TLS, which can't be decoded. Scan the nodes instead "
-                    + "(rcdoctor scan --tls HOST:PORT), or capture a port without TLS \(command)"
+                "its connections use TLS, so only times and sizes are known. To see commands and errors, scan the "
+                    + "nodes: rcdoctor scan --tls HOST:PORT"
             } else if (quality.ownConnections ?? 0) > 0 {
                 "only rcdoctor's own connections were captured. While clients are active, capture \(command)"
             } else if encrypted > 0 {
                 "the traffic is encrypted by IPsec or WireGuard. Capture inside the tunnel, \(command)"
             } else if quality.cutFrames * 2 > quality.frames || quality.cutHeaders * 2 > quality.frames {
                 "its frames are truncated. Capture complete packets \(command)"
+            } else if let otherPorts = quality.otherPorts {
+                "its connections appear to belong to other services (ports \(otherPorts)). Capture \(command)"
             } else if quality.unknownLinks > 0 {
                 "its link type is not supported. Capture \(command)"
             } else if unknown * 2 > quality.frames {

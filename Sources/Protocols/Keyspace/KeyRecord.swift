@@ -88,6 +88,8 @@ package struct KeyName: Hashable, Sendable, CustomStringConvertible {
 
     /// Printable UTF-8 as it is; other bytes as `\xNN` and a backslash doubled, as redis-cli reads them in double quotes.
     package var description: String {
+        let isPlainASCII = bytes.allSatisfy { (0x20..<0x7F).contains($0) && $0 != UInt8(ascii: "\\") }
+        if isPlainASCII, !isTruncated { return String(decoding: bytes, as: UTF8.self) }
         var text = ""
         var rest = bytes[...]
         while let first = rest.first {

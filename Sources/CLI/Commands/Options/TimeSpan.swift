@@ -4,6 +4,8 @@ import ArgumentParser
 struct TimeSpan: ExpressibleByArgument {
     let seconds: Double
 
+    var nanoseconds: UInt64 { UInt64((seconds * 1e9).rounded()) }
+
     var defaultValueDescription: String { "\(Int(seconds))s" }
 
     init(seconds: Double) {

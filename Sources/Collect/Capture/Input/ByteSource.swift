@@ -21,6 +21,9 @@ struct ByteSource: ~Copyable {
     /// The `errno` of a failed read; 0 if none failed.
     private(set) var failure: Int32 = 0
 
+    /// Called every 200 ms while a pipe has no data.
+    var whenIdle: (() -> Void)?
+
     /// - Parameter closes: whether the descriptor is closed at the end.
     init(descriptor: Int32, closes: Bool, capacity: Int = 1 << 20, copy: PipeCopy? = nil) {
         self.copy = copy
@@ -74,6 +77,7 @@ struct ByteSource: ~Copyable {
             // A pipe may stay idle forever, and cancelling must not wait for its next byte.
             var ready = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
             while poll(&ready, 1, 200) == 0 {
+                whenIdle?()
                 if Task.isCancelled { isAtEnd = true }
                 if isAtEnd { return available >= count }
             }

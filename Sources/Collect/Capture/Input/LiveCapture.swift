@@ -27,24 +27,31 @@ package struct LiveCapture: Sendable {
         self.keepsUserData = keepsUserData
     }
 
+    /// After this time without packets, a listing no longer waits for pending requests.
+    private static let idleTime = Duration.milliseconds(200)
+
     /// Name of the source in reports.
     package var name: String { "interface \(interface)" }
 
     /// Captures packets and returns their summary.
     ///
-    /// - Parameter shouldContinue: called about ten times a second; return false to end the capture.
+    /// - Parameters:
+    ///   - listing: receives the requests while they are captured.
+    ///   - shouldContinue: called about ten times a second; return false to end the capture.
     /// - Throws: if capturing is not permitted, the interface does not exist, the filter is invalid, the output file
     ///   already exists, or no packet arrived.
-    package func analyze(_ shouldContinue: (CaptureRun.Progress) -> Bool = { _ in true }) throws(CaptureError)
-        -> TrafficSummary
-    {
+    package func analyze(
+        listing: RequestListing? = nil,
+        _ shouldContinue: (CaptureRun.Progress) -> Bool = { _ in true }
+    ) throws(CaptureError) -> TrafficSummary {
         let handle = try LiveHandle(interface, filter: filter)
         var dump = try file.map { path throws(CaptureError) in try CaptureDump(path, handle: handle.handle) }
-        var engine = TrafficEngine(keepsUserData: keepsUserData)
+        var engine = TrafficEngine(keepsUserData: keepsUserData, listing: listing)
         var packet = Packet(in: UnsafeRawPointer(handle.handle))
         packet.link = handle.link
         let start = ContinuousClock.now
         var lastProgressTime = start
+        var idleSince: ContinuousClock.Instant?
         var bytes = 0
         var failure: CaptureError?
         reading: while true {
@@ -58,9 +65,14 @@ package struct LiveCapture: Sendable {
                 packet.time = UInt64(time.tv_sec) &* 1_000_000_000 &+ UInt64(time.tv_usec) &* 1000
                 packet.frame += 1
                 bytes += packet.captured
+                listing?.advance(to: packet.time)
+                idleSince = nil
                 engine.consume(packet)
                 if packet.frame & 255 != 0 { continue reading }
-            case .timedOut: break
+            case .timedOut:
+                let since = idleSince ?? .now
+                idleSince = since
+                if ContinuousClock.now - since >= Self.idleTime { listing?.flush() }
             case .failed(let message):
                 failure = CaptureError(.cut, description: "the capture on \(interface) ended early: \(message)")
                 break reading

@@ -8,6 +8,7 @@ extension ClientRecords {
         summary.totals = totals
         summary.slots = slots
         summary.keys = keys?.facts ?? []
+        summary.keyPatterns = keys?.patternFacts ?? []
         summary.peers = (0..<Int32(conversations.count)).filter { !isOwn($0) }.map { peer($0) }
         // In a truncated capture, an unpaired request may have succeeded, and an unpaired error may belong to a probe.
         let isTruncated = summary.truncatedKinds.contains(.resp)
@@ -36,7 +37,8 @@ extension ClientRecords {
                     || probes.contains(name(key.command))
                         && lastWork[client(key.conversation), default: 0] > seen.firstFrame,
                 denied: key.denied,
-                user: key.user
+                user: key.user,
+                message: errorMessages[key]
             )
         }.sorted { ($0.firstFrame, $0.code, $0.command) < ($1.firstFrame, $1.code, $1.command) }
         summary.actions = actions.all.map { action($0, origin: origin) }
@@ -189,11 +191,12 @@ extension ClientRecords {
     }
 
     private func isCheap(_ request: SlowRequest) -> Bool {
+        let command = commands.compactTraits(request.command)
         let sizes = (0..<Int32(statistics.count)).map { statistics[$0].pointee }
             .filter { $0.conversation == request.conversation && $0.command == request.command }
             // For an unanswered request, assume the largest reply seen for this command.
             .map { $0.largestRequest + (request.isAnswered ? request.replyBytes : $0.largestReply) }
-        return CommandCost.isBelow(request.latency, command: name(request.command), bytes: sizes.max() ?? 0)
+        return CommandCost.isBelow(request.latency, command: command, bytes: sizes.max() ?? 0)
     }
 
     private func command(_ statistic: CommandStatistic, origin: CaptureOrigin) -> TrafficCommandFact {
@@ -288,12 +291,18 @@ extension ClientRecords {
             let node = nodes[index].pointee
             guard let counts = node.slots else { continue }
             let name = node.key.text
-            for slot in 0..<HashSlot.count {
-                let reads = Int(counts[slot])
-                let writes = Int(counts[slot + HashSlot.count])
-                guard reads > 0 || writes > 0 else { continue }
-                let tagged = Int(counts[slot + HashSlot.count * 2])
-                list.append(TrafficSlotFact(node: name, slot: slot, reads: reads, writes: writes, tagged: tagged))
+            for slot in 0..<HashSlot.count where counts[slot].reads > 0 || counts[slot].writes > 0 {
+                let load = counts[slot]
+                list.append(
+                    TrafficSlotFact(
+                        node: name,
+                        slot: slot,
+                        reads: Int(load.reads),
+                        writes: Int(load.writes),
+                        tagged: Int(load.tagged),
+                        bytes: load.bytes
+                    )
+                )
             }
         }
         return list

@@ -30,6 +30,8 @@ struct SlowRequest {
     let replyBytes: Int
     /// False if the connection or the capture ended before a reply came.
     let isAnswered: Bool
+    /// Orders the requests of one pipeline by how likely each is to have delayed the others.
+    let cost: Int
 }
 
 /// What clients did, on all connections: commands, errors, redirections, plain-text passwords.
@@ -40,6 +42,8 @@ struct ClientRecords: ~Copyable {
     private static let nodeLimit = 1024
     private static let conversationLimit = 16_384
     private static let maxSlowRequests = 20
+    /// Nanoseconds within which the replies to one pipeline arrive.
+    private static let pipelineReplyTime: UInt64 = 10_000_000
 
     private struct ConversationKey: Hashable {
         let client: IPAddress
@@ -108,6 +112,8 @@ struct ClientRecords: ~Copyable {
     /// Nil if key names are not kept.
     private(set) var keys: KeyTable?
     private(set) var errors: [ErrorKey: Occurrences] = [:]
+    /// The text of the first error of each kind.
+    private(set) var errorMessages: [ErrorKey: String] = [:]
     private(set) var redirects: [RedirectKey: Occurrences] = [:]
     private(set) var secrets: [CommandKey: Occurrences] = [:]
     private(set) var logins: [AuthenticationKey: Occurrences] = [:]
@@ -206,9 +212,7 @@ struct ClientRecords: ~Copyable {
         size: Int,
         node: Int32
     ) {
-        let place =
-            command.firstKeyIndex > 0
-            ? Int(command.firstKeyIndex) : movableKeyIndex(command.firstKeyIndex, bytes: bytes, size: size)
+        let place = firstKeyIndex(command, bytes: bytes, size: size)
         guard place > 0, let key = reader.argument(place, bytes: bytes, size: size), let start = key.baseAddress else {
             return
         }
@@ -223,6 +227,30 @@ struct ClientRecords: ~Copyable {
             pending.key = number ?? 0
         }
         if locations.tracks(pending.slot) { track(key, pending: &pending, bytes: bytes, size: size) }
+    }
+
+    /// Adds the size and latency of a finished request to the totals of its slot and key.
+    @inline(__always)
+    mutating func noteKeyTraffic(_ request: PendingRequest, node: Int32, bytes: Int, latency: UInt64?) {
+        guard request.slot != PendingRequest.noSlot else { return }
+        if node >= 0 { nodes[Int(node)].pointee.count(bytes: bytes, in: request.slot) }
+        keys?.finish(request.key, bytes: bytes, latency: latency)
+    }
+
+    /// All keys of the request that was just read.
+    func keys(of command: UInt16, bytes: UnsafeRawPointer, size: Int) -> RequestKeys {
+        let traits = commands.compactTraits(command)
+        let first = firstKeyIndex(traits, bytes: bytes, size: size)
+        guard first > 0 else { return RequestKeys() }
+        let arguments = reader.allArguments(bytes: bytes, size: size)
+        return traits.keyLayout.keys(in: arguments, argumentCount: reader.skim.count, first: first)
+    }
+
+    /// The argument index of the first key; 0 if there is no key.
+    @inline(__always)
+    private func firstKeyIndex(_ command: CommandTable.CompactTraits, bytes: UnsafeRawPointer, size: Int) -> Int {
+        command.firstKeyIndex >= 0
+            ? Int(command.firstKeyIndex) : movableKeyIndex(command.firstKeyIndex, bytes: bytes, size: size)
     }
 
     /// Marks a request, so that its reply updates the location of its key.
@@ -420,6 +448,16 @@ struct ClientRecords: ~Copyable {
         isAnswered: Bool = true
     ) {
         guard !isOwn(conversation) else { return }
+        let cost = commands.compactTraits(request.command).isUnbounded ? .max : Int(request.size) + size
+        // The requests of a pipeline wait together, so only the most expensive one is kept.
+        let samePipeline = slow.lastIndex { earlier in
+            earlier.moment.stream == moment.stream && request.time < earlier.moment.time
+                && moment.time &- earlier.moment.time < Self.pipelineReplyTime
+        }
+        if let samePipeline {
+            guard cost > slow[samePipeline].cost.times(2) else { return }
+            slow.remove(at: samePipeline)
+        }
         slow.append(
             SlowRequest(
                 conversation: conversation,
@@ -430,7 +468,8 @@ struct ClientRecords: ~Copyable {
                 requestFrame: Int(request.frame),
                 moment: moment,
                 replyBytes: size,
-                isAnswered: isAnswered
+                isAnswered: isAnswered,
+                cost: cost
             )
         )
         guard slow.count > Self.maxSlowRequests else { return }
@@ -459,11 +498,7 @@ struct ClientRecords: ~Copyable {
         at moment: Moment,
         user: String?
     ) -> ClientMarks {
-        let reply = UnsafeRawBufferPointer(start: bytes, count: size)
-        // The text of a RESP3 bulk error follows a line with its length.
-        let text = reply.drop { reply[0] == 0x21 && $0 != 0x0A }.dropFirst()
-        let line = UnsafeRawBufferPointer(rebasing: text.prefix(256).prefix { $0 != 0x0D })
-        let isTruncated = !text.contains(0x0D)
+        let (line, isTruncated) = ErrorReason.line(of: UnsafeRawBufferPointer(start: bytes, count: size))
         // A part of a code or an address would read as a different one.
         if isTruncated, !line.contains(0x20) { return [] }
         let code = ErrorReason.code(line)
@@ -483,6 +518,9 @@ struct ClientRecords: ~Copyable {
             key.user = denial.user ?? user
         }
         noteError(key, at: moment)
+        if errors[key]?.count == 1 {
+            errorMessages[key] = ErrorReason.message(line, after: code, command: name(command))
+        }
         return switch code {
         // Health checks send no password and treat the error as a sign of life.
         case "NOAUTH": name(command) == "PING" ? [] : .noPassword
@@ -507,18 +545,13 @@ struct ClientRecords: ~Copyable {
         errors[key, default: Occurrences()].add(moment)
     }
 
-    /// `MOVED 3999 127.0.0.1:6381`; the host may be empty, a name or an IPv6 address without brackets.
     private mutating func noteRedirect(
         _ line: UnsafeRawBufferPointer,
         conversation: Int32,
         isAsk: Bool,
         at moment: Moment
     ) {
-        let fields = line.split(separator: 0x20, maxSplits: 3)
-        guard fields.count >= 3, let slot = Int(String(decoding: fields[1], as: UTF8.self)), (0..<16384).contains(slot)
-        else { return }
-        let target = String(decoding: fields[2], as: UTF8.self)
-        guard target.utf8.count < 300, target.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else { return }
+        guard let (slot, target) = ErrorReason.redirection(line) else { return }
         conversations[Int(conversation)].pointee.redirects += 1
         var key = RedirectKey(conversation: conversation, isAsk: isAsk, slot: slot, target: target)
         if redirects.count >= Self.limit, redirects[key] == nil {

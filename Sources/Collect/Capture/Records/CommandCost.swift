@@ -16,16 +16,19 @@ enum CommandCost {
         """.split(whereSeparator: \.isWhitespace)
     )
 
+    static func isUnbounded(_ command: String) -> Bool {
+        let nameParts = command.split(separator: " ")
+        // Nothing is known of the commands of modules.
+        return command.contains(".") || unbounded.contains(nameParts.first ?? "")
+            || unbounded.contains(nameParts.joined(separator: "-")[...])
+    }
+
     /// Whether the command's own cost is too low to explain this latency.
     ///
     /// A millisecond for each kilobyte is about a hundred times what servers need.
     ///
     /// - Parameter bytes: the combined size of the request and the reply.
-    static func isBelow(_ nanoseconds: UInt64, command: String, bytes: Int) -> Bool {
-        let nameParts = command.split(separator: " ")
-        let isUnbounded =
-            unbounded.contains(nameParts.first ?? "") || unbounded.contains(nameParts.joined(separator: "-")[...])
-        // Nothing is known of the commands of modules.
-        return !isUnbounded && !command.contains(".") && nanoseconds / 1000 > 10_000 + UInt64(clamping: bytes)
+    static func isBelow(_ nanoseconds: UInt64, command: CommandTable.CompactTraits, bytes: Int) -> Bool {
+        !command.isUnbounded && nanoseconds / 1000 > 10_000 + UInt64(clamping: bytes)
     }
 }

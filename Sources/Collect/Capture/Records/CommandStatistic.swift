@@ -42,6 +42,12 @@ struct CommandStatistic {
         if size > largestRequest { largestRequest = size }
     }
 
+    /// Counts the rest of a request whose first bytes were counted before.
+    mutating func note(longCall size: Int, counted: Int) {
+        requestBytes += size - counted
+        largestRequest = max(largestRequest, size)
+    }
+
     /// Counts a reply of this many bytes.
     @inline(__always)
     mutating func note(reply size: Int, at moment: Moment) {

@@ -49,6 +49,9 @@ struct CommandTable: ~Copyable {
         var isContainer = false
         var isAction = false
         var effect = KeyEffect.none
+        var keyLayout = KeyLayout.single
+        /// Its cost does not show in the size of the request or the reply.
+        var isUnbounded = false
     }
 
     init() {
@@ -142,7 +145,9 @@ struct CommandTable: ~Copyable {
             writes: traits.writes,
             isContainer: traits.isContainer,
             isAction: traits.isAction,
-            effect: KeyEffect(command: traits.name, writes: traits.writes)
+            effect: KeyEffect(command: traits.name, writes: traits.writes),
+            keyLayout: KeyLayout(traits),
+            isUnbounded: CommandCost.isUnbounded(traits.name)
         )
         self.traits.append(traits)
     }

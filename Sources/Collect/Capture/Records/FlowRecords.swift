@@ -40,9 +40,9 @@ struct FlowRecords {
     /// Called when a connection or the capture ends.
     ///
     /// - Parameters:
-    ///   - end: when that was.
+    ///   - times: from the start of the capture to that end.
     ///   - lastRefused: the command that got its last reply, if that was an error.
-    mutating func add(_ flow: UnsafeMutablePointer<Flow>, at end: UInt64, lastRefused: String?) {
+    mutating func add(_ flow: UnsafeMutablePointer<Flow>, during times: ClosedRange<UInt64>, lastRefused: String?) {
         guard !flow.pointee.client.isOwn else { return noteOwn(flow) }
         totals.count(flow)
         noteUnknownProtocol(flow)
@@ -56,7 +56,7 @@ struct FlowRecords {
             totals.add(flow)
         }
         guard flows.count < Self.limit else { return leftOut += 1 }
-        flows.append((flow.fact(at: end, lastRefused: lastRefused), flow.pointee.file))
+        flows.append((flow.fact(during: times, lastRefused: lastRefused), flow.pointee.file))
     }
 
     private mutating func noteOwn(_ flow: UnsafeMutablePointer<Flow>) {
@@ -149,7 +149,7 @@ struct FlowTotals {
             outOfOrder += direction.outOfOrder
         }
         if flow.pointee.handshake == .missed { midStream += 1 }
-        if flow.directions[0].isSeen != flow.directions[1].isSeen { oneSided += 1 }
+        if !flow.isTwoSided { oneSided += 1 }
         commands += flow.pointee.client.commands
         replies += flow.pointee.client.replies
         unpaired += flow.pointee.client.unpaired
@@ -158,18 +158,23 @@ struct FlowTotals {
 
 extension UnsafeMutablePointer<Flow> {
     /// The fact for this connection; `file` is filled in after all files are read.
-    fileprivate func fact(at end: UInt64, lastRefused: String?) -> FlowFact {
+    fileprivate func fact(during times: ClosedRange<UInt64>, lastRefused: String?) -> FlowFact {
         let flow = pointee
-        // Without other evidence, the higher port is the client.
-        let isSecond =
-            flow.clientDirection == 1 || flow.clientDirection == 2 && flow.address(1).port > flow.address(0).port
-        let client = isSecond ? 1 : 0
+        let client = flow.probableClientDirection
         let fromClient = directions[client]
         let fromServer = directions[client ^ 1]
         let session = flow.client
         let isIdle = flow.closeTime > session.sync.lastTime && session.sync.lastTime > 0
         let stillZero =
-            fromServer.zeroWindowSince == 0 ? 0 : CaptureTime.seconds(from: fromServer.zeroWindowSince, to: end)
+            fromServer.zeroWindowSince == 0
+            ? 0 : CaptureTime.seconds(from: fromServer.zeroWindowSince, to: times.upperBound)
+        let unanswered = session.unanswered ?? flow.tlsExchanges.unanswered
+        let idleBefore = unanswered.map { requests in
+            let knownSince = flow.handshake == .missed ? times.lowerBound : flow.firstTime
+            return requests.idleBefore.map { Double($0) / 1e9 }
+                ?? CaptureTime.seconds(from: knownSince, to: requests.time)
+        }
+        let exchanges = flow.kind == .tls && !flow.tlsExchanges.isStream ? flow.tlsExchanges : nil
         let unheardFrame =
             (fromClient.longestRetransmission > fromServer.longestRetransmission ? fromClient : fromServer)
             .longestRetransmissionFrame
@@ -199,7 +204,7 @@ extension UnsafeMutablePointer<Flow> {
             handshakeMilliseconds: flow.handshakeTime > 0 ? Double(flow.handshakeTime) / 1e6 : nil,
             closedBy: flow.closingDirection == 2 ? nil : Int(flow.closingDirection) == client ? "client" : "server",
             wasReset: flow.wasReset,
-            isOneSided: !fromClient.isSeen || !fromServer.isSeen,
+            isOneSided: !isTwoSided,
             holes: fromClient.holes + fromServer.holes,
             holeBytes: fromClient.holeBytes + fromServer.holeBytes,
             desyncs: session.desyncs,
@@ -215,7 +220,7 @@ extension UnsafeMutablePointer<Flow> {
             unansweredProbes: max(fromClient.probes, fromServer.probes),
             answeredTLS: session.marks.contains(.answeredTLS),
             saidQuit: session.marks.contains(.quit),
-            unanswered: session.unanswered,
+            unanswered: unanswered?.count ?? 0,
             clientUnheard: Double(fromClient.longestRetransmission) / 1e9,
             serverUnheard: Double(fromServer.longestRetransmission) / 1e9,
             tlsAlert: flow.tls.refusal?.alert,
@@ -225,7 +230,17 @@ extension UnsafeMutablePointer<Flow> {
             serverZeroWindow: max(Double(fromServer.longestZeroWindow) / 1e9, stillZero),
             unheardFrame: unheardFrame == 0 ? nil : unheardFrame,
             proxyVersion: flow.proxy.map { Int($0.version) },
-            proxyHost: flow.proxy?.sender.text
+            proxyHost: flow.proxy?.sender.text,
+            unansweredCommand: unanswered?.command,
+            unansweredFrame: unanswered?.frame,
+            waited: unanswered?.waitedSeconds,
+            idleBefore: idleBefore,
+            serverTTL: fromServer.isSeen ? Int(flow.sender(client ^ 1).hopLimit) : nil,
+            resetTTL: flow.resetHopLimit.map(Int.init),
+            undeliveredBytes: fromClient.undeliveredBytes + fromServer.undeliveredBytes,
+            tlsExchanges: exchanges?.count,
+            tlsTotalMicroseconds: exchanges.map { Double($0.latencySum) / 1000 },
+            tlsMaximum: exchanges.map { Double($0.latencyMaximum) / 1000 }
         )
     }
 }

@@ -1,9 +1,10 @@
 import ClusterModel
 import Facts
+import Keyspace
 
-/// Request counts per key; kept only if the user asks for key names.
+/// The requests for each key and each key pattern; kept only if the user asks for key names.
 ///
-/// When there are too many, the least requested are dropped, so that the hottest ones stay.
+/// When there are too many keys, those with the least traffic are dropped, and then count only toward their pattern.
 struct KeyTable {
     private struct Entry {
         /// The name, at most the first ``longest`` bytes of it.
@@ -12,39 +13,64 @@ struct KeyTable {
         let slot: UInt16
         var reads = 0
         var writes = 0
+        /// Requests whose outcome is not known yet.
+        var pending = 0
+        /// The bytes of the requests and their replies, and their latencies in nanoseconds.
+        var bytes = 0
+        var latencySum: UInt64 = 0
         let firstFrame: Int
         var lastFrame = 0
 
         var requests: Int { reads + writes }
+
+        /// Escapes unprintable bytes as `\x07`; a truncated name ends with its length.
+        var text: String { KeyName(name).description + (length > name.count ? "… (\(length) bytes)" : "") }
+
+        func add(to patterns: inout KeyPatterns) {
+            let totals = KeyTotals(requests: requests, bytes: bytes, latency: Int(latencySum / 1000))
+            name.withUnsafeBytes { patterns.add($0, totals: totals) }
+        }
     }
 
-    private static let limit = 8192
+    /// The keys that are kept for their number of requests, and those that are kept for their bytes.
+    private static let limit = 4096
+    /// The new keys between two evictions.
+    private static let growth = 16_384
     private static let longest = 128
+    private static let maxPatterns = 1000
 
     /// By a hash of the name.
     private var entries: [UInt32: Entry] = [:]
+    private var evictionCount = growth
+    /// The patterns of the keys that were dropped.
+    private var dropped = KeyPatterns()
 
-    /// Counts an access and returns the key's number for ``name(_:slot:)``, which is never 0.
+    /// Counts an access and returns the key's number, which is never 0.
     mutating func note(_ name: UnsafeRawBufferPointer, slot: UInt16, isWrite: Bool, frame: Int) -> UInt32 {
+        if entries.count >= evictionCount { evictColdKeys() }
         let number = Self.hash(name)
-        if entries[number] == nil {
-            if entries.count >= 2 * Self.limit { evictColdKeys() }
-            entries[number] = Entry(
-                name: Array(name.prefix(Self.longest)),
-                length: name.count,
-                slot: slot,
-                firstFrame: frame
-            )
-        }
-        if isWrite { entries[number]?.writes += 1 } else { entries[number]?.reads += 1 }
-        entries[number]?.lastFrame = frame
+        var entry =
+            entries[number]
+            ?? Entry(name: Array(name.prefix(Self.longest)), length: name.count, slot: slot, firstFrame: frame)
+        if isWrite { entry.writes += 1 } else { entry.reads += 1 }
+        entry.pending += 1
+        entry.lastFrame = frame
+        entries[number] = entry
         return number
+    }
+
+    /// Counts the outcome of a request that was noted; `latency` is in nanoseconds.
+    mutating func finish(_ number: UInt32, bytes: Int, latency: UInt64?) {
+        guard let index = entries.index(forKey: number) else { return }
+        entries.values[index].pending -= 1
+        entries.values[index].bytes += bytes
+        if let latency { entries.values[index].latencySum &+= latency }
     }
 
     /// The name of a key that was noted, nil if it was dropped since.
     func name(_ number: UInt32, slot: UInt16) -> String? {
         guard let entry = entries[number], entry.slot == slot else { return nil }
-        return Self.text(entry)
+        return entry.text
     }
 
     /// The hottest first.
@@ -53,37 +79,46 @@ struct KeyTable {
         return named.sorted { ($1.requests, $0.fact.key) < ($0.requests, $1.fact.key) }.map(\.fact)
     }
 
+    var patternFacts: [TrafficKeyPatternFact] {
+        var patterns = dropped
+        for entry in entries.values { entry.add(to: &patterns) }
+        return patterns.top(Self.maxPatterns).map { group in
+            TrafficKeyPatternFact(
+                pattern: group.label.description,
+                requests: group.totals.keys,
+                bytes: group.totals.bytes,
+                totalMicroseconds: Double(group.totals.latency)
+            )
+        }
+    }
+
     private static func fact(_ entry: Entry) -> TrafficKeyFact {
         TrafficKeyFact(
-            key: text(entry),
+            key: entry.text,
             length: entry.length,
             slot: Int(entry.slot),
             reads: entry.reads,
             writes: entry.writes,
             firstFrame: entry.firstFrame,
-            lastFrame: entry.lastFrame
+            lastFrame: entry.lastFrame,
+            bytes: entry.bytes,
+            totalMicroseconds: Double(entry.latencySum) / 1000
         )
     }
 
-    /// Escapes unprintable bytes as `\x07`; a truncated name ends with its length.
-    private static func text(_ entry: Entry) -> String {
-        let isText = String(validating: entry.name, as: UTF8.self) != nil
-        var text = ""
-        if isText {
-            text = String(decoding: entry.name, as: UTF8.self)
-        } else {
-            for byte in entry.name {
-                text += byte >= 0x20 && byte < 0x7F ? String(UnicodeScalar(byte)) : "\\x" + hex(byte)
+    private mutating func evictColdKeys() {
+        let minRequests = entries.values.map(\.requests).sorted(by: >)[Self.limit]
+        let minBytes = entries.values.map(\.bytes).sorted(by: >)[Self.limit]
+        var kept = [UInt32: Entry](minimumCapacity: entries.count)
+        for (number, entry) in entries {
+            if entry.requests > minRequests || entry.bytes > minBytes || entry.pending > 0 {
+                kept[number] = entry
+            } else {
+                entry.add(to: &dropped)
             }
         }
-        return entry.length > entry.name.count ? "\(text)… (\(entry.length) bytes)" : text
-    }
-
-    private static func hex(_ byte: UInt8) -> String { (byte < 16 ? "0" : "") + String(byte, radix: 16) }
-
-    private mutating func evictColdKeys() {
-        let kept = entries.sorted { $0.value.requests > $1.value.requests }.prefix(Self.limit)
-        entries = Dictionary(uniqueKeysWithValues: kept.map { ($0.key, $0.value) })
+        entries = kept
+        evictionCount = kept.count + Self.growth
     }
 
     /// A 32-bit hash that is never 0.

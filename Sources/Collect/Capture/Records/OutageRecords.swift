@@ -10,6 +10,8 @@ struct OutageRecords {
         var requests = 0
         /// When it last accepted a connection.
         var accepted: UInt64 = 0
+        /// When it last replied to a client.
+        var lastReply: UInt64 = 0
         /// The index of its latest outage.
         var outage: Int?
     }
@@ -93,10 +95,19 @@ struct OutageRecords {
 
     /// Marks outages as partial if a connection kept working through them, from `start` to `end`.
     mutating func noteWorkingConnection(_ server: NodeKey, from start: UInt64, to end: UInt64) {
+        guard ports.count < Self.limit || ports[server] != nil else { return }
+        if end > ports[server, default: Port()].lastReply { ports[server, default: Port()].lastReply = end }
         guard ports[server]?.outage != nil else { return }
         for number in outages.indices where outages[number].server == server {
             let refusal = outages[number].first.time
             if start < refusal, end > refusal + Self.burstWindow { outages[number].isPartial = true }
+        }
+    }
+
+    /// Whether the port replied to a client after this time, and never refused a connection.
+    private func serves(_ node: String, after time: UInt64) -> Bool {
+        ports.contains { address, port in
+            port.outage == nil && port.lastReply > time + Self.burstWindow && address.text == node
         }
     }
 
@@ -105,6 +116,8 @@ struct OutageRecords {
         var all: [(node: String, outage: Outage)] = []
         for outage in outages.sorted(by: { $0.began < $1.began }) where !outage.isPartial {
             let node = members[outage.server.text] ?? outage.server.text
+            // A node that keeps serving clients is running, so only a firewall can refuse connections to its bus port.
+            if node != outage.server.text, outage.ended == 0, serves(node, after: outage.first.time) { continue }
             let same = all.lastIndex { known in
                 known.node == node && (known.outage.ended == 0 || known.outage.ended + Self.burstWindow > outage.began)
             }

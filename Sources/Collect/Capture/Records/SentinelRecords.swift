@@ -13,7 +13,9 @@ struct SentinelRecords {
 
     private struct Announcement {
         var seen = Occurrences()
+        let first: Moment
         let firstEpoch: Int
+        let firstConfigEpoch: Int
         var runID = ""
         var twin: String?
         var epoch = 0
@@ -54,7 +56,7 @@ struct SentinelRecords {
             master: Endpoint(host: parts[5], port: masterPort).description
         )
         guard announcements.count < Self.limit || announcements[key] != nil else { return true }
-        var word = announcements[key] ?? Announcement(firstEpoch: epoch)
+        var word = announcements[key] ?? Announcement(first: moment, firstEpoch: epoch, firstConfigEpoch: configEpoch)
         word.seen.add(moment)
         word.runID = parts[2]
         let speaker = HelloSource(runID: word.runID, node: node)
@@ -64,6 +66,32 @@ struct SentinelRecords {
         word.configEpoch = configEpoch
         announcements[key] = word
         return true
+    }
+
+    /// One event for each failover, at the first hello message that names a new master with a higher config epoch.
+    func events(_ origin: CaptureOrigin) -> [(TrafficEventFact, Moment)] {
+        var masters: [String: (address: String, configEpoch: Int)] = [:]
+        var events: [(TrafficEventFact, Moment)] = []
+        for (key, announcement) in announcements.sorted(by: { $0.value.seen.firstFrame < $1.value.seen.firstFrame }) {
+            let previous = masters[key.name]
+            if let previous, announcement.firstConfigEpoch <= previous.configEpoch { continue }
+            masters[key.name] = (key.master, announcement.firstConfigEpoch)
+            guard let previous, previous.address != key.master else { continue }
+            let first = announcement.first
+            let event = TrafficEventFact(
+                at: CaptureTime.text(first.time),
+                frame: first.frame,
+                stream: Int(first.stream),
+                file: origin.file(first.file),
+                kind: "sentinel_promoted",
+                node: key.master,
+                subject: previous.address,
+                epoch: announcement.firstConfigEpoch,
+                seconds: origin.seconds(first.time)
+            )
+            events.append((event, first))
+        }
+        return events
     }
 
     func facts(_ origin: CaptureOrigin) -> [TrafficSentinelFact] {

@@ -7,8 +7,14 @@ struct TrafficRecords: ~Copyable {
     var clients: ClientRecords
     var replication = ReplicationRecords()
     var bus = BusRecords()
+    var timing = TimingRecords()
+    /// Nil unless the requests are listed.
+    let listing: RequestListing?
 
-    init(keepsUserData: Bool) { clients = ClientRecords(keepsUserData: keepsUserData) }
+    init(keepsUserData: Bool, listing: RequestListing?) {
+        clients = ClientRecords(keepsUserData: keepsUserData)
+        self.listing = listing
+    }
 }
 
 /// Where a capture begins, and what its files are called.

@@ -13,7 +13,7 @@ struct AccessPatternDetector {
     private static let maxPipelineGap: UInt64 = 100_000_000
     private static let maxTransactionTime: UInt64 = 1_000_000_000
     /// A client that disconnects within this many nanoseconds did not time out.
-    private static let minTimeout: UInt64 = 30_000_000
+    static let minTimeout: UInt64 = 30_000_000
     /// Linux delays an ACK by 40 ms.
     private static let delayedAcknowledgement: ClosedRange<UInt64> = 35_000_000...55_000_000
 
@@ -62,6 +62,7 @@ struct AccessPatternDetector {
     /// The client closes its connection.
     static func closing(_ client: ClientSession, at time: UInt64) -> AccessPattern? {
         if client.isBlocked { return .abandonsBlocking }
-        return client.unanswered >= minBatchSize && time < client.sync.lastTime &+ minTimeout ? .abandonsPipeline : nil
+        return client.waitingCount >= minBatchSize && time < client.sync.lastTime &+ minTimeout
+            ? .abandonsPipeline : nil
     }
 }

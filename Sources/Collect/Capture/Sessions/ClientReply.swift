@@ -64,6 +64,25 @@ enum ClientReply {
         return bytes.byte(0) == 0x2B && bytes.byte(1) == 0x51
     }
 
+    /// What a listing shows of a reply, which is never its value.
+    static func outcome(
+        _ bytes: UnsafeRawPointer?,
+        size: Int,
+        head: ReplyHead,
+        command: String
+    ) -> ListedRequest.Outcome {
+        if head.errors > 0 {
+            guard let bytes, head.type == 0x2D || head.type == 0x21 else {
+                return .error(head.errors == 1 ? "1 error in the reply" : "\(head.errors) errors in the reply")
+            }
+            return .error(ErrorReason.summary(of: UnsafeRawBufferPointer(start: bytes, count: size), command: command))
+        }
+        if isQueued(bytes, size: size) { return .queued }
+        guard let bytes, isNullEmptyOrZero(bytes, size: size) else { return .ok }
+        if head.type == 0x5F || bytes.byte(1) == 0x2D { return .null }
+        return command == "DEL" || command == "UNLINK" ? .noSuchKey : .ok
+    }
+
     /// The number in the last line.
     static func lastInteger(_ bytes: UnsafeRawPointer, size: Int) -> Int32 {
         var index = size - 3

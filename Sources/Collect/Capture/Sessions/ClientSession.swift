@@ -33,6 +33,9 @@ struct ClientSession {
     private(set) var address = IPAddress(high: 0, low: 0)
     private(set) var server = NodeKey(address: IPAddress(high: 0, low: 0), port: 0)
     private var node: Int32 = -1
+    /// Nil for rcdoctor's own connections, which are neither timed nor listed.
+    private var timedServer: TimingRecords.Server?
+    private var listedConnection: ListedRequest.Connection?
     /// Index of this host's conversation with this server; -1 until it is known to be a client.
     private(set) var conversation: Int32 = -1
     private var lastCommand: UInt16 = .max
@@ -52,12 +55,16 @@ struct ClientSession {
     private(set) var unsolicited = 0
     private(set) var desyncs = 0
     private var subscriptions = Subscriptions()
+    /// Nanoseconds without data before the oldest pending request; nil if no data was captured before it.
+    private var idleBeforeRequest: UInt64?
+    /// Set once the client has given up, or the connection or the capture has ended.
+    private(set) var unanswered: UnansweredRequests?
 
     /// A replica in handshake: its requests are paired with their replies like a client's, and also forwarded.
     private(set) var replica: ReplicationSession?
 
     /// Pending requests, except those that may block.
-    var unanswered: Int { oldestRequest == nil ? 0 : queue.count }
+    var waitingCount: Int { oldestRequest == nil ? 0 : queue.count }
 
     /// The command that got the last reply, if that was an error.
     var lastRefused: UInt16? { refusal.reply == replies ? refusal.command : nil }
@@ -85,11 +92,14 @@ struct ClientSession {
     }
 
     /// Called once client and server are identified.
-    mutating func begin(_ client: IPAddress, server: NodeKey, into records: inout ClientRecords) {
-        address = client
+    mutating func begin(_ client: NodeKey, server: NodeKey, into records: inout TrafficRecords) {
+        address = client.address
         self.server = server
-        (node, conversation) = records.begin(client, server: server, isOwn: isOwn)
+        (node, conversation) = records.clients.begin(address, server: server, isOwn: isOwn)
         partialFrame = 0
+        guard !isOwn else { return }
+        timedServer = records.timing.server(at: server)
+        if records.listing != nil { listedConnection = .init(client: client.text, server: server.text) }
     }
 
     var hasBegun: Bool { conversation >= 0 }
@@ -112,6 +122,7 @@ struct ClientSession {
             session = ReplicationSession(.midStream, replica: address, master: server)
             session?.begin(.unknown, at: moment, into: &records.replication)
         }
+        finishPending(.unmatched, at: nil, into: &records)
         free()
         sync.lose()
         return session
@@ -168,6 +179,9 @@ struct ClientSession {
         records: inout TrafficRecords
     ) -> ReplicationStart? {
         let pause = moment.time &- sync.lastTime
+        if queue.isEmpty, !request.isSkipping, request.kept == 0 {
+            idleBeforeRequest = sync.lastTime > 0 && moment.time >= sync.lastTime ? pause : nil
+        }
         sync.recordActivity(.client, at: moment.time)
         if isBroken { return nil }
         guard sync.isInSync else { return consumeUnsyncedRequests(bytes, count: count, at: moment, records: &records) }
@@ -177,12 +191,12 @@ struct ClientSession {
             switch request.resume(bytes, count: count, reader: &records.clients.reader) {
             case .incomplete: return nil
             case .malformed:
-                desync()
+                desync(&records)
                 return nil
             case .ended(let used):
                 base += used
                 length -= used
-                endRequest(moment, left: length, into: &records.clients)
+                endRequest(moment, left: length, into: &records)
             }
         } else if request.kept > 0 {
             if queue.isEmpty {
@@ -203,7 +217,7 @@ struct ClientSession {
                 isArray
                 ? records.clients.reader.request(start, count: rest) : records.clients.reader.line(start, count: rest)
             guard size > 0 else {
-                if size < 0 { noteMalformedRequest(rest, at: moment, into: &records.clients) }
+                if size < 0 { noteMalformedRequest(start, rest: rest, at: moment, into: &records) }
                 if size < 0, isArray { records.clients.note(.malformedRequest, conversation: conversation, at: moment) }
                 if size == 0 {
                     return consumePartialRequest(start, count: rest, isArray: isArray, at: moment, records: &records)
@@ -213,25 +227,22 @@ struct ClientSession {
             // An empty line or array gets no reply.
             if records.clients.reader.skim.count > 0 {
                 switch read(start, size: size, at: moment, records: &records) {
-                case .reply(var pending):
-                    pending.time = moment.time
+                case .request(var pending):
                     pending.end = moment.end &- UInt32(truncatingIfNeeded: rest &- size)
-                    queue.push(pending)
-                case .nothing: break
+                    enqueue(pending, records: &records)
                 case .stream(let kind): return ReplicationStart(kind: kind, bytes: start, count: rest)
                 }
             }
             position &+= size
         }
-        if queue.count > deepestPipeline { noteDepth() }
+        if queue.count > deepestPipeline { noteDepth(&records) }
         return nil
     }
 
-    /// What a request is followed by.
-    private enum Answer {
-        case reply(PendingRequest)
-        case nothing
-        /// No reply: the request belongs to a replication stream.
+    /// What was read.
+    private enum Reading {
+        case request(PendingRequest)
+        /// The start of a replication stream.
         case stream(ReplicationStart.Kind)
     }
 
@@ -241,24 +252,67 @@ struct ClientSession {
         size: Int,
         at moment: Moment,
         records: inout TrafficRecords
-    ) -> Answer {
+    ) -> Reading {
         let command = records.clients.command(bytes, size: size)
         let fast = records.clients.commands.compactTraits(command)
-        var pending = PendingRequest(moment, command: command)
-        commands &+= 1
-        if fast.firstKeyIndex != 0, !isOwn {
-            records.clients.noteKey(&pending, command: fast, bytes: bytes, size: size, node: node)
-        }
-        let statistic = statistic(command, records: &records.clients)
-        statistic.pointee.note(call: size, at: moment)
+        var pending = count(command, bytes: bytes, size: size, at: moment, into: &records)
         pending.database = accessPatterns.database
         pending.special = fast.special
         pending.isBlocked = isBlocked
         if isBlocked || modes.contains(.transaction), fast.special == .none {
             noteWaiting(moment, into: &records.clients)
         }
-        if fast.special == .none, modes.isDisjoint(with: .affectingRequests) { return .reply(pending) }
-        return readSpecial(pending, bytes: bytes, size: size, at: moment, records: &records)
+        if fast.special == .none, modes.isDisjoint(with: .affectingRequests) { return .request(pending) }
+        let reading = readSpecial(pending, bytes: bytes, size: size, at: moment, records: &records)
+        if case .stream = reading { finish(pending, noReply: .unmatched, at: nil, into: &records) }
+        return reading
+    }
+
+    /// Counts the request that was just read; each result must be finished exactly once.
+    @inline(__always)
+    private mutating func count(
+        _ command: UInt16,
+        bytes: UnsafeRawPointer,
+        size: Int,
+        at moment: Moment,
+        into records: inout TrafficRecords
+    ) -> PendingRequest {
+        let traits = records.clients.commands.compactTraits(command)
+        var pending = PendingRequest(moment, command: command, size: size)
+        commands &+= 1
+        if traits.firstKeyIndex != 0, !isOwn {
+            records.clients.noteKey(&pending, command: traits, bytes: bytes, size: size, node: node)
+        }
+        statistic(command, records: &records.clients).pointee.note(call: size, at: moment)
+        if records.listing != nil {
+            pending.listingNumber = list(command, bytes: bytes, size: size, at: moment, records: records)
+        }
+        return pending
+    }
+
+    @inline(never)
+    private func list(
+        _ command: UInt16,
+        bytes: UnsafeRawPointer,
+        size: Int,
+        at moment: Moment,
+        records: borrowing TrafficRecords
+    ) -> RequestListing.Number? {
+        guard let listedConnection else { return nil }
+        let request = ListedRequest(
+            connection: listedConnection,
+            stream: Int(moment.stream),
+            command: records.clients.name(command),
+            time: moment.time,
+            frame: moment.frame
+        )
+        return records.listing?.begin(request) { records.clients.keys(of: command, bytes: bytes, size: size) }
+    }
+
+    @inline(__always)
+    private mutating func enqueue(_ pending: PendingRequest, records: inout TrafficRecords) {
+        guard pending.replies > 0 else { return finish(pending, noReply: .repliesOff, at: nil, into: &records) }
+        queue.push(pending)
     }
 
     /// An ordinary request that has to wait for a blocking command, or for EXEC.
@@ -292,52 +346,65 @@ struct ClientSession {
         at moment: Moment,
         records: inout TrafficRecords
     ) -> ReplicationStart? {
-        if !isArray || count <= PartialValue.maxBufferedBytes && !moment.isTruncated {
+        if !isArray || !moment.isTruncated && isBuffered(start, count: count, records: &records) {
             request.keep(start, count: count)
             return nil
         }
         // The command name is truncated, or too long to be one.
         guard records.clients.reader.argument(0, bytes: start, size: count) != nil else {
-            desync()
+            desync(&records)
             return nil
         }
         let skim = records.clients.reader.skim
         switch read(start, size: count, at: moment, records: &records) {
-        case .reply(let pending): open = pending
-        case .nothing: open = nil
+        case .request(let pending): open = pending
         case .stream(let kind): return ReplicationStart(kind: kind, bytes: start, count: count)
         }
         request.beginSkipping(start, count: count, after: skim)
         return nil
     }
 
+    /// Whether an incomplete request is kept until its end arrives, rather than skipped.
+    private func isBuffered(_ start: UnsafeRawPointer, count: Int, records: inout TrafficRecords) -> Bool {
+        if count <= PartialValue.maxBufferedBytes { return true }
+        // Any of the many keys of a long DEL may be the selected one.
+        guard records.listing?.selection.keyPattern != nil, count <= PartialValue.maxSearchedBytes else { return false }
+        let command = records.clients.command(start, size: count)
+        return records.clients.commands.compactTraits(command).keyLayout != .single
+    }
+
     /// A long request is complete.
-    private mutating func endRequest(_ moment: Moment, left: Int, into records: inout ClientRecords) {
+    private mutating func endRequest(_ moment: Moment, left: Int, into records: inout TrafficRecords) {
         guard var pending = open else { return }
         open = nil
         pending.time = moment.time
         pending.end = moment.end &- UInt32(truncatingIfNeeded: left)
-        let statistic = statistic(pending.command, records: &records)
-        statistic.pointee.largestRequest = max(statistic.pointee.largestRequest, request.skippedBytes)
-        queue.push(pending)
-        if queue.count > deepestPipeline { noteDepth() }
+        pending.frame = UInt32(truncatingIfNeeded: moment.frame)
+        let statistic = statistic(pending.command, records: &records.clients)
+        statistic.pointee.note(longCall: request.skippedBytes, counted: Int(pending.size))
+        pending.size = UInt32(clamping: request.skippedBytes)
+        enqueue(pending, records: &records)
+        if queue.count > deepestPipeline { noteDepth(&records) }
     }
 
     /// An invalid request gets one error reply, and the connection is closed.
-    private mutating func noteMalformedRequest(_ rest: Int, at moment: Moment, into records: inout ClientRecords) {
+    private mutating func noteMalformedRequest(
+        _ start: UnsafeRawPointer,
+        rest: Int,
+        at moment: Moment,
+        into records: inout TrafficRecords
+    ) {
         isBroken = true
-        statistic(CommandTable.unknown, records: &records).pointee.note(call: rest, at: moment)
-        commands += 1
-        var pending = PendingRequest(moment, command: CommandTable.unknown)
+        var pending = count(CommandTable.unknown, bytes: start, size: rest, at: moment, into: &records)
         pending.end = moment.end &- UInt32(truncatingIfNeeded: rest) &+ 1
         pending.isBlocked = true
         queue.push(pending)
     }
 
     @inline(never)
-    private mutating func noteDepth() {
+    private mutating func noteDepth(_ records: inout TrafficRecords) {
         deepestPipeline = queue.count
-        if queue.count > RequestQueue.limit { desync() }
+        if queue.count > RequestQueue.limit { desync(&records) }
     }
 
     /// Requests after which request and reply do not simply alternate.
@@ -348,7 +415,7 @@ struct ClientSession {
         size: Int,
         at moment: Moment,
         records: inout TrafficRecords
-    ) -> Answer {
+    ) -> Reading {
         var pending = request
         noteArguments(pending.command, bytes: bytes, size: size, at: moment, into: &records.clients)
         func isWord(_ index: Int, word: StaticString) -> Bool {
@@ -374,11 +441,10 @@ struct ClientSession {
         case .client where isWord(1, word: "REPLY"):
             if isWord(2, word: "ON") { modes.subtract([.muted, .skipsNext]) }
             if isWord(2, word: "OFF") { modes.insert(.muted) }
-            if isWord(2, word: "SKIP") {
-                if !modes.contains(.muted) { modes.insert(.skipsNext) }
-                return .nothing
-            }
-            return modes.contains(.muted) ? .nothing : .reply(pending)
+            let isSkip = isWord(2, word: "SKIP")
+            if isSkip, !modes.contains(.muted) { modes.insert(.skipsNext) }
+            if isSkip || modes.contains(.muted) { pending.replies = 0 }
+            return .request(pending)
         case .blocking, .wait: block(&pending)
         case .mayBlock:
             let option = records.clients.reader.argumentIndex(of: "BLOCK", bytes: bytes, size: size)
@@ -420,11 +486,9 @@ struct ClientSession {
         default: break
         }
         replica?.receive(fromReplica: true, bytes: bytes, count: size, at: moment, into: &records.replication)
-        if modes.contains(.skipsNext) {
-            modes.remove(.skipsNext)
-            return .nothing
-        }
-        return modes.contains(.muted) ? .nothing : .reply(pending)
+        if !modes.isDisjoint(with: [.skipsNext, .muted]) { pending.replies = 0 }
+        modes.remove(.skipsNext)
+        return .request(pending)
     }
 
     /// Records commands that act on the server rather than on keys.
@@ -469,6 +533,7 @@ struct ClientSession {
         records: inout TrafficRecords
     ) -> ReplicationStart? {
         sync.recordActivity(.server, at: moment.time)
+        if let timedServer { records.timing.noteReplyData(from: timedServer, at: moment.time) }
         guard sync.isInSync else { return consumeUnsyncedReplies(bytes, count: count, at: moment, records: &records) }
         var base = bytes
         var length = count
@@ -476,7 +541,7 @@ struct ClientSession {
             switch reply.resume(bytes, count: count, reader: &records.clients.reader) {
             case .incomplete: return nil
             case .malformed:
-                desync()
+                desync(&records)
                 return nil
             case .ended(let used):
                 base += used
@@ -512,7 +577,7 @@ struct ClientSession {
                 guard sync.isInSync else { return nil }
             } else if size == 0, moment.isTruncated, start.byte(0) == 0x2D {
                 consume(start, size: rest, head: ReplyHead(type: 0x2D, errors: 1), at: moment, into: &records)
-                desyncAfterTruncation()
+                desyncAfterTruncation(&records)
                 return nil
             } else if size == 0 {
                 consumePartialReply(start, count: rest, at: moment, skim: records.clients.reader.skim)
@@ -523,7 +588,7 @@ struct ClientSession {
                 position &+= 1
             } else {
                 if StreamStart.isTLS(start, count: rest) { marks.insert(.answeredTLS) }
-                desync()
+                desync(&records)
                 return nil
             }
         }
@@ -588,11 +653,11 @@ struct ClientSession {
             )
         }
         guard let waiting = queue.first else {
-            return consumeUnsolicited(bytes, size: size, head: head, at: moment, into: &records.clients)
+            return consumeUnsolicited(bytes, size: size, head: head, at: moment, into: &records)
         }
         // The server can't have replied to what it had not received.
         guard Int32(bitPattern: moment.acknowledged &- waiting.pointee.end) >= 0 else {
-            if ClientReply.isPushed(bytes, size: size, head: head) { unsolicited += 1 } else { markUncertain() }
+            if ClientReply.isPushed(bytes, size: size, head: head) { unsolicited += 1 } else { markUncertain(&records) }
             return
         }
         let pending = waiting.pointee
@@ -622,12 +687,20 @@ struct ClientSession {
                 records.clients.noteOutcome(pending, conversation: conversation, bytes: bytes, size: size, at: moment)
             }
         }
-        if !pending.isBlocked || pending.special == .wait, moment.time >= pending.time {
-            let latency = moment.time &- pending.time
+        let isTimed = (!pending.isBlocked || pending.special == .wait) && moment.time >= pending.time
+        let latency = isTimed ? moment.time &- pending.time : nil
+        if let latency {
             statistic.pointee.note(latency: latency, at: moment)
             if latency > records.clients.slowThreshold, !pending.isBlocked {
                 records.clients.noteSlow(pending, conversation: conversation, latency: latency, size: size, at: moment)
             }
+            if latency >= TimingRecords.minStall { noteWait(pending, replyBytes: size, until: moment, into: &records) }
+        }
+        addToTotals(pending, replyBytes: size, isError: head.errors > 0, latency: latency, records: &records)
+        if pending.listingNumber != nil {
+            let command = records.clients.name(pending.command)
+            let outcome = ClientReply.outcome(bytes, size: size, head: head, command: command)
+            records.listing?.finish(pending, outcome: outcome, replyBytes: size, at: moment.time)
         }
     }
 
@@ -714,14 +787,131 @@ struct ClientSession {
         size: Int,
         head: ReplyHead,
         at moment: Moment,
-        into records: inout ClientRecords
+        into records: inout TrafficRecords
     ) {
         unsolicited += 1
         if modes.contains(.monitor) || ClientReply.isPushed(bytes, size: size, head: head) { return }
         if subscriptions.confirm(bytes, size: size, head: head) { return }
         // Sent on accept, or before the server closes: too many clients, protected mode, protocol errors.
-        guard head.type == 0x2D else { return markUncertain() }
-        consumeError(CommandTable.unknown, bytes: bytes, size: size, at: moment, into: &records)
+        guard head.type == 0x2D else { return markUncertain(&records) }
+        consumeError(CommandTable.unknown, bytes: bytes, size: size, at: moment, into: &records.clients)
+    }
+
+    // MARK: Outcomes
+
+    /// Handles the client's FIN: a client that has been waiting has given up, and will not read a late reply.
+    ///
+    /// A client that closes right after its request, as netcat does, still reads the replies.
+    mutating func noteClientClose(at close: Moment, into records: inout TrafficRecords) {
+        guard let oldest = queue.first?.pointee, close.time > oldest.time &+ AccessPatternDetector.minTimeout
+        else { return }
+        abandonPending(.closedByClient, at: close, into: &records)
+    }
+
+    /// Gives each pending request its outcome when the connection or the capture has ended.
+    mutating func end(_ reason: NoReplyReason, at end: Moment, into records: inout TrafficRecords) {
+        if let incomplete = open {
+            open = nil
+            enqueue(incomplete, records: &records)
+        }
+        if unanswered == nil { abandonPending(reason, at: end, into: &records) }
+        finishPending(reason, at: end.time, into: &records)
+    }
+
+    /// Records that the pending requests will not be answered in time; they stay queued, to pair any late replies.
+    private mutating func abandonPending(_ reason: NoReplyReason, at end: Moment, into records: inout TrafficRecords) {
+        guard let oldest = queue.first?.pointee, reason != .unmatched else { return }
+        let command = records.clients.name(oldest.command)
+        let leftBlockingCommand = oldest.blocksByDesign && reason.isCausedByClient
+        let reason = leftBlockingCommand ? .leftBlockingCommand : reason
+        // A server closes the connection instead of replying to SHUTDOWN.
+        let expectsReply = command != "SHUTDOWN" && oldest.special != .quit && !modes.contains(.monitor)
+        let isFailure = reason.isFailure && expectsReply && !isOwn
+        queue.forEach { pending in
+            if isFailure { records.timing.series.update(at: pending.time) { $0.unanswered += 1 } }
+            records.listing?.finish(pending, outcome: .noReply(reason), replyBytes: nil, at: end.time)
+            pending.listingNumber = nil
+        }
+        guard isFailure || oldestRequest != nil && expectsReply else { return }
+        noteWait(oldest, replyBytes: nil, until: end, into: &records)
+        unanswered = UnansweredRequests(
+            count: queue.count,
+            command: command,
+            time: oldest.time,
+            frame: Int(oldest.frame),
+            waitedSeconds: CaptureTime.seconds(from: oldest.time, to: end.time),
+            idleBefore: idleBeforeRequest
+        )
+    }
+
+    /// Finishes and removes all pending requests.
+    private mutating func finishPending(_ reason: NoReplyReason, at end: UInt64?, into records: inout TrafficRecords) {
+        queue.forEach { finish($0, noReply: reason, at: end, into: &records) }
+        if let open { finish(open, noReply: reason, at: end, into: &records) }
+        queue.removeAll()
+        open = nil
+    }
+
+    @inline(never)
+    private func finish(
+        _ pending: PendingRequest,
+        noReply reason: NoReplyReason,
+        at end: UInt64?,
+        into records: inout TrafficRecords
+    ) {
+        addToTotals(pending, replyBytes: 0, isError: false, latency: nil, records: &records)
+        records.listing?.finish(
+            pending,
+            outcome: .noReply(reason),
+            replyBytes: nil,
+            at: reason == .unmatched ? nil : end
+        )
+    }
+
+    @inline(__always)
+    private func addToTotals(
+        _ pending: PendingRequest,
+        replyBytes: Int,
+        isError: Bool,
+        latency: UInt64?,
+        records: inout TrafficRecords
+    ) {
+        guard !isOwn else { return }
+        let bytes = Int(pending.size) &+ replyBytes
+        records.clients.noteKeyTraffic(pending, node: node, bytes: bytes, latency: latency)
+        records.timing.series.update(at: pending.time) { interval in
+            interval.requests &+= 1
+            interval.bytes &+= bytes
+            if isError { interval.errors &+= 1 }
+            if let latency { interval.note(latency: latency) }
+        }
+    }
+
+    /// Counts a wait toward a stall of the server; `replyBytes` is nil if no reply came.
+    @inline(never)
+    private func noteWait(
+        _ pending: PendingRequest,
+        replyBytes: Int?,
+        until end: Moment,
+        into records: inout TrafficRecords
+    ) {
+        // An unknown command may block by design, and a replica's request waits for a background save.
+        let mayBlock = pending.isBlocked || pending.command == CommandTable.unknown || marks.contains(.replica)
+        guard let timedServer, !mayBlock, end.time > pending.time else { return }
+        let isCheap = CommandCost.isBelow(
+            end.time - pending.time,
+            command: records.clients.commands.compactTraits(pending.command),
+            bytes: Int(pending.size) + (replyBytes ?? 0)
+        )
+        let wait = TimingRecords.Wait(
+            began: pending.time,
+            requestFrame: Int(pending.frame),
+            end: end,
+            isAnswered: replyBytes != nil,
+            command: records.clients.name(pending.command),
+            isCheap: isCheap
+        )
+        records.timing.note(wait, on: timedServer)
     }
 
     // MARK: Synchronization
@@ -730,38 +920,38 @@ struct ClientSession {
     mutating func skipHole(fromClient: Bool, count: Int, at moment: Moment, into records: inout TrafficRecords) {
         // A truncated packet still shows whether requests and replies alternate.
         if moment.isTruncated, !sync.isInSync { return }
-        guard sync.isInSync, !modes.contains(.handshake) else { return desync() }
+        guard sync.isInSync, !modes.contains(.handshake) else { return desync(&records) }
         switch fromClient ? request.skipHole(count) : reply.skipHole(count) {
         case .incomplete: break
         case .ended where fromClient:
             // The time of a missing packet is not known.
             if !moment.isTruncated { open?.isBlocked = true }
-            endRequest(moment, left: 0, into: &records.clients)
+            endRequest(moment, left: 0, into: &records)
         case .ended: endReply(moment, into: &records)
         // The end of the value is unknown, but its start is enough to pair it.
         case .malformed where moment.isTruncated && fromClient && open != nil:
-            endRequest(moment, left: count - 1, into: &records.clients)
+            endRequest(moment, left: count - 1, into: &records)
             mayHaveHiddenRequests = true
         case .malformed where moment.isTruncated && !fromClient && reply.isSkipping:
             endReply(moment, into: &records)
-            desyncAfterTruncation()
-        case .malformed: desync()
+            desyncAfterTruncation(&records)
+        case .malformed: desync(&records)
         }
     }
 
     /// Loses sync, because the end of a request or reply was not captured.
-    private mutating func desyncAfterTruncation() {
+    private mutating func desyncAfterTruncation(_ records: inout TrafficRecords) {
         let isAnswered = sync.isInSync && queue.isEmpty
-        desync()
+        desync(&records)
         if isAnswered { sync.markAnswered() }
     }
 
     /// Pending requests can no longer be matched to replies.
     @inline(never)
-    mutating func desync() {
+    mutating func desync(_ records: inout TrafficRecords) {
         if hasBegun, sync.isInSync { desyncs += 1 }
         unpaired += queue.count
-        queue.removeAll()
+        finishPending(.unmatched, at: nil, into: &records)
         blockedInQueue = 0
         mayHaveHiddenRequests = false
         replica = nil
@@ -771,17 +961,23 @@ struct ClientSession {
         partialFrame = 0
     }
 
-    private mutating func markUncertain() {
+    private mutating func markUncertain(_ records: inout TrafficRecords) {
         sync.markUncertain()
-        desync()
+        desync(&records)
     }
 
     /// Resynchronizes if the client's next bytes start a request that is certain to get the next reply.
     ///
     /// - Parameter isAtRest: each side has received all that the other one sent before.
-    mutating func resync(_ bytes: UnsafeRawPointer, count: Int, at moment: Moment, isAtRest: Bool) {
+    mutating func resync(
+        _ bytes: UnsafeRawPointer,
+        count: Int,
+        at moment: Moment,
+        isAtRest: Bool,
+        records: inout TrafficRecords
+    ) {
         guard !isBroken else { return }
-        if mayHaveHiddenRequests { desyncAfterTruncation() }
+        if mayHaveHiddenRequests { desyncAfterTruncation(&records) }
         let isAtRest = isAtRest && StreamStart.isRequest(bytes, count: count)
         sync.attemptResync(at: moment.time, isAtRest: isAtRest, pipelines: deepestPipeline > 1, pairs: replies)
         guard sync.isInSync else { return }
@@ -809,10 +1005,10 @@ struct ClientSession {
             if records.clients.reader.isFromReplica(start, size: size) == true {
                 return ReplicationStart(kind: .midStream(isReplica: true), bytes: start, count: count - position)
             }
-            statistic(command, records: &records.clients).pointee.note(call: size, at: moment)
+            let request = self.count(command, bytes: start, size: size, at: moment, into: &records)
+            finish(request, noReply: .unmatched, at: nil, into: &records)
             noteArguments(command, bytes: start, size: size, at: moment, into: &records.clients)
             if records.clients.commands.compactTraits(command).special == .quit { marks.insert(.quit) }
-            commands += 1
             unpaired += 1
             position += size
         }

@@ -6,6 +6,8 @@ import RESP
 struct PartialValue {
     /// The most bytes buffered for an incomplete value; longer values are skipped.
     static let maxBufferedBytes = 4096
+    /// The same limit for a request with several keys, while a listing selects requests by key.
+    static let maxSearchedBytes = 1 << 20
     /// The most bytes kept of an incomplete header; valid headers are shorter.
     private static let longestHeader = 512
 

@@ -65,6 +65,22 @@ struct RESPStream: ~Copyable {
         return UnsafeRawBufferPointer(start: bytes + arguments[index].offset, count: arguments[index].length)
     }
 
+    /// All complete words of the request at `bytes`; of an inline command, only those whose position was recorded.
+    func allArguments(bytes: UnsafeRawPointer, size: Int) -> [UnsafeRawBufferPointer] {
+        var words = (0..<skim.recordedArguments).compactMap { argument($0, bytes: bytes, size: size) }
+        guard words.count == RESPSkim.argumentLimit, bytes.byte(0) == 0x2A else { return words }
+        var position = arguments[words.count - 1].offset + arguments[words.count - 1].length + 2
+        var rest = RESPSkim()
+        while words.count < skim.count, position < size {
+            let length = rest.reply(bytes + position, count: size - position)
+            let element = UnsafeRawBufferPointer(start: bytes + position, count: max(0, length))
+            guard let headerEnd = element.firstIndex(of: 0x0A) else { break }
+            words.append(UnsafeRawBufferPointer(rebasing: element[(headerEnd + 1)...].dropLast(2)))
+            position += length
+        }
+        return words
+    }
+
     /// Whether a word of the request is this one, ignoring case.
     func isArgument(_ index: Int, bytes: UnsafeRawPointer, size: Int, wanted: StaticString) -> Bool {
         guard let word = argument(index, bytes: bytes, size: size), word.count == wanted.utf8CodeUnitCount else {

@@ -276,9 +276,9 @@ struct ReplicationRecords {
         return resyncs.count - 1
     }
 
-    /// Each sync as a timeline event.
+    /// Each sync as a timeline event; a link that is older than the capture is not an event.
     func events(_ origin: CaptureOrigin) -> [(TrafficEventFact, Moment)] {
-        resyncs.map { fact, moment in
+        resyncs.filter { $0.fact.answer != ReplicationAnswerKind.unknown.rawValue }.map { fact, moment in
             let port = fact.replicaPort
             let event = TrafficEventFact(
                 at: fact.at,

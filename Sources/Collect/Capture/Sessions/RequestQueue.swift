@@ -5,10 +5,14 @@ struct PendingRequest {
     /// TCP sequence number after its last byte; a lower bound if the request is truncated.
     var end: UInt32
     var frame: UInt32
+    /// Its length in bytes.
+    var size: UInt32
+    /// Nil unless it is part of a listing.
+    var listingNumber: RequestListing.Number?
     var command: UInt16
     /// Slot of its first key; `noSlot` if it has none.
     var slot: UInt16
-    /// Replies that are still to come: more than one for SUBSCRIBE.
+    /// Replies that are still to come: more than one for SUBSCRIBE, and none after CLIENT REPLY OFF.
     var replies: UInt16
     var special: SpecialCommand
     /// Its latency is meaningless: it blocks, or waits behind one that does.
@@ -22,8 +26,12 @@ struct PendingRequest {
 
     static let noSlot: UInt16 = .max
 
+    /// Whether the command itself waits for an event, like BLPOP.
+    var blocksByDesign: Bool { isBlocked && (special == .blocking || special == .mayBlock || special == .wait) }
+
     @inline(__always)
-    init(_ moment: Moment, command: UInt16) {
+    init(_ moment: Moment, command: UInt16, size: Int) {
+        self.size = UInt32(clamping: size)
         time = moment.time
         end = 0
         frame = UInt32(truncatingIfNeeded: moment.frame)
@@ -33,6 +41,19 @@ struct PendingRequest {
         special = .none
         isBlocked = false
     }
+}
+
+/// The requests that were waiting when their connection or the capture ended.
+struct UnansweredRequests {
+    let count: Int
+    /// The command of the oldest request; nil under TLS.
+    let command: String?
+    /// When the oldest request was sent.
+    let time: UInt64
+    let frame: Int
+    let waitedSeconds: Double
+    /// Nanoseconds without data before the oldest request; nil if it was the first data in the capture.
+    let idleBefore: UInt64?
 }
 
 /// A FIFO ring buffer that owns its memory.
@@ -67,6 +88,12 @@ struct RequestQueue {
         guard count > 0 else { return }
         head = (head &+ 1) & (capacity &- 1)
         count &-= 1
+    }
+
+    /// Visits the requests, oldest first.
+    func forEach(_ body: (inout PendingRequest) -> Void) {
+        guard let ring else { return }
+        for index in 0..<count { body(&ring[(head + index) & (capacity - 1)]) }
     }
 
     mutating func removeAll() {

@@ -18,7 +18,7 @@ struct TLSSession {
         guard alert == nil, flights <= 4, direction != lastDirection || isFlightEmpty else { return }
         if direction != lastDirection {
             // Without the hello, the handshake is older than the capture.
-            flights += lastDirection == 2 && (count < 6 || bytes.byte(0) != 0x16 || bytes.byte(5) != 1) ? 5 : 1
+            flights += lastDirection == 2 && !Self.isClientHello(bytes, count: count) ? 5 : 1
             lastDirection = UInt8(direction)
         }
         let start = count >= 6 && bytes.byte(0) == 0x14 ? 6 : 0
@@ -29,11 +29,28 @@ struct TLSSession {
             flights = 0
         } else if bytes.byte(start) == 0x15, bytes.big16(start + 3) == 2, bytes.byte(start + 5) == 2 {
             alert = bytes.byte(start + 6)
-        } else if bytes.byte(start) == 0x17, bytes.big16(start + 3) == 19 {
-            // TLS 1.3 encrypts it, but no handshake message and no reply is this short.
+        } else if bytes.byte(start) == 0x17, bytes.big16(start + 3) == Self.encryptedAlertLength {
             alert = Self.encrypted
         }
     }
+
+    static func isClientHello(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
+        count >= 6 && bytes.byte(0) == 0x16 && bytes.byte(1) == 3 && bytes.byte(5) == 1
+    }
+
+    /// Whether the bytes begin with a handshake or ChangeCipherSpec record.
+    static func isHandshake(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
+        StreamStart.isTLS(bytes, count: count) && (bytes.byte(0) == 0x14 || bytes.byte(0) == 0x16)
+    }
+
+    /// Whether the bytes are one alert record, such as close_notify.
+    static func isAlert(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
+        guard StreamStart.isTLS(bytes, count: count), Int(bytes.big16(3)) == count - 5 else { return false }
+        return bytes.byte(0) == 0x15 || bytes.byte(0) == 0x17 && bytes.big16(3) == encryptedAlertLength
+    }
+
+    /// TLS 1.3 encrypts alerts, but no handshake message, request or reply is this short.
+    private static let encryptedAlertLength: UInt16 = 19
 
     /// A ServerHello whose random is the SHA-256 of "HelloRetryRequest" (section 4.1.3).
     private static func isRetryRequest(_ bytes: UnsafeRawPointer, count: Int) -> Bool {

@@ -42,13 +42,16 @@ struct Flow {
     private var requestedTime: UInt64 = 0
     /// SYN to SYN-ACK in nanoseconds; 0 for not seen.
     private(set) var handshakeTime: UInt64 = 0
-    private(set) var wasReset = false
     /// Which direction sent the reset, or the first FIN; 2 for none.
     private(set) var closingDirection: UInt8 = 2
+    /// Whether a RST came before any FIN.
+    private(set) var beganClosingWithReset = false
     /// The time of the first FIN or RST.
     private(set) var closeTime: UInt64 = 0
     /// Which direction sent the reset, until it is known to be forged; 2 for none.
     fileprivate var resetDirection: UInt8 = 2
+    /// The TTL of the reset; nil without one.
+    private(set) var resetHopLimit: UInt8?
     var isClosed = false
     var held = HeldSegments()
 
@@ -61,6 +64,7 @@ struct Flow {
     fileprivate(set) var replication: ReplicationSession?
     fileprivate(set) var bus: BusSession?
     fileprivate(set) var tls = TLSSession()
+    fileprivate(set) var tlsExchanges = TLSExchanges()
 
     private var senders: (Sender, Sender)
     /// The PROXY header that it began with, and who sent that.
@@ -76,6 +80,13 @@ struct Flow {
         firstFrame = frame
         lastTime = time
         lastFrame = frame
+    }
+
+    var wasReset: Bool { resetHopLimit != nil }
+
+    /// The client's direction; without other evidence, the end with the higher port is the client.
+    var probableClientDirection: Int {
+        clientDirection < 2 ? Int(clientDirection) : address(1).port > address(0).port ? 1 : 0
     }
 
     func sender(_ direction: Int) -> Sender { direction == 0 ? senders.0 : senders.1 }
@@ -113,14 +124,15 @@ struct Flow {
     }
 
     /// FIN or RST; the first one counts.
-    mutating func end(_ direction: Int, at time: UInt64, isReset: Bool) {
-        if isReset {
-            wasReset = true
+    fileprivate mutating func noteEnd(by segment: Segment, direction: Int, at time: UInt64) {
+        if segment.flags & Segment.rst != 0 {
+            resetHopLimit = segment.hopLimit
             resetDirection = UInt8(direction)
             if handshake == .requested, clientDirection != UInt8(direction) { handshake = .refused }
         }
         guard closingDirection == 2 else { return }
         closingDirection = UInt8(direction)
+        beganClosingWithReset = wasReset
         closeTime = time
     }
 
@@ -167,7 +179,8 @@ extension UnsafeMutablePointer<Flow> {
                         bytes,
                         count: count,
                         at: moment,
-                        isAtRest: isAtRest(direction, count: count, at: moment)
+                        isAtRest: isAtRest(direction, count: count, at: moment),
+                        records: &records
                     )
                 }
                 turn = pointee.client.consumeRequests(bytes, count: count, at: moment, records: &records)
@@ -186,7 +199,10 @@ extension UnsafeMutablePointer<Flow> {
                 into: &records.replication
             )
         case .unknown: recognize(direction, bytes: bytes, count: count, at: moment, records: &records)
-        case .tls: pointee.tls.receive(direction, bytes: bytes, count: count)
+        case .tls:
+            pointee.tls.receive(direction, bytes: bytes, count: count)
+            let isClient = direction == pointee.probableClientDirection
+            pointee.tlsExchanges.receive(bytes, count: count, fromClient: isClient, at: moment, into: &records.timing)
         case .other: break
         }
     }
@@ -206,8 +222,35 @@ extension UnsafeMutablePointer<Flow> {
         case .bus: pointee.bus?.skipHole(direction, count: count, at: moment, into: &records.bus)
         case .replication: pointee.replication?.skipHole(fromReplica: isClient, count: count)
         case .resp: pointee.client.skipHole(fromClient: isClient, count: count, at: moment, into: &records)
-        case .unknown, .tls, .other: pointee.client.desync()
+        case .unknown, .tls, .other: pointee.client.desync(&records)
         }
+    }
+
+    /// Whether packets of both ends were captured.
+    var isTwoSided: Bool {
+        (0..<2).allSatisfy { directions[$0].isSeen || pointee.closingDirection == UInt8($0) }
+    }
+
+    /// Why the requests that are waiting now will get no reply.
+    private var noReplyReason: NoReplyReason {
+        guard isTwoSided else { return .unmatched }
+        guard pointee.closingDirection < 2 else { return .captureEnded }
+        if Int(pointee.closingDirection) == pointee.probableClientDirection {
+            return pointee.beganClosingWithReset ? .resetByClient : .closedByClient
+        }
+        return pointee.beganClosingWithReset ? .resetByServer : .closedByServer
+    }
+
+    /// Processes a FIN or RST, before any data in the same segment.
+    func end(by segment: Segment, direction: Int, at time: UInt64, into records: inout TrafficRecords) {
+        let isFirst = pointee.closingDirection == 2
+        pointee.noteEnd(by: segment, direction: direction, at: time)
+        // The server may still reply after the client's FIN, but a client that has timed out does not read that reply.
+        let hasSeenAllReplies = segment.acknowledged == directions[direction ^ 1].next
+        guard isFirst, noReplyReason == .closedByClient, hasSeenAllReplies else { return }
+        let close = moment(time, frame: pointee.lastFrame, direction: direction, acknowledged: 0)
+        pointee.client.noteClientClose(at: close, into: &records)
+        pointee.tlsExchanges.noteClientClose(at: close, into: &records.timing)
     }
 
     /// Called when the connection or the capture ends; its sessions free their memory.
@@ -230,8 +273,16 @@ extension UnsafeMutablePointer<Flow> {
             }
         }
         noteEnd(&records.outages)
+        let waitEnd = moment(
+            pointee.closingDirection < 2 ? pointee.closeTime : end,
+            frame: pointee.lastFrame,
+            direction: 0,
+            acknowledged: 0
+        )
+        pointee.client.end(noReplyReason, at: waitEnd, into: &records)
+        pointee.tlsExchanges.end(noReplyReason, at: waitEnd, into: &records.timing)
         let lastRefused = pointee.client.lastRefused.map { records.clients.name($0) }
-        records.flows.add(self, at: end, lastRefused: lastRefused)
+        records.flows.add(self, during: records.start...Swift.max(records.start, end), lastRefused: lastRefused)
         pointee.bus?.close(&records.bus)
         pointee.replication?.close(
             at: pointee.lastTime,
@@ -259,8 +310,7 @@ extension UnsafeMutablePointer<Flow> {
 
     /// Records whether the server refused or closed the connection.
     private func noteEnd(_ outages: inout OutageRecords) {
-        // For a connection older than the capture, go by the ports.
-        let client = pointee.clientDirection < 2 ? pointee.clientDirection : isHigherPort(0) ? 0 : 1
+        let client = UInt8(pointee.probableClientDirection)
         let server = pointee.address(Int(client ^ 1))
         // The kernel keeps sending buffered data after the process has exited.
         if pointee.client.replies > 0, directions[Int(client)].zeroWindows == 0 {
@@ -270,7 +320,7 @@ extension UnsafeMutablePointer<Flow> {
         if pointee.handshake == .refused {
             outages.noteRefusal(server, attempt: pointee.start, at: pointee.closeTime)
         } else if !pointee.client.marks.contains(.quit), !pointee.client.isOwn {
-            outages.noteServerClose(server, at: pointee.closeTime, requests: pointee.client.unanswered)
+            outages.noteServerClose(server, at: pointee.closeTime, requests: pointee.client.waitingCount)
         }
     }
 
@@ -298,7 +348,7 @@ extension UnsafeMutablePointer<Flow> {
             guard StreamStart.isRequest(all, count: length) else {
                 return pointee.client.keep(text: all, count: length, at: moment)
             }
-            becomeClient(direction, clients: &records.clients)
+            becomeClient(direction, records: &records)
             return receive(direction, bytes: all, count: length, at: moment, into: &records)
         }
         if StreamStart.isOwn(bytes, count: count) { pointee.client.isOwn = true }
@@ -317,8 +367,13 @@ extension UnsafeMutablePointer<Flow> {
             pointee.bus = BusSession(pointee.address(0), pointee.address(1))
         } else if StreamStart.isTLS(bytes, count: count) {
             become(.tls)
+            if pointee.clientDirection == 2, TLSSession.isClientHello(bytes, count: count) {
+                pointee.clientDirection = UInt8(direction)
+            }
+            let server = pointee.address(pointee.probableClientDirection ^ 1)
+            pointee.tlsExchanges.begin(server: server, in: &records.timing)
         } else if StreamStart.isRequest(bytes, count: count), isClient {
-            becomeClient(direction, clients: &records.clients)
+            becomeClient(direction, records: &records)
         } else if pointee.clientDirection == 2,
             pointee.requestDirection < 2
                 || StreamStart.isRequest(bytes, count: count)
@@ -327,14 +382,14 @@ extension UnsafeMutablePointer<Flow> {
             return identifyRoles(direction, bytes: bytes, count: count, at: moment, records: &records)
         } else if StreamStart.isResync(bytes, count: count) {
             // The capture starts in the middle of a replica's handshake.
-            setClient(direction ^ 1, clients: &records.clients)
+            setClient(direction ^ 1, records: &records)
             let turn = ReplicationStart(kind: .answered, bytes: bytes, count: count)
             return becomeReplication(turn, direction: direction, at: moment, records: &records)
         } else if pointee.clientDirection == 2, isFromServer(direction, bytes: bytes, count: count) {
-            becomeClient(direction ^ 1, clients: &records.clients)
+            becomeClient(direction ^ 1, records: &records)
         } else if isClient {
             if isInlinePipeline(bytes, count: count, clients: &records.clients) {
-                becomeClient(direction, clients: &records.clients)
+                becomeClient(direction, records: &records)
                 return receive(direction, bytes: bytes, count: count, at: moment, into: &records)
             }
             // It is accepted only once the server responds in RESP.
@@ -396,7 +451,7 @@ extension UnsafeMutablePointer<Flow> {
             count: 0,
             reader: &records.clients.reader
         )
-        becomeClient(clientSide, clients: &records.clients)
+        becomeClient(clientSide, records: &records)
         // After an idle period, nothing older is in flight.
         let wasIdle = earlier.time &- records.start >= SyncState.minIdleTime
         if wasIdle, length > 0, directions[clientSide ^ 1].isSeen { pointee.client.markInSync() }
@@ -408,7 +463,7 @@ extension UnsafeMutablePointer<Flow> {
         let clientSide = Int(pointee.requestDirection)
         guard pointee.kind == .unknown, clientSide < 2, isHigherPort(clientSide) else { return }
         // If the server was captured but sent no data, all requests are unanswered.
-        if directions[clientSide ^ 1].isSeen, directions[clientSide ^ 1].bytes == 0 { pointee.client.markInSync() }
+        if isTwoSided, directions[clientSide ^ 1].bytes == 0 { pointee.client.markInSync() }
         assumeClient(
             unread: 0,
             at: moment(pointee.lastTime, frame: pointee.lastFrame, direction: clientSide, acknowledged: 0),
@@ -446,13 +501,13 @@ extension UnsafeMutablePointer<Flow> {
             var earlier = pointee.client.textMoment(moment)
             earlier.end = directions[direction ^ 1].next
             earlier.acknowledged = directions[direction].first &+ 1
-            becomeClient(direction ^ 1, clients: &records.clients)
+            becomeClient(direction ^ 1, records: &records)
             // The text is already buffered.
             receive(direction ^ 1, bytes: bytes, count: 0, at: earlier, into: &records)
         } else if pointee.client.sync.isInSync && StreamStart.isRefusal(start, count: rest)
             || isFromServer(direction, bytes: start, count: rest)
         {
-            becomeClient(direction ^ 1, clients: &records.clients)
+            becomeClient(direction ^ 1, records: &records)
         } else {
             return become(.other)
         }
@@ -480,15 +535,15 @@ extension UnsafeMutablePointer<Flow> {
         pointee.client.dropValues()
     }
 
-    private func becomeClient(_ direction: Int, clients: inout ClientRecords) {
+    private func becomeClient(_ direction: Int, records: inout TrafficRecords) {
         pointee.kind = .resp
-        setClient(direction, clients: &clients)
+        setClient(direction, records: &records)
     }
 
     /// Records which endpoint is the client, and therefore which is the server.
-    private func setClient(_ direction: Int, clients: inout ClientRecords) {
+    private func setClient(_ direction: Int, records: inout TrafficRecords) {
         pointee.clientDirection = UInt8(direction)
-        pointee.client.begin(pointee.address(direction).address, server: pointee.address(direction ^ 1), into: &clients)
+        pointee.client.begin(pointee.address(direction), server: pointee.address(direction ^ 1), into: &records)
     }
 
     /// Requests and replies end here: what follows is a replication stream, or a slot migration.
@@ -500,7 +555,7 @@ extension UnsafeMutablePointer<Flow> {
     ) {
         let isClient = direction == Int(pointee.clientDirection)
         if case .midStream(let isReplica) = turn.kind, isReplica != isClient || !pointee.client.hasBegun {
-            setClient(isReplica ? direction : direction ^ 1, clients: &records.clients)
+            setClient(isReplica ? direction : direction ^ 1, records: &records)
         }
         pointee.kind = .replication
         pointee.replication = pointee.client.switchToReplication(turn.kind, at: moment, records: &records)

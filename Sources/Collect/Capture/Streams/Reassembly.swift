@@ -14,6 +14,8 @@ struct Reassembly {
     private static let holdLimit = 16
     /// The equivalent of `holdLimit` as a time, in nanoseconds.
     private static let holdTimeout: UInt64 = 1_000_000_000
+    /// Nanoseconds for which a connection must outlast missing bytes before these count as lost by the network.
+    private static let minUndeliveredTime: UInt64 = 100_000_000
     /// A sequence number jump too large for a real stream.
     private static let maxSequenceJump = 1 << 28
 
@@ -93,7 +95,9 @@ struct Reassembly {
             other.pointee.isKnown = true
         }
         let ahead = Int(Int32(bitPattern: segment.sequence &- half.pointee.next))
-        if abs(ahead) > Self.maxSequenceJump { return handleSequenceJump(segment, flow: flow, half: half) }
+        if abs(ahead) > Self.maxSequenceJump {
+            return handleSequenceJump(segment, flow: flow, half: half, records: &records)
+        }
         if !half.pointee.isSeen {
             // The first packet of a direction sets its position, unless the other side knows that bytes came before.
             half.pointee.isSeen = true
@@ -147,6 +151,25 @@ struct Reassembly {
             } else {
                 return
             }
+        }
+    }
+
+    /// Discards segments that follow bytes which their receiver never got; call this when the connection has ended.
+    ///
+    /// The receiver acknowledges bytes that only the capture has lost. Without that acknowledgement the network lost the
+    /// bytes, and the application read nothing after them.
+    mutating func discardUndelivered(_ flow: UnsafeMutablePointer<Flow>) {
+        guard let oldest = flow.pointee.held.first?.pointee else { return }
+        let sender = flow.directions + oldest.direction
+        let receiver = flow.directions[oldest.direction ^ 1]
+        let missing = Int(Int32(bitPattern: oldest.sequence &- sender.pointee.next))
+        guard missing > 0, receiver.hasAcknowledged, receiver.acknowledgedArrived == sender.pointee.next,
+            receiver.lastTime >= oldest.time, flow.pointee.lastTime > oldest.time &+ Self.minUndeliveredTime
+        else { return }
+        sender.pointee.undeliveredBytes = missing
+        while let held = flow.pointee.held.removeFirst(where: { $0.direction == oldest.direction }) {
+            heldBytes -= held.pointee.captured
+            held.free()
         }
     }
 
@@ -214,9 +237,10 @@ struct Reassembly {
     private mutating func handleSequenceJump(
         _ segment: Segment,
         flow: UnsafeMutablePointer<Flow>,
-        half: UnsafeMutablePointer<StreamDirection>
+        half: UnsafeMutablePointer<StreamDirection>,
+        records: inout TrafficRecords
     ) {
-        flow.pointee.client.desync()
+        flow.pointee.client.desync(&records)
         half.pointee.holes += 1
         half.pointee.next = segment.sequence &+ UInt32(truncatingIfNeeded: segment.length)
         drop(flow)

@@ -21,6 +21,8 @@ struct StreamDirection {
     var duplicates = 0
     var holes = 0
     var holeBytes = 0
+    /// Bytes that never reached the receiver, although later bytes did.
+    var undeliveredBytes = 0
     /// Packets that were truncated by the snap length.
     var cutPackets = 0
     var zeroWindows = 0

@@ -13,9 +13,18 @@ package struct CaptureOverview: Sendable {
     package let quality: Line
     package let files: [Line]
     package let peers: [Line]
+    /// The requests, bytes and total latency of all clients.
+    package let total: Line
+    /// The heaviest commands, clients, servers, keys and key patterns, by their largest share of these three.
     package let commands: [Line]
-    package let slots: [Line]
+    package let clients: [Line]
+    package let servers: [Line]
     package let keys: [Line]
+    package let keyPatterns: [Line]
+    /// The traffic over time: in up to 300 intervals, and in up to eight periods.
+    package let intervals: [Line]
+    package let periods: [Line]
+    package let slots: [Line]
     package let slow: [Line]
     package let errors: [Line]
     package let redirects: [Line]
@@ -32,6 +41,56 @@ package struct CaptureOverview: Sendable {
     package let omittedEventCount: Int
 
     private static let eventLimit = 1000
+
+    /// The traffic between each client host and server, with estimates for TLS connections, and its sums.
+    private static let loadQuery = """
+        WITH load(client, node, requests, bytes, total_us, connections, resets) AS (
+            SELECT client, node, calls, request_bytes + reply_bytes, mean_us * timed, 0, 0 FROM traffic_command
+            UNION ALL
+            SELECT client, node, 0, 0, 0, connections, resets FROM traffic_peer
+            UNION ALL
+            SELECT client_host, server, tls_exchanges, client_bytes + server_bytes, tls_total_us, 1, was_reset
+            FROM flow WHERE kind = 'tls'
+        ), whole AS (SELECT \(loadSums) FROM load)
+        """
+
+    private static let loadSums = """
+        CAST(total(requests) AS INTEGER) AS requests, CAST(total(bytes) AS INTEGER) AS bytes, total(total_us) AS total_us
+        """
+
+    /// The ten rows of a query with the largest share of all requests, all bytes or the total latency.
+    private static func heaviest(_ query: String) -> String {
+        """
+        \(loadQuery)
+        SELECT part.* FROM (\(query)) AS part, whole
+        ORDER BY max(1.0 * part.requests / max(whole.requests, 1), 1.0 * coalesce(part.bytes, 0) / max(whole.bytes, 1),
+            coalesce(part.total_us, 0) / max(whole.total_us, 1)) DESC, 1
+        LIMIT 10
+        """
+    }
+
+    private static let periodQuery = """
+        SELECT min(i.at) AS at, total(i.seconds) AS seconds, CAST(total(i.requests) AS INTEGER) AS requests,
+            CAST(total(i.bytes) AS INTEGER) AS bytes, CAST(total(i.errors) AS INTEGER) AS errors,
+            CAST(total(i.unanswered) AS INTEGER) AS unanswered, total(i.total_us) / total(i.timed) AS mean_us,
+            max(i.max_us) AS max_us
+        FROM traffic_interval AS i, capture_quality AS q
+        GROUP BY min(7, CAST((i.began_s + i.seconds / 2) * 8 / q.seconds AS INTEGER)) ORDER BY 1
+        """
+
+    /// The events, and the first occurrence of each admin command; a replica that is refused repeatedly is listed once.
+    private static let eventQuery = """
+        SELECT at, frame, stream, file, kind, node, subject, epoch, slots, seconds, NULL AS command
+        FROM traffic_event WHERE kind <> 'resync_refused'
+            OR rowid IN (SELECT min(rowid) FROM traffic_event WHERE kind = 'resync_refused' GROUP BY node, subject)
+        UNION ALL
+        SELECT min(at), frame, stream, NULL, 'command', client, node, NULL, NULL, seconds,
+            command || coalesce(' ' || name, '') || coalesce(' ' || target, '')
+                || iif(count(*) > 1, ' (' || count(*) || ' times)', coalesce(' ' || value, ''))
+        FROM traffic_action
+        WHERE refusal IS NULL AND command <> 'CLUSTER SETSLOT' AND NOT (by_sentinel AND command = 'CLIENT KILL')
+        GROUP BY client, node, command, name, target
+        """
 
     /// CLUSTER SETSLOT and the cluster bus show migrations; a capture on a client has only the ASK redirections.
     private static let migrationQuery = """
@@ -74,27 +133,45 @@ package struct CaptureOverview: Sendable {
         self.quality = quality
         files = try lines("SELECT * FROM capture_file")
         peers = try lines("SELECT * FROM traffic_peer ORDER BY commands DESC, client, node LIMIT 10")
+        total = try lines("\(Self.loadQuery) SELECT * FROM whole").first ?? []
         commands = try lines(
-            """
-            SELECT command, calls, replies, errors, request_bytes, reply_bytes, mean_us, p50_us, p99_us, max_us, max_frame
-            FROM traffic_total ORDER BY calls DESC, command LIMIT 10
-            """
+            Self.heaviest(
+                """
+                SELECT command, calls, replies, errors, request_bytes, reply_bytes, mean_us, p50_us, p99_us, max_us,
+                    max_frame, calls AS requests, request_bytes + reply_bytes AS bytes,
+                    (SELECT total(c.mean_us * c.timed) FROM traffic_command AS c WHERE c.command = t.command) AS total_us
+                FROM traffic_total AS t
+                """
+            )
         )
+        clients = try lines(
+            Self.heaviest(
+                """
+                SELECT client, \(Self.loadSums), CAST(total(connections) AS INTEGER) AS connections,
+                    CAST(total(resets) AS INTEGER) AS resets
+                FROM load GROUP BY client
+                """
+            )
+        )
+        servers = try lines(Self.heaviest("SELECT node, \(Self.loadSums) FROM load GROUP BY node"))
+        keys = try lines(Self.heaviest("SELECT *, reads + writes AS requests FROM traffic_key"))
+        keyPatterns = try lines(Self.heaviest("SELECT * FROM traffic_key_pattern"))
+        intervals = try lines("SELECT * FROM traffic_interval ORDER BY began_s LIMIT 300")
+        periods = try lines(Self.periodQuery)
         slots = try lines(
             """
             SELECT node, slot, reads, writes, reads + writes AS requests FROM traffic_slot
             ORDER BY reads + writes DESC, node, slot LIMIT 5
             """
         )
-        keys = try lines("SELECT * FROM traffic_key ORDER BY reads + writes DESC, key LIMIT 10")
         elections = try lines("SELECT * FROM bus_election ORDER BY asked_at, asked_frame LIMIT 100")
         collisions = try lines("SELECT * FROM bus_collision ORDER BY since_at, since_frame LIMIT 100")
         slow = try lines("SELECT * FROM slow_request ORDER BY ms DESC LIMIT 5")
         errors = try lines(
             """
-            SELECT node, code, reason, sum(count) AS count, count(DISTINCT client) AS clients,
-                min(first_frame) AS first_frame, max(last_frame) AS last_frame
-            FROM traffic_error GROUP BY node, code, reason ORDER BY sum(count) DESC, node, code LIMIT 10
+            SELECT node, code, reason, coalesce(message, reason) AS message, sum(count) AS count,
+                count(DISTINCT client) AS clients, min(first_frame) AS first_frame, max(last_frame) AS last_frame
+            FROM traffic_error GROUP BY 1, 2, 3, 4 ORDER BY sum(count) DESC, node, code LIMIT 10
             """
         )
         redirects = try lines(
@@ -120,20 +197,21 @@ package struct CaptureOverview: Sendable {
         migrations = try lines(Self.migrationQuery).map { line in
             line.map { $0.column == "slots" ? ($0.column, .text(line.slots.description)) : $0 }
         }
-        // A replica that is refused again and again is reported once.
-        let reported = """
-            FROM traffic_event WHERE kind <> 'resync_refused'
-                OR rowid IN (SELECT min(rowid) FROM traffic_event WHERE kind = 'resync_refused' GROUP BY node, subject)
-            """
         // The steps of a long reshard must not displace later events.
-        let kept = "SELECT * \(reported) ORDER BY kind LIKE 'slots%', at, frame, kind LIMIT \(Self.eventLimit)"
+        let kept = "SELECT * FROM (\(Self.eventQuery)) ORDER BY kind LIKE 'slots%', at, frame LIMIT \(Self.eventLimit)"
         events = try lines("SELECT * FROM (\(kept)) ORDER BY at, frame, kind")
-        let all = try Int.fetchOne(db, sql: "SELECT count(*) \(reported)") ?? 0
+        let all = try Int.fetchOne(db, sql: "SELECT count(*) FROM (\(Self.eventQuery))") ?? 0
         omittedEventCount = max(0, all - Self.eventLimit)
     }
 }
 
 extension CaptureOverview {
+    /// A sentence on the passwords that the capture contains; nil if there are none.
+    func passwordNote(_ language: Language) -> String? {
+        guard let frame = passwords.map({ $0.number("first_frame") }).min() else { return nil }
+        return language.localized("sent in plain text (frame \(String(frame))), so keep the capture private")
+    }
+
     /// The percentage of frames that were decoded, encrypted and so on; empty if the snapshot lacks these counts.
     func frameShares(_ language: Language) -> [(kind: String, share: String)] {
         guard quality.real("decoded_frames") != nil else { return [] }
@@ -186,6 +264,16 @@ extension [(column: String, value: FactValue)] {
     }
 
     func text(_ column: String) -> String { first { $0.column == column }?.value.text ?? "" }
+
+    /// The time of day of an RFC 3339 text.
+    func timeOfDay(_ column: String, withMilliseconds: Bool = false) -> String {
+        String(text(column).dropFirst(11).prefix(withMilliseconds ? 12 : 8))
+    }
+
+    /// The value of a column for each second of the row's period.
+    func rate(of column: String) -> Double { Double(number(column)) / Swift.max(0.01, real("seconds") ?? 0) }
+
+    var eventName: String { text("kind").replacing("_", with: " ") }
 
     var slots: SlotSet { SlotSet(text: text("slots")) ?? SlotSet() }
 

@@ -4,7 +4,7 @@ import Localization
 import RuleFormat
 import Rules
 
-/// The capture's part of the terminal report: its quality, traffic by peer, slow commands, and cluster events.
+/// The capture's part of the terminal report: its quality, and the profile of its traffic.
 struct CaptureText {
     let overview: CaptureOverview
     let style: TerminalStyle
@@ -13,13 +13,10 @@ struct CaptureText {
     /// The rest of the first line, after the file name.
     var header: [String] {
         let quality = overview.quality
-        let first = quality.text("first_at")
-        let last = quality.text("last_at")
         var parts = [(quality.number("frames")).plural("frame")]
-        if !first.isEmpty {
-            parts.append(
-                "\(timeOfDay(first, length: 8)) \(style.unicode ? "–" : "-") \(timeOfDay(last, length: 8)) (\(seconds(quality)))"
-            )
+        if !quality.text("first_at").isEmpty {
+            let times = [quality.timeOfDay("first_at"), quality.timeOfDay("last_at")]
+            parts.append("\(times.joined(separator: style.unicode ? " – " : " - ")) UTC (\(seconds(quality)))")
         }
         if overview.files.count > 1 { parts.append(overview.files.count.plural("file")) }
         // Rotated files describe the same interfaces again.
@@ -30,20 +27,14 @@ struct CaptureText {
 
     /// The tables that summarize the traffic.
     var tables: String {
-        [peers, commands, slow, slots, keys, problems, migrations, timeline].filter { !$0.isEmpty }.map { "\n" + $0 }
+        CaptureTables(overview: overview, language: style.language, isComplete: verbose).all.map { "\n" + text($0) }
             .joined()
     }
-
-    /// The table of key names, which exists only if the operator has asked for it.
-    var requestedTables: String { keys.isEmpty ? "" : "\n" + keys }
 
     private func seconds(_ quality: CaptureOverview.Line) -> String {
         let seconds = quality.real("seconds") ?? 0
         return seconds < 10 ? String(format: "%.1f s", seconds) : "\(Int64(seconds.rounded()).grouped) s"
     }
-
-    /// The time of day of an RFC 3339 text.
-    private func timeOfDay(_ text: String, length: Int) -> String { CaptureTimeline.timeOfDay(text, length: length) }
 
     private func line(_ label: String, text: String) -> String {
         TerminalText.entry(label, text: text, indent: 2, column: 11, width: style.width)
@@ -54,9 +45,9 @@ struct CaptureText {
         let quality = overview.quality
         var text = ""
         let clients = quality.number("resp_connections")
-        var kinds = [
-            "\(clients.plural("connection")), \((quality.number("commands")).plural("command"))"
-        ]
+        let hasOnlyTLS = clients == 0 && quality.number("tls_connections") > 0
+        var kinds =
+            hasOnlyTLS ? [] : ["\(clients.plural("connection")), \(quality.number("commands").plural("command"))"]
         if quality.number("replication_connections") > 0 {
             kinds.append((quality.number("replication_connections")).plural("replica connection"))
         }
@@ -69,6 +60,13 @@ struct CaptureText {
             let commands = quality.number("own_commands").plural("command")
             text += line("excluded", text: "\(connections) and \(commands) of rcdoctor itself")
         }
+        if !quality.text("other_ports").isEmpty {
+            text += line(
+                "excluded",
+                text: "ports that appear to belong to other services: \(quality.text("other_ports"))"
+            )
+        }
+        if let note = overview.passwordNote(.english) { text += line("password", text: note) }
         if !overview.bus.isEmpty {
             let types = overview.bus.map { "\($0.text("type")) \(($0.number("count")).grouped)" }
             text += line(
@@ -145,147 +143,15 @@ struct CaptureText {
         return list.isEmpty ? "no gaps in the captured connections" : list.joined(separator: ", ")
     }
 
-    private var peers: String {
-        table(
-            overview.peers.prefix(verbose ? 10 : 5).map { peer in
-                [
-                    "\(peer.text("client")) \(style.arrow) \(peer.text("node"))",
-                    (peer.number("connections")).plural("connection"),
-                    (peer.number("commands")).plural("command"),
-                    peer.number("redirects") > 0 ? "\((peer.number("redirects")).plural("redirection"))" : "",
-                ]
-            },
-            head: ["busiest clients"]
-        )
-    }
-
-    private var commands: String {
-        table(
-            overview.commands.prefix(verbose ? 10 : 6).map { command in
-                [
-                    command.text("command"), (command.number("calls")).grouped,
-                    command.number("errors") > 0 ? (command.number("errors")).grouped : "",
-                    latency(command.real("p50_us")), latency(command.real("p99_us")), latency(command.real("max_us")),
-                    command.number("max_frame") > 0 ? "frame \((command.number("max_frame")).grouped)" : "",
-                ]
-            },
-            head: ["command", "calls", "errors", "p50", "p99", "max", ""]
-        )
-    }
-
-    private var slow: String {
-        table(
-            overview.slow.prefix(verbose ? 5 : 3).map { request in
-                [
-                    timeOfDay(request.text("began_at"), length: 12),
-                    request.text("command"), latency((request.real("ms") ?? 0) * 1000), request.text("key"),
-                    "\(request.text("client")) \(style.arrow) \(request.text("node"))",
-                    request.number("unanswered") > 0
-                        ? "frame \(request.number("request_frame")), no reply seen"
-                        : "frames \(request.number("request_frame")), \(request.number("reply_frame"))",
-                    "tcp.stream eq \(request.number("stream"))",
-                ]
-            },
-            head: ["slowest"]
-        )
-    }
-
-    private var slots: String {
-        let total = overview.quality.number("commands")
-        // Too few requests to call a slot hot.
-        guard total >= 1000 else { return "" }
-        return table(
-            overview.slots.filter { $0.number("requests") * 100 >= total }.map { slot in
-                [
-                    "slot \(slot.number("slot"))", slot.text("node"),
-                    (slot.number("requests")).plural("request"),
-                    "\(slot.number("requests") * 100 / max(1, total))%",
-                ]
-            },
-            head: ["hottest slots"]
-        )
-    }
-
-    private var keys: String {
-        table(
-            overview.keys.prefix(verbose ? 10 : 5).map { key in
-                [
-                    key.text("key"), "slot \(key.number("slot"))",
-                    (key.number("reads") + key.number("writes")).plural("request"),
-                    "frames \(key.number("first_frame")) to \(key.number("last_frame"))",
-                ]
-            },
-            head: ["hottest keys"]
-        )
-    }
-
-    private var migrations: String {
-        table(
-            overview.migrations.map { migration in
-                let times = ["first_at", "last_at"].map { timeOfDay(migration.text($0), length: 8) }
-                return [
-                    "\(migration.text("source")) \(style.arrow) \(migration.text("target"))",
-                    migration.slots.count.plural("slot"), migration.slotSummary, times.joined(separator: " to "),
-                    frames(migration),
-                ]
-            },
-            head: ["slot migrations seen"]
-        )
-    }
-
-    private var timeline: String { CaptureTimeline(overview: overview, style: style, verbose: verbose).text }
-
-    private var problems: String {
-        var rows: [[String]] = overview.errors.map { error in
-            let isConflict = error.text("code") == "(null)"
-            return [
-                isConflict ? "EXEC" : error.text("code"), (error.number("count")).grouped, error.text("node"),
-                isConflict ? "a watched key had changed" : error.text("reason"),
-                frames(error),
-            ]
+    private func text(_ table: CaptureTable) -> String {
+        let columns = table.columns.enumerated().map { index, column in
+            let cells = [column.title] + table.rows.map { TerminalText.clean($0[index]) }
+            return TextTable.padded(cells, alignsRight: column.isNumeric)
         }
-        rows += overview.redirects.map { redirect in
-            [
-                redirect.text("kind").uppercased(), (redirect.number("count")).grouped, redirect.text("node"),
-                "to \(redirect.text("target")), for client \(redirect.text("client"))", frames(redirect),
-            ]
+        let lines = (0...table.rows.count).map { row in
+            let line = TextTable.line(columns.map { $0[row] })
+            return TerminalText.folded("  " + (row == 0 ? style.bold(line) : line), indent: 8, width: style.width)
         }
-        rows += overview.failures.map { failure in
-            [
-                failure.text("outcome"), (failure.number("count")).grouped, failure.text("server"),
-                "connection from \(failure.text("client"))", frames(failure),
-            ]
-        }
-        rows += overview.passwords.map { secret in
-            [
-                "password", (secret.number("count")).grouped, secret.text("command"), "sent in plain text",
-                "frame \((secret.number("first_frame")).grouped)",
-            ]
-        }
-        return table(rows, head: ["errors"])
-    }
-
-    private func frames(_ line: CaptureOverview.Line) -> String {
-        let first = line.number("first_frame")
-        let last = line.number("last_frame")
-        return first == last ? "frame \(first.grouped)" : "frames \(first) to \(last)"
-    }
-
-    private func latency(_ microseconds: Double?) -> String {
-        guard let value = microseconds else { return "" }
-        if value < 1000 { return "\(Int(value.rounded())) us" }
-        return value < 1_000_000 ? String(format: "%.1f ms", value / 1000) : String(format: "%.2f s", value / 1_000_000)
-    }
-
-    /// Columns of equal width under a heading; nothing if there is no row.
-    private func table(_ rows: [[String]], head: [String]) -> String {
-        guard !rows.isEmpty else { return "" }
-        let isHeaded = head.count > 1
-        var text = isHeaded ? "" : "  \(style.bold(head[0]))\n"
-        for (index, row) in TextTable.lines((isHeaded ? [head] : []) + rows).enumerated() {
-            let line = (isHeaded ? "  " : "    ") + (isHeaded && index == 0 ? style.bold(row) : row)
-            text += TerminalText.folded(line, indent: 8, width: style.width)
-        }
-        return text
+        return (lines + table.notes.map { TerminalText.paragraph($0, indent: 2, width: style.width) }).joined()
     }
 }

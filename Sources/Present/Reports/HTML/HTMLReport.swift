@@ -38,7 +38,7 @@ package struct HTMLReport {
         <main>
         \(FindingsSection(report: report).html)
         \(inputs)
-        \(report.capture.map { CaptureSection(overview: $0, language: language).html } ?? "")
+        \(capture)
         \(drawings)
         \(LogEventsSection(report: report).html)
         \(RulesSection(report: report).html)
@@ -125,6 +125,11 @@ package struct HTMLReport {
         if let version = cluster.version { facts.append((language.localized("version"), version)) }
         let list = facts.map { "<div><dt>\($0.0)</dt><dd>\(HTML.name($0.1))</dd></div>" }.joined()
         return "<dl class=\"facts\">\(list)</dl>"
+    }
+
+    private var capture: String {
+        guard let overview = report.capture else { return "" }
+        return CaptureSection(overview: overview, findings: report.diagnosis.findings, language: language).html
     }
 
     private var inputs: String {

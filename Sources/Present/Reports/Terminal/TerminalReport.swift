@@ -29,10 +29,10 @@ package struct TerminalReport {
 
     private var head: TerminalHead { TerminalHead(report: report, style: style, verbose: verbose) }
 
-    /// The long lists of -v precede the problems, which would otherwise scroll off the screen.
+    /// The traffic and the long lists of -v precede the problems, which would otherwise scroll off the screen.
     private var overview: String {
-        if verbose { return head.text + "\n" + details.text }
-        return report.followsRepair ? "" : head.text
+        if verbose { return head.text + traffic + "\n" + details.text }
+        return report.followsRepair ? "" : head.text + traffic
     }
 
     private var details: VerboseDetails { VerboseDetails(report: report, style: style) }
@@ -52,20 +52,18 @@ package struct TerminalReport {
         return text
     }
 
-    /// The traffic, the log events, and everything that limits the result.
+    /// The log events, and everything that limits the result.
     private var background: String {
         let remarks = verbose ? saved + leftOut : details.brokenRules + unevaluatedRules
         let notes = silentNodes + mutedAndNotes + recentProblems + remarks + permissions + unexaminedHosts
         // Without a blank line, the notes would look like a part of the last problem.
         let needsGap = !notes.isEmpty && (verbose || report.isCapture || !report.isQuiet)
-        return traffic + logEvents + (needsGap ? "\n" : "") + notes + missing
+        return logEvents + (needsGap ? "\n" : "") + notes + missing
     }
 
     private var traffic: String {
-        guard let capture else { return "" }
-        if verbose { return capture.tables }
-        guard report.isCapture else { return "" }
-        return hasWarnings ? capture.requestedTables : capture.tables
+        guard let capture, verbose || report.isCapture else { return "" }
+        return capture.tables
     }
 
     private var hasWarnings: Bool { report.diagnosis.problems.contains { $0.severity >= .warning } }
@@ -78,9 +76,6 @@ package struct TerminalReport {
 
     /// Where to find more, if the report has omitted advice or has found nothing.
     private var hint: String {
-        if !verbose, report.isCapture, hasWarnings {
-            return paragraph(style.localized("-v shows all evidence and a summary of the traffic."))
-        }
         if outlines.contains(where: { $0.detail < .essential && $0.problem.severity == .warning }) {
             return paragraph(style.localized("-v shows all evidence and the advice for warnings."))
         }
@@ -187,13 +182,7 @@ package struct TerminalReport {
 
     /// Why rules were not evaluated on a capture that looks healthy, one line per reason.
     private var unevaluatedRules: String {
-        guard capture != nil, !hasWarnings else { return "" }
-        let reasons = report.diagnosis.outcomes.compactMap { outcome -> String? in
-            if case .notEvaluated(let reason) = outcome.status { reason } else { nil }
-        }
-        return reasons.grouped(by: \.self).map {
-            entry(style.localized("not evaluated"), text: "\(style.language.rules($0.count)): \($0[0])")
-        }.joined()
+        capture == nil || hasWarnings ? "" : details.unevaluatedByReason
     }
 
     private func paragraph(_ text: String) -> String { TerminalText.paragraph(text, indent: 2, width: style.width) }

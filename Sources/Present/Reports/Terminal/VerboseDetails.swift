@@ -15,7 +15,21 @@ struct VerboseDetails {
 
     private static let nodesShown = 5
 
-    var text: String { totals + logEvents + brokenRules + unevaluated + clean + slowest }
+    var text: String {
+        // Most rules for captures need a kind of traffic that a typical capture lacks.
+        if report.isCapture { return totals + brokenRules + unevaluatedByReason }
+        return totals + logEvents + brokenRules + unevaluated + clean + slowest
+    }
+
+    /// The number of rules that were not evaluated, for each reason.
+    var unevaluatedByReason: String {
+        let reasons = report.diagnosis.outcomes.compactMap { outcome -> String? in
+            if case .notEvaluated(let reason) = outcome.status { reason } else { nil }
+        }
+        return reasons.grouped(by: \.self).map {
+            entry(style.localized("not evaluated"), text: "\(style.language.rules($0.count)): \($0[0])")
+        }.joined()
+    }
 
     /// The rules that failed, which every report lists.
     var brokenRules: String {

@@ -90,4 +90,6 @@ package struct CaptureQualityFact: Fact {
     package var ownConnections: Int?
     /// Requests on those connections.
     package var ownCommands: Int?
+    /// Up to 20 server ports that were ignored as belonging to other services, separated by commas.
+    package var otherPorts: PublicText?
 }

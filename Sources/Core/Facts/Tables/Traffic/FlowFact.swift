@@ -8,9 +8,13 @@ package struct FlowFact: Fact {
         \.clientUnheard: "client_unheard_s",
         \.serverUnheard: "server_unheard_s",
         \.serverZeroWindow: "server_zero_window_s",
+        \.waited: "waited_s",
+        \.idleBefore: "idle_before_s",
+        \.tlsTotalMicroseconds: "tls_total_us",
+        \.tlsMaximum: "tls_max_us",
     ]
 
-    /// Number of the connection: tcp.stream in Wireshark, if the capture is one file without a filter.
+    /// Number of the connection: tcp.stream in Wireshark, if the capture is one file.
     package var stream: Int
     /// The capture that it starts in.
     package var file: PathText
@@ -92,7 +96,7 @@ package struct FlowFact: Fact {
     package var answeredTLS: Bool
     /// 1 if the client sent QUIT.
     package var saidQuit: Bool
-    /// Requests without a reply when it or the capture ended, except those that may block.
+    /// Requests without a reply when it or the capture ended; blocking commands count only if the server closed it.
     package var unanswered: Int
     /// Longest time that the client kept retransmitting unacknowledged bytes, seconds.
     package var clientUnheard: Double
@@ -114,4 +118,24 @@ package struct FlowFact: Fact {
     package var proxyVersion: Int?
     /// Host that sent that header.
     package var proxyHost: AddressText?
+    /// Command of the oldest request without a reply; NULL under TLS.
+    package var unansweredCommand: PublicText?
+    /// Frame of that request.
+    package var unansweredFrame: Int?
+    /// Seconds that the request had waited when the connection or the capture ended.
+    package var waited: Double?
+    /// Seconds without a request or reply before that request, as far as the capture shows.
+    package var idleBefore: Double?
+    /// TTL or hop limit of the server's first packets.
+    package var serverTTL: Int?
+    /// TTL or hop limit of the RST that ended the connection.
+    package var resetTTL: Int?
+    /// Bytes that one end never received although later bytes had reached it; the capture did not lose these bytes.
+    package var undeliveredBytes: Int?
+    /// Under TLS, how often the client sent data and waited for the server; NULL if the two did not alternate.
+    package var tlsExchanges: Int?
+    /// Sum of those waits, microseconds.
+    package var tlsTotalMicroseconds: Double?
+    /// The longest of those waits, microseconds.
+    package var tlsMaximum: Double?
 }

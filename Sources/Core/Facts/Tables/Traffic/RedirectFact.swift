@@ -22,7 +22,7 @@ package struct RedirectFact: Fact {
     package var firstFrame: Int
     /// Frame number of the last.
     package var lastFrame: Int
-    /// Connection of the first: tcp.stream in Wireshark, if the capture is one file without a filter.
+    /// Connection of the first: tcp.stream in Wireshark, if the capture is one file.
     package var stream: Int
     /// Seconds from the first to the last.
     package var seconds: Double

@@ -1,4 +1,4 @@
-/// The requests that waited the longest: at most twenty, above one millisecond.
+/// The requests that waited the longest: at most twenty, above one millisecond, and one for each pipeline.
 package struct SlowRequestFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
     static let columnNames: ColumnNames = [

@@ -25,7 +25,7 @@ package struct TrafficErrorFact: Fact {
     package var firstFrame: Int
     /// Frame number of the last.
     package var lastFrame: Int
-    /// Connection of the first: tcp.stream in Wireshark, if the capture is one file without a filter.
+    /// Connection of the first: tcp.stream in Wireshark, if the capture is one file.
     package var stream: Int
     /// Seconds from the first to the last.
     package var seconds: Double
@@ -38,4 +38,6 @@ package struct TrafficErrorFact: Fact {
     package var denied: PublicText?
     /// For NOPERM, the ACL user, if the error or AUTH names it.
     package var user: UserNameText?
+    /// The first sentence of the text, up to any word that may be user data.
+    package var message: PublicText?
 }

@@ -12,8 +12,8 @@ package struct TrafficEventFact: Fact {
     package var file: PathText
     /// pfail, pfail_withdrawn, fail, last_heard, back, election, manual_failover, vote, election_lost, promoted,
     /// demoted, update, slots_gained, slots_lost, config_epoch, cluster_down, cluster_up, meet, forgotten,
-    /// clusters_joined, server_down, server_up, resync_full, resync_partial, resync_refused, resync_sync, resync_second_channel, resync_unknown
-    /// or slot_migration.
+    /// clusters_joined, server_down, server_up, resync_full, resync_partial, resync_refused, resync_sync,
+    /// resync_second_channel, slot_migration or sentinel_promoted.
     package var kind: PublicText
     /// The node that reports or acts.
     package var node: AddressText

@@ -3,6 +3,7 @@
 /// Only with --include-user-data, else empty; first keys of requests only.
 package struct TrafficKeyFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
+    static let columnNames: ColumnNames = [\.totalMicroseconds: "total_us"]
 
     /// Name of the key; non-text bytes as \\xNN.
     package var key: UserText
@@ -18,4 +19,8 @@ package struct TrafficKeyFact: Fact {
     package var firstFrame: Int
     /// Frame last seen.
     package var lastFrame: Int
+    /// Bytes of the requests and their replies; NULL in old snapshots.
+    package var bytes: Int?
+    /// Sum of their latencies, microseconds.
+    package var totalMicroseconds: Double?
 }

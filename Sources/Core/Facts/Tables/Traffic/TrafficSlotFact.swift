@@ -12,4 +12,6 @@ package struct TrafficSlotFact: Fact {
     package var writes: Int
     /// Reads and writes whose key has a hash tag.
     package var tagged: Int
+    /// Bytes of these requests and their replies; NULL in old snapshots.
+    package var bytes: Int?
 }

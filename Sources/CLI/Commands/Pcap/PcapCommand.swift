@@ -1,0 +1,175 @@
+import ArgumentParser
+import Capture
+import Examination
+import Facts
+import Localization
+import RuleLoading
+
+struct PcapCommand: ReportCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "pcap",
+        abstract: "Find problems in captured traffic, or list its requests.",
+        discussion: """
+              rcdoctor pcap incident.pcapng
+              rcdoctor pcap ring.pcap0 ring.pcap1 ring.pcap2.gz
+              rcdoctor pcap incident.pcap --from 14:03 --to 14:04
+              rcdoctor pcap incident.pcap --requests --key 'user:42*'
+              rcdoctor pcap --filter 'host 10.0.0.15' incident.pcap
+              sudo rcdoctor pcap --interface eth0 --duration 30s --filter 'port 7000'
+              ssh node tcpdump -i any -U -w - 'port 7000' | rcdoctor pcap -
+
+            Reads pcap and pcapng files, optionally compressed with gzip or zstd, and
+            decodes VXLAN, Geneve, GRE and IP-in-IP tunnels. Protocols are recognized by
+            content, not by port. Frame numbers match Wireshark's. Multiple captures are
+            first merged by time. Values and passwords are never shown.
+
+            Exit status: 0 no errors, 1 errors, 2 no readable Redis traffic or packets
+            truncated by the snap length, 64 invalid filter, 66 unreadable, truncated or
+            empty file (the readable part is still reported).
+            """
+    )
+
+    @Argument(help: ArgumentHelp("Capture files. - is standard input.", valueName: "file"), completion: .file())
+    var files: [String] = []
+
+    @Option(
+        name: .shortAndLong,
+        help: ArgumentHelp("Capture on this local interface (requires root or CAP_NET_RAW).", valueName: "name")
+    )
+    var interface: String?
+
+    @Option(help: ArgumentHelp("Stop after this time: 30s, 2m. Default: until Ctrl-C.", valueName: "time"))
+    var duration: TimeSpan?
+
+    @Option(
+        help: ArgumentHelp("Also write the packets to this file.", valueName: "file"),
+        completion: .file()
+    )
+    var write: String?
+
+    @Option(help: ArgumentHelp("Packet filter, in tcpdump syntax.", valueName: "bpf"))
+    var filter: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Begin at this time: 14:03 (UTC), 15:03:20+01:00, 2027-01-04T14:03Z, or 30s after the first packet.",
+            valueName: "time"
+        )
+    )
+    var from: CaptureTimeArgument?
+
+    @Option(help: ArgumentHelp("End before this time, in the same forms.", valueName: "time"))
+    var to: CaptureTimeArgument?
+
+    @Flag(help: "Include key names and key patterns.")
+    var includeUserData = false
+
+    @OptionGroup(title: "Requests") var requestFlags: RequestFlags
+    @OptionGroup(title: "Report") var flags: ReportFlags
+    @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
+
+    func validate() throws {
+        if files.isEmpty, interface == nil {
+            throw ValidationError(
+                "specify a capture: rcdoctor pcap FILE, or an interface: rcdoctor pcap --interface lo"
+            )
+        }
+        if interface != nil, !files.isEmpty { throw ValidationError("use capture files or --interface, not both") }
+        if interface == nil, duration != nil || write != nil {
+            throw ValidationError(
+                "--duration and --write require --interface: rcdoctor pcap --interface lo --duration 30s"
+            )
+        }
+        if files.count(where: { $0 == "-" }) > 1 { throw ValidationError("standard input can be read only once") }
+        if interface != nil, !window.isWholeCapture {
+            throw ValidationError("--from and --to select a part of a file. To limit a live capture, use --duration")
+        }
+        if requestFlags.listsRequests {
+            guard [.terminal, .json, .jsonl].contains(flags.format) else {
+                throw ValidationError("requests are listed as a table, or with --json as one object for each line")
+            }
+            guard flags.reports.isEmpty, flags.save == nil else {
+                throw ValidationError("--report and --save can't be combined with a list of requests")
+            }
+        }
+    }
+
+    func run() async throws {
+        if requestFlags.listsRequests { try await listRequests() } else { try await printReport() }
+    }
+
+    private var window: CaptureWindow { CaptureWindow(from: from?.bound, to: to?.bound) }
+
+    private func printReport() async throws {
+        _ = try flags.files()
+        let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
+        var sources = Sources()
+        let traffic = try await CaptureTask.run { try read(progress: $0) }
+        sources.traffic = traffic
+        sources.captures = interface.map { ["interface \($0)"] } ?? files
+        let examination = try await ExaminationRun.examine(sources, with: book)
+        let reports = ReportWriter(flags: flags)
+        try await reports.write(examination, with: book)
+        try requireCompleteFiles(traffic)
+        try reports.exit(examination.diagnosis)
+    }
+
+    private func listRequests() async throws {
+        let selection = requestFlags.selection(in: window, includesKeys: includeUserData)
+        let (traffic, counts) = try await CaptureTask.run(showsProgress: false) { progress in
+            var lines = RequestLines(format: flags.format == .terminal ? .table : .json, showsKeys: selection.showsKeys)
+            let listing = RequestListing(selection) { Output.result(lines.lines(for: $0)) }
+            let traffic = try read(into: listing) { progress($0) && !Output.hasLostResult }
+            return (traffic, listing.counts)
+        }
+        if counts.unchecked > 0 {
+            Output.error(
+                "rcdoctor: --key could not check all keys of \(counts.unchecked.plural("request")), "
+                    + "because of their length or the snap length"
+            )
+        }
+        if counts.examined > 0, counts.listed == 0 {
+            let times = [traffic.quality.firstAt, traffic.quality.lastAt].compactMap { $0 }
+            Output.error(
+                "rcdoctor: no request matches. The capture has \(counts.examined.plural("request")), from "
+                    + times.joined(separator: " to ")
+            )
+        }
+        if counts.examined > 0, traffic.quality.tlsConnections > 0 {
+            let connections = traffic.quality.tlsConnections.plural("TLS connection")
+            Output.error("rcdoctor: the requests on \(connections) can't be decoded, and are not listed")
+        }
+        try requireCompleteFiles(traffic)
+        if counts.examined == 0 {
+            throw CommandError(.incomplete, traffic.unreadableReason ?? "the capture has no requests from clients")
+        }
+    }
+
+    private func requireCompleteFiles(_ traffic: TrafficSummary) throws {
+        let failures = traffic.files.compactMap { $0.failure?.description }
+        for failure in failures { Output.error("rcdoctor: \(failure)") }
+        if !failures.isEmpty { throw ExitCode(ExitStatus.unreadableInput.rawValue) }
+    }
+
+    /// Reads everything, or until `progress` returns false.
+    private func read(
+        into listing: RequestListing? = nil,
+        progress: (CaptureRun.Progress) -> Bool
+    ) throws -> TrafficSummary {
+        // A listing has its own key names, and needs the packets around its window to match requests with replies.
+        let countsKeys = includeUserData && listing == nil
+        if let interface {
+            let live = LiveCapture(
+                interface: interface,
+                filter: filter,
+                seconds: duration?.seconds,
+                file: write,
+                keepsUserData: countsKeys
+            )
+            return try live.analyze(listing: listing, progress)
+        }
+        var run = CaptureRun(paths: files, filter: filter, keepsUserData: countsKeys)
+        if listing == nil { run.window = window }
+        return try run.analyze(listing: listing, progress)
+    }
+}
