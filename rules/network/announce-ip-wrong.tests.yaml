@@ -192,3 +192,11 @@ tests:
         - { node: "h:1", name: cluster-announce-ip, value: 10.0.0.1, origin: live }
         - { node: "g:1", name: cluster-announce-hostname, value: b.example, origin: live }
     expect: [{ case: hostname, node: "h:1", severity: error }, { case: hostname, node: "g:1", severity: null }]
+  - name: in a capture, a node behind NAT goes down
+    given:
+      bus_node: [{ node: "10.9.9.9:7001", announced_ip: 10.9.9.9, host: h1, last_frame: 8 }]
+      connect_failure:
+        - { client: h2, server: "10.9.9.9:17001", node: "10.9.9.9:7001", server_host: 10.9.9.9, syns: 9,
+            first_frame: 9 }
+      flow: [{ server: "10.9.9.9:17001", kind: bus, server_bytes: 9 }]
+    expect: []

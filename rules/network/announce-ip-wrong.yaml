@@ -155,6 +155,8 @@ cases:
       -- the bus port of this node.
       JOIN connect_failure AS c ON (c.server = m.node OR c.node = m.node) AND c.syns >= 3
       WHERE m.announced_ip <> m.host AND c.server_host = m.announced_ip
+          -- Behind NAT the two addresses differ by design. Any reply from the announced address shows that it is right.
+          AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.server IN (c.server, m.node) AND f.server_bytes > 0)
         OR c.server = m.node AND c.outcome = 'refused' AND m.last_frame > c.first_frame
           AND m.usual > 0 AND m.usual <> m.port
           -- Skip client ports that carry traffic after the first refusal, because the node was only down temporarily.

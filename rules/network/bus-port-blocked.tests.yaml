@@ -196,11 +196,6 @@ tests:
         - { client: a, node: "b:1", outcome: unanswered, bus: 1, syns: 9, first_frame: 9, last_frame: 90 }
       bus_message: [{ source: a, last_frame: 8 }, { source: c, last_frame: 90 }]
     expect: []
-  - name: in a capture, the connections to a silent node hang, while those to another work
-    given:
-      connect_failure: [{ client: a, node: "b:1", outcome: unanswered, bus: 1, syns: 9, first_frame: 9 }]
-      flow: [{ server: "b:1", one_sided: 1, retransmissions: 5 }, { server: "c:1", one_sided: 0, retransmissions: 0 }]
-    expect: []
   - name: a firewall rejects the bus port with an ICMP error, before the cluster is created
     given:
       node: [{ node: "a:1", host: a, port: 1, state: answered, keys: 0 }]
@@ -331,3 +326,24 @@ tests:
       cluster_info: [{ node: "c:1", size: 0, slots_assigned: 0, known_nodes: 1, my_epoch: 6, messages_received: 0 }]
       probe: [{ kind: bus-port, node: "c:1", result: unreachable }]
     expect: [{ case: creation, node: "c:1" }]
+  - name: in a capture, a connection to another node of the silent host hangs too
+    given:
+      connect_failure: [{ client: a, node: "b:1", outcome: unanswered, bus: 1, syns: 9, first_frame: 9 }]
+      flow: [{ server: "b:2", kind: replication, client_unheard_s: 3 }]
+    expect: []
+  - name: in a capture, an unreachable host comes back
+    given:
+      connect_failure:
+        - { client: a, server: "b:10001", node: "b:1", outcome: unanswered, bus: 1, syns: 9, first_frame: 9 }
+      bus_node: [{ node: "b:1", last_frame: 90 }]
+      flow:
+        - { server: "b:1", kind: resp, client_unheard_s: 3 }
+        - { server: "b:10001", client_host: a, first_frame: 50, server_bytes: 9 }
+    expect: []
+  - name: in a capture on the blocked host, two other hosts fail to connect
+    given:
+      connect_failure:
+        - { client: a, node: "b:1", outcome: unanswered, bus: 1, syns: 9, first_frame: 9, last_frame: 90 }
+        - { client: c, node: "b:1", outcome: unanswered, bus: 1, syns: 9, first_frame: 9, last_frame: 90 }
+      bus_message: [{ source: a, last_frame: 8 }, { source: c, last_frame: 8 }]
+    expect: [{ node: "b:1", hosts: 2 }]

@@ -84,7 +84,7 @@ impact: "New nodes can't join through this node. If the node's outgoing connecti
 words:
   itself:
     sending: "Outgoing traffic from the node still gets through"
-    silent: "The capture shows no later bus messages from the node"
+    silent: "The capture shows no later bus messages from the node, so its host may be down"
 explain: |
   Every node has two ports: one for clients and one for the cluster bus, which carries node-to-node traffic. By default,
   the bus port is the client port plus 10000. Because this port does not appear in the config file, it is often missing
@@ -153,21 +153,20 @@ cases:
       SELECT c.node AS node, c.server AS server, MIN(c.client) AS client, COUNT(DISTINCT c.client) AS hosts,
         SUM(c.count) AS count, MIN(c.first_frame) AS first_frame, IIF(c.sends, 'sending', 'silent') AS itself
       FROM failure AS c
-      -- A host that has stopped sending cluster bus messages may be isolated.
-      -- Failed connections from that host therefore do not prove that a bus port is blocked.
-      WHERE COALESCE(
-          (SELECT MAX(m.last_frame) FROM bus_message AS m WHERE m.source = c.client) * 2 > c.first_frame + c.last_frame,
-          1)
-        -- If a node is silent on both the cluster bus and the client port, its host is probably down, not firewalled.
-        AND (c.sends OR NOT (
-          EXISTS (
-            SELECT 1 FROM connect_failure AS p WHERE p.server = c.node AND p.outcome = 'unanswered' AND p.syns >= 2
-          )
-          OR COALESCE(
-            (SELECT MIN(f.one_sided) AND MAX(f.retransmissions) >= 3 OR MAX(f.client_unheard_s) >= 1
-              FROM flow AS f WHERE f.server = c.node), 0)
-        ))
+      -- A host that is silent on its other connections too was unreachable, unless the node sent during the outage.
+      WHERE host_of(c.node) NOT IN (
+          SELECT host_of(p.server) FROM connect_failure AS p
+          WHERE p.bus = 0 AND p.outcome = 'unanswered' AND p.syns >= 2
+          UNION
+          SELECT IIF(f.client_unheard_s >= 1, host_of(f.server), f.client_host) FROM flow AS f
+          WHERE f.kind <> 'bus' AND (f.client_unheard_s >= 1 OR f.server_unheard_s >= 1))
+        OR c.sends AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.server = c.server AND f.server_bytes > 0
+          AND f.client_host <> host_of(c.server) AND f.first_frame > c.first_frame)
       GROUP BY c.node, c.server
+      -- Failures from a single host prove nothing if that host has stopped sending, because it may be isolated.
+      HAVING COUNT(DISTINCT c.client) >= 2 OR COALESCE(
+        (SELECT MAX(m.last_frame) FROM bus_message AS m WHERE m.source = c.client) * 2 > c.first_frame + c.last_frame,
+        1)
     message: The cluster bus port of {node:node} did not respond to {count:plural(connection attempt)} from
       {hosts:plural(host)} (first in frame {first_frame}). {itself}
     impact: "Nodes that can't ping this node may flag it as PFAIL after cluster-node-timeout."
@@ -176,6 +175,12 @@ cases:
           text: "unanswered SYN, {count:plural(time)}: first in frame {first_frame}" }
     fix:
       - advice:
+          - text: Test the client port from {client}. If this test also times out, the host is down or cut off, so skip
+              the other steps.
+            if: itself = silent
+            shell: nc -vz -w 3 {node.host} {node.port}
+            where: local
+            read_only: true
           - text: As root, open the bus port to all other nodes.
             firewall: "{server.port}"
           - text: Then test the port from {client}.

@@ -69,6 +69,8 @@ cases:
         CAST(MIN(f.handshake_ms) AS INTEGER) AS ms, MIN(f.first_frame) AS frame
       FROM flow AS f
       WHERE f.handshake = 'answered' AND f.handshake_ms IS NOT NULL AND f.kind IN ('resp', 'bus', 'replication', 'tls')
+        -- A SYN that waits for the end of an outage does not measure the round trip.
+        AND f.handshake_ms < 900
       GROUP BY f.server, f.client_host
       HAVING MIN(f.handshake_ms) >= :milliseconds AND (COUNT(*) >= 2
         -- One slow TCP handshake may be chance, but slow replies to commands confirm that the latency is high.

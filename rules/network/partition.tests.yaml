@@ -112,3 +112,19 @@ tests:
         - { kind: bus-port, node: "a:2", result: timed_out }
         - { kind: bus-port, node: "c:1", result: timed_out }
     expect: []
+  - name: in a capture, one host loses the nodes of both other hosts
+    given:
+      bus_node:
+        - { node: "a:1", host: a, cluster: 1, failed: 0 }
+        - { node: "b:1", host: b, cluster: 1, failed: 0 }
+        - { node: "c:1", host: c, cluster: 1, failed: 0 }
+      connect_failure: [{ client: a, node: "b:1", bus: 1, outcome: unanswered, syns: 9, first_frame: 5 }]
+      bus_gossip: [{ reporter: "a:1", subject: "c:1", state: "fail?", seconds: 4, first_frame: 9 }]
+    expect: [{ case: one_host, host: a, nodes: 2, hosts: 2, frame: 5 }]
+  - name: in a capture, two nodes hang, and another node of their hosts responds
+    given:
+      bus_node: [{ node: "a:1", host: a, cluster: 1, failed: 0 }, { node: "b:2", host: b, cluster: 1, failed: 0 }]
+      bus_gossip:
+        - { reporter: "a:1", subject: "b:1", state: "fail?", seconds: 4 }
+        - { reporter: "a:1", subject: "c:1", state: "fail?", seconds: 4 }
+    expect: []

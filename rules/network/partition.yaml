@@ -27,7 +27,7 @@ explain: |
   precedence when the partitions rejoin. The other masters then become replicas, and lose the writes that they accepted
   meanwhile.
   If no partition has a majority, no election can succeed and the whole cluster stops.
-  In a capture two masters each report the other as failed, while both keep sending.
+  A capture on one host shows only which nodes are silent towards that host.
   To check manually: run CLUSTER NODES on both sides, and compare which nodes are flagged "fail" or "fail?".
 symptom_of: [connections]
 breaks: [bus, election]
@@ -56,6 +56,8 @@ fix:
         run: CONFIG GET tls-*-file
 cases:
   capture:
+    title: Two masters can't reach each other over the cluster bus
+    severity: warning
     key: [node, other]
     subjects: { node: node, other: node }
     sql: |
@@ -74,7 +76,7 @@ cases:
       GROUP BY a.reporter, b.reporter
     message: "{node:node} and {other:node} are both running, but report each other as failed (first in frame
       {first_frame})"
-    impact: "A master in the minority partition may be replaced by its replica. Writes to the old master are then lost."
+    impact: A master that is also cut off from the majority may be replaced. Its latest writes are then lost.
     evidence:
       - { source: "{node:node} and {other:node}",
           text: "each node reports the other as PFAIL or FAIL in gossip, first in frame {first_frame}" }
@@ -86,3 +88,40 @@ cases:
           - on: other
             shell: nc -vz -w 3 {node.host} {node.bus_port}
             read_only: true
+  one_host:
+    title: A host lost its cluster bus connections to the other hosts
+    key: [host]
+    sql: |
+      WITH lost AS MATERIALIZED (
+        SELECT c.client AS host, c.node AS other, c.first_frame AS frame
+        FROM connect_failure AS c WHERE c.bus = 1 AND c.outcome = 'unanswered' AND c.syns >= 3
+        UNION ALL
+        -- The capture includes packets that the host's own firewall drops, so the connections may look healthy.
+        SELECT b.host, g.subject, g.first_frame FROM bus_gossip AS g JOIN bus_node AS b ON b.node = g.reporter
+        WHERE g.state = 'fail?' AND g.seconds >= 1
+      )
+      SELECT l.host AS host, MIN(b.node) AS node, MIN(l.other) AS other, COUNT(DISTINCT l.other) AS nodes,
+        COUNT(DISTINCT host_of(l.other)) AS hosts, MIN(l.frame) AS frame
+      FROM lost AS l JOIN bus_node AS b ON b.host = l.host
+      WHERE host_of(l.other) <> host_of(b.node)
+      GROUP BY l.host, b.cluster
+      HAVING COUNT(DISTINCT host_of(l.other)) >= 2 AND NOT EXISTS (
+        SELECT 1 FROM bus_node AS o WHERE o.cluster = b.cluster AND o.host <> l.host AND o.failed = 0
+          AND o.node <> o.host AND (l.host, o.node) NOT IN (SELECT x.host, x.other FROM lost AS x))
+    message: The host {host} lost contact with {nodes:plural(node)} on {hosts} other hosts over the cluster bus. These
+      nodes may still be running
+    impact: Nodes on this host reject requests for keys after cluster-node-timeout. The other hosts may promote
+      replicas, which discards the latest writes to the masters on this host.
+    evidence: [{ source: "{host}", text: "unanswered SYN or PFAIL for the nodes of other hosts: from frame {frame}" }]
+    fix:
+      - advice:
+          - text: Test the bus ports in both directions. If a test fails, check the firewall, the routes and the network
+              link of {host}.
+            shell: nc -vz -w 3 {other.host} {other.bus_port}
+            read_only: true
+          - on: other
+            shell: nc -vz -w 3 {node.host} {node.bus_port}
+            read_only: true
+          - text: Before you restart or promote any node, scan from another host to see the rest of the cluster.
+            rcdoctor: scan {other}
+    breaks: [network, election]

@@ -100,6 +100,7 @@ cases:
         -- If another host can reach the same bus port, the port is open and only this link is broken.
         AND EXISTS (
           SELECT 1 FROM flow AS o WHERE o.server = c.server AND o.kind = 'bus' AND o.last_frame > c.first_frame
+            AND o.client_host <> c.server_host
             AND NOT EXISTS (SELECT 1 FROM connect_failure AS d WHERE d.server = o.server AND d.client = o.client_host)
         )
         -- Skip the failure if the same host connects successfully later, because the node was only down temporarily.

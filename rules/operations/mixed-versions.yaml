@@ -55,7 +55,6 @@ cases:
     title: Nodes of different versions share the cluster bus
     severity: notice
     subjects: []
-    explains: [traffic/pfail]
     sql: |
       SELECT SUM(b.extensions = 1) AS with_extensions, SUM(b.extensions = 0) AS without_extensions,
         MIN(IIF(b.extensions = 0, b.node, NULL)) AS node, MIN(b.last_frame) AS frame
@@ -64,11 +63,12 @@ cases:
         -- Skip nodes whose ID changed during the capture.
         -- A node that was just reset sends no ping extensions, and so looks like an older version.
         AND NOT (b.extensions = 0 AND EXISTS (SELECT 1 FROM bus_node AS o WHERE o.node = b.node AND o.id <> b.id))
+      GROUP BY b.cluster
       HAVING SUM(b.extensions = 1) > 0 AND SUM(b.extensions = 0) > 0
     message: "The nodes appear to run different versions: {with_extensions:plural(node sends|nodes send)} cluster bus
       extensions, but {without_extensions:plural(node does|nodes do)} not (for example
       {node:node})"
-    impact: "Nodes older than 7.0 discard pings with extensions as corrupt, and then mark the senders as failed."
+    impact: "A replica on the older version may be unable to sync from a master on the newer version."
     evidence:
       - { source: "the bus",
           text: "{with_extensions} with extensions, {without_extensions} without: {node}, frame {frame}" }

@@ -31,7 +31,7 @@ mixed-versions:
     capture:
       title: 新旧软件的节点共用集群总线
       message: "{with_extensions:number} 个节点在总线上发送扩展，{without_extensions:number} 个不发送，其中有 {node:node}"
-      impact: 7.0 之前的版本会把带扩展的 ping 当作损坏的消息丢弃：这样的节点认为其他节点已失效。
+      impact: 旧版本的从节点可能无法从新版本的主节点同步。
       fix:
         - 尽快升级旧节点，从节点优先。只要还有 7.0 之前的节点，就不要使用 Redis 7.2.0 至 7.2.6 和 7.4.0 至 7.4.1。
 takeover-used:

@@ -17,16 +17,6 @@ tests:
     given:
       node_view: [{ subject: "h:9001", health: ok, observers: 5 }]
     expect: []
-  - name: in a capture, ten seconds
-    given:
-      bus_gossip: [{ reporter: "h1:7001", subject: "h7:7001", state: handshake, seconds: 10.0, first_frame: 5 }]
-    expect: [{ case: capture, address: "h7:7001", reporter: "h1:7001", reporters: 1, seconds: 10 }]
-  - name: in a capture, a second, another state
-    given:
-      bus_gossip:
-        - { reporter: "h1:7001", subject: "h7:7001", state: handshake, seconds: 1.0, first_frame: 5 }
-        - { reporter: "h1:7001", subject: "h7:7001", state: "fail?", seconds: 10.0, first_frame: 5 }
-    expect: []
   - name: in a capture, an unused port
     given:
       traffic_command: [{ client: h9, node: "h1:7001", command: CLUSTER MEET, first_frame: 5 }]

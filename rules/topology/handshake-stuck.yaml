@@ -60,20 +60,6 @@ cases:
               node that began the handshake.
             on: MEETING_NODE
             run: CLUSTER MEET {address.host} {address.port} {announced}
-  capture:
-    subjects: { address: node, reporter: about }
-    parameters:
-      seconds: { default: 3, unit: "s", meaning: "maximum duration of a normal handshake" }
-    sql: |
-      SELECT g.subject AS address, MIN(g.reporter) AS reporter, COUNT(DISTINCT g.reporter) AS reporters,
-        g.state AS state, CAST(MAX(g.seconds) AS INTEGER) AS seconds, MIN(g.first_frame) AS first_frame
-      FROM bus_gossip AS g
-      WHERE g.state LIKE '%handshake%' AND g.seconds >= :seconds
-      GROUP BY g.subject, g.state
-    message: "{reporter:node} has reported {address} in the handshake state for {seconds:duration} (first in frame
-      {first_frame})"
-    evidence:
-      - { source: "{reporter:node}", text: "gossip about {address}: {state}, first in frame {first_frame}" }
   meet:
     title: The address given to CLUSTER MEET is unreachable
     key: [client, node]

@@ -20,37 +20,6 @@ tests:
       member: [{ node: "h:7000", observers: 5, fail_votes: 5, pfail_votes: 0 }]
       node: [{ node: "h:7000", host: h, state: refused }]
     expect: []
-  - name: in a capture, neither port answers
-    given:
-      connect_failure:
-        - { client: h9, server: "h1:7001", server_host: h1, outcome: unanswered, syns: 4, first_frame: 50,
-            first_at: "2026-12-17T17:40:13Z", stream: 3 }
-        - { client: h2, server: "h1:17001", server_host: h1, node: "h1:7001", outcome: unanswered, syns: 5,
-            first_frame: 40, first_at: "2026-12-17T17:40:12Z", stream: 2 }
-      flow:
-        - { client_host: h9, server: "h2:7001", server_bytes: 9, one_sided: 0, last_frame: 90 }
-        - { client_host: h2, server: "h3:17001", server_bytes: 9, one_sided: 0, last_frame: 90 }
-    expect: [{ case: capture, node: "h1:7001", host: h1, hosts: 2, ports: 2, count: 9, first_frame: 40 }]
-  - name: in a capture, one port only, others get through, refused, who tries is cut off
-    given:
-      connect_failure:
-        - { client: h9, server: "h1:17001", server_host: h1, node: "h1:7001", outcome: unanswered, syns: 4,
-            first_frame: 50 }
-        - { client: h9, server: "h2:7001", server_host: h2, outcome: unanswered, syns: 4, first_frame: 50 }
-        - { client: h9, server: "h2:17001", server_host: h2, node: "h2:7001", outcome: unanswered, syns: 4,
-            first_frame: 50 }
-        - { client: h9, server: "h3:7001", server_host: h3, outcome: refused, syns: 4, first_frame: 50 }
-        - { client: h9, server: "h3:17001", server_host: h3, node: "h3:7001", outcome: refused, syns: 4,
-            first_frame: 50 }
-        - { client: h4, server: "h5:7001", server_host: h5, outcome: unanswered, syns: 4, first_frame: 50 }
-        - { client: h4, server: "h5:17001", server_host: h5, node: "h5:7001", outcome: unanswered, syns: 4,
-            first_frame: 50 }
-      flow:
-        - { client_host: h9, server: "h8:7001", server_bytes: 9, one_sided: 0, last_frame: 90 }
-        - { client_host: h8, server: "h2:7001", server_bytes: 9, one_sided: 0, handshake: answered, first_frame: 60,
-            last_frame: 90 }
-        - { client_host: h4, server: "h8:7001", server_bytes: 9, one_sided: 0, last_frame: 45 }
-    expect: []
   - name: the address of a container that has stopped
     given:
       broken_connection: [{ origin: rcdoctor, target: "a:1", purpose: client, layer: packets, result: unreachable }]
@@ -82,42 +51,6 @@ tests:
         - { node: "h:2", kind: bus-port, result: open }
         - { node: "h:1", kind: announced-address, result: timed_out }
     expect: [{ node: "h:1", successor: "h:4", bus: timed_out }]
-  - name: it answered before, and later attempts fail, too
-    given:
-      connect_failure:
-        - { node: "h:1", client: c, outcome: unanswered, first_frame: 50, syns: 4, server: "h:1" }
-        - { node: "h:1", client: c, outcome: unanswered, first_frame: 50, syns: 4, server: "h:10001" }
-      flow:
-        - { client_host: c, server: "g:1", server_bytes: 9, one_sided: 0, last_frame: 90 }
-        - { server: "h:1", handshake: answered, first_frame: 5 }
-        - { server: "h:1", handshake: unanswered, first_frame: 60 }
-    expect: [{ node: "h:1", case: capture }]
-  - name: the capture shows no answers to this client at all
-    given:
-      connect_failure:
-        - { node: "h:1", client: c, outcome: unanswered, first_frame: 50, syns: 4, server: "h:1" }
-        - { node: "h:1", client: c, outcome: unanswered, first_frame: 50, syns: 4, server: "h:10001" }
-      flow:
-        - { client_host: c, server: "g:1", last_frame: 90, server_bytes: 0, one_sided: 0 }
-        - { client_host: c, server: "g:1", last_frame: 90, server_bytes: 9, one_sided: 1 }
-    expect: []
-  - name: the capture ends after the first SYN to each port
-    given:
-      connect_failure:
-        - { node: "h:1", client: c, outcome: unanswered, first_frame: 50, syns: 1, server: "h:1" }
-        - { node: "h:1", client: c, outcome: unanswered, first_frame: 50, syns: 1, server: "h:10001" }
-      flow: [{ client_host: c, server: "g:1", server_bytes: 9, one_sided: 0, last_frame: 90 }]
-    expect: []
-  - name: the bus port is silent, and so is a client's old connection to one node, but not to the other
-    given:
-      connect_failure:
-        - { node: "h:1", client: c, outcome: unanswered, first_frame: 50, syns: 4, server: "h:10001", server_host: h }
-        - { node: "i:1", client: c, outcome: unanswered, first_frame: 50, syns: 4, server: "i:10001", server_host: i }
-      flow:
-        - { client_host: c, server: "h:1", client_unheard_s: 3, unheard_frame: 40 }
-        - { client_host: c, server: "i:1", client_unheard_s: 0.2, unheard_frame: 40 }
-        - { client_host: c, server: "g:1", server_bytes: 9, one_sided: 0, last_frame: 90 }
-    expect: [{ node: "h:1", host: h, first_frame: 40 }]
   - name: a client loses both nodes of a host, which comes back later
     given:
       connect_failure:
@@ -196,4 +129,32 @@ tests:
       member: [{ id: bb, node: "b:1", fail_votes: 5, pfail_votes: 0, observers: 5 }]
       node: [{ node: "b:1" }]
       probe: [{ kind: bus-port, node: "b:1", result: open }]
+    expect: []
+  - name: in a capture, both nodes of a host are silent, and one has a client
+    given:
+      connect_failure:
+        - { client: c, server: "h:1", server_host: h, bus: 0, outcome: unanswered, syns: 4, first_frame: 50 }
+        - { client: g, node: "h:1", server_host: h, bus: 1, outcome: unanswered, syns: 5, first_frame: 40 }
+        - { client: g, node: "h:2", server_host: h, bus: 1, outcome: unanswered, syns: 5, first_frame: 41 }
+      flow: [{ client_host: g, server: "i:10001", server_bytes: 9, one_sided: 0, last_frame: 90 }]
+    expect: [{ case: capture, node: "h:1", host: h, count: 5, first_frame: 40 }, { case: capture, node: "h:2" }]
+  - name: in a capture, a replica's host stops acknowledging, while on another host only the bus port is silent
+    given:
+      connect_failure:
+        - { client: g, node: "h:1", server_host: h, bus: 1, outcome: unanswered, syns: 5, first_frame: 40 }
+        - { client: g, node: "i:1", server_host: i, bus: 1, outcome: unanswered, syns: 5, first_frame: 40 }
+      flow:
+        - { client_host: h, server: "g:1", kind: replication, client_unheard_s: 0, server_unheard_s: 3 }
+        - { client_host: g, server: "i:10001", kind: bus, client_unheard_s: 3 }
+        - { client_host: g, server: "j:10001", server_bytes: 9, one_sided: 0, last_frame: 90 }
+    expect: [{ case: capture, node: "h:1" }]
+  - name: in a capture, the node sends later, one SYN is lost, and the sender itself is cut off
+    given:
+      connect_failure:
+        - { client: c, server: "h:1", server_host: h, bus: 0, outcome: unanswered, syns: 4, first_frame: 50 }
+        - { client: g, node: "h:1", server_host: h, bus: 1, outcome: unanswered, syns: 5, first_frame: 40 }
+        - { client: g, node: "h:2", server_host: h, bus: 1, outcome: unanswered, syns: 1, first_frame: 40 }
+        - { client: k, node: "h:3", server_host: h, bus: 1, outcome: unanswered, syns: 5, first_frame: 40 }
+      bus_node: [{ node: "h:1", last_frame: 90 }]
+      flow: [{ client_host: g, server: "i:10001", server_bytes: 9, one_sided: 0, last_frame: 90 }]
     expect: []

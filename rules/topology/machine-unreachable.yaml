@@ -82,37 +82,31 @@ cases:
     message: "The {role} {node:node} does not respond to {votes:plural(other node)}. rcdoctor can't reach that network,
       so either the server or its host may be down"
   capture:
-    title: A host has stopped responding
+    title: A host has stopped responding to other nodes
     subjects: { node: node, client: about }
     sql: |
-      WITH silent AS (
-        SELECT c.node AS node, c.server AS server, c.server_host AS server_host, c.client AS client, c.syns AS syns,
-          c.first_at AS first_at, c.first_frame AS first_frame, c.stream AS stream
-        FROM connect_failure AS c WHERE c.outcome = 'unanswered' AND c.syns >= 2
-        UNION ALL
-        -- A client with an open connection sends no SYN packets, so an outage shows as unacknowledged data instead.
-        SELECT NULL, f.server, NULL, f.client_host, 0, NULL, f.unheard_frame, NULL
-        FROM flow AS f WHERE f.client_unheard_s >= 1
+      WITH silent AS MATERIALIZED (
+        SELECT c.server_host AS host FROM connect_failure AS c
+        WHERE c.bus = 0 AND c.outcome = 'unanswered' AND c.syns >= 2
+        UNION
+        -- On an open connection, an outage shows as unacknowledged data instead.
+        SELECT IIF(f.client_unheard_s >= 1, host_of(f.server), f.client_host) FROM flow AS f
+        WHERE f.kind <> 'bus' AND (f.client_unheard_s >= 1 OR f.server_unheard_s >= 1)
       )
-      SELECT t.* FROM (
-        SELECT COALESCE(c.node, c.server) AS node, MAX(c.server_host) AS host, COUNT(DISTINCT c.client) AS hosts,
-          MIN(c.client) AS client, SUM(c.syns) AS count, COUNT(DISTINCT c.server) AS ports, MIN(c.first_at) AS at,
-          MIN(c.first_frame) AS first_frame, MIN(c.stream) AS stream
-        FROM silent AS c
-        -- Replies on the client's other connections show that the client's network works and that
-        -- the capture includes both directions.
-        WHERE EXISTS (SELECT 1 FROM flow AS f
+      SELECT c.node AS node, c.server_host AS host, COUNT(DISTINCT c.client) AS hosts, MIN(c.client) AS client,
+        SUM(c.syns) AS count, MIN(c.first_at) AS at, MIN(c.first_frame) AS first_frame, MIN(c.stream) AS stream
+      FROM connect_failure AS c
+      -- A silent bus port may just be blocked. An unreachable host is silent on its other connections too.
+      WHERE c.bus = 1 AND c.outcome = 'unanswered' AND c.syns >= 2 AND c.server_host IN (SELECT s.host FROM silent AS s)
+        AND NOT EXISTS (SELECT 1 FROM bus_node AS b WHERE b.node = c.node AND b.last_frame > c.first_frame)
+        -- Later replies on other connections show that the sender's own network works, and that the capture includes
+        -- both directions.
+        AND EXISTS (SELECT 1 FROM flow AS f
           WHERE f.client_host = c.client AND f.server_bytes > 0 AND f.one_sided = 0 AND f.last_frame > c.first_frame)
-        GROUP BY COALESCE(c.node, c.server)
-        -- One silent port may just be blocked.
-        -- An unreachable host is silent on both the client port and the cluster bus port.
-        HAVING COUNT(DISTINCT c.server) >= 2
-      ) AS t
-      WHERE NOT EXISTS (SELECT 1 FROM flow AS f
-        WHERE f.server = t.node AND f.handshake = 'answered' AND f.first_frame > t.first_frame)
-    message: "The host of {node:node} has not responded since {at:time} (frame {first_frame}).
+      GROUP BY c.node
+    message: "The host of {node:node} has not responded to {client} since {at:time} (frame {first_frame}).
       {count:plural(connection attempt)} from {hosts:plural(host)} got no reply"
-    impact: "All servers on this host are unreachable. They may still be running behind a network partition."
+    impact: "The host is down, or the network drops its packets. Its servers may still be running."
     evidence:
       - { source: "{client} to {node:node}, {at}",
           text: "no response: frame {first_frame}, tcp.stream eq {stream}" }

@@ -87,13 +87,15 @@ tests:
       bus_node:
         - { node: "h1:7001", slot_count: 5000, last_s: 3.0, last_frame: 40 }
         - { node: "h2:7001", slot_count: 5000, last_s: 3.1, last_frame: 41 }
-        - { node: "h3:7001", slot_count: 5000, last_s: 12.0, last_frame: 90, cluster_down: 1 }
-        - { node: "h4:7001", last_s: 12.0, last_frame: 91, cluster_down: 1 }
+        - { node: "h3:7001", host: h3, slot_count: 5000, last_s: 12.0, last_frame: 90, cluster_down: 1 }
+        - { node: "h4:7001", host: h4, last_s: 12.0, last_frame: 91, cluster_down: 1 }
       bus_coverage: [{ masters: 3, unheard: 0 }]
     expect: [{ case: capture, lost: 2, owners: 3, nodes: "h1:7001, h2:7001", frame: 40 }]
   - name: in a capture, two that were down before the capture began
     given:
-      bus_node: [{ node: "h3:7001", slot_count: 5000, last_s: 12.0, last_frame: 90, cluster_down: 1 }]
+      bus_node:
+        - { node: "h3:7001", host: h3, slot_count: 5000, last_s: 12.0, cluster_down: 1 }
+        - { node: "h4:7001", host: h4, last_s: 12.0, cluster_down: 1 }
       bus_coverage: [{ masters: 1, unheard: 2 }]
     expect: [{ case: capture, lost: 2, owners: 3 }]
   - name: in a capture, one of three
@@ -104,9 +106,12 @@ tests:
         - { node: "h3:7001", slot_count: 5000, last_s: 12.0, last_frame: 90, cluster_down: 1 }
       bus_coverage: [{ masters: 3, unheard: 0 }]
     expect: []
-  - name: in a capture, a capture on one host, all is well
+  - name: in a capture, only the nodes of one isolated host report the cluster as down
     given:
-      bus_node: [{ node: "h3:7001", slot_count: 5000, last_s: 12.0, last_frame: 90, cluster_down: 0 }]
+      bus_node:
+        - { node: "h3:7001", host: h3, slot_count: 5000, last_s: 12.0, cluster_down: 1 }
+        - { node: "h3:7002", host: h3, last_s: 12.0, cluster_down: 1 }
+        - { node: "h4:7001", host: h4, last_s: 12.0, cluster_down: 0 }
       bus_coverage: [{ masters: 1, unheard: 2 }]
     expect: []
   - name: in a capture of two clusters, one of which is heard only at first
@@ -124,7 +129,8 @@ tests:
       bus_node:
         - { node: a1, cluster: 1, slot_count: 1, slots: "1", config_epoch: 1, last_s: 2 }
         - { node: a2, cluster: 1, slot_count: 1, slots: "2", config_epoch: 2, last_s: 2 }
-        - { node: a3, cluster: 1, slot_count: 1, slots: "3", config_epoch: 3, last_s: 20, cluster_down: 1 }
+        - { node: a3, cluster: 1, slot_count: 1, slots: "3", config_epoch: 3, last_s: 20, cluster_down: 1, host: a }
+        - { node: a4, cluster: 1, last_s: 20, cluster_down: 1, host: b }
         - { node: b1, cluster: 2, slot_count: 1, slots: "1", config_epoch: 9, last_s: 2 }
         - { node: b2, cluster: 2, slot_count: 1, slots: "5", config_epoch: 9, last_s: 2 }
         - { node: b3, cluster: 2, slot_count: 1, slots: "6", config_epoch: 9, last_s: 2 }

@@ -70,6 +70,7 @@ fix:
         rcdoctor: fix {all.seed} --gone {lost_list}
 cases:
   capture:
+    title: At least half of the masters are silent at the capture point
     parameters:
       seconds: { default: 3, unit: "s", meaning: "time without messages after which a master counts as down" }
     client_effect: none
@@ -86,9 +87,9 @@ cases:
           -- Skip a master that was replaced in a failover, because a former master no longer votes.
           AND NOT EXISTS (SELECT 1 FROM bus_node AS o
             WHERE o.slots = b.slots AND o.config_epoch > b.config_epoch AND o.cluster IS b.cluster)
-          -- The surviving nodes report the cluster as down once they lose the majority, which confirms the outage.
-          AND EXISTS (SELECT 1 FROM bus_node AS n
-            WHERE n.cluster_down = 1 AND e.s - n.last_s < :seconds AND n.cluster IS b.cluster)
+          -- An isolated host also hears no masters, so nodes on two hosts must report the cluster as down.
+          AND (SELECT COUNT(DISTINCT n.host) FROM bus_node AS n
+            WHERE n.cluster_down = 1 AND e.s - n.last_s < :seconds AND n.cluster IS b.cluster) >= 2
       )
       SELECT SUM(m.gone) + m.unheard AS lost, COUNT(*) + m.unheard AS owners,
         COALESCE(GROUP_CONCAT(CASE WHEN m.gone THEN m.node END, ', '), 'unheard') AS nodes,
@@ -96,19 +97,17 @@ cases:
       FROM master AS m
       GROUP BY m.cluster
       HAVING (SUM(m.gone) + m.unheard) * 2 >= COUNT(*) + m.unheard AND SUM(m.gone) + m.unheard >= 2
-    message: "{lost} of {owners} masters are silent on the cluster bus ({nodes}). Without a majority of masters, no
-      replica can be promoted"
-    impact: "Nodes that can't reach a majority of the masters reject requests for keys."
+    message: "{lost} of {owners} masters are silent on the cluster bus ({nodes}). They have stopped, hang, or run
+      behind a network partition"
+    impact: "Nodes that can't reach a majority of the masters reject requests for keys and can't fail over."
     evidence:
       - { source: "the cluster bus, {at}", text: "no further messages: {nodes}, the first after frame {frame}" }
     fix:
       - advice:
+          - text: Check whether the silent masters are running. Do not promote their replicas while these masters may
+              still serve clients.
+            rcdoctor: scan {all.seed}
           - text: Start each stopped master, but only if its data files are current, because replicas copy whatever
-              their master loads. Failovers resume once a majority of the masters is running.
-          - text: If the masters may still be serving clients on the other side of a network partition, do not promote
-              their replicas.
-          - text: Review the recovery plan for the running cluster. Promoting a replica loses the writes that it has not
-              received.
-            rcdoctor: fix {all.seed}
+              their master loads.
     breaks: [responses, network, slot_owners]
     explains: [traffic/server-gone, traffic/server-stall]

@@ -230,8 +230,6 @@ handshake-stuck:
     - 确认其他节点能访问它的集群总线端口。
     - 如果该节点不应加入，请停止它，以及不断引入它的脚本或控制器。握手会在 cluster-node-timeout 之后过期。
   cases:
-    capture:
-      message: "{reporter:node} 说 {address} 处于握手状态已有 {seconds:duration}：首次在第 {first_frame} 帧"
     wrong_port:
       title: 集群握手使用了错误的总线端口
       message: "与 {address} 的握手连接的是总线端口 {tried}，但该节点通告的是 {announced}"
@@ -294,10 +292,10 @@ machine-unreachable:
     - 如果该节点及其数据已永久丢失，请查看不依赖该节点的恢复计划。
   cases:
     capture:
-      title: 一台主机不再应答
-      message: "{node:node} 的主机自 {at:time}（第 {first_frame} 帧）起没有响应。来自 {hosts:number} 台主机的 \
+      title: 一台主机不再应答其他节点
+      message: "{node:node} 的主机自 {at:time}（第 {first_frame} 帧）起没有响应 {client}。来自 {hosts:number} 台主机的 \
         {count:number} 次连接尝试均无应答"
-      impact: 这台主机上的一切都无法到达，它自己也许还在运行而毫不知情。
+      impact: 主机已停机，或者网络丢弃了它的数据包。它的服务器可能仍在运行。
       fix:
         - 从 {client} 确认该主机在运行，再检查沿途的路由和防火墙。
     from_clients:
@@ -363,14 +361,12 @@ master-majority-lost:
     - 如果这些主节点已永久丢失，请查看提升其从节点的计划。尚未复制的写入会丢失。
   cases:
     capture:
-      message: "{owners} 个主节点中有 {lost} 个在集群总线上没有消息（{nodes}）。没有多数主节点，任何从节点都无法被提\
-        升"
-      impact: "无法连通多数主节点的节点会拒绝对键的请求。"
+      title: 在抓包点，至少一半的主节点没有消息
+      message: "{owners} 个主节点中有 {lost} 个在集群总线上没有消息（{nodes}）。它们已停止、卡住，或者在网络分区的另一侧运行"
+      impact: "无法连通多数主节点的节点会拒绝对键的请求，也无法故障转移。"
       fix:
-        - "只启动数据文件是最新的那些主节点，因为从节点会复制主节点加载的任何数据。多数主节点恢复运行后，故障转移会自动\
-          继续。"
-        - 只要这些主节点还可能在网络分区的另一侧服务客户端，就绝不要提升从节点。
-        - 查看针对运行中集群的恢复计划。提升从节点会丢失它尚未收到的写入。
+        - 检查这些主节点是否在运行。只要它们还可能在服务客户端，就不要提升其从节点。
+        - 只启动数据文件是最新的那些主节点，因为从节点会复制主节点加载的任何数据。
 master-majority-on-one-host:
   title: 至少一半的主节点在同一台主机上
   message: "{owners} 个主节点中有 {here} 个在 {machine} 上"

@@ -25,6 +25,7 @@ import Testing
         arguments: Sweep.of(
             [
                 ("acl-lacks-command", ["clients/rights-missing"]),
+                ("bus-blocked-seen-from-isolated-host", ["network/partition"]),
                 ("failover-files-concatenated", ["traffic/server-gone"]),
                 ("geneve-wrong-password", ["auth/logins-refused"]),
                 ("healthy-host", []), ("healthy-without-setinfo", []), ("ipv6-any-over-a-bridge", []),
