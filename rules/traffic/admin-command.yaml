@@ -116,7 +116,7 @@ explains: [slots/slot-multiple-owners, clients/readonly-writes, persistence/data
   replication/replica-refuses-stale-reads, memory/oom-noeviction, replication/min-replicas-blocks-writes,
   persistence/rdb-save-failing, clients/maxclients-reached, auth/protected-mode-denied, replication/masterauth-wrong,
   replication/masterauth-missing, replication/replication-user-noperm, clients/rights-missing, traffic/server-stall,
-  clients/slow-commands, clients/event-loop-blocked, traffic/lonely-suspicion, traffic/node-failed,
+  clients/slow-commands, clients/event-loop-blocked, traffic/pfail, traffic/node-failed,
   topology/failover-stuck, traffic/server-gone, traffic/cluster-state-down, slots/slot-uncovered,
   topology/node-identity-lost, clients/connection-churn, replication/full-sync-loop, traffic/keys-missing]
 evidence:

@@ -23,8 +23,6 @@ explain: |
 breaks: [routing]
 evidence:
   - { source: "{target:node} to {client}", text: "MOVED back to {node}: frame {first_frame}" }
-falsepositives:
-  - "ASKING is also detected when it is in the same packet as the command."
 references:
   - "https://redis.io/docs/latest/commands/asking/"
 fix:

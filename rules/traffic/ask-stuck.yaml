@@ -1,5 +1,5 @@
-title: "A slot migration appears to have stopped halfway"
-severity: error
+title: A slot migration is slow or has stopped
+severity: warning
 key: [node, slot]
 subjects: { slots: slots, node: node, target: node }
 parameters:
@@ -15,15 +15,15 @@ sql: |
   HAVING MAX(r.seconds) >= :seconds
     -- In a short capture, a migration counts as stuck if the ASK redirects last for two thirds of the capture.
     OR MAX(r.seconds) >= 3 AND MAX(r.seconds) * 3 >= (SELECT MAX(c.last_s) FROM traffic_command AS c) * 2
-message: "Clients received ASK for slot {slot} for {seconds:duration}, but the capture shows no keys being migrated from
-  {node:node} to {target:node}"
+message: "Clients received ASK for slot {slot} for {seconds:duration}, so its migration from {node:node} to
+  {target:node} is unfinished"
 impact: "Requests for migrated keys need two extra round trips, and multi-key commands may fail with TRYAGAIN."
 words:
   commands: { unnamed: unidentified commands }
 explain: |
   During a slot migration, the source node serves the keys that it still has and returns ASK for the rest. Keys are
-  transferred with RESTORE-ASKING. If clients receive ASK for a long time and no key is transferred, the migration tool
-  has exited early.
+  transferred with RESTORE-ASKING. A capture on a client's host does not include that transfer, so it can't tell a
+  slow migration from one whose tool has exited.
 replaces: [traffic/tryagain]
 symptom_of: [migration]
 explains: [traffic/ask-ignored]
@@ -31,16 +31,18 @@ evidence:
   - source: "{node:node}"
     text: "ASK for slot {slot} to {target}: {count:plural(time)} in {seconds:duration}, first in frame {first_frame}"
 falsepositives:
-  - "Resharding is making progress, and RESTORE-ASKING commands are still being sent."
-  - "A capture that lacks the traffic between nodes."
+  - "A slot with many keys is still being migrated."
 references:
   - "https://redis.io/docs/latest/commands/cluster-setslot/"
 fix:
   - advice:
-      - text: Preview the steps to finish the migration.
+      - text: If a resharding tool is still running, let it finish. Otherwise, preview the steps to finish the
+          migration.
         rcdoctor: fix {node}
 cases:
   tryagain:
+    title: Multi-key requests fail during a slot migration
+    severity: error
     key: [node]
     subjects: [node]
     client_effect: requests_fail

@@ -35,6 +35,6 @@ references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/clust
 fix:
   - advice:
       - text: Check that the server is running and listens on port {server.port}. If the cluster bus listens on another
-          port, correct cluster-announce-bus-port.
+          port, correct cluster-announce-bus-port. If the port is right, look for a firewall rule that rejects it.
         shell: ss -ltnp
         read_only: true

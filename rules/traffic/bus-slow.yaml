@@ -1,4 +1,4 @@
-title: A node responds slowly to cluster bus pings
+title: A node's replies to cluster bus pings are late
 severity: warning
 key: [node]
 subjects: [node]
@@ -8,7 +8,7 @@ sql: |
   SELECT l.node AS node, CAST(l.max_ms AS INTEGER) AS ms, l.max_frame AS frame, l.stream AS stream, l.pongs AS pongs
   FROM bus_lag AS l
   WHERE l.max_ms >= :milliseconds
-message: "{node:node} took {ms} ms to respond to a cluster bus ping"
+message: "A pong from {node:node} passed the capture point {ms} ms after the cluster bus ping"
 impact: "If the delay exceeds the node timeout, other nodes mark the node as failed."
 explain: |
   One thread serves both the cluster bus and clients. Anything that blocks this thread (a slow command, fork, swap, a
@@ -25,6 +25,6 @@ fix:
   - advice:
       - text: >-
           Look for a slow command or a latency event at the time of the delay. If you find none, check the host's CPU
-          load and swap.
+          load and swap, and the network path to it.
         run: SLOWLOG GET 10
       - run: LATENCY LATEST

@@ -6,6 +6,7 @@ sql: |
   SELECT 'cluster' AS scope, SUM(b.bus_version = 0) AS old, SUM(b.bus_version = 1) AS new,
     MIN(IIF(b.bus_version = 0, b.node, NULL)) AS node, MIN(b.last_frame) AS frame
   FROM bus_node AS b
+  GROUP BY b.cluster
   HAVING SUM(b.bus_version = 0) > 0 AND SUM(b.bus_version = 1) > 0
 message: >-
   {node:node} uses version 0 of the cluster bus protocol ({old:plural(node)} affected), while
@@ -18,7 +19,6 @@ explain: |
 breaks: [bus]
 explains: [operations/mixed-versions]
 evidence: [{ source: "the bus", text: "headers of version 0 from {old:plural(node)}, {node}, frame {frame}" }]
-falsepositives: ["Two separate clusters on one network."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/upgrade/"]
 fix:
   - advice:

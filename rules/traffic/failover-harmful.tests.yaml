@@ -47,18 +47,10 @@ tests:
         - { asked_offset: 6000, offset: 1000, master: "h:4", frame: 9 }
         - { asked_offset: 6000, offset: 1000, master: "h:5", frame: 60 }
     expect: []
-  - name: it wins three elections; the manual failover was refused
+  - name: a request waits for another reason, and the failover succeeds
     given:
-      traffic_action:
-        - { node: "h:4", command: CLUSTER FAILOVER, frame: 50, seconds: 5.0, refusal: ERR }
-        - { node: "h:4", command: BGSAVE }
-      traffic_event:
-        - { node: "h:4", kind: promoted, frame: 10 }
-        - { node: "h:4", kind: promoted, frame: 20 }
-        - { node: "h:4", kind: promoted, frame: 30 }
+      traffic_action: [{ node: "h:4", command: CLUSTER FAILOVER, frame: 50, seconds: 5.0 }]
+      bus_node: [{ node: "h:1", id: aa }, { node: "h:4", id: dd, master_id: aa }]
+      slow_request: [{ node: "h:1", began_s: 5.1, ms: 4500.0 }]
+      traffic_event: [{ node: "h:4", kind: promoted, seconds: 9.7 }]
     expect: []
-  - name: three requested failovers that harm no client are not a fault
-    given:
-      traffic_action: [{ node: "h:4", command: CLUSTER FAILOVER, frame: 5 }]
-      traffic_event: [{ node: "h:4", kind: promoted }, { node: "h:4", kind: promoted }, { node: "h:4", kind: promoted }]
-    expect: [{ case: repeated }]

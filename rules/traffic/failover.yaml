@@ -31,7 +31,7 @@ words:
     manual: "requested by CLUSTER FAILOVER"
     automatic: "elected after its master had failed"
     takeover: "forced by CLUSTER FAILOVER TAKEOVER, without an election"
-    unknown: "no election was captured, which suggests CLUSTER FAILOVER TAKEOVER"
+    unknown: "the capture shows no election"
 explain: |
   A replica requests votes from the masters. If it wins a majority, it claims the slots of its master with a new config
   epoch. The timeline shows the captured votes, when the new master first announced itself, and when the old master was
@@ -39,7 +39,6 @@ explain: |
   of a failed master also sets the flag. Such an election counts as manual only if the capture contains the command.
 symptom_of: [bus]
 breaks: [routing]
-explains: [traffic/bus-update]
 evidence:
   - { source: "{node:node}, {at}", text: "first message as a master: frame {frame}" }
   - { source: "{node:node}", text: "{votes:plural(vote)} for epoch {epoch} passed the capture point" }
@@ -53,7 +52,8 @@ fix:
         if: [reason = automatic, master]
         on: master
         server: log
-      - text: If the failover was not planned, find out who requested it.
+      - text: If the failover was not planned, read the log of the new master to see what started it.
         if: not reason = automatic
+        server: log
       - text: Check that the old master has rejoined as a replica.
         rcdoctor: status {node}

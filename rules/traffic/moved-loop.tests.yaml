@@ -31,7 +31,16 @@ tests:
         - { client: c, node: "h:2", kind: ask, slot: 7, target: "h:1", count: 9, first_frame: 1, last_frame: 90 }
         - { client: c, node: "h:1", kind: moved, slot: 7, target: "h:2", count: 9, first_frame: 2, last_frame: 91 }
       traffic_command: [{ client: c, node: "h:1", command: ASKING }]
+      traffic_slot: [{ node: "h:1", slot: 7, reads: 9, writes: 0 }]
     expect: [{ node: "h:2", other: "h:1" }]
+  - name: a client tries the target of a healthy migration first, and is served there after ASK
+    given:
+      redirect:
+        - { client: c, node: "h:2", kind: ask, slot: 7, target: "h:1", count: 9, first_frame: 1, last_frame: 90 }
+        - { client: c, node: "h:1", kind: moved, slot: 7, target: "h:2", count: 9, first_frame: 2, last_frame: 91 }
+      traffic_command: [{ client: c, node: "h:1", command: ASKING }]
+      traffic_slot: [{ node: "h:1", slot: 7, reads: 18, writes: 0 }]
+    expect: []
   - name: two nodes redirect to each other for different slots, and a slot is passed along three nodes
     given:
       redirect:
@@ -56,4 +65,5 @@ tests:
         - { client: c, node: "h:2", kind: ask, slot: 7, target: "h:1", count: 9, first_frame: 1, last_frame: 90 }
         - { client: c, node: "h:1", kind: moved, slot: 7, target: "h:2", count: 9, first_frame: 2, last_frame: 91 }
       traffic_command: [{ client: d, node: "h:1", command: ASKING }, { client: c, node: "h:3", command: ASKING }]
+      traffic_slot: [{ node: "h:1", slot: 7, reads: 9, writes: 0 }]
     expect: []

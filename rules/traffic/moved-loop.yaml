@@ -11,9 +11,11 @@ sql: |
     AND b.node = a.target AND b.target = a.node
   WHERE a.count >= 2 AND b.count >= 2
     -- A client that omits ASKING causes a loop of ASK and MOVED by itself. The rule ask-ignored reports that case.
-    AND (a.kind = 'moved' AND a.node < b.node OR a.kind = 'ask' AND b.count * 2 > a.count AND EXISTS (
+    AND (a.kind = 'moved' AND a.node < b.node OR a.kind = 'ask' AND EXISTS (
       SELECT 1 FROM traffic_command AS c WHERE c.client = a.client AND c.node = a.target AND c.command = 'ASKING'
-    ))
+    -- A healthy target also returns MOVED if a client tries it first, but then serves the request that follows ASKING.
+    ) AND (SELECT SUM(s.reads + s.writes) FROM traffic_slot AS s WHERE s.node = b.node AND s.slot = b.slot)
+      < a.count / 2.0 + (SELECT SUM(r.count) FROM redirect AS r WHERE r.node = b.node AND r.slot = b.slot))
     -- The redirects of both nodes must overlap in time, to rule out a slot that was migrated and later migrated back.
     AND a.first_frame < b.last_frame AND b.first_frame < a.last_frame
 message: >-

@@ -32,7 +32,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice:
-      - text: Look for a crash, a restart or a long stall around {at:time} in the log of the failed node.
+      - text: Look for a crash, a restart or a long stall before {at:time} in the log of the failed node. If the node
+          kept running, check the network between its host and the other nodes.
         on: subject
         server: log
       - text: Check whether the node is still down.

@@ -44,15 +44,16 @@ ask-ignored:
 ask-stuck:
   words:
     commands: { unnamed: 命令 }
-  title: "槽迁移似乎中途停止了"
-  message: "客户端在 {seconds:duration} 内持续收到槽 {slot} 的 ASK，抓包中未见有键从 {node:node} 迁往 {target:node}"
+  title: "槽迁移很慢或已停止"
+  message: "客户端在 {seconds:duration} 内持续收到槽 {slot} 的 ASK，该槽从 {node:node} 到 {target:node} 的迁移尚未完成"
   impact: 客户端为已迁走的键要多两次往返，多键命令可能以 TRYAGAIN 失败。
-  explain: "槽迁移期间，原来的属主对仍在自己这里的键正常应答，对已经不在的键应答 ASK。键本身通过 RESTORE-ASKING 从一个节点发往另一个节点。这里客户端长时间收到 ASK，却没有任何键在传输：\
-    迁移槽的工具提前退出了。"
+  explain: "槽迁移期间，原来的属主对仍在自己这里的键正常应答，对已经不在的键应答 ASK。键本身通过 RESTORE-ASKING 从一个节点发往另一个节点。\
+    在客户端主机上抓包看不到这些传输，所以无法区分迁移很慢还是迁移工具已退出。"
   fix:
-    - 查看完成迁移的计划。
+    - 如果迁移工具仍在运行，请等它完成。否则，请查看完成迁移的计划。
   cases:
     tryagain:
+      title: 多键请求在槽迁移期间失败
       message: "{node:node} 的一个槽处于半迁移状态已有 {seconds:duration}，\
         因此使用多个键的 {commands} 以 TRYAGAIN 失败：{count:number} 次"
       impact: 在槽迁移完成之前，这些命令会一直失败。
@@ -88,15 +89,15 @@ bus-port-refused:
   explain: "在线的节点每 100 毫秒尝试连接一次，即每个节点每秒发送十个 SYN，而主机以 RST 应答：进程已经不在，或者它\
     宣告的总线端口并没有监听（cluster-announce-bus-port）。"
   fix:
-    - 确认服务器正在运行并监听端口 {server.port}。如果其总线使用其他端口，请更正 cluster-announce-bus-port。
+    - 确认服务器正在运行并监听端口 {server.port}。如果其总线使用其他端口，请更正 cluster-announce-bus-port。如果端口正确，请查找拒绝该端口的防火墙规则。
 bus-slow:
   title: 节点应答其他节点的 ping 太晚
-  message: "{node:node} 让其他节点等了 {ms} 毫秒才发出 pong"
+  message: "{node:node} 的 pong 在集群总线 ping 之后 {ms} 毫秒才经过抓包点"
   impact: 一旦达到 cluster-node-timeout，其他节点就认为它已失效。
   explain: "总线和客户端由同一个线程处理：任何使它停顿的原因（慢命令、fork、使用交换区、主机暂停），在这里都表现为\
     迟到的 pong，即使抓到的流量中没有客户端。pong 所需的时间超过节点超时的一半，对方就会新建连接。"
   fix:
-    - 查找当时的慢命令或延迟事件。如果都没有，请检查主机的 CPU 负载和 swap。
+    - 查找当时的慢命令或延迟事件。如果都没有，请检查主机的 CPU 负载、swap 以及到该主机的网络。
 foreign-bus-node:
   title: 不是节点的程序在与总线端口通信
   message: "{client} 向总线端口 {port} 发送别的协议：{count:number} 个连接"
@@ -104,14 +105,6 @@ foreign-bus-node:
   explain: 总线端口只理解节点之间的消息。监控代理和端口扫描器会逐个尝试端口，有的客户端被误设为端口 + 10000，结果都是连接被关闭。总线没有密码：应当只允许节点访问它。
   fix:
     - 找到 {client} 上的程序，让它改连客户端端口。只允许集群节点访问总线端口。
-bus-update:
-  title: 某个节点不知道槽已有新的属主，被其他节点纠正
-  message: "一个节点的槽映射已过时，并被告知 {subject:node} 现在拥有其中一些槽（纪元 {epoch}）"
-  impact: 如果到此为止，就没有影响；如果一个节点需要一再纠正，说明它收不到其他节点的消息。
-  explain: "如果某个节点在消息中声称拥有的槽，实际属于配置纪元更高的节点，就会收到 UPDATE。多半是故障转移之后回来的\
-    旧主节点，它随后会成为新主节点的从节点。"
-  fix:
-    - 故障转移之后出现这种情况是正常的。否则，请确认所有节点对槽的归属已达成一致。
 bus-versions-apart:
   title: 总线上的节点版本不同，无法互相通信
   message: "{old:number} 个节点使用总线协议版本 0（{node:node}），{new:number} 个使用版本 1"
@@ -223,10 +216,10 @@ failover:
       manual: 由 CLUSTER FAILOVER 发起
       automatic: 主节点失效后当选
       takeover: 未经投票，由 CLUSTER FAILOVER TAKEOVER 发起
-      unknown: 没有抓到选举，可能是 CLUSTER FAILOVER TAKEOVER
+      unknown: 抓包中未见选举
   fix:
     - 查看原主节点的日志，了解其故障原因。
-    - 如果这不是计划内的故障转移，请查明是谁发起的。
+    - 如果这不是计划内的故障转移，请查看新主节点的日志，了解它是如何发起的。
     - 确认原主节点已作为从节点重新加入。
 forged-resets:
   title: "网络路径上的设备似乎在重置连接"
@@ -262,15 +255,6 @@ idle-closed:
   fix:
     - 让客户端连接池在连接空闲达到 {seconds:duration} 之前将其关闭。
     - 也可以查看并关闭服务器的 timeout。如果它已经是 0，则连接是被代理关闭的。
-lonely-suspicion:
-  title: 一个节点怀疑别的节点，而没有其他节点怀疑它们
-  message: "抓包中只有 {reporter:node} 将 {subject:node} 标记为 PFAIL"
-  impact: "这两个节点之间的连接很可能已中断。报告方可能错过故障转移投票，并向客户端提供不同的集群视图。"
-  explain: "PFAIL 是每个节点自己的判断。如果众多节点中只有一个这样认为，问题就在这两个节点之间：防火墙规则阻断了一\
-    个方向，只有这个节点记着错误的地址，或者它自己不时停顿。"
-  fix:
-    - 查看报告节点所记录的 {subject} 的地址和总线端口。
-    - 测试到该总线端口的连接。
 memory-filled:
   title: "节点达到了 maxmemory，而大部分写入来自一个客户端"
   message: "{client} 向 {node:node} 写入了 {bytes:bytes}（占抓到的写入字节的 {percent}%）。该节点以 OOM 拒绝了 \
@@ -303,7 +287,7 @@ node-failed:
       back: 之后它回来了
       gone: "抓包中未见失效的节点恢复"
   fix:
-    - 在故障节点的日志中查找 {at:time} 前后的崩溃、重启或长时间停顿。
+    - 在故障节点的日志中查找 {at:time} 之前的崩溃、重启或长时间停顿。如果该节点一直在运行，请检查其主机与其他节点之间的网络。
     - 检查该节点是否仍处于宕机状态。
 old-master-address:
   title: 客户端连接的主节点已被 Sentinel 替换
@@ -327,12 +311,13 @@ password-in-clear:
     - 为客户端连接和节点间连接启用 TLS，或隔离网络。
 pfail:
   title: 有节点怀疑另一个节点
-  message: "{reporters:number} 个节点怀疑 {subject:node}（PFAIL）：最先是 {reporter:node}"
+  message: "{reporter:node} 将 {subject:node} 标记为 PFAIL（抓包中有 {reporters:number} 个节点这样报告）"
   impact: 如果多数主节点同时怀疑它，它就被宣布为 FAIL，由它的从节点接管。
   explain: "节点在节点超时内没有收到另一个节点的 pong，就把它标记为 PFAIL，并通过 gossip 告诉其他节点。这只是各个节点自己的怀疑；有足够多的主节点都怀疑时，其中一个会宣布 FAIL。短暂的、随后撤销的怀疑，\
     说明该节点停顿过片刻，或者网络丢包。"
   fix:
-    - 在被怀疑的节点上查找慢命令或延迟事件。如果都没有，请检查其主机的负载和网络。
+    - 测试到总线端口的连接。如果不通，请检查两台主机之间的防火墙和路由。
+    - 如果连接正常，请在被标记的节点上查找慢命令或延迟事件。
 protocol-error:
   title: 客户端发送的内容不是 RESP
   message: "{node:node} 无法理解 {client} 并断开（{reason}），因为{meaning}：{count:number} 次"
@@ -523,19 +508,14 @@ failover-harmful:
   title: 手动故障转移没有顺利完成
   message: "{client} 向 {node:node} 发送了 {typed}，{how}"
   impact: 每次故障转移都会暂停并重定向该分片的客户端；FORCE 和 TAKEOVER 会丢弃尚未复制的写入。
-  explain: 普通的 CLUSTER FAILOVER 会等到从节点拥有全部写入。FORCE 和 TAKEOVER 不会等，所以只适用于已宕机的主节点。维护之外的反复故障转移可能来自两个冲突的控制器。
+  explain: 普通的 CLUSTER FAILOVER 会等到从节点拥有全部写入。FORCE 和 TAKEOVER 不会等，所以只适用于已宕机的主节点。
   words:
     how:
       timed_out: "该节点仍是从节点。随后发往主节点的请求等待了 4 秒以上，可能是从节点落后，故障转移超时"
-      repeated: "该节点在抓包期间至少被提升了三次"
       writes_lost: "当时该从节点落后于主节点。从节点尚未收到的写入已丢失"
   fix:
-    - 如果故障转移不在计划内，只让一个程序管理节点的角色。
     - 让 {client} 上的工具等从节点完成同步后再发起故障转移。
     - 由应用重新执行丢失的写入。主节点仍在运行时，不要用 FORCE 或 TAKEOVER 进行故障转移。
-  cases:
-    repeated:
-      title: 节点应请求被多次提升
 accept-queue-full:
   title: 新连接卡住，而已建立的连接正常
   message: "到 {node:node} 的 {connections} 个新连接中有 {late} 个等待了一秒以上，而已建立的连接正常"
