@@ -63,7 +63,9 @@ cases:
         meaning: minimum number of redirects; a few are normal when a client starts or after a failover
     sql: |
       SELECT r.client AS client, MIN(r.node) AS node, SUM(r.count) AS count, COUNT(DISTINCT r.node) AS nodes,
-        MIN(r.first_frame) AS first_frame, MIN(r.stream) AS stream
+        MIN(r.first_frame) AS first_frame, MIN(r.stream) AS stream,
+        -- Brief redirects may come from a cluster client that gets its slot map from a node outside the capture.
+        IIF((julianday(MAX(r.last_at)) - julianday(MIN(r.first_at))) * 86400 < 2, 'warning', NULL) AS severity
       FROM redirect AS r
       WHERE r.kind = 'moved'
         AND NOT EXISTS (SELECT 1 FROM traffic_peer AS p WHERE p.client = r.client AND p.map_reads > 0)
@@ -84,8 +86,8 @@ cases:
         text: "MOVED {count:plural(time)}: first in frame {first_frame}, tcp.stream eq {stream}"
     fix:
       - advice:
-          - text: Use the cluster class of the client library, such as RedisCluster or JedisCluster. The client's ACL
-              user needs the permissions +cluster|slots, +cluster|shards and +cluster|nodes.
+          - text: Check that the application uses the cluster class of its library, such as RedisCluster. Its ACL user
+              needs the permissions +cluster|slots, +cluster|shards and +cluster|nodes.
   capture:
     severity: warning
     key: [client, node]

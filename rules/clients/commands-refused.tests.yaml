@@ -161,20 +161,14 @@ tests:
         - { node: "h:1", name: "cmdfailed_client|setinfo", difference: 30 }
       config_drift: [{ node: "h:2", name: proto-max-bulk-len }, { node: "h:1", name: maxmemory }]
     expect: [{ node: "h:2" }, { node: "h:3" }]
-  - name: INCR fails since another client's SET, among other traffic
+  - name: INCR fails, among other traffic
     given:
       traffic_error: [{ client: c, node: "h:1", command: INCR, code: ERR, count: 20, first_frame: 500 }]
       traffic_command:
         - { client: c, node: "h:1", command: INCR, calls: 30, writes: 1, first_frame: 420 }
         - { client: c, node: "h:2", command: INCR, calls: 9, writes: 1, first_frame: 5 }
         - { client: "e", node: "h:1", command: INCR, calls: 9, writes: 1, first_frame: 5 }
-        - { client: w, node: "h:1", command: SET, calls: 1, writes: 1, first_frame: 490 }
-        - { client: c, node: "h:1", command: DEL, calls: 1, writes: 1, first_frame: 490 }
-        - { client: a, node: "h:2", command: SET, calls: 1, writes: 1, first_frame: 490 }
-        - { client: a, node: "h:1", command: GET, calls: 1, writes: 0, first_frame: 490 }
-        - { client: b, node: "h:1", command: SET, calls: 9, writes: 1, first_frame: 410 }
-        - { client: b, node: "h:1", command: DEL, calls: 1, writes: 1, first_frame: 600 }
-    expect: [{ count: 20, calls: 30, lead_up: written, writer: w, write: SET }]
+    expect: [{ count: 20, calls: 30 }]
   - name: a client sends GET to a Sentinel, another one SENTINEL to a server
     given:
       traffic_error:

@@ -154,7 +154,6 @@ words:
     lacks_commands: >-
       the node supports fewer commands than other nodes, because it runs an older version or lacks a module
   lead_up:
-    written: ". The errors began right after {writer} sent {write}"
     subscribed: ". The connection is still in subscriber mode"
     arity: ". The server may be too old for an option, or an argument list may be empty"
     syntax: ". The server may be too old for an option"
@@ -210,8 +209,7 @@ cases:
       ),
       failed AS (
         SELECT e.client AS client, e.node AS node, e.command AS command, e.code AS error, MIN(e.reason) AS text,
-          SUM(e.count) AS count, c.calls AS calls, MIN(e.first_frame) AS first_frame, MIN(e.stream) AS stream,
-          c.first_frame AS first_call
+          SUM(e.count) AS count, c.calls AS calls, MIN(e.first_frame) AS first_frame, MIN(e.stream) AS stream
         FROM traffic_error AS e
         JOIN traffic_command AS c ON c.client = e.client AND c.node = e.node AND c.command = e.command
         WHERE e.code NOT IN (SELECT o.code FROM other_code AS o)
@@ -227,16 +225,11 @@ cases:
       )
       SELECT f.client AS client, f.node AS node, f.command AS command, f.error AS code, f.count AS count,
         f.calls AS calls, f.first_frame AS first_frame, f.stream AS stream,
-        f.error || COALESCE(' ' || f.text, '') AS reason, MIN(w.client) AS writer, w.command AS write,
-        CASE WHEN w.client IS NOT NULL THEN 'written' WHEN f.text = 'Can''t execute' THEN 'subscribed'
+        f.error || COALESCE(' ' || f.text, '') AS reason,
+        CASE WHEN f.text = 'Can''t execute' THEN 'subscribed'
           WHEN f.text = 'wrong number of arguments' THEN 'arity' WHEN f.text = 'syntax error' THEN 'syntax'
           ELSE '' END AS lead_up
       FROM failed AS f
-      -- A write by one client can make the commands of another client fail.
-      -- A client that began to write just before the first error is therefore a possible cause.
-      LEFT JOIN traffic_command AS w ON w.node = f.node AND w.client <> f.client AND w.writes = 1
-        AND w.first_frame > f.first_call AND f.first_frame - w.first_frame BETWEEN 1 AND 100
-      GROUP BY f.client, f.node, f.command, f.error
     message: "{command} from {client} failed {count:plural(time)} on {node:node} with \"{reason}\"{lead_up}"
     evidence:
       - source: "{client} to {node:node}"

@@ -91,9 +91,7 @@ cases:
       GROUP BY e.node
     message: >-
       {node:node} was blocked by a script and rejected {count:plural(request)} from {clients:plural(client)} with BUSY
-    impact: >-
-      The node serves no other requests. If the script runs longer than the node timeout, other nodes may mark the node
-      as failed.
+    impact: The node serves no other requests until the script ends.
     evidence:
       - { source: "{node:node}", text: "-BUSY: first in frame {first_frame}" }
       - { source: "{culprit} to {node:node}", text: "EVAL or FCALL with a late or missing reply" }

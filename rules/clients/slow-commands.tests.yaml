@@ -170,3 +170,8 @@ tests:
         - *add
         - *add
     expect: []
+  - name: a request that had to be retransmitted
+    given:
+      slow_request: [{ node: "h:1", command: EVAL, ms: 3349.0, began_s: 0.0, ended_s: 3.4, stream: 0, cheap: 0 }]
+      flow: [{ stream: 0, client_unheard_s: 3.1, server_unheard_s: 0.0 }]
+    expect: []

@@ -109,9 +109,10 @@ cases:
         MIN(s.stream) AS stream, LOWER(s.command) AS command_name
       FROM slow_request AS s
       WHERE s.ms >= :milliseconds AND s.unanswered IS NOT 1 AND s.cheap IS NOT 1
-        -- Skip requests that were delayed by the network (a slow TCP handshake) or by the client (a zero TCP window).
+        -- Skip requests that were delayed by the network (a slow handshake, lost packets) or by a zero TCP window.
         AND NOT EXISTS (SELECT 1 FROM flow AS f
-          WHERE f.stream = s.stream AND (f.handshake_ms * 2 > s.ms OR f.client_zero_windows > 0))
+          WHERE f.stream = s.stream AND (f.handshake_ms * 2 > s.ms OR f.client_zero_windows > 0
+            OR MAX(f.client_unheard_s, f.server_unheard_s) * 2000 > s.ms))
         -- A slow command delays the requests of all other connections. Report that command, not the delayed requests.
         AND NOT EXISTS (SELECT 1 FROM slow_request AS o
           WHERE o.node = s.node AND o.stream <> s.stream AND o.ms > s.ms

@@ -101,3 +101,8 @@ tests:
         - { node: "h:3", kind: client-buffer-overflow, count: 4, age_seconds: 9, since_start: 1, text: "flags=N" }
         - { node: "h:2", kind: client-buffer-overflow, count: 4, age_seconds: 9, since_start: 0, text: "flags=N" }
     expect: [{ node: "h:3", times: 4, case: null }, { node: "h:1", times: 2, case: null }]
+  - name: a batch job read all its replies, and was later closed for being idle
+    given:
+      flow: [{ kind: resp, client_zero_windows: 7, closed_by: server, said_quit: 0, replies: 600, unanswered: 0,
+               unasked: 0 }]
+    expect: []

@@ -81,14 +81,15 @@ cases:
         MAX(CASE WHEN f.kind = 'replication' THEN 'replica' ELSE 'client' END) AS who
       FROM flow AS f
       WHERE f.client_zero_windows > 0 AND f.closed_by = 'server' AND f.kind IN ('resp', 'replication')
-        AND f.said_quit = 0
+        -- A client that received every reply had caught up, so its connection was closed for another reason.
+        AND f.said_quit = 0 AND NOT COALESCE(f.kind = 'resp' AND f.replies > 0 AND f.unanswered + f.unasked = 0, 0)
       GROUP BY f.client_host, f.server
-    message: "{server:node} disconnected {who} {client} {count:plural(time)} after the {who} had stopped reading"
+    message: "{server:node} disconnected {who} {client} {count:plural(time)} after the {who} had fallen behind"
     impact: >-
       A disconnected subscriber loses messages. A disconnected replica restarts its sync, possibly in an endless loop.
     evidence:
       - source: "{server:node} to {client}"
-        text: "closed by the server with the client's window at 0: frame {frame}, tcp.stream eq {stream}"
+        text: "closed by the server after a zero window: frame {frame}, tcp.stream eq {stream}"
     fix:
       - advice:
           - text: Make the application on {client} read faster or fetch less at once.

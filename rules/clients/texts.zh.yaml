@@ -29,7 +29,7 @@ client-not-cluster-aware:
   fix:
     - 根据地址、名称和最近执行的命令找出该客户端。
     - 在客户端库中启用从节点读取，或让客户端只访问主节点。
-    - "使用客户端库的集群类，例如 RedisCluster 或 JedisCluster。其 ACL 用户需要 +cluster|slots、\
+    - "确认应用使用了客户端库的集群类，例如 RedisCluster。其 ACL 用户需要 +cluster|slots、\
       +cluster|shards 和 +cluster|nodes 权限。"
   cases:
     never_asks:
@@ -116,7 +116,6 @@ commands-refused:
       arguments: 很可能是参数有误，或者键不存在、值不合适
       lacks_commands: 它缺少其他节点有的命令：版本较旧，或缺少模块
     lead_up:
-      written: "；就在此前，{writer} 发送了 {write}"
       subscribed: "；那个连接仍处于订阅状态"
       arity: "；可能是服务器版本太旧，不支持某个选项，或者参数列表为空"
       syntax: "；可能是服务器版本太旧，不支持某个选项"
@@ -453,8 +452,7 @@ script-busy:
         - 在慢日志中找到已结束的脚本，减少它每次调用的工作量。
     capture:
       message: "{node:node} 正忙于执行脚本：拒绝了 {clients:number} 个客户端共 {count:number} 次"
-      impact: "这个节点不应答任何其他请求{#cluster}；如果超过 cluster-node-timeout，\
-        其他节点可能认为它已失效{/cluster}。"
+      impact: 在脚本结束之前，该节点不处理其他请求。
       fix:
         - 检查脚本是否仍在运行，并查看终止它的计划。
         - 在慢日志中找到已结束的脚本，减少它每次调用的工作量。
@@ -537,7 +535,7 @@ slow-readers-cut-off:
         - 避免订阅者在两条消息之间执行耗时操作，或用流代替发布订阅。
         - 为应对短时突发流量，提高订阅者的缓冲区上限。
     capture:
-      message: "{who} {client} 停止读取后，被 {server:node} 断开了 {count:number} 次"
+      message: "{who} {client} 读取落后之后，被 {server:node} 断开了 {count:number} 次"
       impact: 订阅者会丢失消息；从节点要重新开始全量同步，而且可能永远如此。
       fix:
         - 让 {client} 上的应用加快读取或减少单次获取的数据量。

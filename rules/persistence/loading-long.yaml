@@ -62,7 +62,7 @@ cases:
       GROUP BY e.node
       HAVING MAX(e.seconds) >= :seconds
     message: >-
-      {node:node} has been loading its data for at least {seconds:duration} ({count:plural(LOADING error)}, first in
+      {node:node} was loading its data for at least {seconds:duration} ({count:plural(LOADING error)}, first in
       frame {first_frame})
     impact: "Requests to the node fail until loading finishes."
     evidence: [{ source: "{node:node}", text: "-LOADING for {clients:plural(client)}: first in frame {first_frame}" }]

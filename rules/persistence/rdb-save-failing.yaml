@@ -199,7 +199,7 @@ cases:
     title: A node refuses writes because it can't save
     sql: |
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
-        MIN(e.first_frame) AS first_frame
+        MIN(e.first_frame) AS first_frame, MAX(e.reason IS 'Errors writing to the AOF file') AS aof
       FROM traffic_error AS e
       WHERE e.code = 'MISCONF'
       GROUP BY e.node
@@ -214,6 +214,7 @@ cases:
               only in memory.
             server: log
           - text: Then save the dataset. A successful save clears the error.
+            if: not aof
             run: BGSAVE
   reported:
     severity: critical
