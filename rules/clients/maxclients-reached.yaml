@@ -2,7 +2,7 @@ title: A node has reached maxclients and rejects new connections
 severity: critical
 client_effect: connections_fail
 blocks: [promotion]
-replaces: [traffic/too-many-clients]
+replaces: [traffic/too-many-clients, traffic/connections-held]
 key: [node]
 subjects: [node]
 sql: |

@@ -76,4 +76,3 @@ cases:
           text: "{requests:plural(request)} for keys with a tag in slot {slot}, {percent}% of all" }
     impact: "A slot cannot be split, so adding shards or resharding cannot spread its load."
     breaks: [memory, balance]
-    explains: [traffic/memory-filled]

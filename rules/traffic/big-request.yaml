@@ -1,5 +1,5 @@
 title: A request is very large
-severity: warning
+severity: notice
 key: [client, node, command]
 subjects: { node: node, client: about }
 parameters:
@@ -11,12 +11,11 @@ sql: |
   -- Skip RESTORE and RESTORE-ASKING, because a restore or a slot migration must send each key in a single request.
   WHERE c.largest_request >= :bytes AND c.command NOT IN ('RESTORE', 'RESTORE-ASKING')
 message: "{client} sent {bytes:bytes} to {node:node} in a single {command} request"
-impact: "A large value passes through the replication backlog to every replica, which can disconnect slow replicas."
+impact: "Later requests on the connection wait for the transfer. A large write is also sent to every replica."
 explain: |
   Large values are expensive to replicate: the master copies them into the buffer of each replica, and a value larger
   than repl-backlog-size or the replica's output buffer limit makes replicas resync. Migrating the slot of such a key
   blocks both nodes.
-explains: [traffic/server-not-reading]
 evidence:
   - source: "{client} to {node:node}"
     text: "{command}: the largest of {calls:plural(request)} has {bytes:bytes}, first {command} in frame {frame}"

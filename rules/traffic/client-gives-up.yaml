@@ -1,4 +1,4 @@
-title: A client disconnects before the reply arrives, then retries
+title: A client disconnects before the reply arrives
 severity: error
 key: [client, node, command]
 subjects: { node: node, client: about }
@@ -22,9 +22,9 @@ message: "{client} disconnected {times:plural(time)} before {node:node} had repl
   timeout"
 impact: "The client gets no reply to these requests. The node may still run every attempt, which delays other clients."
 explain: |
-  The command takes longer than the client's timeout. A busy server cannot detect that the client has disconnected, so
-  it finishes each of these requests. When the client retries at once, the server spends its time on replies that are
-  never read.
+  The reply takes longer than the client's timeout, because the command is slow, waits behind another command, or is
+  held by CLIENT PAUSE. A busy server cannot detect that the client has disconnected, so it may still run each request.
+symptom_of: [speed]
 breaks: [speed, sessions]
 explains: [traffic/big-reply, network/packet-loss]
 evidence:
@@ -39,6 +39,7 @@ references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice:
-      - text: See how long the command takes, and whether it can do less work per call.
+      - text: Look for {command} or another slow command in the slow log.
         run: SLOWLOG GET 10
-      - text: Give the application on {client} a longer timeout for {command}, and a delay before each retry.
+      - text: If {command} is slow by design, give the application on {client} a longer timeout, and a delay before each
+          retry.

@@ -1,5 +1,5 @@
 title: A client's requests point to a bug in the application
-severity: error
+severity: warning
 data_loss: true
 key: [client, access_pattern]
 subjects: { node: node, client: about }
@@ -39,8 +39,6 @@ sql: |
 explain: |
   The server behaves correctly, so neither its counters nor its slow log show anything. The mistake is visible only in
   the order and timing of the requests on one connection.
-breaks: [sessions]
-explains: [clients/commands-refused, traffic/protocol-error]
 evidence:
   - { source: "{client} to {node:node}", text: "frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
@@ -56,6 +54,7 @@ cases:
       - advice:
           - text: Make the application use a separate connection for blocking commands.
   abandons_blocking:
+    breaks: [sessions]
     message: "{client} disconnected during a blocking command {count:plural(time)}, probably because its socket timeout
       is shorter than the command's timeout"
     impact: "The client reconnects constantly. An element that is popped during a disconnect is lost."
@@ -63,6 +62,7 @@ cases:
       - advice:
           - text: Make the application's socket timeout longer than the timeout of the blocking command.
   abandons_pipeline:
+    breaks: [sessions]
     message: "{client} closes connections without reading the replies to its pipelines (seen {count:plural(time)})"
     impact: "The server drops the requests that it has not read yet."
     fix:
@@ -76,6 +76,8 @@ cases:
       - advice:
           - text: Make the application turn replies back on before it returns a connection to the pool.
   malformed_request:
+    breaks: [sessions]
+    explains: [clients/commands-refused, traffic/protocol-error]
     message: "{client} sends requests whose declared lengths do not match their data (seen {count:plural(time)})"
     impact: "The server stores truncated values or closes the connection."
     fix:
@@ -89,6 +91,7 @@ cases:
       - advice:
           - text: Make the application pass $ only to the first XREAD, and the last ID it received to each later call.
   open_transaction:
+    explains: [clients/commands-refused]
     message: "{client} keeps using a connection with an unfinished MULTI transaction (seen {count:plural(time)})"
     impact: "Commands on that connection return QUEUED and are not executed."
     fix:

@@ -4,18 +4,12 @@ key: [client]
 subjects: { node: about, client: about }
 optional: [flow]
 sql: |
-  -- Find the clients that closed every connection immediately after an error reply.
-  WITH given_up AS MATERIALIZED (
-    SELECT f.client_host AS client FROM flow AS f WHERE f.kind = 'resp' GROUP BY f.client_host
-    HAVING SUM(f.last_refused IS NOT NULL AND f.closed_by = 'client' AND f.idle_seconds < 0.1) = COUNT(*)
-  ),
-  sent AS (
+  WITH sent AS (
     SELECT c.client AS client, c.node AS node, MIN(c.first_frame) AS first_frame,
-      SUM(c.command NOT IN ('AUTH', 'HELLO', 'PING', 'QUIT', 'SENTINEL', 'REPLCONF')
-        AND c.command NOT LIKE 'CLIENT%') AS work,
+      SUM(IIF(c.command = 'SENTINEL', c.replies > c.misses,
+        c.command NOT IN ('AUTH', 'HELLO', 'PING', 'QUIT', 'REPLCONF') AND c.command NOT LIKE 'CLIENT%')) AS work,
       SUM((c.command = 'HELLO' OR c.command LIKE 'CLIENT%') * c.errors) AS refused,
-      SUM(c.command = 'HELLO' AND c.errors > 0) AS hellos, SUM((c.command = 'SENTINEL') * c.misses) AS empty,
-      SUM((c.command = 'SENTINEL') * c.replies) AS asked, SUM(c.command = 'PING') AS pings
+      SUM(c.command = 'HELLO' AND c.errors > 0) AS hellos, SUM((c.command = 'SENTINEL') * c.misses) AS empty
     FROM traffic_command AS c GROUP BY c.client
   )
   SELECT s.client AS client, s.node AS node, s.first_frame AS first_frame, MAX(s.refused, s.empty) AS count,
@@ -27,11 +21,10 @@ sql: |
       ELSE 'no_fallback' END AS why
   FROM sent AS s
   WHERE s.work = 0
-    AND (s.refused > 0 AND s.client IN (SELECT g.client FROM given_up AS g)
-      OR (s.refused >= 5 AND s.pings = 0 OR s.empty >= 5 AND s.empty = s.asked)
-        -- Many libraries ignore a failed CLIENT command. Such a failure matters only if the client keeps reconnecting.
-        AND (s.hellos > 0 OR s.empty > 0
-          OR (SELECT TOTAL(p.short_lived) FROM traffic_peer AS p WHERE p.client = s.client) >= 10))
+    -- Many libraries ignore an error at startup. The error matters only if the client disconnects right after it.
+    AND (s.empty >= 5 OR s.refused > 0 AND s.client IN (
+      SELECT f.client_host FROM flow AS f WHERE f.kind = 'resp' AND f.closed_by IS NOT NULL GROUP BY f.client_host
+      HAVING SUM(f.last_refused IS NOT NULL AND f.closed_by = 'client' AND f.idle_seconds < 0.1) = COUNT(*)))
     -- Skip clients that failed to authenticate, because other rules report authentication failures.
     AND NOT EXISTS (SELECT 1 FROM traffic_login AS l WHERE l.client = s.client AND l.outcome <> 'late')
 message: "{client} connects, but sends no data command in the capture"

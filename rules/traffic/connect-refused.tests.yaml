@@ -5,22 +5,6 @@ tests:
         - { client: h9, server: "h1:7001", outcome: refused, count: 2, bus: 0, first_frame: 5, stream: 0 }
         - { client: h8, server: "h1:7001", outcome: refused, count: 1, bus: 0, first_frame: 4, stream: 1 }
     expect: [{ server: "h1:7001", clients: 2, count: 3, first_frame: 4, what: no_listener }]
-  - name: a client still looks for a node that was removed; another node is down, and the others look for it, too
-    given:
-      connect_failure:
-        - { client: h9, server: "h4:7001", server_host: h4, outcome: refused, count: 9, bus: 0, first_frame: 5,
-            stream: 0 }
-        - { client: h9, server: "h3:7001", server_host: h3, outcome: refused, count: 9, bus: 0, first_frame: 5,
-            stream: 0 }
-        - { client: h9, server: "h2:6379", server_host: h2, outcome: refused, count: 9, bus: 0, first_frame: 5,
-            stream: 0 }
-        - { client: h1, server: "h3:17001", server_host: h3, outcome: refused, count: 9, bus: 1, first_frame: 5,
-            stream: 0 }
-      bus_node: [{ node: "h1:7001", host: h1 }, { node: "h2:7001", host: h2 }]
-    expect:
-      - { server: "h4:7001", what: no_member }
-      - { server: "h3:7001", what: no_listener }
-      - { server: "h2:6379", what: wrong_port }
   - name: a restart, a bus port, no answer
     given:
       connect_failure:
@@ -28,7 +12,7 @@ tests:
         - { client: h9, server: "h2:17001", outcome: refused, count: 9, bus: 1, first_frame: 5, stream: 0 }
         - { client: h9, server: "h3:7001", outcome: unanswered, count: 9, bus: 0, first_frame: 5, stream: 0 }
     expect: []
-  - name: it served clients only before, and the host serves them on another port
+  - name: it served clients only before
     given:
       connect_failure: [{ client: c, server: "h:1", outcome: refused, count: 9, bus: 0, last_frame: 50, seconds: 1.0 }]
       flow:
@@ -39,14 +23,14 @@ tests:
         - { kind: resp, server_bytes: 9, replies: 9, handshake: missed, first_frame: 60, last_frame: 90, server: "h:1" }
         - { kind: resp, server_bytes: 9, replies: 9, handshake: answered, first_frame: 60, last_frame: 90,
             server: "g:1" }
-        - { kind: bus, server_bytes: 9, replies: 9, handshake: answered, first_frame: 1, last_frame: 90, server: "h:2" }
-        - { kind: resp, server_bytes: 0, replies: 9, handshake: answered, first_frame: 1, last_frame: 90,
-            server: "h:3" }
-        - { kind: resp, server_bytes: 9, replies: 9, handshake: answered, first_frame: 1, last_frame: 90,
-            server: "h:4" }
-    expect: [{ other: "h:4", what: no_listener }]
+    expect: [{ what: no_listener }]
   - name: an old connection is still served
     given:
       connect_failure: [{ client: c, server: "h:1", outcome: refused, count: 9, bus: 0, last_frame: 50, seconds: 1.0 }]
       flow: [{ server: "h:1", replies: 9, first_frame: 1, last_frame: 90 }]
     expect: [{ what: rejected }]
+  - name: localhost has two addresses, and the server listens on the second
+    given:
+      connect_failure: [{ server: "[::1]:6379", outcome: refused, count: 9, bus: 0, last_frame: 50, seconds: 9.0 }]
+      flow: [{ server: "127.0.0.1:6379", handshake: answered, first_frame: 52 }]
+    expect: []

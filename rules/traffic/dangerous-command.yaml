@@ -36,11 +36,8 @@ fix:
         if: command = KEYS
       - text: Use BGSAVE instead of SAVE.
         if: command = SAVE
-      - text: >-
-          If the application on {client} has its own ACL user (APP_USER), revoke that user's dangerous commands. These
-          include INFO and SORT.
-        run: ACL SETUSER {APP_USER} -@dangerous
-      - run: ACL SAVE
+      - text: Find out who sent {command} from {client}. If it was an application, remove the command from its code.
+        if: not command = KEYS SAVE
 cases:
   quick:
     breaks: []

@@ -49,3 +49,16 @@ tests:
         - { client: c, server: "h:1", outcome: refused, syns: 4 }
         - { client: c, server: "h:1", outcome: unanswered, syns: 1 }
     expect: [{ client: c, why: unknown }]
+  - name: one connection recovered, one died with its host, and one was replaced
+    given:
+      flow:
+        - { kind: resp, client_host: a, server: "h:1", one_sided: 0, client_unheard_s: 3, unheard_frame: 20,
+            unanswered: 0 }
+        - { kind: resp, client_host: b, server: "h:1", one_sided: 0, client_unheard_s: 3, unheard_frame: 40,
+            unanswered: 1 }
+        - { kind: resp, client_host: c, server: "h:1", one_sided: 0, client_unheard_s: 3, unheard_frame: 20,
+            unanswered: 1 }
+        - { client_host: a, server: "h:1", replies: 9, handshake: answered, first_frame: 30, client_unheard_s: 0 }
+        - { client_host: b, server: "h:1", replies: 9, handshake: answered, first_frame: 30, client_unheard_s: 0 }
+        - { client_host: c, server: "h:1", replies: 9, handshake: answered, first_frame: 30, client_unheard_s: 0 }
+    expect: [{ client: a, why: unknown }, { client: b, why: unknown }, { client: c, why: forgotten }]

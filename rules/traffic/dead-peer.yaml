@@ -7,12 +7,13 @@ parameters:
 sql: |
   SELECT f.server AS server, f.client_host AS client, MAX(f.unanswered_probes) AS probes, COUNT(*) AS connections,
     MIN(f.stream) AS stream, MIN(f.last_frame) AS frame, SUM(f.unanswered) AS requests,
-    CAST(MAX(MAX(COALESCE(f.client_unheard_s, 0), COALESCE(f.server_unheard_s, 0))) AS INTEGER) AS seconds,
-    IIF(EXISTS (
+    NULLIF(CAST(MAX(MAX(COALESCE(f.client_unheard_s, 0), COALESCE(f.server_unheard_s, 0))) AS INTEGER), 0) AS seconds,
+    -- A dropped connection never recovers, although connections that were opened after the failure work.
+    IIF(MAX((f.unanswered > 0 OR f.unanswered_probes >= 2) AND EXISTS (
       SELECT 1 FROM flow AS n
       WHERE n.server = f.server AND n.client_host = f.client_host AND n.replies > 0 AND n.handshake = 'answered'
-        AND n.first_frame > f.first_frame AND n.client_unheard_s < 1
-    ), 'forgotten', 'unknown') AS why
+        AND n.first_frame > COALESCE(f.unheard_frame, f.last_frame) AND n.client_unheard_s < 1
+    )), 'forgotten', 'unknown') AS why
   FROM flow AS f
   -- In a capture of only one direction, all packets look unacknowledged. In such a capture, only repeated
   -- retransmissions show that the ACKs were really missing.
@@ -29,13 +30,12 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM connect_failure AS c
       WHERE c.client = f.client_host AND c.server = f.server AND c.outcome = 'unanswered' AND c.syns >= 2)
   GROUP BY f.server, f.client_host
-message: >-
-  Packets on {connections:plural(connection)} between {client} and {server:node} were retransmitted for up to {seconds}
-  s and never acknowledged{why}
-impact: A dead connection stays open. A client hangs on it until a timeout, and a node counts it toward maxclients.
+message: "Packets on {connections:plural(connection)} between {client} and {server:node} were sent repeatedly without
+  an acknowledgment{why}"
+impact: Requests on such a connection hang until the packets get through or the client times out.
 words:
   why:
-    forgotten: ". Newer connections work, so a firewall or NAT has probably dropped the older connections"
+    forgotten: ". Newer connections work, so a firewall or NAT may have dropped the older connections"
     unknown: ""
 explain: |
   Every packet with data is acknowledged, and so are keep-alive probes. The kernel does this even for a frozen process.
@@ -45,8 +45,8 @@ symptom_of: [network]
 breaks: [replication]
 explains: [traffic/server-stall, network/packet-loss]
 evidence:
-  - { source: "{client} and {server:node}",
-      text: "retransmitted without an ACK: tcp.stream eq {stream}, frame {frame}" }
+  - { source: "{client} and {server:node}", text: "no ACK: tcp.stream eq {stream}, frame {frame}" }
+  - { source: "{client} and {server:node}", text: "retransmissions for up to {seconds} s" }
 falsepositives:
   - "A capture that contains only one direction of the traffic."
 references:

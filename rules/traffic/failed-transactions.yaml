@@ -1,6 +1,5 @@
 title: Many of a client's transactions are aborted
 severity: warning
-data_loss: true
 key: [client, node]
 subjects: { node: about, client: about }
 parameters:
@@ -8,7 +7,9 @@ parameters:
 sql: |
   SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, c.calls AS calls,
     SUM(e.count) * 100 / c.calls AS percent, MIN(e.first_frame) AS first_frame,
-    COALESCE(SUM(CASE WHEN e.code = '(null)' THEN e.count END), 0) AS conflicts
+    COALESCE(SUM(CASE WHEN e.code = '(null)' THEN e.count END), 0) AS conflicts,
+    -- Clients that use WATCH expect conflicts and retry.
+    IIF(MIN(e.code = '(null)'), 'notice', NULL) AS severity
   FROM traffic_error AS e
   JOIN traffic_command AS c ON c.client = e.client AND c.node = e.node AND c.command = 'EXEC'
   WHERE e.command = 'EXEC' AND e.code IN ('(null)', 'EXECABORT')

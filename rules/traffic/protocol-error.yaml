@@ -33,7 +33,7 @@ message: "{node:node} disconnected {client} {count:plural(time)} with \"{reason}
 impact: "All requests in flight on the closed connection fail."
 words:
   meaning:
-    too_large: "a value exceeds proto-max-bulk-len"
+    too_large: "the length of a value is malformed or exceeds proto-max-bulk-len"
     before_login: "the client sent a large request before authenticating"
     malformed: "the client sent invalid RESP"
 explain: |
@@ -49,11 +49,11 @@ references:
   - "https://redis.io/docs/latest/develop/reference/protocol-spec/"
 fix:
   - advice:
-      - text: Check proto-max-bulk-len, which is 512 MB by default. Store larger values in parts, or raise the limit.
+      - text: Check the limit, which is 512 MB by default. If the application sends larger values, split them.
         if: meaning = too_large
         run: CONFIG GET proto-max-bulk-len
       - text: Make the client authenticate before it sends other requests.
         if: meaning = before_login
-      - text: Inspect TCP stream {stream} in Wireshark. Upgrade the client library, and give each thread its own
-          connection.
-        if: meaning = malformed
+      - text: Inspect TCP stream {stream} in Wireshark. If the request is malformed, upgrade the client library, and
+          give each thread its own connection.
+        if: not meaning = before_login

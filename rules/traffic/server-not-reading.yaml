@@ -22,7 +22,7 @@ explain: |
   A zero window from the node means that its receive buffer is full because the server is not reading from the socket.
   The server is busy with a slow operation, stopped, or starved of CPU time. A client that sends faster than one thread
   can process has the same effect.
-breaks: [speed]
+symptom_of: [speed, timely_replies]
 evidence:
   - { source: "{server:node}", text: "window 0 from the server: tcp.stream eq {stream}" }
 falsepositives:

@@ -1,4 +1,4 @@
-title: A client does not read its replies
+title: A client reads more slowly than a node sends
 severity: warning
 key: [client, server]
 subjects: { server: node, client: about }
@@ -11,20 +11,20 @@ sql: |
       AND EXISTS (SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.kind = 'resp'))
     -- A RST packet advertises a zero TCP window, so one zero window on a reset connection is normal.
     AND (f.was_reset = 0 OR f.client_zero_windows > 1)
-    -- Ignore a single zero window if the client keeps up otherwise, because a large reply can briefly fill the window.
-    AND NOT (f.client_zero_windows = 1 AND COALESCE(f.replies >= 20 AND f.unanswered <= 1, 0))
+    -- Large replies briefly fill the window of a healthy client. A longer pause makes the server probe the window.
+    AND NOT COALESCE(f.kind = 'resp' AND f.replies > 0 AND f.unanswered + f.unasked + f.unanswered_probes = 0, 0)
     -- A replica can pause briefly and still keep up, so up to five zero windows are normal on a replication link.
     AND (f.kind <> 'replication' OR f.client_zero_windows > 5)
   GROUP BY f.client_host, f.server
 message: >-
-  {client} is not reading the data that {server:node} sends. The client's TCP receive window was full
+  {client} did not keep up with the data from {server:node}. The client's TCP receive window was full
   {count:plural(time)}
 impact: "The node buffers the replies in memory and closes the connection when they exceed client-output-buffer-limit."
 explain: |
   A zero window means that the receive buffer is full. The client is not reading from its socket, because it is busy
   with earlier replies, stopped, or too slow for a subscription or MONITOR. If the client is a replica, its disk or CPU
   can't keep up.
-explains: [traffic/server-not-reading, clients/slow-readers-cut-off]
+explains: [clients/slow-readers-cut-off]
 evidence:
   - source: "{client} from {server:node}"
     text: "window 0 from the client: tcp.stream eq {stream}, {bytes:bytes} received in all"

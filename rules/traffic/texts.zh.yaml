@@ -78,7 +78,7 @@ big-reply:
 big-request:
   title: 请求非常大
   message: "{client} 在一条 {command} 中向 {node:node} 发送 {bytes:bytes}"
-  impact: 这个值会整块发给每个从节点并经过复制积压缓冲区，可能使慢的从节点断开连接。
+  impact: 该连接上后续的请求要等待传输完成。大的写入还会发给每个从节点。
   explain: 大的值付出的代价不止是自身的字节数：主节点要把它复制到每个从节点的缓冲区；如果它超过 repl-backlog-size 或从节点的输出缓冲区上限，从节点就要从头同步。迁移它所在的槽时，两个节点都会停顿。
   fix:
     - 让应用减小单个请求：拆分或压缩大的值，或把它们存到别处。
@@ -114,13 +114,13 @@ bus-versions-apart:
   fix:
     - 用新版本另建一个集群，并把数据迁移过去。3.x 无法滚动升级。
 client-gives-up:
-  title: 客户端在命令得到应答之前就断开，然后重新请求
+  title: 客户端在命令得到应答之前就断开
   message: "{client} 有 {times:number} 次在 {node:node} 应答 {command} 之前断开连接，很可能是因为超时"
   impact: "客户端得不到这些请求的应答。节点仍可能执行每一次尝试，从而拖慢其他客户端。"
-  explain: 命令所需的时间超过了客户端的超时时间。服务器在执行时看不到已经没有人在等待，所以会做完每一个请求。如果客户端立即重试，服务器就忙于没有人读取的应答。
+  explain: 应答所需的时间超过了客户端的超时，因为命令很慢、排在其他命令之后，或被 CLIENT PAUSE 挂起。繁忙的服务器无法发现客户端已断开，所以仍可能执行每个请求。
   fix:
-    - 查看该命令的耗时，以及能否减少每次调用的工作量。
-    - 在 {client} 上的应用中延长 {command} 的超时，并在每次重试前等待一段时间。
+    - 在慢日志中查找 {command} 或其他慢命令。
+    - 如果 {command} 本来就慢，请延长 {client} 上应用的超时，并在每次重试前等待一段时间。
 client-at-bus-port:
   title: 客户端把节点的总线端口当作客户端端口
   message: "{client} 把命令发送到 {port}，即 {node:node} 的集群总线端口：{count:number} 个连接"
@@ -144,35 +144,35 @@ connect-refused:
     what:
       rejected: "其他连接仍然正常，可能是防火墙拒绝了连接，或服务器不再监听该地址"
       no_listener: "该端口没有进程监听，或者防火墙拒绝了连接"
-      wrong_port: "该主机上的集群节点使用另一个端口，客户端的端口可能有误"
-      no_member: "抓到的总线消息都没有提到该地址，客户端的节点列表可能已过时"
   fix:
-    - 从 {client} 上应用的配置中删除 {server:address}。
-    - 查看节点监听的端口，并在 {client} 上的应用中更正。
-    - 查看主机上的监听情况。如果服务器未运行，请启动它；否则更正其 port 和 bind 设置。
-    - 确认服务器仍在监听该地址。如果是，请查找拒绝 {client} 的防火墙规则。
+    - 查看主机上的监听端口。如果服务器在监听该地址，请查找拒绝 {client} 的防火墙规则。
+    - 否则，请检查服务器的日志及其 port 和 bind 设置。如果该地址有误或已不再使用，请在 {client} 上更正。
 connect-unanswered:
-  title: 到某个端口的连接完全没有应答
-  message: "{server:node} 不应答 {client}：{count:number} 次尝试；{others}"
-  impact: 客户端每次都要等到超时。
-  explain: SYN 数据包发出后，既没有应答也没有拒绝。如果主机在线而端口上没有程序，它会拒绝连接，所以是有什么吞掉了数据包：防火墙规则（DROP）、安全组、路由、已关机的主机，或者已满的 accept 队列。
+  title: 连接请求没有得到应答
+  message: "从 {client} 到 {server:node} 的 {count:number} 次连接尝试没有得到应答。{others}"
+  impact: 每次尝试都会挂起，直到客户端重发 SYN 或超时。
+  explain: "SYN 既没有得到 SYN-ACK，也没有得到 RST。抓包无法显示它在哪里被丢弃。可能的原因有防火墙、缺少路由、主机宕机，\
+    或 accept 队列已满。该队列保存尚未被服务器接受的新连接，所以服务器阻塞时它会被填满。\
+    其长度取 tcp-backlog 和 net.core.somaxconn 中较小者。"
   words:
     others:
-      dropped: "其他客户端可以连接，该客户端与服务器之间的包很可能被丢弃了"
-      no_member: "抓到的总线消息都没有提到该地址，客户端的节点列表可能已过时"
+      served: 该服务器此后应答过其他主机
       answered: 该服务器在抓包中的其他时间有过应答
-      unreached: 没有看到谁能到达它
+      unreached: 抓包中没有客户端连上该地址
   fix:
-    - 从 {client} 上应用的配置中删除 {server:address}。
-    - 在 {client} 上测试连接。如果超时而服务器所在主机运行正常，请检查两者之间的防火墙和安全组。
-connections-held:
-  title: 一个客户端占着已满节点的大多数连接
-  message: "{client} 占着 {node:node} 的 {total} 个可见连接中的 {count} 个，而该节点已达到 maxclients，拒绝其他客户端"
-  impact: "{refusals:number} 个连接被拒绝：新的客户端、从节点和运维人员都连不上。"
-  explain: 节点开始拒绝连接时，它打开的连接大多来自这台主机。那里的程序打开连接后从不关闭，或者每个线程、每个工作进程都有一个连接池。提高上限只能撑到新的余量也被用完。
-  fix:
-    - 重启 {client} 上的应用以释放连接，然后修复其连接池。
-    - 在连接池修复之前，让服务器关闭空闲达五分钟的连接。
+    - 在 {client} 上测试连接。如果超时，请确认该地址仍在使用、其主机在运行，且没有防火墙或安全组屏蔽该端口。
+  cases:
+    stalled:
+      title: 节点停顿，没有接受新连接
+      message: "到 {server:node} 的 {count:number} 次连接尝试应答很晚或没有应答。请求也被延迟，\
+        所以服务器很可能被阻塞，导致 accept 队列溢出"
+      fix:
+        - 查找阻塞服务器的命令。如果没有，请检查主机的 CPU 负载和 swap。
+    late:
+      title: 新连接建立很慢或无法建立
+      message: "到 {server:node} 的 {count:number} 次连接尝试至少一秒没有应答，而繁忙的连接没有丢包"
+      fix:
+        - 查看 accept 队列的溢出次数。如果在增长，请调大 tcp-backlog 和 net.core.somaxconn，下次重启后生效；否则检查防火墙是否限速。
 dangerous-command:
   title: 客户端使用了可能使节点停顿或丢失数据的命令
   message: "{client} 向 {node:node} 发送 {command}：{calls:number} 次"
@@ -182,17 +182,15 @@ dangerous-command:
   fix:
     - 在应用中用 SCAN 代替 KEYS。
     - 用 BGSAVE 代替 SAVE。
-    - "查明是谁从 {client} 发送该命令。如果是拥有独立 ACL 用户 APP_USER 的应用，\
-      请禁止该用户执行危险命令（其中也包括 INFO 和 SORT）。"
+    - 查明是谁从 {client} 发送了 {command}。如果是应用，请从其代码中删除该命令。
 dead-peer:
   title: 连接的一端悄然消失
-  message: "{client} 与 {server:node} 之间 {connections:number} 个连接的数据包有去无回：重发长达 {seconds} 秒，\
-    连确认都没有{why}"
-  impact: 另一端保留着一条通不到任何地方的连接；客户端会在上面一直等到超时，节点则把它计入 maxclients。
+  message: "{client} 与 {server:node} 之间 {connections:number} 个连接的数据包被反复发送，却没有得到确认{why}"
+  impact: 这种连接上的请求会挂起，直到数据包送达或客户端超时。
   explain: 每个带数据的数据包都会得到确认，keep-alive 探测也一样。确认由内核发出，所以即使程序僵住也会有应答；完全没有回应说明主机已经不在、网络中断，或者防火墙或 NAT 已经忘记了这条连接。
   words:
     why:
-      forgotten: "。较新的连接正常，较旧的连接很可能被防火墙或 NAT 丢弃了"
+      forgotten: "。较新的连接正常，较旧的连接可能被防火墙或 NAT 丢弃了"
       unknown: ""
   fix:
     - 确认两台主机都在运行，且它们之间没有防火墙或 NAT 丢包。
@@ -255,15 +253,6 @@ idle-closed:
   fix:
     - 让客户端连接池在连接空闲达到 {seconds:duration} 之前将其关闭。
     - 也可以查看并关闭服务器的 timeout。如果它已经是 0，则连接是被代理关闭的。
-memory-filled:
-  title: "节点达到了 maxmemory，而大部分写入来自一个客户端"
-  message: "{client} 向 {node:node} 写入了 {bytes:bytes}（占抓到的写入字节的 {percent}%）。该节点以 OOM 拒绝了 \
-    {refusals:number} 个请求"
-  impact: 不论是谁写满的，现在谁也不能再向这个节点写入。
-  explain: "抓包期间该节点达到了 maxmemory，而写入的字节几乎都来自一台主机：批处理任务、导入，或者变大了的值。"
-  fix:
-    - 停止 {client} 上的任务。找出它写入的键，删除其中不需要的。
-    - 如果需要这些数据，请把上限提高到主机内存能够容纳的 NEW_MAXMEMORY。
 moved-loop:
   title: 两个节点为同一个槽把客户端互相推给对方
   message: "{node:node} 和 {other:node} 就槽 {slot} 把 {client} 互相重定向：{why}；共 {count:number} 次"
@@ -325,13 +314,13 @@ protocol-error:
   explain: 服务器收到的内容不是请求，于是关闭了连接。原因可能是客户端库的两个线程共用一条连接，代理有缺陷，端口扫描器，或者在 AUTH 之前发送了很大的请求（6.0.16 起限制为 10 个元素和 16 kB）。
   words:
     meaning:
-      too_large: 有一个值超过了它的 proto-max-bulk-len
+      too_large: 某个值的长度格式有误或超过了 proto-max-bulk-len
       before_login: 认证之前就有很大的请求
       malformed: 它发送的不是请求
   fix:
-    - 查看该上限（默认 512 MB）。把更大的值分块存储，或提高上限。
+    - 查看该上限（默认 512 MB）。如果应用发送更大的值，请拆分它们。
     - 让客户端先完成认证，再发送其他请求。
-    - 在 Wireshark 中检查 TCP 流 {stream}。升级客户端库，并让每个线程使用自己的连接。
+    - 在 Wireshark 中检查 TCP 流 {stream}。如果请求格式有误，请升级客户端库，并让每个线程使用自己的连接。
 
 proxy-header-unexpected:
   title: 负载均衡器发送了服务器不支持的 PROXY 协议头
@@ -417,8 +406,8 @@ server-stall:
       title: 节点停顿：一个开销很小的请求等待了很久
       message: "{node:node} 从 {at:time} 起停顿了 {ms} 毫秒：{command} 在等待，而它本身不可能耗时这么久"
 slow-reader:
-  title: 客户端不读取它的应答
-  message: "{client} 不读取 {server:node} 发送的内容：{count:number} 次零窗口"
+  title: 客户端的读取速度低于节点的发送速度
+  message: "{client} 来不及读取 {server:node} 发送的数据：{count:number} 次零窗口"
   impact: 节点把应答留在内存中，达到 client-output-buffer-limit 时关闭连接。
   explain: 接收窗口为零表示：无法再接收。这一侧的程序没有读取自己的套接字：它正忙于处理已收到的内容，已经暂停，或者跟不上订阅或 MONITOR 的速度。对从节点来说，这说明它的磁盘或处理器跟不上。
   fix:
@@ -516,15 +505,6 @@ failover-harmful:
   fix:
     - 让 {client} 上的工具等从节点完成同步后再发起故障转移。
     - 由应用重新执行丢失的写入。主节点仍在运行时，不要用 FORCE 或 TAKEOVER 进行故障转移。
-accept-queue-full:
-  title: 新连接卡住，而已建立的连接正常
-  message: "到 {node:node} 的 {connections} 个新连接中有 {late} 个等待了一秒以上，而已建立的连接正常"
-  cause: "节点的 TCP accept 队列很可能溢出了"
-  impact: "许多客户端同时连接时可能超时。"
-  explain: "内核把新连接放在队列中，直到服务器接受它们。队列长度取 tcp-backlog 和 net.core.somaxconn 中较小者。队列满时 SYN 被丢弃，客户端一秒后重发。"
-  fix:
-    - 确认内核记录了队列溢出。如果没有，请检查防火墙是否限速。
-    - 同时调大 tcp-backlog 和 net.core.somaxconn，例如设为 4096。重启服务器后生效。
 keys-missing:
   title: 键在一个节点上，却从没有它们的另一个节点读取
   message: "{client} 在 {node:node} 上找不到另一个节点曾有的键（{count:number} 次）：{why}"

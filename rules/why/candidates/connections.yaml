@@ -519,7 +519,6 @@ max-clients:
   confirmed_by:
     - clients/maxclients-reached
     - clients/maxclients-below-cluster-need
-    - traffic/connections-held
     - sql: |
         SELECT node, value
         FROM info

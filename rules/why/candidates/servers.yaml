@@ -151,7 +151,7 @@ overloaded:
     en: A node is overloaded
     zh: 节点的负载超过了它的处理能力
   measured: true
-  confirmed_by: [clients/cpu-saturated, traffic/accept-queue-full]
+  confirmed_by: [clients/cpu-saturated]
   suggested_by:
     - clients/hot-node
     - clients/hot-key-or-slot
@@ -305,7 +305,6 @@ memory-wasted:
     - memory/keys-pile-up
     - memory/script-cache-growth
     - memory/fragmentation-high
-    - traffic/memory-filled
   suggested_by: [memory/one-key-takes-most, slots/data-unbalanced, clients/big-key]
   unlikely_if:
     - sql: |
