@@ -155,14 +155,21 @@ tests:
     given:
       traffic_sentinel:
         - { sentinel: "s:26379", name: shop, master: "old:1", epoch: 0, config_epoch: 0, last_frame: 2 }
-        - { sentinel: "s:26379", name: shop, master: "m:1", epoch: 2, config_epoch: 1, last_frame: 90 }
-        - { sentinel: "t:26379", name: shop, master: "m:1", epoch: 2, config_epoch: 1, last_frame: 95 }
+        - { sentinel: "s:26379", name: shop, master: "m:1", epoch: 2, first_epoch: 1, config_epoch: 1, last_frame: 90 }
+        - { sentinel: "t:26379", name: shop, master: "m:1", epoch: 2, first_epoch: 1, config_epoch: 1, last_frame: 95 }
         - { sentinel: "s:26379", name: cart, master: "c:1", epoch: 2, config_epoch: 2, last_frame: 99 }
       connect_failure: [{ client: s, server: "m:1", outcome: refused, count: 9, seconds: 9.0, first_frame: 5 }]
       flow:
         - { server: "m:1", handshake: answered, first_frame: 3 }
         - { server: "m:1", handshake: refused, first_frame: 60 }
     expect: [{ master: "m:1", sentinels: 2, reason: election }]
+  - name: in a capture, another group raised the epoch long ago, and down-after-milliseconds has not passed
+    given:
+      traffic_sentinel:
+        - { sentinel: "s:26379", name: shop, master: "m:1", epoch: 2, first_epoch: 2, config_epoch: 0, down_queries: 0,
+            last_frame: 90 }
+      connect_failure: [{ client: s, server: "m:1", outcome: refused, count: 9, seconds: 9.0, first_frame: 5 }]
+    expect: []
   - name: every replica rejects the Sentinels
     given:
       sentinel_master: [{ node: "s:1", name: main, master: "h:1", agreed_down: 1, down_ms: 40000, down_after_ms: 5000 }]

@@ -120,8 +120,9 @@ cases:
       FROM traffic_sentinel AS s
       JOIN gone AS g ON g.server = s.master AND s.last_frame > g.frame
       -- Every failover attempt increases the current epoch, but only a successful failover increases the config epoch.
-      WHERE (s.epoch > s.config_epoch OR s.down_queries >= 5 AND s.vote_requests = 0
-          OR s.master IN (SELECT master FROM few))
+      -- All groups share the current epoch, so an old difference proves nothing until the master is marked as down.
+      WHERE (s.epoch > s.config_epoch AND (s.epoch > s.first_epoch OR s.down_queries > 0)
+          OR s.down_queries >= 5 AND s.vote_requests = 0 OR s.master IN (SELECT master FROM few))
         AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o
           WHERE o.name = s.name AND o.master <> s.master AND o.last_frame > s.last_frame)
         AND NOT EXISTS (SELECT 1 FROM flow AS f
