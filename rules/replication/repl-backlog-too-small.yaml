@@ -69,7 +69,8 @@ cases:
         MIN(r.frame) AS frame, r.offset - r.asked_offset AS missed, r.stream AS stream,
         MAX(67108864, COALESCE(r.offset - r.asked_offset, 0) * 2) AS wanted
       FROM resync AS r
-      WHERE r.answer = 'full' AND r.asked_replid = r.replid AND r.asked_offset > 0
+      WHERE r.answer IN ('full', 'second_channel') AND r.asked_replid = r.replid
+        AND r.asked_offset BETWEEN 1 AND r.offset
       GROUP BY r.master
     message: >-
       {replica:node} needed a full sync from {node:node} because it had missed {missed:bytes} of writes, more than the

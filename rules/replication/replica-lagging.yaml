@@ -43,7 +43,7 @@ fix:
       - text: If the replica is not busy, check the network to the master for packet loss and insufficient bandwidth.
 cases:
   silent:
-    title: A replica has stopped sending ACKs
+    title: A master gets too few ACKs from a replica
     severity: error
     parameters:
       seconds: { default: 5, unit: "s", meaning: "time without an ACK after which a replica is reported" }
@@ -62,8 +62,8 @@ cases:
           OR r.silent_seconds >= :seconds AND f.closed_by IS NULL
         )
     message: >-
-      {replica:node} sent {acks:plural(replication ACK)} to its master {master:node} in {seconds:duration}, instead of
-      one per second (TCP stream {stream})
+      The capture shows {acks:plural(replication ACK)} from {replica:node} to its master {master:node} in
+      {seconds:duration}, instead of one per second (TCP stream {stream})
     impact: "The master disconnects the replica after repl-timeout. The replica is lagging and may not be promoted."
     evidence:
       - source: "{replica:node} to {master:node}"

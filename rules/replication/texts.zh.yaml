@@ -411,7 +411,7 @@ replica-lagging:
     - 如果从节点并不繁忙，请检查它与主节点之间的网络是否丢包或带宽不足。
   cases:
     silent:
-      title: 从节点不再确认
+      title: 主节点收到的从节点确认太少
       message: "{replica:node} 很少或不再确认 {master:node} 发送的数据：{seconds:duration}内 {acks:number} 次，流 {stream}"
       impact: 超过 repl-timeout 后主节点会断开它；它已落后，可能没有资格接管。
     capture:
@@ -639,10 +639,10 @@ two-masters:
     - 备份完成后，让该服务器成为所保留主节点（MASTER_HOST 和 MASTER_PORT）的从节点。
   cases:
     capture:
-      message: "{node:node} 在 {at:time} 成为主节点，而它原来的主节点 {other:node} 仍接受写入：两者的数据越来越不一\
-        致（{reason}）"
+      message: "{node:node} 在 {at:time} 成为主节点，而它原来的主节点 {other:node} 继续接受写入。\
+        抓包中未见其被降级（{reason}）"
       fix:
-        - 决定保留哪份数据，并把所有客户端切换到那台服务器。
+        - 如果原主节点此时已成为从节点，到此为止。否则请决定保留哪份数据，并把所有客户端切换到那台服务器。
         - 备份另一台服务器 DEMOTED_SERVER，因为下一步会删除它的数据。
         - 备份完成后，让该服务器成为所保留主节点（MASTER_HOST 和 MASTER_PORT）的从节点。
     reported:

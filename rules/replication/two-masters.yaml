@@ -133,7 +133,9 @@ cases:
           AND o.config_epoch < s.config_epoch
       ),
       writes AS (
-        SELECT c.node AS node, c.client AS client, c.last_s AS last_s FROM traffic_command AS c
+        SELECT c.node AS node, c.client AS client, c.last_s AS last_s, c.first_frame AS first_frame,
+          c.last_frame AS last_frame
+        FROM traffic_command AS c
         WHERE c.writes = 1 AND c.errors < c.calls
           AND NOT EXISTS (SELECT 1 FROM traffic_error AS e WHERE e.node = c.node AND e.client = c.client
             AND e.code = 'READONLY')
@@ -142,6 +144,8 @@ cases:
       FROM pair AS p
       JOIN writes AS n ON n.node = p.node AND n.last_s > p.seconds
       JOIN writes AS o ON o.node = p.other AND o.last_s - p.seconds >= :seconds
+        -- If the writes moved from one server to the other, the former master was probably demoted out of sight.
+        AND (o.last_frame < n.first_frame) IS NOT 1
       -- Skip former masters that later sync from the new master. Sentinel needs a few seconds to demote a master.
       LEFT JOIN resync AS f ON f.master = p.node AND f.frame > p.frame AND (
         f.replica || ':' || f.replica_port = p.other
@@ -152,14 +156,17 @@ cases:
         WHERE m.replica || ':' || m.replica_port = p.node AND m.frame > p.frame)
       GROUP BY p.node, p.other
     message: >-
-      {node:node} was promoted by {reason} at {at:time}, but its former master {other:node} still accepts writes. Their
-      datasets are diverging
+      {node:node} was promoted by {reason} at {at:time}, but its former master {other:node} kept accepting writes. The
+      capture shows no demotion
     evidence:
       - { source: "{node:node}, {at}", text: "promoted by {reason}: frame {frame}" }
       - { source: "{client} to {other:node}", text: "writes still succeed after the promotion" }
     fix:
       - advice:
-          - text: Decide which dataset to keep, and move all clients to that server.
+          - text: If the former master has become a replica in the meantime, stop here. Otherwise, decide which dataset
+              to keep, and move all clients to that server.
+            on: other
+            run: ROLE
           - text: >-
               Back up the server that you will demote, because the next step deletes its dataset. Replace DEMOTED_SERVER
               with its address.
