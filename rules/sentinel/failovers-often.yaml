@@ -25,6 +25,8 @@ sql: |
   GROUP BY m.name
 message: "The Sentinels performed {times} failovers of the master \"{name}\" within ten minutes"
 impact: "Each failover causes a few seconds of downtime, and loses the writes that were not yet replicated."
+words:
+  proof: { announced: was promoted, inferred: was probably promoted }
 explain: |
   Repeated failovers mean that healthy servers appear to be down. Typical causes are pauses (slow commands, fork,
   swapping, VM migration) longer than down-after-milliseconds, or packet loss. Requested failovers of a working
@@ -47,3 +49,42 @@ fix:
       - text: Give the master more time to reply.
         on: nodes
         run: SENTINEL SET {name} down-after-milliseconds {wanted_ms}
+cases:
+  capture:
+    title: Sentinel promoted a replica to master
+    severity: notice
+    subjects: { master: node, old: node }
+    optional: [traffic_sentinel, traffic_command, flow]
+    sql: |
+      SELECT n.master AS master, o.master AS old, MIN(n.first_at) AS at, n.first_frame AS frame, 'announced' AS proof
+      FROM traffic_sentinel AS n
+      JOIN traffic_sentinel AS o ON o.name = n.name AND o.master <> n.master AND o.config_epoch = (
+        SELECT MAX(p.config_epoch) FROM traffic_sentinel AS p WHERE p.name = n.name AND p.config_epoch < n.config_epoch)
+      -- A Sentinel that still announces an old master after the others have switched shows no new failover.
+      WHERE o.first_frame < (SELECT MIN(p.first_frame) FROM traffic_sentinel AS p
+        WHERE p.name = n.name AND p.config_epoch = n.config_epoch)
+      GROUP BY n.master
+      UNION ALL
+      -- A client's host sees no hello messages, but sees the client lose a server, ask Sentinel and write elsewhere.
+      SELECT n.node, o.node, MIN(n.first_at), n.first_frame, 'inferred'
+      FROM traffic_command AS s
+      JOIN traffic_command AS o ON o.client = s.client AND o.writes = 1 AND o.last_frame < s.last_frame
+      JOIN traffic_command AS n ON n.client = s.client AND n.writes = 1 AND n.errors < n.replies
+        AND n.first_frame > MAX(o.last_frame, s.first_frame)
+      WHERE s.command LIKE 'SENTINEL%' AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS t)
+        AND EXISTS (SELECT 1 FROM flow AS f WHERE f.server = o.node AND f.last_frame >= o.last_frame
+          AND (f.closed_by = 'server' AND f.said_quit = 0 OR f.unanswered > 0 AND f.closed_by = 'client'))
+        AND NOT EXISTS (SELECT 1 FROM traffic_command AS w WHERE w.client = s.client AND w.writes = 1
+          AND (w.node = n.node AND w.first_frame <= o.last_frame OR w.node = o.node AND w.last_frame > n.first_frame))
+      GROUP BY o.node
+    message: "{master:node} {proof} by Sentinel in place of {old:node} (first seen at {at:time})"
+    impact: "Any writes that the old master had not replicated are lost."
+    symptom_of: [responses, connections]
+    breaks: []
+    explains: []
+    evidence: [{ source: "{master:node}, {at}", text: "first seen as the master in frame {frame}" }]
+    fix:
+      - advice:
+          - text: Check that the old master has rejoined as a replica.
+            on: master
+            run: INFO replication

@@ -122,6 +122,15 @@ failovers-often:
     - 查看每次故障转移的触发原因。
     - 查明服务器是否出现停顿。
     - 给主节点更长的应答时间。
+  words:
+    proof: { announced: 已被, inferred: 很可能已被 }
+  cases:
+    capture:
+      title: Sentinel 把一个从节点提升为主节点
+      message: "{master:node} {proof} Sentinel 提升为主节点，取代 {old:node}（{at:time} 首次见到）"
+      impact: 旧主节点尚未复制的写入会丢失。
+      fix:
+        - 检查旧主节点是否已作为从节点重新加入。
 fence-left-behind:
   title: 中断的故障转移在服务器上留下了临时设置
   message: "{node:node} 仍保留着一次中断的 rcdoctor 故障转移所用的临时 min-replicas 设置"
