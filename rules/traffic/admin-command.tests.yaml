@@ -234,3 +234,11 @@ tests:
       traffic_action: [{ node: "h:1", command: FAILOVER, at: "2026-12-17T10:00:01Z" }]
       traffic_error: [{ node: "h:1", code: READONLY, count: 1, first_at: "2026-12-17T10:00:02Z" }]
     expect: []
+  - name: one replica is promoted while its master is down, and another after its master has restarted
+    given:
+      traffic_action:
+        - { node: "b:1", command: REPLICAOF, name: no one, seconds: 7 }
+        - { node: "d:1", command: REPLICAOF, name: no one, seconds: 7 }
+      resync: [{ replica: b, master: "a:1" }, { replica: d, master: "c:1" }]
+      traffic_outage: [{ node: "a:1", began_s: 4 }, { node: "c:1", began_s: 4, ended_s: 5 }]
+    expect: [{ case: promoted, node: "b:1", old: "a:1" }]

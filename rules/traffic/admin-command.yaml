@@ -1,4 +1,4 @@
-title: A client sent a harmful admin command
+title: Clients had problems after an admin command
 severity: error
 key: [node, typed]
 subjects: { node: node, client: about }
@@ -20,7 +20,6 @@ tables:
       - [CONFIG SET, dir, MISCONF, save_fails]
       - [CONFIG SET, dbfilename, MISCONF, save_fails]
       - [CONFIG SET, save, MISCONF, save_fails]
-      - [BGSAVE, ~, MISCONF, save_fails]
       - [CONFIG SET, maxclients, too_many_clients, clients_rejected]
       - [CONFIG SET, protected-mode, protected, clients_rejected]
       - [CONFIG SET, bind, gone, unreachable]
@@ -48,7 +47,6 @@ tables:
       - [SHUTDOWN, ~, CLUSTERDOWN, cluster_down]
       - [FUNCTION FLUSH, ~, ERR, scripts_missing]
       - [FUNCTION DELETE, ~, ERR, scripts_missing]
-      - [SCRIPT FLUSH, ~, NOSCRIPT, scripts_missing]
       - [CLIENT PAUSE, ~, waits, clients_wait]
       - [DEBUG SLEEP, ~, waits, clients_wait]
       - [SAVE, ~, waits, clients_wait]
@@ -56,7 +54,7 @@ tables:
 sql: |
   WITH trouble AS (
     SELECT e.node AS node, e.code AS kind, MIN(e.first_at) AS at, MIN(e.first_frame) AS frame, SUM(e.count) AS count
-    FROM traffic_error AS e GROUP BY e.node, e.code
+    FROM traffic_error AS e WHERE e.code <> 'ERR' OR e.command LIKE 'FCALL%' GROUP BY e.node, e.code
     UNION ALL
     SELECT l.node, l.outcome, MIN(l.first_at), MIN(l.first_frame), SUM(l.count)
     FROM traffic_login AS l GROUP BY l.node, l.outcome
@@ -132,6 +130,25 @@ fix:
       - text: Find out why {client} sent the command. If the command is still in effect, undo it.
         rcdoctor: scan {node}
 cases:
+  promoted:
+    title: A replica was promoted by hand while its master was down
+    severity: notice
+    subjects: { node: node, old: node }
+    sql: |
+      SELECT a.node AS node, a.client AS client, a.at AS at, a.frame AS frame, a.stream AS stream,
+        a.command || ' ' || a.name AS typed, r.master AS old
+      FROM traffic_action AS a
+      JOIN resync AS r ON r.replica = host_of(a.node) AND COALESCE(r.replica_port = port_of(a.node), 1)
+      JOIN traffic_outage AS o ON o.node = r.master AND a.seconds BETWEEN o.began_s AND COALESCE(o.ended_s, 1e9)
+      WHERE a.name = 'no one' AND a.by_sentinel IS NOT 1 AND a.refusal IS NULL
+      GROUP BY a.node
+    message: "{node:node} was promoted by {client} at {at:time}, while its master {old:node} was down"
+    impact: "Any writes that the old master had not replicated are lost."
+    symptom_of: [responses]
+    explains: []
+    fix:
+      - advice:
+          - text: Before you start {old} again, configure it as a replica of {node}.
   interrupted:
     optional: [traffic_command]
     parameters:

@@ -9,7 +9,7 @@ tests:
   - name: the old master is a replica now
     given:
       traffic_error:
-        - { client: i, node: "a:6379", command: SET, code: READONLY, count: 9, first_frame: 5, last_frame: 60,
+        - { client: i, node: "a:6379", command: SET, code: READONLY, count: 9, seconds: 4, last_frame: 60,
             stream: 2 }
       traffic_sentinel:
         - { sentinel: "e:26379", name: shop, master: "b:6380", config_epoch: 1 }
@@ -20,9 +20,9 @@ tests:
   - name: a client that finds the new one, a few refusals, no failover
     given:
       traffic_error:
-        - { client: i, node: "a:6379", command: SET, code: READONLY, count: 9, first_frame: 5, last_frame: 60 }
-        - { client: h, node: "a:6379", command: SET, code: READONLY, count: 2, first_frame: 5, last_frame: 60 }
-        - { client: h, node: "c:6379", command: SET, code: READONLY, count: 9, first_frame: 5, last_frame: 60 }
+        - { client: i, node: "a:6379", command: SET, code: READONLY, count: 9, seconds: 4, last_frame: 60 }
+        - { client: h, node: "a:6379", command: SET, code: READONLY, count: 2, seconds: 4, last_frame: 60 }
+        - { client: h, node: "c:6379", command: SET, code: READONLY, count: 9, seconds: 4, last_frame: 60 }
       traffic_command: [{ client: i, node: "b:6379", command: SET, writes: 1, last_frame: 90 }]
       traffic_sentinel:
         - { sentinel: "e:26379", name: shop, master: "b:6379", config_epoch: 1 }
@@ -46,7 +46,7 @@ tests:
   - name: others write to the new master, and this client only before, elsewhere, or reads
     given:
       traffic_error:
-        - { client: i, node: "a:6379", command: SET, code: READONLY, count: 9, first_frame: 5, last_frame: 60 }
+        - { client: i, node: "a:6379", command: SET, code: READONLY, count: 9, seconds: 4, last_frame: 60 }
       traffic_command:
         - { client: h, node: "b:6379", command: SET, writes: 1, last_frame: 90 }
         - { client: i, node: "c:6379", command: SET, writes: 1, last_frame: 90 }
@@ -57,7 +57,7 @@ tests:
     expect: [{ client: i, master: "b:6379" }]
   - name: another error
     given:
-      traffic_error: [{ client: i, node: "a:6379", command: SET, code: OOM, count: 9, first_frame: 5, last_frame: 60 }]
+      traffic_error: [{ client: i, node: "a:6379", command: SET, code: OOM, count: 9, seconds: 4, last_frame: 60 }]
       traffic_sentinel: [{ sentinel: "e:26379", name: shop, master: "b:6379", config_epoch: 1 }]
       resync: [{ replica: a, replica_port: 6379, master: "b:6379", answer: full }]
     expect: []
@@ -83,3 +83,13 @@ tests:
         - { sentinel: "s:26379", name: shop, master: "b:6379", config_epoch: 1 }
         - { sentinel: "s:26379", name: cart, master: "c:6379", config_epoch: 0 }
     expect: []
+  - name: the capture contains the failover, and only one client keeps trying the old master
+    given:
+      connect_failure:
+        - { client: s, server: "a:6379", server_host: a, count: 30, last_at: "2027-01-01T10:00:20Z" }
+        - { client: aware, server: "a:6379", server_host: a, count: 12, last_at: "2027-01-01T10:00:07Z" }
+        - { client: fixed, server: "a:6379", server_host: a, count: 40, last_at: "2027-01-01T10:00:20Z" }
+      traffic_sentinel:
+        - { sentinel: "s:26379", name: shop, master: "a:6379", config_epoch: 0, last_at: "2027-01-01T10:00:06Z" }
+        - { sentinel: "s:26379", name: shop, master: "b:6379", config_epoch: 1, last_at: "2027-01-01T10:00:20Z" }
+    expect: [{ client: fixed, master: "b:6379", count: 40 }]

@@ -1,4 +1,4 @@
-title: A client still uses a master that Sentinel has replaced
+title: A client keeps using a server that Sentinel does not report as master
 severity: error
 client_effect: writes_fail
 applies: ">=2.8"
@@ -20,7 +20,9 @@ sql: |
   -- Sentinels keep reconnecting to the old master by design, so attempts from their hosts are not reported.
   WHERE c.count >= 3
     AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o WHERE host_of(o.sentinel) = c.client)
-    AND c.client <> c.server_host AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o WHERE o.master = c.server)
+    -- Every client fails until the failover is complete.
+    AND c.client <> c.server_host AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o
+      WHERE o.master = c.server AND (JULIANDAY(c.last_at) - JULIANDAY(o.last_at)) * 86400 < 5)
   GROUP BY c.server
   UNION ALL
   SELECT w.node, MIN(w.client), SUM(w.count), MIN(w.first_frame), MIN(w.stream), w.master, w.name, w.sentinel, 'replica'
@@ -29,29 +31,28 @@ sql: |
     FROM traffic_error AS e
     JOIN (SELECT master, MIN(name) AS name, MIN(sentinel) AS sentinel FROM traffic_sentinel
       WHERE config_epoch > 0 GROUP BY master) AS s
-    LEFT JOIN resync AS r ON r.master = s.master
-      AND (r.replica || ':' || r.replica_port = e.node
-        OR r.replica_port IS NULL AND host_of(e.node) = r.replica)
+    JOIN resync AS r ON r.master = s.master AND r.replica = host_of(e.node)
+      AND COALESCE(r.replica_port = port_of(e.node), 1)
     -- After a failover, the old master syncs from the new master and rejects writes with READONLY.
-    WHERE e.code = 'READONLY' AND e.count >= 3 AND r.master IS NOT NULL
+    WHERE e.code = 'READONLY' AND e.count >= 3 AND e.seconds >= 2
       -- Skip clients that later wrote to the new master, because these clients have noticed the failover.
       AND NOT EXISTS (SELECT 1 FROM traffic_command AS c WHERE c.client = e.client AND c.node = s.master
         AND c.writes = 1 AND c.last_frame > e.last_frame)
   ) AS w
   GROUP BY w.node
 message: >-
-  {client} still uses the old master {server:node}, which {state} ({count:plural(failure)}). Sentinel has promoted
-  {master:node}
+  {client} keeps using {server:node}, which {state} ({count:plural(failure)}). Sentinel reports {master:node} as the
+  master
 impact: "This client can't write until it connects to the new master."
 words:
   state:
     down: "does not accept connections"
-    replica: is now a replica
+    replica: is a replica
 explain: |
   The address is hard-coded in the client's configuration, or the client queried Sentinel only once, at startup. Clients
   must query Sentinel for the master's address each time they connect.
 breaks: [routing]
-explains: [traffic/connect-unanswered, traffic/server-gone]
+explains: [traffic/connect-unanswered]
 evidence:
   - { source: "{client} to {server:node}", text: "first failure in frame {first_frame}, tcp.stream eq {stream}" }
   - { source: "{sentinel:node}", text: "reports {master} as the master" }

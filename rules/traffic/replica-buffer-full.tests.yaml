@@ -8,7 +8,7 @@ tests:
             closed_by_master: 1 }
         - { replica: b, replica_port: 7002, master: "a:7001", answer: full, offset: 4500000, frame: 3, stream: 3 }
       traffic_error: [{ node: "a:7001", code: WRONGTYPE }, { node: "f:7001", code: MISCONF }]
-    expect: [{ replica: "b:7002", master: "a:7001", count: 2, written: 1500000, most: 2000000, wanted_mb: 1024 }]
+    expect: [{ replica: "b:7002", master: "a:7001", count: 2, written: 1500000, most: 2000000, amount: small }]
   - name: little was written, the replica ended it, they were whole, a disk that is full
     given:
       resync:

@@ -22,14 +22,13 @@ tests:
         - { replica: r, replica_port: 5, master: "m:1", answer: refused, refusal: LOADING, frame: 9 }
         - { replica: r, replica_port: 5, master: "m:1", answer: partial, frame: 10 }
     expect: []
-  - name: it was served only earlier or by another master, others were served, and a chain was broken for a while
+  - name: one replica was served only earlier, and the chain of another was broken for a while
     given:
       resync:
         - { replica: r, replica_port: 4, master: "m:1", answer: full, frame: 8 }
         - { replica: r, replica_port: 4, master: "m:1", answer: refused, refusal: LOADING, frame: 9 }
         - { replica: r, replica_port: 4, master: "m:1", answer: unknown, frame: 10 }
-        - { replica: r, replica_port: 4, master: "m:2", answer: full, frame: 11 }
         - { replica: r, replica_port: 5, master: "m:1", answer: full, frame: 12 }
         - { replica: s, replica_port: 4, master: "m:1", answer: refused, refusal: NOMASTERLINK, frame: 9 }
         - { replica: s, replica_port: 4, master: "m:1", answer: full, frame: 13 }
-    expect: [{ replica: "r:4", refusal: LOADING }, { replica: "s:4", refusal: NOMASTERLINK }]
+    expect: [{ replica: "r:4", refusal: LOADING }]

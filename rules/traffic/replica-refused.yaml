@@ -7,16 +7,9 @@ sql: |
     COUNT(*) AS count, MIN(r.frame) AS frame, MIN(r.stream) AS stream
   FROM resync AS r
   WHERE r.answer = 'refused' AND r.refusal NOT IN ('NOAUTH', 'NOPERM')
-    -- Ignore a LOADING error if a later sync request was accepted, because the master was only starting up.
-    AND NOT (
-      r.refusal = 'LOADING'
-      AND EXISTS (
-        SELECT 1 FROM resync AS o
-        WHERE o.replica = r.replica AND o.replica_port = r.replica_port AND o.master = r.master
-          AND o.answer IN ('full', 'partial')
-          AND o.frame > r.frame
-      )
-    )
+    -- Requests are briefly rejected during a restart or a failover, and are then accepted.
+    AND NOT EXISTS (SELECT 1 FROM resync AS o WHERE o.replica = r.replica AND o.replica_port IS r.replica_port
+      AND o.answer IN ('full', 'partial') AND o.frame > r.frame)
   GROUP BY r.replica, r.replica_port, r.master, r.refusal
 message: "{master:node} rejected {count:plural(sync request)} from {replica:node} with {refusal}"
 impact: "The replica keeps retrying, and its data becomes stale."

@@ -27,7 +27,9 @@ sql: |
   SELECT o.node AS node, COUNT(*) AS times, MIN(o.began_at) AS at, SUM(o.connections) AS connections,
     SUM(o.requests) AS requests, SUM(o.attempts) AS attempts, MIN(o.frame) AS frame, MIN(o.stream) AS stream,
     PRINTF('%.1f', MAX(MAX(o.seconds), 0.1)) AS seconds, MIN(k.command) AS command, MIN(k.client) AS client,
-    IIF(MIN(k.command) IS NULL, 'unknown', 'command') AS cause, IIF(COUNT(*) = 1, 'once', 'repeated') AS outages,
+    IIF(MIN(k.command) IS NULL, 'unknown', 'command') AS cause,
+    -- A restart goes unnoticed if nobody tries to connect, so an outage without an end has no known length.
+    CASE WHEN COUNT(*) > 1 THEN 'repeated' WHEN o.ended_at IS NULL THEN 'open' ELSE 'once' END AS outages,
     CASE WHEN MAX(o.ended_at IS NULL) THEN 'still_down'
       WHEN b.last_s < MIN(o.ended_s) AND x.last_at > MAX(o.ended_at) AND x.seconds > MAX(o.seconds) + 2 THEN 'no_bus'
       ELSE 'back' END AS afterwards,
@@ -53,7 +55,10 @@ words:
     back: The node has since restarted
     still_down: "The capture shows no restart"
     no_bus: The node restarted without its cluster bus, so cluster-enabled is probably not set
-  outages: { once: "{seconds} s of downtime", repeated: "down {times:plural(time)}, for up to {seconds} s each" }
+  outages:
+    open: "{attempts:plural(connection attempt)} refused"
+    once: "up to {seconds} s of downtime"
+    repeated: "down {times:plural(time)}, for up to {seconds} s each"
   cause: { command: ", right after {command} from {client}", unknown: "" }
 explain: |
   All connections to a node close at once, and its host rejects new connections with RST. The host is therefore up, but

@@ -1,5 +1,5 @@
 title: A replica's full sync is slow to start
-severity: warning
+severity: notice
 key: [replica, master]
 subjects: { replica: from, master: to }
 parameters:
@@ -11,9 +11,7 @@ sql: |
   WHERE r.answer IN ('full', 'sync') AND r.wait_seconds >= :seconds
   GROUP BY r.replica, r.replica_port, r.master
 message: "Replica {replica:node} waited {seconds:duration} for {master:node} to start sending the RDB file"
-impact: >-
-  The replica receives no data while it waits. If the master sends nothing for repl-timeout, the replica restarts the
-  sync.
+impact: The replica receives no data while it waits. Such a wait is normal if the master saves a large dataset first.
 explain: |
   A master replies to PSYNC, forks, and sends the RDB file that its child process writes. Until the transfer starts, the
   master sends empty lines. A long delay is caused by repl-diskless-sync-delay (5 s by default, so that other replicas

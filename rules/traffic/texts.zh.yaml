@@ -1,5 +1,5 @@
 admin-command:
-  title: 管理命令引起了故障
+  title: 客户端在一条管理命令之后遇到问题
   message: "{client} 在 {at:time} 向 {node:node} 发送了 {typed}，此后{outcome}：{count:number} 次"
   impact: 只要 {client} 还能发送该命令，就可能再次发生。
   explain: 在这条命令之前没有这个问题，而它正是这条命令的作用。这类命令来自那台主机上的人、脚本或工具：用错了终端，写错了地址，数值忘了单位，或者任务本来是给另一台服务器的。
@@ -34,6 +34,12 @@ admin-command:
     keys_stranded:
       fix:
         - 这些键仍在该节点上。查看把它们迁回槽所有者的计划。
+    promoted:
+      title: 主节点宕机期间，从节点被手动提升
+      message: "{node:node} 在 {at:time} 被 {client} 提升，当时它的主节点 {old:node} 已宕机"
+      impact: 旧主节点尚未复制的写入会丢失。
+      fix:
+        - 再次启动 {old} 之前，先把它配置为 {node} 的从节点。
 ask-ignored:
   title: 客户端跟随 ASK，却不发送 ASKING
   message: "{client} 按 {node:node} 的 ASK 为槽 {slot} 转到 {target:node}，但没有发送 ASKING：被送回 {count:number} 次"
@@ -279,8 +285,8 @@ node-failed:
     - 在故障节点的日志中查找 {at:time} 之前的崩溃、重启或长时间停顿。如果该节点一直在运行，请检查其主机与其他节点之间的网络。
     - 检查该节点是否仍处于宕机状态。
 old-master-address:
-  title: 客户端连接的主节点已被 Sentinel 替换
-  message: "{client} 仍在使用 {server:node}，而它{state}；Sentinel 已把 {master:node} 设为主节点：{count:number} 次失败"
+  title: 客户端持续使用的服务器不是 Sentinel 报告的主节点
+  message: "{client} 仍在使用 {server:node}，而它{state}；Sentinel 报告的主节点是 {master:node}：{count:number} 次失败"
   impact: "该客户端在连接到新的主节点之前无法写入。"
   words:
     state:
@@ -335,14 +341,19 @@ proxy-header-unexpected:
     - "在负载均衡器中关闭 PROXY 协议。对应的设置在 HAProxy 中是 send-proxy 或 send-proxy-v2，\
       在 nginx 中是 proxy_protocol，在 AWS 目标组中是 proxy_protocol_v2.enabled。"
 replica-buffer-full:
-  title: "全量同步反复失败，很可能是达到了从节点输出缓冲区上限"
+  title: 主节点在接收写入期间反复中止全量同步
   message: "{master:node} 中止了 {replica:node} 的全量同步 {count:number} 次。每次同步期间的写入（至少 \
-    {written:bytes}）很可能超过了从节点的 client-output-buffer-limit"
+    {written:bytes}）{amount}"
+  words:
+    amount:
+      large: 很可能超过了从节点的 client-output-buffer-limit
+      small: 未超过默认的 client-output-buffer-limit，因此要么上限被调低，要么同步因其他原因失败
   impact: 全量同步一再重新开始，永远不会结束：该分片没有从节点，主节点白白工作。
   explain: "全量同步期间的写入在主节点为从节点准备的输出缓冲区中等待。超过 client-output-buffer-limit replica（默认 256 MB，或持续一分钟 64 MB）时，主节点关闭连接；\
     从节点再次请求，下一次同步以同样的方式结束。"
   fix:
-    - 提高主节点为从节点设置的缓冲区上限，使其能容纳同步期间的所有写入。主机需要有相应的空闲内存。
+    - 查看主节点的日志，了解同步被中止的原因。
+    - 仅当日志中出现 "overcoming of output buffer limits" 时，才提高从节点的缓冲区上限。主机需要有相应的空闲内存。
 replica-refused:
   title: 主节点无法为从节点提供数据
   message: "{master:node} 拒绝向 {replica:node} 提供数据（{refusal}）：{count:number} 次"
@@ -365,7 +376,7 @@ server-gone:
   message: "{node:node} 从 {at:time} 起宕机 {outages}：{afterwards}{cause}"
   impact: "停止运行的节点无法为客户端或从节点提供服务。"
   words:
-    outages: { once: "{seconds} 秒", repeated: "{times:number} 次，最长 {seconds} 秒" }
+    outages: { open: "（{attempts:number} 次连接被拒绝）", once: "最长 {seconds} 秒", repeated: "{times:number} 次，最长 {seconds} 秒" }
     afterwards:
       back: 之后它回来了
       still_down: "抓包中未见其重启"
@@ -416,7 +427,7 @@ slow-reader:
 sync-waits:
   title: 从节点等了很久，数据副本才开始传输
   message: "{replica:node} 等了 {seconds:duration}，{master:node} 才开始发送数据"
-  impact: 在此期间从节点没有数据；如果超过 repl-timeout 没有任何动静，它会放弃并重新请求。
+  impact: 等待期间从节点收不到数据。如果主节点要先保存很大的数据集，这样的等待是正常的。
   explain: "收到 PSYNC 后，主节点执行 fork，等子进程写出文件时再发送；在此之前只发送空行。等待时间长，有以下原因之一：repl-diskless-sync-delay（默认 5 秒，等待其他从节点加入），\
     要先等另一个子进程结束，发送之前要把文件写入慢速磁盘，或者主节点很大，fork 耗时较长。"
   fix:
@@ -515,7 +526,12 @@ keys-missing:
       failover: "一个从节点被提升，当时很可能尚未收到这些写入"
       replica: "客户端读取的从节点很可能尚未收到这些写入"
       independent: "同一个键的请求似乎被分散到了互不相关的主节点"
-  explain: "一个键曾在某节点上被写入或读到，抓包中没有删除或过期，之后在这个节点上却读不到。节点的角色和此前的事件说明了原因。"
+    proof: { shown: 确认了, likely: 很可能确认了, possible: 可能确认了 }
+    sync:
+      synced: 这些写入已在全量同步中被丢弃
+      unseen: 旧主节点成为从节点时，这类写入会丢失
+  explain: "一个键曾在某节点上被写入或读到，抓包中没有删除或过期，之后在这个节点上却读不到。节点的角色和此前的事件说明了原因。\
+    故障转移后，仍在运行的旧主节点在被降级之前会继续接受写入，Sentinel 大约需要十秒才将其降级。随后的全量同步会替换它的数据集。"
   fix:
     - 让应用在写入后从主节点读取，或在读取从节点之前调用 WAIT。
   cases:
@@ -528,6 +544,15 @@ keys-missing:
     independent:
       fix:
         - 不要在相互独立的主节点之间做负载均衡，并让所有客户端使用相同的分片方式。
+    discarded:
+      title: 旧主节点确认了新主节点从未收到的写入
+      message: "旧主节点 {old:node} 在 {at:time} 之前的 {seconds:duration}内{proof}新主节点 {node:node} 没有收到的写入。{sync}"
+      impact: 客户端的这些写入没有收到错误。
+      fix:
+        - 检查旧主节点的角色。如果它仍是主节点，请把它的客户端切换到 {node}，并在它同步之前备份。
+        - 重做应用在这段时间内发往 {old} 的写入。
+        - "计划内的故障转移应先停止写入，因为 SENTINEL FAILOVER 和 REPLICAOF NO ONE 之后旧主节点仍可写。\
+          min-replicas-to-write 可以限制网络分区时的损失，但在已连接的从节点太少时会拒绝写入。"
 noisy-client:
   title: "一个客户端向节点发送大量请求，其他客户端在等待"
   message: "{client} 向 {node:node} 发送大量 {command}（占该节点被抓到的请求的 {percent}%）。客户端 {victim} 等待应答\
