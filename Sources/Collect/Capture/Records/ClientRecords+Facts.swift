@@ -230,7 +230,8 @@ extension ClientRecords {
             lastSeconds: origin.seconds(statistic.lastTime),
             firstFrame: statistic.firstFrame,
             lastFrame: statistic.lastFrame,
-            stream: Int(statistic.firstStream)
+            stream: Int(statistic.firstStream),
+            lastSuccessAt: CaptureTime.textIfKnown(statistic.lastSuccessTime)
         )
     }
 

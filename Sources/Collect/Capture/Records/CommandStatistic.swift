@@ -21,6 +21,8 @@ struct CommandStatistic {
     var latencyMaximumFrame = 0
     var firstTime: UInt64 = 0
     var lastTime: UInt64 = 0
+    /// When the last reply came that was neither an error nor a miss; 0 for never.
+    var lastSuccessTime: UInt64 = 0
     var firstFrame = 0
     var lastFrame = 0
     var firstStream: UInt32 = 0

@@ -673,7 +673,11 @@ struct ClientSession {
         records.clients.notePair(pending, bytes: bytes, size: size)
         let statistic = statistic(pending.command, records: &records.clients)
         statistic.pointee.note(reply: size, at: moment)
-        if size <= 5, head.errors == 0, let bytes, ClientReply.isNullOrEmpty(bytes) { statistic.pointee.misses &+= 1 }
+        if size <= 5, head.errors == 0, let bytes, ClientReply.isNullOrEmpty(bytes) {
+            statistic.pointee.misses &+= 1
+        } else if head.errors == 0 {
+            statistic.pointee.lastSuccessTime = moment.time
+        }
         if head.errors > 0 {
             statistic.pointee.errors += head.errors
             errors += head.errors

@@ -69,4 +69,6 @@ package struct TrafficCommandFact: Fact {
     package var lastFrame: Int
     /// Connection of the first.
     package var stream: Int
+    /// Time of the last reply that was neither an error nor a miss; NULL without one.
+    package var lastSuccessAt: PublicText?
 }
