@@ -43,16 +43,6 @@ tests:
       traffic_slot: [{ node: "h:1", slot: 5, reads: 4000, writes: 100 }, { node: "h:2", slot: 9, reads: 10, writes: 1 }]
       traffic_command: [{ client: 10.0.0.9, node: "h:1", command: CLUSTER SLOTS, replies: 1, errors: 0, last_s: 0.5 }]
     expect: []
-  - name: a server outside of clusters
-    given:
-      traffic_slot: [{ node: "h:1", slot: 5, reads: 800, writes: 100 },
-        { node: "h:2", slot: 10, reads: 100, writes: 0 }]
-      traffic_command:
-        - { client: 10.0.0.9, node: "h:1", command: CLUSTER SLOTS, replies: 1, errors: 1, last_s: 0.5 }
-        - { client: 10.0.0.9, node: "h:1", command: GET, replies: 9, errors: 0, last_s: 0.5 }
-      flow: [{ server: "h:1", kind: resp }]
-    parameters: { slots: 2 }
-    expect: []
   - name: fifty requests a second
     given:
       traffic_slot: [{ node: "h:1", slot: 5, reads: 800, writes: 100 },
@@ -60,22 +50,16 @@ tests:
       traffic_command: [{ client: 10.0.0.9, node: "h:1", command: CLUSTER SLOTS, replies: 1, errors: 0, last_s: 10.0 }]
     parameters: { slots: 2 }
     expect: []
-  - name: the bus shows the cluster
+  - name: one large value is read 38 times a second
     given:
-      traffic_slot: [{ node: "h:1", slot: 5, reads: 800, writes: 100 },
-        { node: "h:2", slot: 10, reads: 100, writes: 0 }]
-      traffic_command: [{ client: 10.0.0.9, node: "h:1", command: GET, replies: 9, errors: 0, last_s: 0.5 }]
-      flow: [{ server: "10.0.0.1:17001", kind: bus }]
+      traffic_slot:
+        - { node: "h:1", slot: 5, reads: 156, writes: 0, tagged: 0, bytes: 31000000 }
+        - { node: "h:1", slot: 10, reads: 300, writes: 0, tagged: 0, bytes: 20000 }
+      traffic_command:
+        - { client: small, node: "h:1", calls: 300, request_bytes: 9000, reply_bytes: 11000, last_s: 4.0 }
+        - { client: large, node: "h:1", calls: 156, request_bytes: 4000, reply_bytes: 30996000, last_s: 4.0 }
     parameters: { slots: 2 }
-    expect: [{ slot: 5, percent: 90 }]
-  - name: a redirect shows it
-    given:
-      traffic_slot: [{ node: "h:1", slot: 5, reads: 800, writes: 100 },
-        { node: "h:2", slot: 10, reads: 100, writes: 0 }]
-      traffic_command: [{ client: 10.0.0.9, node: "h:1", command: GET, replies: 9, errors: 0, last_s: 0.5 }]
-      redirect: [{ client: 10.0.0.9, node: "h:1" }]
-    parameters: { slots: 2 }
-    expect: [{ slot: 5, percent: 90 }]
+    expect: [{ case: capture, slot: 5, what: key, measure: bytes, percent: 99, client: large }]
   - name: a slot that was hot is empty and idle by now, on a node that is still busy
     given:
       slot_stat: [{ node: "h:1", slot: 42, keys: 0, cpu_us: 900000000 }]

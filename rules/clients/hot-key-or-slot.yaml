@@ -1,4 +1,4 @@
-title: One slot receives a large share of the load
+title: One key or slot receives a large share of the load
 severity: warning
 applies: ">=8.0"
 confirm: 2s
@@ -31,6 +31,11 @@ message: "Slot {slot} ({keys:plural(key)}) accounts for {percent}% of the comman
 impact: >-
   The hot slot limits the throughput of its node. Adding nodes or rebalancing does not help, because a slot can't be
   split.
+words:
+  what: { key: One key, tag: "One hash tag (slot {slot})" }
+  measure:
+    requests: "the captured key requests ({requests:plural(request)})"
+    bytes: "the captured bytes ({per_second:bytes} per second in {requests:plural(request)})"
 explain: |
   Keys with the same hash tag, or a single popular key, are served by one thread of one node, while the other nodes are
   idle. CLUSTER SLOT-STATS (Valkey 8.0, Redis 8.2) counts the CPU time for each slot. To find the key responsible,
@@ -47,7 +52,7 @@ falsepositives:
   - "A mostly idle node whose few commands use one slot."
   - "A node with a handful of slots."
   - "A short capture with few requests."
-  - "Standalone servers, which do not use slots."
+  - "An application with few keys, such as one queue or one rate limiter."
 references:
   - "https://valkey.io/commands/cluster-slot-stats/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
@@ -65,21 +70,41 @@ cases:
       requests: { default: 1000, unit: requests, meaning: minimum number of requests in the capture }
       percent: { default: 25, unit: "%", meaning: share of the load at which a slot is considered hot }
       rate: { default: 1000, unit: requests/s, meaning: "minimum request rate of a hot slot" }
+      bandwidth: { default: 1048576, unit: B/s, meaning: minimum traffic of a slot that is hot by its bytes }
       slots: { default: 20, unit: slots, meaning: "minimum number of slots in use" }
     sql: |
-      SELECT s.slot AS slot, CAST(s.slot AS TEXT) AS slots, MIN(s.node) AS node, SUM(s.reads + s.writes) AS requests,
-        SUM(s.reads + s.writes) * 100 / t.total AS percent
-      FROM traffic_slot AS s
-      JOIN (SELECT SUM(reads + writes) AS total, COUNT(DISTINCT slot) AS slots FROM traffic_slot) AS t
-      WHERE t.total >= :requests AND t.slots >= :slots
-        -- Standalone servers have no slots, so report a hot slot only if the capture contains cluster traffic.
-        AND (
-          EXISTS (SELECT 1 FROM flow AS f WHERE f.kind = 'bus') OR EXISTS (SELECT 1 FROM redirect)
-          OR EXISTS (SELECT 1 FROM traffic_command AS m WHERE m.command LIKE 'CLUSTER %' AND m.errors < m.replies)
-        )
-      GROUP BY s.slot
-      HAVING SUM(s.reads + s.writes) * 100 >= t.total * :percent
-        AND SUM(s.reads + s.writes) >= :rate * (SELECT MAX(c.last_s) FROM traffic_command AS c)
-    message: "Slot {slot} on {node:node} receives {percent}% of the captured key requests ({requests:plural(request)})"
+      WITH whole AS MATERIALIZED (
+        SELECT SUM(reads + writes) AS requests, SUM(bytes) AS bytes, COUNT(DISTINCT slot) AS slots,
+          (SELECT MAX(c.last_s) FROM traffic_command AS c) AS seconds
+        FROM traffic_slot
+      ),
+      hot AS (
+        SELECT s.*, s.reads + s.writes AS requests, s.bytes / w.seconds AS per_second,
+          w.requests >= :requests AND (s.reads + s.writes) * 100 >= w.requests * :percent
+            AND s.reads + s.writes >= :rate * w.seconds AS by_requests,
+          (s.reads + s.writes) * 100 / w.requests AS request_percent, s.bytes * 100 / w.bytes AS byte_percent
+        FROM whole AS w CROSS JOIN traffic_slot AS s
+        WHERE w.slots >= :slots AND (by_requests
+          -- The rule big-reply reports a few very large replies.
+          OR s.reads + s.writes >= 20 AND s.bytes * 100 >= w.bytes * :percent AND s.bytes >= :bandwidth * w.seconds)
+      )
+      SELECT h.node AS node, h.slot AS slot, CAST(h.slot AS TEXT) AS slots, h.requests AS requests, h.bytes AS bytes,
+        CAST(h.per_second AS INTEGER) AS per_second, IIF(h.by_requests, h.request_percent, h.byte_percent) AS percent,
+        IIF(h.by_requests, 'requests', 'bytes') AS measure,
+        -- Without a hash tag, hardly any two busy keys share one of the 16384 slots.
+        IIF(h.tagged * 2 > h.requests, 'tag', 'key') AS what,
+        (SELECT c.client FROM traffic_command AS c WHERE c.node = h.node GROUP BY c.client
+          ORDER BY SUM(c.request_bytes + c.reply_bytes) DESC LIMIT 1) AS client
+      FROM hot AS h
+    message: "{what} on {node:node} accounts for {percent}% of {measure}"
+    impact: The key can limit the throughput of its node. More nodes do not help, because one key can't be split among
+      them.
     evidence:
-      - { source: "{node:node}", text: "{requests:plural(request)} for slot {slot}, {percent}% of the total" }
+      - { source: "{node:node}", text: "slot {slot}: {requests:plural(request)}" }
+      - { source: "{client}", text: "the client that exchanged the most bytes with this node" }
+    fix:
+      - advice:
+          - text: Add --include-user-data to see the name of the key, and then --key NAME to list its requests.
+          - text: >-
+              Cache a hot key in the clients, read it from replicas, or split it. If many keys share a hash tag, use
+              more specific tags.

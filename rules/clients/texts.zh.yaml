@@ -280,7 +280,7 @@ functions-drift:
     - 以该代码作为 LIBRARY_CODE，加载到缺少此函数库的主节点上。
     - 确定哪个版本是正确的，以其代码作为 LIBRARY_CODE 加载到所有主节点上。这会覆盖其他版本。
 hot-key-or-slot:
-  title: 一个槽承担了很大比例的负载
+  title: 一个键或槽承担了很大比例的负载
   message: "槽 {slot} 占用了 {node:node} 命令时间的 {percent}%（其中有 {keys:number} 个键）"
   impact: 节点的速度取决于这一个槽；增加节点或重新均衡都没有用，因为一个槽不能再拆分。
   explain: "哈希标签相同的键，或所有人都访问的一个键，由一个节点的一个线程服务，其他节点却空闲。CLUSTER SLOT-STATS（Valkey 8.0，Redis 8.2）统计每个槽的处理器时间。要找到这个键，\
@@ -289,9 +289,18 @@ hot-key-or-slot:
   fix:
     - 查看该槽中有哪些键。
     - 对于热键，可以在客户端缓存、从从节点读取或将其拆分。如果许多键共用一个哈希标签，请细化标签。
+  words:
+    what: { key: 一个键, tag: "一个哈希标签（槽 {slot}）" }
+    measure:
+      requests: "抓到的带键请求（{requests:number} 个请求）"
+      bytes: "抓到的字节（每秒 {per_second:bytes}，共 {requests:number} 个请求）"
   cases:
-    capture: { message: "在抓到的流量中，所有带键请求中有 {percent}% 针对 {node:node} 的槽 {slot}：{requests:number} \
-                 个请求" }
+    capture:
+      message: "{node:node} 上的{what}占{measure}的 {percent}%"
+      impact: 这个键可能限制所在节点的吞吐量。增加节点没有用，因为一个键不能分到多个节点上。
+      fix:
+        - 加上 --include-user-data 查看键名，再用 --key NAME 列出它的请求。
+        - 对于热键，可以在客户端缓存、从从节点读取或将其拆分。如果许多键共用一个哈希标签，请细化标签。
 idle-connection-leak:
   title: 大多数连接已空闲一小时
   message: "{node:node} 的 {clients:number} 个连接中有 {idle:number} 个已一小时没有任何请求，其中多数来自 {client_host}"

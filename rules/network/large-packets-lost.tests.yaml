@@ -84,3 +84,16 @@ tests:
         - { node: "c:1", mtu: 1500 }
         - { node: "d:1", mtu: 1500 }
     expect: []
+  - name: on the client's host, only the ends of two large replies arrive
+    given:
+      flow:
+        - { client_host: a, server: "b:7000", undelivered_bytes: 4344, waited_s: 3.0, unanswered_frame: 51 }
+        - { client_host: a, server: "b:7000", undelivered_bytes: 4344, waited_s: 3.0, unanswered_frame: 155 }
+    expect: [{ case: capture, host: a, connections: 2, seconds: "3.0", frame: 51 }]
+  - name: a single gap, a small gap, and a gap that TCP had no time to repair
+    given:
+      flow:
+        - { client_host: a, server: "b:7000", undelivered_bytes: 4344, waited_s: 3.0 }
+        - { client_host: a, server: "b:7000", undelivered_bytes: 40, waited_s: 3.0 }
+        - { client_host: a, server: "b:7000", undelivered_bytes: 4344, waited_s: 0.2 }
+    expect: []

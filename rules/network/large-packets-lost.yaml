@@ -38,7 +38,8 @@ explain: |
   packets are dropped silently. Small packets still get through, so connecting works, and so does PING. Jumbo frames
   (MTU 9000) that were set on some hosts only are the usual cause. Another cause is the header overhead of a VPN or an
   overlay network.
-  In a capture the handshake succeeds, and then a full-size segment is retransmitted without an acknowledgement.
+  In a capture the handshake succeeds. The sender's host then shows a full-size segment that is retransmitted without
+  an acknowledgement, and the receiver's host shows a gap that is never filled.
   To check manually: ping -M do -s 1472 fails where ping -s 100 works.
 breaks: [network]
 explains: [replication/replica-sync-frozen, replication/full-sync-loop, traffic/server-not-reading]
@@ -97,6 +98,16 @@ cases:
             AND a.first_frame BETWEEN f.unheard_frame AND f.last_frame))
       GROUP BY f.client_host
       HAVING COUNT(*) >= 2 OR COUNT(f.unheard_frame) > 0
+      UNION ALL
+      -- The receiver's host sees only the short last segment of a large message, and never the segments before it.
+      SELECT f.client_host, MIN(f.server), COUNT(DISTINCT f.server), COUNT(*),
+        PRINTF('%.1f', MAX(COALESCE(f.waited_s, f.idle_seconds, f.seconds))), MIN(f.stream),
+        MIN(COALESCE(f.unanswered_frame, f.first_frame))
+      FROM flow AS f
+      -- TCP repairs random loss well within a second, and packets smaller than 1000 bytes fit on any path.
+      WHERE f.undelivered_bytes >= 1000 AND COALESCE(f.waited_s, f.idle_seconds, f.seconds) >= 1
+      GROUP BY f.client_host
+      HAVING COUNT(*) >= 2
     message: "Full-size packets are dropped between {host} and {server:node}: the path MTU is probably too small"
     evidence:
       - { source: "{host} to {server:node}",

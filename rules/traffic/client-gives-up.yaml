@@ -1,45 +1,42 @@
 title: A client disconnects before the reply arrives
 severity: error
-key: [client, node, command]
+client_effect: requests_fail
+symptom: true
+key: [client, node]
 subjects: { node: node, client: about }
 parameters:
-  times: { default: 3, unit: times, meaning: minimum number of abandoned requests }
+  times: { default: 3, unit: times, meaning: number of abandoned connections from which the finding is an error }
 sql: |
-  SELECT c.client AS client, c.node AS node, c.command AS command, c.calls - c.replies AS times, c.calls AS calls,
-    MIN(f.stream) AS stream, MIN(f.last_frame) AS frame
-  FROM traffic_command AS c
-  JOIN flow AS f ON f.client_host = c.client AND f.server = c.node AND f.kind = 'resp' AND f.closed_by = 'client'
-    AND f.unanswered > 0
-    -- Skip clients that disconnect within 30 ms, because these clients were not waiting for a reply.
-    AND COALESCE(f.idle_seconds, f.seconds) >= 0.03
-  WHERE c.command <> '(unknown)' AND (c.calls - c.replies) * 2 > c.calls
-    -- Replies to other commands show that the server was still running and that its replies were being captured.
-    AND EXISTS (SELECT 1 FROM traffic_command AS o
-      WHERE o.node = c.node AND o.command <> c.command AND o.replies >= :times AND o.last_s > c.last_s - 5)
-  GROUP BY c.client, c.node, c.command
-  HAVING COUNT(*) >= :times AND c.calls - c.replies >= :times
-message: "{client} disconnected {times:plural(time)} before {node:node} had replied to {command}, probably after a
-  timeout"
-impact: "The client gets no reply to these requests. The node may still run every attempt, which delays other clients."
+  SELECT f.client_host AS client, f.server AS node, COUNT(*) AS times, SUM(f.unanswered) AS requests,
+    MIN(f.unanswered_frame) AS frame, CAST(MIN(f.waited_s) * 1000 AS INTEGER) AS ms,
+    GROUP_CONCAT(DISTINCT f.unanswered_command) AS commands,
+    -- An application that shuts down closes all its connections at once.
+    IIF(COUNT(*) >= :times AND MAX(f.unanswered_frame) > MIN(f.last_frame), NULL, 'warning') AS severity
+  FROM flow AS f
+  -- A client that disconnects within 30 ms was not waiting for a reply.
+  WHERE f.kind IN ('resp', 'tls') AND f.closed_by = 'client' AND f.unanswered > 0 AND f.waited_s >= 0.03
+  GROUP BY f.client_host, f.server
+message: >-
+  {requests:plural(request)} from {client} to {node:node} got no reply. The client closed {times:plural(connection)}
+  after waiting for at least {ms} ms
+impact: "The requests fail, probably with a timeout. The node may still have executed them."
 explain: |
-  The reply takes longer than the client's timeout, because the command is slow, waits behind another command, or is
-  held by CLIENT PAUSE. A busy server cannot detect that the client has disconnected, so it may still run each request.
-symptom_of: [speed]
-breaks: [speed, sessions]
-explains: [traffic/big-reply, network/packet-loss]
+  The reply takes longer than the client's timeout, because the command is slow, waits behind another command, is held
+  by CLIENT PAUSE, or because packets are lost. A busy server cannot detect that the client has disconnected, so it may
+  still run each request.
+symptom_of: [speed, timely_replies, responses, network]
+breaks: [sessions]
+explains: [traffic/big-reply]
 evidence:
-  - source: "{client} to {node:node}"
-    text: >-
-      {command}: {times} of {calls:plural(call)} without a reply when the client disconnected, first in frame {frame},
-      tcp.stream eq {stream}
+  - { source: "{client} to {node:node}", text: "first request without a reply: frame {frame}" }
+  - { source: "{client} to {node:node}", text: "commands without a reply: {commands}" }
 falsepositives:
-  - "Blocking commands such as BLPOP, which have their own timeout."
-  - "A server that does not respond to any client."
+  - "An application that is stopped or cancels a request while it waits."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice:
-      - text: Look for {command} or another slow command in the slow log.
+      - text: Look for a slow command in the slow log.
         run: SLOWLOG GET 10
-      - text: If {command} is slow by design, give the application on {client} a longer timeout, and a delay before each
-          retry.
+      - text: If the command is slow by design, give the application on {client} a longer timeout, and a delay before
+          each retry.

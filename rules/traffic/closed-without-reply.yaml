@@ -1,52 +1,71 @@
-title: Client connections are closed without a reply
+title: Connections end before their requests get a reply
 severity: error
 client_effect: requests_fail
+symptom: true
 key: [client, node]
 subjects: { node: node, client: about }
+optional: [traffic_action, traffic_login]
 sql: |
-  SELECT f.client_host AS client, f.server AS node, COUNT(*) AS connections, MIN(f.last_frame) AS frame,
-    CASE WHEN MIN(f.client_bytes / MAX(f.commands, 1)) >= 1000000 THEN 'big_request'
-      -- If the server closed the connection before the request was sent, the cause is probably its idle timeout.
-      WHEN COUNT(f.idle_seconds) = 0 AND MIN(f.seconds) >= 1 THEN 'idle_closed'
-      WHEN MIN(f.was_reset) = 1 AND MIN(f.seconds - f.commands) >= 1 THEN 'idle_reset'
-      WHEN MIN(f.was_reset) = 1 THEN 'reset'
-      ELSE 'big_reply' END AS why
-  FROM flow AS f
-  WHERE f.kind = 'resp' AND f.closed_by = 'server' AND f.errors = 0
-    AND (f.unanswered > 0 OR f.commands = 0 AND f.client_bytes >= 1000000)
-    -- Skip clients whose TCP receive window was full, because the rule slow-reader reports these clients.
-    AND COALESCE(f.client_zero_windows, 0) = 0
-    AND f.server IN (SELECT o.server FROM flow AS o WHERE o.replies > 0)
-    -- Outages and admin commands such as CLIENT KILL also close connections. Other rules report those causes.
-    AND f.server NOT IN (SELECT o.node FROM traffic_outage AS o UNION SELECT a.node FROM traffic_action AS a
-      WHERE a.command <> 'CONFIG SET')
-    AND f.server NOT IN (SELECT l.node FROM traffic_login AS l WHERE l.outcome IN ('too_many_clients', 'protected'))
-  GROUP BY f.client_host, f.server
-  -- A restart also closes connections, but all at once. The server did not simply restart if the connections were
-  -- closed at different times, or if another connection kept working.
-  HAVING COUNT(*) >= 3 AND (MAX(f.first_frame) > MIN(f.last_frame) OR EXISTS (
-    SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.closed_by IS NULL AND o.unanswered = 0 AND o.replies > 0
-      AND f.last_frame BETWEEN o.first_frame AND o.last_frame))
-message: "{connections:plural(connection)} from {client} to {node:node} were closed without a reply"
-cause: "{why}"
-impact: "The requests fail, and the client sees only a closed connection."
+  WITH lost AS (
+    SELECT f.*, a.command AS admin_command, a.client AS admin, MAX(a.at) AS admin_at,
+      -- If the server had closed the connection before the request was sent, a RST is only the result of that.
+      f.was_reset = 1 AND f.waited_s > 0 AS is_reset,
+      f.reset_ttl NOT IN (SELECT o.server_ttl FROM flow AS o
+        WHERE o.server = f.server AND o.client_host = f.client_host AND o.server_ttl IS NOT NULL)
+        AND f.server IN (SELECT o.server FROM flow AS o WHERE o.server_ttl IS NOT NULL) AS is_foreign
+    FROM flow AS f
+    LEFT JOIN traffic_action AS a ON a.node = f.server AND a.refusal IS NULL AND a.command <> 'CONFIG SET'
+      AND (JULIANDAY(f.last_at) - JULIANDAY(a.at)) * 86400 BETWEEN 0 AND 0.5
+    WHERE f.kind IN ('resp', 'tls') AND f.closed_by = 'server' AND f.unanswered > 0
+      -- Other rules report a connection that ends with an error or an alert, or whose client does not read.
+      AND f.last_refused IS NULL AND f.tls_alert IS NULL AND f.answered_tls IS NOT 1
+      AND COALESCE(f.client_zero_windows, 0) = 0
+      AND f.server NOT IN (SELECT l.node FROM traffic_login AS l WHERE l.outcome IN ('too_many_clients', 'protected'))
+    GROUP BY f.rowid
+  ),
+  grouped AS (
+    SELECT l.client_host AS client, l.server AS node, COUNT(*) AS connections, SUM(l.unanswered) AS requests,
+      MIN(COALESCE(l.unanswered_frame, l.last_frame)) AS frame, MAX(l.admin_command) AS admin_command,
+      MAX(l.admin) AS admin, MAX(l.reset_ttl) AS reset_ttl, CAST(MIN(l.idle_before_s) AS INTEGER) AS idle_seconds,
+      IIF(MIN(l.is_reset), 'reset', 'closed') AS how,
+      CASE WHEN MIN(l.admin IS NOT NULL) THEN 'command'
+        WHEN MIN(l.is_reset AND l.is_foreign) THEN IIF(MIN(l.idle_before_s) >= 1, 'idle_reset', 'path_reset')
+        WHEN MIN(l.client_bytes / MAX(l.commands, 1)) >= 1000000 AND MIN(l.kind = 'resp') THEN 'big_request'
+        WHEN MAX(l.waited_s) = 0 AND MIN(l.idle_before_s) >= 1 THEN 'idle_closed' END AS why
+    FROM lost AS l GROUP BY l.client_host, l.server
+  )
+  SELECT g.client AS client, g.node AS node, g.connections AS connections, g.requests AS requests, g.frame AS frame,
+    g.how AS how, g.why AS why, g.admin_command AS admin_command, g.admin AS admin, g.reset_ttl AS reset_ttl,
+    g.idle_seconds AS idle_seconds, IIF(g.idle_seconds >= 1, 'idle', 'busy') AS activity,
+    IIF(g.why IS NULL, NULL, 'explained') AS "case",
+    IIF(g.connections < 3 OR g.why = 'command', 'warning', NULL) AS severity
+  FROM grouped AS g
+message: &message >-
+  {requests:plural(request)} from {client} to {node:node} got no reply. {how}{activity}
+impact: "The requests fail, and the client can't know whether the server executed them."
 words:
+  how:
+    reset: "The server or a device on the path reset {connections:plural(connection)}"
+    closed: "The server or a proxy closed {connections:plural(connection)}"
+  activity: { idle: " after at least {idle_seconds:duration} of idle time", busy: "" }
   why:
+    command: "{admin} had just sent {admin_command}"
+    idle_reset: "a firewall, NAT or load balancer probably drops idle connections, because the RST has another TTL
+      ({reset_ttl}) than the server's packets"
+    path_reset: "a firewall or proxy probably sent the RST, which has another TTL ({reset_ttl}) than the server's packets"
     big_request: "the requests are probably larger than client-query-buffer-limit"
-    idle_closed: "the client probably reuses idle connections that the node has already closed (timeout setting)"
-    idle_reset: "a firewall, NAT or load balancer probably dropped the idle connections and reset them on the next
-      request"
-    reset: "a firewall, a proxy or a client memory limit may have reset the connections"
-    big_reply: "the replies probably exceed client-output-buffer-limit or maxmemory-clients"
+    idle_closed: "the client reuses connections that were already closed, probably because of the timeout setting"
 explain: |
-  A server sends no error when a client exceeds one of its buffer limits: it logs the reason and closes the connection.
-  A client that retries the same request is disconnected again.
+  A server sends no error when it exits, when a client exceeds one of its buffer limits, or when a client is killed. A
+  firewall or NAT that has forgotten a connection responds to the next request with a RST in the server's name. A
+  capture on the client's host can tell these apart only if the TTL of the RST differs.
+symptom_of: [responses]
 breaks: [sessions]
 explains: [traffic/big-request, traffic/big-reply]
 evidence:
-  - { source: "{node:node} to {client}", text: "closed with a request pending: first in frame {frame}" }
+  - { source: "{client} to {node:node}", text: "first request without a reply: frame {frame}" }
 falsepositives:
-  - "A proxy limits the duration of connections."
+  - "A planned restart, or a proxy that limits the duration of connections."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
@@ -57,11 +76,20 @@ fix:
       - text: Check the server's timeout, and make the client's pool close idle connections sooner than that.
         if: why = idle_closed
         run: CONFIG GET timeout
-      - text: Send keepalives more often, so that the firewall or NAT does not drop idle connections. The setting
-          affects only new connections.
+      - text: Set tcp-keepalive well below the idle timeout of the firewall or NAT, which is at most
+          {idle_seconds:duration}. The setting affects only new connections.
         if: why = idle_reset
-        set: tcp-keepalive 60
-      - text: "Search the log for an exceeded buffer limit. Raise that limit, or make the client fetch less at once.
-          If nothing is logged, check the firewalls and proxies on the path."
-        if: why = reset big_reply
-        grep_log: output buffer limits|Evicting client
+        run: CONFIG GET tcp-keepalive
+      - text: Check the logs of the firewalls and proxies between {client} and the server.
+        if: why = path_reset
+      - text: If the command was not planned, find out which program on {admin} sent it.
+        if: why = command
+      - text: Search the log for an exceeded buffer limit or a restart. If nothing is logged, check the firewalls and
+          proxies on the path, and their idle timeouts.
+        if: not why
+        grep_log: buffer|Evicting client|Ready to accept
+cases:
+  explained:
+    symptom: false
+    message: *message
+    cause: "{why}"

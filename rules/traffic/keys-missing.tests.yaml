@@ -71,27 +71,24 @@ tests:
         - { replica: a, replica_port: 1, master: "b:1", answer: full, asked_replid: x, asked_offset: 35000, replid: y,
             offset: 90000, at: "2027-01-01T10:00:15Z", frame: 90 }
       traffic_command:
-        - { node: "a:1", command: SET, writes: 1, calls: 290, replies: 290, timed: 290, errors: 0, misses: 0,
-            request_bytes: 32000, first_at: "2027-01-01T10:00:00Z", last_at: "2027-01-01T10:00:15Z" }
+        - &late { node: "a:1", command: SET, writes: 1, last_success_at: "2027-01-01T10:00:15Z" }
     expect: [{ case: discarded, node: "b:1", old: "a:1", proof: shown, sync: synced }]
   - name: the writes pause for the failover and are rejected afterwards, while a worker polls an empty list
     given:
       flow: *flow
       resync: *behind
       traffic_command:
-        - &rejected { node: "a:1", command: SET, writes: 1, calls: 150, replies: 150, timed: 150, errors: 75, misses: 0,
-            request_bytes: 16000, first_at: "2027-01-01T10:00:00Z", last_at: "2027-01-01T10:00:20Z" }
-        - { node: "a:1", command: RPOP, writes: 1, calls: 90, replies: 90, timed: 90, errors: 0, misses: 90,
-            request_bytes: 3000, first_at: "2027-01-01T10:00:00Z", last_at: "2027-01-01T10:00:15Z" }
+        - { node: "a:1", command: SET, writes: 1, last_success_at: "2027-01-01T10:00:03Z" }
+        - { node: "a:1", command: RPOP, writes: 1 }
+        - { node: "a:1", command: GET, writes: 0, last_success_at: "2027-01-01T10:00:15Z" }
     expect: []
-  - name: the client's host sees the promotion and READONLY errors, but no replication
+  - name: the client's host sees the promotion and later writes, but no replication
     given:
       traffic_sentinel:
         - { name: m, master: "a:1", config_epoch: 0 }
         - { name: m, master: "b:1", config_epoch: 1, first_at: "2027-01-01T10:00:05Z" }
-      traffic_error: [{ node: "a:1", code: READONLY, first_at: "2027-01-01T10:00:15Z" }]
-      traffic_command: [*rejected]
-    expect: [{ case: discarded, proof: possible, sync: unseen, severity: warning }]
+      traffic_command: [*late]
+    expect: [{ case: discarded, proof: shown, sync: unseen }]
   - name: the new master's host sees only that the old master is ahead
     given:
       flow: *flow

@@ -40,7 +40,7 @@ words:
     failover: "a replica was promoted, probably before it had received the writes"
     replica: "the client reads from a replica that has probably not received the writes yet"
     independent: "requests for the same key appear to be spread across independent masters"
-  proof: { shown: acknowledged, likely: probably acknowledged, possible: may have acknowledged }
+  proof: { shown: acknowledged, likely: probably acknowledged }
   sync:
     synced: Those writes were discarded in a full sync
     unseen: Such writes are lost when the old master becomes a replica
@@ -80,7 +80,7 @@ cases:
     severity: error
     key: [node, old]
     subjects: { node: node, old: node }
-    optional: [resync, traffic_action, traffic_sentinel, traffic_error, traffic_command, capture_quality]
+    optional: [resync, traffic_action, traffic_sentinel, traffic_command, capture_quality]
     sql: |
       WITH promoted AS (
         SELECT s.name AS name, s.master AS node, MIN(s.first_at) AS at FROM traffic_sentinel AS s
@@ -99,8 +99,7 @@ cases:
         SELECT a.node, a.target, a.at, NULL, NULL FROM traffic_action AS a
         WHERE a.command IN ('REPLICAOF', 'SLAVEOF') AND a.refusal IS NULL
         UNION ALL
-        SELECT s.master, p.node, (SELECT MIN(e.first_at) FROM traffic_error AS e
-          WHERE e.node = s.master AND e.code = 'READONLY' AND e.first_at > p.at), NULL, NULL
+        SELECT s.master, p.node, NULL, NULL, NULL
         FROM promoted AS p JOIN traffic_sentinel AS s ON s.name = p.name AND s.master <> p.node
       ),
       pair AS (
@@ -110,27 +109,19 @@ cases:
       ),
       -- Replication ended with the link, or a second after the last ACK if the link was cut.
       link AS (
-        SELECT r.master AS old, r.replica AS host, r.replica_port AS port, r.stream_bytes AS bytes,
-          JULIANDAY(r.at) * 86400 AS linked,
+        SELECT r.master AS old, r.replica AS host, r.replica_port AS port,
           JULIANDAY(IIF(f.closed_by IS NULL, (SELECT q.last_at FROM capture_quality AS q), f.last_at)) * 86400
             - MAX(0, r.silent_seconds - 1) AS since
         FROM resync AS r JOIN flow AS f ON f.stream = r.stream
       ),
       split AS (
-        SELECT p.*, l.bytes AS replicated, l.linked AS linked, COALESCE(MAX(l.since), (
+        SELECT p.*, l.old IS NOT NULL AS was_linked, COALESCE(MAX(l.since), (
           SELECT MAX(JULIANDAY(n.at)) * 86400 FROM promoted AS n
           WHERE n.node = p.node AND JULIANDAY(n.at) * 86400 < p.until)) AS since
         FROM pair AS p
         LEFT JOIN link AS l ON l.old = p.old AND l.host = host_of(p.node) AND l.since < p.until - 1
           AND COALESCE(l.port = port_of(p.node), 1)
         GROUP BY p.old, p.node
-      ),
-      -- Scripts and blocking commands often change nothing.
-      written AS (
-        SELECT c.*, JULIANDAY(c.first_at) * 86400 AS began, JULIANDAY(c.last_at) * 86400 AS ended
-        FROM traffic_command AS c
-        WHERE c.writes = 1 AND c.replies > c.errors + c.misses AND c.timed > 0
-          AND c.command NOT LIKE 'EVAL%' AND c.command <> 'FCALL'
       ),
       -- PINGs and hello messages raise the offset too. A Sentinel queues up to 100 hellos for a master that is down.
       noise AS (
@@ -140,27 +131,21 @@ cases:
         FROM traffic_sentinel AS s
       ),
       judged AS (
-        SELECT s.*, COALESCE(s.demoted_at, MAX(w.last_at)) AS at,
+        SELECT s.*, MAX(c.last_success_at) AS written_at,
           -- Other replicas can be ahead too, so the link must show that this server was the master.
-          s.linked IS NOT NULL AND s.ahead > n.burst + n.per_second * (s.until - s.since) AS is_ahead,
-          MAX(w.ended > s.since + 0.5) AS kept_writing,
-          -- If some calls failed, the facts do not show when the last call succeeded.
-          MAX(w.began > s.since OR w.errors = 0 AND w.calls - w.replies <= 2
-            AND w.ended BETWEEN s.since + 0.5 AND s.until + 1) AS acknowledged,
-          -- The successful writes must exceed what the link carried at its observed rate.
-          SUM(w.request_bytes * (w.replies - w.errors - w.misses) / w.calls)
-            > s.replicated * (s.since - MIN(w.began) + 1) / (s.since - s.linked) AS unreplicated
-        FROM split AS s JOIN noise AS n LEFT JOIN written AS w ON w.node = s.old AND w.began < s.until
-        WHERE s.since IS NOT NULL GROUP BY s.old, s.node
+          s.was_linked AND s.ahead > n.burst + n.per_second * (s.until - s.since) AS is_ahead
+        FROM split AS s JOIN noise AS n
+        -- Scripts often change nothing.
+        LEFT JOIN traffic_command AS c ON c.node = s.old AND c.writes = 1 AND c.command NOT LIKE 'EVAL%'
+          AND c.command <> 'FCALL' AND JULIANDAY(c.last_success_at) * 86400 BETWEEN s.since + 0.5 AND s.until + 1
+        GROUP BY s.old, s.node
       )
       SELECT j.node AS node, j.old AS old, j.frame AS frame, IIF(j.is_ahead, j.ahead, NULL) AS ahead,
-        j.at AS at, CAST(JULIANDAY(j.at) * 86400 - j.since + 1 AS INTEGER) AS seconds,
-        IIF(j.frame IS NULL, 'unseen', 'synced') AS sync,
-        CASE WHEN j.acknowledged OR j.is_ahead AND j.kept_writing THEN 'shown'
-          WHEN j.is_ahead OR j.unreplicated THEN 'likely' ELSE 'possible' END AS proof,
-        IIF(j.acknowledged OR j.is_ahead OR j.unreplicated, NULL, 'warning') AS severity
+        COALESCE(j.written_at, j.demoted_at) AS at,
+        CAST(JULIANDAY(COALESCE(j.written_at, j.demoted_at)) * 86400 - j.since + 1 AS INTEGER) AS seconds,
+        IIF(j.frame IS NULL, 'unseen', 'synced') AS sync, IIF(j.written_at IS NULL, 'likely', 'shown') AS proof
       FROM judged AS j
-      WHERE j.acknowledged OR j.is_ahead OR j.kept_writing AND COALESCE(j.unreplicated, 1)
+      WHERE j.written_at IS NOT NULL OR j.is_ahead
     message: >-
       The old master {old:node} {proof} writes that the new master {node:node} did not receive, in the
       {seconds:duration} before {at:time}. {sync}

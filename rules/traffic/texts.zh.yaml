@@ -121,12 +121,14 @@ bus-versions-apart:
     - 用新版本另建一个集群，并把数据迁移过去。3.x 无法滚动升级。
 client-gives-up:
   title: 客户端在命令得到应答之前就断开
-  message: "{client} 有 {times:number} 次在 {node:node} 应答 {command} 之前断开连接，很可能是因为超时"
-  impact: "客户端得不到这些请求的应答。节点仍可能执行每一次尝试，从而拖慢其他客户端。"
-  explain: 应答所需的时间超过了客户端的超时，因为命令很慢、排在其他命令之后，或被 CLIENT PAUSE 挂起。繁忙的服务器无法发现客户端已断开，所以仍可能执行每个请求。
+  message: "{client} 发往 {node:node} 的 {requests:number} 个请求没有得到应答。客户端等待至少 {ms} 毫秒后关闭了 \
+    {times:number} 个连接"
+  impact: "这些请求会失败，很可能报告超时。节点仍可能已经执行了它们。"
+  explain: "应答所需的时间超过了客户端的超时，因为命令很慢、排在其他命令之后、被 CLIENT PAUSE 挂起，或者数据包丢失。\
+    繁忙的服务器无法发现客户端已断开，所以仍可能执行每个请求。"
   fix:
-    - 在慢日志中查找 {command} 或其他慢命令。
-    - 如果 {command} 本来就慢，请延长 {client} 上应用的超时，并在每次重试前等待一段时间。
+    - 在慢日志中查找慢命令。
+    - 如果该命令本来就慢，请延长 {client} 上应用的超时，并在每次重试前等待一段时间。
 client-at-bus-port:
   title: 客户端把节点的总线端口当作客户端端口
   message: "{client} 把命令发送到 {port}，即 {node:node} 的集群总线端口：{count:number} 个连接"
@@ -295,15 +297,6 @@ old-master-address:
   explain: 这个地址固定写在客户端的配置中，或者它只在启动时询问过一次 Sentinel。客户端每次连接时都必须向 Sentinel 询问主节点。
   fix:
     - 先让 {client} 上的应用改连 {master}，然后用客户端库的 Sentinel 类取代固定地址。
-password-in-clear:
-  title: 密码以明文经过网络
-  message: "{client} 以明文向 {node:node} 发送密码：{count:number} 次"
-  impact: 能在这里抓包的人现在都知道了密码；这份抓包中也有它。
-  explain: "AUTH、带 AUTH 的 HELLO、设置密码的 CONFIG SET、ACL SETUSER，以及带 AUTH 的 MIGRATE，都会原样发送密码。没有 \
-    TLS 时，途中的任何人都能读到。rcdoctor 从不保存或显示它，但抓包文件中有：请把文件当作机密处理。"
-  fix:
-    - 抓包文件中含有密码，请将其删除。如果已经分享过该文件，请更换密码。
-    - 为客户端连接和节点间连接启用 TLS，或隔离网络。
 pfail:
   title: 有节点怀疑另一个节点
   message: "{reporter:node} 将 {subject:node} 标记为 PFAIL（抓包中有 {reporters:number} 个节点这样报告）"
@@ -402,11 +395,12 @@ server-not-reading:
     - 查找当时的慢命令或延迟事件。如果都没有，请检查主机的 CPU 负载和 swap。
 server-stall:
   title: "节点停顿，拖慢了客户端"
-  message: "{node:node} 从 {at:time} 起停顿了 {ms} 毫秒：{connections:number} 个连接在等待，{outcome}"
+  message: "{node:node} 从 {at:time} 起停顿了 {ms} 毫秒，{connections:number} 个连接在等待{outcome}{repeats}"
   impact: "请求被挂起{#cluster}；如果超过 cluster-node-timeout，其他节点就认为它已失效{/cluster}。"
   words:
-    outcome: { answered: 又一起得到应答, unanswered: "部分请求在抓包中没有应答" }
-  explain: "多条连接在等待不同的请求，又几乎同时得到应答：不是它们的命令慢，而是节点停顿了。原因：\
+    outcome: { answered: "", unanswered: "。停顿结束之前，有连接或抓包已经结束" }
+    repeats: { once: "", several: "。从 {first_at:time} 到 {last_at:time}，该节点共停顿 {times:number} 次" }
+  explain: "请求在等待，而节点没有向抓包中的任何客户端发送数据。可能的原因：\
     某个客户端的慢命令（如果流量中有，会显示为原因）、CLIENT PAUSE、在透明大页下执行 fork、使用交换区、\
     appendfsync always 时磁盘已满，或者虚拟机被暂停。"
   fix:
@@ -415,7 +409,11 @@ server-stall:
   cases:
     one_client:
       title: 节点停顿：一个开销很小的请求等待了很久
-      message: "{node:node} 从 {at:time} 起停顿了 {ms} 毫秒：{command} 在等待，而它本身不可能耗时这么久"
+      message: "{node:node} 从 {at:time} 起停顿了 {ms} 毫秒：{command} 在等待，而它本身不可能耗时这么久{repeats}"
+    tls:
+      title: 节点似乎停顿，拖慢了 TLS 客户端
+      message: "{node:node} 似乎从 {at:time} 起停顿了 {ms} 毫秒，{connections:number} 个 TLS 连接在等待{outcome}{repeats}"
+      impact: 停顿期间请求被挂起。这是估计值，因为使用 TLS 时阻塞命令看起来与慢命令相同。
 slow-reader:
   title: 客户端的读取速度低于节点的发送速度
   message: "{client} 来不及读取 {server:node} 发送的数据：{count:number} 次零窗口"
@@ -433,23 +431,31 @@ sync-waits:
   fix:
     - 检查主节点是否配置了同步延迟，或正忙于保存或 AOF 重写。
 closed-without-reply:
-  title: 连接被关闭而没有得到应答
-  message: "{node:node} 没有应答就关闭了 {client} 的 {connections:number} 个连接"
-  cause: "{why}"
-  impact: 这些请求会失败，客户端只看到连接被关闭。
-  explain: 客户端超过某项缓冲区限制时，服务器不会返回错误，只会记录原因并关闭连接。重试同一请求的客户端会再次被断开。
+  title: 请求尚未得到应答，连接就已结束
+  message: &closed "{client} 发往 {node:node} 的 {requests:number} 个请求没有得到应答。{how}{activity}"
+  impact: 这些请求会失败，客户端无法知道服务器是否执行了它们。
+  explain: "服务器退出、客户端超过某项缓冲区限制或客户端被终止时，服务器都不会返回错误。已经忘记某个连接的防火墙或 NAT \
+    会以服务器的名义用 RST 响应下一个请求。只有 RST 的 TTL 不同时，客户端主机上的抓包才能区分这些情况。"
   words:
+    how:
+      reset: "服务器或路径上的设备重置了 {connections:number} 个连接"
+      closed: "服务器或代理关闭了 {connections:number} 个连接"
+    activity: { idle: "，此前连接至少空闲了 {idle_seconds:duration}", busy: "" }
     why:
+      command: "{admin} 刚刚发送了 {admin_command}"
+      idle_reset: "防火墙、NAT 或负载均衡器很可能会丢弃空闲连接，因为 RST 的 TTL（{reset_ttl}）与服务器的数据包不同"
+      path_reset: "RST 很可能来自防火墙或代理，它的 TTL（{reset_ttl}）与服务器的数据包不同"
       big_request: "请求很可能超过了 client-query-buffer-limit"
-      idle_closed: "很可能是它会关闭空闲连接（timeout），而客户端之后还在使用这些连接"
-      idle_reset: "很可能是它们空闲之后在下一个请求时被重置：防火墙、NAT 或负载均衡器已经忘记了它们"
-      reset: "可能是连接被路径上的防火墙、代理或客户端内存限制重置"
-      big_reply: 应答很可能超过了 client-output-buffer-limit 或 maxmemory-clients
+      idle_closed: "客户端重用了已被关闭的连接，很可能是因为 timeout 设置"
   fix:
-    - 查看该上限。让应用发送更小的请求，或提高上限。
+    - 查看 client-query-buffer-limit。让应用发送更小的请求，或提高上限。
     - 查看服务器的 timeout，让客户端连接池在此之前关闭空闲连接。
-    - 更频繁地发送保活探测，使防火墙或 NAT 保留空闲连接。此设置对新连接生效。
-    - 查看日志是否提到某个上限；如果有，请减少单次获取的数据量或提高该上限。否则请检查路径上的防火墙和代理。
+    - 把 tcp-keepalive 设得远低于防火墙或 NAT 的空闲超时（至多 {idle_seconds:duration}）。此设置只对新连接生效。
+    - 查看 {client} 与服务器之间的防火墙和代理的日志。
+    - 如果该命令不在计划内，请查明是 {admin} 上的哪个程序发送的。
+    - 在日志中查找超过缓冲区限制或重启的记录。如果没有，请检查路径上的防火墙、代理及其空闲超时。
+  cases:
+    explained: { message: *closed, cause: "{why}" }
 client-misuse:
   title: 客户端误用连接
   explain: 服务器照常执行请求，所以它的计数器和慢日志都看不出问题。错误只体现在一个连接上请求的顺序和时间中。
@@ -526,7 +532,7 @@ keys-missing:
       failover: "一个从节点被提升，当时很可能尚未收到这些写入"
       replica: "客户端读取的从节点很可能尚未收到这些写入"
       independent: "同一个键的请求似乎被分散到了互不相关的主节点"
-    proof: { shown: 确认了, likely: 很可能确认了, possible: 可能确认了 }
+    proof: { shown: 确认了, likely: 很可能确认了 }
     sync:
       synced: 这些写入已在全量同步中被丢弃
       unseen: 旧主节点成为从节点时，这类写入会丢失

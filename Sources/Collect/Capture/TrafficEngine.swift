@@ -60,7 +60,7 @@ struct TrafficEngine: ~Copyable {
         }
         if flow.pointee.kind == .other { return }
         if reassembly.consume(
-            segment,
+            &segment,
             flow: flow,
             direction: direction,
             at: packet.time,
@@ -167,7 +167,7 @@ struct TrafficEngine: ~Copyable {
         let isReset = segment.flags & Segment.rst != 0
         flow.end(by: segment, direction: direction, at: time, into: &records)
         if isReset
-            || reassembly.consume(segment, flow: flow, direction: direction, at: time, frame: frame, into: &records)
+            || reassembly.consume(&segment, flow: flow, direction: direction, at: time, frame: frame, into: &records)
         {
             close(flow)
         }

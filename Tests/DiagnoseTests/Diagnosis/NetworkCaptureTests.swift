@@ -44,7 +44,7 @@ import Testing
     )
     func problems(_ capture: String, rules: [String]) async throws {
         let causes = try await diagnosis(capture).findings.filter { $0.causedBy == nil && $0.severity >= .warning }
-        #expect(Set(causes.map(\.rule.id)).subtracting(["traffic/password-in-clear"]).sorted() == rules)
+        #expect(Set(causes.map(\.rule.id)).sorted() == rules)
     }
 
     @Test(

@@ -46,6 +46,7 @@ struct KeyTable {
     private var dropped = KeyPatterns()
 
     /// Counts an access and returns the key's number, which is never 0.
+    @inline(never)
     mutating func note(_ name: UnsafeRawBufferPointer, slot: UInt16, isWrite: Bool, frame: Int) -> UInt32 {
         if entries.count >= evictionCount { evictColdKeys() }
         let number = Self.hash(name)
@@ -60,6 +61,7 @@ struct KeyTable {
     }
 
     /// Counts the outcome of a request that was noted; `latency` is in nanoseconds.
+    @inline(never)
     mutating func finish(_ number: UInt32, bytes: Int, latency: UInt64?) {
         guard let index = entries.index(forKey: number) else { return }
         entries.values[index].pending -= 1

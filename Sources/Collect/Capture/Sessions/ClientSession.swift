@@ -226,12 +226,12 @@ struct ClientSession {
             }
             // An empty line or array gets no reply.
             if records.clients.reader.skim.count > 0 {
-                switch read(start, size: size, at: moment, records: &records) {
-                case .request(var pending):
-                    pending.end = moment.end &- UInt32(truncatingIfNeeded: rest &- size)
-                    enqueue(pending, records: &records)
-                case .stream(let kind): return ReplicationStart(kind: kind, bytes: start, count: rest)
+                var pending = PendingRequest(moment, command: records.clients.command(start, size: size), size: size)
+                pending.end = moment.end &- UInt32(truncatingIfNeeded: rest &- size)
+                if let stream = read(&pending, bytes: start, at: moment, records: &records) {
+                    return ReplicationStart(kind: stream, bytes: start, count: rest)
                 }
+                enqueue(pending, records: &records)
             }
             position &+= size
         }
@@ -239,90 +239,53 @@ struct ClientSession {
         return nil
     }
 
-    /// What was read.
-    private enum Reading {
-        case request(PendingRequest)
-        /// The start of a replication stream.
-        case stream(ReplicationStart.Kind)
-    }
-
     /// Counts a complete request, or the start of one too long to keep.
+    ///
+    /// - Returns: the kind of replication stream that the request begins; nil for the request of a client.
+    @inline(__always)
     private mutating func read(
-        _ bytes: UnsafeRawPointer,
-        size: Int,
+        _ pending: inout PendingRequest,
+        bytes: UnsafeRawPointer,
         at moment: Moment,
         records: inout TrafficRecords
-    ) -> Reading {
-        let command = records.clients.command(bytes, size: size)
-        let fast = records.clients.commands.compactTraits(command)
-        var pending = count(command, bytes: bytes, size: size, at: moment, into: &records)
+    ) -> ReplicationStart.Kind? {
+        count(&pending, bytes: bytes, at: moment, into: &records)
+        let special = records.clients.commands.compactTraits(pending.command).special
         pending.database = accessPatterns.database
-        pending.special = fast.special
+        pending.special = special
         pending.isBlocked = isBlocked
-        if isBlocked || modes.contains(.transaction), fast.special == .none {
-            noteWaiting(moment, into: &records.clients)
+        if isBlocked || modes.contains(.transaction), special == .none {
+            let pattern = accessPatterns.waiting(modes, behind: queue.first?.pointee, at: moment)
+            records.clients.note(pattern, conversation: conversation, at: moment)
         }
-        if fast.special == .none, modes.isDisjoint(with: .affectingRequests) { return .request(pending) }
-        let reading = readSpecial(pending, bytes: bytes, size: size, at: moment, records: &records)
-        if case .stream = reading { finish(pending, noReply: .unmatched, at: nil, into: &records) }
-        return reading
+        if special == .none, modes.isDisjoint(with: .affectingRequests) { return nil }
+        guard let stream = readSpecial(&pending, bytes: bytes, at: moment, records: &records) else { return nil }
+        finish(pending, noReply: .unmatched, at: nil, into: &records)
+        return stream
     }
 
-    /// Counts the request that was just read; each result must be finished exactly once.
+    /// Counts the request that was just read, which must later be finished exactly once.
     @inline(__always)
     private mutating func count(
-        _ command: UInt16,
+        _ pending: inout PendingRequest,
         bytes: UnsafeRawPointer,
-        size: Int,
         at moment: Moment,
         into records: inout TrafficRecords
-    ) -> PendingRequest {
-        let traits = records.clients.commands.compactTraits(command)
-        var pending = PendingRequest(moment, command: command, size: size)
+    ) {
+        let traits = records.clients.commands.compactTraits(pending.command)
+        let size = Int(pending.size)
         commands &+= 1
         if traits.firstKeyIndex != 0, !isOwn {
             records.clients.noteKey(&pending, command: traits, bytes: bytes, size: size, node: node)
         }
-        statistic(command, records: &records.clients).pointee.note(call: size, at: moment)
-        if records.listing != nil {
-            pending.listingNumber = list(command, bytes: bytes, size: size, at: moment, records: records)
-        }
-        return pending
-    }
-
-    @inline(never)
-    private func list(
-        _ command: UInt16,
-        bytes: UnsafeRawPointer,
-        size: Int,
-        at moment: Moment,
-        records: borrowing TrafficRecords
-    ) -> RequestListing.Number? {
-        guard let listedConnection else { return nil }
-        let request = ListedRequest(
-            connection: listedConnection,
-            stream: Int(moment.stream),
-            command: records.clients.name(command),
-            time: moment.time,
-            frame: moment.frame
-        )
-        return records.listing?.begin(request) { records.clients.keys(of: command, bytes: bytes, size: size) }
+        statistic(pending.command, records: &records.clients).pointee.note(call: size, at: moment)
+        if let listedConnection { records.list(&pending, bytes: bytes, on: listedConnection, stream: moment.stream) }
     }
 
     @inline(__always)
     private mutating func enqueue(_ pending: PendingRequest, records: inout TrafficRecords) {
         guard pending.replies > 0 else { return finish(pending, noReply: .repliesOff, at: nil, into: &records) }
         queue.push(pending)
-    }
-
-    /// An ordinary request that has to wait for a blocking command, or for EXEC.
-    @inline(never)
-    private func noteWaiting(_ moment: Moment, into records: inout ClientRecords) {
-        records.note(
-            accessPatterns.waiting(modes, behind: queue.first?.pointee, at: moment),
-            conversation: conversation,
-            at: moment
-        )
     }
 
     @inline(__always)
@@ -356,10 +319,11 @@ struct ClientSession {
             return nil
         }
         let skim = records.clients.reader.skim
-        switch read(start, size: count, at: moment, records: &records) {
-        case .request(let pending): open = pending
-        case .stream(let kind): return ReplicationStart(kind: kind, bytes: start, count: count)
+        var pending = PendingRequest(moment, command: records.clients.command(start, size: count), size: count)
+        if let stream = read(&pending, bytes: start, at: moment, records: &records) {
+            return ReplicationStart(kind: stream, bytes: start, count: count)
         }
+        open = pending
         request.beginSkipping(start, count: count, after: skim)
         return nil
     }
@@ -395,7 +359,8 @@ struct ClientSession {
         into records: inout TrafficRecords
     ) {
         isBroken = true
-        var pending = count(CommandTable.unknown, bytes: start, size: rest, at: moment, into: &records)
+        var pending = PendingRequest(moment, command: CommandTable.unknown, size: rest)
+        count(&pending, bytes: start, at: moment, into: &records)
         pending.end = moment.end &- UInt32(truncatingIfNeeded: rest) &+ 1
         pending.isBlocked = true
         queue.push(pending)
@@ -407,16 +372,15 @@ struct ClientSession {
         if queue.count > RequestQueue.limit { desync(&records) }
     }
 
-    /// Requests after which request and reply do not simply alternate.
+    /// Requests after which request and reply do not simply alternate; returns what `read` returns.
     @inline(never)
     private mutating func readSpecial(
-        _ request: PendingRequest,
+        _ pending: inout PendingRequest,
         bytes: UnsafeRawPointer,
-        size: Int,
         at moment: Moment,
         records: inout TrafficRecords
-    ) -> Reading {
-        var pending = request
+    ) -> ReplicationStart.Kind? {
+        let size = Int(pending.size)
         noteArguments(pending.command, bytes: bytes, size: size, at: moment, into: &records.clients)
         func isWord(_ index: Int, word: StaticString) -> Bool {
             records.clients.reader.isArgument(index, bytes: bytes, size: size, wanted: word)
@@ -444,7 +408,7 @@ struct ClientSession {
             let isSkip = isWord(2, word: "SKIP")
             if isSkip, !modes.contains(.muted) { modes.insert(.skipsNext) }
             if isSkip || modes.contains(.muted) { pending.replies = 0 }
-            return .request(pending)
+            return nil
         case .blocking, .wait: block(&pending)
         case .mayBlock:
             let option = records.clients.reader.argumentIndex(of: "BLOCK", bytes: bytes, size: size)
@@ -459,7 +423,7 @@ struct ClientSession {
                 nextUser = records.clients.reader.user(bytes, size: size)
             }
         // The rest of the connection is a slot migration stream.
-        case .cluster where isWord(1, word: "SYNCSLOTS"): return .stream(.slots)
+        case .cluster where isWord(1, word: "SYNCSLOTS"): return .slots
         case .cluster:
             if isWord(1, word: "SLOTS") || isWord(1, word: "SHARDS") || isWord(1, word: "NODES") {
                 records.clients.noteMapRead(conversation)
@@ -467,7 +431,7 @@ struct ClientSession {
             }
         case .replconf, .psync, .sync:
             if let isReplica = records.clients.reader.isFromReplica(bytes, size: size) {
-                return .stream(.midStream(isReplica: isReplica))
+                return .midStream(isReplica: isReplica)
             }
             marks.insert(.replica)
             if replica == nil {
@@ -488,7 +452,7 @@ struct ClientSession {
         replica?.receive(fromReplica: true, bytes: bytes, count: size, at: moment, into: &records.replication)
         if !modes.isDisjoint(with: [.skipsNext, .muted]) { pending.replies = 0 }
         modes.remove(.skipsNext)
-        return .request(pending)
+        return nil
     }
 
     /// Records commands that act on the server rather than on keys.
@@ -850,14 +814,16 @@ struct ClientSession {
 
     /// Finishes and removes all pending requests.
     private mutating func finishPending(_ reason: NoReplyReason, at end: UInt64?, into records: inout TrafficRecords) {
-        queue.forEach { finish($0, noReply: reason, at: end, into: &records) }
+        while let pending = queue.first?.pointee {
+            finish(pending, noReply: reason, at: end, into: &records)
+            queue.removeFirst()
+        }
         if let open { finish(open, noReply: reason, at: end, into: &records) }
-        queue.removeAll()
         open = nil
     }
 
     @inline(never)
-    private func finish(
+    private mutating func finish(
         _ pending: PendingRequest,
         noReply reason: NoReplyReason,
         at end: UInt64?,
@@ -893,7 +859,7 @@ struct ClientSession {
 
     /// Counts a wait toward a stall of the server; `replyBytes` is nil if no reply came.
     @inline(never)
-    private func noteWait(
+    private mutating func noteWait(
         _ pending: PendingRequest,
         replyBytes: Int?,
         until end: Moment,
@@ -1009,7 +975,8 @@ struct ClientSession {
             if records.clients.reader.isFromReplica(start, size: size) == true {
                 return ReplicationStart(kind: .midStream(isReplica: true), bytes: start, count: count - position)
             }
-            let request = self.count(command, bytes: start, size: size, at: moment, into: &records)
+            var request = PendingRequest(moment, command: command, size: size)
+            self.count(&request, bytes: start, at: moment, into: &records)
             finish(request, noReply: .unmatched, at: nil, into: &records)
             noteArguments(command, bytes: start, size: size, at: moment, into: &records.clients)
             if records.clients.commands.compactTraits(command).special == .quit { marks.insert(.quit) }

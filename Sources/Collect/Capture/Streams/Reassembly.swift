@@ -37,9 +37,11 @@ struct Reassembly {
     }
 
     /// Processes a segment; returns whether it ends the connection.
+    ///
+    /// The segment is not changed, but Swift 6.3 would copy it for each packet if it were borrowed.
     @inline(__always)
     mutating func consume(
-        _ segment: borrowing Segment,
+        _ segment: inout Segment,
         flow: UnsafeMutablePointer<Flow>,
         direction: Int,
         at time: UInt64,
@@ -56,7 +58,7 @@ struct Reassembly {
             segment.flags & Segment.fin == 0,
             Int32(bitPattern: segment.acknowledged &- other.pointee.next) <= 0, other.pointee.isSeen
         else {
-            consumeSlowPath(copy segment, flow: flow, direction: direction, at: time, frame: frame, records: &records)
+            consumeSlowPath(segment, flow: flow, direction: direction, at: time, frame: frame, records: &records)
             return Self.isFinished(flow)
         }
         half.pointee.acknowledgedArrived = segment.acknowledged
