@@ -60,10 +60,10 @@ import Testing
         let brief = try await directory.doctor(["pcap", file, "--brief"]).output.split(separator: "\n")
         #expect(brief.first?.contains("   983 frames   1 error  1 notice") == true, "\(brief)")
         #expect(brief.dropFirst().first?.hasPrefix("ERROR traffic/server-gone") == true, "\(brief)")
-        let look = try #require(terminal.split(separator: "\n").first { $0.hasPrefix("  Wireshark") })
         let json = try CaptureReport(json: await directory.doctor(["pcap", file, "--format", "json"]).output)
         #expect(json.elections.map(\.outcome) == ["won", "won"] && json.elections.map(\.votes) == [3, 2])
         let fail = try #require(json.events.first { $0.kind == "fail" })
-        #expect(fail.filter == "frame.number == \(fail.frame)" && look.contains("\(fail.frame),"))
+        #expect(fail.filter == "frame.number == \(fail.frame)")
+        #expect(terminal.contains(" \(fail.frame)  fail "))
     }
 }

@@ -49,7 +49,7 @@ explain: |
   including a password, crossed the network unencrypted. A plain-text port treats a ClientHello as an inline command,
   and waits for the rest of the command.
 breaks: [sessions]
-explains: [traffic/idle-closed]
+explains: [traffic/idle-closed, traffic/closed-without-reply]
 evidence: [{ source: "{file}", text: "{text}" }]
 falsepositives:
   - "A scanner that tries versions and ciphers, or a health check that does not use TLS."

@@ -35,7 +35,7 @@ words:
   what: { key: One key, tag: "One hash tag (slot {slot})" }
   measure:
     requests: "the captured key requests ({requests:plural(request)})"
-    bytes: "the captured bytes ({per_second:bytes} per second in {requests:plural(request)})"
+    bytes: "the bytes of all key requests ({per_second:bytes} per second in {requests:plural(request)})"
 explain: |
   Keys with the same hash tag, or a single popular key, are served by one thread of one node, while the other nodes are
   idle. CLUSTER SLOT-STATS (Valkey 8.0, Redis 8.2) counts the CPU time for each slot. To find the key responsible,
@@ -85,8 +85,9 @@ cases:
           (s.reads + s.writes) * 100 / w.requests AS request_percent, s.bytes * 100 / w.bytes AS byte_percent
         FROM whole AS w CROSS JOIN traffic_slot AS s
         WHERE w.slots >= :slots AND (by_requests
-          -- The rule big-reply reports a few very large replies.
-          OR s.reads + s.writes >= 20 AND s.bytes * 100 >= w.bytes * :percent AND s.bytes >= :bandwidth * w.seconds)
+          -- A key with only a few requests is large rather than hot.
+          OR s.reads + s.writes >= 20 AND s.bytes * 100 >= w.bytes * :percent
+            AND s.bytes >= :bandwidth * MAX(w.seconds, 1))
       )
       SELECT h.node AS node, h.slot AS slot, CAST(h.slot AS TEXT) AS slots, h.requests AS requests, h.bytes AS bytes,
         CAST(h.per_second AS INTEGER) AS per_second, IIF(h.by_requests, h.request_percent, h.byte_percent) AS percent,

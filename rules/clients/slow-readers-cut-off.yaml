@@ -75,6 +75,7 @@ cases:
   capture:
     key: [client, server]
     subjects: { server: node, client: about }
+    optional: [traffic_action]
     sql: |
       SELECT f.client_host AS client, f.server AS server, COUNT(*) AS count, SUM(f.server_bytes) AS bytes,
         MIN(f.last_frame) AS frame, MIN(f.stream) AS stream,
@@ -83,6 +84,7 @@ cases:
       WHERE f.client_zero_windows > 0 AND f.closed_by = 'server' AND f.kind IN ('resp', 'replication')
         -- A client that received every reply had caught up, so its connection was closed for another reason.
         AND f.said_quit = 0 AND NOT COALESCE(f.kind = 'resp' AND f.replies > 0 AND f.unanswered + f.unasked = 0, 0)
+        AND f.server NOT IN (SELECT a.node FROM traffic_action AS a WHERE a.command = 'CLIENT KILL')
       GROUP BY f.client_host, f.server
     message: "{server:node} disconnected {who} {client} {count:plural(time)} after the {who} had fallen behind"
     impact: >-

@@ -293,7 +293,7 @@ hot-key-or-slot:
     what: { key: 一个键, tag: "一个哈希标签（槽 {slot}）" }
     measure:
       requests: "抓到的带键请求（{requests:number} 个请求）"
-      bytes: "抓到的字节（每秒 {per_second:bytes}，共 {requests:number} 个请求）"
+      bytes: "所有带键请求的字节（每秒 {per_second:bytes}，共 {requests:number} 个请求）"
   cases:
     capture:
       message: "{node:node} 上的{what}占{measure}的 {percent}%"

@@ -19,7 +19,12 @@ tests:
   - name: the records of three TLS connections
     given:
       traffic_stall: [{ node: "h:1", ms: 1500, connections: 3, cheap: 0 }]
-    expect: [{ case: tls, node: "h:1", ms: 1500 }]
+    expect: [{ case: tls, node: "h:1", ms: 1500, severity: warning }]
+  - name: TLS clients time out during the stall
+    given:
+      traffic_stall: [{ node: "h:1", ms: 1500, connections: 3, cheap: 0, first_frame: 10, last_frame: 30 }]
+      flow: [{ server: "h:1", closed_by: client, unanswered_frame: 12 }]
+    expect: [{ case: tls, severity: null }]
   - name: short pauses, a single KEYS, and a single request without a reply
     given:
       traffic_stall:

@@ -32,13 +32,16 @@ sql: |
     r.times AS times, r.first_at AS first_at, r.last_at AS last_at, IIF(r.times > 1, 'several', 'once') AS repeats,
     COALESCE(r.command, 'TLS') AS command, r.first_frame AS request_frame, r.last_frame AS reply_frame,
     IIF(r.unanswered, 'unanswered', 'answered') AS outcome,
+    -- Under TLS, the waits are certain to be harmful only if clients gave up.
+    IIF(r.command IS NULL AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.server = r.node AND f.closed_by = 'client'
+      AND f.unanswered_frame BETWEEN r.first_frame AND r.last_frame), 'warning', NULL) AS severity,
     CASE WHEN r.command IS NULL THEN 'tls' WHEN r.is_wide IS NOT 1 THEN 'one_client' END AS "case"
   FROM ranked AS r WHERE r.place = 1
-message: "{node:node} stalled for {ms} ms at {at:time}, delaying {connections:plural(connection)}{outcome}{repeats}"
+message: "{node:node} stalled for {outcome}{ms} ms at {at:time}, delaying {connections:plural(connection)}{repeats}"
 impact: "Requests hang during a stall{#cluster}. If a stall exceeds the node timeout, other nodes mark the node as
   failed{/cluster}."
 words:
-  outcome: { answered: "", unanswered: ". A connection or the capture ended before the stall did" }
+  outcome: { answered: "", unanswered: "at least " }
   repeats: { once: "", several: ". The node stalled {times:plural(time)} from {first_at:time} to {last_at:time}" }
 explain: |
   Requests were waiting, and the node sent nothing to any client in the capture. Possible causes are a slow command from
@@ -70,9 +73,8 @@ cases:
     message: "{node:node} stalled for {ms} ms at {at:time}, delaying a normally fast command ({command}){repeats}"
   tls:
     title: A node appears to have stalled and delayed its TLS clients
-    severity: warning
     message: >-
-      {node:node} appears to have stalled for {ms} ms at {at:time}, delaying
-      {connections:plural(TLS connection)}{outcome}{repeats}
+      {node:node} appears to have stalled for {outcome}{ms} ms at {at:time}, delaying
+      {connections:plural(TLS connection)}{repeats}
     impact: "Requests hang during a stall. This is an estimate, because a blocking command looks like a slow one under
       TLS."

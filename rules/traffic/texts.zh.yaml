@@ -395,10 +395,10 @@ server-not-reading:
     - 查找当时的慢命令或延迟事件。如果都没有，请检查主机的 CPU 负载和 swap。
 server-stall:
   title: "节点停顿，拖慢了客户端"
-  message: "{node:node} 从 {at:time} 起停顿了 {ms} 毫秒，{connections:number} 个连接在等待{outcome}{repeats}"
+  message: "{node:node} 从 {at:time} 起停顿了 {outcome}{ms} 毫秒，{connections:number} 个连接在等待{repeats}"
   impact: "请求被挂起{#cluster}；如果超过 cluster-node-timeout，其他节点就认为它已失效{/cluster}。"
   words:
-    outcome: { answered: "", unanswered: "。停顿结束之前，有连接或抓包已经结束" }
+    outcome: { answered: "", unanswered: "至少 " }
     repeats: { once: "", several: "。从 {first_at:time} 到 {last_at:time}，该节点共停顿 {times:number} 次" }
   explain: "请求在等待，而节点没有向抓包中的任何客户端发送数据。可能的原因：\
     某个客户端的慢命令（如果流量中有，会显示为原因）、CLIENT PAUSE、在透明大页下执行 fork、使用交换区、\
@@ -412,7 +412,7 @@ server-stall:
       message: "{node:node} 从 {at:time} 起停顿了 {ms} 毫秒：{command} 在等待，而它本身不可能耗时这么久{repeats}"
     tls:
       title: 节点似乎停顿，拖慢了 TLS 客户端
-      message: "{node:node} 似乎从 {at:time} 起停顿了 {ms} 毫秒，{connections:number} 个 TLS 连接在等待{outcome}{repeats}"
+      message: "{node:node} 似乎从 {at:time} 起停顿了 {outcome}{ms} 毫秒，{connections:number} 个 TLS 连接在等待{repeats}"
       impact: 停顿期间请求被挂起。这是估计值，因为使用 TLS 时阻塞命令看起来与慢命令相同。
 slow-reader:
   title: 客户端的读取速度低于节点的发送速度

@@ -62,6 +62,7 @@ package struct CaptureRun: Sendable {
     ) throws(CaptureError) -> TrafficSummary? {
         var selection = try PacketSelection(filter: filter, window: window)
         var input = try CaptureInput.open(path, as: names[path], copy: copy)
+        listing?.isLive = CaptureInput.isPipe(path)
         input.reader.source.whenIdle = listing?.flush
         var engine = TrafficEngine(keepsUserData: keepsUserData, listing: listing)
         var packet = Packet(in: input.reader.source.bytes)

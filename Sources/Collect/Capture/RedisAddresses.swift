@@ -20,7 +20,7 @@ struct RedisAddresses {
 
     private let ports: Set<Int>
     private let hosts: Set<String>
-    private let tlsServers: Set<Endpoint>
+    private let workingTLSServers: Set<String>
     private let tlsPorts: Set<Int>
 
     /// - Parameter members: client addresses of cluster members by the address of their bus port.
@@ -29,8 +29,10 @@ struct RedisAddresses {
         let contacted = Set(summary.flows.map(\.server) + summary.attempts.map(\.server)).compactMap(Endpoint.init)
         let contactedPorts = Set(contacted.map(\.port))
         hosts = Set(known.map(\.host))
-        tlsServers = Set(Set(summary.flows.filter { $0.kind == "tls" }.map(\.server)).compactMap(Endpoint.init))
-        tlsPorts = Set(tlsServers.map(\.port))
+        let tlsFlows = summary.flows.filter { $0.kind == "tls" }
+        let tlsServers = Set(tlsFlows.map(\.server))
+        tlsPorts = Set(tlsServers.compactMap { Endpoint($0)?.port })
+        workingTLSServers = tlsServers.subtracting(tlsFlows.filter { $0.tlsAlert != nil }.map(\.server))
         let knownPorts = Set(known.map(\.port) + summary.resyncs.compactMap(\.replicaPort))
         let nearbyPorts = knownPorts.union(Self.conventionalPorts)
             .flatMap { [$0, $0 + Self.busPortOffset, $0 - Self.busPortOffset] }
@@ -47,7 +49,7 @@ struct RedisAddresses {
     func contains(_ address: String) -> Bool {
         guard let server = Endpoint(address) else { return false }
         // A server may have a TLS port besides its plain-text port.
-        let isSecondPort = tlsServers.contains(server) && hosts.contains(server.host)
+        let isSecondPort = workingTLSServers.contains(address) && hosts.contains(server.host)
         return ports.contains(server.port) || isSecondPort && !Self.isOtherService(server.port)
     }
 

@@ -47,7 +47,7 @@ import Testing
     @Test("a long capture tracks fewer slots")
     func sampling() {
         var locations = KeyLocations()
-        var write = PendingRequest(Moment(time: 0, frame: 1, stream: 0, file: 0), command: 0)
+        var write = PendingRequest(Moment(time: 0, frame: 1, stream: 0, file: 0), command: 0, size: 0)
         write.effect = .set
         for key in UInt32(1)...40_000 {
             write.key = key

@@ -130,11 +130,14 @@ import Testing
 
     @Test("a command can cost as much as its reply is long, unless its work does not show there")
     func cost() {
-        #expect(CommandCost.isBelow(2_000_000_000, command: "HGETALL", bytes: 100))
-        #expect(!CommandCost.isBelow(2_000_000_000, command: "HGETALL", bytes: 50_000_000))
-        #expect(CommandCost.isBelow(2_000_000_000, command: "CONFIG GET", bytes: 100))
+        func traits(_ name: String) -> CommandTable.CompactTraits {
+            CommandTable.CompactTraits(isUnbounded: CommandCost.isUnbounded(name))
+        }
+        #expect(CommandCost.isBelow(2_000_000_000, command: traits("HGETALL"), bytes: 100))
+        #expect(!CommandCost.isBelow(2_000_000_000, command: traits("HGETALL"), bytes: 50_000_000))
+        #expect(CommandCost.isBelow(2_000_000_000, command: traits("CONFIG GET"), bytes: 100))
         for command in ["KEYS", "DEBUG SLEEP", "CONFIG SET", "FT.SEARCH"] {
-            #expect(!CommandCost.isBelow(2_000_000_000, command: command, bytes: 100), "\(command)")
+            #expect(!CommandCost.isBelow(2_000_000_000, command: traits(command), bytes: 100), "\(command)")
         }
     }
 

@@ -39,6 +39,16 @@ import Testing
                 ("three-interfaces-idle", []),
                 ("tls-retry-request-no-client-certificate", ["auth/clients-fail-tls"]),
                 ("vxlan-master-killed", ["traffic/server-gone"]),
+                ("accept-queue-full-during-slow-script", ["clients/slow-commands"]),
+                ("healthy-redis-among-other-services", []),
+                ("hot-key-on-standalone-server", ["clients/hot-key-or-slot"]),
+                ("mtu-black-hole-seen-from-client", ["network/large-packets-lost"]),
+                ("nat-resets-idle-connections", ["traffic/closed-without-reply"]),
+                (
+                    "sentinel-failover-loses-writes",
+                    ["traffic/closed-without-reply", "traffic/keys-missing", "traffic/old-master-address"]
+                ),
+                ("tls-server-stalls-three-times", ["traffic/server-stall"]),
             ] as [(String, [String])]
         )
     )
@@ -54,6 +64,10 @@ import Testing
             ("out-of-memory-snap-length-128", "309 OOM errors"),
             ("reconnects-only-during-keys", "to 10.61.0.11:7000 while waiting for a reply"),
             ("valkey-9.1-automatic-failover", "elected after its master had failed"),
+            ("nat-resets-idle-connections", "reset 10 connections after at least 65 s of idle time"),
+            ("one-value-is-all-the-bytes", "accounts for 99% of the bytes"),
+            ("sentinel-failover-succeeds", "10.81.0.13:6379 was promoted by Sentinel"),
+            ("three-stalls-seen-from-client", "stalled 3 times"),
         ]
     )
     func message(_ capture: String, text: String) async throws {

@@ -36,7 +36,6 @@ import Testing
         let (one, two) = ("10.0.0.1:7000", "10.0.0.2:7000")
         try store.add(
             (1...9).map { event($0, kind: "slots_gained", node: one, subject: two, slots: "\($0)") } + [
-                event(10, kind: "resync_unknown", node: one, subject: two),
                 event(11, kind: "election", node: two, subject: one), event(12, kind: "vote", node: one, subject: two),
             ]
         )
@@ -57,11 +56,11 @@ import Testing
             )
         ])
         let short = try text(store)
-        #expect(short.contains("10.0.0.2:7000 → 10.0.0.1:7000  9 slots  1-9  20:13:01 to 20:13:09"), "\(short)")
+        #expect(short.contains("10.0.0.2:7000 -> 10.0.0.1:7000  9 (1-9)  20:13:01  20:13:09"), "\(short)")
         #expect(short.contains("lost, 1 vote captured"))
-        #expect(short.contains("Wireshark    frame.number in {111}"))
+        #expect(!short.contains("112  vote"))
         let long = try text(store, verbose: true)
-        #expect(long.contains("resync unknown") && long.contains("vote  "))
+        #expect(long.contains("112  vote"))
     }
 
     @Test("votes that did not pass the capture point are not reported as missing votes")

@@ -46,6 +46,7 @@ package struct LiveCapture: Sendable {
     ) throws(CaptureError) -> TrafficSummary {
         let handle = try LiveHandle(interface, filter: filter)
         var dump = try file.map { path throws(CaptureError) in try CaptureDump(path, handle: handle.handle) }
+        listing?.isLive = true
         var engine = TrafficEngine(keepsUserData: keepsUserData, listing: listing)
         var packet = Packet(in: UnsafeRawPointer(handle.handle))
         packet.link = handle.link

@@ -2,8 +2,8 @@ import Keyspace
 
 /// Passes the selected requests of a capture to its output while the capture is read, in bounded memory.
 ///
-/// Requests are listed in the order in which they were sent. A request that waits for more than a second does not hold
-/// back the later ones, and is listed when its outcome is known.
+/// Requests are listed in the order in which they were sent. A request that waits for more than a second may be
+/// overtaken by later ones, and is then listed when its outcome is known.
 package final class RequestListing {
     /// Identifies a request between `begin` and `finish`.
     typealias Number = UInt32
@@ -24,11 +24,13 @@ package final class RequestListing {
     /// Nanoseconds for which an unfinished request holds back the later ones.
     private static let holdTime: UInt64 = 1_000_000_000
     private static let holdLimit = 50_000
-    /// The output gets a batch after this many requests, or after this many nanoseconds.
+    /// The output gets a batch after this many requests or, from a live input, after this many nanoseconds.
     private static let batchSize = 1024
     private static let batchTime: UInt64 = 100_000_000
 
     let selection: RequestSelection
+    /// Whether the packets arrive while they are captured, so that the output should not wait for a full batch.
+    var isLive = false
     package private(set) var counts = Counts()
 
     private let output: ([ListedRequest]) -> Void
@@ -94,7 +96,7 @@ package final class RequestListing {
     /// Called with the time of each packet, before the packet is processed.
     func advance(to time: UInt64) {
         if times == nil { times = selection.window.times(captureStart: time) }
-        guard held.count >= nextReleaseCount || time &- lastReleaseTime >= Self.batchTime else { return }
+        guard held.count >= nextReleaseCount || isLive && time &- lastReleaseTime >= Self.batchTime else { return }
         lastReleaseTime = time
         release(delayingBefore: time - min(time, Self.holdTime))
     }

@@ -11,6 +11,7 @@ extension CaptureOverview {
             "clients": list(clients),
             "servers": list(servers),
             "keyPatterns": list(keyPatterns),
+            "otherTraffic": list(otherTraffic),
             "periods": list(periods),
             "slow": list(slow),
             "slots": list(slots),

@@ -21,6 +21,8 @@ package struct CaptureOverview: Sendable {
     package let servers: [Line]
     package let keys: [Line]
     package let keyPatterns: [Line]
+    /// Replication, the cluster bus, pushed messages and unmatched replies, if they have at least 1% of all bytes.
+    package let otherTraffic: [Line]
     /// The traffic over time: in up to 300 intervals, and in up to eight periods.
     package let intervals: [Line]
     package let periods: [Line]
@@ -43,9 +45,24 @@ package struct CaptureOverview: Sendable {
     private static let eventLimit = 1000
 
     /// The traffic between each client host and server, with estimates for TLS connections, and its sums.
+    ///
+    /// `other` has the bytes that belong to no request.
     private static let loadQuery = """
-        WITH load(client, node, requests, bytes, total_us, connections, resets) AS (
+        WITH sent(client, node, bytes, unmatched) AS (
+            SELECT client_host, server, server_bytes, iif(unasked = 0, unpaired, 0) FROM flow WHERE kind = 'resp'
+            UNION ALL
+            SELECT client, node, -reply_bytes, 0 FROM traffic_command
+        ), other(client, node, kind, bytes) AS (
+            SELECT client, node, iif(total(unmatched) > 0, 'unmatched replies', 'pushed messages'), total(bytes)
+            FROM sent GROUP BY client, node HAVING total(bytes) > 0
+            UNION ALL
+            SELECT client_host, server, kind, client_bytes + server_bytes FROM flow WHERE kind = 'replication'
+            UNION ALL
+            SELECT NULL, NULL, 'cluster bus', client_bytes + server_bytes FROM flow WHERE kind = 'bus'
+        ), load(client, node, requests, bytes, total_us, connections, resets) AS (
             SELECT client, node, calls, request_bytes + reply_bytes, mean_us * timed, 0, 0 FROM traffic_command
+            UNION ALL
+            SELECT client, node, 0, bytes, 0, 0, 0 FROM other
             UNION ALL
             SELECT client, node, 0, 0, 0, connections, resets FROM traffic_peer
             UNION ALL
@@ -149,11 +166,20 @@ package struct CaptureOverview: Sendable {
                 """
                 SELECT client, \(Self.loadSums), CAST(total(connections) AS INTEGER) AS connections,
                     CAST(total(resets) AS INTEGER) AS resets
-                FROM load GROUP BY client
+                FROM load WHERE client IS NOT NULL GROUP BY client
                 """
             )
         )
-        servers = try lines(Self.heaviest("SELECT node, \(Self.loadSums) FROM load GROUP BY node"))
+        servers = try lines(
+            Self.heaviest("SELECT node, \(Self.loadSums) FROM load WHERE node IS NOT NULL GROUP BY node")
+        )
+        otherTraffic = try lines(
+            """
+            \(Self.loadQuery)
+            SELECT kind, CAST(total(other.bytes) AS INTEGER) AS bytes FROM other, whole
+            GROUP BY kind HAVING total(other.bytes) * 100 >= whole.bytes ORDER BY 2 DESC
+            """
+        )
         keys = try lines(Self.heaviest("SELECT *, reads + writes AS requests FROM traffic_key"))
         keyPatterns = try lines(Self.heaviest("SELECT * FROM traffic_key_pattern"))
         intervals = try lines("SELECT * FROM traffic_interval ORDER BY began_s LIMIT 300")

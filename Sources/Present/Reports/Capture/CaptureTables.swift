@@ -58,12 +58,14 @@ struct CaptureTables {
     // MARK: Load
 
     private var commands: CaptureTable? {
-        CaptureTable(
+        let commands = shown(overview.commands).map { command in
+            let percentiles = ["p50_us", "p99_us"].map { Self.duration(microseconds: command.real($0)) }
+            return [command.text("command")] + load(command) + percentiles
+        }
+        let others = overview.otherTraffic.map { ["(\($0.text("kind")))", "", bytes($0), "", "", ""] }
+        return CaptureTable(
             columns: [.text(language.localized("command"))] + loadColumns + [.number("p50"), .number("p99")],
-            rows: shown(overview.commands).map { command in
-                let percentiles = ["p50_us", "p99_us"].map { Self.duration(microseconds: command.real($0)) }
-                return [command.text("command")] + load(command) + percentiles
-            }
+            rows: commands + others
         )
     }
 
@@ -135,9 +137,13 @@ struct CaptureTables {
         let latency = line.real("total_us").flatMap { $0 > 0 ? $0 : nil }
         return [
             withShare(line.number("requests").grouped, of: line, column: "requests"),
-            withShare(Rules.Formatter.bytes(line.number("bytes")), of: line, column: "bytes"),
+            bytes(line),
             latency == nil ? "" : withShare(Self.duration(microseconds: latency), of: line, column: "total_us"),
         ]
+    }
+
+    private func bytes(_ line: Line) -> String {
+        withShare(Rules.Formatter.bytes(line.number("bytes")), of: line, column: "bytes")
     }
 
     /// Appends the line's percentage of all traffic, in a fixed width so that both numbers align.

@@ -24,6 +24,33 @@ extension RealClusters {
             return try ScanReport(try await run.end())
         }
 
+        @Test("a live listing streams its lines, and ends quietly when its reader does", .requires(.root))
+        func listing() async throws {
+            try await TestCluster.with(nodes: 3) { cluster in
+                let member = cluster.members[0]
+                let (lines, errors) = (cluster.directory.file("lines"), cluster.directory.file("errors"))
+                let ended = cluster.directory.file("ended")
+                let script = """
+                    "$0" pcap -i lo --duration 2m --filter 'port \(member.port)' --command ECHO 2>\(errors) \
+                    | head -n 3 >\(lines); touch \(ended)
+                    """
+                let pipeline = try ProcessRun.start(
+                    "/bin/sh",
+                    arguments: ["-c", script, BuiltBinary.path()],
+                    environment: cluster.environment
+                )
+                try await wait(for: "the pipeline to end") {
+                    _ = try member.ask("ECHO", "private")
+                    return FileManager.default.fileExists(atPath: ended)
+                }
+                _ = try await pipeline.end()
+                let listing = try String(contentsOfFile: lines, encoding: .utf8)
+                #expect(listing.matches(of: /ECHO .* ok\n/).count == 2, "\(listing)")
+                #expect(!listing.contains("private"))
+                #expect(try String(contentsOfFile: errors, encoding: .utf8) == "")
+            }
+        }
+
         @Test(
             "a scan raises nothing, even if its user lacks permissions; the advice for NOPERM works",
             .requires(.root)

@@ -74,7 +74,7 @@ import Testing
         let file = try directory.write(bytes: CaptureBuilder.sessionWithSecrets().pcap(), to: "a.pcap")
         let saved = directory.file("a.rcd")
         let terminal = try await directory.doctor(["pcap", file, "--include-user-data", "--save", saved])
-        #expect(terminal.output.contains("private:key  slot 14035  1 request"), "\(terminal.output)")
+        #expect(terminal.output.contains(/private:key +1\s/), "\(terminal.output)")
         let keys = try CaptureReport(
             json: await directory.doctor(["pcap", file, "--include-user-data", "--format", "json"]).output
         )
