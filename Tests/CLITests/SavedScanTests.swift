@@ -22,6 +22,19 @@ import Testing
         }
     }
 
+    @Test("reading a capture many times does not displace the saved scans")
+    func capturesKeepScans() async throws {
+        try await FileClusterDirectory.with { cluster in
+            _ = try await cluster.scan()
+            let snapshots = cluster.directory.file(".local/state/rcdoctor/snapshots")
+            let scan = try #require(try FileManager.default.contentsOfDirectory(atPath: snapshots).first)
+            let capture = try cluster.directory.write(bytes: CaptureBuilder.sessionWithSecrets().pcap(), to: "a.pcap")
+            for _ in 0..<20 { _ = try await cluster.doctor("pcap", capture) }
+            let kept = try FileManager.default.contentsOfDirectory(atPath: snapshots)
+            #expect(kept.contains(scan) && kept.count == 20, "\(kept)")
+        }
+    }
+
     @Test("a query prints all its rows, also more than a rule may return")
     func manyRows() async throws {
         try await FileClusterDirectory.with { cluster in

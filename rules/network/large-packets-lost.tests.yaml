@@ -29,42 +29,45 @@ tests:
       node: [{ node: "a:1", host: a }, { node: "b:1", host: b }]
       probe: [{ kind: path, node: "a:1", result: large_lost }, { kind: path, node: "b:1", result: clear }]
     expect: [{ node: "a:1", case: from_here }]
-  - name: in a capture, a path of 1400 bytes between hosts of 1500
-    given:
-      flow:
-        - { kind: bus, client_host: a, server: "b:17000", handshake: answered, client_bytes: 1448, server_bytes: 0,
-            retransmissions: 12, client_unheard_s: 5.0, server_unheard_s: 0.0, stream: 1, first_frame: 1 }
-        - { kind: bus, client_host: a, server: "c:17000", handshake: answered, client_bytes: 1448, server_bytes: 0,
-            retransmissions: 12, client_unheard_s: 5.0, server_unheard_s: 0.0, stream: 2, first_frame: 2 }
-    expect: [{ case: capture, host: a, server: "b:17000", servers: 2, seconds: "5.0" }]
-  - name: in a capture, a firewall that forgot a connection, and packets lost at random
-    given:
-      flow:
-        - { kind: resp, client_host: a, server: "b:7000", handshake: missed, client_bytes: 1448, server_bytes: 0,
-            retransmissions: 12, client_unheard_s: 5.0, server_unheard_s: 0.0, stream: 1, first_frame: 1 }
-        - { kind: resp, client_host: a, server: "b:7000", handshake: answered, client_bytes: 90448, server_bytes: 9000,
-            retransmissions: 12, client_unheard_s: 0.4, server_unheard_s: 0.2, stream: 2, first_frame: 2 }
-    expect: []
   - name: each end is quoted with its own interface
     given:
       broken_connection: [{ origin: "b:1", target: "c:1", purpose: bus, result: large_lost }]
       network_card: [{ node: "a:1", mtu: 1400 }, { node: "b:1", mtu: 1500 }, { node: "c:1", mtu: 9000 }]
       node: [{ node: "a:1", host: a }, { node: "b:1", host: b }, { node: "c:1", host: c }]
     expect: [{ node: "b:1", host: c, mtu: 1500, other_mtu: 9000 }]
-  - name: in a capture, one connection stalls, one is older than the capture, and one waits without retransmitting
-    given:
-      flow:
-        - { client_host: a, handshake: answered, client_bytes: 1448, retransmissions: 12, client_unheard_s: 5.0 }
-        - { client_host: a, handshake: missed, client_bytes: 1448, retransmissions: 12, client_unheard_s: 5.0 }
-        - { client_host: a, handshake: answered, client_bytes: 1448, retransmissions: 0, client_unheard_s: 5.0 }
-    expect: []
   - name: in a capture, another handshake succeeds while a large request is lost
     given:
       flow:
-        - &stalled { client_host: a, server: "b:1", handshake: answered, client_bytes: 1448, retransmissions: 5,
-            client_unheard_s: 5.0, first_frame: 1, unheard_frame: 10, last_frame: 50 }
-        - { client_host: a, server: "b:1", handshake: answered, first_frame: 20 }
-    expect: [{ host: a, connections: 1 }]
+        - &stalled { client_host: a, server: "b:1", handshake: answered, unheard_bytes: 1448, retransmissions: 5,
+            client_unheard_s: 5.0, server_unheard_s: 0.0, first_frame: 1, unheard_frame: 10, last_frame: 50 }
+        - &opened { client_host: a, server: "b:1", handshake: answered, first_frame: 20 }
+    expect: [{ case: capture, host: a, server: "b:1", connections: 1, seconds: "5.0" }]
+  - name: in a capture, a firewall forgot an older or an idle connection
+    given:
+      flow:
+        - { client_host: a, server: "b:1", handshake: missed, unheard_bytes: 1448, retransmissions: 5,
+            client_unheard_s: 5.0, server_unheard_s: 0.0, unheard_frame: 10, last_frame: 50 }
+        - { client_host: a, server: "b:1", handshake: answered, unheard_bytes: 1448, retransmissions: 5,
+            client_unheard_s: 5.0, server_unheard_s: 0.0, unheard_frame: 10, last_frame: 50, idle_before_s: 400.0 }
+        - *opened
+    expect: []
+  - name: in a capture, a small segment is lost, and TCP repairs the loss of a large one
+    given:
+      flow:
+        - { client_host: a, server: "b:1", handshake: answered, unheard_bytes: 40, retransmissions: 5,
+            client_unheard_s: 5.0, server_unheard_s: 0.0, unheard_frame: 10, last_frame: 50 }
+        - { client_host: a, server: "b:1", handshake: answered, unheard_bytes: 1448, retransmissions: 5,
+            client_unheard_s: 0.4, server_unheard_s: 0.0, unheard_frame: 10, last_frame: 50 }
+        - *opened
+    expect: []
+  - name: in a capture on the server's host, the ends of two large requests arrive, and then nothing
+    given:
+      flow:
+        - &incomplete { client_host: a, server: "b:1", undelivered_bytes: 4344, seconds: 0.01,
+            last_at: "2027-01-04T10:00:00.000Z" }
+        - *incomplete
+      capture_quality: [{ last_at: "2027-01-04T10:00:05.000Z" }]
+    expect: [{ case: capture, host: a, connections: 2 }]
   - name: in a capture, the host is down
     given:
       flow:

@@ -83,21 +83,21 @@ cases:
   capture:
     key: [host]
     subjects: []
+    optional: [capture_quality]
     sql: |
       SELECT f.client_host AS host, MIN(f.server) AS server, COUNT(DISTINCT f.server) AS servers,
         COUNT(*) AS connections, PRINTF('%.1f', MAX(f.client_unheard_s + f.server_unheard_s)) AS seconds,
         MIN(f.stream) AS stream, MIN(f.first_frame) AS frame
       FROM flow AS f
       -- If the path drops large packets, the TCP handshake succeeds, but the first large segment is never acknowledged.
-      WHERE f.handshake = 'answered' AND f.retransmissions >= 3
-        AND (f.client_unheard_s >= 1 AND f.client_bytes BETWEEN 1000 AND 9000
-          OR f.server_unheard_s >= 1 AND f.server_bytes BETWEEN 1000 AND 9000)
+      WHERE f.retransmissions >= 3 AND MAX(f.client_unheard_s, f.server_unheard_s) >= 1 AND f.unheard_bytes >= 1000
         -- A connection also stalls when a host goes down. A new TCP handshake during the stall rules that out.
-        AND (f.unheard_frame IS NULL OR EXISTS (SELECT 1 FROM flow AS a
+        AND EXISTS (SELECT 1 FROM flow AS a
           WHERE a.client_host = f.client_host AND a.server = f.server AND a.handshake = 'answered'
-            AND a.first_frame BETWEEN f.unheard_frame AND f.last_frame))
+            AND a.first_frame BETWEEN f.unheard_frame AND f.last_frame)
       GROUP BY f.client_host
-      HAVING COUNT(*) >= 2 OR COUNT(f.unheard_frame) > 0
+      -- A firewall may have forgotten an older connection.
+      HAVING MAX(f.handshake = 'answered' AND COALESCE(f.idle_before_s, 0) < 1)
       UNION ALL
       -- The receiver's host sees only the short last segment of a large message, and never the segments before it.
       SELECT f.client_host, MIN(f.server), COUNT(DISTINCT f.server), COUNT(*),
@@ -105,7 +105,8 @@ cases:
         MIN(COALESCE(f.unanswered_frame, f.first_frame))
       FROM flow AS f
       -- TCP repairs random loss well within a second, and packets smaller than 1000 bytes fit on any path.
-      WHERE f.undelivered_bytes >= 1000 AND COALESCE(f.waited_s, f.idle_seconds, f.seconds) >= 1
+      WHERE f.undelivered_bytes >= 1000 AND (COALESCE(f.waited_s, f.idle_seconds, f.seconds) >= 1 OR f.closed_by IS NULL
+        AND (SELECT JULIANDAY(q.last_at) - JULIANDAY(f.last_at) FROM capture_quality AS q) * 86400 >= 1)
       GROUP BY f.client_host
       HAVING COUNT(*) >= 2
     message: "Full-size packets are dropped between {host} and {server:node}: the path MTU is probably too small"

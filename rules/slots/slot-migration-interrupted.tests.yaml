@@ -151,4 +151,10 @@ tests:
         - { client: c, node: "h:1", command: MIGRATE, code: IOERR, last_frame: 9 }
         - { client: h, node: "h:2", command: RESTORE-ASKING, code: BUSYKEY, last_frame: 2 }
       traffic_command: [{ client: c, node: "h:1", command: MIGRATE, first_frame: 5, last_frame: 5 }]
+      redirect: [{ kind: ask }]
     expect: [{ reason: io, target: null }]
+  - name: in a capture, MIGRATE fails between standalone servers
+    given:
+      traffic_error: [{ client: c, node: "h:1", command: MIGRATE, code: IOERR, last_frame: 9 }]
+      traffic_command: [{ client: c, node: "h:1", command: MIGRATE, first_frame: 5, last_frame: 5 }]
+    expect: []

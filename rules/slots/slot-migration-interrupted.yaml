@@ -138,6 +138,7 @@ cases:
     subjects: [source, target]
     symptom_of: []
     breaks: [migration]
+    optional: [bus_node]
     explains: [auth/logins-refused, clients/commands-refused, memory/oom-noeviction]
     sql: |
       SELECT e.node AS source, t.node AS target, e.count AS count, e.first_frame AS first_frame,
@@ -151,6 +152,9 @@ cases:
       -- Report the error only if the last MIGRATE failed, because a successful retry means that the
       -- migration continued.
       WHERE e.command = 'MIGRATE' AND e.last_frame >= c.last_frame
+        -- MIGRATE also moves keys between standalone servers, which have no slots.
+        AND (t.node IS NOT NULL OR EXISTS (SELECT 1 FROM bus_node) OR EXISTS (SELECT 1 FROM redirect)
+          OR EXISTS (SELECT 1 FROM traffic_command AS k WHERE k.command LIKE 'CLUSTER %' AND k.errors < k.calls))
       GROUP BY e.node
     message: "MIGRATE on {source:node} failed with {code} because {reason} ({count:plural(attempt)}, first in frame
       {first_frame})"

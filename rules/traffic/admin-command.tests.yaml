@@ -242,3 +242,18 @@ tests:
       resync: [{ replica: b, master: "a:1" }, { replica: d, master: "c:1" }]
       traffic_outage: [{ node: "a:1", began_s: 4 }, { node: "c:1", began_s: 4, ended_s: 5 }]
     expect: [{ case: promoted, node: "b:1", old: "a:1" }]
+  - name: a permission error of the changed user, and one of another user
+    given:
+      traffic_action:
+        - { node: "h:1", command: ACL SETUSER, user: app, at: "2026-12-17T10:00:01Z" }
+        - { node: "h:2", command: ACL SETUSER, user: app, at: "2026-12-17T10:00:01Z" }
+      traffic_error:
+        - { node: "h:1", code: NOPERM, user: app, count: 9, first_at: "2026-12-17T10:00:02Z" }
+        - { node: "h:2", code: NOPERM, user: reports, count: 9, first_at: "2026-12-17T10:00:02Z" }
+    expect: [{ node: "h:1", outcome: no_permission }]
+  - name: clients time out during a pause
+    given:
+      traffic_action: [{ node: "h:1", command: CLIENT PAUSE, value: "2500", at: "2026-12-17T10:00:01Z" }]
+      flow:
+        - { server: "h:1", closed_by: client, unanswered: 2, unanswered_command: SET, last_at: "2026-12-17T10:00:02Z" }
+    expect: [{ case: interrupted, outcome: clients_wait, count: 2 }]

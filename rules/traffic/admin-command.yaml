@@ -1,5 +1,6 @@
 title: Clients had problems after an admin command
 severity: error
+data_loss: true
 key: [node, typed]
 subjects: { node: node, client: about }
 tables:
@@ -77,6 +78,9 @@ sql: |
   -- Commands such as CLUSTER FORGET name a node by its ID. The report shows the node's address instead.
   LEFT JOIN bus_node AS b ON b.id = a.subject_id
   WHERE a.by_sentinel IS NOT 1 AND a.refusal IS NULL AND a.name IS NOT 'no one'
+    -- A change of one ACL user does not explain the errors of another.
+    AND (a.user IS NULL OR f.kind = 'NOAUTH' AND a.user = 'default' OR EXISTS (SELECT 1 FROM traffic_error AS e
+      WHERE e.node = a.node AND e.code = f.kind AND e.code <> 'NOAUTH' AND COALESCE(e.user = a.user, 1)))
     -- If an admin command was sent several times before the errors began, the last call is the most likely cause.
     AND NOT EXISTS (
       SELECT 1 FROM traffic_action AS l
@@ -116,7 +120,8 @@ explains: [slots/slot-multiple-owners, clients/readonly-writes, persistence/data
   replication/masterauth-missing, replication/replication-user-noperm, clients/rights-missing, traffic/server-stall,
   clients/slow-commands, clients/event-loop-blocked, traffic/pfail, traffic/node-failed,
   topology/failover-stuck, traffic/server-gone, traffic/cluster-state-down, slots/slot-uncovered,
-  topology/node-identity-lost, clients/connection-churn, replication/full-sync-loop, traffic/keys-missing]
+  topology/node-identity-lost, clients/connection-churn, replication/full-sync-loop, traffic/keys-missing,
+  traffic/client-gives-up]
 evidence:
   - { source: "{client} to {node:node}, {at}", text: "{typed}: frame {frame}, tcp.stream eq {stream}" }
 falsepositives:
@@ -150,7 +155,7 @@ cases:
       - advice:
           - text: Before you start {old} again, configure it as a replica of {node}.
   interrupted:
-    optional: [traffic_command]
+    optional: [traffic_command, flow]
     parameters:
       milliseconds: { default: 500, unit: "ms", meaning: "request latency at which a node is considered paused" }
     sql: |
@@ -158,6 +163,10 @@ cases:
         SELECT s.node AS node, 'waits' AS kind, s.began_at AS at, s.request_frame AS frame, 1 AS count
         FROM slow_request AS s
         WHERE s.ms >= :milliseconds AND s.command NOT IN ('CLIENT PAUSE', 'DEBUG SLEEP', 'SAVE', 'SHUTDOWN')
+        UNION ALL
+        SELECT f.server, 'waits', f.last_at, f.unanswered_frame, f.unanswered FROM flow AS f
+        WHERE f.closed_by = 'client' AND f.unanswered > 0
+          AND f.unanswered_command NOT IN ('CLIENT PAUSE', 'DEBUG SLEEP', 'SAVE', 'SHUTDOWN')
         UNION ALL
         SELECT o.node, 'gone', o.began_at, o.frame, o.attempts FROM traffic_outage AS o
         WHERE o.was_up = 1 AND (o.ended_at IS NULL OR o.requests > 1)

@@ -23,6 +23,8 @@ explain: |
 breaks: [routing]
 evidence:
   - { source: "{target:node} to {client}", text: "MOVED back to {node}: frame {first_frame}" }
+falsepositives:
+  - "A capture that lacks the packets with ASKING."
 references:
   - "https://redis.io/docs/latest/commands/asking/"
 fix:

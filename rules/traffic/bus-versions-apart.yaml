@@ -19,6 +19,7 @@ explain: |
 breaks: [bus]
 explains: [operations/mixed-versions]
 evidence: [{ source: "the bus", text: "headers of version 0 from {old:plural(node)}, {node}, frame {frame}" }]
+falsepositives: ["A node of a separate, older cluster that still contacts an address which has been reused."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/upgrade/"]
 fix:
   - advice:

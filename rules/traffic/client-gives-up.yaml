@@ -11,7 +11,8 @@ sql: |
     MIN(f.unanswered_frame) AS frame, CAST(MIN(f.waited_s) * 1000 AS INTEGER) AS ms,
     GROUP_CONCAT(DISTINCT f.unanswered_command) AS commands,
     -- An application that shuts down closes all its connections at once.
-    IIF(COUNT(*) >= :times AND MAX(f.unanswered_frame) > MIN(f.last_frame), NULL, 'warning') AS severity
+    IIF(COUNT(*) >= :times AND MAX(f.unanswered_frame) > MIN(f.last_frame) AND MIN(f.unanswered_may_block) IS NOT 1,
+      NULL, 'warning') AS severity
   FROM flow AS f
   -- A client that disconnects within 30 ms was not waiting for a reply.
   WHERE f.kind IN ('resp', 'tls') AND f.closed_by = 'client' AND f.unanswered > 0 AND f.waited_s >= 0.03
@@ -32,6 +33,7 @@ evidence:
   - { source: "{client} to {node:node}", text: "commands without a reply: {commands}" }
 falsepositives:
   - "An application that is stopped or cancels a request while it waits."
+  - "Under TLS, a client that leaves a blocking command. The finding is therefore a warning."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:

@@ -51,3 +51,11 @@ tests:
         - { client_host: c, server: "h:2", kind: resp, closed_by: server, unanswered: 1 }
       traffic_login: [{ node: "h:2", outcome: too_many_clients }]
     expect: []
+  - name: a restart ends the blocking commands of idle workers
+    given:
+      flow:
+        - &blocked { client_host: c, server: "h:1", kind: resp, closed_by: server, unanswered: 1, waited_s: 9.0,
+            unanswered_may_block: 1 }
+        - *blocked
+        - *blocked
+    expect: [{ connections: 3, severity: warning }]

@@ -27,7 +27,7 @@ sql: |
     SELECT l.client_host AS client, l.server AS node, COUNT(*) AS connections, SUM(l.unanswered) AS requests,
       MIN(COALESCE(l.unanswered_frame, l.last_frame)) AS frame, MAX(l.admin_command) AS admin_command,
       MAX(l.admin) AS admin, MAX(l.reset_ttl) AS reset_ttl, CAST(MIN(l.idle_before_s) AS INTEGER) AS idle_seconds,
-      IIF(MIN(l.is_reset), 'reset', 'closed') AS how,
+      IIF(MIN(l.is_reset), 'reset', 'closed') AS how, MIN(l.unanswered_may_block) AS may_block,
       CASE WHEN MIN(l.admin IS NOT NULL) THEN 'command'
         WHEN MIN(l.is_reset AND l.is_foreign) THEN IIF(MIN(l.idle_before_s) >= 1, 'idle_reset', 'path_reset')
         WHEN MIN(l.client_bytes / MAX(l.commands, 1)) >= 1000000 AND MIN(l.kind = 'resp') THEN 'big_request'
@@ -38,7 +38,8 @@ sql: |
     g.how AS how, g.why AS why, g.admin_command AS admin_command, g.admin AS admin, g.reset_ttl AS reset_ttl,
     g.idle_seconds AS idle_seconds, IIF(g.idle_seconds >= 1, 'idle', 'busy') AS activity,
     IIF(g.why IS NULL, NULL, 'explained') AS "case",
-    IIF(g.connections < 3 OR g.why = 'command', 'warning', NULL) AS severity
+    -- Even a planned restart ends the blocking commands of idle workers.
+    IIF(g.connections < 3 OR g.why = 'command' OR g.why IS NULL AND g.may_block, 'warning', NULL) AS severity
   FROM grouped AS g
 message: &message >-
   {requests:plural(request)} from {client} to {node:node} got no reply. {how}{activity}
@@ -52,7 +53,8 @@ words:
     command: "{admin} had just sent {admin_command}"
     idle_reset: "a firewall, NAT or load balancer probably drops idle connections, because the RST has another TTL
       ({reset_ttl}) than the server's packets"
-    path_reset: "a firewall or proxy probably sent the RST, which has another TTL ({reset_ttl}) than the server's packets"
+    path_reset: "a firewall or proxy probably sent the RST, which has another TTL ({reset_ttl}) than the server's
+      packets"
     big_request: "the requests are probably larger than client-query-buffer-limit"
     idle_closed: "the client reuses connections that were already closed, probably because of the timeout setting"
 explain: |

@@ -10,7 +10,7 @@ sql: |
     AND f.errors < f.commands AND f.client_zero_windows = 0
     -- Skip servers that went down during the capture, because a server closes all connections on exit.
     AND NOT EXISTS (SELECT 1 FROM traffic_outage AS o WHERE o.node = f.server)
-    AND f.server NOT IN (SELECT a.node FROM traffic_action AS a WHERE a.command = 'CLIENT KILL')
+    AND f.server NOT IN (SELECT a.node FROM traffic_action AS a WHERE a.command IN ('CLIENT KILL', 'SHUTDOWN'))
   GROUP BY f.server
   HAVING COUNT(*) >= 2 AND MAX(f.idle_seconds) - MIN(f.idle_seconds) <= 2.0
 message: "{server:node} closed {count:plural(connection)} after {seconds:duration} of inactivity"

@@ -19,12 +19,15 @@ tests:
   - name: the records of three TLS connections
     given:
       traffic_stall: [{ node: "h:1", ms: 1500, connections: 3, cheap: 0 }]
-    expect: [{ case: tls, node: "h:1", ms: 1500, severity: warning }]
-  - name: TLS clients time out during the stall
+    expect: [{ case: tls, node: "h:1", ms: 1500 }]
+  - name: the network drops a reply, and another server is always this slow to reach
     given:
-      traffic_stall: [{ node: "h:1", ms: 1500, connections: 3, cheap: 0, first_frame: 10, last_frame: 30 }]
-      flow: [{ server: "h:1", closed_by: client, unanswered_frame: 12 }]
-    expect: [{ case: tls, severity: null }]
+      traffic_stall:
+        - { node: "h:1", ms: 1500, connections: 3, command: GET, stream: 1 }
+        - { node: "h:2", ms: 610, connections: 3, command: GET }
+      flow: [{ stream: 1, undelivered_bytes: 4344 }]
+      traffic_command: [{ node: "h:2", timed: 30, p50_us: 600000.0 }]
+    expect: []
   - name: short pauses, a single KEYS, and a single request without a reply
     given:
       traffic_stall:
@@ -46,6 +49,7 @@ tests:
     expect: []
   - name: requests are retransmitted because the stalled node's window is full
     given:
-      traffic_stall: [{ node: "h:1", ms: 1500, connections: 3, command: SET, stream: 1, first_frame: 1, last_frame: 50 }]
+      traffic_stall:
+        - { node: "h:1", ms: 1500, connections: 3, command: SET, stream: 1, first_frame: 1, last_frame: 50 }
       flow: [{ stream: 1, client_unheard_s: 1.4, server_zero_windows: 2, unheard_frame: 12 }]
     expect: [{ node: "h:1" }]

@@ -5,7 +5,7 @@ key: [node]
 subjects: [node]
 parameters:
   milliseconds: { default: 500, unit: "ms", meaning: "shortest pause that is reported" }
-optional: [flow]
+optional: [flow, traffic_command]
 sql: |
   WITH stall AS (
     SELECT s.*, s.connections >= 3 OR s.ms >= :milliseconds * 2 AND (s.connections = 2 OR b.node IS NOT NULL) AS is_wide
@@ -18,13 +18,18 @@ sql: |
       -- A request that got no TCP acknowledgment has not reached the server.
       AND (f.client_unheard_s > 0 AND f.server_zero_windows = 0
         AND f.unheard_frame BETWEEN s.first_frame AND s.last_frame) IS NOT 1
+      AND (f.undelivered_bytes > 0) IS NOT 1
+      -- On a distant server, every handshake or request takes about as long.
       AND (SELECT MIN(o.handshake_ms) * 2 > s.ms FROM flow AS o WHERE o.server = s.node) IS NOT 1
+      AND (SELECT MIN(c.p50_us) * 2 > s.ms * 1000 FROM traffic_command AS c
+        WHERE c.node = s.node AND c.timed >= 10) IS NOT 1
       -- For a single connection, the command and the network must both be ruled out.
       AND (is_wide OR s.ms >= :milliseconds * 2 AND s.cheap = 1 AND s.unanswered = 0
         AND (f.retransmissions + f.client_zero_windows + f.holes > 0) IS NOT 1)
   ),
   ranked AS (
-    SELECT s.*, COUNT(*) OVER node AS times, MIN(s.began_at) OVER node AS first_at, MAX(s.began_at) OVER node AS last_at,
+    SELECT s.*, COUNT(*) OVER node AS times, MIN(s.began_at) OVER node AS first_at,
+      MAX(s.began_at) OVER node AS last_at,
       ROW_NUMBER() OVER (PARTITION BY s.node ORDER BY s.is_wide DESC, s.ms DESC) AS place
     FROM stall AS s WINDOW node AS (PARTITION BY s.node)
   )
@@ -32,9 +37,6 @@ sql: |
     r.times AS times, r.first_at AS first_at, r.last_at AS last_at, IIF(r.times > 1, 'several', 'once') AS repeats,
     COALESCE(r.command, 'TLS') AS command, r.first_frame AS request_frame, r.last_frame AS reply_frame,
     IIF(r.unanswered, 'unanswered', 'answered') AS outcome,
-    -- Under TLS, the waits are certain to be harmful only if clients gave up.
-    IIF(r.command IS NULL AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.server = r.node AND f.closed_by = 'client'
-      AND f.unanswered_frame BETWEEN r.first_frame AND r.last_frame), 'warning', NULL) AS severity,
     CASE WHEN r.command IS NULL THEN 'tls' WHEN r.is_wide IS NOT 1 THEN 'one_client' END AS "case"
   FROM ranked AS r WHERE r.place = 1
 message: "{node:node} stalled for {outcome}{ms} ms at {at:time}, delaying {connections:plural(connection)}{repeats}"
@@ -73,6 +75,7 @@ cases:
     message: "{node:node} stalled for {ms} ms at {at:time}, delaying a normally fast command ({command}){repeats}"
   tls:
     title: A node appears to have stalled and delayed its TLS clients
+    severity: warning
     message: >-
       {node:node} appears to have stalled for {outcome}{ms} ms at {at:time}, delaying
       {connections:plural(TLS connection)}{repeats}

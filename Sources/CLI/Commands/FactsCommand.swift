@@ -48,8 +48,9 @@ struct FactsCommand: ParsableCommand {
         let column = (FactCatalogue.tables.map(\.name.count).max() ?? 0) + 2
         return "\(title)\n"
             + tables.sorted { $0.name < $1.name }.map { table in
-                let sentence = table.meaning.prefix { $0 != "\n" }
-                return TerminalText.entry(table.name, text: String(sentence), indent: 2, column: column, width: width)
+                let sentence = table.meaning.firstRange(of: ". ").map { table.meaning[...$0.lowerBound] }
+                let text = sentence.map(String.init) ?? table.meaning
+                return TerminalText.entry(table.name, text: text, indent: 2, column: column, width: width)
             }.joined()
     }
 

@@ -9,7 +9,7 @@ package struct CaptureRun: Sendable {
     package let filter: String?
     /// Whether key names are recorded.
     package let keepsUserData: Bool
-    /// The packets that are analyzed, by their time.
+    /// The packets that are analyzed, by their time; see ``includeOverlappingStalls(_:)``.
     package var window = CaptureWindow()
     /// Display names by path, for files that reports don't identify by their path.
     package var names: [String: String] = [:]
@@ -29,6 +29,14 @@ package struct CaptureRun: Sendable {
 
     /// Packets between checks of the clock and for cancellation.
     static let progressInterval = 1 << 17
+
+    /// Extends the window to each stall that overlaps it, by reading the whole capture once; has no effect for a pipe.
+    ///
+    /// A window that begins during a stall would otherwise lack the requests that wait, and so show no problem.
+    package mutating func includeOverlappingStalls(_ progress: (Progress) -> Bool) throws(CaptureError) {
+        guard !window.isWholeCapture, !paths.contains(where: CaptureInput.isPipe) else { return }
+        window.indivisiblePeriods = try CaptureRun(paths: paths, filter: filter).analyze(progress).stallPeriods
+    }
 
     /// Reads all files and returns their summary.
     ///

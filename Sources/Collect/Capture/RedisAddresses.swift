@@ -14,13 +14,10 @@ struct RedisAddresses {
     /// The default ports of databases, brokers, web servers and monitoring tools that often share a network with Redis.
     private static let otherServicePorts: Set = [
         1433, 1521, 2181, 2379, 2380, 3000, 3306, 4222, 4317, 4318, 5432, 5671, 5672, 6443, 8080, 8200, 8443, 8500,
-        9042,
-        9090, 9092, 9093, 9100, 9121, 9200, 9300, 10250, 11211, 27017,
+        9042, 9090, 9092, 9093, 9100, 9121, 9200, 9300, 10250, 11211, 27017,
     ]
 
     private let ports: Set<Int>
-    private let hosts: Set<String>
-    private let workingTLSServers: Set<String>
     private let tlsPorts: Set<Int>
 
     /// - Parameter members: client addresses of cluster members by the address of their bus port.
@@ -28,35 +25,32 @@ struct RedisAddresses {
         let known = Self.namedServers(in: summary).union(members.keys).union(members.values).compactMap(Endpoint.init)
         let contacted = Set(summary.flows.map(\.server) + summary.attempts.map(\.server)).compactMap(Endpoint.init)
         let contactedPorts = Set(contacted.map(\.port))
-        hosts = Set(known.map(\.host))
-        let tlsFlows = summary.flows.filter { $0.kind == "tls" }
-        let tlsServers = Set(tlsFlows.map(\.server))
-        tlsPorts = Set(tlsServers.compactMap { Endpoint($0)?.port })
-        workingTLSServers = tlsServers.subtracting(tlsFlows.filter { $0.tlsAlert != nil }.map(\.server))
+        tlsPorts = Set(summary.flows.filter { $0.kind == "tls" }.compactMap { Endpoint($0.server)?.port })
         let knownPorts = Set(known.map(\.port) + summary.resyncs.compactMap(\.replicaPort))
-        let nearbyPorts = knownPorts.union(Self.conventionalPorts)
-            .flatMap { [$0, $0 + Self.busPortOffset, $0 - Self.busPortOffset] }
-            .flatMap { port in Self.neighbourhood.map { port + $0 } }
-        let recognized = knownPorts.union(contactedPorts.intersection(nearbyPorts).filter { !Self.isOtherService($0) })
-        if !recognized.isEmpty {
-            ports = recognized
-        } else {
-            // Redis probably uses TLS or is down. A capture of a single port shows which port the operator means.
-            ports = contactedPorts.count == 1 ? contactedPorts : contactedPorts.filter { !Self.isOtherService($0) }
-        }
+        let candidates = contactedPorts.filter { !Self.isOtherService($0) }
+        let recognized = knownPorts.union(Self.ports(candidates, near: knownPorts.union(Self.conventionalPorts)))
+        let encrypted = Self.ports(candidates, near: tlsPorts.intersection(candidates))
+        // Without decoded traffic, Redis uses TLS or is down. A capture of one port shows which the operator means.
+        ports =
+            [recognized, encrypted, candidates].first { !$0.isEmpty }
+            ?? (contactedPorts.count == 1 ? contactedPorts : [])
     }
 
     func contains(_ address: String) -> Bool {
         guard let server = Endpoint(address) else { return false }
-        // A server may have a TLS port besides its plain-text port.
-        let isSecondPort = workingTLSServers.contains(address) && hosts.contains(server.host)
-        return ports.contains(server.port) || isSecondPort && !Self.isOtherService(server.port)
+        return ports.contains(server.port)
     }
 
     /// Whether a TLS server is a client port of Redis, rather than a bus port or another service.
     func isClientPort(_ address: String) -> Bool {
         guard let server = Endpoint(address) else { return false }
         return contains(address) && !tlsPorts.contains(server.port - Self.busPortOffset)
+    }
+
+    /// The candidates that are close to one of the anchors, or to the bus or client port that belongs to an anchor.
+    private static func ports(_ candidates: Set<Int>, near anchors: Set<Int>) -> Set<Int> {
+        let related = anchors.flatMap { [$0, $0 + busPortOffset, $0 - busPortOffset] }
+        return candidates.intersection(related.flatMap { port in neighbourhood.map { port + $0 } })
     }
 
     private static func isOtherService(_ port: Int) -> Bool { port < 1024 || otherServicePorts.contains(port) }

@@ -176,7 +176,7 @@ struct TrafficEngine: ~Copyable {
     /// Records a finished connection and frees its buffers.
     private mutating func close(_ flow: UnsafeMutablePointer<Flow>, endedOpen: Bool = false) {
         guard !flow.pointee.isClosed else { return }
-        reassembly.discardUndelivered(flow)
+        reassembly.discardUndelivered(flow, at: endedOpen ? quality.lastTime : flow.pointee.lastTime)
         reassembly.deliverHeld(flow, givesUp: true, records: &records)
         let isOpen = endedOpen && !Reassembly.isFinished(flow)
         flow.close(endedOpen: isOpen, at: isOpen ? quality.lastTime : flow.pointee.lastTime, into: &records)

@@ -40,6 +40,8 @@ package struct TrafficSummary: Sendable {
     /// Nil if no full cluster bus header was captured.
     package internal(set) var busCoverage: BusCoverageFact?
     var truncatedKinds: Set<Flow.Kind> = []
+    /// For each stall, the packet times that are needed to recognize it.
+    var stallPeriods: [Range<UInt64>] = []
 
     init(files: [CaptureFile], quality: CaptureQualityFact) {
         self.files = files

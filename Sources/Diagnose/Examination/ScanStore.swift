@@ -48,9 +48,14 @@ package enum ScanStore {
         let name = StateDirectory.stem("\(stamp.dropLast())\(padded)Z", after: stems)
         let file = directory.appending(path: name + suffix)
         try store.save(to: file)
-        for old in stems.dropLast(maxSnapshots - 1) { _ = unlink(directory.appending(path: old + suffix).path) }
+        var older = stems.map { directory.appending(path: $0 + suffix) }
+        // A capture is often read many times, which must not displace the scans that a repair may need.
+        if isCapture(file) { older = older.filter(isCapture) + older.filter { !isCapture($0) } }
+        for old in older.dropLast(maxSnapshots - 1) { _ = unlink(old.path) }
         return file.path
     }
+
+    private static func isCapture(_ file: URL) -> Bool { (try? EarlierScan(file))?.hasCluster == false }
 
     /// Looks up a server's file paths in the newest live scan that has them.
     package static let knownServers = KnownServers { node in

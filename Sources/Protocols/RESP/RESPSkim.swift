@@ -104,7 +104,7 @@ package struct RESPSkim {
         errors = 0
         position = 0
         self.count = 0
-        return advance(bytes, count: count)
+        return advance(bytes, count: count, beginsValue: true)
     }
 
     /// Continues a value of which `remaining` parts are to come, from the start of a part.
@@ -115,7 +115,7 @@ package struct RESPSkim {
         bytesToSkip = 0
         errors = 0
         position = 0
-        return advance(bytes, count: count)
+        return advance(bytes, count: count, beginsValue: false)
     }
 
     /// Sets the state after an inline command was split.
@@ -132,7 +132,7 @@ package struct RESPSkim {
         recordedArguments = noted
     }
 
-    private mutating func advance(_ bytes: UnsafeRawPointer, count: Int) -> Int {
+    private mutating func advance(_ bytes: UnsafeRawPointer, count: Int, beginsValue: Bool) -> Int {
         var index = 0
         var left = remaining
         while left > 0 {
@@ -178,7 +178,10 @@ package struct RESPSkim {
                 }
                 if start == 0 { self.count = length }
                 let values = max(length, 0) << (type == 0x25 || type == 0x7C ? 1 : 0)
-                left += values - (type == 0x7C ? 0 : 1)
+                // Redis 6.2.6 puts the two-element push that invalidates a tracked key inside the reply of EXEC, and
+                // does not count that push as an element.
+                let isNestedInvalidation = type == 0x3E && length == 2 && (start > 0 || !beginsValue)
+                left += values - (type == 0x7C || isNestedInvalidation ? 0 : 1)
                 guard left < 1 << 40 else { return -1 }
             default:
                 return -1

@@ -53,6 +53,30 @@ import Testing
         #expect(requests.allSatisfy { $0.wait == 2_000_000 && $0.frame == 4 && $0.key == nil })
     }
 
+    @Test(
+        "a queued request says whether its transaction was executed",
+        arguments: [
+            ("EXEC", "*1\r\n:1\r\n", ListedRequest.Outcome.queued), ("EXEC", "*-1\r\n", .discarded),
+            ("EXEC", "-EXECABORT Transaction discarded because of previous errors.\r\n", .discarded),
+            ("DISCARD", "+OK\r\n", .discarded),
+        ]
+    )
+    func transaction(ending: String, reply: String, outcome: ListedRequest.Outcome) throws {
+        let capture = Reading.conversation([
+            (["SELECT", "3"], "+OK\r\n"), (["MULTI"], "+OK\r\n"), (["DEL", "a"], "+QUEUED\r\n"), ([ending], reply),
+        ])
+        let requests = try list(capture) { $0.keyPatterns = ["a"] }
+        #expect(requests.map(\.outcome) == [outcome])
+        #expect(requests.map(\.database) == [3])
+    }
+
+    @Test("the invalidation that Redis 6.2.6 puts inside the reply of EXEC is not one of its elements")
+    func pushInsideReply() throws {
+        let executed = "*2\r\n>2\r\n$10\r\ninvalidate\r\n*1\r\n$1\r\na\r\n+OK\r\n:1\r\n"
+        let requests = try list(Reading.conversation([(["EXEC"], executed), (["GET", "a"], "_\r\n")]))
+        #expect(requests.map(\.replyBytes) == [executed.utf8.count, 3])
+    }
+
     @Test("neither passwords nor values appear, even with key names")
     func secrecy() throws {
         let requests = try list(.sessionWithSecrets()) { $0.includesKeys = true }
@@ -69,10 +93,14 @@ import Testing
             (["SMOVE", "a", "b", "user:1"], false), (["EVAL", "user:1", "1", "a", "user:1"], false),
             (["EVAL", "script", "2", "a", "user:1"], true), (["ZUNIONSTORE", "a", "2", "b", "user:1"], true),
             (["XREAD", "STREAMS", "a", "user:1"], false), (["AUTH", "user:1"], false), (["FLUSHDB"], true),
+            (["MIGRATE", "h", "1", "", "0", "9", "AUTH2", "keys", "user:1", "KEYS", "a"], false),
+            (["MIGRATE", "keys", "1", "", "0", "9", "AUTH", "keys", "KEYS", "a", "user:1"], true),
+            (["XREADGROUP", "GROUP", "streams", "user:1", "STREAMS", "a", ">"], false),
+            (["EVAL", "script", "+0", "user:1"], false),
         ]
     )
     func keys(_ command: [String], matches: Bool) throws {
-        let requests = try list(Reading.conversation([(command, "+OK\r\n")])) { $0.keyPattern = "user:*" }
+        let requests = try list(Reading.conversation([(command, "+OK\r\n")])) { $0.keyPatterns = ["other", "user:*"] }
         #expect(requests.count == (matches ? 1 : 0))
     }
 
@@ -85,7 +113,7 @@ import Testing
             }
             script.reply(in: &capture, text: ":2000\r\n")
         }
-        let request = try #require(try list(capture) { $0.keyPattern = "session:1999" }.first)
+        let request = try #require(try list(capture) { $0.keyPatterns = ["session:1999"] }.first)
         #expect(request.key == "session:1999" && request.keyCount == 2000)
         #expect(try list(capture).map(\.requestBytes) == [bytes.count])
         #expect(try Reading.summary(capture.pcap()).commands.map(\.requestBytes) == [bytes.count])

@@ -63,6 +63,25 @@ import Testing
         #expect(stalls.allSatisfy { $0.milliseconds.rounded() == 1000 && ($0.command == nil) == usesTLS })
     }
 
+    @Test("a time range in the middle of a stall is extended to that stall, and no further")
+    func rangeInsideStall() throws {
+        var capture = CaptureBuilder()
+        var script = TCPScript()
+        script.handshake(&capture)
+        for index in 0..<100 {
+            script.request(in: &capture, bytes: TCPScript.command("PING"), after: Self.second / 10)
+            script.reply(in: &capture, bytes: Array("+PONG\r\n".utf8), after: index == 50 ? 4 * Self.second : 1000)
+        }
+        let directory = try TemporaryDirectory("range")
+        defer { directory.remove() }
+        var run = CaptureRun(paths: [try directory.write(bytes: capture.pcap(), to: "a.pcap")])
+        run.window = CaptureWindow(from: .afterFirstPacket(6 * Self.second), to: .afterFirstPacket(7 * Self.second))
+        try run.includeOverlappingStalls { _ in true }
+        let summary = try run.analyze()
+        #expect(summary.stalls.map { $0.milliseconds.rounded() } == [4000])
+        #expect((4...5.1).contains(summary.quality.seconds))
+    }
+
     @Test("the acknowledgements of replicas under TLS are not slow requests")
     func tlsReplicas() throws {
         var capture = CaptureBuilder()

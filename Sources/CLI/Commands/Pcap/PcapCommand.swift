@@ -169,7 +169,10 @@ struct PcapCommand: ReportCommand {
             return try live.analyze(listing: listing, progress)
         }
         var run = CaptureRun(paths: files, filter: filter, keepsUserData: countsKeys)
-        if listing == nil { run.window = window }
+        if listing == nil {
+            run.window = window
+            try run.includeOverlappingStalls(progress)
+        }
         return try run.analyze(listing: listing, progress)
     }
 }

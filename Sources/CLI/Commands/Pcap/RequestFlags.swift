@@ -15,17 +15,19 @@ struct RequestFlags: ParsableArguments {
     var commandLists: [String] = []
 
     @Option(
+        name: .customLong("key"),
+        parsing: .singleValue,
         help: ArgumentHelp(
-            "List only requests for keys that match, such as 'user:*', and FLUSHALL, FLUSHDB and SWAPDB.",
+            "List only requests for keys that match, such as 'user:*', and FLUSHALL, FLUSHDB and SWAPDB. Repeatable.",
             valueName: "pattern"
         )
     )
-    var key: String?
+    var keyPatterns: [String] = []
 
     @Option(help: ArgumentHelp("List only requests that waited longer: 5ms, 1s.", valueName: "time"))
     var slowerThan: TimeSpan?
 
-    var listsRequests: Bool { requests || !commandLists.isEmpty || key != nil || slowerThan != nil }
+    var listsRequests: Bool { requests || !commandLists.isEmpty || !keyPatterns.isEmpty || slowerThan != nil }
 
     /// In capitals; `config|set` is accepted as in ACL rules.
     private var commands: [String] {
@@ -48,7 +50,7 @@ struct RequestFlags: ParsableArguments {
     func selection(in window: CaptureWindow, includesKeys: Bool) -> RequestSelection {
         var selection = RequestSelection()
         selection.commands = Set(commands)
-        selection.keyPattern = key
+        selection.keyPatterns = keyPatterns
         selection.slowerThan = slowerThan?.nanoseconds
         selection.window = window
         selection.includesKeys = includesKeys

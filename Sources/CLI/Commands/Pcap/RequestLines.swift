@@ -76,14 +76,16 @@ struct RequestLines {
         switch request.outcome {
         case .error(let text): append(text)
         case .noReply(let reason): append("\(Self.name(of: request.outcome)): \(Self.explanation(of: reason))")
-        case .ok, .null, .queued, .noSuchKey: append(Self.name(of: request.outcome))
+        case .ok, .null, .queued, .discarded, .noSuchKey: append(Self.name(of: request.outcome))
         }
         append("\n")
     }
 
     private func keyCell(_ request: ListedRequest) -> String {
-        guard let key = request.key else { return "-" }
-        return request.keyCount > 1 ? "\(key) (+\(request.keyCount - 1))" : key
+        var cell = request.key ?? "-"
+        if request.keyCount > 1 { cell += " (+\(request.keyCount - 1))" }
+        if let database = request.database, database != 0 { cell += " (db \(database))" }
+        return cell
     }
 
     private mutating func appendTextCells(client: String, server: String, command: String, key: String) {
@@ -110,6 +112,10 @@ struct RequestLines {
         appendMember("client", text: request.connection.client)
         appendMember("server", text: request.connection.server)
         appendMember("command", text: request.command)
+        if let database = request.database {
+            append(#","database":"#)
+            appendNumber(database)
+        }
         if let key = request.key {
             appendMember("key", text: key)
             append(#","keyCount":"#)
@@ -126,7 +132,7 @@ struct RequestLines {
         switch request.outcome {
         case .error(let text): appendMember("error", text: text)
         case .noReply(let reason): appendMember("reason", text: Self.explanation(of: reason))
-        case .ok, .null, .queued, .noSuchKey: break
+        case .ok, .null, .queued, .discarded, .noSuchKey: break
         }
         append("}\n")
     }
@@ -150,6 +156,7 @@ struct RequestLines {
         case .ok: "ok"
         case .null: "nil"
         case .queued: "queued"
+        case .discarded: "queued, but not executed"
         case .noSuchKey: "no such key"
         case .error: "error"
         case .noReply(.unmatched), .noReply(.captureEnded): "unknown"

@@ -13,6 +13,8 @@ package struct CaptureWindow: Sendable {
 
     package var from: Bound?
     package var to: Bound?
+    /// The window is extended to include any of these periods that it overlaps.
+    var indivisiblePeriods: [Range<UInt64>] = []
 
     package init(from: Bound? = nil, to: Bound? = nil) {
         self.from = from
@@ -34,6 +36,9 @@ package struct CaptureWindow: Sendable {
             }
         }
         let start = from.map(time) ?? 0
-        return start..<max(start, to.map(time) ?? .max)
+        let requested = start..<max(start, to.map(time) ?? .max)
+        return indivisiblePeriods.filter(requested.overlaps).reduce(requested) { extended, period in
+            min(extended.lowerBound, period.lowerBound)..<max(extended.upperBound, period.upperBound)
+        }
     }
 }

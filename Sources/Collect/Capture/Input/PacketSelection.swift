@@ -39,7 +39,8 @@ struct PacketSelection: ~Copyable {
 
     /// Throws if there were packets, but none in the window.
     func requirePacketInWindow() throws(CaptureError) {
-        guard times != nil, !hasPacketInWindow else { return }
+        guard let times, !hasPacketInWindow else { return }
+        if times.isEmpty { throw CaptureError(.filter, description: "--to must be a later time than --from") }
         throw CaptureError(
             .filter,
             description: "the capture has no packets in the selected time range. It begins at "

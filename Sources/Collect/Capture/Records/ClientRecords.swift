@@ -282,7 +282,7 @@ struct ClientRecords: ~Copyable {
             guard let count = reader.argument(index, bytes: bytes, size: size), let digit = count.first else {
                 return false
             }
-            return digit != 0x30
+            return (UInt8(ascii: "1")...UInt8(ascii: "9")).contains(digit)
         }
         return switch mark {
         case CommandTable.keyAfterCount1: hasKeys(1) ? 2 : 0
@@ -290,8 +290,8 @@ struct ClientRecords: ~Copyable {
         case CommandTable.importingKey: 1
         // Multiple keys follow KEYS, and the single-key argument is empty.
         case CommandTable.migratingKey where reader.argument(3, bytes: bytes, size: size)?.isEmpty == false: 3
-        case CommandTable.migratingKey: reader.argumentIndex(of: "KEYS", bytes: bytes, size: size).map { $0 + 1 } ?? 0
-        default: reader.argumentIndex(of: "STREAMS", bytes: bytes, size: size).map { $0 + 1 } ?? 0
+        case CommandTable.migratingKey: reader.optionIndex(of: "KEYS", bytes: bytes, size: size).map { $0 + 1 } ?? 0
+        default: reader.optionIndex(of: "STREAMS", bytes: bytes, size: size).map { $0 + 1 } ?? 0
         }
     }
 
@@ -384,7 +384,7 @@ struct ClientRecords: ~Copyable {
         at moment: Moment
     ) -> Bool {
         func has(_ keywords: StaticString...) -> Bool {
-            keywords.contains { reader.argumentIndex(of: $0, bytes: bytes, size: size) != nil }
+            keywords.contains { reader.optionIndex(of: $0, bytes: bytes, size: size) != nil }
         }
         let isSecret =
             switch request.special {

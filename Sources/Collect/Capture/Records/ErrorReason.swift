@@ -50,7 +50,9 @@ enum ErrorReason {
         guard fields.count >= 3, let slot = Int(String(decoding: fields[1], as: UTF8.self)), (0..<16384).contains(slot),
             fields[2].allSatisfy({ $0 > 0x20 && $0 < 0x7F })
         else { return nil }
-        return (slot, String(decoding: fields[2], as: UTF8.self))
+        let target = String(decoding: fields[2], as: UTF8.self)
+        guard let colon = target.lastIndex(of: ":"), UInt16(target[colon...].dropFirst()) != nil else { return nil }
+        return (slot, target)
     }
 
     /// An error reply for people to read: its code, followed by its message or the target of its redirection.

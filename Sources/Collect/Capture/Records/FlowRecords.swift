@@ -171,13 +171,14 @@ extension UnsafeMutablePointer<Flow> {
         let unanswered = session.unanswered ?? flow.tlsExchanges.unanswered
         let idleBefore = unanswered.map { requests in
             let knownSince = flow.handshake == .missed ? times.lowerBound : flow.firstTime
-            return requests.idleBefore.map { Double($0) / 1e9 }
-                ?? CaptureTime.seconds(from: knownSince, to: requests.time)
+            let untilRequest =
+                requests.idleBefore.map { Double($0) / 1e9 } ?? CaptureTime.seconds(from: knownSince, to: requests.time)
+            let wasAlreadyClosed = flow.closeTime > 0 && flow.closeTime < requests.time
+            return untilRequest - (wasAlreadyClosed ? CaptureTime.seconds(from: flow.closeTime, to: requests.time) : 0)
         }
         let exchanges = flow.kind == .tls && !flow.tlsExchanges.isStream ? flow.tlsExchanges : nil
-        let unheardFrame =
-            (fromClient.longestRetransmission > fromServer.longestRetransmission ? fromClient : fromServer)
-            .longestRetransmissionFrame
+        let unheard = fromClient.longestRetransmission > fromServer.longestRetransmission ? fromClient : fromServer
+        let isUnheard = unheard.longestRetransmission > 0
         return FlowFact(
             stream: Int(flow.stream),
             file: "",
@@ -228,10 +229,12 @@ extension UnsafeMutablePointer<Flow> {
             served: session.served,
             lastRefused: lastRefused,
             serverZeroWindow: max(Double(fromServer.longestZeroWindow) / 1e9, stillZero),
-            unheardFrame: unheardFrame == 0 ? nil : unheardFrame,
+            unheardFrame: isUnheard ? unheard.longestRetransmissionFrame : nil,
+            unheardBytes: isUnheard ? unheard.longestRetransmissionBytes : nil,
             proxyVersion: flow.proxy.map { Int($0.version) },
             proxyHost: flow.proxy?.sender.text,
             unansweredCommand: unanswered?.command,
+            unansweredMayBlock: unanswered?.mayBlock,
             unansweredFrame: unanswered?.frame,
             waited: unanswered?.waitedSeconds,
             idleBefore: idleBefore,

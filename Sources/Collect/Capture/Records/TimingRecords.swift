@@ -44,6 +44,9 @@ struct TimingRecords: ~Copyable {
         var isCheap = true
 
         var duration: UInt64 { ended - began }
+
+        /// Includes a second of earlier traffic, from which the replies of older connections can be matched.
+        var period: Range<UInt64> { began - min(began, 1_000_000_000)..<max(ended, ended &+ 1_000_000) }
     }
 
     /// The shortest wait that can be part of a stall, in nanoseconds.
@@ -117,10 +120,13 @@ struct TimingRecords: ~Copyable {
             all.add(servers[index].pointee.tlsSeries)
         }
         summary.intervals = all.facts(origin, until: end)
-        summary.stalls = stalls.compactMap { key, stall in
-            let node = servers[Int(key.server)].pointee.address.text
-            guard stall.first.command != nil || servesClients(node) else { return nil }
-            return TrafficStallFact(
+        let redisStalls =
+            stalls
+            .map { key, stall in (servers[Int(key.server)].pointee.address.text, stall) }
+            .filter { node, stall in stall.first.command != nil || servesClients(node) }
+        summary.stallPeriods = redisStalls.map { _, stall in stall.period }
+        summary.stalls = redisStalls.map { node, stall in
+            TrafficStallFact(
                 node: node,
                 beganAt: CaptureTime.text(stall.began),
                 began: origin.seconds(stall.began),

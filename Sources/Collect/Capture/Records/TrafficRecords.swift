@@ -30,6 +30,7 @@ struct TrafficRecords: ~Copyable {
             connection: connection,
             stream: Int(stream),
             command: clients.name(command),
+            database: pending.database.map(Int.init),
             time: pending.time,
             frame: Int(pending.frame)
         )

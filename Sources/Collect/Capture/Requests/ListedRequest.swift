@@ -6,6 +6,8 @@ package struct ListedRequest: Sendable {
         case null
         /// The request became part of a transaction.
         case queued
+        /// The request was queued, but its transaction was discarded or aborted.
+        case discarded
         /// DEL or UNLINK found none of its keys.
         case noSuchKey
         /// The error code, and as much of the server's text as can't contain user data.
@@ -24,6 +26,8 @@ package struct ListedRequest: Sendable {
     package let stream: Int
     /// In capitals, with its subcommand; `(unknown)` if the name is not that of a command.
     package let command: String
+    /// Nil unless the capture has the start of the connection or its SELECT.
+    package let database: Int?
     /// The first key, or the first that matches the selection, escaped for printing; nil unless keys were requested.
     package internal(set) var key: String?
     /// The number of keys that the request names; 0 unless keys were requested.

@@ -36,7 +36,7 @@ struct AccessPatternDetector {
             let unit: UInt64 = reader.isArgument(0, bytes: bytes, size: size, wanted: "PEXPIREAT") ? 1000 : 1
             return number(2).flatMap { AccessPattern(expiry: $0 / unit, now: moment.time / 1_000_000_000) }
         case .mayBlock:
-            guard let streams = reader.argumentIndex(of: "STREAMS", bytes: bytes, size: size) else { return nil }
+            guard let streams = reader.optionIndex(of: "STREAMS", bytes: bytes, size: size) else { return nil }
             let ids = (streams + 1..<reader.skim.count).suffix((reader.skim.count - streams) / 2)
             for place in ids where !reader.isArgument(place, bytes: bytes, size: size, wanted: "$") { return nil }
             return .readsFromNow

@@ -36,6 +36,8 @@ struct ClientSession {
     /// Nil for rcdoctor's own connections, which are neither timed nor listed.
     private var timedServer: TimingRecords.Server?
     private var listedConnection: ListedRequest.Connection?
+    /// Listed requests that the server has queued; their outcome depends on how the transaction ends.
+    private var listedInTransaction: [(request: PendingRequest, replyBytes: Int, replyTime: UInt64)] = []
     /// Index of this host's conversation with this server; -1 until it is known to be a client.
     private(set) var conversation: Int32 = -1
     private var lastCommand: UInt16 = .max
@@ -169,6 +171,17 @@ struct ClientSession {
         return first
     }
 
+    @inline(__always)
+    private mutating func noteData(
+        from side: SyncState.Side,
+        count: Int,
+        at moment: Moment,
+        into timing: inout TimingRecords
+    ) {
+        sync.recordActivity(side, at: moment.time)
+        if !isOwn { timing.series.update(at: moment.time) { $0.bytes &+= count } }
+    }
+
     // MARK: Requests
 
     /// Parses the client's next bytes; returns the rest if the connection became a replication stream.
@@ -182,7 +195,7 @@ struct ClientSession {
         if queue.isEmpty, !request.isSkipping, request.kept == 0 {
             idleBeforeRequest = sync.lastTime > 0 && moment.time >= sync.lastTime ? pause : nil
         }
-        sync.recordActivity(.client, at: moment.time)
+        noteData(from: .client, count: count, at: moment, into: &records.timing)
         if isBroken { return nil }
         guard sync.isInSync else { return consumeUnsyncedRequests(bytes, count: count, at: moment, records: &records) }
         var base = bytes
@@ -251,7 +264,6 @@ struct ClientSession {
     ) -> ReplicationStart.Kind? {
         count(&pending, bytes: bytes, at: moment, into: &records)
         let special = records.clients.commands.compactTraits(pending.command).special
-        pending.database = accessPatterns.database
         pending.special = special
         pending.isBlocked = isBlocked
         if isBlocked || modes.contains(.transaction), special == .none {
@@ -279,6 +291,7 @@ struct ClientSession {
             records.clients.noteKey(&pending, command: traits, bytes: bytes, size: size, node: node)
         }
         statistic(pending.command, records: &records.clients).pointee.note(call: size, at: moment)
+        pending.database = accessPatterns.database
         if let listedConnection { records.list(&pending, bytes: bytes, on: listedConnection, stream: moment.stream) }
     }
 
@@ -332,7 +345,8 @@ struct ClientSession {
     private func isBuffered(_ start: UnsafeRawPointer, count: Int, records: inout TrafficRecords) -> Bool {
         if count <= PartialValue.maxBufferedBytes { return true }
         // Any of the many keys of a long DEL may be the selected one.
-        guard records.listing?.selection.keyPattern != nil, count <= PartialValue.maxSearchedBytes else { return false }
+        let selectsKeys = records.listing?.selection.keyPatterns.isEmpty == false
+        guard selectsKeys, count <= PartialValue.maxSearchedBytes else { return false }
         let command = records.clients.command(start, size: count)
         return records.clients.commands.compactTraits(command).keyLayout != .single
     }
@@ -411,7 +425,7 @@ struct ClientSession {
             return nil
         case .blocking, .wait: block(&pending)
         case .mayBlock:
-            let option = records.clients.reader.argumentIndex(of: "BLOCK", bytes: bytes, size: size)
+            let option = records.clients.reader.optionIndex(of: "BLOCK", bytes: bytes, size: size)
             if option != nil || records.clients.reader.isIncomplete { block(&pending) }
         case .multi: modes.insert(.transaction)
         case .exec: modes.remove(.transaction)
@@ -496,7 +510,7 @@ struct ClientSession {
         at moment: Moment,
         records: inout TrafficRecords
     ) -> ReplicationStart? {
-        sync.recordActivity(.server, at: moment.time)
+        noteData(from: .server, count: count, at: moment, into: &records.timing)
         if let timedServer { records.timing.noteReplyData(from: timedServer, at: moment.time) }
         guard sync.isInSync else { return consumeUnsyncedReplies(bytes, count: count, at: moment, records: &records) }
         var base = bytes
@@ -665,11 +679,40 @@ struct ClientSession {
             if latency >= TimingRecords.minStall { noteWait(pending, replyBytes: size, until: moment, into: &records) }
         }
         addToTotals(pending, replyBytes: size, isError: head.errors > 0, latency: latency, records: &records)
-        if pending.listingNumber != nil {
-            let command = records.clients.name(pending.command)
-            let outcome = ClientReply.outcome(bytes, size: size, head: head, command: command)
-            records.listing?.finish(pending, outcome: outcome, replyBytes: size, at: moment.time)
+        if pending.listingNumber != nil || !listedInTransaction.isEmpty {
+            list(pending, reply: bytes, size: size, head: head, at: moment, into: &records)
         }
+    }
+
+    /// Passes the outcome of an answered request to the listing.
+    @inline(never)
+    private mutating func list(
+        _ pending: PendingRequest,
+        reply: UnsafeRawPointer?,
+        size: Int,
+        head: ReplyHead,
+        at moment: Moment,
+        into records: inout TrafficRecords
+    ) {
+        let command = records.clients.name(pending.command)
+        let outcome = ClientReply.outcome(reply, size: size, head: head, command: command)
+        if pending.special == .exec || pending.special == .reset {
+            // EXEC returns null if a watched key has changed, and an error if a command could not be queued.
+            let wasExecuted = command == "EXEC" && head.type == 0x2A && outcome != .null
+            endListedTransaction(as: wasExecuted ? .queued : .discarded, in: records.listing)
+        }
+        guard outcome == .queued, pending.listingNumber != nil else {
+            records.listing?.finish(pending, outcome: outcome, replyBytes: size, at: moment.time)
+            return
+        }
+        listedInTransaction.append((pending, replyBytes: size, replyTime: moment.time))
+    }
+
+    private mutating func endListedTransaction(as outcome: ListedRequest.Outcome, in listing: RequestListing?) {
+        for (request, replyBytes, replyTime) in listedInTransaction {
+            listing?.finish(request, outcome: outcome, replyBytes: replyBytes, at: replyTime)
+        }
+        listedInTransaction = []
     }
 
     private mutating func consumeError(
@@ -805,6 +848,7 @@ struct ClientSession {
         unanswered = UnansweredRequests(
             count: queue.count,
             command: command,
+            mayBlock: oldest.blocksByDesign,
             time: oldest.time,
             frame: Int(oldest.frame),
             waitedSeconds: CaptureTime.seconds(from: oldest.time, to: end.time),
@@ -814,6 +858,9 @@ struct ClientSession {
 
     /// Finishes and removes all pending requests.
     private mutating func finishPending(_ reason: NoReplyReason, at end: UInt64?, into records: inout TrafficRecords) {
+        // A server discards the open transaction of a connection that ends.
+        let isDiscarded = reason.isFailure && modes.contains(.transaction) && queue.isEmpty
+        endListedTransaction(as: isDiscarded ? .discarded : .queued, in: records.listing)
         while let pending = queue.first?.pointee {
             finish(pending, noReply: reason, at: end, into: &records)
             queue.removeFirst()
@@ -851,7 +898,6 @@ struct ClientSession {
         records.clients.noteKeyTraffic(pending, node: node, bytes: bytes, latency: latency)
         records.timing.series.update(at: pending.time) { interval in
             interval.requests &+= 1
-            interval.bytes &+= bytes
             if isError { interval.errors &+= 1 }
             if let latency { interval.note(latency: latency) }
         }

@@ -106,13 +106,27 @@ struct RESPStream: ~Copyable {
     func user(_ bytes: UnsafeRawPointer, size: Int) -> String? {
         let index =
             isArgument(0, bytes: bytes, size: size, wanted: "AUTH")
-            ? 1 : (argumentIndex(of: "AUTH", bytes: bytes, size: size) ?? skim.recordedArguments) + 1
+            ? 1 : (optionIndex(of: "AUTH", bytes: bytes, size: size) ?? skim.recordedArguments) + 1
         return skim.count == 2
             ? "default" : argument(index, bytes: bytes, size: size).flatMap { ErrorReason.userName($0) }
     }
 
-    /// The index of an argument after the first word; nil if absent.
-    func argumentIndex(of wanted: StaticString, bytes: UnsafeRawPointer, size: Int) -> Int? {
-        (1..<max(1, skim.recordedArguments)).first { isArgument($0, bytes: bytes, size: size, wanted: wanted) }
+    /// The index of an option of HELLO, MIGRATE, XREAD or XREADGROUP; nil if absent.
+    ///
+    /// The values of options are skipped, because a user, a group or a key may have the name of an option.
+    func optionIndex(of wanted: StaticString, bytes: UnsafeRawPointer, size: Int) -> Int? {
+        func isWord(at index: Int, among words: StaticString...) -> Bool {
+            words.contains { isArgument(index, bytes: bytes, size: size, wanted: $0) }
+        }
+        // The host, port, key, database and timeout precede the options of MIGRATE.
+        var index = isWord(at: 0, among: "MIGRATE") ? 6 : 1
+        while index < skim.recordedArguments {
+            if isWord(at: index, among: wanted) { return index }
+            if isWord(at: index, among: "KEYS", "STREAMS") { return nil }
+            let valueCount =
+                isWord(at: index, among: "AUTH2", "GROUP") ? 2 : isWord(at: index, among: "AUTH", "SETNAME") ? 1 : 0
+            index += 1 + valueCount
+        }
+        return nil
     }
 }

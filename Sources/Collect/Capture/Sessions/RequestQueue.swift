@@ -48,6 +48,8 @@ struct UnansweredRequests {
     let count: Int
     /// The command of the oldest request; nil under TLS.
     let command: String?
+    /// Whether the oldest request waits by design, which can't be ruled out under TLS.
+    let mayBlock: Bool
     /// When the oldest request was sent.
     let time: UInt64
     let frame: Int

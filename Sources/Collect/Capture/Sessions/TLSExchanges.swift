@@ -75,6 +75,7 @@ struct TLSExchanges {
         unanswered = UnansweredRequests(
             count: 1,
             command: nil,
+            mayBlock: true,
             time: waiting.time,
             frame: waiting.frame,
             waitedSeconds: CaptureTime.seconds(from: waiting.time, to: end.time),

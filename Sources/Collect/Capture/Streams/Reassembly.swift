@@ -160,13 +160,13 @@ struct Reassembly {
     ///
     /// The receiver acknowledges bytes that only the capture has lost. Without that acknowledgement the network lost the
     /// bytes, and the application read nothing after them.
-    mutating func discardUndelivered(_ flow: UnsafeMutablePointer<Flow>) {
+    mutating func discardUndelivered(_ flow: UnsafeMutablePointer<Flow>, at end: UInt64) {
         guard let oldest = flow.pointee.held.first?.pointee else { return }
         let sender = flow.directions + oldest.direction
         let receiver = flow.directions[oldest.direction ^ 1]
         let missing = Int(Int32(bitPattern: oldest.sequence &- sender.pointee.next))
         guard missing > 0, receiver.hasAcknowledged, receiver.acknowledgedArrived == sender.pointee.next,
-            receiver.lastTime >= oldest.time, flow.pointee.lastTime > oldest.time &+ Self.minUndeliveredTime
+            receiver.lastTime >= oldest.time, end > oldest.time &+ Self.minUndeliveredTime
         else { return }
         sender.pointee.undeliveredBytes = missing
         while let held = flow.pointee.held.removeFirst(where: { $0.direction == oldest.direction }) {
@@ -223,7 +223,7 @@ struct Reassembly {
             noteProbe(flow, direction: new.direction)
             return true
         }
-        if new.isRetransmission { half.pointee.noteRetransmission(new.sequence, at: new.time, frame: new.frame) }
+        if new.isRetransmission { half.pointee.noteRetransmission(of: new) }
         return true
     }
 

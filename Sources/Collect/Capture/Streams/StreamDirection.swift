@@ -37,20 +37,22 @@ struct StreamDirection {
     private(set) var longestRetransmission: UInt64 = 0
     /// The frame at which that longest period began; 0 for none.
     private(set) var longestRetransmissionFrame = 0
+    private(set) var longestRetransmissionBytes = 0
     /// Since when its window is zero, or 0; and the longest time that it was, in nanoseconds.
     private(set) var zeroWindowSince: UInt64 = 0
     private(set) var longestZeroWindow: UInt64 = 0
 
     /// Counts a retransmission and tracks how long the same segment has been resent.
-    mutating func noteRetransmission(_ sequence: UInt32, at time: UInt64, frame: Int) {
+    mutating func noteRetransmission(of segment: HeldSegment) {
         retransmissions += 1
-        if repeatedSince == 0 || sequence != repeated {
-            repeated = sequence
-            repeatedSince = time
-            repeatedFrame = frame
+        if repeatedSince == 0 || segment.sequence != repeated {
+            repeated = segment.sequence
+            repeatedSince = segment.time
+            repeatedFrame = segment.frame
         }
-        if time > repeatedSince, time - repeatedSince > longestRetransmission {
-            longestRetransmission = time - repeatedSince
+        if segment.time > repeatedSince, segment.time - repeatedSince > longestRetransmission {
+            longestRetransmission = segment.time - repeatedSince
+            longestRetransmissionBytes = segment.length
             longestRetransmissionFrame = repeatedFrame
         }
     }

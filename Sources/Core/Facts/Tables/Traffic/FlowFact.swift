@@ -114,17 +114,21 @@ package struct FlowFact: Fact {
     package var serverZeroWindow: Double?
     /// Frame at which the longest run of retransmissions began; NULL without one.
     package var unheardFrame: Int?
+    /// Payload of the segment that was retransmitted in that run.
+    package var unheardBytes: Int?
     /// 1 or 2 if it began with a PROXY protocol header; client is then the one that the header names.
     package var proxyVersion: Int?
     /// Host that sent that header.
     package var proxyHost: AddressText?
     /// Command of the oldest request without a reply; NULL under TLS.
     package var unansweredCommand: PublicText?
+    /// 1 if that request is a blocking command, or may be one because of TLS.
+    package var unansweredMayBlock: Bool?
     /// Frame of that request.
     package var unansweredFrame: Int?
     /// Seconds that the request had waited when the connection or the capture ended.
     package var waited: Double?
-    /// Seconds without a request or reply before that request, as far as the capture shows.
+    /// Seconds without a request or reply before that request or an earlier FIN, as far as the capture shows.
     package var idleBefore: Double?
     /// TTL or hop limit of the server's first packets.
     package var serverTTL: Int?
