@@ -110,3 +110,8 @@ tests:
         - { node: "h:1", host: ops, kind: normal, own: 1 }
         - { node: "h:1", host: lb, kind: normal, command: ping }
     expect: [{ node: "h:1", master: "h:2", name: main, how: stale, client_host: web, working: null }]
+  - name: one write is rejected during a failover, long before the capture ends
+    given:
+      traffic_error: [{ client: c, node: "h:1", command: SET, code: READONLY, count: 1, last_at: "2027-01-04T10:00Z" }]
+      capture_quality: [{ last_at: "2027-01-04T10:01Z" }]
+    expect: [{ case: capture, severity: warning }]

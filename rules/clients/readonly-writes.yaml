@@ -96,7 +96,10 @@ cases:
         IIF(EXISTS (SELECT 1 FROM traffic_command AS c
           WHERE c.client = e.client AND c.node = e.node AND c.command = e.command AND c.replies - c.errors >= 3
             AND c.last_frame <= e.last_frame AND e.first_frame - c.first_frame >= 2 * (c.replies - c.errors)
-        ), 'demoted', '') AS why
+        ), 'demoted', '') AS why,
+        -- A capture on the old master's host can't show that the client moved on, only that its errors ended.
+        IIF(SUM(e.count) < 3 AND MAX(JULIANDAY(e.last_at)) + :seconds / 86400.0
+          < (SELECT JULIANDAY(q.last_at) FROM capture_quality AS q), 'warning', NULL) AS severity
       FROM traffic_error AS e
       WHERE e.code = 'READONLY'
         -- Ignore brief READONLY errors if the client then wrote to another node, which is normal after a failover.

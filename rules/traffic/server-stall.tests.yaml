@@ -18,8 +18,12 @@ tests:
     expect: [{ case: one_client, node: "h:1", ms: 2000, command: HGETALL }]
   - name: the records of three TLS connections
     given:
-      traffic_stall: [{ node: "h:1", ms: 1500, connections: 3, cheap: 0 }]
-    expect: [{ case: tls, node: "h:1", ms: 1500 }]
+      traffic_stall: [{ node: "h:1", ms: 1500, connections: 3, cheap: 0, may_block: 1 }]
+    expect: [{ case: tls, node: "h:1", ms: 1500, severity: warning }]
+  - name: a TLS handshake waits too
+    given:
+      traffic_stall: [{ node: "h:1", ms: 1500, connections: 3, cheap: 0, may_block: 0 }]
+    expect: [{ case: tls, severity: null }]
   - name: the network drops a reply, and another server is always this slow to reach
     given:
       traffic_stall:

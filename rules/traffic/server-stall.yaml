@@ -30,13 +30,14 @@ sql: |
   ranked AS (
     SELECT s.*, COUNT(*) OVER node AS times, MIN(s.began_at) OVER node AS first_at,
       MAX(s.began_at) OVER node AS last_at,
-      ROW_NUMBER() OVER (PARTITION BY s.node ORDER BY s.is_wide DESC, s.ms DESC) AS place
+      ROW_NUMBER() OVER (PARTITION BY s.node ORDER BY s.is_wide DESC, s.may_block, s.ms DESC) AS place
     FROM stall AS s WINDOW node AS (PARTITION BY s.node)
   )
   SELECT r.node AS node, CAST(r.ms AS INTEGER) AS ms, r.began_at AS at, r.connections AS connections,
     r.times AS times, r.first_at AS first_at, r.last_at AS last_at, IIF(r.times > 1, 'several', 'once') AS repeats,
     COALESCE(r.command, 'TLS') AS command, r.first_frame AS request_frame, r.last_frame AS reply_frame,
     IIF(r.unanswered, 'unanswered', 'answered') AS outcome,
+    IIF(r.may_block, 'warning', NULL) AS severity,
     CASE WHEN r.command IS NULL THEN 'tls' WHEN r.is_wide IS NOT 1 THEN 'one_client' END AS "case"
   FROM ranked AS r WHERE r.place = 1
 message: "{node:node} stalled for {outcome}{ms} ms at {at:time}, delaying {connections:plural(connection)}{repeats}"
@@ -75,7 +76,6 @@ cases:
     message: "{node:node} stalled for {ms} ms at {at:time}, delaying a normally fast command ({command}){repeats}"
   tls:
     title: A node appears to have stalled and delayed its TLS clients
-    severity: warning
     message: >-
       {node:node} appears to have stalled for {outcome}{ms} ms at {at:time}, delaying
       {connections:plural(TLS connection)}{repeats}

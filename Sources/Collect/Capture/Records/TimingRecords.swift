@@ -16,6 +16,8 @@ struct TimingRecords: ~Copyable {
         let command: String?
         /// Whether the cost of the request is too low to explain the wait.
         let isCheap: Bool
+        /// Whether the request may be a blocking command, which only TLS can hide.
+        var mayBlock = false
     }
 
     private struct ServerState {
@@ -42,6 +44,7 @@ struct TimingRecords: ~Copyable {
         var streams: Set<UInt32> = []
         var hasUnanswered = false
         var isCheap = true
+        var mayBlock = true
 
         var duration: UInt64 { ended - began }
 
@@ -100,6 +103,7 @@ struct TimingRecords: ~Copyable {
         stall.streams.insert(wait.end.stream)
         stall.hasUnanswered = stall.hasUnanswered || !wait.isAnswered
         stall.isCheap = stall.isCheap && wait.isCheap
+        stall.mayBlock = stall.mayBlock && wait.mayBlock
         stalls[key] = stall
     }
 
@@ -134,6 +138,7 @@ struct TimingRecords: ~Copyable {
                 connections: stall.streams.count,
                 hasUnanswered: stall.hasUnanswered,
                 isCheap: stall.isCheap,
+                mayBlock: stall.mayBlock,
                 command: stall.first.command,
                 firstFrame: stall.first.requestFrame,
                 lastFrame: stall.lastFrame,

@@ -2,11 +2,11 @@ import Glibc
 
 /// The requests that a listing contains: those that meet all of the conditions.
 package struct RequestSelection: Sendable {
-    /// Names in capitals; a container such as CLIENT selects its subcommands. Empty for all commands.
+    /// Names in capitals; a container such as CLIENT selects its subcommands, and an empty set all commands.
     package var commands: Set<String> = []
-    /// Key names, or glob-style patterns as for KEYS, of which one must match. Empty for all keys.
+    /// Key names, or glob-style patterns as for KEYS, of which one must match; empty for all keys.
     package var keyPatterns: [String] = []
-    /// In nanoseconds. Blocking commands are never selected as slow.
+    /// In nanoseconds; blocking commands are never selected as slow.
     package var slowerThan: UInt64?
     package var window = CaptureWindow()
     /// Whether the listing has key names even without `keyPatterns`.

@@ -479,7 +479,8 @@ struct ClientSession {
     ) {
         let fast = records.commands.compactTraits(command)
         if fast.isAction {
-            let isSentinel = modes.contains(.sentinel)
+            // The snap length may have cut off the hello of a Sentinel, which sends its commands in a transaction.
+            let isSentinel = modes.contains(.sentinel) || moment.isTruncated && modes.contains(.transaction)
             records.noteAction(
                 command,
                 conversation: conversation,

@@ -19,6 +19,7 @@ struct TLSExchanges {
     private var request: Request?
     private var replyStart: UInt64 = 0
     private var lastClientTime: UInt64 = 0
+    private var clientCloseTime: UInt64?
     private var periodicRequests = 0
     private var fastCount = 0
     private var slowCount = 0
@@ -62,6 +63,7 @@ struct TLSExchanges {
 
     /// Handles the client's FIN; see ``ClientSession/noteClientClose(at:into:)``.
     mutating func noteClientClose(at close: Moment, into timing: inout TimingRecords) {
+        clientCloseTime = close.time
         guard let request, close.time > request.time &+ AccessPatternDetector.minTimeout else { return }
         end(.closedByClient, at: close, into: &timing)
     }
@@ -136,13 +138,16 @@ struct TLSExchanges {
     ) {
         // A hello without any response may have gone to a port that does not use TLS.
         guard waiting.isHello ? isAnswered : isUsuallyFast else { return }
+        // A running server drops a blocked client as soon as that client closes its connection.
+        let isLongAfterClose = clientCloseTime.map { isAnswered && end.time > $0 &+ TimingRecords.minStall } == true
         let wait = TimingRecords.Wait(
             began: waiting.time,
             requestFrame: waiting.frame,
             end: end,
             isAnswered: isAnswered,
             command: nil,
-            isCheap: false
+            isCheap: false,
+            mayBlock: !waiting.isHello && !isLongAfterClose
         )
         timing.note(wait, on: server)
     }

@@ -4,7 +4,7 @@ import Testing
 
 /// The options, inputs and errors of `rcdoctor pcap`.
 @Suite(.scheduled) struct PcapOptionTests {
-    @Test("the page of a capture has its quality, a plot of latencies, the timeline and the events")
+    @Test("the page of a capture has its tables, and a chart with the findings and events")
     func page() async throws {
         let directory = try TemporaryDirectory("pcap")
         defer { directory.remove() }
@@ -13,8 +13,8 @@ import Testing
         #expect(run.exit == 1, "\(run.errors)")
         let page = run.output
         for expectedText in [
-            "<section id=\"capture\"", "<svg class=\"latency\"", "<svg class=\"timeline\"", "<table class=\"events\"",
-            "href=\"#capture\"", "class=\"moment\"",
+            "<section id=\"capture\"", "href=\"#capture\"", "total latency", "<svg class=\"timeline\"",
+            "class=\"mark error\"", "class=\"mark event\"",
         ] {
             #expect(page.contains(expectedText), "\(expectedText)")
         }
@@ -62,7 +62,7 @@ import Testing
         )
         let run = try await directory.doctor(["pcap", file.path])
         #expect(run.exit == 2 && !run.output.contains("No problems found."), "\(run.text)")
-        for expectedText in ["% encrypted", "readable", "tcpdump"] {
+        for expectedText in ["% encrypted", "readable", "--tls"] {
             #expect(run.output.contains(expectedText), "\(run.text)")
         }
     }
@@ -91,24 +91,25 @@ import Testing
         for text in ["private:key", "10.0.4.20", "10.0.0.15"] { #expect(!snapshot.contains(text), "\(text)") }
     }
 
-    @Test("the filters of a report show its frames in Wireshark", .requires(.tshark))
+    @Test(
+        "the filters, frames and streams that rcdoctor prints select the same packets in Wireshark",
+        .requires(.tshark)
+    )
     func filters() async throws {
         let directory = try TemporaryDirectory("pcap")
         defer { directory.remove() }
         let file = try ProjectDirectory.url().appending(path: "fixtures/captures/failover.pcap.gz").path
-        let terminal = try await directory.doctor(["pcap", file, "-v"]).output
-        let look = try #require(terminal.split(separator: "\n").first { $0.hasPrefix("  Wireshark") })
         let json = try CaptureReport(json: await directory.doctor(["pcap", file, "--format", "json"]).output)
-        let peer = try #require(json.peers.first)
-        let listed = Set(look.matches(of: /\d+/).map(\.output))
-        for (filter, frames) in [(look.drop { $0 != "f" }, listed), (peer.filter[...], nil)] {
+        let peerFilter = try #require(json.peers.first).filter
+        let listing = try await directory.doctor(["pcap", file, "--command", "CLUSTER", "--json"]).output
+        let (_, frame, stream) = try #require(listing.firstMatch(of: /"frame":(\d+),"stream":(\d+)/)).output
+        for filter in [peerFilter, "frame.number == \(frame) && tcp.stream == \(stream) && tcp contains \"cluster\""] {
             let run = try await ProcessRun.start(
                 try Requirement.tshark.path,
-                arguments: ["-r", file, "-Y", String(filter), "-T", "fields", "-e", "frame.number"],
+                arguments: ["-r", file, "-Y", filter, "-T", "fields", "-e", "frame.number"],
                 environment: directory.environment
             ).end()
-            let shown = Set(run.output.split(separator: "\n"))
-            #expect(run.exit == 0 && !shown.isEmpty && (frames == nil || frames == shown), "\(filter): \(run.text)")
+            #expect(run.exit == 0 && !run.output.isEmpty, "\(filter): \(run.text)")
         }
     }
 

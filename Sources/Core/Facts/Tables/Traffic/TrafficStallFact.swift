@@ -24,6 +24,8 @@ package struct TrafficStallFact: Fact {
     package var hasUnanswered: Bool
     /// 1 if none of the waiting commands can cost that much time; 0 under TLS.
     package var isCheap: Bool
+    /// 1 if TLS may hide blocking commands: no handshake waited, and no reply came long after its client had left.
+    package var mayBlock: Bool?
     /// The command that waited first; NULL under TLS.
     package var command: PublicText?
     /// Frame of that request.
