@@ -23,6 +23,12 @@ import Testing
         #expect(!output.contains("slots gained") && !output.contains("slots lost"))
     }
 
+    @Test("the advice for a server with TLS connections uses TLS")
+    func adviceWithTLS() async throws {
+        let output = try await report("../networks/tls-server-stalls-three-times").output
+        #expect(output.contains("redis-cli --tls -h 10.81.0.11 -p 6380 SLOWLOG GET 10"), "\(output)")
+    }
+
     @Test("ASK shows a migration, and a failover is not one", arguments: [("ask-stuck", true), ("failover", false)])
     func migration(_ capture: String, isListed: Bool) async throws {
         #expect(try await report(capture, options: ["-v"]).output.contains("slot migration  ") == isListed)

@@ -19,6 +19,8 @@ struct AdviceFacts {
     private(set) var nodes: [NodeName] = []
     /// The addresses of the nodes that responded.
     private(set) var running: [NodeName] = []
+    /// The servers to which a capture shows TLS connections.
+    private(set) var capturedTLSServers: Set<NodeName> = []
     private var rows: [NodeName: Row] = [:]
     /// The rows of `sentinel_monitor`, if only files were examined.
     private var monitors: [Row] = []
@@ -39,6 +41,12 @@ struct AdviceFacts {
             nodes.append(node)
             rows[node] = row
             if self[node, "state"] == "answered", self[node, "origin"] != "predicted" { running.append(node) }
+        }
+        if examination.kind == .capture {
+            capturedTLSServers =
+                withWarningOnFailure("the use of TLS could not be added to the advice") {
+                    try examination.store.read { try NodeName.fetchSet($0, sql: Self.tlsServerQuery) }
+                } ?? []
         }
         guard isOffline else { return }
         namedAfterFiles =
@@ -185,6 +193,7 @@ struct AdviceFacts {
         """
 
     private static let captureQuery = "SELECT node, id FROM bus_node GROUP BY node ORDER BY max(last_frame) DESC"
+    private static let tlsServerQuery = "SELECT server FROM flow WHERE kind = 'tls' AND server_bytes > 0"
 
     /// The file name of a systemd template does not contain the name of its instance, so templates are left out.
     private static let query = """

@@ -156,6 +156,7 @@ struct CommandRenderer {
     func client(for node: NodeName?, namingNode: Bool = true, isForSentinel: Bool = false) -> String {
         let connection = isSentinel(node) || isForSentinel ? self.connection.forSentinels : self.connection
         var options = connection.options
+        if let node, facts.capturedTLSServers.contains(node), !options.contains("--tls") { options.append("--tls") }
         var password = newPasswords[node].map { ShellLine.joining([$0]) }
         let container = facts.container(of: node) ?? facts.anyContainer
         if let container {
