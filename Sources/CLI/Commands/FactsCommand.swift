@@ -48,9 +48,7 @@ struct FactsCommand: ParsableCommand {
         let column = (FactCatalogue.tables.map(\.name.count).max() ?? 0) + 2
         return "\(title)\n"
             + tables.sorted { $0.name < $1.name }.map { table in
-                let sentence = table.meaning.firstRange(of: ". ").map { table.meaning[...$0.lowerBound] }
-                let text = sentence.map(String.init) ?? table.meaning
-                return TerminalText.entry(table.name, text: text, indent: 2, column: column, width: width)
+                TerminalText.entry(table.name, text: table.summary, indent: 2, column: column, width: width)
             }.joined()
     }
 

@@ -39,6 +39,9 @@ package struct FactTable: Sendable {
         self.columns = columns
     }
 
+    /// The first sentence of its meaning.
+    package var summary: String { meaning.firstRange(of: ". ").map { String(meaning[...$0.lowerBound]) } ?? meaning }
+
     /// Only captured traffic fills the table.
     package var isTrafficOnly: Bool { !filledBy.isEmpty && filledBy.allSatisfy(CollectorName.traffic.contains) }
 

@@ -142,7 +142,7 @@ struct MCPTools: Sendable {
             truncationHint: "Specify a table."
         ) { arguments in
             if let table = arguments["table"]?.string { return try FactsCommand.columns(ofTable: table) }
-            return FactCatalogue.tables.map { "\($0.name): \($0.meaning.prefix { $0 != "\n" })\n" }.joined()
+            return FactCatalogue.tables.map { "\($0.name): \($0.summary)\n" }.joined()
         }
     }
 
