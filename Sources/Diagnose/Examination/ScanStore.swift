@@ -50,7 +50,9 @@ package enum ScanStore {
         try store.save(to: file)
         var older = stems.map { directory.appending(path: $0 + suffix) }
         // A capture is often read many times, which must not displace the scans that a repair may need.
-        if isCapture(file) { older = older.filter(isCapture) + older.filter { !isCapture($0) } }
+        if older.count >= maxSnapshots, isCapture(file), let oldestCapture = older.firstIndex(where: isCapture) {
+            older.insert(older.remove(at: oldestCapture), at: 0)
+        }
         for old in older.dropLast(maxSnapshots - 1) { _ = unlink(old.path) }
         return file.path
     }

@@ -197,15 +197,24 @@ struct RequestLines {
         appendNumber(microseconds, width: 3, padding: UInt8(ascii: "0"))
     }
 
-    /// Aligns the number to the right; with spaces as padding, a wider number is still set off from the cell before it.
+    /// Aligns a count to the right; with spaces as padding, a wider count is still set off from the cell before it.
     private mutating func appendNumber(_ number: Int, width: Int = 0, padding: UInt8 = UInt8(ascii: " ")) {
-        let digits = String(number)
+        var digitCount = 1
+        var rest = number.magnitude
+        while rest >= 10 { (rest, digitCount) = (rest / 10, digitCount + 1) }
         let minPadding = format == .table && padding == UInt8(ascii: " ") ? 1 : 0
-        bytes += repeatElement(padding, count: max(minPadding, width - digits.utf8.count))
-        append(digits)
+        bytes += repeatElement(padding, count: max(digitCount + minPadding, width))
+        rest = number.magnitude
+        for index in bytes.indices.suffix(digitCount).reversed() {
+            bytes[index] = UInt8(ascii: "0") + UInt8(rest % 10)
+            rest /= 10
+        }
     }
 
     private mutating func appendSpaces(_ count: Int) { bytes += repeatElement(UInt8(ascii: " "), count: count) }
 
-    private mutating func append(_ text: String) { bytes += text.utf8 }
+    private mutating func append(_ text: String) {
+        var text = text
+        text.withUTF8 { bytes += $0 }
+    }
 }
