@@ -55,10 +55,11 @@ golden: build-tests ## update fixtures/golden and fixtures/cases; then read git 
 format: ## format the code
 	swift format --in-place --parallel --recursive $(SWIFT_PATHS)
 
-lint: ## check the format, the wording, the links and Package.swift
+lint: ## check the format, the wording, the links, Package.swift and the embedded shell scripts
 	.ci/install
 	.ci/manifest
 	.ci/texts
+	find Sources -name '*.sh' -exec shellcheck --norc {} +
 	swift format lint --strict --parallel --recursive $(SWIFT_PATHS)
 
 clean: ## remove build products

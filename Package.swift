@@ -125,7 +125,8 @@ let package = Package(
             name: "HostAccess",
             dependencies: ["ClusterModel", "Facts", "Platform", "RESP", "ServerConnection"],
             path: "Sources/Collect/HostAccess",
-            swiftSettings: settings
+            swiftSettings: settings,
+            plugins: ["EmbedFiles"]
         ),
         .target(
             name: "Nodes",
@@ -255,7 +256,8 @@ let package = Package(
                 "Capture", "ClusterBus", "ConfigFiles", "Replication",
             ],
             path: "Sources/Repair/RepairExecution",
-            swiftSettings: settings
+            swiftSettings: settings,
+            plugins: ["EmbedFiles"]
         ),
 
         // MARK: Present
@@ -307,7 +309,8 @@ let package = Package(
         .target(
             name: "Lab",
             dependencies: ["ClusterModel", "Platform", "RESP", "ServerConnection"],
-            swiftSettings: settings
+            swiftSettings: settings,
+            plugins: ["EmbedFiles"]
         ),
 
         // MARK: CLI

@@ -6,7 +6,7 @@ import PackagePlugin
 /// SwiftPM's own `embedInCode` writes an array literal with one element per byte, which is very slow to compile.
 @main
 struct EmbedFiles: BuildToolPlugin {
-    private static let extensions = ["css", "html", "js", "strings", "svg"]
+    private static let extensions = ["css", "html", "js", "sh", "strings", "svg"]
 
     func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
         guard let module = target.sourceModule else { return [] }

@@ -12,16 +12,6 @@ package enum ServerLauncher {
     /// Lower priority than interactive work.
     package static let niceness = 10
 
-    // POSIX counts `ulimit -f` in 512-byte blocks. If taskset exists, all servers are pinned to the last CPU, which
-    // leaves the others to rcdoctor: unpinned, a retry storm used 1.5 of 2 CPUs.
-    private static let script = """
-        cd "$1" && ulimit -f \(fileLimit / 512) && trap '' XFSZ || exit 1
-        last=$(sed -n '/^Cpus_allowed_list:/s/.*[^0-9]//p' /proc/self/status)
-        taskset -cp "$last" $$ >/dev/null 2>&1
-        eval "$3" || exit 1
-        exec nice -n \(niceness) "$2" ./redis.conf $(grep -q '^sentinel ' redis.conf && echo --sentinel) >/dev/null
-        """
-
     /// Gives the session of a server that has daemonized the low priority, too, if the kernel schedules by session.
     ///
     /// There, `nice` only ranks a process within its session (sched(7), "The autogroup feature"), so six servers in a retry
@@ -44,9 +34,11 @@ package enum ServerLauncher {
     package static func start(_ executable: String, directory: String, prelude: String = "") async throws(LabError)
         -> String
     {
+        // POSIX counts `ulimit -f` in 512-byte blocks.
+        let arguments = [directory, executable, prelude, "\(fileLimit / 512)", "\(niceness)"]
         do {
-            return try await ExternalProgram.shell(script, arguments: [directory, executable, prelude]).run().lastError
-                ?? ""
+            let result = try await ExternalProgram.shell(EmbeddedFiles.start_server_sh, arguments: arguments).run()
+            return result.lastError ?? ""
         } catch {
             throw LabError.file(path: executable, detail: "can't be started: \(error)")
         }

@@ -8,12 +8,7 @@ import Platform
 /// that fails, and in Docker, a shell in the container relays each connection.
 actor Tunnel {
     /// Connects its standard streams to `$1:$2`.
-    private static let relay = """
-        if command -v bash >/dev/null; then
-          exec bash -c 'exec 3<>"/dev/tcp/$0/$1" 4<&0 || exit; { cat <&4 >&3; kill $$; } >/dev/null 2>&1 & exec cat <&3' "$1" "$2"
-        fi
-        exec nc "$1" "$2"
-        """
+    private static let relay = ShellScript.withoutComments(EmbeddedFiles.relay_sh)
     /// How long a failure is cached, so that the connections of one scan share one attempt.
     private static let retryAfter: Duration = .seconds(1)
 

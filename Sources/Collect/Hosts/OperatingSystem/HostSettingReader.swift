@@ -5,7 +5,7 @@ import Platform
 /// Lists the host settings that can break a server and are normally the same on all hosts.
 ///
 /// A rule compares the settings on a failing node's host with those on the others. To cover another setting, add a line
-/// to `ShellQuery.hostSettingsScript`.
+/// to `f_host_settings` or `f_process_settings` in `queries.sh`.
 struct HostSettingReader {
     let files: FileTree
 
