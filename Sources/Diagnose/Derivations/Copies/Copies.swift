@@ -103,7 +103,7 @@ package struct Copies: Sendable {
         guard own < .contained, copy.place != .unknown else { return own }
         let isElsewhere = copies.values.contains {
             $0.node != copy.node && $0.master == nil && $0.place == .memory && $0.covers(copy)
-                && $0.containmentByContents(of: copy) == .contained
+                && DatasetComparison(own: $0, other: copy).containmentByContents == .contained
         }
         return isElsewhere ? .contained : own
     }

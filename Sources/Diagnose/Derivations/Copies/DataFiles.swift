@@ -33,6 +33,11 @@ package struct DataFiles: Sendable {
             .flatMap { $0.createdSeconds ?? $0.ageSeconds }
     }
 
+    // The same moments in seconds since the scan, like the times of `DataCopy`.
+    var rdbWrittenAt: Int? { rdbAge.map { -$0 } }
+    var aofWrittenAt: Int? { aofAge.map { -$0 } }
+    var aofStartedEmptyAt: Int? { emptyAOFAge.map { -$0 } }
+
     /// Where the newest data of a stopped node is.
     var place: DataCopy.Place {
         let own = facts.filter { $0.kind == "rdb" || $0.kind.hasPrefix("aof") }
