@@ -11,7 +11,7 @@ import Testing
     ///
     /// Three files name shells only to recognize them in the scripts that they read, and one only to print advice.
     private static let shellPlaces = [
-        "Lab/", "Collect/HostAccess/HostAccess.swift", "Repair/RepairExecution/Hosts/ShellCommand.swift",
+        "Lab/", "Collect/HostAccess/HostAccess.swift",
         "Core/Platform/Processes/ExternalProgram.swift", "Present/Watch/ChangeHook.swift",
         "Collect/ConfigFiles/Deployments/Scripts/ScriptReader.swift",
         "Collect/ConfigFiles/Deployments/Dockerfile.swift",
@@ -56,7 +56,7 @@ import Testing
         let calls = #"O_CREAT|\b(fopen|creat|createFile|copyItem|moveItem)\(|forWriting|write\((toFile|to: URL)"#
         let places = [
             "Core/Platform/Files/SafeFile.swift", "Core/Platform/Files/ScratchDirectory.swift",
-            "Core/Facts/FactStore.swift",
+            "Core/Facts/SnapshotWriter.swift",
         ]
         try await expectMatches(of: #"^(?!.*(SafeFile\.|shm_open)).*(\#(calls))"#, onlyIn: places)
     }

@@ -28,8 +28,9 @@ extension FactStore {
         try read { source in
             let empty = try FactCatalogue.emptyTables(in: source)
             try part.database.write { target in
+                let copier = TableCopier(source: source, target: target)
                 for table in FactCatalogue.collected where !empty.contains(table.name) {
-                    try Self.copy(table, from: source, to: target, where: Self.condition(on: table, group: group))
+                    try copier.copy(table, where: Self.condition(on: table, group: group))
                 }
             }
         }
@@ -42,7 +43,7 @@ extension FactStore {
             let empty = try FactCatalogue.emptyTables(in: source)
             try database.write { target in
                 for table in FactCatalogue.derived where !empty.contains(table.name) {
-                    try Self.copy(table, from: source, to: target)
+                    try TableCopier(source: source, target: target).copy(table)
                     let columns = table.columns.map(\.name).joined(separator: ", ")
                     let kept = "SELECT min(rowid) FROM \(table.name) GROUP BY \(columns)"
                     try target.execute(sql: "DELETE FROM \(table.name) WHERE rowid NOT IN (\(kept))")

@@ -102,3 +102,17 @@ struct SnapshotFile {
         )
     }
 }
+
+/// Why a snapshot can't be written or read.
+package struct SnapshotError: Error, CustomStringConvertible {
+    package let description: String
+
+    init(_ description: String) {
+        self.description = description
+    }
+}
+
+extension Row {
+    /// The text in a cell of a snapshot; nil if the column is missing, or holds a value of another type.
+    func untrustedText(_ column: String) -> String? { String.fromDatabaseValue(self[column] ?? .null) }
+}

@@ -1,0 +1,53 @@
+import GRDB
+
+/// Copies tables into a store, from another store or from an untrusted snapshot.
+struct TableCopier {
+    /// Row limit per table: far more than any real cluster needs, yet small enough to fit in memory.
+    private static let rowLimit = 5_000_000
+
+    let source: Database
+    let target: Database
+
+    /// Copies the columns of a table that both databases have.
+    ///
+    /// - Parameter condition: an SQL expression that selects the rows.
+    /// - Throws: ``SnapshotError`` if the row limit is exceeded or a required value is missing; otherwise
+    ///   `DatabaseError`.
+    func copy(_ table: FactTable, where condition: String = "1") throws {
+        let sourceColumns = Set(try source.columns(in: table.name).map(\.name))
+        let columns = table.columns.map(\.name).filter(sourceColumns.contains)
+        guard !columns.isEmpty else { return }
+        let requiredColumns = table.columns.filter { !$0.canBeUnknown }.map(\.name)
+        let requiredIndices = requiredColumns.compactMap(columns.firstIndex)
+        let missingColumn = requiredColumns.first { !sourceColumns.contains($0) }
+
+        let names = columns.joined(separator: ", ")
+        let parameters = databaseQuestionMarks(count: columns.count)
+        let insertion = try RawStatement(
+            "INSERT INTO \(table.name) (\(names)) VALUES (\(parameters))",
+            database: target
+        )
+        let rows = try RawStatement("SELECT \(names) FROM \(table.name) WHERE \(condition)", database: source)
+        var count = 0
+        while try rows.step() {
+            count += 1
+            guard count <= Self.rowLimit else {
+                throw SnapshotError("has more than \(Self.rowLimit) rows in \(table.name)")
+            }
+            // A table without rows may lack a required column.
+            if let missingColumn { throw Self.damage(in: table, withoutValueFor: missingColumn) }
+            if let index = requiredIndices.first(where: rows.isNull) {
+                throw Self.damage(in: table, withoutValueFor: columns[index])
+            }
+            insertion.bind(rowOf: rows)
+            try insertion.run()
+        }
+    }
+
+    private static func damage(in table: FactTable, withoutValueFor column: String) -> SnapshotError {
+        SnapshotError(
+            "is damaged: a row of \(table.name) has no \(column). "
+                + "Create a new one: rcdoctor scan HOST:PORT --save FILE.rcd"
+        )
+    }
+}
