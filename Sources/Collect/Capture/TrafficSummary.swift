@@ -133,7 +133,7 @@ extension TrafficSummary {
             ]
             + truncatedCollectors.map {
                 CollectionFact(
-                    node: NodeName("snap length"),
+                    node: NodeName(standIn: .truncatedPackets),
                     collector: $0,
                     status: .unreachable,
                     detail: Self.truncationReason

@@ -150,7 +150,8 @@ struct UpgradeReport {
 
     private func describe(_ reason: UpgradeStep.Reason, on node: String) -> String {
         switch reason {
-        case .replica(let master): style.localized("Restart \(node), a replica of \(report.labels[master])")
+        case .replica(let master):
+            style.localized("Restart \(node), a replica of \(report.labels[master?.text ?? "?"])")
         case .withoutSlots: style.localized("Restart \(node), a master without slots")
         case .takesOver(let master): style.localized("Promote \(node) in place of \(report.labels[master])")
         case .replacedInCluster: style.localized("Fail over \(node) to a replica")

@@ -276,8 +276,9 @@ package struct Inputs: Sendable {
         for block in blocks {
             // Servers that have nothing else to tell them apart are named after their directories.
             let number = pastedFiles.count + 1
-            mkdir("\(directory.path)/block-\(number)", 0o700)
-            let file = try directory.write(Array(block.contents.utf8), as: "block-\(number)/\(block.name)")
+            let host = PlaceholderHost.pastedBlock(number).text
+            mkdir("\(directory.path)/\(host)", 0o700)
+            let file = try directory.write(Array(block.contents.utf8), as: "\(host)/\(block.name)")
             addFile(file, name: blocks.count == 1 ? name : "\(name) (block \(number))", isCopy: true)
             pastedFiles[file] = block
         }

@@ -12,7 +12,7 @@ struct LoggedServers: Sendable {
         var name: Endpoint?
 
         var source: String { sources.last ?? "" }
-        var node: NodeName { NodeName(name?.description ?? PastedServer.unnamed) }
+        var node: NodeName { NodeName(name?.description ?? PlaceholderHost.unnamed.text) }
 
         /// Whether both are parts of one server's log, as after rotation.
         fileprivate func continues(_ earlier: Log) -> Bool {
@@ -121,11 +121,12 @@ struct LoggedServers: Sendable {
         guard logs.contains(where: { $0.source != log.source }),
             ![InputFact.standardInput, InputFact.messageName].contains(log.source), !log.source.hasPrefix("/dev/")
         else {
-            return PastedServer.unnamed
+            return PlaceholderHost.unnamed.text
         }
         let isShared = logs.contains { $0.source != log.source && $0.source.split(separator: "/").last == path.last }
         let name = path.suffix(isShared ? 2 : 1).joined(separator: "-").replacing(/[^A-Za-z0-9._-]+/, with: "_")
-        return Endpoint.plainHost("server-of-" + name.replacing(/\.(log|txt)$/, with: "")) ?? PastedServer.unnamed
+        let host = PlaceholderHost.serverOfLog(name.replacing(/\.(log|txt)$/, with: ""))
+        return Endpoint.plainHost(host.text) ?? PlaceholderHost.unnamed.text
     }
 
     /// The faults at the end of a log, with names in place of node IDs.

@@ -46,13 +46,13 @@ struct PasteSample: Sendable {
         entries = logs.flatMap(\.entries).map(logged.named)
         for (name, paste) in pastes {
             let names = zip(logged.logs, nodes).filter { $0.0.sources.contains(name) }.map(\.1)
-            let checked = paste.check.nodes.first?.name ?? paste.check.seed ?? PastedServer.unnamed
+            let checked = paste.check.nodes.first?.name ?? paste.check.seed ?? PlaceholderHost.unnamed.text
             faults += paste.check.faults.map {
                 ReportedFaultFact($0, of: checked, source: "\(name), redis-cli --cluster")
             }
             for (speaker, fault) in paste.faults + (name == InputFact.messageName ? [] : newErrors(in: paste)) {
                 let known = servers.first { $0.speaker == speaker }?.name ?? speaker.endpoint
-                let node = known?.description ?? speaker.label ?? PastedServer.unnamed
+                let node = known?.description ?? speaker.label ?? PlaceholderHost.unnamed.text
                 faults.append(ReportedFaultFact(fault, of: node, source: name))
             }
             pods += paste.pods.containers.map { container in
@@ -182,7 +182,7 @@ struct PasteSample: Sendable {
         var commands: [String] = []
         if kinds.contains(.exits) { return hasConfig ? [] : [RequestedOutput.config.command()] }
         if let replica, logs.isEmpty {
-            let place = Endpoint.isPlaceholder(replica.name.host) ? "the replica" : replica.name.description
+            let place = PlaceholderHost.matches(replica.name.host) ? "the replica" : replica.name.description
             commands.append(RequestedOutput.log.command() + "   # on \(place)")
         }
         if let link = replica.flatMap({ ReplicationInfo($0.info) }), let host = link.masterHost,
@@ -225,7 +225,7 @@ struct PasteSample: Sendable {
             guard live.nodes.isEmpty, !inputs.isEmpty else { return }
             try writer.add(suggestedCommands(hasConfig: hasConfig).map { MissingOutputFact(command: $0) })
             guard servers.isEmpty else { return }
-            let node = logs.first?.node ?? NodeName(PastedServer.unnamed)
+            let node = logs.first?.node ?? NodeName(PlaceholderHost.unnamed.text)
             try writer.add(CollectorName.live.map { CollectionFact(node: node, collector: $0, status: .notAsked) })
         }
     }

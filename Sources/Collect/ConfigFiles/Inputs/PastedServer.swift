@@ -8,7 +8,7 @@ struct PastedServer: Sendable {
     var speaker: Speaker
     /// The input that holds its first reply.
     let source: String
-    private(set) var name = Endpoint(host: PastedServer.unnamed, port: 0)
+    private(set) var name = Endpoint(host: PlaceholderHost.unnamed.text, port: 0)
     private(set) var commands: [String] = []
     /// By command.
     private(set) var lists: [String: NodeList] = [:]
@@ -18,9 +18,6 @@ struct PastedServer: Sendable {
     private var sentinel: [[String: String]] = []
     /// By command.
     private var details: [String: RESPValue] = [:]
-
-    /// Stands for a host that the text does not give.
-    static let unnamed = "unnamed-server"
 
     init(_ speaker: Speaker, source: String) {
         self.speaker = speaker
@@ -149,7 +146,7 @@ struct PastedServer: Sendable {
         let reported = watched.compactMap(\.endpoint?.host) + [info["master_host"]].compactMap(\.self)
         let isAlone = !reported.isEmpty && reported.allSatisfy { Endpoint(host: $0, port: 0).isOnlyLocal }
         let local = port > 0 ? "127.0.0.1" : "localhost"
-        let host = isAlone ? local : speaker.label ?? (isLocal ? local : Self.unnamed)
+        let host = isAlone ? local : speaker.label ?? (isLocal ? local : PlaceholderHost.unnamed.text)
         let wanted =
             listed ?? speaker.endpoint ?? byPort ?? Endpoint(host: host, port: (0...65_535).contains(port) ? port : 0)
         name = Self.unused(wanted, taken: taken)
@@ -157,7 +154,7 @@ struct PastedServer: Sendable {
 
     /// The name itself, or one with a number if another server has it.
     static func unused(_ wanted: Endpoint, taken: Set<Endpoint>) -> Endpoint {
-        let stem = wanted.hostIsAddress ? unnamed : wanted.host
+        let stem = wanted.hostIsAddress ? PlaceholderHost.unnamed.text : wanted.host
         let numbered = (2...taken.count + 2).lazy.map { Endpoint(host: "\(stem)-\($0)", port: wanted.port) }
         return taken.contains(wanted) ? numbered.first { !taken.contains($0) } ?? wanted : wanted
     }

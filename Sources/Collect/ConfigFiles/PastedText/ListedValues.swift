@@ -236,7 +236,8 @@ struct ListedValues {
 
     private static func node(_ id: NodeID, host: String, port: Int, master: NodeID?) -> ClusterNode {
         var node = ClusterNode(id: id)
-        node.host = host.isEmpty || host == "?" ? host : Endpoint.unmaskedHost(host) ?? "node-\(id.short)"
+        let placeholder = PlaceholderHost.member(shortID: id.short)
+        node.host = host.isEmpty || host == "?" ? host : Endpoint.unmaskedHost(host) ?? placeholder.text
         node.port = port
         node.flags = master == nil ? .master : .replica
         node.masterID = master

@@ -120,7 +120,7 @@ struct NodeLines {
         guard let colon = client.lastIndex(of: ":"), colon != client.startIndex else { return String(word) }
         let hasPort = client[colon...].dropFirst().isNumber
         if hasPort, Endpoint.unmaskedHost(client[..<colon].filter { !"[]".contains($0) }) != nil { return String(word) }
-        return "node-\(id.prefix(8))" + (hasPort ? head[colon...] : ":6379")
+        return PlaceholderHost.member(shortID: String(id.prefix(8))).text + (hasPort ? head[colon...] : ":6379")
     }
 }
 

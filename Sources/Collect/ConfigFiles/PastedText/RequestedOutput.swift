@@ -9,7 +9,7 @@ package enum RequestedOutput: Sendable, CaseIterable {
     /// - Parameter server: nil if the address of the server is not known.
     package func command(on server: Endpoint? = nil) -> String {
         let known = server.flatMap {
-            Endpoint.unmaskedHost($0.host) == nil || Endpoint.isPlaceholder($0.host) ? nil : $0
+            Endpoint.unmaskedHost($0.host) == nil || PlaceholderHost.matches($0.host) ? nil : $0
         }
         let client = "redis-cli " + (known.map { "-h \($0.host) -p \($0.port)" } ?? "-h HOST -p PORT")
         return switch self {

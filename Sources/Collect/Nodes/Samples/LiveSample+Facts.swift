@@ -138,7 +138,7 @@ extension LiveSample {
         let counted = Set(slotKeys.map(\.node)).union(censuses.map(\.node)).subtracting(uncounted.map(\.node))
             .sorted().map { CollectionFact(node: $0, collector: .slotKeys, status: .ok) }
         let unasked = CollectionFact(
-            node: NodeName("\(skippedCount) more nodes"),
+            node: NodeName(standIn: .unqueriedNodes(count: skippedCount)),
             collector: .connect,
             status: .timedOut,
             detail:
@@ -146,7 +146,7 @@ extension LiveSample {
                 + "or the scan timed out. Use a longer --timeout, or scan from a node that lists fewer nodes."
         )
         let cutShort = CollectionFact(
-            node: NodeName("follow-up queries"),
+            node: NodeName(standIn: .followUpQueries),
             collector: .connect,
             status: .timedOut,
             detail: "follow-up queries were interrupted, so current client errors may be missing."

@@ -60,16 +60,6 @@ package struct Endpoint: Sendable, Hashable {
         return isMask ? nil : plainHost(host)
     }
 
-    /// Whether a host only stands for a server whose address is not known.
-    ///
-    /// The forms are `unnamed-server`, `node-` with the start of its ID, `server-of-` with the name of its log, and
-    /// `block-` with the number of its pasted config. Snapshots of 1.2.0 have the bare name of the log.
-    package static func isPlaceholder(_ host: some StringProtocol) -> Bool {
-        // The first test spares most hosts the slow regular expression.
-        ["unnamed-", "node-", "server-of-", "block-", ".log", ".txt"].contains(where: String(host).containsBytes)
-            && String(host).contains(/^unnamed-|^server-of-|^block-\d+$|^node-[0-9a-f]{8}$|\.(log|txt)(-\d+)?$/)
-    }
-
     /// Resolves an address reported by another host: loopback means that host.
     package func advertised(by speaker: Endpoint) -> Endpoint {
         isOnlyLocal && !speaker.isOnlyLocal ? Endpoint(host: speaker.host, port: port) : self

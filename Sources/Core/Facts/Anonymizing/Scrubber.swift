@@ -21,7 +21,9 @@ struct Scrubber {
 
     /// One or more space-separated addresses or hosts.
     mutating func addresses(_ text: String) -> String {
-        if let short = Self.shortID(in: text) { return "node \(id(prefix: short))" }
+        if let shortID = NodeName(text).shortID, shortID.utf8.count == 8 {
+            return NodeName(kind: .memberWithoutAddress(shortID: id(prefix: shortID))).text
+        }
         return text.split(separator: " ", omittingEmptySubsequences: false).map { word in
             if word.hasPrefix("/") { return path(String(word)) }
             // A redirect may have a port without a host.
@@ -191,11 +193,6 @@ struct Scrubber {
     }
 
     private static func isID(_ text: some StringProtocol) -> Bool { NodeID(String(text)) != nil }
-
-    private static func shortID(in text: String) -> String? {
-        guard text.hasPrefix("node "), text.utf8.count == 13 else { return nil }
-        return String(text.dropFirst(5))
-    }
 
     /// An IPv6 or MAC address; servers append a port without brackets, which stays if the host is known.
     private func colonAddress(startOf text: Substring) -> Substring? {

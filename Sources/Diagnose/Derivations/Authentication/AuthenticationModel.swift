@@ -124,7 +124,7 @@ package struct AuthenticationModel: Sendable {
         let answer = Self.connect(with: sent, certificate: .absent, to: credentials(of: target, in: variant).access)
         return Self.fact(
             answer,
-            about: Link(purpose: .client, origin: NodeName("clients"), target: target),
+            about: Link(purpose: .client, origin: NodeName(standIn: .clients), target: target),
             in: variant
         )
     }

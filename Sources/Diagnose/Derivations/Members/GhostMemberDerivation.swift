@@ -7,6 +7,7 @@ package import GRDB
 /// A member that is only down does not count: no other node has its address. Neither does one that its peers reach.
 package enum GhostMemberDerivation: Derivation {
     package static func derive(from db: Database) throws -> [GhostMemberFact] {
+        let withoutAddress = NodeName(kind: .memberWithoutAddress(shortID: "%"))
         let sql = """
             WITH marked AS MATERIALIZED (
                 SELECT subject_id AS id, group_concat(health) AS flags FROM (
@@ -36,7 +37,7 @@ package enum GhostMemberDerivation: Derivation {
                 AND m.elsewhere IS NOT 1
                 AND (coalesce(o.id, r.new_id) IS NOT NULL OR m.id IN (SELECT subject_id FROM node_view WHERE health = 'noaddr')
                     -- Redis 7.0.15 lists an ID that nodes.conf only refers to as ":0@0", without the noaddr flag.
-                    OR m.node LIKE 'node %' AND m.config_epoch = 0 AND m.slot_count = 0 AND m.fail_votes > 0)
+                    OR m.node LIKE '\(withoutAddress)' AND m.config_epoch = 0 AND m.slot_count = 0 AND m.fail_votes > 0)
             ORDER BY m.id
             """
         return try db.rows(sql).map { row in

@@ -55,7 +55,7 @@ package enum PlacementDerivation: Derivation {
                 zone: zone == "" ? nil : zone,
                 role: row.role ?? .master,
                 owner: row.role == .master && (row.number("slot_count") ?? 0) > 0,
-                loopback: Endpoint.isPlaceholder(announced) ? nil : HostKind(announced) == .loopback
+                loopback: PlaceholderHost.matches(announced) ? nil : HostKind(announced) == .loopback
             )
         }
     }

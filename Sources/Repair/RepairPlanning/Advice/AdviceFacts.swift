@@ -93,11 +93,10 @@ struct AdviceFacts {
     func lacksAddress(_ node: NodeName) -> Bool {
         if examination.kind == .live, rows[node] != nil { return false }
         guard let endpoint = node.endpoint else {
-            let isVariable = node.text.hasPrefix("$")
-            return !isVariable && (isOffline || Endpoint.isPlaceholder(node.text))
+            return !node.isShellVariable && (isOffline || PlaceholderHost.matches(node.text))
         }
         // Servers with the same address in different deployments have a suffix such as #2.
-        return Endpoint.isPlaceholder(endpoint.host) || endpoint.host.contains("#")
+        return PlaceholderHost.matches(endpoint.host) || endpoint.host.contains("#")
             || isOffline && Endpoint.unmaskedHost(endpoint.host) == nil
             || !endpoint.hostIsAddress && namedAfterFiles.contains(node.text)
     }

@@ -139,7 +139,7 @@ struct AdviceResolver {
 
     private static func items(in list: String) -> [String] { list.split { $0 == " " || $0 == "," }.map(String.init) }
 
-    static let anyNode = NodeName("HOST:PORT")
+    static let anyNode = NodeName(standIn: .anyNode)
     private static let nodeColumns = ["node", "seed", "owner", "address"]
     private static let peerColumns = ["master", "replica", "other", "peer", "sentinel", "nodes"]
     private static let relations: [AdviceReference.Property] = [

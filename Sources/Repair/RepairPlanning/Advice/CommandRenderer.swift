@@ -184,7 +184,7 @@ struct CommandRenderer {
             case nil:
                 [
                     "-u",
-                    "redis://" + (node.flatMap { $0.text.hasPrefix("$") ? $0 : nil } ?? AdviceResolver.anyNode).text,
+                    "redis://" + (node.flatMap { $0.isShellVariable ? $0 : nil } ?? AdviceResolver.anyNode).text,
                 ]
             }
         // Either client works with either server, so prefer the one that is installed.
@@ -263,7 +263,7 @@ struct CommandRenderer {
             }
         case .stop, .status, .restart: break
         }
-        if !hasUnit, let node, facts.isOffline, facts.shellHost(of: node) == nil, !node.text.hasPrefix("$") {
+        if !hasUnit, let node, facts.isOffline, facts.shellHost(of: node) == nil, !node.isShellVariable {
             // Nothing shows where the server runs, or what starts it.
             isIncomplete = isIncomplete || operation == .stop
             return

@@ -9,7 +9,7 @@ extension Gate {
     func evaluateNewMaster(of node: NodeName) -> Verdict {
         guard state.copies[node].place == .memory else { return Verdict() }
         var predictor = EffectPredictor(on: node, in: state)
-        predictor.follow(NodeName(language.localized("its new master")))
+        predictor.follow(NodeName(standIn: .newMaster))
         return judge(predictor.effects)
     }
 

@@ -213,9 +213,11 @@ package struct RepairPlanner: Sendable {
             case .command(let command):
                 // Nothing runs where only files were examined.
                 guard examination.kind != .files else { break }
-                var step = step(command, for: finding)
                 // A rule leaves the node empty where its command would not help.
-                if step.node.text.isEmpty { return ProcedureResult() }
+                guard let node = finding.row[command.node]?.nodeName, !node.text.isEmpty else {
+                    return ProcedureResult()
+                }
+                var step = step(command, on: node, for: finding)
                 // Rerunning CONFIG REWRITE persists the restored settings; on its own it has no undo.
                 if step.undo?.runsLast == true, !result.steps.contains(where: { $0.node == step.node }) {
                     step.undo = nil
@@ -280,10 +282,10 @@ package struct RepairPlanner: Sendable {
         return result.compactMap { $0 }
     }
 
-    private static func step(_ command: RuleCommand, for finding: Finding) -> RepairStep {
+    private static func step(_ command: RuleCommand, on node: NodeName, for finding: Finding) -> RepairStep {
         var step = RepairStep(
             finding,
-            on: finding.row[command.node]?.nodeName ?? NodeName(""),
+            on: node,
             title: filled(command.title, for: finding),
             action: Action(command.run.flatMap { arguments($0, for: finding) }),
             risk: command.risk

@@ -222,7 +222,7 @@ package struct UpgradePlanner {
         for server in left.filter({ $0.role == .replica }).sorted(by: { depth($0) > depth($1) }) {
             let master = servers.first { $0.node == server.master }
             let followsNewer = master.map { plan.target.isReached(by: $0.version) } ?? false
-            try restart(server, reason: .replica(of: server.master ?? NodeName("?")), forcesFullSync: followsNewer)
+            try restart(server, reason: .replica(of: server.master), forcesFullSync: followsNewer)
         }
         for server in left where server.role == .master {
             if server.inCluster, !server.ownsSlots {

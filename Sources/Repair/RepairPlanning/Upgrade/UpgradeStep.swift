@@ -8,7 +8,8 @@ package struct UpgradeStep: Sendable, Hashable {
 
     /// The server's role in the upgrade, which determines its position in the order and the effect on clients.
     package enum Reason: Sendable, Hashable {
-        case replica(of: NodeName)
+        /// The master is nil if it is not known.
+        case replica(of: NodeName?)
         /// The server serves no data.
         case withoutSlots
         /// This replica replaces its master.

@@ -45,11 +45,13 @@ struct DataLossCheck: SafetyCheck {
         if containment == .lacking, other.lacksWrites(of: copy) { verdict.nodesWithUniqueWrites.insert(copy.node) }
         verdict.raise(to: containment == .presumed ? .disruptive : .destructive)
         let name = copy.node
-        let source = other.node
+        let isOwnSource = other.node == name
+        let source =
+            other.node == NodeName(standIn: .newMaster) ? language.localized("its new master") : other.node.text
         let wasFlushed = other.hasMoreFlushes(than: copy) && !verdict.nodesWithUniqueWrites.contains(name)
         let danger =
             switch containment {
-            case .lacking where name == source:
+            case .lacking where isOwnSource:
                 language.localized("\(name) would start empty and overwrite its data file.")
             case .lacking where wasFlushed, .presumed where wasFlushed:
                 language.localized("Keys may be lost, because \(source) has been flushed.")
@@ -70,7 +72,7 @@ struct DataLossCheck: SafetyCheck {
             "The data on \(name) (\(own)) may be overwritten by a sync from \(source) (\(new))."
         )
         let unsaved = copy.place == .unknown ? language.localized("rcdoctor can't back up \(name).") : ""
-        verdict.reasons.append(language.sentences([name == source ? "" : details, danger, unsaved]))
+        verdict.reasons.append(language.sentences([isOwnSource ? "" : details, danger, unsaved]))
     }
 
     private func judge(_ removal: Effects.Removal, of copy: DataCopy, into verdict: inout Gate.Verdict) {
