@@ -44,6 +44,7 @@ let package = Package(
             cSettings: [.define("RCDOCTOR_COMMIT", to: "\"\(Context.environment["RCDOCTOR_COMMIT"] ?? "")\"")]
         ),
         .systemLibrary(name: "CCrypto", path: "Sources/Core/CCrypto", providers: [.apt(["libssl-dev"])]),
+        .systemLibrary(name: "CMalloc", path: "Sources/Core/CMalloc"),
         .systemLibrary(name: "CSQLite", path: "Sources/Core/CSQLite", providers: [.apt(["libsqlite3-dev"])]),
         .target(
             name: "ClusterModel",
@@ -54,7 +55,7 @@ let package = Package(
         .target(
             name: "Platform",
             dependencies: [
-                "ClusterModel",
+                "CMalloc", "ClusterModel",
                 .product(name: "Subprocess", package: "swift-subprocess"),
                 .product(name: "SystemPackage", package: "swift-system"),
             ],
@@ -209,8 +210,8 @@ let package = Package(
         .target(
             name: "Examination",
             dependencies: [
-                "CSQLite", "Capture", "ClusterModel", "ConfigFiles", "Derivations", "Diagnosis", "Facts", "HostAccess",
-                "Hosts", "Nodes", "Platform", "RuleFormat", "Rules",
+                "Capture", "ClusterModel", "ConfigFiles", "Derivations", "Diagnosis", "Facts", "HostAccess", "Hosts",
+                "Nodes", "Platform", "RuleFormat", "Rules",
                 // Indirect
                 "ClusterBus", "Keyspace", "Localization", "RESP", "Replication", "ServerConnection",
             ],

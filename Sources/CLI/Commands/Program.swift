@@ -1,5 +1,4 @@
 import ArgumentParser
-import CSQLite
 import Foundation
 import Localization
 import Platform
@@ -20,10 +19,7 @@ package enum Program {
 
     /// Sets up the process, runs its command line, and exits.
     @MainActor package static func main() async -> Never {
-        // Must run before any other thread starts, or that thread's heap would grow by one system call per page.
-        mallopt(M_TOP_PAD, 8 << 20)
-        // Tasks move between threads, and one arena can't reuse the free memory of another.
-        mallopt(M_ARENA_MAX, 2)
+        Heap.configureForProcess()
         signal(SIGPIPE, SIG_DFL)
         // If the parent left SIGCHLD ignored, the kernel would discard the exit status of our children.
         signal(SIGCHLD, SIG_DFL)

@@ -53,42 +53,65 @@ struct ScanCommand: ReportCommand, SourceFlags {
     var targets: [String] = []
 
     func run() async throws {
-        guard try !flags.files().isEmpty || flags.save != nil || !privacy.anonymize else {
+        let writesFiles = try !flags.files().isEmpty || flags.save != nil
+        if privacy.anonymize, !writesFiles {
             throw CommandError(.usage, "--anonymize applies to files: add --save FILE.rcd or --report FORMAT=FILE")
         }
-        let why = WhyRun(self, client: client, flags: flags, ruleFlags: ruleFlags)
-        try await why.answerMessage(among: targets)
-        let inputs = inputs(targets)
-        if inputs.targets.count == 1, let text = inputs.unrecognizedText {
-            try await why.answerIfKnown(text.reveal(), targets: targets.filter { !isPath($0) })
-        }
+        let inputs = try await readInputsOrAnswerMessage()
         let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
         var sources = try await client.adding(to: self.sources(targets, inputs: inputs), flags: ruleFlags)
-        sources.access.commandLine.scopeOptions = ruleFlags.arguments + (host == false ? ["--no-host"] : [])
+        sources.access.commandLine.scopeOptions = scopeOptions
         let examination = try await examine(sources, book: book)
         let reports = ReportWriter(flags: flags)
         try await reports.write(examination, with: book, anonymize: privacy.anonymize)
         try reports.exit(examination.diagnosis)
     }
 
+    /// The options that the commands in the report must repeat to examine the same things.
+    private var scopeOptions: [String] {
+        host == false ? ruleFlags.arguments + ["--no-host"] : ruleFlags.arguments
+    }
+
+    /// Reads the files among the targets.
+    ///
+    /// If a target or the only file is an error message that `why` knows, the command answers like `why` and exits.
+    private func readInputsOrAnswerMessage() async throws -> Inputs {
+        let why = WhyRun(self, client: client, flags: flags, ruleFlags: ruleFlags)
+        try await why.answerMessage(among: targets)
+        let inputs = inputs(targets)
+        if inputs.targets.count == 1, let text = inputs.unrecognizedText {
+            try await why.answerIfKnown(text.reveal(), targets: targets.filter { !isPath($0) })
+        }
+        return inputs
+    }
+
     /// Examines the sources, including the servers that run from them if all targets are directories.
     ///
     /// Correct config files alone do not prove that a cluster is healthy.
     private func examine(_ sources: Sources, book: RuleBook) async throws -> Examination {
-        let directories = FileTargets(targets)?.directories ?? []
-        let isOfDirectories = sources.seeds.isEmpty && host != false && directories.count == targets.count
-        let running =
-            (isOfDirectories ? sources.files?.runningServers(from: directories) : nil)?.map(\.description) ?? []
-        guard !running.isEmpty else { return try await ExaminationRun.examine(sources, with: book) }
-        do {
-            let both = try await client.adding(to: self.sources(targets + running), flags: ruleFlags)
-            return try await ExaminationRun.examine(both, with: book)
-        } catch let failure as CommandError where failure.status != .interrupted {
-            let note = Language.current.localized(
-                "Servers are running from this directory, but only their files could be examined."
-            )
-            Output.error("rcdoctor: \(failure.message)\n          \(note)")
-            return try await ExaminationRun.examine(sources, with: book)
+        let runningServers = serversRunningFromTargets(of: sources)
+        if !runningServers.isEmpty {
+            do {
+                let filesAndServers = try await self.sources(targets + runningServers)
+                return try await ExaminationRun.examine(
+                    client.adding(to: filesAndServers, flags: ruleFlags),
+                    with: book
+                )
+            } catch let failure as CommandError where failure.status != .interrupted {
+                let note = Language.current.localized(
+                    "Servers are running from this directory, but only their files could be examined."
+                )
+                Output.error("rcdoctor: \(failure.message)\n          \(note)")
+            }
         }
+        return try await ExaminationRun.examine(sources, with: book)
+    }
+
+    /// The addresses of the local servers that run from the targets; empty unless all targets are directories.
+    private func serversRunningFromTargets(of sources: Sources) -> [String] {
+        guard sources.seeds.isEmpty, host != false, let files = sources.files else { return [] }
+        let directories = FileTargets(targets)?.directories ?? []
+        guard directories.count == targets.count else { return [] }
+        return files.runningServers(from: directories).map(\.description)
     }
 }

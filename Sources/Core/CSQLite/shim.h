@@ -1,4 +1,3 @@
-#include <malloc.h>
 #include <sqlite3.h>
 
 // Swift cannot call variadic C functions.

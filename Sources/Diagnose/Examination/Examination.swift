@@ -114,7 +114,7 @@ package struct Examination: Sendable {
 
     init(_ sources: Sources, scan: Scan, diagnosis: Diagnosis) throws {
         let run = try scan.store.run()
-        let saved = (run?.targets ?? "").split(separator: " ").map(String.init)
+        let savedTargets = (run?.targets ?? "").split(separator: " ").map(String.init)
         self.init(
             kind: run.flatMap { Kind(rawValue: $0.kind) } ?? .live,
             store: scan.store,
@@ -122,7 +122,7 @@ package struct Examination: Sendable {
             sample: scan.sample,
             hosts: scan.hosts,
             started: run?.started ?? "unknown",
-            targets: sources.snapshot == nil ? sources.targets : saved,
+            targets: sources.snapshot == nil ? sources.targets(discoveredFrom: scan.seeds) : savedTargets,
             seconds: (sources.access.clock.now - sources.startInstant) / .seconds(1),
             snapshot: sources.snapshot
         )

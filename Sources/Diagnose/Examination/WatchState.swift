@@ -116,17 +116,16 @@ package final class WatchState: Sendable {
 
     /// Records a scan, and drops the findings that have not lasted long enough.
     ///
-    /// - Returns: the remaining outcomes; nil if all findings are confirmed, or if no node responded.
-    func confirm(_ outcomes: [RuleOutcome], diagnosis: Diagnosis, sample: LiveSample, at time: Date)
-        -> [RuleOutcome]?
-    {
+    /// - Returns: the remaining outcomes.
+    func confirm(_ outcomes: [RuleOutcome], diagnosis: Diagnosis, sample: LiveSample, at time: Date) -> [RuleOutcome] {
         state.withLock { $0.labels = diagnosis.labels }
         // A scan in which no node responded proves nothing.
-        guard sample.nodes.contains(where: { $0.state == .answered }) else { return nil }
+        guard sample.nodes.contains(where: { $0.state == .answered }) else { return outcomes }
         let lasting = record(outcomes, at: time)
         let isDecided = Confirmation.unconfirmed(in: diagnosis).allSatisfy { lasting.contains($0.id) }
         finishScan(sample.counters, undecided: isDecided ? nil : diagnosis, at: time)
-        return isDecided ? nil : Confirmation.keep(outcomes) { lasting.contains(Fingerprint.of($0, row: $1)) }
+        if isDecided { return outcomes }
+        return Confirmation.keep(outcomes) { rule, row in lasting.contains(Fingerprint.of(rule, row: row)) }
     }
 
     /// Records a scan's findings.

@@ -11,7 +11,7 @@ import Rules
 /// The Sentinels that a watch has seen last.
 ///
 /// Servers keep no record of their Sentinels, so no rule can report that all of them have stopped.
-struct KnownSentinels {
+struct KnownSentinels: Sendable {
     private var addresses: [Endpoint] = []
 
     mutating func update(with sample: LiveSample) {

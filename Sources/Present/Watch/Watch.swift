@@ -364,19 +364,18 @@ package struct Watch {
         var sources = try await plan.sources()
         access = sources.access
         examinesHost = sources.examinesHost
-        sources.measuredNodes = load.measuredNodes
-        sources.watchState = earlierScans
-        sources.cachedSamples = cachedHostData
+        var context = WatchContext(state: earlierScans)
+        context.measuredNodes = load.measuredNodes
+        context.cachedSamples = cachedHostData
+        sources.watch = context
         // Later scans compute rates from the previous scan.
-        sources.measuresRates = number == 1
-        var examination = try await plan.examiner.examine(sources)
-        let members = Self.hasAnswer(examination) ? [] : fallbackSeeds.compactMap { Endpoint($0) }
-        let others = (members + sentinels.missing(from: examination.sample)).withoutDuplicates
-            .filter { !sources.seeds.contains($0) }
-        if !others.isEmpty {
-            sources.seeds += others
-            examination = try await plan.examiner.examine(sources)
+        sources.awaitedRates = number == 1 ? .errorsAndCommands : .none
+        sources.history.fallback = .watchedNodes { [fallbackSeeds, sentinels] sample in
+            let hasAnswer = sample.nodes.contains { $0.state == .answered }
+            let members = hasAnswer ? [] : fallbackSeeds.compactMap { Endpoint($0) }
+            return members + sentinels.missing(from: sample)
         }
+        let examination = try await plan.examiner.examine(sources)
         if !Task.isCancelled { outages.record(examination.sample, access: access) }
         return examination
     }

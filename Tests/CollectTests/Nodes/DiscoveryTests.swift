@@ -33,7 +33,7 @@ import Testing
             #expect(discovery.handle(.probed(probe)).isEmpty)
         }
         #expect(discovery.isFinished)
-        let (scan, second) = discovery.samples()
+        let (scan, second) = (discovery.samples().first, discovery.samples().second)
         #expect(scan.nodes.map(\.endpoint.port) == Array(9001...9006) && scan.probes.count == 6 && second == nil)
     }
 
@@ -128,7 +128,7 @@ import Testing
             _ = discovery.handle(.queried(NodeSample(endpoint: sample.endpoint, seed: false, state: .unresponsive)))
         }
         #expect(!discovery.handle(.timeForSecondScan).contains { if case .rescan = $0 { true } else { false } })
-        let (first, second) = discovery.samples()
+        let (first, second) = (discovery.samples().first, discovery.samples().second)
         #expect(first.nodes.map(\.detail) == [nil, nil, nil] && second?.nodes.map(\.detail) == ["second", nil, nil])
     }
 

@@ -14,7 +14,7 @@ import Testing
                 seeds: [cluster.members[0].endpoint],
                 access: ClusterAccess(timeout: BusyHost.currentTimeout)
             )
-            (sources.measuresRates, sources.examinesHost) = (true, false)
+            (sources.awaitedRates, sources.examinesHost) = (.errorsAndCommands, false)
             // Rates are measured only while a client is active, so it runs until the scan is over.
             let client = try await RepeatingClient(of: cluster.members[0], host: 1, pause: 0.02, expectsErrors: true) {
                 _ in

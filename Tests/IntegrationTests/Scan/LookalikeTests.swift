@@ -61,7 +61,7 @@ import Testing
             func watchedCount() async throws -> Int? {
                 var sources = Sources(seeds: [server.endpoint], access: ClusterAccess(timeout: BusyHost.timeout))
                 sources.examinesHost = false
-                sources.watchState = watch
+                sources.watch = WatchContext(state: watch)
                 let examination = try await Examiner(rules: [], toolVersion: "test").examine(sources)
                 let sql = "SELECT watched_difference FROM rate WHERE name = 'errorstat_WRONGTYPE' AND difference = 0"
                 return try examination.store.read { try Int.fetchOne($0, sql: sql) }

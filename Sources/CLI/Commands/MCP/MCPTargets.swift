@@ -80,8 +80,8 @@ final class MCPTargets: Sendable {
         if flags.host != true {
             // These would read files of this host, and try its ports and the addresses of earlier scans.
             sources.examinesHost = false
-            sources.knownServers = KnownServers()
-            sources.lostNodes = LostNodeLocator()
+            sources.history.knownServers = KnownServers()
+            sources.history.lostNodes = LostNodeLocator()
             sources.tools = nil
         }
         if !flags.privacy.includeUserData, try sources.snapshot?.store.containsUserData() == true {

@@ -90,10 +90,8 @@ extension SourceFlags {
         sources.seeds = seeds
         sources.access = access
         sources.examinesHost = host ?? true
-        sources.measuresRates = true
-        sources.knownServers = ScanStore.knownServers
-        sources.recordedGroups = ScanStore.recordedGroups
-        sources.lostNodes = ScanStore.lostNodes(alsoOnThisHost: host ?? true, watched: HistoryCommand.addresses)
+        sources.awaitedRates = .errorsAndCommands
+        sources.history = ExaminationRun.savedHistory(examinesHost: sources.examinesHost)
         sources.tools = host == true ? ToolCollector() : nil
         return sources
     }

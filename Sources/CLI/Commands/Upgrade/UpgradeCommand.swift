@@ -91,7 +91,7 @@ struct UpgradeCommand: ResultCommand {
         var sources = Sources(seeds: seeds, access: access)
         try hostFlags.configure(&sources.access)
         sources.access.commandLine.scopeOptions = ruleFlags.arguments
-        sources.knownServers = ScanStore.knownServers
+        sources.history.knownServers = ScanStore.knownServers
         // The steps use redis-cli or valkey-cli, whichever is installed.
         sources.tools = ToolCollector()
         return sources

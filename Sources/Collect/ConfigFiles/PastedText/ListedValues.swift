@@ -188,7 +188,7 @@ struct ListedValues {
                 continue
             }
             let id = rest.first.flatMap { NodeID($0) } ?? NodeLines.id("\(value):\(number)")
-            guard let id, (1...65_535).contains(number) else { continue }
+            guard let id, Endpoint.validPorts.contains(number) else { continue }
             if rest.first == id.text { rest.removeFirst() }
             var node = nodes[id] ?? Self.node(id, host: value, port: number, master: master)
             if master == nil { node.slots.formUnion(range) }

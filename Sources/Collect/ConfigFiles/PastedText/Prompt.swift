@@ -75,7 +75,7 @@ struct Prompt {
         for (option, value) in zip(tokens, tokens.dropFirst()) {
             switch option {
             case "-h": speaker.host = Endpoint.unmaskedHost(value)
-            case "-p": speaker.port = Int(value).flatMap { (1...65_535).contains($0) ? $0 : nil }
+            case "-p": speaker.port = Int(value).flatMap { Endpoint.validPorts.contains($0) ? $0 : nil }
             case "-u":
                 let place = value.split(separator: "@").last?.replacing(/^\w+:\/\//, with: "").prefix { $0 != "/" }
                 if let address = place.flatMap(Self.address) { (speaker.host, speaker.port) = address }

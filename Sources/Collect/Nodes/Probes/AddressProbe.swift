@@ -43,7 +43,7 @@ struct AddressProbe: Hashable {
         var advertised: Set<Advertised> = []
         for fact in sample.nodes.lazy.flatMap({ $0.details?.advertisedEndpoints ?? [] }) {
             guard let id = fact.id, let host = fact.endpoint, !host.isEmpty, host != "?", let port = fact.port,
-                (1...65535).contains(port)
+                Endpoint.validPorts.contains(port)
             else { continue }
             advertised.insert(Advertised(id: id, endpoint: Endpoint(host: host, port: port)))
         }

@@ -90,6 +90,16 @@ package struct LiveSample: Sendable {
         shares = nodes.compactMap { node in earlier[node.name].flatMap(node.largestShare(since:)) }
     }
 
+    /// Completes a second sample with the follow-up results of the first, which also is the baseline of its rates.
+    mutating func adoptFollowUps(of first: LiveSample) {
+        setRates(since: first.counters)
+        probes = first.probes
+        slotKeys = first.slotKeys
+        censuses = first.censuses
+        keys = first.keys
+        uncounted = first.uncounted
+    }
+
     /// Adds to the rates of events how much each counter has increased since a watch read these totals.
     package mutating func setWatchedDifferences(since earlier: [NodeName: [String: Int]]) {
         let totals = counters.mapValues(\.eventTotals)

@@ -189,7 +189,7 @@ extension NodeSample {
             advertised += replication.replicas.map { Endpoint(host: $0.ip, port: $0.port) }
         }
         // Tools that only read the replication stream announce no port.
-        return advertised.filter { !$0.host.isEmpty && (1...65535).contains($0.port) }.map {
+        return advertised.filter { !$0.host.isEmpty && Endpoint.validPorts.contains($0.port) }.map {
             $0.advertised(by: endpoint)
         }
     }

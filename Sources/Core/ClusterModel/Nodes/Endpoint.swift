@@ -65,10 +65,13 @@ package struct Endpoint: Sendable, Hashable {
         isOnlyLocal && !speaker.isOnlyLocal ? Endpoint(host: speaker.host, port: port) : self
     }
 
+    /// The ports on which a TCP server can listen.
+    package static let validPorts = 1...65535
+
     /// A port from 1 to 65535 in decimal digits, nil for anything else.
     private static func port(_ text: Bytes) -> Int? {
         guard text.allSatisfy((UInt8(ascii: "0")...UInt8(ascii: "9")).contains), let port: Int = text.integer(),
-            (1...65535).contains(port)
+            validPorts.contains(port)
         else { return nil }
         return port
     }

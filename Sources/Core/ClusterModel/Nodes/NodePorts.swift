@@ -38,7 +38,7 @@ package struct NodePorts: Sendable {
     ///   - setting: returns the value of a setting, or nil if it is unknown.
     package init(version: ServerVersion? = nil, setting: (String) -> String?) {
         func port(_ name: String) -> Int? {
-            setting(name).flatMap { Int($0) }.flatMap { (1...65535).contains($0) ? $0 : nil }
+            setting(name).flatMap { Int($0) }.flatMap { Endpoint.validPorts.contains($0) ? $0 : nil }
         }
         let isBefore72 = version.map { $0.number < 70_200 } ?? false
         plain = port("port")

@@ -110,7 +110,10 @@ actor LiveGate {
         }
         do {
             // Unstructured, because an interrupted collection would miss differences.
-            return ConfigEdits(try await Task { try await sources.factsOfSeeds() }.value, language: .current)
+            return ConfigEdits(
+                try await Task { try await ScanCollector.factsOfSeeds(of: sources) }.value,
+                language: .current
+            )
         } catch {
             throw .edits(.comparisonFailed(node, error: error))
         }

@@ -410,7 +410,7 @@ extension Examination {
             }
             return language.localized("\(node) has not synced with its master yet. Wait a few seconds, and scan again.")
         }
-        return first(of: members.isEmpty ? [] : sample.nodes) { $0.nodes?.nodes.count == 1 }.map {
+        return first(of: members.isEmpty ? [] : sample.nodes) { $0.isLoneNode }.map {
             language.localized("\($0) is running outside the cluster. Follow the advice above, or stop the node.")
         }
     }

@@ -151,7 +151,7 @@ struct ClusterRecovery {
     private func newerData(of master: Member, missingOn replica: Member) -> DataCopy? {
         let promoted = recovery.copies[replica.name]
         let restarted = examination.sample.nodes.filter { node in
-            guard node.nodes?.nodes.count == 1, let claimed = node.nodes?.myself?.slots else { return false }
+            guard node.isLoneNode, let claimed = node.nodes?.myself?.slots else { return false }
             return !claimed.intersection(master.slots).isEmpty
         }
         return restarted.map { recovery.copies[$0.name] }.first { dataset in
@@ -379,7 +379,7 @@ struct ClusterRecovery {
 extension NodeSample {
     /// An empty cluster node that has never been a member of a cluster.
     fileprivate var isNew: Bool {
-        guard state == .answered, nodes?.nodes.count == 1, let own = nodes?.myself else { return false }
+        guard state == .answered, isLoneNode, let own = nodes?.myself else { return false }
         return own.slots.isEmpty && own.configEpoch == 0 && info?.databases.isEmpty == true
     }
 

@@ -131,7 +131,7 @@ extension Examination {
     /// The node's previous ID at this address, if it belonged to the shard of a live master that owns all the slots
     /// that the node now claims.
     func formerIdentity(of node: NodeSample) -> (id: NodeID, master: NodeSample)? {
-        guard let own = node.nodes?.myself, node.nodes?.nodes.count == 1 else { return nil }
+        guard let own = node.nodes?.myself, node.isLoneNode else { return nil }
         let lines = clusterMembers.filter { $0.name != node.name }.compactMap(\.nodes).flatMap(\.nodes)
         // An ID without an address could belong to any node, so the match must be unique.
         var found: [NodeID: NodeSample] = [:]

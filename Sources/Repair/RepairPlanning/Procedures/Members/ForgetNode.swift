@@ -64,7 +64,7 @@ struct ForgetNode: Procedure {
         if examination.sample.guessedServers.contains(where: { $0.sought == .lostMember }) { return true }
         // On this host, and among containers, the scan sees every server.
         guard examination.hosts.allContainers.isEmpty, !members.allSatisfy(\.isOnLoopback),
-            !examination.sample.nodes.contains(where: { $0.nodes?.nodes.count == 1 })
+            !examination.sample.nodes.contains(where: { $0.isLoneNode })
         else { return false }
         guard examination.sample.possibleSuccessors.isEmpty else { return true }
         // A member that has started since the last pong of that ID may be the successor.

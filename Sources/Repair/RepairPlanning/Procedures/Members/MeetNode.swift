@@ -214,7 +214,7 @@ struct MeetNode: Procedure {
         var unassigned: [NodeName] = []
         for finding in examination.diagnosis.findings
         where !finding.isMuted && finding.usesProcedure(named: Self.name) {
-            guard let joining = examination.member(finding.row["node"]?.nodeName), joining.nodes?.nodes.count == 1,
+            guard let joining = examination.member(finding.row["node"]?.nodeName), joining.isLoneNode,
                 joining.info?.databases.isEmpty == true
             else { continue }
             if let former = formerMaster(of: joining, for: finding, in: examination) {

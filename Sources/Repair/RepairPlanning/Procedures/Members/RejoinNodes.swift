@@ -19,7 +19,7 @@ struct RejoinNodes {
         self.finding = finding
         self.examination = examination
         let copies = examination.copies
-        let alone = examination.sample.nodes.filter { $0.nodes?.nodes.count == 1 && !$0.slots.isEmpty }
+        let alone = examination.sample.nodes.filter { $0.isLoneNode && !$0.slots.isEmpty }
         var chosen: [NodeSample] = []
         for node in alone.sorted(by: { $0.name < $1.name }) {
             let rivals = alone.filter { $0.name != node.name && !$0.slots.intersection(node.slots).isEmpty }

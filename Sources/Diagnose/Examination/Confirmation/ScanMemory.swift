@@ -59,10 +59,10 @@ package final class ScanMemory: Sendable {
         let revisions = Dictionary(sample.nodes.map { ($0.name, NodeRevision(of: $0)) }) { first, _ in first }
         state.withLock { state in
             var record = Record(time: time, revisions: revisions)
-            if let last = state.record ?? load(), (time - Self.lifetime...time).contains(last.time),
-                last.revisions.keys.contains(where: { revisions[$0] != nil })
-            {
-                record = last
+            if let last = state.record ?? load() {
+                let isRecent = (time - Self.lifetime...time).contains(last.time)
+                let sharesNode = last.revisions.keys.contains { node in revisions[node] != nil }
+                if isRecent, sharesNode { record = last }
             }
             if state.hasUnseenChange || record.revisions != revisions { record.knowledge.lastChange = time }
             record.time = time

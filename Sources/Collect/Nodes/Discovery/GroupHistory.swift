@@ -1,6 +1,5 @@
-import ClusterModel
+package import ClusterModel
 package import Facts
-package import Nodes
 
 /// What earlier scans know of the servers and Sentinels in a sample.
 ///
@@ -10,11 +9,11 @@ package struct GroupHistory: Sendable {
     package typealias Scans = @Sendable () -> [RecordedGroup]
 
     /// The members that the group's last scan lists, and that the sample lacks.
-    private(set) var missingMembers: Set<Endpoint> = []
+    package private(set) var missingMembers: Set<Endpoint> = []
     /// The latest link of each replica, if the sample has both servers.
-    private(set) var links: [RecordedLinkFact] = []
+    package private(set) var links: [RecordedLinkFact] = []
 
-    init(of sample: LiveSample, in scans: [RecordedGroup]) {
+    package init(of sample: LiveSample, in scans: [RecordedGroup]) {
         var hasMembers = false
         var laterMasters: Set<NodeName> = []
         for scan in scans {
@@ -35,29 +34,5 @@ package struct GroupHistory: Sendable {
                 links.append(RecordedLinkFact(node: node, master: master, bySentinel: false, promoted: wasPromoted))
             }
         }
-    }
-}
-
-extension LiveSample {
-    /// Whether no node has responded in cluster mode.
-    package var isOutsideCluster: Bool { nodes.allSatisfy { $0.nodes == nil && $0.info?["cluster_enabled"] != "1" } }
-    private var downNodes: [NodeSample] { nodes.filter { $0.state.isSilent || $0.state == .unresponsive } }
-    private var masterCount: Int { nodes.count { $0.info?.role == .master } }
-
-    /// Whether a server outside a cluster is down or disconnected, so that discovery may have missed members.
-    var mayLackMembers: Bool {
-        guard isOutsideCluster else { return false }
-        let isTargetDown = downNodes.contains { $0.isSeed || masterCount == 0 }
-        return isTargetDown || nodes.contains { $0.info?["master_link_status"] == "down" }
-    }
-
-    /// Whether the replies alone don't show which server outside a cluster is meant to be the master.
-    var hasUncertainRoles: Bool {
-        mayLackMembers || isOutsideCluster && (masterCount > 1 || !downNodes.isEmpty)
-    }
-
-    /// The name of the node that has this address; nil if the sample has no such node.
-    func name(at address: NodeName) -> NodeName? {
-        aliases.first { NodeName($0.address) == address }?.node ?? nodes.first { $0.name == address }?.name
     }
 }

@@ -12,18 +12,19 @@ package enum Settling: Sendable {
     case skipped
 }
 
-extension Confirmation {
-    /// A finding that counts only if the servers still show it at a later time.
-    struct Recheck {
-        let finding: Finding
-        let time: ContinuousClock.Instant
+/// A finding that counts only if the servers still show it at a later time.
+struct Recheck {
+    let finding: Finding
+    let time: ContinuousClock.Instant
 
-        init(of finding: Finding, since start: ContinuousClock.Instant) {
-            self.finding = finding
-            time = start + finding.rule.confirmationDelay
-        }
+    /// The recheck is due when the `confirm` time of the finding's rule has passed since `start`.
+    init(of finding: Finding, since start: ContinuousClock.Instant) {
+        self.finding = finding
+        time = start + finding.rule.confirmationDelay
     }
+}
 
+extension Confirmation {
     /// What earlier scans contribute to the decision whether a finding needs a second scan.
     struct Knowledge: Codable {
         /// When a scan first saw the latest change to the servers.
@@ -44,20 +45,23 @@ extension Confirmation {
             settling: Settling
         ) -> [Recheck] {
             let findings = Confirmation.unconfirmed(in: diagnosis)
-            let byID = Dictionary(findings.map { ($0.id, $0) }) { first, _ in first }
-            func isLasting(_ finding: Finding) -> Bool {
-                finding.isLasting || finding.causedBy.flatMap { byID[$0] }.map(isLasting) == true
+            let findingsByID = Dictionary(findings.map { ($0.id, $0) }) { first, _ in first }
+            func hasLastingCause(_ finding: Finding) -> Bool {
+                guard let causeID = finding.causedBy, let cause = findingsByID[causeID] else { return false }
+                return cause.isLasting || hasLastingCause(cause)
             }
+
             return findings.compactMap { finding in
                 let wasReported = confirmed.contains(finding.signature)
                 if wasReported, settling == .skipped { return nil }
-                guard wasReported || isLasting(finding), !finding.rule.measuresActivity else {
+                let isKnownToLast = wasReported || finding.isLasting || hasLastingCause(finding)
+                if !isKnownToLast || finding.rule.measuresActivity {
                     return Recheck(of: finding, since: period.upperBound)
                 }
-                guard let lastChange, lastChange > period.lowerBound - finding.rule.confirmationDelay else {
-                    return nil
-                }
-                return Recheck(of: finding, since: min(lastChange, period.upperBound))
+                // Even a finding that has lasted may be about to disappear after a recent change to the servers.
+                guard let lastChange else { return nil }
+                let hasOutlastedChange = lastChange + finding.rule.confirmationDelay <= period.lowerBound
+                return hasOutlastedChange ? nil : Recheck(of: finding, since: min(lastChange, period.upperBound))
             }
         }
     }
@@ -72,7 +76,7 @@ extension Finding {
     /// A reshard keeps moving on to other slots, and a consequence may outlive its cause for a moment.
     fileprivate var signature: UInt64 {
         let columns = [Rule.caseColumn] + rule.subjects.map(\.column)
-        let values = columns.map { (row[$0] ?? .null).description }
+        let values = columns.map { column in (row[column] ?? .null).description }
         let parts = [id, ownSeverity.rawValue, causedBy ?? ""] + values
         return FNV1a.hash(parts.joined(separator: " "))
     }
@@ -83,7 +87,9 @@ extension Rule {
 
     /// Whether the query may need the time between two scans as the window of its rates.
     fileprivate var measuresActivity: Bool {
-        let measured = [RateFact.table, CounterFact.table, PastFailureFact.table].map(\.name)
-        return tableUsage?.tables.contains(where: measured.contains) ?? true
+        // The tables of a custom rule are not known in advance.
+        guard let tables = tableUsage?.tables else { return true }
+        let activityTables = [RateFact.table, CounterFact.table, PastFailureFact.table].map(\.name)
+        return tables.contains(where: activityTables.contains)
     }
 }

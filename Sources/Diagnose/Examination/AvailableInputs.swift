@@ -1,0 +1,34 @@
+import Facts
+import RuleFormat
+import Rules
+
+/// The kinds of input that a store has facts from, which decide the queries that are evaluated.
+struct AvailableInputs {
+    private let hasTraffic: Bool
+    /// Whether there is more than a capture.
+    private let hasServers: Bool
+    private let hasPastedText: Bool
+    /// Whether there are events in order of time, from a capture or from logs.
+    private let hasSequences: Bool
+    private let preparesUpgrade: Bool
+
+    init(in store: FactStore, preparesUpgrade: Bool) throws {
+        hasTraffic = try store.containsTraffic()
+        hasServers = try store.run()?.kind != Examination.Kind.capture.rawValue
+        hasPastedText = try store.inputs().contains { input in input.kind == "paste" || input.kind == "log" }
+        hasSequences = try hasTraffic || store.hasCollected(.serverLog)
+        self.preparesUpgrade = preparesUpgrade
+    }
+
+    /// Whether a query is about the available kinds of input.
+    func areRelevant(to query: Rule) -> Bool {
+        // Custom rules always run; they report missing data themselves.
+        guard let tables = query.tableUsage?.needed else { return true }
+        if tables.contains(SequenceFact.table.name) { return hasSequences }
+        if query.readsTraffic { return hasTraffic }
+        guard hasServers else { return false }
+        if tables.contains(ReportedFaultFact.table.name) { return hasPastedText }
+        let isAboutUpgrade = tables.contains { table in table.hasPrefix(UpgradeFact.table.name) }
+        return preparesUpgrade || !isAboutUpgrade
+    }
+}

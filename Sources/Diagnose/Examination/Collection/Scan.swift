@@ -1,0 +1,57 @@
+import Capture
+import ClusterModel
+import ConfigFiles
+import Facts
+import Hosts
+import Nodes
+import Platform
+
+/// The samples of one pass, and the store for their facts.
+struct Scan: Sendable {
+    let store: FactStore
+    /// The raw data behind the facts, with passwords; empty for a capture, and for most snapshots.
+    var sample = LiveSample()
+    var hosts = HostSample()
+    /// A second sample, taken while this pass waited for an unresponsive node.
+    var secondSample: LiveSample?
+    /// The addresses from which the nodes were discovered.
+    var seeds: [Endpoint] = []
+    /// Includes the addresses that were tried because logs, config files or the last scan name them.
+    var lostNodes = LostNodeLocator()
+    /// The replication links that stopped Sentinels and earlier scans have recorded.
+    var recordedLinks: [RecordedLinkFact] = []
+    /// When the first query was sent.
+    var startedAt: ContinuousClock.Instant?
+    /// The numbering of the nodes' facts if the store has them already; the first pass writes them while it waits.
+    var ordinalsOfWrittenNodes: SampleOrdinals?
+
+    /// Writes the samples and the other inputs to the store; a snapshot has its facts already.
+    func writeFacts(of sources: Sources) throws {
+        if let target = sources.upgrade { try store.add([UpgradeFact(target)]) }
+        guard sources.snapshot == nil else { return }
+
+        var ordinals = ordinalsOfWrittenNodes ?? SampleOrdinals()
+        if ordinalsOfWrittenNodes == nil { try sample.writeNodes(to: store, numbers: &ordinals) }
+        try store.add(recordedLinks)
+        if sources.kind == .files {
+            for (index, servers) in hosts.offlineSamples.enumerated() {
+                try servers.writeNodes(to: store, numbers: &ordinals)
+                try store.add(servers.probes)
+                try store.assignServerGroup(index + 1)
+            }
+        }
+        try sample.writeFollowUps(to: store)
+        try hosts.write(to: store, numbers: &ordinals)
+        try sources.traffic?.write(to: store, isAlone: sources.kind == .capture)
+        try sources.inputs?.write(to: store, beside: sample, nodesWithLogs: hosts.nodesWithLogs, numbers: &ordinals)
+    }
+}
+
+extension LiveSample {
+    private static let largeNodeCount = 100
+
+    /// Returns free memory to the system: each phase of a large scan leaves holes in the heap that the next can't use.
+    func releaseFreeMemoryIfLarge() {
+        if nodes.count > Self.largeNodeCount { Heap.releaseFreeMemory() }
+    }
+}

@@ -1,0 +1,25 @@
+import Diagnosis
+import RuleFormat
+import Rules
+
+/// What the passes of an examination have found so far.
+struct PassResult {
+    /// The outcomes of all rules in the latest full pass.
+    let outcomes: [RuleOutcome]
+    /// The diagnosis of these outcomes, including findings that no earlier pass had.
+    let fullDiagnosis: Diagnosis
+    /// The diagnosis to report if no other pass follows.
+    var diagnosis: Diagnosis
+    /// Nil after the first pass.
+    var lastPass: NextPass?
+    /// Whether `lastPass` queried a subset of the nodes, and found all its findings again.
+    var isConfirmedBySubset = false
+
+    /// The errors that only the latest full pass has found, and that `diagnosis` therefore omits.
+    var unconfirmedErrors: [Finding] {
+        let reportedIDs = Set(diagnosis.findings.map(\.id))
+        return Confirmation.unconfirmed(in: fullDiagnosis).filter { finding in
+            finding.severity >= .error && !reportedIDs.contains(finding.id)
+        }
+    }
+}
