@@ -56,33 +56,35 @@ package struct Examination: Sendable {
 
     /// Whether there is something to report: a node responded, returned an error, or logged why it can't serve.
     package var hasResult: Bool {
-        sample.nodes.contains(where: \.isExamined) || hosts.hasStoppedServerEvidence && !diagnosis.problems.isEmpty
+        let explainsStoppedServer = hosts.hasStoppedServerEvidence && !diagnosis.problems.isEmpty
+        return explainsStoppedServer || sample.nodes.contains(where: \.isExamined)
     }
 
     /// The datasets of all nodes; if the store can't be read, no dataset is known to contain another.
     package var copies: Copies {
-        var copies = cache.copies.withLock { known in
-            let copies =
-                known ?? withWarningOnFailure("the datasets of the nodes can't be compared") {
-                    try store.read { try Copies($0, samples: sample.nodes) }
-                } ?? Copies()
-            known = copies
+        var copies = cache.copies.withLock { cached in
+            if let cached { return cached }
+            let stored = withWarningOnFailure("the datasets of the nodes can't be compared") {
+                try store.read { database in try Copies(database, samples: sample.nodes) }
+            }
+            let copies = stored ?? Copies()
+            cached = copies
             return copies
         }
+        guard let lost else { return copies }
         // A lost node's dataset still counts if its files were found.
-        for node in lost ?? [] where copies[node].place == .unknown { copies[node].erase() }
+        for node in lost where copies[node].place == .unknown { copies[node].erase() }
         return copies
     }
 
     /// The rows of `absent_member`, sorted by host; empty, with a warning, if the store can't be read.
     package var absentMembers: [AbsentMemberFact] {
-        cache.absentMembers.withLock { known in
-            known =
-                known
-                ?? withWarningOnFailure("the unresponsive nodes can't be classified") {
-                    try store.read { try AbsentMemberDerivation.derive(from: $0) }
-                }
-            return known ?? []
+        cache.absentMembers.withLock { cached in
+            if let cached { return cached }
+            cached = withWarningOnFailure("the unresponsive nodes can't be classified") {
+                try store.read { database in try AbsentMemberDerivation.derive(from: database) }
+            }
+            return cached ?? []
         }
     }
 
@@ -107,14 +109,15 @@ package struct Examination: Sendable {
         self.targets = targets
         self.seconds = seconds
         self.snapshot = snapshot
-        slotKeys = sample.slotKeys.reduce(into: [:]) { $0[$1.node, default: [:]][$1.slot] = $1.keys }
-        let answered = sample.nodes.indices.filter { sample.nodes[$0].state == .answered }
-        nodeIndices = Dictionary(answered.map { (sample.nodes[$0].name, $0) }) { first, _ in first }
+        slotKeys = sample.keyCountsByNodeAndSlot
+        nodeIndices = sample.indicesOfAnsweredNodes
     }
 
     init(_ sources: Sources, scan: Scan, diagnosis: Diagnosis) throws {
+        // For a snapshot, this row describes the original scan. A snapshot that was made in memory may lack it.
         let run = try scan.store.run()
-        let savedTargets = (run?.targets ?? "").split(separator: " ").map(String.init)
+        var targets = sources.targets(discoveredFrom: scan.seeds)
+        if sources.snapshot != nil, let run { targets = run.targets.split(separator: " ").map(String.init) }
         self.init(
             kind: run.flatMap { Kind(rawValue: $0.kind) } ?? .live,
             store: scan.store,
@@ -122,10 +125,26 @@ package struct Examination: Sendable {
             sample: scan.sample,
             hosts: scan.hosts,
             started: run?.started ?? "unknown",
-            targets: sources.snapshot == nil ? sources.targets(discoveredFrom: scan.seeds) : savedTargets,
+            targets: targets,
             seconds: (sources.access.clock.now - sources.startInstant) / .seconds(1),
             snapshot: sources.snapshot
         )
-        temporaryInputs = Set(sources.inputs?.copies.map(\.value) ?? [])
+        if let inputs = sources.inputs { temporaryInputs = Set(inputs.copies.values) }
+    }
+}
+
+extension LiveSample {
+    fileprivate var keyCountsByNodeAndSlot: [NodeName: [Int: Int]] {
+        var counts: [NodeName: [Int: Int]] = [:]
+        for count in slotKeys { counts[count.node, default: [:]][count.slot] = count.keys }
+        return counts
+    }
+
+    fileprivate var indicesOfAnsweredNodes: [NodeName: Int] {
+        var indices: [NodeName: Int] = [:]
+        for (index, node) in nodes.enumerated() where node.state == .answered && indices[node.name] == nil {
+            indices[node.name] = index
+        }
+        return indices
     }
 }

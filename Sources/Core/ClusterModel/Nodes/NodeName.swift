@@ -32,6 +32,8 @@ package struct NodeName: Sendable, Hashable {
         case followUpQueries
         /// The packets that the snap length of a capture has truncated.
         case truncatedPackets
+        /// The pass that confirms findings which may be transient.
+        case secondScan
     }
 
     private static let memberPrefix = "node "
@@ -71,6 +73,7 @@ package struct NodeName: Sendable, Hashable {
             case .unqueriedNodes(let count): "\(count) more nodes"
             case .followUpQueries: "follow-up queries"
             case .truncatedPackets: "snap length"
+            case .secondScan: "second scan"
             }
     }
 

@@ -6,9 +6,6 @@ import Rules
 
 /// Filters out transient findings: a rule with `confirm` reports only what two passes have both found.
 enum Confirmation {
-    /// The entry of the table `collection` under which an interrupted pass is recorded.
-    private static let interruptedPass = NodeName("second scan")
-
     /// The findings that may be transient.
     ///
     /// A consequence of a finding without `confirm` is certain as well, so typical faults are reported at once.
@@ -27,7 +24,7 @@ enum Confirmation {
     static func interruptionFact(omitting findings: [Finding]) -> CollectionFact {
         let ids = Set(findings.map(\.rule.id)).sorted().joined(separator: ", ")
         return CollectionFact(
-            node: interruptedPass,
+            node: NodeName(standIn: .secondScan),
             collector: .connect,
             status: .timedOut,
             detail: "the second check was interrupted. Unconfirmed findings may be transient and are omitted: \(ids)"
