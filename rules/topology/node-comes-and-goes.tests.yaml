@@ -10,6 +10,21 @@ tests:
         - { observer: "h:9003", peer: "h:9004", direction: from, age_ms: 900000 }
       node: [{ node: "h:9004", state: answered, uptime_seconds: 900 }]
     expect: [{ node: "h:9004" }]
+  - name: the peers reconnected once, within half a second, and three seconds have passed
+    given:
+      bus_link:
+        - { observer: "h:9001", peer: "h:9006", direction: to, age_ms: 3250 }
+        - { observer: "h:9001", peer: "h:9006", direction: from, age_ms: 900000 }
+        - { observer: "h:9002", peer: "h:9006", direction: to, age_ms: 3220 }
+        - { observer: "h:9002", peer: "h:9006", direction: from, age_ms: 900000 }
+        - { observer: "h:9003", peer: "h:9006", direction: to, age_ms: 2790 }
+        - { observer: "h:9003", peer: "h:9006", direction: from, age_ms: 900000 }
+        - { observer: "h:9004", peer: "h:9006", direction: to, age_ms: 2780 }
+        - { observer: "h:9004", peer: "h:9006", direction: from, age_ms: 900000 }
+        - { observer: "h:9005", peer: "h:9006", direction: to, age_ms: 2650 }
+        - { observer: "h:9005", peer: "h:9006", direction: from, age_ms: 900000 }
+      node: [{ node: "h:9006", state: answered, uptime_seconds: 900 }]
+    expect: []
   - name: a frozen node, which the others call again and again
     given:
       bus_link:

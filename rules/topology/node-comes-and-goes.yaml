@@ -24,6 +24,9 @@ sql: |
     WHERE t.direction = 'to' AND t.peer IN (SELECT peer FROM bus_link WHERE age_ms < 2900)
     GROUP BY t.peer
     HAVING SUM(t.age_ms < 2900) * 2 > COUNT(*) AND COUNT(*) >= 2
+      -- Peers reconnect one after another, so the second scan may still see the end of the same outage.
+      -- The links that the first scan saw are then 3 to 6 seconds old.
+      AND SUM(t.age_ms BETWEEN 2900 AND 6500) < 2
   )
   SELECT l.node AS node, MAX(l.times) AS times, MIN(l.seconds) AS seconds, MIN(l.observer) AS observer,
     MIN(l.file) AS log, MIN(l.text) AS text, n.uptime_seconds AS uptime_seconds,
