@@ -11,7 +11,7 @@ import RuleFormat
 /// A finding whose rule has `confirm` may be transient, as during a failover. It is reported only if two consecutive
 /// passes find it. `init(after:of:from:)` is the only place that decides on another pass.
 struct NextPass {
-    enum Reason {
+    enum Reason: Equatable {
         /// Findings may be transient, and a few nodes of a large cluster may suffice to find them again.
         ///
         /// This pass can confirm findings, but can't prove that one has disappeared.
