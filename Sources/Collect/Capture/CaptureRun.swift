@@ -27,7 +27,7 @@ package struct CaptureRun: Sendable {
         package let bytes: Int
     }
 
-    /// Packets between checks of the clock and for cancellation.
+    /// Packets between checks of the clock and for cancellation; a power of two.
     static let progressInterval = 1 << 17
 
     /// Extends the window to each stall that overlaps it, by reading the whole capture once; has no effect for a pipe.
@@ -35,7 +35,8 @@ package struct CaptureRun: Sendable {
     /// A window that begins during a stall would otherwise lack the requests that wait, and so show no problem.
     package mutating func includeOverlappingStalls(_ progress: (Progress) -> Bool) throws(CaptureError) {
         guard !window.isWholeCapture, !paths.contains(where: CaptureInput.isPipe) else { return }
-        window.indivisiblePeriods = try CaptureRun(paths: paths, filter: filter).analyze(progress).stallPeriods
+        let wholeCapture = try CaptureRun(paths: paths, filter: filter).analyze(progress)
+        window.indivisiblePeriods = wholeCapture.stallPeriods
     }
 
     /// Reads all files and returns their summary.
@@ -52,17 +53,20 @@ package struct CaptureRun: Sendable {
         _ progress: (Progress) -> Bool = { _ in true }
     ) throws(CaptureError) -> TrafficSummary {
         guard paths.count == 1 else { return try merge(paths, names: names, listing: listing, progress: progress) }
-        // Most files hold one capture, so a single pass is tried first.
-        let copy = CaptureInput.isPipe(paths[0]) && listing == nil ? PipeCopy() : nil
-        if let summary = try read(paths[0], copy: copy, listing: listing, progress: progress) { return summary }
+        let path = paths[0]
+
+        // Most files hold one capture, so a single pass is tried first. A second pass over a pipe needs a copy.
+        let copy = CaptureInput.isPipe(path) && listing == nil ? PipeCopy() : nil
         defer { withExtendedLifetime(copy) {} }
-        let path = copy?.path ?? paths[0]
-        let name = CaptureInput.name(paths[0], given: names[paths[0]])
-        return try merge([path], names: [path: name], listing: nil, progress: progress)
+        if let summary = try readInOnePass(path, copy: copy, listing: listing, progress: progress) { return summary }
+
+        let readablePath = copy?.path ?? path
+        let name = CaptureInput.name(path, given: names[path])
+        return try merge([readablePath], names: [readablePath: name], listing: nil, progress: progress)
     }
 
-    /// Reads one file in a single pass; returns nil if it has several tracks and can be read again to merge them.
-    private func read(
+    /// Reads one file in its own order; returns nil if it has several tracks and can be read again to merge them.
+    private func readInOnePass(
         _ path: String,
         copy: PipeCopy?,
         listing: RequestListing?,
@@ -72,37 +76,46 @@ package struct CaptureRun: Sendable {
         var input = try CaptureInput.open(path, as: names[path], copy: copy)
         listing?.isLive = CaptureInput.isPipe(path)
         input.reader.source.whenIdle = listing?.flush
+        let canRestart = copy == nil && listing == nil
+
         var engine = TrafficEngine(keepsUserData: keepsUserData, listing: listing)
         var packet = Packet(in: input.reader.source.bytes)
         var monitor = CaptureTrack.Monitor()
-        var readToEnd = true
-        let canReadAgain = copy == nil && listing == nil
-        while readToEnd, input.reader.next(&packet) {
+        var shouldContinue = true
+        while shouldContinue, input.reader.next(&packet) {
             monitor.consume(packet)
-            if monitor.hasSeveralTracks, canReadAgain {
+            if monitor.hasSeveralTracks, canRestart {
                 _ = input.finish(readToEnd: false)
                 return nil
             }
             listing?.advance(to: packet.time)
             if selection.selects(packet, stream: &engine.assignedStream) { engine.consume(packet) }
-            if packet.frame & (Self.progressInterval - 1) == 0 { readToEnd = progress(input.progress) }
+            let isProgressDue = packet.frame & (Self.progressInterval - 1) == 0
+            if isProgressDue { shouldContinue = progress(input.progress) }
         }
         engine.finish()
-        var file = input.finish(readToEnd: readToEnd)
-        if monitor.hasSeveralTracks, readToEnd, copy?.path != nil { return nil }
+        var file = input.finish(readToEnd: shouldContinue)
+
+        let hasCompleteCopy = shouldContinue && copy?.path != nil
+        if monitor.hasSeveralTracks, hasCompleteCopy { return nil }
         if let failure = file.failure, file.frames == 0 { throw failure }
         try selection.requirePacketInWindow()
         if monitor.hasTimeReversal, file.failure == nil, listing == nil {
-            file.failure = CaptureError(
-                .unsupported,
-                description:
-                    "\(file.name) has timestamps out of order, so findings may be wrong. If it contains several "
-                    + "captures, save it to a file so that rcdoctor can merge them by time."
-            )
+            file.failure = Self.timeReversalError(in: file)
         }
-        return engine.summary(files: [file], isComplete: readToEnd)
+        return engine.summary(files: [file], isComplete: shouldContinue)
     }
 
+    private static func timeReversalError(in file: CaptureFile) -> CaptureError {
+        CaptureError(
+            .unsupported,
+            description:
+                "\(file.name) has timestamps out of order, so findings may be wrong. If it contains several "
+                + "captures, save it to a file so that rcdoctor can merge them by time."
+        )
+    }
+
+    /// Reads the files twice: first to find their tracks and align their clocks, then in the order of time.
     private func merge(
         _ paths: [String],
         names: [String: String],
@@ -112,17 +125,21 @@ package struct CaptureRun: Sendable {
         var selection = try PacketSelection(filter: filter, window: window)
         let survey = try CaptureSurvey(paths, names: names, progress: progress)
         var merge = CaptureMerge(survey)
+
         var engine = TrafficEngine(keepsUserData: keepsUserData, listing: listing)
         var packet = merge.emptyPacket
-        var readToEnd = true
-        while readToEnd, merge.next(&packet) {
+        var shouldContinue = true
+        while shouldContinue, merge.next(&packet) {
             listing?.advance(to: packet.time)
             if selection.selects(packet, stream: &engine.assignedStream) { engine.consume(packet) }
-            if packet.frame & (Self.progressInterval - 1) == 0 { readToEnd = progress(merge.progress) }
+            let isProgressDue = packet.frame & (Self.progressInterval - 1) == 0
+            if isProgressDue { shouldContinue = progress(merge.progress) }
         }
         engine.finish()
         let files = merge.finish()
+
         try selection.requirePacketInWindow()
-        return engine.summary(files: files, isComplete: readToEnd && survey.isComplete, isRenumbered: merge.renumbers)
+        let isComplete = shouldContinue && survey.isComplete
+        return engine.summary(files: files, isComplete: isComplete, isRenumbered: merge.renumbers)
     }
 }

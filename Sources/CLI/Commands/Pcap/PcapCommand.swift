@@ -68,46 +68,62 @@ struct PcapCommand: ReportCommand {
     @OptionGroup(title: "Report") var flags: ReportFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
 
+    private var window: CaptureWindow { CaptureWindow(from: from?.bound, to: to?.bound) }
+
+    // MARK: Validation
+
     func validate() throws {
-        if files.isEmpty, interface == nil {
+        if interface == nil { try validateFileOptions() } else { try validateLiveOptions() }
+        if requestFlags.listsRequests { try validateListingOptions() }
+    }
+
+    private func validateFileOptions() throws {
+        guard !files.isEmpty else {
             throw ValidationError(
                 "specify a capture: rcdoctor pcap FILE, or an interface: rcdoctor pcap --interface lo"
             )
         }
-        if interface != nil, !files.isEmpty { throw ValidationError("use capture files or --interface, not both") }
-        if interface == nil, duration != nil || write != nil {
+        guard duration == nil, write == nil else {
             throw ValidationError(
                 "--duration and --write require --interface: rcdoctor pcap --interface lo --duration 30s"
             )
         }
         if files.count(where: { $0 == "-" }) > 1 { throw ValidationError("standard input can be read only once") }
-        if interface != nil, !window.isWholeCapture {
+    }
+
+    private func validateLiveOptions() throws {
+        guard files.isEmpty else { throw ValidationError("use capture files or --interface, not both") }
+        guard window.isWholeCapture else {
             throw ValidationError("--from and --to select a part of a file. To limit a live capture, use --duration")
         }
-        if requestFlags.listsRequests {
-            guard [.terminal, .json, .jsonl].contains(flags.format) else {
-                throw ValidationError("requests are listed as a table, or with --json as one object for each line")
-            }
-            guard flags.reports.isEmpty, flags.save == nil else {
-                throw ValidationError("--report and --save can't be combined with a list of requests")
-            }
+    }
+
+    private func validateListingOptions() throws {
+        guard [.terminal, .json, .jsonl].contains(flags.format) else {
+            throw ValidationError("requests are listed as a table, or with --json as one object for each line")
+        }
+        guard flags.reports.isEmpty, flags.save == nil else {
+            throw ValidationError("--report and --save can't be combined with a list of requests")
         }
     }
+
+    // MARK: Running
 
     func run() async throws {
         if requestFlags.listsRequests { try await listRequests() } else { try await printReport() }
     }
 
-    private var window: CaptureWindow { CaptureWindow(from: from?.bound, to: to?.bound) }
-
     private func printReport() async throws {
+        // Invalid report files are rejected before the capture is read.
         _ = try flags.files()
         let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
+        let traffic = try await CaptureTask.run { progress in try readTraffic(progress: progress) }
+
         var sources = Sources()
-        let traffic = try await CaptureTask.run { try read(progress: $0) }
         sources.traffic = traffic
-        sources.captures = interface.map { ["interface \($0)"] } ?? files
+        sources.captures = if let interface { ["interface \(interface)"] } else { files }
         let examination = try await ExaminationRun.examine(sources, with: book)
+
         let reports = ReportWriter(flags: flags)
         try await reports.write(examination, with: book)
         try requireCompleteFiles(traffic)
@@ -118,30 +134,35 @@ struct PcapCommand: ReportCommand {
         let selection = requestFlags.selection(in: window, includesKeys: includeUserData)
         let (traffic, counts) = try await CaptureTask.run(showsProgress: false) { progress in
             var lines = RequestLines(format: flags.format == .terminal ? .table : .json, showsKeys: selection.showsKeys)
-            let listing = RequestListing(selection) { Output.result(lines.lines(for: $0)) }
-            let traffic = try read(into: listing) { progress($0) && !Output.hasLostResult }
+            let listing = RequestListing(selection) { requests in Output.result(lines.lines(for: requests)) }
+            // Reading stops when the output is closed, as by `head`.
+            let traffic = try readTraffic(into: listing) { state in progress(state) && !Output.hasLostResult }
             return (traffic, listing.counts)
         }
+        explainUnlistedRequests(counts, in: traffic)
+        try requireCompleteFiles(traffic)
+        if counts.examined == 0 {
+            throw CommandError(.incomplete, traffic.unreadableReason ?? "the capture has no requests from clients")
+        }
+    }
+
+    private func explainUnlistedRequests(_ counts: RequestListing.Counts, in traffic: TrafficSummary) {
+        guard counts.examined > 0 else { return }
         if counts.unchecked > 0 {
             Output.error(
                 "rcdoctor: --key could not check all keys of \(counts.unchecked.plural("request")), "
                     + "because of their length or the snap length"
             )
         }
-        if counts.examined > 0, counts.listed == 0 {
-            let times = [traffic.quality.firstAt, traffic.quality.lastAt].compactMap { $0 }
+        if counts.listed == 0 {
+            let period = [traffic.quality.firstAt, traffic.quality.lastAt].compactMap { $0 }.joined(separator: " to ")
             Output.error(
-                "rcdoctor: no request matches. The capture has \(counts.examined.plural("request")), from "
-                    + times.joined(separator: " to ")
+                "rcdoctor: no request matches. The capture has \(counts.examined.plural("request")), from \(period)"
             )
         }
-        if counts.examined > 0, traffic.quality.tlsConnections > 0 {
+        if traffic.quality.tlsConnections > 0 {
             let connections = traffic.quality.tlsConnections.plural("TLS connection")
             Output.error("rcdoctor: the requests on \(connections) can't be decoded, and are not listed")
-        }
-        try requireCompleteFiles(traffic)
-        if counts.examined == 0 {
-            throw CommandError(.incomplete, traffic.unreadableReason ?? "the capture has no requests from clients")
         }
     }
 
@@ -151,12 +172,12 @@ struct PcapCommand: ReportCommand {
         if !failures.isEmpty { throw ExitCode(ExitStatus.unreadableInput.rawValue) }
     }
 
-    /// Reads everything, or until `progress` returns false.
-    private func read(
+    /// Reads the files or the interface to the end, or until `progress` returns false.
+    private func readTraffic(
         into listing: RequestListing? = nil,
         progress: (CaptureRun.Progress) -> Bool
     ) throws -> TrafficSummary {
-        // A listing has its own key names, and needs the packets around its window to match requests with replies.
+        // A listing reads the key names itself.
         let countsKeys = includeUserData && listing == nil
         if let interface {
             let live = LiveCapture(
@@ -169,6 +190,7 @@ struct PcapCommand: ReportCommand {
             return try live.analyze(listing: listing, progress)
         }
         var run = CaptureRun(paths: files, filter: filter, keepsUserData: countsKeys)
+        // A listing applies the window itself, because it needs the packets outside it to match requests with replies.
         if listing == nil {
             run.window = window
             try run.includeOverlappingStalls(progress)
