@@ -12,6 +12,10 @@ struct Moment {
     var acknowledged: UInt32 = 0
     /// The snap length has cut off the end of the packet.
     var isTruncated = false
+
+    /// The sequence number of the position that is followed by this many of the bytes.
+    @inline(__always)
+    func sequenceNumber(beforeLast count: Int) -> UInt32 { end &- UInt32(truncatingIfNeeded: count) }
 }
 
 /// A count, with the first and last occurrence.

@@ -10,14 +10,18 @@ import Facts
 ///
 /// All state of the inner loop is plain memory: no references, no existentials, no arrays of arrays.
 struct TrafficEngine: ~Copyable {
+    /// The number of packets at the start of a connection that are used to confirm its network.
+    private static let confirmingPackets = 4
+
     private var flows = FlowTable()
     private var aliases = FlowAliases()
     private var zones = AddressZones()
     private(set) var reassembly = Reassembly()
     var records: TrafficRecords
     private var quality = QualityCounters()
+    /// The TCP segment of the current packet.
     private var segment = Segment()
-    private var streams: UInt32 = 0
+    private var flowCount: UInt32 = 0
     /// The number of the next packet's connection, if the engine does not get all connections of the capture.
     var assignedStream: UInt32?
 
@@ -25,130 +29,66 @@ struct TrafficEngine: ~Copyable {
         records = TrafficRecords(keepsUserData: keepsUserData, listing: listing)
     }
 
+    // MARK: Packets
+
     /// Processes the next packet.
     @inline(__always)
     mutating func consume(_ packet: borrowing Packet) {
         quality.count(packet)
         let outcome = segment.read(packet)
-        guard outcome == .segment else { return quality.countSkipped(outcome, at: packet.time) }
+        guard case .segment = outcome else { return quality.countSkipped(outcome, at: packet.time) }
+
         var direction = 0
         let key = FlowKey(segment, direction: &direction)
         var flow: UnsafeMutablePointer<Flow>
         if let known = flows.find(key), !known.isReopened(by: segment, direction: direction) {
             flow = known
         } else {
-            (flow, direction) = findOrBegin(key, direction: direction, packet: packet)
+            (flow, direction) = findAliasOrBegin(key, direction: direction, packet: packet)
         }
-        if flow.pointee.kind == .unknown || flow.pointee.packets < 4 { noteSender(flow, direction: direction) }
-        aliases.remember(segment, flow: flow, direction: direction)
-        guard flow.filters[direction].passes(&segment, at: packet.time) || isMissing(flow, direction: direction) else {
+        noteSender(flow, direction: direction)
+
+        let isNew = flow.filters[direction].passes(&segment, at: packet.time)
+        guard isNew || isDuplicateNeeded(flow, direction: direction) else {
             flow.directions[direction].duplicates &+= 1
             return quality.countDuplicate()
         }
         quality.note(packet.time)
         let frame = packet.frame
         records.timing.series.update(at: packet.time) { $0.lastFrame = frame }
+
         if flow.pointee.isClosed {
             guard segment.isOpening else { return consumeAfterEnd(flow, direction: direction) }
             (flow, direction) = reopen(flow, packet: packet)
         }
+        consumeSegment(flow, direction: direction, at: packet.time, frame: frame)
+    }
+
+    /// Passes the segment to its open connection.
+    @inline(__always)
+    private mutating func consumeSegment(
+        _ flow: UnsafeMutablePointer<Flow>,
+        direction: Int,
+        at time: UInt64,
+        frame: Int
+    ) {
         flow.pointee.packets &+= 1
-        flow.pointee.lastTime = packet.time
-        flow.pointee.lastFrame = packet.frame
-        if segment.flags & (Segment.syn | Segment.fin | Segment.rst) != 0 {
-            return consumeControlSegment(flow, direction: direction, at: packet.time, frame: packet.frame)
-        }
-        if flow.pointee.kind == .other { return }
-        if reassembly.consume(
+        flow.pointee.lastTime = time
+        flow.pointee.lastFrame = frame
+        if segment.isControl { return consumeControlSegment(flow, direction: direction, at: time, frame: frame) }
+        if case .other = flow.pointee.kind { return }
+        let hasEnded = reassembly.consume(
             &segment,
             flow: flow,
             direction: direction,
-            at: packet.time,
-            frame: packet.frame,
+            at: time,
+            frame: frame,
             into: &records
-        ) {
-            close(flow)
-        }
-    }
-
-    /// The connection of a segment whose key is unknown, or is used again.
-    @inline(never)
-    private mutating func findOrBegin(_ key: FlowKey, direction: Int, packet: Packet) -> FlowAliases.Match {
-        if let old = flows.find(key) {
-            close(old)
-            flows.remove(old)
-        }
-        guard let match = aliases.find(segment, key: key, direction: direction, in: flows) else {
-            return (begin(key, direction: direction, packet: packet), direction)
-        }
-        zones.join(key.network, with: match.flow.pointee.key.network)
-        return match
-    }
-
-    private mutating func begin(_ key: FlowKey, direction: Int, packet: Packet) -> UnsafeMutablePointer<Flow> {
-        if streams == 0 { records.start = packet.time }
-        let source = NodeKey(
-            address: zones.address(segment.source, in: key.network, isSender: true),
-            port: segment.sourcePort
         )
-        let target = NodeKey(
-            address: zones.address(segment.destination, in: key.network, isSender: false),
-            port: segment.destinationPort
-        )
-        let ends = direction == 0 ? (source, target) : (target, source)
-        defer { streams &+= 1 }
-        let stream = assignedStream ?? streams
-        return flows.insert(
-            Flow(key: key, ends: ends, stream: stream, time: packet.time, frame: packet.frame, file: packet.file)
-        )
+        if hasEnded { close(flow) }
     }
 
-    /// The SYN of a closed connection was sent again: that is another attempt.
-    @inline(never)
-    private mutating func reopen(_ old: UnsafeMutablePointer<Flow>, packet: Packet) -> FlowAliases.Match {
-        flows.remove(old)
-        var direction = 0
-        let key = FlowKey(segment, direction: &direction)
-        let flow = begin(key, direction: direction, packet: packet)
-        noteSender(flow, direction: direction)
-        aliases.remember(segment, flow: flow, direction: direction)
-        _ = flow.filters[direction].passes(&segment, at: packet.time)
-        return (flow, direction)
-    }
-
-    /// Until a session has begun, a packet captured closer to its sender may correct the address.
-    @inline(never)
-    private mutating func noteSender(_ flow: UnsafeMutablePointer<Flow>, direction: Int) {
-        if flow.pointee.packets < 4, flow.pointee.sender(direction ^ 1).network == segment.network {
-            zones.confirm(segment.network)
-        }
-        guard flow.pointee.kind == .unknown, segment.hopLimit > flow.pointee.sender(direction).hopLimit else { return }
-        let end = NodeKey(
-            address: zones.address(segment.source, in: segment.network, isSender: true),
-            port: segment.sourcePort
-        )
-        flow.pointee.setSender(
-            direction,
-            to: Flow.Sender(end: end, hopLimit: segment.hopLimit, network: segment.network)
-        )
-    }
-
-    /// Whether an apparent duplicate is still needed: it was reordered, or another vantage point missed it.
-    @inline(never)
-    private func isMissing(_ flow: UnsafeMutablePointer<Flow>, direction: Int) -> Bool {
-        !flow.pointee.isClosed && flow.pointee.kind != .other
-            && Reassembly.lacks(segment, flow: flow, direction: direction)
-    }
-
-    @inline(never)
-    private mutating func consumeAfterEnd(_ flow: UnsafeMutablePointer<Flow>, direction: Int) {
-        quality.account(1, of: flow)
-        if segment.flags & (Segment.syn | Segment.fin | Segment.rst) == 0 {
-            flow.receiveAfterEnd(direction, into: &records)
-        }
-    }
-
-    /// SYN, FIN or RST.
+    /// Processes a SYN, FIN or RST.
     @inline(never)
     private mutating func consumeControlSegment(
         _ flow: UnsafeMutablePointer<Flow>,
@@ -159,58 +99,152 @@ struct TrafficEngine: ~Copyable {
         if segment.flags & Segment.syn != 0 {
             // Data in a SYN (fast open) is not read.
             reassembly.open(segment, flow: flow, direction: direction, at: time)
-            if segment.flags & Segment.ack != 0 {
-                records.outages.noteAccept(flow.pointee.address(direction), at: time, frame: frame)
-            }
+            let isAccepted = segment.flags & Segment.ack != 0
+            if isAccepted { records.outages.noteAccept(flow.pointee.address(direction), at: time, frame: frame) }
             return
         }
-        let isReset = segment.flags & Segment.rst != 0
         flow.end(by: segment, direction: direction, at: time, into: &records)
-        if isReset
-            || reassembly.consume(&segment, flow: flow, direction: direction, at: time, frame: frame, into: &records)
-        {
-            close(flow)
+        if segment.isReset { return close(flow) }
+        let hasEnded = reassembly.consume(
+            &segment,
+            flow: flow,
+            direction: direction,
+            at: time,
+            frame: frame,
+            into: &records
+        )
+        if hasEnded { close(flow) }
+    }
+
+    @inline(never)
+    private mutating func consumeAfterEnd(_ flow: UnsafeMutablePointer<Flow>, direction: Int) {
+        quality.account(1, of: flow)
+        if !segment.isControl { flow.receiveAfterEnd(direction, into: &records) }
+    }
+
+    /// Whether an apparent duplicate is still needed: it was reordered, or another vantage point missed it.
+    @inline(never)
+    private func isDuplicateNeeded(_ flow: UnsafeMutablePointer<Flow>, direction: Int) -> Bool {
+        guard !flow.pointee.isClosed, flow.pointee.kind != .other else { return false }
+        return Reassembly.lacks(segment, flow: flow, direction: direction)
+    }
+
+    // MARK: Addresses
+
+    /// Learns what the segment shows about the address and the network of its sender.
+    @inline(__always)
+    private mutating func noteSender(_ flow: UnsafeMutablePointer<Flow>, direction: Int) {
+        if flow.pointee.packets < Self.confirmingPackets { confirmNetwork(flow, direction: direction) }
+        if case .unknown = flow.pointee.kind { correctSender(flow, direction: direction) }
+        aliases.remember(segment, flow: flow, direction: direction)
+    }
+
+    /// Confirms the segment's network if the opposite direction uses it too.
+    @inline(never)
+    private mutating func confirmNetwork(_ flow: UnsafeMutablePointer<Flow>, direction: Int) {
+        if flow.pointee.sender(direction ^ 1).network == segment.network { zones.confirm(segment.network) }
+    }
+
+    /// Takes the sender's address from the segment if it was captured closer to the sender than all earlier ones.
+    @inline(never)
+    private mutating func correctSender(_ flow: UnsafeMutablePointer<Flow>, direction: Int) {
+        guard segment.hopLimit > flow.pointee.sender(direction).hopLimit else { return }
+        let address = zones.address(segment.source, in: segment.network, isSender: true)
+        let end = NodeKey(address: address, port: segment.sourcePort)
+        flow.pointee.setSender(
+            direction,
+            to: Flow.Sender(end: end, hopLimit: segment.hopLimit, network: segment.network)
+        )
+    }
+
+    // MARK: Connections
+
+    /// The connection of a segment whose key is unknown, or is used again by a new connection.
+    @inline(never)
+    private mutating func findAliasOrBegin(_ key: FlowKey, direction: Int, packet: Packet) -> FlowAliases.Match {
+        if let previous = flows.find(key) {
+            close(previous)
+            flows.remove(previous)
         }
+        if let alias = aliases.find(segment, key: key, direction: direction, in: flows) {
+            zones.join(key.network, with: alias.flow.pointee.key.network)
+            return alias
+        }
+        return (begin(key, direction: direction, packet: packet), direction)
+    }
+
+    private mutating func begin(_ key: FlowKey, direction: Int, packet: Packet) -> UnsafeMutablePointer<Flow> {
+        if flowCount == 0 { records.start = packet.time }
+        let source = NodeKey(
+            address: zones.address(segment.source, in: key.network, isSender: true),
+            port: segment.sourcePort
+        )
+        let destination = NodeKey(
+            address: zones.address(segment.destination, in: key.network, isSender: false),
+            port: segment.destinationPort
+        )
+        let ends = direction == 0 ? (source, destination) : (destination, source)
+        let stream = assignedStream ?? flowCount
+        flowCount &+= 1
+        return flows.insert(
+            Flow(key: key, ends: ends, stream: stream, time: packet.time, frame: packet.frame, file: packet.file)
+        )
+    }
+
+    /// Begins another attempt to connect, because the SYN of a closed connection was sent again.
+    @inline(never)
+    private mutating func reopen(_ closed: UnsafeMutablePointer<Flow>, packet: Packet) -> FlowAliases.Match {
+        flows.remove(closed)
+        var direction = 0
+        let key = FlowKey(segment, direction: &direction)
+        let flow = begin(key, direction: direction, packet: packet)
+        noteSender(flow, direction: direction)
+        // The new filter must see the SYN to recognize its duplicates.
+        _ = flow.filters[direction].passes(&segment, at: packet.time)
+        return (flow, direction)
     }
 
     /// Records a finished connection and frees its buffers.
-    private mutating func close(_ flow: UnsafeMutablePointer<Flow>, endedOpen: Bool = false) {
+    private mutating func close(_ flow: UnsafeMutablePointer<Flow>, atEndOfCapture: Bool = false) {
         guard !flow.pointee.isClosed else { return }
-        reassembly.discardUndelivered(flow, at: endedOpen ? quality.lastTime : flow.pointee.lastTime)
+        reassembly.discardUndelivered(flow, at: atEndOfCapture ? quality.lastTime : flow.pointee.lastTime)
         reassembly.deliverHeld(flow, givesUp: true, records: &records)
-        let isOpen = endedOpen && !Reassembly.isFinished(flow)
-        flow.close(endedOpen: isOpen, at: isOpen ? quality.lastTime : flow.pointee.lastTime, into: &records)
+
+        // The held segments may have contained the last FIN.
+        let endedOpen = atEndOfCapture && !Reassembly.isFinished(flow)
+        flow.close(endedOpen: endedOpen, at: endedOpen ? quality.lastTime : flow.pointee.lastTime, into: &records)
         quality.account(flow.pointee.packets, of: flow)
         flows.retire(flow)
     }
 
     /// Closes and records the connections that are still open at the end of the capture.
     mutating func finish() {
-        for flow in flows.open { close(flow, endedOpen: true) }
+        for flow in flows.open { close(flow, atEndOfCapture: true) }
         records.listing?.flush()
     }
 
-    /// Summarizes all packets.
+    // MARK: Summary
+
+    /// Converts the records to facts, and removes those of services other than Redis.
     func summary(files: [CaptureFile], isComplete: Bool, isRenumbered: Bool = false) -> TrafficSummary {
-        let origin = CaptureOrigin(start: quality.firstTime, files: files.map(\.name))
-        var fact = quality.fact(records, files: files, isComplete: isComplete)
-        let tunnels = Tunnel.Kind.allCases.filter { segment.tunnels & $0.rawValue != 0 }
-        fact.tunnels = tunnels.isEmpty ? nil : tunnels.map(\.name).joined(separator: ", ")
-        fact.isRenumbered = isRenumbered
-        var summary = TrafficSummary(files: files, quality: fact)
+        var qualityFact = quality.fact(records, files: files, isComplete: isComplete)
+        qualityFact.tunnels = tunnelNames
+        qualityFact.isRenumbered = isRenumbered
+        var summary = TrafficSummary(files: files, quality: qualityFact)
         summary.truncatedKinds = records.flows.totals.truncatedKinds
+
+        let origin = CaptureOrigin(start: quality.firstTime, files: files.map(\.name))
         records.clients.addFacts(to: &summary, origin: origin)
-        let targets = summary.redirects.map(\.target) + summary.slotMaps.compactMap(\.target)
-        let members = members(named: targets + records.bus.truncatedSenders.map(\.text))
+        let members = clusterMembers(in: summary)
         records.flows.addFacts(to: &summary, origin: origin, members: members)
         summary.outages = records.outages.facts(origin, until: quality.lastTime, members: members)
         summary.resyncs = records.replication.resyncs.map(\.fact)
-        records.bus.addFacts(
-            to: &summary,
-            origin: origin,
-            with: records.replication.events(origin) + records.outages.events(origin, members: members)
-                + records.clients.sentinels.events(origin)
-        )
+
+        var otherEvents = records.replication.events(origin)
+        otherEvents += records.outages.events(origin, members: members)
+        otherEvents += records.clients.sentinels.events(origin)
+        records.bus.addFacts(to: &summary, origin: origin, with: otherEvents)
+
         let redis = RedisAddresses(summary, members: members)
         summary.removeOtherServices(keeping: redis)
         records.timing.addFacts(
@@ -222,16 +256,27 @@ struct TrafficEngine: ~Copyable {
         return summary
     }
 
-    /// Client addresses of members by the address of their bus port.
+    /// The kinds of tunnels in the capture, separated by commas; nil if there was none.
+    private var tunnelNames: String? {
+        let tunnels = Tunnel.Kind.allCases.filter { segment.tunnels & $0.rawValue != 0 }
+        return tunnels.isEmpty ? nil : tunnels.map(\.name).joined(separator: ", ")
+    }
+
+    /// The client addresses of cluster nodes, by the addresses of their bus ports.
     ///
-    /// - Parameter targets: client addresses of nodes; those without a complete bus header get the default bus port.
-    private func members(named targets: [String]) -> [String: String] {
+    /// A node that is known only from redirections, slot maps or truncated bus messages gets the default bus port.
+    private func clusterMembers(in summary: TrafficSummary) -> [String: String] {
         var members = records.bus.members
-        let known = Set(members.values).union(targets)
-        for target in Set(targets).subtracting(members.values) {
-            guard let node = Endpoint(target) else { continue }
-            let bus = Endpoint(host: node.host, port: node.port + 10_000).description
-            if members[bus] == nil, !known.contains(bus) { members[bus] = target }
+        var mentioned = Set(summary.redirects.map(\.target))
+        mentioned.formUnion(summary.slotMaps.compactMap(\.target))
+        mentioned.formUnion(records.bus.truncatedSenders.map(\.text))
+        let clientAddresses = mentioned.union(members.values)
+
+        for address in mentioned.subtracting(members.values) {
+            guard let node = Endpoint(address) else { continue }
+            let busAddress = Endpoint(host: node.host, port: node.port + NodePorts.busOffset).description
+            let isUnused = members[busAddress] == nil && !clientAddresses.contains(busAddress)
+            if isUnused { members[busAddress] = address }
         }
         return members
     }

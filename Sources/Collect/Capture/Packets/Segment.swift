@@ -58,6 +58,12 @@ struct Segment {
     @inline(__always)
     var isOpening: Bool { flags & (Self.syn | Self.ack) == Self.syn }
 
+    /// Whether it has SYN, FIN or RST.
+    @inline(__always)
+    var isControl: Bool { flags & (Self.syn | Self.fin | Self.rst) != 0 }
+
+    var isReset: Bool { flags & Self.rst != 0 }
+
     /// Reads the TCP segment of a frame.
     @inline(__always)
     mutating func read(_ packet: borrowing Packet) -> Outcome {

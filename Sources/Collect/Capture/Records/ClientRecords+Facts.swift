@@ -17,7 +17,7 @@ extension ClientRecords {
             (isTruncated ? $0.calls : $0.replies) > $0.errors && !KnownCommands.isPreliminary($0.command)
         }
         let lastWork = Dictionary(work.map { ($0.client, $0.lastFrame) }, uniquingKeysWith: max)
-        summary.errors = errors.map { key, seen in
+        summary.errors = errors.occurrences.map { key, seen in
             TrafficErrorFact(
                 client: client(key.conversation),
                 node: node(key.conversation),
@@ -38,12 +38,12 @@ extension ClientRecords {
                         && lastWork[client(key.conversation), default: 0] > seen.firstFrame,
                 denied: key.denied,
                 user: key.user,
-                message: errorMessages[key]
+                message: errors.messages[key]
             )
         }.sorted { ($0.firstFrame, $0.code, $0.command) < ($1.firstFrame, $1.code, $1.command) }
         summary.actions = actions.all.map { action($0, origin: origin) }
         summary.sentinels = sentinels.facts(origin)
-        summary.redirects = redirects.map { key, seen in
+        summary.redirects = errors.redirects.map { key, seen in
             var target = Self.hostAndPort(of: key.target)
             target.host = target.host.map { zoned($0, in: key.conversation) }
             let endpoint = target.host.flatMap { host in target.port.map { Endpoint(host: host, port: $0) } }
@@ -66,7 +66,7 @@ extension ClientRecords {
             )
         }.sorted { ($0.firstFrame, $0.slot ?? -1) < ($1.firstFrame, $1.slot ?? -1) }
         summary.slotMaps = slotMapFacts
-        summary.secrets = secrets.map { key, seen in
+        summary.secrets = authentication.passwords.map { key, seen in
             ClearPasswordFact(
                 client: client(key.conversation),
                 node: node(key.conversation),
@@ -78,10 +78,10 @@ extension ClientRecords {
                 lastFrame: seen.lastFrame,
                 stream: seen.stream,
                 seconds: seen.seconds,
-                isLoopback: conversations[Int(key.conversation)].pointee.client.isLoopback
+                isLoopback: conversations[key.conversation].pointee.client.isLoopback
             )
         }.sorted { ($0.firstFrame, $0.command) < ($1.firstFrame, $1.command) }
-        summary.logins = logins.map { key, seen in
+        summary.logins = authentication.failures.map { key, seen in
             let client = client(key.conversation)
             return TrafficLoginFact(
                 client: client,
@@ -110,7 +110,7 @@ extension ClientRecords {
                 seconds: seen.seconds
             )
         }.sorted { ($0.firstFrame, $0.accessPattern) < ($1.firstFrame, $1.accessPattern) }
-        summary.slow = slow.sorted { $0.latency > $1.latency }.map { request in
+        summary.slow = slow.all.sorted { $0.latency > $1.latency }.map { request in
             let ended = origin.seconds(request.moment.time)
             return SlowRequestFact(
                 client: client(request.conversation),
@@ -135,7 +135,7 @@ extension ClientRecords {
 
     private func action(_ action: ActionRecords.Action, origin: CaptureOrigin) -> TrafficActionFact {
         let after = action.reads.map { before in
-            let all = reads(at: conversations[Int(action.conversation)].pointee.node)
+            let all = reads(at: conversations[action.conversation].pointee.node)
             return ReadCount(reads: all.reads - before.reads, misses: all.misses - before.misses)
         }
         return TrafficActionFact(
@@ -160,15 +160,15 @@ extension ClientRecords {
         )
     }
 
-    private func client(_ conversation: Int32) -> String { conversations[Int(conversation)].pointee.client.text }
+    private func client(_ conversation: Int32) -> String { conversations[conversation].pointee.client.text }
 
     private func node(_ conversation: Int32) -> String {
-        nodes[Int(conversations[Int(conversation)].pointee.node)].pointee.key.text
+        conversations.nodes[Int(conversations[conversation].pointee.node)].pointee.key.text
     }
 
     /// An address in a server's reply belongs to that server's zone.
     private func zoned(_ host: String, in conversation: Int32) -> String {
-        let zone = nodes[Int(conversations[Int(conversation)].pointee.node)].pointee.key.address.zone
+        let zone = conversations.nodes[Int(conversations[conversation].pointee.node)].pointee.key.address.zone
         return zone == 0 || IPAddress(host) == nil ? host : "\(host)%\(zone)"
     }
 
@@ -288,8 +288,8 @@ extension ClientRecords {
 
     private var slots: [TrafficSlotFact] {
         var list: [TrafficSlotFact] = []
-        for index in 0..<nodes.count {
-            let node = nodes[index].pointee
+        for index in 0..<conversations.nodes.count {
+            let node = conversations.nodes[index].pointee
             guard let counts = node.slots else { continue }
             let name = node.key.text
             for slot in 0..<HashSlot.count where counts[slot].reads > 0 || counts[slot].writes > 0 {
@@ -310,7 +310,7 @@ extension ClientRecords {
     }
 
     private func peer(_ number: Int32) -> TrafficPeerFact {
-        let conversation = conversations[Int(number)].pointee
+        let conversation = conversations[number].pointee
         return TrafficPeerFact(
             client: conversation.client.text,
             node: node(number),

@@ -1,132 +1,33 @@
 import ClusterModel
 import RESP
 
-/// One host's activity on one server.
-struct Conversation {
-    let client: IPAddress
-    let node: Int32
-    /// Whether these are rcdoctor's connections; only their admin commands are kept, because those explain events.
-    let isOwn: Bool
-    var connections = 0
-    var resets = 0
-    /// Connections with at most two commands.
-    var shortLived = 0
-    var commands = 0
-    var redirects = 0
-    var mapReads = 0
-}
-
-/// A slow request.
-struct SlowRequest {
-    let conversation: Int32
-    let command: UInt16
-    let slot: UInt16
-    /// Only if key names are kept.
-    let key: String?
-    let latency: UInt64
-    let requestFrame: Int
-    /// When the reply arrived, or when the connection or the capture ended without one.
-    let moment: Moment
-    let replyBytes: Int
-    /// False if the connection or the capture ended before a reply came.
-    let isAnswered: Bool
-    /// Orders the requests of one pipeline by how likely each is to have delayed the others.
-    let cost: Int
-}
-
-/// What clients did, on all connections: commands, errors, redirections, plain-text passwords.
+/// What clients did, on all connections: commands, keys, errors, redirections, plain-text passwords.
 ///
 /// Inner-loop counters use plain memory. Tables have limits and report when they are full.
 struct ClientRecords: ~Copyable {
-    private static let limit = 20_000
-    private static let nodeLimit = 1024
-    private static let conversationLimit = 16_384
-    private static let maxSlowRequests = 20
-    /// Nanoseconds within which the replies to one pipeline arrive.
-    private static let pipelineReplyTime: UInt64 = 10_000_000
-
-    private struct ConversationKey: Hashable {
-        let client: IPAddress
-        let node: Int32
-        let isOwn: Bool
-    }
-
-    struct CommandKey: Hashable {
-        let conversation: Int32
-        let command: UInt16
-    }
-
     struct AccessPatternKey: Hashable {
         let conversation: Int32
         let accessPattern: AccessPattern
     }
 
-    struct ErrorKey: Hashable {
-        let conversation: Int32
-        let command: UInt16
-        let code: String
-        /// A known server message; never text that contains a key or value.
-        let reason: String?
-        /// For NOPERM: what was refused, and to whom.
-        var denied: String?
-        var user: String?
-    }
-
-    struct RedirectKey: Hashable {
-        let conversation: Int32
-        let isAsk: Bool
-        let slot: Int?
-        let target: String
-    }
-
-    /// Groups one host's connections to one server by authentication outcome.
-    struct AuthenticationKey: Hashable {
-        let conversation: Int32
-        /// Client port that the replica announced.
-        let replicaPort: Int?
-        let isReplica: Bool
-        let outcome: LoginOutcome
-    }
-
-    enum LoginOutcome: String {
-        /// Commands were refused, and no password came.
-        case noPassword = "no_password"
-        /// A password came after the first refusal.
-        case late
-        case wrongPassword = "wrong_password"
-        case noPermission = "no_permission"
-        /// Protected mode.
-        case protected
-        case tooManyClients = "too_many_clients"
-        /// A replica was told to retry later.
-        case refused
-    }
+    /// The most bytes of an argument that is treated as a key, a host name or the text of an action.
+    private static let maxNameLength = 255
+    private static let runIDLength = 40
 
     var reader = RESPStream()
     private(set) var commands: CommandTable
+    var conversations = ConversationTable()
     var statistics = StatisticTable()
-    private(set) var nodes = Slab<TrafficNode>()
-    private(set) var conversations = Slab<Conversation>()
-    private var nodeNumbers: [NodeKey: Int32] = [:]
-    private var conversationNumbers: [ConversationKey: Int32] = [:]
     /// Nil if key names are not kept.
     private(set) var keys: KeyTable?
-    private(set) var errors: [ErrorKey: Occurrences] = [:]
-    /// The text of the first error of each kind.
-    private(set) var errorMessages: [ErrorKey: String] = [:]
-    private(set) var redirects: [RedirectKey: Occurrences] = [:]
-    private(set) var secrets: [CommandKey: Occurrences] = [:]
-    private(set) var logins: [AuthenticationKey: Occurrences] = [:]
+    private var locations = KeyLocations()
+    private(set) var errors = ErrorRecords()
+    private(set) var authentication = AuthenticationRecords()
     private(set) var accessPatterns: [AccessPatternKey: Occurrences] = [:]
     var slotMaps = SlotMapRecords()
-    private var locations = KeyLocations()
     private(set) var actions = ActionRecords()
     private(set) var sentinels = SentinelRecords()
-    private(set) var slow: [SlowRequest] = []
-    /// Latency in nanoseconds that a request must exceed to be among the slowest.
-    private(set) var slowThreshold: UInt64 = 1_000_000
-    /// A limit was reached, so some numbers are too small.
-    private(set) var isIncomplete = false
+    private(set) var slow = SlowRequests()
     /// Keeps every pair; unbounded, so for tests only.
     var pairs: [RequestReplyPair]?
 
@@ -141,60 +42,22 @@ struct ClientRecords: ~Copyable {
         keys = keepsUserData ? KeyTable() : nil
     }
 
-    deinit {
-        for index in 0..<nodes.count { nodes[index].pointee.free() }
-    }
+    /// Whether a limit was reached, so that some numbers are too small.
+    var isIncomplete: Bool { conversations.isIncomplete || errors.isIncomplete || authentication.isIncomplete }
 
-    // MARK: Clients and servers
+    /// Whether the conversation consists of rcdoctor's own connections.
+    func isOwn(_ conversation: Int32) -> Bool { conversations[conversation].pointee.isOwn }
 
-    /// Registers a client connection; returns the indexes of its server and conversation.
-    mutating func begin(_ client: IPAddress, server: NodeKey, isOwn: Bool = false) -> (
-        node: Int32, conversation: Int32
-    ) {
-        let node = number(of: server)
-        let conversation = number(of: ConversationKey(client: client, node: node, isOwn: isOwn))
-        conversations[Int(conversation)].pointee.connections += 1
-        return (node, conversation)
-    }
+    // MARK: Commands
 
-    /// Servers beyond the limit share the last index.
-    private mutating func number(of server: NodeKey) -> Int32 {
-        if let number = nodeNumbers[server] { return number }
-        if nodes.count < Self.nodeLimit {
-            nodes.append(TrafficNode(key: server))
-            nodeNumbers[server] = Int32(nodes.count - 1)
-        } else {
-            isIncomplete = true
-        }
-        return Int32(nodes.count - 1)
-    }
-
-    private mutating func number(of key: ConversationKey) -> Int32 {
-        if let number = conversationNumbers[key] { return number }
-        if conversations.count < Self.conversationLimit {
-            conversations.append(Conversation(client: key.client, node: key.node, isOwn: key.isOwn))
-            conversationNumbers[key] = Int32(conversations.count - 1)
-        } else {
-            isIncomplete = true
-        }
-        return Int32(conversations.count - 1)
-    }
-
-    func isOwn(_ conversation: Int32) -> Bool { conversation >= 0 && conversations[Int(conversation)].pointee.isOwn }
-
-    // MARK: Requests
-
-    /// The command of the request that was just read.
+    /// The number of a request's command, or of its subcommand if the command has subcommands.
     @inline(__always)
-    mutating func command(_ bytes: UnsafeRawPointer, size: Int) -> UInt16 {
-        guard let name = reader.argument(0, bytes: bytes, size: size), let start = name.baseAddress else {
-            return CommandTable.unknown
-        }
-        let command = commands.number(start, count: name.count)
-        guard commands.compactTraits(command).isContainer, let word = reader.argument(1, bytes: bytes, size: size),
-            let start = word.baseAddress
-        else { return command }
-        return commands.number(command, word: start, count: word.count)
+    mutating func command(of request: ClientRequest) -> UInt16 {
+        guard let name = request.argument(0), let nameStart = name.baseAddress else { return CommandTable.unknown }
+        let command = commands.number(nameStart, count: name.count)
+        guard commands.compactTraits(command).isContainer else { return command }
+        guard let subcommand = request.argument(1), let subcommandStart = subcommand.baseAddress else { return command }
+        return commands.number(command, word: subcommandStart, count: subcommand.count)
     }
 
     func name(_ command: UInt16) -> String { commands.traits[Int(command)].name }
@@ -203,396 +66,270 @@ struct ClientRecords: ~Copyable {
         commands.number(name, count: count) != CommandTable.unknown
     }
 
-    /// Finds the slot of its first key, and counts it if a client is accessing the key.
+    // MARK: Keys
+
+    /// Counts the access to a request's first key, and stores the slot and the hash of that key in `pending`.
     @inline(__always)
     mutating func noteKey(
-        _ pending: inout PendingRequest,
+        of request: ClientRequest,
+        as pending: inout PendingRequest,
         command: CommandTable.CompactTraits,
-        bytes: UnsafeRawPointer,
-        size: Int,
         node: Int32
     ) {
-        let place = firstKeyIndex(command, bytes: bytes, size: size)
-        guard place > 0, let key = reader.argument(place, bytes: bytes, size: size), let start = key.baseAddress else {
-            return
+        guard let index = request.firstKeyIndex(for: command), let key = request.argument(index),
+            let keyStart = key.baseAddress
+        else { return }
+        let slotAndFlag = HashSlot.slotWithTagFlag(of: keyStart, count: key.count)
+        let tagFlag = slotAndFlag & HashSlot.tagged
+        pending.slot = UInt16(truncatingIfNeeded: slotAndFlag &- tagFlag)
+
+        // MIGRATE and RESTORE-ASKING, which have the lowest markers, only move the key.
+        let isClientAccess = command.firstKeyIndex > CommandTable.migratingKey
+        if isClientAccess {
+            conversations.nodes[Int(node)].pointee.count(pending.slot, write: command.writes, isTagged: tagFlag != 0)
         }
-        let found = HashSlot.slotWithTagFlag(of: start, count: key.count)
-        pending.slot = UInt16(truncatingIfNeeded: found & 0x3FFF)
-        if node >= 0, command.firstKeyIndex > CommandTable.migratingKey {
-            let isTagged = found & HashSlot.tagged != 0
-            nodes[Int(node)].pointee.count(pending.slot, write: command.writes, isTagged: isTagged)
+        if let hash = keys?.note(key, slot: pending.slot, isWrite: command.writes, frame: Int(pending.frame)) {
+            pending.key = hash
         }
-        if keys != nil {
-            let number = keys?.note(key, slot: pending.slot, isWrite: command.writes, frame: Int(pending.frame))
-            pending.key = number ?? 0
-        }
-        if locations.tracks(pending.slot) { track(key, pending: &pending, bytes: bytes, size: size) }
+        if locations.tracks(pending.slot) { track(key, of: request, as: &pending) }
     }
 
     /// Adds the size and latency of a finished request to the totals of its slot and key.
     @inline(__always)
     mutating func noteKeyTraffic(_ request: PendingRequest, node: Int32, bytes: Int, latency: UInt64?) {
         guard request.slot != PendingRequest.noSlot else { return }
-        if node >= 0 { nodes[Int(node)].pointee.count(bytes: bytes, in: request.slot) }
+        conversations.nodes[Int(node)].pointee.count(bytes: bytes, in: request.slot)
         keys?.finish(request.key, bytes: bytes, latency: latency)
-    }
-
-    /// All keys of the request that was just read.
-    func keys(of command: UInt16, bytes: UnsafeRawPointer, size: Int) -> RequestKeys {
-        let traits = commands.compactTraits(command)
-        let first = firstKeyIndex(traits, bytes: bytes, size: size)
-        guard first > 0 else { return RequestKeys() }
-        let arguments = reader.allArguments(bytes: bytes, size: size)
-        return traits.keyLayout.keys(in: arguments, argumentCount: reader.skim.count, first: first)
-    }
-
-    /// The argument index of the first key; 0 if there is no key.
-    @inline(__always)
-    private func firstKeyIndex(_ command: CommandTable.CompactTraits, bytes: UnsafeRawPointer, size: Int) -> Int {
-        command.firstKeyIndex >= 0
-            ? Int(command.firstKeyIndex) : movableKeyIndex(command.firstKeyIndex, bytes: bytes, size: size)
     }
 
     /// Marks a request, so that its reply updates the location of its key.
     @inline(never)
     private mutating func track(
-        _ name: UnsafeRawBufferPointer,
-        pending: inout PendingRequest,
-        bytes: UnsafeRawPointer,
-        size: Int
+        _ key: UnsafeRawBufferPointer,
+        of request: ClientRequest,
+        as pending: inout PendingRequest
     ) {
-        pending.key = KeyTable.hash(name)
-        (pending.effect, pending.lifetime) = commands.compactTraits(pending.command).effect.withOptions(
-            reader,
-            bytes: bytes,
-            size: size
-        )
+        pending.key = KeyTable.hash(key)
+        (pending.effect, pending.lifetime) = commands.compactTraits(pending.command).effect.withOptions(of: request)
         guard pending.effect == .remove else { return }
-        // Any of the other words may be a key, too.
-        for place in 2..<RESPSkim.argumentLimit {
-            guard let word = reader.argument(place, bytes: bytes, size: size) else { break }
-            if word.baseAddress != name.baseAddress, word.count < 256 { locations.forget(KeyTable.hash(word)) }
+
+        // Any of the other arguments may be a key, too.
+        for index in 2..<RESPSkim.argumentLimit {
+            guard let argument = request.argument(index) else { break }
+            let isFirstKey = argument.baseAddress == key.baseAddress
+            if !isFirstKey, argument.count <= Self.maxNameLength { locations.forget(KeyTable.hash(argument)) }
         }
-    }
-
-    /// The index of the first key when it depends on other arguments; 0 if there is no key.
-    @inline(never)
-    private func movableKeyIndex(_ mark: Int8, bytes: UnsafeRawPointer, size: Int) -> Int {
-        func hasKeys(_ index: Int) -> Bool {
-            guard let count = reader.argument(index, bytes: bytes, size: size), let digit = count.first else {
-                return false
-            }
-            return (UInt8(ascii: "1")...UInt8(ascii: "9")).contains(digit)
-        }
-        return switch mark {
-        case CommandTable.keyAfterCount1: hasKeys(1) ? 2 : 0
-        case CommandTable.keyAfterCount2: hasKeys(2) ? 3 : 0
-        case CommandTable.importingKey: 1
-        // Multiple keys follow KEYS, and the single-key argument is empty.
-        case CommandTable.migratingKey where reader.argument(3, bytes: bytes, size: size)?.isEmpty == false: 3
-        case CommandTable.migratingKey: reader.optionIndex(of: "KEYS", bytes: bytes, size: size).map { $0 + 1 } ?? 0
-        default: reader.optionIndex(of: "STREAMS", bytes: bytes, size: size).map { $0 + 1 } ?? 0
-        }
-    }
-
-    /// CLUSTER SLOTS and similar commands.
-    func noteMapRead(_ conversation: Int32) { conversations[Int(conversation)].pointee.mapReads += 1 }
-
-    mutating func note(_ accessPattern: AccessPattern?, conversation: Int32, at moment: Moment) {
-        guard let accessPattern, conversation >= 0, !isOwn(conversation) else { return }
-        accessPatterns[
-            AccessPatternKey(conversation: conversation, accessPattern: accessPattern),
-            default: Occurrences()
-        ].add(moment)
-    }
-
-    /// Records an administrative command.
-    @inline(never)
-    mutating func noteAction(
-        _ command: UInt16,
-        conversation: Int32,
-        bytes: UnsafeRawPointer,
-        size: Int,
-        at moment: Moment,
-        isSentinel: Bool
-    ) {
-        guard conversation >= 0 else { return }
-        let name = commands.traits[Int(command)].name
-        let reads = actions.reserveComparison(name) ? reads(at: conversations[Int(conversation)].pointee.node) : nil
-        let all = ActionArguments.read(name) { place in
-            guard let word = reader.argument(place, bytes: bytes, size: size), !word.isEmpty, word.count <= 255,
-                word.allSatisfy({ $0 >= 0x20 && $0 < 0x7F })
-            else { return nil }
-            return String(decoding: word, as: UTF8.self)
-        }
-        for arguments in all {
-            actions.add(
-                ActionRecords.Action(
-                    conversation: conversation,
-                    command: command,
-                    moment: moment,
-                    isSentinel: isSentinel,
-                    arguments: arguments,
-                    reads: reads
-                )
-            )
-        }
-    }
-
-    /// Records a SENTINEL IS-MASTER-DOWN-BY-ADDR query.
-    mutating func noteSentinelQuery(_ bytes: UnsafeRawPointer, size: Int) {
-        guard reader.isArgument(1, bytes: bytes, size: size, wanted: "IS-MASTER-DOWN-BY-ADDR"),
-            let host = reader.argument(2, bytes: bytes, size: size),
-            host.count <= 255,
-            let port = reader.argument(3, bytes: bytes, size: size).flatMap({ Int(String(decoding: $0, as: UTF8.self)) }
-            )
-        else { return }
-        let isVote = reader.argument(5, bytes: bytes, size: size).map { $0.count == 40 } == true
-        sentinels.noteQuery(String(decoding: host, as: UTF8.self), port: port, isVote: isVote)
-    }
-
-    /// Records a PUBLISH if it is a Sentinel hello, and returns whether it is.
-    mutating func noteHello(_ bytes: UnsafeRawPointer, size: Int, moment: Moment, at node: Int32) -> Bool {
-        guard reader.isArgument(1, bytes: bytes, size: size, wanted: "__SENTINEL__:HELLO"),
-            let hello = reader.argument(2, bytes: bytes, size: size)
-        else {
-            return false
-        }
-        return sentinels.note(hello, moment: moment, at: node)
-    }
-
-    /// Key reads on a node so far.
-    func reads(at node: Int32) -> ReadCount {
-        var count = ReadCount()
-        for index in 0..<Int32(statistics.count) {
-            let statistic = statistics[index].pointee
-            guard conversations[Int(statistic.conversation)].pointee.node == node else { continue }
-            let command = commands.compactTraits(statistic.command)
-            guard command.firstKeyIndex != 0, !command.writes, !isOwn(statistic.conversation) else { continue }
-            count.reads += statistic.replies
-            count.misses += statistic.misses
-        }
-        return count
-    }
-
-    /// Records that a password was sent in plain text, never its value.
-    mutating func noteSecret(
-        _ request: PendingRequest,
-        conversation: Int32,
-        bytes: UnsafeRawPointer,
-        size: Int,
-        at moment: Moment
-    ) -> Bool {
-        func has(_ keywords: StaticString...) -> Bool {
-            keywords.contains { reader.optionIndex(of: $0, bytes: bytes, size: size) != nil }
-        }
-        let isSecret =
-            switch request.special {
-            case .auth: true
-            case .hello, .migrate: has("AUTH", "AUTH2")
-            case .config:
-                reader.isArgument(1, bytes: bytes, size: size, wanted: "SET")
-                    && has("REQUIREPASS", "MASTERAUTH", "PRIMARYAUTH")
-            // `>secret` adds a password; permissions are not secret.
-            default:
-                reader.isArgument(1, bytes: bytes, size: size, wanted: "SETUSER")
-                    && (3..<100).contains { reader.argument($0, bytes: bytes, size: size)?.first == 0x3E }
-            }
-        guard isSecret, !isOwn(conversation) else { return isSecret }
-        if request.special == .hello || request.special == .auth, reader.skim.count > 2, !has("DEFAULT"),
-            reader.user(bytes, size: size) != nil || !reader.isIncomplete
-        {
-            note(.namesUser, conversation: conversation, at: moment)
-        }
-        let key = CommandKey(conversation: conversation, command: request.command)
-        secrets[key, default: Occurrences()].add(moment)
-        return true
-    }
-
-    // MARK: Replies
-
-    @inline(__always)
-    mutating func notePair(_ request: PendingRequest, bytes: UnsafeRawPointer?, size: Int) {
-        guard pairs != nil else { return }
-        let reply = bytes.map { Array(UnsafeRawBufferPointer(start: $0, count: size)) } ?? []
-        pairs?.append(RequestReplyPair(requestEnd: request.end, replyBytes: reply))
     }
 
     /// Updates the location of a tracked key from a successful reply.
     @inline(never)
-    mutating func noteOutcome(
-        _ request: PendingRequest,
+    mutating func updateKeyLocation(
+        of request: PendingRequest,
+        reply: ClientReply,
         conversation: Int32,
-        bytes: UnsafeRawPointer?,
-        size: Int,
         at moment: Moment
     ) {
-        guard !ClientReply.isQueued(bytes, size: size) else { return locations.forget(request.key) }
+        // The result of a command in a transaction is not known.
+        if reply.isQueued { return locations.forget(request.key) }
         let accessPattern = locations.note(
             request,
-            isEmpty: ClientReply.isNullEmptyOrZero(bytes, size: size),
+            isEmpty: reply.isMissOrZero,
             conversation: conversation,
-            node: conversations[Int(conversation)].pointee.node,
+            node: conversations[conversation].pointee.node,
             time: moment.time
         )
         note(accessPattern, conversation: conversation, at: moment)
     }
 
-    @inline(never)
-    mutating func noteSlow(
-        _ request: PendingRequest,
+    /// The reads of keys that clients have sent to a node so far.
+    func reads(at node: Int32) -> ReadCount {
+        var count = ReadCount()
+        for index in 0..<Int32(statistics.count) {
+            let statistic = statistics[index].pointee
+            let conversation = conversations[statistic.conversation].pointee
+            guard conversation.node == node, !conversation.isOwn else { continue }
+            let command = commands.compactTraits(statistic.command)
+            let readsKey = command.firstKeyIndex != 0 && !command.writes
+            if readsKey {
+                count.reads += statistic.replies
+                count.misses += statistic.misses
+            }
+        }
+        return count
+    }
+
+    // MARK: Special requests
+
+    /// Counts CLUSTER SLOTS, SHARDS or NODES.
+    func noteMapRead(_ conversation: Int32) { conversations[conversation].pointee.mapReads += 1 }
+
+    mutating func note(_ accessPattern: AccessPattern?, conversation: Int32, at moment: Moment) {
+        guard let accessPattern, !isOwn(conversation) else { return }
+        let key = AccessPatternKey(conversation: conversation, accessPattern: accessPattern)
+        accessPatterns[key, default: Occurrences()].add(moment)
+    }
+
+    /// Records that a request contains a password in plain text.
+    mutating func notePassword(
+        in request: ClientRequest,
+        as pending: PendingRequest,
         conversation: Int32,
-        latency: UInt64,
-        size: Int,
-        at moment: Moment,
-        isAnswered: Bool = true
-    ) {
-        guard !isOwn(conversation) else { return }
-        let cost = commands.compactTraits(request.command).isUnbounded ? .max : Int(request.size) + size
-        // The requests of a pipeline wait together, so only the most expensive one is kept.
-        let samePipeline = slow.lastIndex { earlier in
-            earlier.moment.stream == moment.stream && request.time < earlier.moment.time
-                && moment.time &- earlier.moment.time < Self.pipelineReplyTime
-        }
-        if let samePipeline {
-            guard cost > slow[samePipeline].cost.times(2) else { return }
-            slow.remove(at: samePipeline)
-        }
-        slow.append(
-            SlowRequest(
-                conversation: conversation,
-                command: request.command,
-                slot: request.slot,
-                key: request.key == 0 ? nil : keys?.name(request.key, slot: request.slot),
-                latency: latency,
-                requestFrame: Int(request.frame),
-                moment: moment,
-                replyBytes: size,
-                isAnswered: isAnswered,
-                cost: cost
-            )
-        )
-        guard slow.count > Self.maxSlowRequests else { return }
-        if let fastest = slow.indices.min(by: { slow[$0].latency < slow[$1].latency }) { slow.remove(at: fastest) }
-        slowThreshold = slow.map(\.latency).min() ?? slowThreshold
-    }
-
-    /// Requests that had no reply when their connection or the capture ended.
-    mutating func noteUnanswered(_ client: ClientSession, at end: Moment) {
-        guard client.hasBegun, let request = client.oldestRequest, end.time > request.time else { return }
-        let waited = end.time - request.time
-        if waited > slowThreshold {
-            noteSlow(request, conversation: client.conversation, latency: waited, size: 0, at: end, isAnswered: false)
-        }
-    }
-
-    /// Counts an error reply and returns the marks to set on its connection.
-    ///
-    /// The text after the code may contain keys, values or passwords: only known safe messages are kept.
-    @inline(never)
-    mutating func noteError(
-        _ command: UInt16,
-        conversation: Int32,
-        bytes: UnsafeRawPointer,
-        size: Int,
-        at moment: Moment,
-        user: String?
-    ) -> ClientMarks {
-        let (line, isTruncated) = ErrorReason.line(of: UnsafeRawBufferPointer(start: bytes, count: size))
-        // A part of a code or an address would read as a different one.
-        if isTruncated, !line.contains(0x20) { return [] }
-        let code = ErrorReason.code(line)
-        if commands.compactTraits(command).isAction {
-            actions.noteRefusal(command, conversation: conversation, code: code)
-        }
-        guard !isOwn(conversation) else { return [] }
-        if code == "MOVED" || code == "ASK" {
-            if !isTruncated { noteRedirect(line, conversation: conversation, isAsk: code == "ASK", at: moment) }
-            return []
-        }
-        let reason = ErrorReason.known(line, after: code, isTruncated: isTruncated)
-        var key = ErrorKey(conversation: conversation, command: command, code: code, reason: reason)
-        if code == "NOPERM" {
-            let denial = ErrorReason.denial(line)
-            key.denied = denial.object
-            key.user = denial.user ?? user
-        }
-        noteError(key, at: moment)
-        if errors[key]?.count == 1 {
-            errorMessages[key] = ErrorReason.message(line, after: code, command: name(command))
-        }
-        return switch code {
-        // Health checks send no password and treat the error as a sign of life.
-        case "NOAUTH": name(command) == "PING" ? [] : .noPassword
-        case "WRONGPASS": .wrongPassword
-        case "NOPERM": KnownCommands.optional.contains(name(command)) ? [] : .noPermission
-        case "DENIED": .protected
-        case "NOMASTERLINK", "LOADING", "BUSY": .refused
-        case "ERR" where reason == "invalid password": .wrongPassword
-        case "ERR" where reason?.hasPrefix("max number of c") == true: .tooManyClients
-        default: []
-        }
-    }
-
-    /// EXEC that returns null: a watched key had changed, and nothing ran.
-    mutating func noteAbortedTransaction(_ command: UInt16, conversation: Int32, at moment: Moment) {
-        guard commands.traits[Int(command)].name == "EXEC", !isOwn(conversation) else { return }
-        noteError(ErrorKey(conversation: conversation, command: command, code: "(null)", reason: nil), at: moment)
-    }
-
-    private mutating func noteError(_ key: ErrorKey, at moment: Moment) {
-        guard errors.count < Self.limit || errors[key] != nil else { return isIncomplete = true }
-        errors[key, default: Occurrences()].add(moment)
-    }
-
-    private mutating func noteRedirect(
-        _ line: UnsafeRawBufferPointer,
-        conversation: Int32,
-        isAsk: Bool,
         at moment: Moment
     ) {
-        guard let (slot, target) = ErrorReason.redirection(line) else { return }
-        conversations[Int(conversation)].pointee.redirects += 1
-        var key = RedirectKey(conversation: conversation, isAsk: isAsk, slot: slot, target: target)
-        if redirects.count >= Self.limit, redirects[key] == nil {
-            isIncomplete = true
-            key = RedirectKey(conversation: conversation, isAsk: isAsk, slot: nil, target: target)
-            guard redirects.count < Self.limit * 2 || redirects[key] != nil else { return }
+        guard !isOwn(conversation) else { return }
+        if pending.special.authenticates, request.namesUser { note(.namesUser, conversation: conversation, at: moment) }
+        authentication.notePassword(command: pending.command, conversation: conversation, at: moment)
+    }
+
+    /// Records an administrative command.
+    @inline(never)
+    mutating func noteAction(
+        _ request: ClientRequest,
+        command: UInt16,
+        conversation: Int32,
+        isSentinel: Bool,
+        at moment: Moment
+    ) {
+        let commandName = name(command)
+        let comparesReads = actions.reserveComparison(commandName)
+        let readsBefore = comparesReads ? reads(at: conversations[conversation].pointee.node) : nil
+        let argumentsOfActions = ActionArguments.read(commandName) { index in
+            Self.printableText(of: request, at: index)
         }
-        redirects[key, default: Occurrences()].add(moment)
+        for arguments in argumentsOfActions {
+            let action = ActionRecords.Action(
+                conversation: conversation,
+                command: command,
+                moment: moment,
+                isSentinel: isSentinel,
+                arguments: arguments,
+                reads: readsBefore
+            )
+            actions.add(action)
+        }
+    }
+
+    /// An argument as text; nil unless it is short and consists of printable ASCII characters.
+    private static func printableText(of request: ClientRequest, at index: Int) -> String? {
+        guard let argument = request.argument(index), !argument.isEmpty, argument.count <= maxNameLength else {
+            return nil
+        }
+        let printable = UInt8(ascii: " ")...UInt8(ascii: "~")
+        return argument.allSatisfy(printable.contains) ? request.text(at: index) : nil
+    }
+
+    /// Records `SENTINEL IS-MASTER-DOWN-BY-ADDR host port epoch runid`, and ignores other requests.
+    mutating func noteSentinelQuery(_ request: ClientRequest) {
+        guard request.hasWord("IS-MASTER-DOWN-BY-ADDR", at: 1) else { return }
+        guard let host = request.argument(2), host.count <= Self.maxNameLength else { return }
+        guard let portText = request.text(at: 3), let port = Int(portText) else { return }
+        // A Sentinel that requests a vote sends its run ID instead of `*`.
+        let isVote = request.argument(5)?.count == Self.runIDLength
+        sentinels.noteQuery(String(decoding: host, as: UTF8.self), port: port, isVote: isVote)
+    }
+
+    /// Records a PUBLISH if it is a Sentinel hello, and returns whether it is.
+    mutating func noteSentinelHello(_ request: ClientRequest, node: Int32, at moment: Moment) -> Bool {
+        guard request.hasWord("__SENTINEL__:HELLO", at: 1), let hello = request.argument(2) else { return false }
+        return sentinels.note(hello, moment: moment, at: node)
+    }
+
+    // MARK: Replies
+
+    @inline(__always)
+    mutating func notePair(_ request: PendingRequest, reply: ClientReply) {
+        guard pairs != nil else { return }
+        let replyBytes = reply.bytes.map { Array(UnsafeRawBufferPointer(start: $0, count: reply.size)) } ?? []
+        pairs?.append(RequestReplyPair(requestEnd: request.end, replyBytes: replyBytes))
+    }
+
+    /// Offers a request to the list of the slowest ones; `replyBytes` is nil if no reply came.
+    @inline(never)
+    mutating func noteSlow(_ request: PendingRequest, conversation: Int32, replyBytes: Int?, until end: Moment) {
+        guard !isOwn(conversation) else { return }
+        let replySize = replyBytes ?? 0
+        let isUnbounded = commands.compactTraits(request.command).isUnbounded
+        let cost = isUnbounded ? .max : Int(request.size) + replySize
+        guard slow.makeRoom(forCost: cost, sentAt: request.time, until: end) else { return }
+        let slowRequest = SlowRequest(
+            conversation: conversation,
+            command: request.command,
+            slot: request.slot,
+            key: request.key == 0 ? nil : keys?.name(request.key, slot: request.slot),
+            latency: end.time - request.time,
+            requestFrame: Int(request.frame),
+            moment: end,
+            replyBytes: replySize,
+            isAnswered: replyBytes != nil,
+            cost: cost
+        )
+        slow.add(slowRequest)
+    }
+
+    /// Counts an error reply, and returns the marks to set on its connection.
+    @inline(never)
+    mutating func note(
+        _ error: ErrorLine,
+        command: UInt16,
+        conversation: Int32,
+        user: String?,
+        at moment: Moment
+    ) -> ClientMarks {
+        if commands.compactTraits(command).isAction {
+            actions.noteRefusal(command, conversation: conversation, code: error.code)
+        }
+        guard !isOwn(conversation) else { return [] }
+        if error.isRedirection {
+            noteRedirection(error, conversation: conversation, at: moment)
+            return []
+        }
+        let commandName = name(command)
+        return errors.note(
+            error,
+            command: command,
+            commandName: commandName,
+            conversation: conversation,
+            user: user,
+            at: moment
+        )
+    }
+
+    private mutating func noteRedirection(_ error: ErrorLine, conversation: Int32, at moment: Moment) {
+        // A part of an address would read as a different one.
+        guard !error.isTruncated, let (slot, target) = ErrorReason.redirection(error.text) else { return }
+        conversations[conversation].pointee.redirects += 1
+        let key = ErrorRecords.RedirectKey(
+            conversation: conversation,
+            isAsk: error.code == "ASK",
+            slot: slot,
+            target: target
+        )
+        errors.count(redirect: key, at: moment)
+    }
+
+    /// Counts an EXEC that returned null: a watched key had changed, and nothing ran.
+    mutating func noteAbortedTransaction(_ command: UInt16, conversation: Int32, at moment: Moment) {
+        guard name(command) == "EXEC", !isOwn(conversation) else { return }
+        let key = ErrorRecords.Key(conversation: conversation, command: command, code: "(null)", reason: nil)
+        errors.count(key, at: moment)
     }
 
     // MARK: Closing
 
-    /// Called when a client connection or the capture ends.
-    mutating func close(_ client: ClientSession, wasReset: Bool, endedOpen: Bool, start: Moment) {
-        guard client.hasBegun, !client.isOwn else { return }
-        let conversation = conversations[Int(client.conversation)]
-        conversation.pointee.commands += client.commands
-        if wasReset { conversation.pointee.resets += 1 }
-        let isCounted = client.desyncs == 0 && !client.mayHaveHiddenRequests
-        if !endedOpen, isCounted, client.commands <= 2 { conversation.pointee.shortLived += 1 }
-        guard let outcome = Self.outcome(client) else { return }
-        let isReplica = client.marks.contains(.replica)
-        let key = AuthenticationKey(
-            conversation: client.conversation,
-            replicaPort: isReplica ? client.replica?.replicaPort : nil,
-            isReplica: isReplica,
-            outcome: outcome
-        )
-        guard logins.count < Self.limit || logins[key] != nil else { return isIncomplete = true }
-        logins[key, default: Occurrences()].add(start)
+    /// Records the totals of a client connection when it or the capture ends.
+    mutating func close(_ session: ClientSession, wasReset: Bool, endedOpen: Bool, start: Moment) {
+        let connection = session.connection
+        guard !connection.isOwn else { return }
+        conversations[connection.conversation].pointee.add(session, wasReset: wasReset, endedOpen: endedOpen)
+        authentication.noteOutcome(of: session.state, conversation: connection.conversation, start: start)
     }
 
-    /// The outcome of authentication; nil if it simply succeeded.
-    private static func outcome(_ client: ClientSession) -> LoginOutcome? {
-        let marks = client.marks
-        if marks.contains(.wrongPassword) { return .wrongPassword }
-        if marks.contains(.noPassword) { return client.modes.contains(.authenticated) ? .late : .noPassword }
-        if marks.contains(.protected) { return .protected }
-        if marks.contains(.tooManyClients) { return .tooManyClients }
-        if marks.contains(.noPermission) { return .noPermission }
-        return marks.contains(.refused) && marks.contains(.replica) ? .refused : nil
+    /// Offers the oldest request that had no reply at the end to the list of the slowest ones.
+    mutating func noteUnanswered(_ session: ClientSession, at end: Moment) {
+        guard let request = session.matcher.oldestRequest, end.time > request.time else { return }
+        if end.time - request.time > slow.threshold {
+            noteSlow(request, conversation: session.connection.conversation, replyBytes: nil, until: end)
+        }
     }
 }
 

@@ -43,7 +43,7 @@ struct FlowRecords {
     ///   - times: from the start of the capture to that end.
     ///   - lastRefused: the command that got its last reply, if that was an error.
     mutating func add(_ flow: UnsafeMutablePointer<Flow>, during times: ClosedRange<UInt64>, lastRefused: String?) {
-        guard !flow.pointee.client.isOwn else { return noteOwn(flow) }
+        guard !flow.pointee.client.connection.isOwn else { return noteOwn(flow) }
         totals.count(flow)
         noteUnknownProtocol(flow)
         noteFailure(flow)
@@ -80,18 +80,18 @@ struct FlowRecords {
         switch flow.pointee.kind {
         case .bus, .replication: return
         case .resp:
-            guard !flow.pointee.client.sync.isInSync || flow.pointee.client.replies == 0
+            guard !flow.pointee.client.matcher.sync.isInSync || flow.pointee.client.counts.replies == 0
             else { return }
             kind = .resp
         case .tls: kind = .tls
         case .unknown:
-            let text = flow.pointee.client.text
+            let text = flow.pointee.client.bufferedText
             kind = text.baseAddress.map { StreamStart.isHTTP($0, count: text.count) } == true ? .http : .text
         case .other: kind = .other
         }
         let proxyHeaderBytes = flow.pointee.proxy?.length ?? 0
-        guard let key = key(flow, kind: kind),
-            flow.directions[Int(flow.pointee.clientDirection)].bytes > proxyHeaderBytes
+        guard let key = key(flow, kind: kind), let client = flow.pointee.clientDirection,
+            flow.directions[client].bytes > proxyHeaderBytes
         else { return }
         guard unknownProtocols.count < Self.limit || unknownProtocols[key] != nil else { return isIncomplete = true }
         unknownProtocols[key, default: Occurrences()].add(flow.pointee.start)
@@ -99,8 +99,7 @@ struct FlowRecords {
 
     /// Nil if the client side is unknown.
     private func key<Kind>(_ flow: UnsafeMutablePointer<Flow>, kind: Kind) -> Key<Kind>? {
-        let client = Int(flow.pointee.clientDirection)
-        guard client < 2 else { return nil }
+        guard let client = flow.pointee.clientDirection else { return nil }
         return Key(client: flow.pointee.address(client).address, server: flow.pointee.address(client ^ 1), kind: kind)
     }
 }
@@ -137,7 +136,7 @@ struct FlowTotals {
 
     fileprivate mutating func countOwn(_ flow: UnsafeMutablePointer<Flow>) {
         ownConnections += 1
-        ownCommands += flow.pointee.client.commands
+        ownCommands += flow.pointee.client.counts.commands
     }
 
     fileprivate mutating func add(_ flow: UnsafeMutablePointer<Flow>) {
@@ -150,9 +149,9 @@ struct FlowTotals {
         }
         if flow.pointee.handshake == .missed { midStream += 1 }
         if !flow.isTwoSided { oneSided += 1 }
-        commands += flow.pointee.client.commands
-        replies += flow.pointee.client.replies
-        unpaired += flow.pointee.client.unpaired
+        commands += flow.pointee.client.counts.commands
+        replies += flow.pointee.client.counts.replies
+        unpaired += flow.pointee.client.counts.unpaired
     }
 }
 
@@ -163,12 +162,14 @@ extension UnsafeMutablePointer<Flow> {
         let client = flow.probableClientDirection
         let fromClient = directions[client]
         let fromServer = directions[client ^ 1]
-        let session = flow.client
-        let isIdle = flow.closeTime > session.sync.lastTime && session.sync.lastTime > 0
+        let counts = flow.client.counts
+        let state = flow.client.state
+        let lastDataTime = flow.client.matcher.sync.lastTime
+        let isIdle = flow.closeTime > lastDataTime && lastDataTime > 0
         let stillZero =
             fromServer.zeroWindowSince == 0
             ? 0 : CaptureTime.seconds(from: fromServer.zeroWindowSince, to: times.upperBound)
-        let unanswered = session.unanswered ?? flow.tlsExchanges.unanswered
+        let unanswered = flow.client.matcher.unanswered ?? flow.tlsExchanges.unanswered
         let idleBefore = unanswered.map { requests in
             let knownSince = flow.handshake == .missed ? times.lowerBound : flow.firstTime
             let untilRequest =
@@ -194,39 +195,39 @@ extension UnsafeMutablePointer<Flow> {
             packets: flow.packets,
             clientBytes: fromClient.bytes,
             serverBytes: fromServer.bytes,
-            commands: session.commands,
-            replies: session.replies,
-            errors: session.errors,
-            unpaired: session.unpaired,
-            unasked: session.unsolicited,
-            deepestPipeline: session.deepestPipeline,
-            protocolVersion: flow.kind == .resp ? session.protocolVersion == 3 ? 3 : 2 : nil,
+            commands: counts.commands,
+            replies: counts.replies,
+            errors: counts.errors,
+            unpaired: counts.unpaired,
+            unasked: counts.unsolicited,
+            deepestPipeline: counts.deepestPipeline,
+            protocolVersion: flow.kind == .resp ? state.usesRESP3 ? 3 : 2 : nil,
             handshake: "\(flow.handshake)",
             handshakeMilliseconds: flow.handshakeTime > 0 ? Double(flow.handshakeTime) / 1e6 : nil,
-            closedBy: flow.closingDirection == 2 ? nil : Int(flow.closingDirection) == client ? "client" : "server",
+            closedBy: flow.closingDirection.map { $0 == client ? "client" : "server" },
             wasReset: flow.wasReset,
             isOneSided: !isTwoSided,
             holes: fromClient.holes + fromServer.holes,
             holeBytes: fromClient.holeBytes + fromServer.holeBytes,
-            desyncs: session.desyncs,
+            desyncs: counts.desyncs,
             retransmissions: fromClient.retransmissions + fromServer.retransmissions,
             outOfOrder: fromClient.outOfOrder + fromServer.outOfOrder,
             duplicates: fromClient.duplicates + fromServer.duplicates,
             cutPackets: fromClient.cutPackets + fromServer.cutPackets,
             clientZeroWindows: fromClient.zeroWindows,
             serverZeroWindows: fromServer.zeroWindows,
-            sentPassword: session.modes.contains(.authenticated),
+            sentPassword: state.modes.contains(.authenticated),
             busMessages: flow.bus?.messages ?? 0,
-            idleSeconds: isIdle ? Double(flow.closeTime - session.sync.lastTime) / 1e9 : nil,
+            idleSeconds: isIdle ? Double(flow.closeTime - lastDataTime) / 1e9 : nil,
             unansweredProbes: max(fromClient.probes, fromServer.probes),
-            answeredTLS: session.marks.contains(.answeredTLS),
-            saidQuit: session.marks.contains(.quit),
+            answeredTLS: state.marks.contains(.answeredTLS),
+            saidQuit: state.marks.contains(.quit),
             unanswered: unanswered?.count ?? 0,
             clientUnheard: Double(fromClient.longestRetransmission) / 1e9,
             serverUnheard: Double(fromServer.longestRetransmission) / 1e9,
             tlsAlert: flow.tls.refusal?.alert,
             tlsRefusedBy: flow.tls.refusal.map { $0.direction == client ? "client" : "server" },
-            served: session.served,
+            served: counts.served,
             lastRefused: lastRefused,
             serverZeroWindow: max(Double(fromServer.longestZeroWindow) / 1e9, stillZero),
             unheardFrame: isUnheard ? unheard.longestRetransmissionFrame : nil,

@@ -21,4 +21,12 @@ enum SpecialCommand: UInt8 {
     case sentinel
     /// For administrators.
     case admin
+
+    /// Whether the command can authenticate its connection.
+    var authenticates: Bool {
+        switch self {
+        case .auth, .hello: true
+        default: false
+        }
+    }
 }

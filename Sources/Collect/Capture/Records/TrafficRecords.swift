@@ -15,27 +15,6 @@ struct TrafficRecords: ~Copyable {
         clients = ClientRecords(keepsUserData: keepsUserData)
         self.listing = listing
     }
-
-    /// Offers the request that was just read to the listing.
-    @inline(never)
-    mutating func list(
-        _ pending: inout PendingRequest,
-        bytes: UnsafeRawPointer,
-        on connection: ListedRequest.Connection,
-        stream: UInt32
-    ) {
-        let command = pending.command
-        let size = Int(pending.size)
-        let request = ListedRequest(
-            connection: connection,
-            stream: Int(stream),
-            command: clients.name(command),
-            database: pending.database.map(Int.init),
-            time: pending.time,
-            frame: Int(pending.frame)
-        )
-        pending.listingNumber = listing?.begin(request) { clients.keys(of: command, bytes: bytes, size: size) }
-    }
 }
 
 /// Where a capture begins, and what its files are called.

@@ -1,5 +1,3 @@
-import RESP
-
 /// Notices the access patterns of a client that show on a single connection.
 struct AccessPatternDetector {
     /// Nil on a connection that is older than the capture, until it selects one.
@@ -19,26 +17,22 @@ struct AccessPatternDetector {
 
     /// Inspects a special command, or any command sent in a special mode.
     mutating func consume(
-        _ command: CommandTable.CompactTraits,
+        _ request: ClientRequest,
+        command: CommandTable.CompactTraits,
         modes: ClientModes,
-        reader: borrowing RESPStream,
-        bytes: UnsafeRawPointer,
-        size: Int,
         at moment: Moment
     ) -> AccessPattern? {
-        func number(_ place: Int) -> UInt64? {
-            reader.argument(place, bytes: bytes, size: size).flatMap { UInt64(String(decoding: $0, as: UTF8.self)) }
-        }
+        func number(_ place: Int) -> UInt64? { request.text(at: place).flatMap { UInt64($0) } }
         switch command.special {
         case .multi where !modes.contains(.transaction): transactionStart = moment.time
         case .select: database = number(1).flatMap(UInt8.init(exactly:))
         case .expireAt:
-            let unit: UInt64 = reader.isArgument(0, bytes: bytes, size: size, wanted: "PEXPIREAT") ? 1000 : 1
+            let unit: UInt64 = request.hasWord("PEXPIREAT", at: 0) ? 1000 : 1
             return number(2).flatMap { AccessPattern(expiry: $0 / unit, now: moment.time / 1_000_000_000) }
         case .mayBlock:
-            guard let streams = reader.optionIndex(of: "STREAMS", bytes: bytes, size: size) else { return nil }
-            let ids = (streams + 1..<reader.skim.count).suffix((reader.skim.count - streams) / 2)
-            for place in ids where !reader.isArgument(place, bytes: bytes, size: size, wanted: "$") { return nil }
+            guard let streams = request.index(ofOption: "STREAMS") else { return nil }
+            let ids = (streams + 1..<request.argumentCount).suffix((request.argumentCount - streams) / 2)
+            for place in ids where !request.hasWord("$", at: place) { return nil }
             return .readsFromNow
         case .none where modes.contains(.muted) && command.effect == .read: return .readsWhileMuted
         default: break
@@ -60,8 +54,8 @@ struct AccessPatternDetector {
     }
 
     /// The client closes its connection.
-    static func closing(_ client: ClientSession, at time: UInt64) -> AccessPattern? {
-        if client.isBlocked { return .abandonsBlocking }
+    static func closing(_ client: RequestMatcher, at time: UInt64) -> AccessPattern? {
+        if client.state.isBlocked { return .abandonsBlocking }
         return client.waitingCount >= minBatchSize && time < client.sync.lastTime &+ minTimeout
             ? .abandonsPipeline : nil
     }

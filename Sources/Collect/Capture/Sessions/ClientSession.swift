@@ -1,186 +1,121 @@
 import RESP
-import Replication
 
-/// A client connection: matches replies to requests.
+/// Divides the bytes of a client connection into requests and replies, and passes them to a ``RequestMatcher``.
 ///
-/// Anything that can't be matched while out of sync is counted as unpaired.
+/// A request or reply may span several packets. A short one is buffered until it is complete. Of a long one, only the
+/// start is read, and the rest is skipped.
 struct ClientSession {
-    private(set) var sync = SyncState()
-    /// The client sent an invalid request: the server returns an error and closes, nothing after it is read.
-    private var isBroken = false
-    private(set) var modes: ClientModes = []
-    private(set) var marks: ClientMarks = []
-    private(set) var protocolVersion: UInt8 = 0
-    /// Whether rcdoctor itself opened the connection; must be set before `begin`.
-    var isOwn = false
+    /// When the first bytes of a value were captured.
+    private struct Arrival {
+        let time: UInt64
+        let frame: Int
 
-    /// Requests that wait for their replies.
-    private var queue = RequestQueue()
-    private(set) var deepestPipeline = 0
-    private var blockedInQueue: Int32 = 0
-    private var accessPatterns = AccessPatternDetector()
-    private var request = PartialValue()
-    /// The long request being skipped; it is queued once complete.
-    private var open: PendingRequest?
-    /// The end of the last request was truncated, and further requests may have followed in the same packet.
-    private(set) var mayHaveHiddenRequests = false
-    private var reply = PartialValue()
-    private var replyHead = ReplyHead()
-    /// Where the current reply or inline command began; frame 0 for none.
-    private var partialTime: UInt64 = 0
-    private var partialFrame = 0
-
-    private(set) var address = IPAddress(high: 0, low: 0)
-    private(set) var server = NodeKey(address: IPAddress(high: 0, low: 0), port: 0)
-    private var node: Int32 = -1
-    /// Nil for rcdoctor's own connections, which are neither timed nor listed.
-    private var timedServer: TimingRecords.Server?
-    private var listedConnection: ListedRequest.Connection?
-    /// Listed requests that the server has queued; their outcome depends on how the transaction ends.
-    private var listedInTransaction: [(request: PendingRequest, replyBytes: Int, replyTime: UInt64)] = []
-    /// Index of this host's conversation with this server; -1 until it is known to be a client.
-    private(set) var conversation: Int32 = -1
-    private var lastCommand: UInt16 = .max
-    private var lastStatistic: Int32 = -1
-
-    private(set) var commands = 0
-    private(set) var replies = 0
-    private(set) var errors = 0
-    /// Requests for keys that were answered without an error.
-    private(set) var served = 0
-    /// The last command that got an error, and the number of that reply.
-    private var refusal: (command: UInt16, reply: Int) = (CommandTable.unknown, -1)
-    /// The authenticated ACL user, and the user of a pending AUTH or HELLO; nil if unknown.
-    private var user: String?
-    private var nextUser: String?
-    private(set) var unpaired = 0
-    private(set) var unsolicited = 0
-    private(set) var desyncs = 0
-    private var subscriptions = Subscriptions()
-    /// Nanoseconds without data before the oldest pending request; nil if no data was captured before it.
-    private var idleBeforeRequest: UInt64?
-    /// Set once the client has given up, or the connection or the capture has ended.
-    private(set) var unanswered: UnansweredRequests?
-
-    /// A replica in handshake: its requests are paired with their replies like a client's, and also forwarded.
-    private(set) var replica: ReplicationSession?
-
-    /// Pending requests, except those that may block.
-    var waitingCount: Int { oldestRequest == nil ? 0 : queue.count }
-
-    /// The command that got the last reply, if that was an error.
-    var lastRefused: UInt16? { refusal.reply == replies ? refusal.command : nil }
-
-    var isBlocked: Bool { blockedInQueue > 0 }
-
-    /// The oldest pending request; nil if none expects a prompt reply.
-    var oldestRequest: PendingRequest? {
-        guard sync.isInSync, blockedInQueue == 0, !modes.contains(.monitor), let first = queue.first?.pointee,
-            !first.isBlocked, first.special != .quit
-        else { return nil }
-        return first
+        func applied(to moment: Moment) -> Moment {
+            var earlier = moment
+            earlier.time = time
+            earlier.frame = frame
+            return earlier
+        }
     }
 
-    // MARK: Begin and end
+    /// Out of sync, longer data from the server is not searched for errors.
+    private static let maxUnsyncedErrorBytes = 1024
 
-    /// Nothing is in flight: the first reply belongs to the first request.
-    mutating func markInSync() { sync.begin() }
+    private(set) var matcher = RequestMatcher()
 
-    /// The TCP handshake was seen.
+    private var partialRequest = PartialValue()
+    /// The request whose bytes are being skipped; it is queued once it is complete.
+    private var longRequest: PendingRequest?
+    /// Whether the client sent an invalid request, after which the server reads nothing more.
+    private var hasSentMalformedRequest = false
+    /// The end of the last request was truncated, and further requests may have followed in the same packet.
+    private(set) var mayHaveHiddenRequests = false
+    private var textArrival: Arrival?
+
+    private var partialReply = PartialValue()
+    /// The reply whose bytes are being skipped.
+    private var longReply: ClientReply?
+    private var replyArrival: Arrival?
+
+    var connection: ClientConnection { matcher.recorder.connection }
+    var state: ClientState { matcher.state }
+    var counts: RequestMatcher.Counts { matcher.counts }
+
+    // MARK: Start and end
+
+    /// Notes that rcdoctor itself opened the connection; call this before `begin`.
+    mutating func markAsOwn() { matcher.recorder.markAsOwn() }
+
+    /// Notes that nothing is in flight, so that the first reply belongs to the first request.
+    mutating func markInSync() { matcher.sync.begin() }
+
+    /// Notes that the capture contains the start of the connection.
     mutating func noteHandshake() {
-        sync.begin()
-        accessPatterns.database = 0
-        user = "default"
+        markInSync()
+        matcher.state.assumeDefaults()
     }
 
     /// Called once client and server are identified.
     mutating func begin(_ client: NodeKey, server: NodeKey, into records: inout TrafficRecords) {
-        address = client.address
-        self.server = server
-        (node, conversation) = records.clients.begin(address, server: server, isOwn: isOwn)
-        partialFrame = 0
-        guard !isOwn else { return }
-        timedServer = records.timing.server(at: server)
-        if records.listing != nil { listedConnection = .init(client: client.text, server: server.text) }
+        matcher.recorder.begin(client, server: server, into: &records)
     }
 
-    var hasBegun: Bool { conversation >= 0 }
+    /// Handles the client's FIN: a client that has been waiting has given up, and will not read a late reply.
+    mutating func noteClientClose(at close: Moment, into records: inout TrafficRecords) {
+        matcher.noteClientClose(at: close, into: &records)
+    }
 
-    /// Switches the connection to replication; returns the session that tracks it.
+    /// Gives each pending request its outcome when the connection or the capture has ended.
+    mutating func end(_ reason: NoReplyReason, at end: Moment, into records: inout TrafficRecords) {
+        if let request = longRequest.take() { matcher.enqueue(request, into: &records) }
+        matcher.end(reason, at: end, into: &records)
+    }
+
+    /// Ends the exchange of requests and replies; returns the session that reads the rest of the connection.
     mutating func switchToReplication(
         _ kind: ReplicationStart.Kind,
         at moment: Moment,
         records: inout TrafficRecords
     ) -> ReplicationSession? {
-        let session: ReplicationSession?
-        switch kind {
-        case .handshake: session = replica
-        case .answered: session = ReplicationSession(ReplicationDecoder(), replica: address, master: server)
-        case .slots:
-            unpaired += queue.count
-            session = ReplicationSession(ReplicationDecoder(unanswered: queue.count), replica: address, master: server)
-            session?.begin(.slots, at: moment, into: &records.replication)
-        case .midStream:
-            session = ReplicationSession(.midStream, replica: address, master: server)
-            session?.begin(.unknown, at: moment, into: &records.replication)
-        }
-        finishPending(.unmatched, at: nil, into: &records)
+        let session = matcher.switchToReplication(kind, at: moment, records: &records)
+        finishLongRequestAsUnmatched(&records)
         free()
-        sync.lose()
         return session
     }
 
     mutating func free() {
-        queue.free()
-        dropValues()
-        replica = nil
-        modes.remove(.handshake)
+        matcher.free()
+        dropPartialValues()
     }
 
-    mutating func dropValues() {
-        request.drop()
-        reply.drop()
-        open = nil
+    mutating func dropPartialValues() {
+        partialRequest.drop()
+        partialReply.drop()
+        longRequest = nil
     }
 
     // MARK: Buffering before the protocol is identified
 
-    /// The inline text received so far.
-    var text: UnsafeRawBufferPointer { request.bytes }
+    /// What the probable client has sent so far.
+    var bufferedText: UnsafeRawBufferPointer { partialRequest.bytes }
 
-    mutating func keep(text: UnsafeRawPointer, count: Int, at moment: Moment) {
-        request.keep(text, count: count)
-        partialTime = moment.time
-        if partialFrame == 0 { partialFrame = moment.frame }
+    /// Replaces the buffered text, which then has the time of its last packet and the frame of its first.
+    mutating func buffer(text: UnsafeRawPointer, count: Int, at moment: Moment) {
+        partialRequest.keep(text, count: count)
+        textArrival = Arrival(time: moment.time, frame: textArrival?.frame ?? moment.frame)
     }
 
-    /// Joins the buffered text with new bytes.
-    mutating func drainText(
-        with bytes: UnsafeRawPointer,
+    /// Empties the buffer, and returns its text followed by the given bytes.
+    mutating func takeBufferedText(
+        appending bytes: UnsafeRawPointer,
         count: Int,
         reader: inout RESPStream
     ) -> (UnsafeRawPointer, Int) {
-        reader.join(&request, bytes: bytes, count: count)
+        reader.join(&partialRequest, bytes: bytes, count: count)
     }
 
     /// The given moment, with the time and frame of the buffered text.
-    func textMoment(_ moment: Moment) -> Moment {
-        var first = moment
-        first.time = partialTime
-        first.frame = partialFrame
-        return first
-    }
-
-    @inline(__always)
-    private mutating func noteData(
-        from side: SyncState.Side,
-        count: Int,
-        at moment: Moment,
-        into timing: inout TimingRecords
-    ) {
-        sync.recordActivity(side, at: moment.time)
-        if !isOwn { timing.series.update(at: moment.time) { $0.bytes &+= count } }
-    }
+    func momentOfBufferedText(_ moment: Moment) -> Moment { textArrival?.applied(to: moment) ?? moment }
 
     // MARK: Requests
 
@@ -191,315 +126,165 @@ struct ClientSession {
         at moment: Moment,
         records: inout TrafficRecords
     ) -> ReplicationStart? {
-        let pause = moment.time &- sync.lastTime
-        if queue.isEmpty, !request.isSkipping, request.kept == 0 {
-            idleBeforeRequest = sync.lastTime > 0 && moment.time >= sync.lastTime ? pause : nil
+        let pause = moment.time &- matcher.sync.lastTime
+        let startsRequest = !partialRequest.isSkipping && partialRequest.kept == 0
+        matcher.noteClientData(count: count, startsRequest: startsRequest, at: moment, into: &records.timing)
+        if hasSentMalformedRequest { return nil }
+        guard matcher.sync.isInSync else {
+            return consumeUnsyncedRequests(bytes, count: count, at: moment, records: &records)
         }
-        noteData(from: .client, count: count, at: moment, into: &records.timing)
-        if isBroken { return nil }
-        guard sync.isInSync else { return consumeUnsyncedRequests(bytes, count: count, at: moment, records: &records) }
-        var base = bytes
+
+        var start = bytes
         var length = count
-        if request.isSkipping {
-            switch request.resume(bytes, count: count, reader: &records.clients.reader) {
-            case .incomplete: return nil
-            case .malformed:
-                desync(&records)
-                return nil
-            case .ended(let used):
-                base += used
-                length -= used
-                endRequest(moment, left: length, into: &records)
-            }
-        } else if request.kept > 0 {
-            if queue.isEmpty {
-                records.clients.note(
-                    AccessPatternDetector.continuing(request.kept, after: pause),
-                    conversation: conversation,
-                    at: moment
-                )
-            }
-            (base, length) = records.clients.reader.join(&request, bytes: bytes, count: count)
+        if partialRequest.isSkipping {
+            guard let used = skipLongRequest(bytes, count: count, at: moment, records: &records) else { return nil }
+            start += used
+            length -= used
+        } else if partialRequest.kept > 0 {
+            matcher.noteSplitRequest(firstBytes: partialRequest.kept, pause: pause, at: moment, into: &records.clients)
+            (start, length) = records.clients.reader.join(&partialRequest, bytes: bytes, count: count)
         }
-        var position = 0
-        while position < length {
-            let start = base + position
-            let rest = length &- position
-            let isArray = start.byte(0) == 0x2A
-            let size =
-                isArray
-                ? records.clients.reader.request(start, count: rest) : records.clients.reader.line(start, count: rest)
-            guard size > 0 else {
-                if size < 0 { noteMalformedRequest(start, rest: rest, at: moment, into: &records) }
-                if size < 0, isArray { records.clients.note(.malformedRequest, conversation: conversation, at: moment) }
-                if size == 0 {
-                    return consumePartialRequest(start, count: rest, isArray: isArray, at: moment, records: &records)
-                }
-                return nil
-            }
-            // An empty line or array gets no reply.
-            if records.clients.reader.skim.count > 0 {
-                var pending = PendingRequest(moment, command: records.clients.command(start, size: size), size: size)
-                pending.end = moment.end &- UInt32(truncatingIfNeeded: rest &- size)
-                if let stream = read(&pending, bytes: start, at: moment, records: &records) {
-                    return ReplicationStart(kind: stream, bytes: start, count: rest)
-                }
-                enqueue(pending, records: &records)
-            }
-            position &+= size
-        }
-        if queue.count > deepestPipeline { noteDepth(&records) }
-        return nil
+        return readRequests(start, count: length, at: moment, records: &records)
     }
 
-    /// Counts a complete request, or the start of one too long to keep.
-    ///
-    /// - Returns: the kind of replication stream that the request begins; nil for the request of a client.
+    /// Reads bytes that begin with a request.
     @inline(__always)
-    private mutating func read(
-        _ pending: inout PendingRequest,
-        bytes: UnsafeRawPointer,
-        at moment: Moment,
-        records: inout TrafficRecords
-    ) -> ReplicationStart.Kind? {
-        count(&pending, bytes: bytes, at: moment, into: &records)
-        let special = records.clients.commands.compactTraits(pending.command).special
-        pending.special = special
-        pending.isBlocked = isBlocked
-        if isBlocked || modes.contains(.transaction), special == .none {
-            let pattern = accessPatterns.waiting(modes, behind: queue.first?.pointee, at: moment)
-            records.clients.note(pattern, conversation: conversation, at: moment)
-        }
-        if special == .none, modes.isDisjoint(with: .affectingRequests) { return nil }
-        guard let stream = readSpecial(&pending, bytes: bytes, at: moment, records: &records) else { return nil }
-        finish(pending, noReply: .unmatched, at: nil, into: &records)
-        return stream
-    }
-
-    /// Counts the request that was just read, which must later be finished exactly once.
-    @inline(__always)
-    private mutating func count(
-        _ pending: inout PendingRequest,
-        bytes: UnsafeRawPointer,
-        at moment: Moment,
-        into records: inout TrafficRecords
-    ) {
-        let traits = records.clients.commands.compactTraits(pending.command)
-        let size = Int(pending.size)
-        commands &+= 1
-        if traits.firstKeyIndex != 0, !isOwn {
-            records.clients.noteKey(&pending, command: traits, bytes: bytes, size: size, node: node)
-        }
-        statistic(pending.command, records: &records.clients).pointee.note(call: size, at: moment)
-        pending.database = accessPatterns.database
-        if let listedConnection { records.list(&pending, bytes: bytes, on: listedConnection, stream: moment.stream) }
-    }
-
-    @inline(__always)
-    private mutating func enqueue(_ pending: PendingRequest, records: inout TrafficRecords) {
-        guard pending.replies > 0 else { return finish(pending, noReply: .repliesOff, at: nil, into: &records) }
-        queue.push(pending)
-    }
-
-    @inline(__always)
-    private mutating func statistic(
-        _ command: UInt16,
-        records: inout ClientRecords
-    ) -> UnsafeMutablePointer<CommandStatistic> {
-        if lastCommand != command {
-            lastStatistic = records.statistics.place(conversation, command: command)
-            lastCommand = command
-        }
-        return records.statistics[lastStatistic]
-    }
-
-    /// A request that continues in the next segment.
-    @inline(never)
-    private mutating func consumePartialRequest(
-        _ start: UnsafeRawPointer,
+    private mutating func readRequests(
+        _ bytes: UnsafeRawPointer,
         count: Int,
-        isArray: Bool,
         at moment: Moment,
         records: inout TrafficRecords
     ) -> ReplicationStart? {
-        if !isArray || !moment.isTruncated && isBuffered(start, count: count, records: &records) {
-            request.keep(start, count: count)
+        var position = 0
+        while position < count {
+            let start = bytes + position
+            let rest = count &- position
+            let size =
+                if start.byte(0) == RESPMarker.array {
+                    records.clients.reader.request(start, count: rest)
+                } else {
+                    records.clients.reader.line(start, count: rest)
+                }
+            if size == 0 { return consumePartialRequest(start, count: rest, at: moment, records: &records) }
+            if size < 0 {
+                consumeMalformedRequest(start, count: rest, at: moment, records: &records)
+                return nil
+            }
+            position &+= size
+
+            let request = records.clients.reader.lastRequest(at: start, size: size)
+            // An empty line or array gets no reply.
+            guard request.argumentCount > 0 else { continue }
+            var pending = PendingRequest(moment, command: records.clients.command(of: request), size: size)
+            pending.end = moment.sequenceNumber(beforeLast: rest &- size)
+            if let kind = matcher.read(request, as: &pending, at: moment, records: &records) {
+                return ReplicationStart(kind: kind, bytes: start, count: rest)
+            }
+            matcher.enqueue(pending, into: &records)
+        }
+        checkPipelineDepth(&records)
+        return nil
+    }
+
+    /// Buffers a request that continues in the next segment, or begins to skip it.
+    @inline(never)
+    private mutating func consumePartialRequest(
+        _ bytes: UnsafeRawPointer,
+        count: Int,
+        at moment: Moment,
+        records: inout TrafficRecords
+    ) -> ReplicationStart? {
+        let skim = records.clients.reader.skim
+        let request = records.clients.reader.lastRequest(at: bytes, size: count)
+        if Self.shouldBuffer(request, at: moment, records: &records) {
+            partialRequest.keep(bytes, count: count)
             return nil
         }
         // The command name is truncated, or too long to be one.
-        guard records.clients.reader.argument(0, bytes: start, size: count) != nil else {
+        guard request.argument(0) != nil else {
             desync(&records)
             return nil
         }
-        let skim = records.clients.reader.skim
-        var pending = PendingRequest(moment, command: records.clients.command(start, size: count), size: count)
-        if let stream = read(&pending, bytes: start, at: moment, records: &records) {
-            return ReplicationStart(kind: stream, bytes: start, count: count)
+        var pending = PendingRequest(moment, command: records.clients.command(of: request), size: count)
+        if let kind = matcher.read(request, as: &pending, at: moment, records: &records) {
+            return ReplicationStart(kind: kind, bytes: bytes, count: count)
         }
-        open = pending
-        request.beginSkipping(start, count: count, after: skim)
+        longRequest = pending
+        partialRequest.beginSkipping(bytes, count: count, after: skim)
         return nil
     }
 
     /// Whether an incomplete request is kept until its end arrives, rather than skipped.
-    private func isBuffered(_ start: UnsafeRawPointer, count: Int, records: inout TrafficRecords) -> Bool {
-        if count <= PartialValue.maxBufferedBytes { return true }
-        // Any of the many keys of a long DEL may be the selected one.
-        let selectsKeys = records.listing?.selection.keyPatterns.isEmpty == false
-        guard selectsKeys, count <= PartialValue.maxSearchedBytes else { return false }
-        let command = records.clients.command(start, size: count)
+    private static func shouldBuffer(_ request: ClientRequest, at moment: Moment, records: inout TrafficRecords) -> Bool
+    {
+        let isInline = request.bytes.byte(0) != RESPMarker.array
+        if isInline { return true }
+        if moment.isTruncated { return false }
+        if request.size <= PartialValue.maxBufferedBytes { return true }
+
+        // Any of the many keys of a long DEL may be the one that a listing selects.
+        guard let listing = records.listing, !listing.selection.keyPatterns.isEmpty,
+            request.size <= PartialValue.maxSearchedBytes
+        else { return false }
+        let command = records.clients.command(of: request)
         return records.clients.commands.compactTraits(command).keyLayout != .single
     }
 
-    /// A long request is complete.
-    private mutating func endRequest(_ moment: Moment, left: Int, into records: inout TrafficRecords) {
-        guard var pending = open else { return }
-        open = nil
-        pending.time = moment.time
-        pending.end = moment.end &- UInt32(truncatingIfNeeded: left)
-        pending.frame = UInt32(truncatingIfNeeded: moment.frame)
-        let statistic = statistic(pending.command, records: &records.clients)
-        statistic.pointee.note(longCall: request.skippedBytes, counted: Int(pending.size))
-        pending.size = UInt32(clamping: request.skippedBytes)
-        enqueue(pending, records: &records)
-        if queue.count > deepestPipeline { noteDepth(&records) }
-    }
-
-    /// An invalid request gets one error reply, and the connection is closed.
-    private mutating func noteMalformedRequest(
-        _ start: UnsafeRawPointer,
-        rest: Int,
-        at moment: Moment,
-        into records: inout TrafficRecords
-    ) {
-        isBroken = true
-        var pending = PendingRequest(moment, command: CommandTable.unknown, size: rest)
-        count(&pending, bytes: start, at: moment, into: &records)
-        pending.end = moment.end &- UInt32(truncatingIfNeeded: rest) &+ 1
-        pending.isBlocked = true
-        queue.push(pending)
-    }
-
-    @inline(never)
-    private mutating func noteDepth(_ records: inout TrafficRecords) {
-        deepestPipeline = queue.count
-        if queue.count > RequestQueue.limit { desync(&records) }
-    }
-
-    /// Requests after which request and reply do not simply alternate; returns what `read` returns.
-    @inline(never)
-    private mutating func readSpecial(
-        _ pending: inout PendingRequest,
-        bytes: UnsafeRawPointer,
+    /// Skips more of a long request; returns how many of the bytes belong to it, or nil if it did not end.
+    private mutating func skipLongRequest(
+        _ bytes: UnsafeRawPointer,
+        count: Int,
         at moment: Moment,
         records: inout TrafficRecords
-    ) -> ReplicationStart.Kind? {
-        let size = Int(pending.size)
-        noteArguments(pending.command, bytes: bytes, size: size, at: moment, into: &records.clients)
-        func isWord(_ index: Int, word: StaticString) -> Bool {
-            records.clients.reader.isArgument(index, bytes: bytes, size: size, wanted: word)
-        }
-        let command = records.clients.commands.compactTraits(pending.command)
-        let accessPattern = accessPatterns.consume(
-            command,
-            modes: modes,
-            reader: records.clients.reader,
-            bytes: bytes,
-            size: size,
-            at: moment
-        )
-        records.clients.note(accessPattern, conversation: conversation, at: moment)
-        let argumentCount = records.clients.reader.skim.count
-        switch pending.special {
-        case .subscribe: pending.replies = UInt16(clamping: max(1, argumentCount - 1))
-        case .unsubscribe:
-            // One confirmation for each channel, one if there is none.
-            let all = subscriptions.count(endedBy: records.clients.commands.traits[Int(pending.command)].name)
-            pending.replies = UInt16(clamping: argumentCount > 1 ? argumentCount - 1 : max(1, all))
-        case .client where isWord(1, word: "REPLY"):
-            if isWord(2, word: "ON") { modes.subtract([.muted, .skipsNext]) }
-            if isWord(2, word: "OFF") { modes.insert(.muted) }
-            let isSkip = isWord(2, word: "SKIP")
-            if isSkip, !modes.contains(.muted) { modes.insert(.skipsNext) }
-            if isSkip || modes.contains(.muted) { pending.replies = 0 }
+    ) -> Int? {
+        switch partialRequest.resume(bytes, count: count, reader: &records.clients.reader) {
+        case .incomplete:
             return nil
-        case .blocking, .wait: block(&pending)
-        case .mayBlock:
-            let option = records.clients.reader.optionIndex(of: "BLOCK", bytes: bytes, size: size)
-            if option != nil || records.clients.reader.isIncomplete { block(&pending) }
-        case .multi: modes.insert(.transaction)
-        case .exec: modes.remove(.transaction)
-        case .auth, .hello, .config, .acl, .migrate:
-            if records.clients.noteSecret(pending, conversation: conversation, bytes: bytes, size: size, at: moment),
-                pending.special == .auth || pending.special == .hello
-            {
-                modes.insert(.authenticated)
-                nextUser = records.clients.reader.user(bytes, size: size)
-            }
-        // The rest of the connection is a slot migration stream.
-        case .cluster where isWord(1, word: "SYNCSLOTS"): return .slots
-        case .cluster:
-            if isWord(1, word: "SLOTS") || isWord(1, word: "SHARDS") || isWord(1, word: "NODES") {
-                records.clients.noteMapRead(conversation)
-                if !isWord(1, word: "NODES") { pending.special = .slotMap }
-            }
-        case .replconf, .psync, .sync:
-            if let isReplica = records.clients.reader.isFromReplica(bytes, size: size) {
-                return .midStream(isReplica: isReplica)
-            }
-            marks.insert(.replica)
-            if replica == nil {
-                replica = ReplicationSession(
-                    ReplicationDecoder(unanswered: queue.count),
-                    replica: address,
-                    master: server
-                )
-                modes.insert(.handshake)
-            }
-        case .quit: marks.insert(.quit)
-        case .client where isWord(1, word: "SETNAME"):
-            if records.clients.reader.argument(2, bytes: bytes, size: size)?.starts(with: "sentinel-".utf8) == true {
-                modes.insert(.sentinel)
-            }
-        default: break
+        case .malformed:
+            desync(&records)
+            return nil
+        case .ended(let used):
+            endLongRequest(at: moment, followingBytes: count - used, into: &records)
+            return used
         }
-        replica?.receive(fromReplica: true, bytes: bytes, count: size, at: moment, into: &records.replication)
-        if !modes.isDisjoint(with: [.skipsNext, .muted]) { pending.replies = 0 }
-        modes.remove(.skipsNext)
-        return nil
     }
 
-    /// Records commands that act on the server rather than on keys.
-    private mutating func noteArguments(
-        _ command: UInt16,
-        bytes: UnsafeRawPointer,
-        size: Int,
+    /// Queues a long request, which is timed from its last byte.
+    private mutating func endLongRequest(at moment: Moment, followingBytes: Int, into records: inout TrafficRecords) {
+        guard var pending = longRequest.take() else { return }
+        let fullSize = partialRequest.skippedBytes
+        matcher.recorder.noteFullSize(fullSize, of: pending, into: &records.clients)
+        pending.size = UInt32(clamping: fullSize)
+        pending.time = moment.time
+        pending.frame = UInt32(truncatingIfNeeded: moment.frame)
+        pending.end = moment.sequenceNumber(beforeLast: followingBytes)
+        matcher.enqueue(pending, into: &records)
+        checkPipelineDepth(&records)
+    }
+
+    private mutating func finishLongRequestAsUnmatched(_ records: inout TrafficRecords) {
+        guard let request = longRequest.take() else { return }
+        matcher.recorder.finish(request, noReply: .unmatched, at: nil, into: &records)
+    }
+
+    /// Queues an invalid request, to which the server replies with one error before it closes the connection.
+    @inline(never)
+    private mutating func consumeMalformedRequest(
+        _ bytes: UnsafeRawPointer,
+        count: Int,
         at moment: Moment,
-        into records: inout ClientRecords
+        records: inout TrafficRecords
     ) {
-        let fast = records.commands.compactTraits(command)
-        if fast.isAction {
-            // The snap length may have cut off the hello of a Sentinel, which sends its commands in a transaction.
-            let isSentinel = modes.contains(.sentinel) || moment.isTruncated && modes.contains(.transaction)
-            records.noteAction(
-                command,
-                conversation: conversation,
-                bytes: bytes,
-                size: size,
-                at: moment,
-                isSentinel: isSentinel
-            )
-        } else if fast.special == .publish {
-            if records.noteHello(bytes, size: size, moment: moment, at: node) { modes.insert(.sentinel) }
-        } else if fast.special == .sentinel {
-            records.noteSentinelQuery(bytes, size: size)
-        }
+        hasSentMalformedRequest = true
+        let request = records.clients.reader.lastRequest(at: bytes, size: count)
+        matcher.enqueueMalformed(request, at: moment, into: &records)
     }
 
-    /// Time spent in a blocking command, or queued behind one, doesn't count as latency.
-    private mutating func block(_ pending: inout PendingRequest) {
-        pending.isBlocked = true
-        if modes.contains(.transaction) { pending.special = .none } else { blockedInQueue += 1 }
+    @inline(__always)
+    private mutating func checkPipelineDepth(_ records: inout TrafficRecords) {
+        guard matcher.queue.count > matcher.counts.deepestPipeline else { return }
+        matcher.noteDeepestPipeline()
+        if matcher.queue.count > RequestQueue.limit { desync(&records) }
     }
 
     // MARK: Replies
@@ -511,476 +296,226 @@ struct ClientSession {
         at moment: Moment,
         records: inout TrafficRecords
     ) -> ReplicationStart? {
-        noteData(from: .server, count: count, at: moment, into: &records.timing)
-        if let timedServer { records.timing.noteReplyData(from: timedServer, at: moment.time) }
-        guard sync.isInSync else { return consumeUnsyncedReplies(bytes, count: count, at: moment, records: &records) }
-        var base = bytes
-        var length = count
-        if reply.isSkipping {
-            switch reply.resume(bytes, count: count, reader: &records.clients.reader) {
-            case .incomplete: return nil
-            case .malformed:
-                desync(&records)
-                return nil
-            case .ended(let used):
-                base += used
-                length -= used
-                endReply(moment, into: &records)
-                guard sync.isInSync else { return nil }
-            }
-        } else if reply.kept > 0 {
-            (base, length) = records.clients.reader.join(&reply, bytes: bytes, count: count)
+        matcher.noteServerData(count: count, at: moment, into: &records.timing)
+        guard matcher.sync.isInSync else {
+            return consumeUnsyncedReplies(bytes, count: count, at: moment, records: &records)
         }
+
+        var start = bytes
+        var length = count
+        if partialReply.isSkipping {
+            guard let used = skipLongReply(bytes, count: count, at: moment, records: &records) else { return nil }
+            start += used
+            length -= used
+        } else if partialReply.kept > 0 {
+            (start, length) = records.clients.reader.join(&partialReply, bytes: bytes, count: count)
+        }
+        return readReplies(start, count: length, at: moment, records: &records)
+    }
+
+    /// Reads bytes that begin with a reply, for as long as the connection is in sync.
+    @inline(__always)
+    private mutating func readReplies(
+        _ bytes: UnsafeRawPointer,
+        count: Int,
+        at moment: Moment,
+        records: inout TrafficRecords
+    ) -> ReplicationStart? {
         var position = 0
-        while position < length {
-            let start = base + position
-            let rest = length &- position
-            if start.byte(0) == 0x24, let first = queue.first, first.pointee.special == .sync {
+        while position < count, matcher.sync.isInSync {
+            let start = bytes + position
+            let rest = count &- position
+            let type = start.byte(0)
+            // The reply to SYNC is the RDB file.
+            if type == RESPMarker.bulkString, case .sync = matcher.queue.firstSpecial {
                 return ReplicationStart(kind: .handshake, bytes: start, count: rest)
             }
+
             let size = records.clients.reader.reply(start, count: rest)
             if size > 0 {
                 let skim = records.clients.reader.skim
-                let head = ReplyHead(type: start.byte(0), count: skim.count, errors: skim.errors)
-                consume(
-                    start,
+                let reply = ClientReply(
+                    bytes: start,
                     size: size,
-                    head: head,
-                    at: partialFrame == 0 ? moment : consumeReplyStart(moment),
-                    into: &records
+                    type: type,
+                    elementCount: skim.count,
+                    errors: skim.errors
                 )
+                consumeComplete(reply, endingAt: moment, into: &records)
                 position &+= size
-                if modes.contains(.handshake), replica?.isStream == true {
+                if let replica = matcher.state.replica, matcher.state.modes.contains(.handshake), replica.isStream {
                     return ReplicationStart(kind: .handshake, bytes: start + size, count: rest - size)
                 }
-                guard sync.isInSync else { return nil }
-            } else if size == 0, moment.isTruncated, start.byte(0) == 0x2D {
-                consume(start, size: rest, head: ReplyHead(type: 0x2D, errors: 1), at: moment, into: &records)
-                desyncAfterTruncation(&records)
-                return nil
             } else if size == 0 {
-                consumePartialReply(start, count: rest, at: moment, skim: records.clients.reader.skim)
+                consumePartialReply(start, count: rest, at: moment, records: &records)
                 return nil
-            } else if start.byte(0) == 0x0A, let first = queue.first?.pointee.special, first == .psync || first == .sync
-            {
-                // A master sends empty lines as keepalives while it saves the RDB file.
+            } else if isKeepalive(type) {
                 position &+= 1
             } else {
-                if StreamStart.isTLS(start, count: rest) { marks.insert(.answeredTLS) }
+                if StreamStart.isTLS(start, count: rest) { matcher.state.add(.answeredTLS) }
                 desync(&records)
-                return nil
             }
         }
         return nil
     }
 
-    /// A reply that continues in the next segment.
+    /// Whether the byte is an empty line, which a master sends to a waiting replica while it saves the RDB file.
+    private func isKeepalive(_ byte: UInt8) -> Bool {
+        let awaited = matcher.queue.firstSpecial
+        return byte == RESPMarker.lineFeed && (awaited == .psync || awaited == .sync)
+    }
+
+    /// Matches a complete reply, which is timed from its first byte.
+    @inline(__always)
+    private mutating func consumeComplete(
+        _ reply: ClientReply,
+        endingAt end: Moment,
+        into records: inout TrafficRecords
+    ) {
+        var start = end
+        if let arrival = replyArrival {
+            start = arrival.applied(to: end)
+            replyArrival = nil
+        }
+        let isPlausible = matcher.match(reply, at: start, into: &records)
+        if !isPlausible { desyncAfterContradiction(&records) }
+    }
+
+    /// Buffers a reply that continues in the next segment, or begins to skip it.
     @inline(never)
     private mutating func consumePartialReply(
-        _ start: UnsafeRawPointer,
+        _ bytes: UnsafeRawPointer,
         count: Int,
         at moment: Moment,
-        skim: RESPSkim
-    ) {
-        if partialFrame == 0 {
-            partialTime = moment.time
-            partialFrame = moment.frame
-        }
-        let isMap = queue.first?.pointee.special == .slotMap
-        if count <= (isMap ? SlotMapRecords.maxReplyBytes : PartialValue.maxBufferedBytes), !moment.isTruncated {
-            return reply.keep(start, count: count)
-        }
-        replyHead = ReplyHead(type: start.byte(0), count: skim.count, errors: 0)
-        replyHead.isMessage = ClientReply.isMessage(start, size: count, head: replyHead)
-        reply.beginSkipping(start, count: count, after: skim)
-    }
-
-    /// A long reply is complete.
-    private mutating func endReply(_ moment: Moment, into records: inout TrafficRecords) {
-        replyHead.errors = reply.errors
-        consume(nil, size: reply.skippedBytes, head: replyHead, at: consumeReplyStart(moment), into: &records)
-    }
-
-    /// A reply is timed from its first byte.
-    private mutating func consumeReplyStart(_ moment: Moment) -> Moment {
-        var first = moment
-        first.time = partialTime
-        first.frame = partialFrame
-        partialFrame = 0
-        return first
-    }
-
-    /// One complete reply; `bytes` is nil if it was too long to keep.
-    private mutating func consume(
-        _ bytes: UnsafeRawPointer?,
-        size: Int,
-        head: ReplyHead,
-        at moment: Moment,
-        into records: inout TrafficRecords
-    ) {
-        // The server rejects a PROXY header, which a load balancer added and the capture may not contain.
-        if replies == 0, let bytes, ProxyHeader.isRefusal(bytes, count: size),
-            queue.first?.pointee.command != records.clients.proxyCommand
-        {
-            unsolicited += 1
-            return consumeError(
-                records.clients.proxyCommand,
-                bytes: bytes,
-                size: size,
-                at: moment,
-                into: &records.clients
-            )
-        }
-        guard let waiting = queue.first else {
-            return consumeUnsolicited(bytes, size: size, head: head, at: moment, into: &records)
-        }
-        // The server can't have replied to what it had not received.
-        guard Int32(bitPattern: moment.acknowledged &- waiting.pointee.end) >= 0 else {
-            if ClientReply.isPushed(bytes, size: size, head: head) { unsolicited += 1 } else { markUncertain(&records) }
-            return
-        }
-        let pending = waiting.pointee
-        if head.type == 0x3E || pending.special != .none || !modes.isDisjoint(with: .affectingReplies)
-            || !subscriptions.isEmpty
-        {
-            guard completes(waiting, bytes: bytes, size: size, head: head, at: moment, records: &records) else {
-                return
-            }
-        }
-        queue.removeFirst()
-        replies &+= 1
-        records.clients.notePair(pending, bytes: bytes, size: size)
-        let statistic = statistic(pending.command, records: &records.clients)
-        statistic.pointee.note(reply: size, at: moment)
-        if size <= 5, head.errors == 0, let bytes, ClientReply.isNullOrEmpty(bytes) {
-            statistic.pointee.misses &+= 1
-        } else if head.errors == 0 {
-            statistic.pointee.lastSuccessTime = moment.time
-        }
-        if head.errors > 0 {
-            statistic.pointee.errors += head.errors
-            errors += head.errors
-            if head.type == 0x2D || head.type == 0x21 {
-                refusal = (pending.command, replies)
-                consumeError(pending.command, bytes: bytes, size: size, at: moment, into: &records.clients)
-            }
-        } else if pending.slot != PendingRequest.noSlot {
-            served &+= 1
-            if pending.effect != .none, hasBegun {
-                records.clients.noteOutcome(pending, conversation: conversation, bytes: bytes, size: size, at: moment)
-            }
-        }
-        let isTimed = (!pending.isBlocked || pending.special == .wait) && moment.time >= pending.time
-        let latency = isTimed ? moment.time &- pending.time : nil
-        if let latency {
-            statistic.pointee.note(latency: latency, at: moment)
-            if latency > records.clients.slowThreshold, !pending.isBlocked {
-                records.clients.noteSlow(pending, conversation: conversation, latency: latency, size: size, at: moment)
-            }
-            if latency >= TimingRecords.minStall { noteWait(pending, replyBytes: size, until: moment, into: &records) }
-        }
-        addToTotals(pending, replyBytes: size, isError: head.errors > 0, latency: latency, records: &records)
-        if pending.listingNumber != nil || !listedInTransaction.isEmpty {
-            list(pending, reply: bytes, size: size, head: head, at: moment, into: &records)
-        }
-    }
-
-    /// Passes the outcome of an answered request to the listing.
-    @inline(never)
-    private mutating func list(
-        _ pending: PendingRequest,
-        reply: UnsafeRawPointer?,
-        size: Int,
-        head: ReplyHead,
-        at moment: Moment,
-        into records: inout TrafficRecords
-    ) {
-        let command = records.clients.name(pending.command)
-        let outcome = ClientReply.outcome(reply, size: size, head: head, command: command)
-        if pending.special == .exec || pending.special == .reset {
-            // EXEC returns null if a watched key has changed, and an error if a command could not be queued.
-            let wasExecuted = command == "EXEC" && head.type == 0x2A && outcome != .null
-            endListedTransaction(as: wasExecuted ? .queued : .discarded, in: records.listing)
-        }
-        guard outcome == .queued, pending.listingNumber != nil else {
-            records.listing?.finish(pending, outcome: outcome, replyBytes: size, at: moment.time)
-            return
-        }
-        listedInTransaction.append((pending, replyBytes: size, replyTime: moment.time))
-    }
-
-    private mutating func endListedTransaction(as outcome: ListedRequest.Outcome, in listing: RequestListing?) {
-        for (request, replyBytes, replyTime) in listedInTransaction {
-            listing?.finish(request, outcome: outcome, replyBytes: replyBytes, at: replyTime)
-        }
-        listedInTransaction = []
-    }
-
-    private mutating func consumeError(
-        _ command: UInt16,
-        bytes: UnsafeRawPointer?,
-        size: Int,
-        at moment: Moment,
-        into records: inout ClientRecords
-    ) {
-        guard let bytes, hasBegun else { return }
-        marks.formUnion(
-            records.noteError(command, conversation: conversation, bytes: bytes, size: size, at: moment, user: user)
-        )
-    }
-
-    /// Whether this reply completes the first waiting request, when replies and requests are not one to one.
-    @inline(never)
-    private mutating func completes(
-        _ waiting: UnsafeMutablePointer<PendingRequest>,
-        bytes: UnsafeRawPointer?,
-        size: Int,
-        head: ReplyHead,
-        at moment: Moment,
-        records: inout TrafficRecords
-    ) -> Bool {
-        let special = waiting.pointee.special
-        if special == .subscribe || special == .unsubscribe, head.errors == 0 || head.type != 0x2D {
-            if subscriptions.confirm(bytes, size: size, head: head) {
-                guard waiting.pointee.replies > 1 else { return true }
-                waiting.pointee.replies -= 1
-                return false
-            }
-            if head.type == 0x2B { return true }  // QUEUED
-            unsolicited += 1
-            return false
-        }
-        let isMonitored =
-            modes.contains(.monitor) && head.type == 0x2B && size > 2
-            && bytes.map { $0.byte(1) &- 0x30 < 10 } == true
-        if isMonitored || ClientReply.isPushed(bytes, size: size, head: head) {
-            unsolicited += 1
-            return false
-        }
-        if special == .auth || special == .hello, modes.contains(.authenticated), head.errors == 0 { user = nextUser }
-        switch special {
-        case .slotMap where head.type == 0x2A:
-            if let bytes, hasBegun, !isOwn {
-                records.clients.slotMaps.note(
-                    UnsafeRawBufferPointer(start: bytes, count: size),
-                    conversation: conversation,
-                    at: moment
-                )
-            }
-        case .monitor where head.type == 0x2B: modes.insert(.monitor)
-        case .reset where head.type == 0x2B:
-            modes = modes.intersection([.authenticated])
-            subscriptions = Subscriptions()
-            protocolVersion = 2
-        case .hello where head.type == 0x25: protocolVersion = 3
-        case .exec where head.errors == 0:
-            if let bytes, hasBegun, ClientReply.isNull(bytes, size: size) {
-                records.clients.noteAbortedTransaction(waiting.pointee.command, conversation: conversation, at: moment)
-            }
-        case .blocking, .mayBlock, .wait: if waiting.pointee.isBlocked, blockedInQueue > 0 { blockedInQueue -= 1 }
-        default: break
-        }
-        if modes.contains(.handshake) {
-            if let bytes {
-                replica?.receive(fromReplica: false, bytes: bytes, count: size, at: moment, into: &records.replication)
-            } else {
-                // A master never sends this.
-                replica = nil
-                modes.remove(.handshake)
-            }
-        }
-        return true
-    }
-
-    /// An unsolicited reply.
-    @inline(never)
-    private mutating func consumeUnsolicited(
-        _ bytes: UnsafeRawPointer?,
-        size: Int,
-        head: ReplyHead,
-        at moment: Moment,
-        into records: inout TrafficRecords
-    ) {
-        unsolicited += 1
-        if modes.contains(.monitor) || ClientReply.isPushed(bytes, size: size, head: head) { return }
-        if subscriptions.confirm(bytes, size: size, head: head) { return }
-        // Sent on accept, or before the server closes: too many clients, protected mode, protocol errors.
-        guard head.type == 0x2D else { return markUncertain(&records) }
-        consumeError(CommandTable.unknown, bytes: bytes, size: size, at: moment, into: &records.clients)
-    }
-
-    // MARK: Outcomes
-
-    /// Handles the client's FIN: a client that has been waiting has given up, and will not read a late reply.
-    ///
-    /// A client that closes right after its request, as netcat does, still reads the replies.
-    mutating func noteClientClose(at close: Moment, into records: inout TrafficRecords) {
-        guard let oldest = queue.first?.pointee, close.time > oldest.time &+ AccessPatternDetector.minTimeout
-        else { return }
-        abandonPending(.closedByClient, at: close, into: &records)
-    }
-
-    /// Gives each pending request its outcome when the connection or the capture has ended.
-    mutating func end(_ reason: NoReplyReason, at end: Moment, into records: inout TrafficRecords) {
-        if let incomplete = open {
-            open = nil
-            enqueue(incomplete, records: &records)
-        }
-        if unanswered == nil { abandonPending(reason, at: end, into: &records) }
-        finishPending(reason, at: end.time, into: &records)
-    }
-
-    /// Records that the pending requests will not be answered in time; they stay queued, to pair any late replies.
-    private mutating func abandonPending(_ reason: NoReplyReason, at end: Moment, into records: inout TrafficRecords) {
-        guard let oldest = queue.first?.pointee, reason != .unmatched else { return }
-        let command = records.clients.name(oldest.command)
-        let leftBlockingCommand = oldest.blocksByDesign && reason.isCausedByClient
-        let reason = leftBlockingCommand ? .leftBlockingCommand : reason
-        // A server closes the connection instead of replying to SHUTDOWN.
-        let expectsReply = command != "SHUTDOWN" && oldest.special != .quit && !modes.contains(.monitor)
-        let isFailure = reason.isFailure && expectsReply && !isOwn
-        queue.forEach { pending in
-            if isFailure { records.timing.series.update(at: pending.time) { $0.unanswered += 1 } }
-            records.listing?.finish(pending, outcome: .noReply(reason), replyBytes: nil, at: end.time)
-            pending.listingNumber = nil
-        }
-        guard isFailure || oldestRequest != nil && expectsReply else { return }
-        noteWait(oldest, replyBytes: nil, until: end, into: &records)
-        unanswered = UnansweredRequests(
-            count: queue.count,
-            command: command,
-            mayBlock: oldest.blocksByDesign,
-            time: oldest.time,
-            frame: Int(oldest.frame),
-            waitedSeconds: CaptureTime.seconds(from: oldest.time, to: end.time),
-            idleBefore: idleBeforeRequest
-        )
-    }
-
-    /// Finishes and removes all pending requests.
-    private mutating func finishPending(_ reason: NoReplyReason, at end: UInt64?, into records: inout TrafficRecords) {
-        // A server discards the open transaction of a connection that ends.
-        let isDiscarded = reason.isFailure && modes.contains(.transaction) && queue.isEmpty
-        endListedTransaction(as: isDiscarded ? .discarded : .queued, in: records.listing)
-        while let pending = queue.first?.pointee {
-            finish(pending, noReply: reason, at: end, into: &records)
-            queue.removeFirst()
-        }
-        if let open { finish(open, noReply: reason, at: end, into: &records) }
-        open = nil
-    }
-
-    @inline(never)
-    private mutating func finish(
-        _ pending: PendingRequest,
-        noReply reason: NoReplyReason,
-        at end: UInt64?,
-        into records: inout TrafficRecords
-    ) {
-        addToTotals(pending, replyBytes: 0, isError: false, latency: nil, records: &records)
-        records.listing?.finish(
-            pending,
-            outcome: .noReply(reason),
-            replyBytes: nil,
-            at: reason == .unmatched ? nil : end
-        )
-    }
-
-    @inline(__always)
-    private func addToTotals(
-        _ pending: PendingRequest,
-        replyBytes: Int,
-        isError: Bool,
-        latency: UInt64?,
         records: inout TrafficRecords
     ) {
-        guard !isOwn else { return }
-        let bytes = Int(pending.size) &+ replyBytes
-        records.clients.noteKeyTraffic(pending, node: node, bytes: bytes, latency: latency)
-        records.timing.series.update(at: pending.time) { interval in
-            interval.requests &+= 1
-            if isError { interval.errors &+= 1 }
-            if let latency { interval.note(latency: latency) }
+        let type = bytes.byte(0)
+        if moment.isTruncated, type == RESPMarker.error {
+            return consumeTruncatedError(bytes, count: count, at: moment, records: &records)
+        }
+        if replyArrival == nil { replyArrival = Arrival(time: moment.time, frame: moment.frame) }
+
+        let isSlotMap = matcher.queue.firstSpecial == .slotMap
+        let bufferLimit = isSlotMap ? SlotMapRecords.maxReplyBytes : PartialValue.maxBufferedBytes
+        if count <= bufferLimit, !moment.isTruncated {
+            partialReply.keep(bytes, count: count)
+        } else {
+            let skim = records.clients.reader.skim
+            let start = ClientReply(bytes: bytes, size: count, type: type, elementCount: skim.count, errors: 0)
+            longReply = start.withoutBytes
+            partialReply.beginSkipping(bytes, count: count, after: skim)
         }
     }
 
-    /// Counts a wait toward a stall of the server; `replyBytes` is nil if no reply came.
-    @inline(never)
-    private mutating func noteWait(
-        _ pending: PendingRequest,
-        replyBytes: Int?,
-        until end: Moment,
-        into records: inout TrafficRecords
+    /// Matches an error whose end the snap length has cut off; its start still contains the code.
+    private mutating func consumeTruncatedError(
+        _ bytes: UnsafeRawPointer,
+        count: Int,
+        at moment: Moment,
+        records: inout TrafficRecords
     ) {
-        // An unknown command may block by design, and a replica's request waits for a background save.
-        let mayBlock = pending.isBlocked || pending.command == CommandTable.unknown || marks.contains(.replica)
-        guard let timedServer, !mayBlock, end.time > pending.time else { return }
-        let isCheap = CommandCost.isBelow(
-            end.time - pending.time,
-            command: records.clients.commands.compactTraits(pending.command),
-            bytes: Int(pending.size) + (replyBytes ?? 0)
-        )
-        let wait = TimingRecords.Wait(
-            began: pending.time,
-            requestFrame: Int(pending.frame),
-            end: end,
-            isAnswered: replyBytes != nil,
-            command: records.clients.name(pending.command),
-            isCheap: isCheap
-        )
-        records.timing.note(wait, on: timedServer)
+        let error = ClientReply(bytes: bytes, size: count, type: RESPMarker.error, elementCount: 0, errors: 1)
+        let isPlausible = matcher.match(error, at: moment, into: &records)
+        if !isPlausible { desyncAfterContradiction(&records) }
+        desyncAfterTruncation(&records)
     }
 
-    // MARK: Synchronization
+    /// Skips more of a long reply; returns how many of the bytes belong to it, or nil if it did not end.
+    private mutating func skipLongReply(
+        _ bytes: UnsafeRawPointer,
+        count: Int,
+        at moment: Moment,
+        records: inout TrafficRecords
+    ) -> Int? {
+        switch partialReply.resume(bytes, count: count, reader: &records.clients.reader) {
+        case .incomplete:
+            return nil
+        case .malformed:
+            desync(&records)
+            return nil
+        case .ended(let used):
+            endLongReply(at: moment, into: &records)
+            return used
+        }
+    }
+
+    private mutating func endLongReply(at moment: Moment, into records: inout TrafficRecords) {
+        guard var reply = longReply.take() else { return }
+        reply.size = partialReply.skippedBytes
+        reply.errors = partialReply.errors
+        consumeComplete(reply, endingAt: moment, into: &records)
+    }
+
+    // MARK: Missing bytes
 
     /// Handles bytes that are missing from the capture.
     mutating func skipHole(fromClient: Bool, count: Int, at moment: Moment, into records: inout TrafficRecords) {
         // A truncated packet still shows whether requests and replies alternate.
-        if moment.isTruncated, !sync.isInSync { return }
-        guard sync.isInSync, !modes.contains(.handshake) else { return desync(&records) }
-        switch fromClient ? request.skipHole(count) : reply.skipHole(count) {
-        case .incomplete: break
-        case .ended where fromClient:
-            // The time of a missing packet is not known.
-            if !moment.isTruncated { open?.isBlocked = true }
-            endRequest(moment, left: 0, into: &records)
-        case .ended: endReply(moment, into: &records)
-        // The end of the value is unknown, but its start is enough to pair it.
-        case .malformed where moment.isTruncated && fromClient && open != nil:
-            endRequest(moment, left: count - 1, into: &records)
-            mayHaveHiddenRequests = true
-        case .malformed where moment.isTruncated && !fromClient && reply.isSkipping:
-            endReply(moment, into: &records)
-            desyncAfterTruncation(&records)
-        case .malformed: desync(&records)
+        if moment.isTruncated, !matcher.sync.isInSync { return }
+        guard matcher.sync.isInSync, !matcher.state.modes.contains(.handshake) else { return desync(&records) }
+        if fromClient {
+            skipHoleInRequest(count: count, at: moment, into: &records)
+        } else {
+            skipHoleInReply(count: count, at: moment, into: &records)
         }
+    }
+
+    private mutating func skipHoleInRequest(count: Int, at moment: Moment, into records: inout TrafficRecords) {
+        switch partialRequest.skipHole(count) {
+        case .incomplete:
+            break
+        case .ended:
+            // The time of a missing packet is not known, so the request can't be timed.
+            if !moment.isTruncated { longRequest?.isBlocked = true }
+            endLongRequest(at: moment, followingBytes: 0, into: &records)
+        case .malformed where moment.isTruncated && longRequest != nil:
+            // The end of the request is unknown, but its start is enough to match it.
+            endLongRequest(at: moment, followingBytes: count - 1, into: &records)
+            mayHaveHiddenRequests = true
+        case .malformed:
+            desync(&records)
+        }
+    }
+
+    private mutating func skipHoleInReply(count: Int, at moment: Moment, into records: inout TrafficRecords) {
+        switch partialReply.skipHole(count) {
+        case .incomplete:
+            break
+        case .ended:
+            endLongReply(at: moment, into: &records)
+        case .malformed where moment.isTruncated && partialReply.isSkipping:
+            // The end of the reply is unknown, but its start is enough to match it.
+            endLongReply(at: moment, into: &records)
+            desyncAfterTruncation(&records)
+        case .malformed:
+            desync(&records)
+        }
+    }
+
+    // MARK: Out of sync
+
+    /// Gives up on the pending requests, which can no longer be matched to replies.
+    @inline(never)
+    mutating func desync(_ records: inout TrafficRecords) {
+        matcher.loseSync(&records)
+        finishLongRequestAsUnmatched(&records)
+        dropPartialValues()
+        mayHaveHiddenRequests = false
+        textArrival = nil
+        replyArrival = nil
+    }
+
+    /// Loses sync, because a reply can't belong to any pending request.
+    private mutating func desyncAfterContradiction(_ records: inout TrafficRecords) {
+        matcher.sync.markUncertain()
+        desync(&records)
     }
 
     /// Loses sync, because the end of a request or reply was not captured.
     private mutating func desyncAfterTruncation(_ records: inout TrafficRecords) {
-        let isAnswered = sync.isInSync && queue.isEmpty
+        let areAllAnswered = matcher.sync.isInSync && matcher.queue.isEmpty
         desync(&records)
-        if isAnswered { sync.markAnswered() }
-    }
-
-    /// Pending requests can no longer be matched to replies.
-    @inline(never)
-    mutating func desync(_ records: inout TrafficRecords) {
-        if hasBegun, sync.isInSync { desyncs += 1 }
-        unpaired += queue.count
-        finishPending(.unmatched, at: nil, into: &records)
-        blockedInQueue = 0
-        mayHaveHiddenRequests = false
-        replica = nil
-        sync.lose()
-        modes.subtract([.skipsNext, .transaction, .handshake])
-        dropValues()
-        partialFrame = 0
-    }
-
-    private mutating func markUncertain(_ records: inout TrafficRecords) {
-        sync.markUncertain()
-        desync(&records)
+        if areAllAnswered { matcher.sync.markAnswered() }
     }
 
     /// Resynchronizes if the client's next bytes start a request that is certain to get the next reply.
@@ -993,16 +528,15 @@ struct ClientSession {
         isAtRest: Bool,
         records: inout TrafficRecords
     ) {
-        guard !isBroken else { return }
+        guard !hasSentMalformedRequest else { return }
         if mayHaveHiddenRequests { desyncAfterTruncation(&records) }
-        let isAtRest = isAtRest && StreamStart.isRequest(bytes, count: count)
-        sync.attemptResync(at: moment.time, isAtRest: isAtRest, pipelines: deepestPipeline > 1, pairs: replies)
-        guard sync.isInSync else { return }
-        dropValues()
-        partialFrame = 0
+        matcher.attemptResync(at: moment.time, isAtRest: isAtRest && StreamStart.isRequest(bytes, count: count))
+        guard matcher.sync.isInSync else { return }
+        dropPartialValues()
+        replyArrival = nil
     }
 
-    /// Visible requests whose replies can't be matched: counted, never paired.
+    /// Counts the requests at the start of the bytes, although their replies can't be matched.
     @inline(never)
     private mutating func consumeUnsyncedRequests(
         _ bytes: UnsafeRawPointer,
@@ -1010,31 +544,28 @@ struct ClientSession {
         at moment: Moment,
         records: inout TrafficRecords
     ) -> ReplicationStart? {
-        var position = 0
-        while StreamStart.isRequest(bytes + position, count: count - position) {
-            let start = bytes + position
-            var size = records.clients.reader.request(start, count: count - position)
-            if size == 0, moment.isTruncated { size = count - position }
-            guard size > 0, records.clients.reader.skim.recordedArguments > 0 else { return nil }
-            let command = records.clients.command(start, size: size)
+        var start = bytes
+        var rest = count
+        while StreamStart.isRequest(start, count: rest) {
+            var size = records.clients.reader.request(start, count: rest)
+            if size == 0, moment.isTruncated { size = rest }
+            guard size > 0 else { return nil }
+
+            let request = records.clients.reader.lastRequest(at: start, size: size)
+            let command = records.clients.command(of: request)
             // A value may hold something that looks like a request.
             guard command != CommandTable.unknown else { return nil }
             if records.clients.reader.isFromReplica(start, size: size) == true {
-                return ReplicationStart(kind: .midStream(isReplica: true), bytes: start, count: count - position)
+                return ReplicationStart(kind: .midStream(isReplica: true), bytes: start, count: rest)
             }
-            var request = PendingRequest(moment, command: command, size: size)
-            self.count(&request, bytes: start, at: moment, into: &records)
-            finish(request, noReply: .unmatched, at: nil, into: &records)
-            noteArguments(command, bytes: start, size: size, at: moment, into: &records.clients)
-            if records.clients.commands.compactTraits(command).special == .quit { marks.insert(.quit) }
-            unpaired += 1
-            position += size
+            matcher.countUnpaired(request, command: command, at: moment, into: &records)
+            start += size
+            rest -= size
         }
         return nil
     }
 
-    /// A replica's ACK or a master's sync reply reveals a replication stream mistaken for a client; otherwise only
-    /// errors can be recognized, but not attributed.
+    /// Looks for signs that the connection is a replication stream, and otherwise for errors.
     @inline(never)
     private mutating func consumeUnsyncedReplies(
         _ bytes: UnsafeRawPointer,
@@ -1048,26 +579,33 @@ struct ClientSession {
         if records.clients.reader.isFromReplica(bytes, size: count) == true {
             return ReplicationStart(kind: .midStream(isReplica: true), bytes: bytes, count: count)
         }
-        guard count < 1024, bytes.byte(0) == 0x2D, StreamStart.isReply(bytes, count: count),
-            bytes.byte(count - 1) == 0x0A || moment.isTruncated
-        else { return nil }
-        var position = 0
-        while position < count {
-            var size = records.clients.reader.reply(bytes + position, count: count - position)
-            if size == 0, moment.isTruncated { size = count - position }
-            guard size > 0 else { return nil }
-            if bytes.byte(position) == 0x2D {
-                errors += 1
-                consumeError(
-                    CommandTable.unknown,
-                    bytes: bytes + position,
-                    size: size,
-                    at: moment,
-                    into: &records.clients
-                )
-            }
-            position += size
-        }
+        countUnsyncedErrors(bytes, count: count, at: moment, records: &records)
         return nil
+    }
+
+    /// Counts the errors in a short packet that begins with one; the commands that caused them are unknown.
+    private mutating func countUnsyncedErrors(
+        _ bytes: UnsafeRawPointer,
+        count: Int,
+        at moment: Moment,
+        records: inout TrafficRecords
+    ) {
+        guard count < Self.maxUnsyncedErrorBytes else { return }
+        let startsWithError = bytes.byte(0) == RESPMarker.error && StreamStart.isReply(bytes, count: count)
+        guard startsWithError, bytes.byte(count - 1) == RESPMarker.lineFeed || moment.isTruncated else { return }
+
+        var start = bytes
+        var rest = count
+        while rest > 0 {
+            var size = records.clients.reader.reply(start, count: rest)
+            if size == 0, moment.isTruncated { size = rest }
+            guard size > 0 else { return }
+            if start.byte(0) == RESPMarker.error {
+                let error = ClientReply(bytes: start, size: size, type: RESPMarker.error, elementCount: 0, errors: 1)
+                matcher.countUnpaired(error: error, at: moment, into: &records.clients)
+            }
+            start += size
+            rest -= size
+        }
     }
 }

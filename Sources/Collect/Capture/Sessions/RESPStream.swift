@@ -56,77 +56,35 @@ struct RESPStream: ~Copyable {
         return (UnsafeRawPointer(joined), kept + count)
     }
 
-    /// A word of the request at `bytes`, nil if missing or incomplete.
+    /// The request that was read last, which begins at `bytes`.
     @inline(__always)
-    func argument(_ index: Int, bytes: UnsafeRawPointer, size: Int) -> UnsafeRawBufferPointer? {
-        guard index < skim.recordedArguments, arguments[index].offset &+ arguments[index].length <= size else {
-            return nil
-        }
-        return UnsafeRawBufferPointer(start: bytes + arguments[index].offset, count: arguments[index].length)
+    func lastRequest(at bytes: UnsafeRawPointer, size: Int) -> ClientRequest {
+        ClientRequest(bytes: bytes, size: size, skim: skim, ranges: arguments)
     }
-
-    /// All complete words of the request at `bytes`; of an inline command, only those whose position was recorded.
-    func allArguments(bytes: UnsafeRawPointer, size: Int) -> [UnsafeRawBufferPointer] {
-        var words = (0..<skim.recordedArguments).compactMap { argument($0, bytes: bytes, size: size) }
-        guard words.count == RESPSkim.argumentLimit, bytes.byte(0) == 0x2A else { return words }
-        var position = arguments[words.count - 1].offset + arguments[words.count - 1].length + 2
-        var rest = RESPSkim()
-        while words.count < skim.count, position < size {
-            let length = rest.reply(bytes + position, count: size - position)
-            let element = UnsafeRawBufferPointer(start: bytes + position, count: max(0, length))
-            guard let headerEnd = element.firstIndex(of: 0x0A) else { break }
-            words.append(UnsafeRawBufferPointer(rebasing: element[(headerEnd + 1)...].dropLast(2)))
-            position += length
-        }
-        return words
-    }
-
-    /// Whether a word of the request is this one, ignoring case.
-    func isArgument(_ index: Int, bytes: UnsafeRawPointer, size: Int, wanted: StaticString) -> Bool {
-        guard let word = argument(index, bytes: bytes, size: size), word.count == wanted.utf8CodeUnitCount else {
-            return false
-        }
-        return word.indices.allSatisfy { CommandTable.upper(word[$0]) == wanted.utf8Start[$0] }
-    }
-
-    /// Whether the bytes ended before the request or reply that was read last.
-    var isIncomplete: Bool { skim.remaining > 0 || skim.bytesToSkip > 0 }
 
     /// Reads a request: true for REPLCONF ACK (from a replica), false for REPLCONF GETACK (from a master), else nil.
     mutating func isFromReplica(_ bytes: UnsafeRawPointer, size: Int) -> Bool? {
-        guard StreamStart.isRequest(bytes, count: size), request(bytes, count: size) >= 0,
-            isArgument(0, bytes: bytes, size: size, wanted: "REPLCONF")
-        else { return nil }
+        guard StreamStart.isRequest(bytes, count: size), request(bytes, count: size) >= 0 else { return nil }
+        let request = lastRequest(at: bytes, size: size)
+        guard request.hasWord("REPLCONF", at: 0) else { return nil }
         // No other option has three letters, so the length identifies ACK even in a truncated packet.
         if skim.recordedArguments > 1, arguments[1].length == 3 { return true }
-        return isArgument(1, bytes: bytes, size: size, wanted: "GETACK") ? false : nil
+        return request.hasWord("GETACK", at: 1) ? false : nil
     }
+}
 
-    /// The user that AUTH or HELLO authenticates as; nil if its name is unusual.
-    func user(_ bytes: UnsafeRawPointer, size: Int) -> String? {
-        let index =
-            isArgument(0, bytes: bytes, size: size, wanted: "AUTH")
-            ? 1 : (optionIndex(of: "AUTH", bytes: bytes, size: size) ?? skim.recordedArguments) + 1
-        return skim.count == 2
-            ? "default" : argument(index, bytes: bytes, size: size).flatMap { ErrorReason.userName($0) }
-    }
-
-    /// The index of an option of HELLO, MIGRATE, XREAD or XREADGROUP; nil if absent.
-    ///
-    /// The values of options are skipped, because a user, a group or a key may have the name of an option.
-    func optionIndex(of wanted: StaticString, bytes: UnsafeRawPointer, size: Int) -> Int? {
-        func isWord(at index: Int, among words: StaticString...) -> Bool {
-            words.contains { isArgument(index, bytes: bytes, size: size, wanted: $0) }
-        }
-        // The host, port, key, database and timeout precede the options of MIGRATE.
-        var index = isWord(at: 0, among: "MIGRATE") ? 6 : 1
-        while index < skim.recordedArguments {
-            if isWord(at: index, among: wanted) { return index }
-            if isWord(at: index, among: "KEYS", "STREAMS") { return nil }
-            let valueCount =
-                isWord(at: index, among: "AUTH2", "GROUP") ? 2 : isWord(at: index, among: "AUTH", "SETNAME") ? 1 : 0
-            index += 1 + valueCount
-        }
-        return nil
-    }
+/// The first byte of each type of RESP value, and the last byte of a line.
+///
+/// These repeat the raw values of `RESPKind` as literals, so that the inner loop compares bytes without a conversion.
+enum RESPMarker {
+    static let array: UInt8 = 0x2A  // *
+    static let bulkError: UInt8 = 0x21  // !
+    static let bulkString: UInt8 = 0x24  // $
+    static let error: UInt8 = 0x2D  // -
+    static let integer: UInt8 = 0x3A  // :
+    static let map: UInt8 = 0x25  // %
+    static let null: UInt8 = 0x5F  // _
+    static let push: UInt8 = 0x3E  // >
+    static let simpleString: UInt8 = 0x2B  // +
+    static let lineFeed: UInt8 = 0x0A
 }

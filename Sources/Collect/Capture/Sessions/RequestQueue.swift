@@ -29,6 +29,13 @@ struct PendingRequest {
     /// Whether the command itself waits for an event, like BLPOP.
     var blocksByDesign: Bool { isBlocked && (special == .blocking || special == .mayBlock || special == .wait) }
 
+    /// Nanoseconds until its reply; nil if it was blocked by anything but WAIT, or if time went back.
+    @inline(__always)
+    func latency(until replyTime: UInt64) -> UInt64? {
+        if isBlocked, special != .wait { return nil }
+        return replyTime >= time ? replyTime &- time : nil
+    }
+
     @inline(__always)
     init(_ moment: Moment, command: UInt16, size: Int) {
         self.size = UInt32(clamping: size)
@@ -83,6 +90,13 @@ struct RequestQueue {
     var first: UnsafeMutablePointer<PendingRequest>? {
         guard count > 0, let ring else { return nil }
         return ring + head
+    }
+
+    /// What is special about the request that is answered next.
+    @inline(__always)
+    var firstSpecial: SpecialCommand {
+        guard let first else { return .none }
+        return first.pointee.special
     }
 
     @inline(__always)

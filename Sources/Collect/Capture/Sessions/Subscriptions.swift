@@ -16,20 +16,14 @@ struct Subscriptions {
     }
 
     /// Updates the counts from a subscribe or unsubscribe confirmation; returns false for any other reply.
-    mutating func confirm(_ bytes: UnsafeRawPointer?, size: Int, head: ReplyHead) -> Bool {
-        guard head.type == 0x2A || head.type == 0x3E, head.count == 3, let bytes else { return false }
-        let count = ClientReply.lastInteger(bytes, size: size)
-        if ClientReply.isKind(bytes, size: size, word: "subscribe")
-            || ClientReply.isKind(bytes, size: size, word: "unsubscribe")
-        {
+    mutating func confirm(_ reply: ClientReply) -> Bool {
+        let isArrayOrPush = reply.type == RESPMarker.array || reply.type == RESPMarker.push
+        guard isArrayOrPush, reply.elementCount == 3, let count = reply.lastInteger else { return false }
+        if reply.hasFirstElement("subscribe") || reply.hasFirstElement("unsubscribe") {
             channels = max(0, count - patterns)
-        } else if ClientReply.isKind(bytes, size: size, word: "psubscribe")
-            || ClientReply.isKind(bytes, size: size, word: "punsubscribe")
-        {
+        } else if reply.hasFirstElement("psubscribe") || reply.hasFirstElement("punsubscribe") {
             patterns = max(0, count - channels)
-        } else if ClientReply.isKind(bytes, size: size, word: "ssubscribe")
-            || ClientReply.isKind(bytes, size: size, word: "sunsubscribe")
-        {
+        } else if reply.hasFirstElement("ssubscribe") || reply.hasFirstElement("sunsubscribe") {
             shardChannels = count
         } else {
             return false

@@ -61,7 +61,7 @@ struct TLSExchanges {
         lastTime = moment.time
     }
 
-    /// Handles the client's FIN; see ``ClientSession/noteClientClose(at:into:)``.
+    /// Handles the client's FIN; see ``RequestMatcher/noteClientClose(at:into:)``.
     mutating func noteClientClose(at close: Moment, into timing: inout TimingRecords) {
         clientCloseTime = close.time
         guard let request, close.time > request.time &+ AccessPatternDetector.minTimeout else { return }
