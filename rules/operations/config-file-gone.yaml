@@ -10,7 +10,7 @@ sql: |
   SELECT r.node AS node, r.file AS path FROM runs_from AS r
   -- Without access to the process, rcdoctor can't tell whether the path belongs to a container.
   JOIN host_process AS p ON p.node = r.node AND p.working_folder IS NOT NULL
-  WHERE r.reason LIKE '%No such file%'
+  WHERE r.missing = 1
     -- A config that was passed through a pipe never had a file.
     AND r.file NOT LIKE '/dev/fd/%' AND r.file NOT LIKE '/proc/%'
 message: "{node:node} was started with the config file {path}, which no longer exists"

@@ -5,7 +5,10 @@ tests:
       broken_connection:
         - { origin: "h:9004", target: "h:9001", purpose: replication, layer: tls, result: tls, text: x }
         - { origin: "h:9005", target: "h:9001", purpose: replication, layer: tls, result: tls, text: x }
-    expect: [{ replica: "h:9004", case: predicted }, { replica: "h:9005", case: null }]
+      probe: [{ kind: replication-start, origin: "h:9004", node: "h:9001", detail: x, obstacle: no_tls_port }]
+    expect:
+      - { replica: "h:9004", case: predicted, obstacle: no_tls_port }
+      - { replica: "h:9005", case: null, obstacle: x }
   - name: a link has long been down unless the replica is new or the master has just restarted
     given:
       broken_connection:

@@ -4,7 +4,7 @@ proved_by_files: true
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
-optional: [replica_link, server_log, server_status]
+optional: [probe, replica_link, server_log, server_status]
 tables:
   known:
     columns: [pattern, candidates]
@@ -27,11 +27,9 @@ sql: |
       WHEN c.layer = 'tls' THEN 'tls' WHEN c.result = 'refused_step' THEN c.result ELSE 'down' END AS how,
     COALESCE((SELECT k.candidates FROM known AS k WHERE c.layer || ' ' || c.result || ' ' || c.text LIKE k.pattern),
       'unknown') AS candidates,
-    CASE WHEN c.text LIKE '% port 0, %' THEN 'tls_only' WHEN c.text LIKE '% no tls-port' THEN 'no_tls_port'
-      WHEN c.text LIKE '% no network in common' THEN 'no_network'
-      WHEN c.text LIKE '% a published port %' THEN 'published_port'
-      WHEN c.text LIKE '% only on a loopback address' THEN 'loopback'
-      WHEN c.text LIKE '% listens on port %' THEN 'wrong_port' ELSE c.text END AS obstacle,
+    COALESCE((SELECT p.obstacle FROM probe AS p
+      WHERE p.kind = 'replication-start' AND p.origin = c.origin AND p.node = c.target AND p.detail = c.text),
+      c.text) AS obstacle,
     -- A scan omits a master whose address an attacker may have set.
     m.node IS NULL AND is_public_address(c.target) AS stranger,
     c.text AS logged, c.count AS attempts,

@@ -2,6 +2,20 @@ package import ClusterModel
 package import Facts
 import Platform
 
+/// A connection to a master that will fail, according to the files.
+struct PredictedFailure {
+    let obstacle: ReplicationObstacle
+    var why: String
+
+    var result: ProbeResult {
+        switch obstacle {
+        case .noTLSPort: .tls
+        case .noNetwork: .unresolvable
+        case .tlsOnly, .publishedPort, .loopback, .wrongPort: .refused
+        }
+    }
+}
+
 extension ConfigSample {
     package var container: Container? { start?.container }
 
@@ -128,16 +142,16 @@ extension ConfigSample {
     }
 
     /// Why this server can't connect to another one at an address; nil unless the failure is certain.
-    func networkObstacle(to other: ConfigSample, at address: Endpoint) -> (result: ProbeResult, why: String)? {
+    func networkObstacle(to other: ConfigSample, at address: Endpoint) -> PredictedFailure? {
         if !other.hasOwnNetwork, other.remoteAccess == .loopback, address.hostIsAddress, !address.isOnlyLocal {
-            return (.refused, "the master listens only on a loopback address")
+            return PredictedFailure(obstacle: .loopback, why: "the master listens only on a loopback address")
         }
         guard isComplete, addresses(other, by: address), let own = container?.networks,
             let target = other.container, let networks = target.networks
         else { return nil }
         // Another compose file may refer to the same network by another name.
         if own.isDisjoint(with: networks), !address.hostIsAddress, !isDeploymentAssumed {
-            return (.unresolvable, "the two services have no network in common")
+            return PredictedFailure(obstacle: .noNetwork, why: "the two services have no network in common")
         }
         // Another image may run a proxy next to the server.
         guard other.isComplete, target.build == nil, ![.custom, .other].contains(target.image.family),
@@ -145,18 +159,21 @@ extension ConfigSample {
         else { return nil }
         let isPublished = target.ports.contains { $0.outside == address.port }
         let hint = isPublished ? "; a published port applies only outside the container network" : ""
-        return (.refused, "the target container listens on port \(port)\(hint)")
+        return PredictedFailure(
+            obstacle: isPublished ? .publishedPort : .wrongPort,
+            why: "the target container listens on port \(port)\(hint)"
+        )
     }
 
     /// Why the TLS settings keep this replica or Sentinel from connecting to a master; nil if they fit or are unknown.
-    func tlsObstacle(to master: ConfigSample) -> (result: ProbeResult, why: String)? {
+    func tlsObstacle(to master: ConfigSample) -> PredictedFailure? {
         guard isComplete, master.isComplete else { return nil }
         if isYes("tls-replication") {
             let why = "\(place("tls-replication")): tls-replication yes, and \(master.node) has no tls-port"
-            return master.tlsPort == nil ? (.tls, why) : nil
+            return master.tlsPort == nil ? PredictedFailure(obstacle: .noTLSPort, why: why) : nil
         }
         let why = "\(master.place("port")): port 0, and \(node) does not have tls-replication yes"
-        return master.plainPort == 0 ? (.refused, why) : nil
+        return master.plainPort == 0 ? PredictedFailure(obstacle: .tlsOnly, why: why) : nil
     }
 
     /// Whether the config file is a writable single-file mount, which the server cannot rewrite.

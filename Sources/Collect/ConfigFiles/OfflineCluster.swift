@@ -131,7 +131,7 @@ extension OfflineCluster {
             let group = servers.filter { names.contains($0.name) }
             for replica in group {
                 for master in group where master.name != replica.name {
-                    if let (result, why) = Self.obstacle(replica, master: master) {
+                    if let failure = Self.obstacle(replica, master: master) {
                         probes.append(
                             ProbeFact(
                                 kind: .replicationStart,
@@ -139,8 +139,9 @@ extension OfflineCluster {
                                 node: master.name,
                                 target: master.name.text,
                                 ok: false,
-                                result: result,
-                                detail: why
+                                result: failure.result,
+                                detail: failure.why,
+                                obstacle: failure.obstacle
                             )
                         )
                     }
@@ -159,13 +160,13 @@ extension OfflineCluster {
     }
 
     /// What stops a replica before it can authenticate.
-    private static func obstacle(_ replica: Server, master: Server) -> (result: ProbeResult, why: String)? {
+    private static func obstacle(_ replica: Server, master: Server) -> PredictedFailure? {
         if let address = replica.config.master,
-            let (result, why) = replica.config.networkObstacle(to: master.config, at: address)
+            var failure = replica.config.networkObstacle(to: master.config, at: address)
         {
-            return (
-                result, "\(replica.config.place("replicaof")): replicaof \(address.host) \(address.port), and \(why)"
-            )
+            let line = "\(replica.config.place("replicaof")): replicaof \(address.host) \(address.port)"
+            failure.why = "\(line), and \(failure.why)"
+            return failure
         }
         return replica.config.tlsObstacle(to: master.config)
     }

@@ -78,12 +78,14 @@ struct RunningFiles: Sendable {
                 reason: "the file is on another host, or the process is not visible to rcdoctor"
             )
         }
+        if config.isReadable { return RunsFromFact(node: node, file: word, origin: config.file, read: true) }
+        let failure = config.lines.failure
         return RunsFromFact(
             node: node,
             file: word,
-            origin: config.isReadable ? config.file : nil,
-            read: config.isReadable,
-            reason: config.isReadable ? nil : config.lines.failure?.description
+            read: false,
+            reason: failure?.description,
+            missing: failure.map { $0.isMissing && !$0.mayExistElsewhere }
         )
     }
 

@@ -15,4 +15,8 @@ extension ConnectionError {
         default: .tls
         }
     }
+
+    var scanObstacle: ScanObstacle? {
+        if case .tls(.clientCertificateRequired) = kind { .noClientCertificate } else { nil }
+    }
 }

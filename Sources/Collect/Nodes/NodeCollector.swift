@@ -76,7 +76,8 @@ struct NodeCollector {
             if await isProxy(connection, until: deadline) {
                 sample = unsupported(
                     "is a proxy such as twemproxy: it replies to PING and closes the connection on INFO. "
-                        + "Specify one of the servers behind the proxy."
+                        + "Specify one of the servers behind the proxy.",
+                    obstacle: .shardingProxy
                 )
             }
             await connection.close()
@@ -111,12 +112,17 @@ struct NodeCollector {
     }
 
     private var proxyHeaderSample: NodeSample {
-        unsupported("is a proxy that sends a PROXY protocol header. Remove send-proxy from its settings.")
+        unsupported(
+            "is a proxy that sends a PROXY protocol header. Remove send-proxy from its settings.",
+            obstacle: .proxyHeader
+        )
     }
 
     /// Returns a sample without replies, so that no rule or repair mistakes the server for Redis.
-    private func unsupported(_ what: String) -> NodeSample {
-        NodeSample(endpoint: endpoint, seed: seed, state: .unsupported, detail: "\(endpoint) \(what)")
+    private func unsupported(_ what: String, obstacle: ScanObstacle? = nil) -> NodeSample {
+        var sample = NodeSample(endpoint: endpoint, seed: seed, state: .unsupported, detail: "\(endpoint) \(what)")
+        sample.obstacle = obstacle
+        return sample
     }
 
     /// Whether a TLS handshake succeeds, which distinguishes a TLS-only port from a server that is shutting down.
@@ -269,6 +275,7 @@ struct NodeCollector {
         } else if let failure {
             sample.state = failure.serverError.flatMap { NodeState(refusal: $0) } ?? NodeState(failure)
             sample.tlsFailure = failure.tlsFailure
+            sample.obstacle = failure.scanObstacle
             sample.detail = failure.description
         }
     }
@@ -276,6 +283,7 @@ struct NodeCollector {
     private func failureSample(for error: ConnectionError) -> NodeSample {
         var sample = NodeSample(endpoint: endpoint, seed: seed, state: NodeState(error), detail: error.description)
         sample.tlsFailure = error.tlsFailure
+        sample.obstacle = error.scanObstacle
         return sample
     }
 }

@@ -134,11 +134,35 @@ extension FactStore {
             for table in FactCatalogue.collected where savedTables.contains(table.name) {
                 try copier.copy(table)
             }
-            // Older snapshots record this only for the scan as a whole.
-            try target.execute(
-                sql: "UPDATE node SET origin = 'predicted' WHERE origin IS NULL AND 'files' IN (SELECT kind FROM run)"
-            )
+            try Self.fillAddedColumns(in: target)
         }
+    }
+
+    /// Derives the columns that an older version did not record from those that it did record.
+    package static func fillAddedColumns(in db: Database) throws {
+        // Older snapshots record this only for the scan as a whole.
+        try db.execute(
+            sql: "UPDATE node SET origin = 'predicted' WHERE origin IS NULL AND 'files' IN (SELECT kind FROM run)"
+        )
+        // Older snapshots have only messages. These patterns match the wording of those versions, and never change.
+        try db.execute(
+            sql: """
+                UPDATE runs_from SET missing = 1 WHERE missing IS NULL AND reason LIKE '%No such file%';
+                UPDATE node SET obstacle = CASE
+                    WHEN state = 'tls' AND detail LIKE '%requires a client certificate%' THEN 'no_client_certificate'
+                    WHEN state = 'unsupported' AND detail LIKE '%twemproxy%' THEN 'sharding_proxy'
+                    WHEN state = 'unsupported' AND detail LIKE '%PROXY protocol%' THEN 'proxy_header' END
+                WHERE obstacle IS NULL AND detail IS NOT NULL;
+                UPDATE probe SET obstacle = CASE
+                    WHEN detail LIKE '% port 0, %' THEN 'tls_only'
+                    WHEN detail LIKE '% no tls-port' THEN 'no_tls_port'
+                    WHEN detail LIKE '% no network in common' THEN 'no_network'
+                    WHEN detail LIKE '% a published port %' THEN 'published_port'
+                    WHEN detail LIKE '% only on a loopback address' THEN 'loopback'
+                    WHEN detail LIKE '% listens on port %' THEN 'wrong_port' END
+                WHERE obstacle IS NULL AND kind = 'replication-start'
+                """
+        )
     }
 
     /// The original scan's results: its finding ids and the rules it had.

@@ -63,6 +63,7 @@ struct RecordedCase {
         let store = try FactStore()
         try await store.database.write { db in
             try insert(Array(facts.utf8), into: db)
+            try FactStore.fillAddedColumns(in: db)
             try change(db)
         }
         let sources = Sources(Snapshot(store: store, findings: [], rules: transient))

@@ -422,7 +422,7 @@ proxy-protocol:
     - sql: |
         SELECT node, COALESCE(detail, state) AS detail
         FROM node
-        WHERE state = 'unsupported' AND detail LIKE '%PROXY protocol%'
+        WHERE obstacle = 'proxy_header'
       source: "connect to {node}"
       text: "{detail}"
   suggested_by:
@@ -453,7 +453,7 @@ proxy-rejects-command:
     zh: twemproxy 等代理收到不支持的命令时会关闭连接
   suggested_by:
     - sql: |
-        SELECT node FROM node WHERE state = 'unsupported' AND detail LIKE '%twemproxy%'
+        SELECT node FROM node WHERE obstacle = 'sharding_proxy'
       source: "connect to {node}"
       text: the server replies to PING, but closes the connection on INFO
   unlikely_if:

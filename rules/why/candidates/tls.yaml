@@ -15,7 +15,7 @@ client-certificate:
     - sql: |
         SELECT node, COALESCE(detail, state) AS detail
         FROM node
-        WHERE state = 'tls' AND (tls_failure = 'tls_distrusts' OR detail LIKE '%requires a client certificate%')
+        WHERE state = 'tls' AND (tls_failure = 'tls_distrusts' OR obstacle = 'no_client_certificate')
       source: "connect to {node}"
       text: "{detail}"
   ruled_out_by:

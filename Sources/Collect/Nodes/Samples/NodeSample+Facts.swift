@@ -43,7 +43,8 @@ extension NodeSample {
             service: service,
             tlsFailure: tlsFailure,
             forwarded: details?.isForwarded,
-            origin: origin
+            origin: origin,
+            obstacle: obstacle
         )
     }
 

@@ -24,6 +24,7 @@ package struct NodeSample: Sendable {
     package var origin = Origin.observed
     /// Set if the state is `tls`.
     var tlsFailure: ConnectionResult?
+    var obstacle: ScanObstacle?
     package var connectMilliseconds: Double?
     /// The certificate that it presented, or the one in its files.
     package var certificate: ServerCertificate?

@@ -81,4 +81,6 @@ package struct NodeFact: Fact {
     package var origin: Origin?
     /// For a predicted node, the number of its cluster or replication group, from 1; groups are checked separately.
     package var serverGroup: Int?
+    /// Why it was not queried, if state does not tell: no_client_certificate, sharding_proxy or proxy_header.
+    package var obstacle: ScanObstacle?
 }

@@ -32,4 +32,6 @@ package struct ProbeFact: Fact {
     package var detail: MessageText?
     /// Time it took, milliseconds.
     package var milliseconds: Double?
+    /// For replication-start: tls_only, no_tls_port, no_network, published_port, loopback or wrong_port.
+    package var obstacle: ReplicationObstacle?
 }

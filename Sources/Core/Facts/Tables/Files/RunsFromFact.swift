@@ -15,4 +15,6 @@ package struct RunsFromFact: Fact {
     package var read: Bool
     /// Why the file was not read.
     package var reason: MessageText?
+    /// 1 if the file was not read because it does not exist.
+    package var missing: Bool?
 }
