@@ -52,7 +52,7 @@ explain: |
 breaks: [sessions]
 explains: [topology/orphaned-master, topology/no-replica-can-take-over]
 evidence:
-  - { source: "connect to {node:node}", text: "{detail}" }
+  - { source: "connect to {node:address}", text: "{detail}" }
   - { node: node, info: rejected_connections }
   - { node: node, info: connected_clients }
   - { node: node, info: cluster_connections }

@@ -51,7 +51,7 @@ breaks: [connections]
 explains: [topology/node-slow]
 replaces: [traffic/retransmissions]
 evidence:
-  - { source: "connect to {node:node}", text: "{detail}" }
+  - { source: "connect to {node:address}", text: "{detail}" }
   - { source: "connections with other nodes", text: "{resent} of {sent:plural(packet)} retransmitted" }
   - { source: "interface {device}", text: "{errors:plural(packet)} with errors" }
   - { source: "queueing discipline of {device}", text: "{queue}, which can be configured to drop packets" }

@@ -61,7 +61,7 @@ symptom_of: [sentinel_failover, startup, process]
 breaks: [responses]
 explains: [topology/machine-unreachable]
 evidence:
-  - { source: "connect to {node:node}", text: "{state}" }
+  - { source: "connect to {node:address}", text: "{state}" }
   - { source: "replicas and Sentinels", text: "{fail_votes} of {observers} cannot reach the master" }
 falsepositives:
   - "The master was renamed or moved, and its replicas still have the old address. Correct it with REPLICAOF."

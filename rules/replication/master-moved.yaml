@@ -42,7 +42,7 @@ breaks: [address]
 explains: [replication/master-down, topology/replica-node-down]
 evidence:
   - { source: "{node:node} INFO", text: "role:master, no replicas, started {uptime_seconds:duration} ago" }
-  - { source: "connect to {old}", text: "fails" }
+  - { source: "connect to {old:address}", text: "fails" }
 falsepositives:
   - "An unrelated server that was included in the same scan."
 references:

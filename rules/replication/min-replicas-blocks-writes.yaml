@@ -36,7 +36,7 @@ explain: |
 symptom_of: [redundancy]
 breaks: [commands, saved_settings]
 evidence:
-  - { source: "connect to {gone:node}", text: "the replica is down" }
+  - { source: "connect to {gone:address}", text: "the replica is down" }
   - { node: node, info: min_slaves_good_slaves }
   - { node: node, config: min-replicas-to-write }
   - { node: node, config: min-replicas-max-lag }

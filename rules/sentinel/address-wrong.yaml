@@ -32,7 +32,7 @@ breaks: [sentinel_discovery]
 explains: [sentinel/masters-differ]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "s_down, num-slaves 0" }
-  - { source: "connect to {master:node}", text: "{state}" }
+  - { source: "connect to {master:address}", text: "{state}" }
 falsepositives:
   - "The Sentinel and the master were started together, and the master failed to start."
 references:

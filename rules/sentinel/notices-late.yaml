@@ -32,7 +32,7 @@ explain: |
   To check manually: run SENTINEL MASTER NAME.
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "down-after-milliseconds {seconds}000" }
-  - { source: "connect to {master:node}", text: "{state}" }
+  - { source: "connect to {master:address}", text: "{state}" }
 falsepositives:
   - "A master that takes a long time to restart and must not be failed over during a restart."
 references:

@@ -26,7 +26,7 @@ explain: |
 symptom_of: [startup, process]
 explains: [sentinel/too-few-sentinels]
 evidence:
-  - { source: "connect to {node:node}", text: "{state}" }
+  - { source: "connect to {node:address}", text: "{state}" }
   - { source: "{observer:node} SENTINEL SENTINELS {name}", text: "s_down, reported by {observers:plural(Sentinel)}" }
 falsepositives:
   - "The Sentinel responds to the other Sentinels, and only rcdoctor cannot reach it."

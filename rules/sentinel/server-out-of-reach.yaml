@@ -55,7 +55,7 @@ breaks: [sentinel_discovery]
 explains: [replication/two-masters]
 evidence:
   - { source: "{source}", text: "{server} s_down for {since_seconds:duration}" }
-  - { source: "connect to {plain:node}", text: "responds to rcdoctor" }
+  - { source: "connect to {plain:address}", text: "responds to rcdoctor" }
 falsepositives:
   - "The server was frozen until a moment ago. rcdoctor checks twice to rule this out."
 references:

@@ -49,8 +49,8 @@ symptom_of: [startup, process]
 breaks: [responses]
 explains: [topology/replica-follows-dead-or-replica]
 evidence:
-  - { source: "connect to {node:node}", text: "{state}" }
-  - { source: "connect to {node:node}", text: "{detail}" }
+  - { source: "connect to {node:address}", text: "{state}" }
+  - { source: "connect to {node:address}", text: "{detail}" }
   - { source: "CLUSTER NODES of the other nodes", text: "{fail_votes} of {observers} mark it as failed" }
 falsepositives:
   - "Only rcdoctor can't reach the node. The other nodes report it as healthy."

@@ -41,7 +41,7 @@ explain: |
 symptom_of: [responses, connections]
 breaks: [replication, migration]
 evidence:
-  - { source: "connect to {node:node}", text: "accepted, then no response to any command" }
+  - { source: "connect to {node:address}", text: "accepted, then no response to any command" }
   - { source: "CLUSTER NODES of the other nodes", text: "{fail_votes} of {observers} mark it as failed" }
 falsepositives:
   - "An unrelated process listens on the port. In that case, no cluster node or replica refers to this address."
@@ -80,5 +80,5 @@ cases:
     message: "{node:node} does not respond, although its host accepts connections on the cluster bus port"
     cause: "the process is probably frozen, and waiting clients have filled its accept queue"
     evidence:
-      - { source: "connect to {node:node}", text: "timed out, but its bus port is open" }
+      - { source: "connect to {node:address}", text: "timed out, but its bus port is open" }
       - { source: "CLUSTER NODES of the other nodes", text: "{fail_votes} of {observers} mark it as failed" }

@@ -46,8 +46,8 @@ breaks: [responses]
 explains: [topology/machine-unreachable]
 replaces: [replication/replica-down]
 evidence:
-  - { source: "connect to {node:node}", text: "{state}" }
-  - { source: "connect to {node:node}", text: "{detail}" }
+  - { source: "connect to {node:address}", text: "{state}" }
+  - { source: "connect to {node:address}", text: "{detail}" }
   - { source: "CLUSTER NODES of the other nodes", text: "{fail_votes} of {observers} mark it as failed" }
 falsepositives:
   - "Only rcdoctor can't reach the replica. The other nodes report it as healthy."
@@ -80,7 +80,7 @@ cases:
     message: "The replica {node:node} is down. The current master is {master:node}"
     impact: "The master has one fewer replica. If none is left, no failover is possible."
     evidence:
-      - { source: "connect to {node:node}", text: "{state}" }
+      - { source: "connect to {node:address}", text: "{state}" }
       - { source: "its replicas and Sentinels", text: "{fail_votes} of {observers} can't reach it" }
     fix:
       - title: "restart or replace the nodes that are down, using the most recent data"

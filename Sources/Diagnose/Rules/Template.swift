@@ -103,10 +103,10 @@ package struct Template: Sendable, Hashable {
         return texts.joined()
     }
 
-    /// The text for one row as the source of a quotation; a connection attempt keeps the address that was tried.
+    /// The text for one row as the source of a quotation, in which only `{column:address}` keeps its address.
     package func filled(asSourceWith row: ResultRow, labels: NodeLabels) -> String {
         let text = filled(with: row)
-        if labels.isEmpty || text.hasPrefix("connect") { return text }
+        if labels.isEmpty { return text }
         return labels.excludingAddresses(in: addresses(in: row)).applied(to: text)
     }
 

@@ -66,7 +66,8 @@ struct NodeLabelsTests {
         let text = try Template("{node:node} {node} {claimed} {old:address} {line}").filled(with: row, labels: labels)
         #expect(text == "redis-1 redis-1 10.0.0.1:6379 10.0.0.1:6379 MASTER 10.0.0.1:6379")
         #expect(
-            try Template("connect to {old}").filled(asSourceWith: row, labels: labels) == "connect to 10.0.0.1:6379"
+            try Template("connect to {old:address}").filled(asSourceWith: row, labels: labels)
+                == "connect to 10.0.0.1:6379"
         )
         #expect(try Template("{node} INFO").filled(asSourceWith: row, labels: labels) == "redis-1 INFO")
     }
