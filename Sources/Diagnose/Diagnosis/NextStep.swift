@@ -10,12 +10,21 @@ package struct NextStep: Sendable, Hashable, Codable {
     package var waitSeconds: Int?
     /// The ids of the findings that it addresses.
     package var findings: [String] = []
+    /// The advice that is a part of `text`.
+    package var quotedAdvice: [Instruction] = []
 
     package var advice: [Instruction] { [Instruction(text, commands: command.map { [$0] } ?? [])] }
 
     package init(_ text: String, command: String? = nil) {
         self.text = text
         self.command = command
+    }
+
+    /// Whether the step gives all of these instructions, so that a plan need not print them again.
+    package func includes(_ instructions: [Instruction]) -> Bool {
+        // Instructions that are printed alike count as one, even if their actions differ.
+        let printed = Set((advice + quotedAdvice).map { [$0].text })
+        return instructions.allSatisfy { printed.contains([$0].text) }
     }
 
     private enum CodingKeys: String, CodingKey {

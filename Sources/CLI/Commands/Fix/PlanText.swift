@@ -56,7 +56,7 @@ struct PlanText {
             plan.next = RepairPlanner.plan(examination).next
         }
         isEmpty = plan.steps.isEmpty && plan.advice.isEmpty && (plan.next == nil || plan.selection != nil)
-        plan.advice.removeAll { [next = plan.next] in next?.advice.text.contains($0.text) == true }
+        if let next = plan.next { plan.advice.removeAll { next.includes($0.steps) } }
         self.plan = plan
         targets = examination.targets
         self.style = style

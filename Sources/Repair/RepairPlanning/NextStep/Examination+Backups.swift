@@ -47,6 +47,7 @@ extension Examination {
             "Some writes are in a backup (\(locations)). After this step, scan again for the command that restores them."
         )
         var step = step
+        step.quotedAdvice += step.advice
         step.text = language.sentences([reminder, step.text])
         return step
     }

@@ -369,9 +369,11 @@ extension Examination {
     ///
     /// - Parameter advice: replaces the rule's advice, and must have passed the gate.
     func manualStep(for finding: Finding, advice: [RepairPlan.Advice]? = nil) -> NextStep {
-        let texts = (advice ?? RepairPlanner.advice([finding.id], in: self).advice).map(\.text)
+        let advice = advice ?? RepairPlanner.advice([finding.id], in: self).advice
+        let texts = advice.map(\.text)
         var step = NextStep(([finding.manualFixRequest(in: language)] + texts).joined(separator: "\n"))
         step.findings = [finding.id]
+        step.quotedAdvice = advice.flatMap(\.steps)
         return step
     }
 

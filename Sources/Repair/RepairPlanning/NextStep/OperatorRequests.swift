@@ -217,6 +217,7 @@ struct OperatorRequests {
             break
         }
         step.text = language.sentences([reason.text(in: language), warning ?? "", step.text])
+        step.quotedAdvice.append(Instruction(reason.text(in: language)))
         return request(step, for: withMaster)
     }
 
@@ -242,7 +243,7 @@ struct OperatorRequests {
             plan = RepairPlan()
         } else {
             // The rule's advice ends with starting the server manually.
-            step.text = examination.manualStep(for: obstacle, advice: []).text
+            step = examination.manualStep(for: obstacle, advice: [])
         }
         step.text += "\n" + language.localized("After fixing the cause, start \(member.name):")
         step.command = examination.command(applying: plan)
