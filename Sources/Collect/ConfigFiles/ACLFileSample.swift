@@ -8,18 +8,18 @@ struct ACLFileSample: Sendable {
     let node: NodeName
     let file: String
     private var users: [ACLFile.User] = []
-    /// False if a rule depends on a value that is known only at startup.
-    private(set) var isKnown = true
+    /// Whether the author of pasted text has hidden a password.
+    private var hasMasks = false
     private(set) var problem: ConfigProblemFact?
     private(set) var failure: FileError?
 
-    init(node: NodeName, file: String, files: FileTree) {
+    init(node: NodeName, file: String, files: FileTree, hasMasks: Bool = false) {
+        self.hasMasks = hasMasks
         self.node = node
         self.file = file
         do throws(FileError) {
             let text = String(decoding: try files.read(file), as: UTF8.self)
             let content = ACLFile(text)
-            isKnown = text.isKnown
             users = content.users
             func note(_ line: Int, kind: String, text: String) -> ConfigProblemFact {
                 ConfigProblemFact(node: node, origin: file, file: file, line: line, kind: kind, text: text)
@@ -46,7 +46,6 @@ struct ACLFileSample: Sendable {
         node = config.node
         file = config.file
         let lines = config.lines.lines.filter { $0.directive.name == "user" }
-        isKnown = lines.allSatisfy { $0.directive.value.secret?.reveal().isKnown != false }
         users = lines.compactMap { line in
             line.directive.value.secret.flatMap { ACLRules("user " + $0.reveal()) }
                 .map { ACLFile.User(line: line.number, rules: $0) }
@@ -65,7 +64,7 @@ struct ACLFileSample: Sendable {
 
     func passwordFacts(_ numbers: inout SecretOrdinals) -> [ACLPasswordFact] {
         rules.flatMap { rules in
-            guard isKnown else { return [ACLPasswordFact(node: node, origin: file, user: rules.user)] }
+            if hasMasks { return [ACLPasswordFact(node: node, origin: file, user: rules.user)] }
             return ACLPasswordFact.all(of: rules, node: node, origin: file, numbers: &numbers)
         }
     }

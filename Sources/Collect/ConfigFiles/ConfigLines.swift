@@ -13,14 +13,34 @@ package struct ConfigLines: Sendable {
         let name: String
         /// See `ConfigDirective.shownValue`, which validates the value on each call.
         let shownValue: String?
+        /// What the directive contains in place of unknown text.
+        private let standIn: StandIn
 
-        init(file: String, directive: ConfigDirective, number: Int) {
+        init(file: String, directive: ConfigDirective, number: Int, standIn: StandIn) {
+            self.standIn = standIn
             self.file = file
             self.directive = directive
             self.number = number
             name = ConfigName.canonical(directive.name)
             shownValue = directive.shownValue
         }
+
+        var isNameKnown: Bool { standIn.decode(name).isKnown }
+        /// The value of a setting that is not secret.
+        var text: PartialText? { directive.value.text.map(standIn.decode) }
+        /// The value of a secret setting.
+        var secret: PartialText? { directive.value.secret.map { standIn.decode($0.reveal()) } }
+        var hasUnknownSecret: Bool { secret?.isKnown == false }
+    }
+
+    /// Which values the author of a file may have hidden, for example as `***` or `10.0.x.x`.
+    package enum Masking: Sendable {
+        /// The file is installed on its host.
+        case none
+        /// The file is a copy.
+        case addressesAndNumbers
+        /// The file is pasted text.
+        case anyValue
     }
 
     /// Something that a server would reject, or that could not be read; never holds a value.
@@ -65,7 +85,7 @@ package struct ConfigLines: Sendable {
     private var isStartDirectoryKnown = false
     private let files: FileTree
     private var filesRead = 0
-    private var mayHaveMasks = false
+    private var masking = Masking.none
     private var deployed: DeployedFiles?
     /// The variables of a container in which nothing runs before the server.
     private var unexpandedVariables: Variables?
@@ -76,17 +96,16 @@ package struct ConfigLines: Sendable {
         "replicaof", "cluster-preferred-", "unixsocket",
     ]
 
-    /// - Parameter mayHaveMasks: true for a copy of a file, in which a value such as `10.0.x.x` is unknown.
-    init(_ file: String, files: FileTree = FileTree(), mayHaveMasks: Bool = false) {
+    init(_ file: String, files: FileTree = FileTree(), masking: Masking = .none) {
         startDirectory = FilePath.directory(of: file)
         self.files = files
-        self.mayHaveMasks = mayHaveMasks
-        read(file, from: nil, above: [])
+        self.masking = masking
+        read(PartialText(file), from: nil, above: [])
     }
 
     /// Collects a server's directives in load order: image defaults, config file, then arguments.
     init(_ start: ServerStart) {
-        startDirectory = start.directory
+        startDirectory = start.directory.rendered
         isStartDirectoryKnown = true
         files = FileTree(start.files)
         deployed = start.files
@@ -111,15 +130,21 @@ package struct ConfigLines: Sendable {
     /// Lines that a script or a manifest provides, with values that may be unknown.
     private mutating func read(_ source: [SourceText], above: [String]) {
         for line in source.prefix(20_000) {
-            guard let first = line.text.utf8.first(where: { $0 > 0x20 }), first != UInt8(ascii: "#") else { continue }
+            guard let first = line.text.rendered.utf8.first(where: { $0 > 0x20 }), first != UInt8(ascii: "#") else {
+                continue
+            }
             let text = Self.withoutPlaceholders(line.text)
             if text != line.text, !above.isEmpty { notePlaceholder(in: line) }
-            let config = ConfigFile(text: text)
+            let standIn = StandIn(for: [text])
+            let config = ConfigFile(text: standIn.encode(text))
             if !config.problems.isEmpty, text.isKnown {
                 note((line.place.file, line.place.line), kind: "unbalanced-quotes", text: "unbalanced quotes")
             }
             for directive in config.directives {
-                follow(Line(file: line.place.file, directive: directive, number: line.place.line), above: above)
+                follow(
+                    Line(file: line.place.file, directive: directive, number: line.place.line, standIn: standIn),
+                    above: above
+                )
             }
         }
     }
@@ -128,9 +153,10 @@ package struct ConfigLines: Sendable {
     ///
     /// Any other placeholder may be filled in before the files are deployed.
     private mutating func notePlaceholder(in line: SourceText) {
-        let names = line.text.matches(of: #/\$[({]?(\w+)/#).map { String($0.output.1) }
+        let names = line.text.rendered.matches(of: #/\$[({]?(\w+)/#).map { String($0.output.1) }
         guard names.contains(where: { unexpandedVariables?[$0] != nil }),
-            let directive = ConfigFile(text: line.text).directives.first, KnownDirectives.contains(directive.name)
+            let directive = ConfigFile(text: line.text.rendered).directives.first,
+            KnownDirectives.contains(directive.name)
         else {
             gap = InputGap(
                 "\(FilePath.name(of: line.place.file)):\(line.place.line) has a placeholder",
@@ -154,43 +180,52 @@ package struct ConfigLines: Sendable {
     }
 
     /// Marks template placeholders as unknown values, since something outside the examined files may fill them in.
-    private static func withoutPlaceholders(_ line: String) -> String {
-        var tokens = line.split(whereSeparator: \.isWhitespace).map(String.init)
-        let positions = Placeholder.positions(in: tokens)
+    private static func withoutPlaceholders(_ line: PartialText) -> PartialText {
+        var tokens = line.splitAtWhitespace()
+        let positions = Placeholder.positions(in: tokens.map(\.rendered))
         // The server itself expands the braces in this directive.
         guard let first = positions.first, tokens.first != "proc-title-template" else { return line }
         for index in positions { tokens[index] = .unknown }
         // These placeholders may contain spaces.
-        return tokens[...(line.contains("{{") || line.contains("<%") ? first : tokens.count - 1)].joined(separator: " ")
+        if line.mentions("{{") || line.mentions("<%") { tokens.removeSubrange((first + 1)...) }
+        return tokens.joined(separator: " ")
     }
 
-    /// Marks masked addresses and numbers as unknown values, and leaves all other lines as they are.
-    private static func withoutMasks(_ bytes: [UInt8]) -> [UInt8] {
+    /// Parses a file with its masked values as unknown ones; all other lines keep their bytes.
+    private func parse(_ bytes: [UInt8]) -> (config: ConfigFile, standIn: StandIn) {
+        guard masking != .none else { return (ConfigFile(bytes: bytes), .unneeded) }
         let newline = UInt8(ascii: "\n")
-        let lines = bytes.split(separator: newline, omittingEmptySubsequences: false).map { line in
-            guard line.first != UInt8(ascii: "#") else { return line }
-            let text = String(decoding: line, as: UTF8.self)
-            let tokens = text.split(whereSeparator: \.isWhitespace).map(String.init)
-            return Placeholder.maskPositions(in: tokens).isEmpty ? line : ArraySlice(withoutPlaceholders(text).utf8)
+        var lines = bytes.split(separator: newline, omittingEmptySubsequences: false)
+        var texts: [Int: PartialText] = [:]
+        for (index, line) in lines.enumerated() where !line.isEmpty && line.first != UInt8(ascii: "#") {
+            texts[index] = markingMasks(in: String(decoding: line, as: UTF8.self))
         }
-        return Array(lines.joined(separator: [newline]))
+        let standIn = StandIn(for: Array(texts.values))
+        for (index, text) in texts where !text.isKnown { lines[index] = ArraySlice(standIn.encode(text).utf8) }
+        return (ConfigFile(bytes: lines.joined(separator: [newline])), standIn)
+    }
+
+    private func markingMasks(in line: String) -> PartialText {
+        let text = masking == .anyValue ? PastedFile.markingMasks(in: line) : PartialText(line)
+        let tokens = text.rendered.split(whereSeparator: \.isWhitespace).map(String.init)
+        return Placeholder.maskPositions(in: tokens).isEmpty ? text : Self.withoutPlaceholders(text)
     }
 
     private mutating func follow(_ line: Line, above: [String]) {
         let directive = line.directive
         let name = line.name
-        if !name.isKnown {
+        if !line.isNameKnown {
             isPartial = true
-        } else if directive.value.text?.isKnown == false {
+        } else if line.text?.isKnown == false {
             unresolvedSettings.insert(name)
             lines.removeAll { $0.name == name }
             effectiveLines[name] = nil
             if !Self.independent.contains(where: name.hasPrefix) { isPartial = true }
         } else if name == "include", directive.argumentCount == 1 {
             for path in directive.arguments.flatMap({ paths($0) }) {
-                read(path, from: (line.file, line.number), above: above)
+                read(PartialText(path), from: (line.file, line.number), above: above)
             }
-        } else if directive.value.secret?.reveal().isKnown == false, ["user", "rename-command"].contains(name) {
+        } else if line.hasUnknownSecret, ["user", "rename-command"].contains(name) {
             isPartial = true
         } else {
             unresolvedSettings.remove(name)
@@ -198,7 +233,8 @@ package struct ConfigLines: Sendable {
         }
     }
 
-    private mutating func read(_ file: String, from includer: (file: String, line: Int)?, above: [String]) {
+    private mutating func read(_ path: PartialText, from includer: (file: String, line: Int)?, above: [String]) {
+        let file = path.rendered
         let real = files.identity(file)
         let at = includer ?? (file, 0)
         if above.contains(real) {
@@ -209,19 +245,19 @@ package struct ConfigLines: Sendable {
         }
         filesRead += 1
         if includer != nil { included.insert(real) }
-        if let place = deployed?.change(of: file) {
+        if let place = deployed?.change(of: path) {
             omission = Omission(.changedFile, at: place)
             return
         }
-        if let source = deployed?.lines(file) {
+        if let source = deployed?.lines(path) {
             if includer == nil { isReadable = true }
             modificationTime = [modificationTime, files.modificationTime(of: file)].compactMap { $0 }.max()
             return read(source, above: above + [real])
         }
         let config: ConfigFile
+        let standIn: StandIn
         do throws(FileError) {
-            let bytes = try files.read(file)
-            config = ConfigFile(bytes: mayHaveMasks ? Self.withoutMasks(bytes) : bytes)
+            (config, standIn) = parse(try files.read(file))
         } catch {
             if error.mayExistElsewhere, includer != nil {
                 isPartial = true
@@ -238,7 +274,10 @@ package struct ConfigLines: Sendable {
             note((file, problem.line), kind: kind, text: "\(problem.reason)")
         }
         for directive in config.directives {
-            follow(Line(file: file, directive: directive, number: directive.line), above: above + [real])
+            follow(
+                Line(file: file, directive: directive, number: directive.line, standIn: standIn),
+                above: above + [real]
+            )
         }
     }
 
@@ -249,7 +288,7 @@ package struct ConfigLines: Sendable {
         guard !KnownDirectives.contains(directive.name), !directive.name.contains(".") else {
             lines.append(line)
             effectiveLines[line.name] = line
-            if let refusal = Self.refusal(of: directive), directive.value.secret?.reveal().isKnown != false {
+            if let refusal = Self.refusal(of: directive), !line.hasUnknownSecret {
                 note(at, kind: "bad-value", text: refusal)
             }
             return

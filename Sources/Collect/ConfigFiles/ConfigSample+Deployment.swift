@@ -31,14 +31,14 @@ extension ConfigSample {
     /// Whether the port and role are those of the default config file.
     var isStock: Bool { port == (isSentinel ? 26379 : 6379) && master == nil }
 
-    var options: [String] { start?.options.map(\.text) ?? [] }
+    var options: [PartialText] { start?.options.map(\.text) ?? [] }
 
     /// The examined config file that the server starts with, if the file is used unmodified.
     var ownFile: String? {
         guard let start, let path = start.config, start.files.written[start.files.location(path)] == nil else {
             return nil
         }
-        return start.files.onDisk(path)
+        return start.files.onDisk(path)?.rendered
     }
 
     /// The examined files that its settings come from.
@@ -75,7 +75,7 @@ extension ConfigSample {
             let links = monitor.knownReplicas.map(externalAddress).map {
                 RecordedLinkFact(node: NodeName($0), master: master, bySentinel: true, promoted: false)
             }
-            return (monitor.name, monitor.configEpoch, links)
+            return (monitor.name.rendered, monitor.configEpoch, links)
         }
     }
 
@@ -87,7 +87,8 @@ extension ConfigSample {
     ///
     /// `isAssumed` is set for a master whose port matches and whose files do not give that address.
     func server(at address: Endpoint, among servers: [ConfigSample]) -> (config: ConfigSample, isAssumed: Bool)? {
-        let address = Endpoint(host: container?.links[address.host] ?? address.host, port: address.port)
+        let linkedService = container?.links[PartialText(address.host)]
+        let address = Endpoint(host: linkedService?.rendered ?? address.host, port: address.port)
         let others = servers.filter { !$0.isSentinel && $0.file != file }
         // The name of a container with a single server identifies that server, even if the port is wrong.
         if !hasUnexaminedPeers, let named = others.filter({ addresses($0, by: address) }).only {
@@ -138,7 +139,7 @@ extension ConfigSample {
         else { return false }
         // A name with a domain may also exist outside.
         return (address.hostIsAddress || !address.host.contains("."))
-            && ([target.name] + target.aliases).contains(address.host)
+            && ([target.name] + target.aliases.map(\.rendered)).contains(address.host)
     }
 
     /// Why this server can't connect to another one at an address; nil unless the failure is certain.
@@ -182,7 +183,7 @@ extension ConfigSample {
     var isFileMountedAlone: Bool {
         guard let start, let path = start.config, let mount = start.files.mount(of: path) else { return false }
         let versionNumber = release?.version.number ?? .max
-        return mount.target == FilePath.normalized(path) && !mount.isReadOnly
+        return mount.target == path.normalizedPath && !mount.isReadOnly
             && versionNumber >= 60_200
     }
 
@@ -190,20 +191,20 @@ extension ConfigSample {
     var rewrittenFile: String? {
         guard let start, let path = start.config, !isFileMountedAlone, start.files.mount(of: path)?.isReadOnly != true
         else { return nil }
-        return files.identity(path).known
+        return start.files.location(path).isKnown ? files.identity(path.rendered) : nil
     }
 
     /// Where the port of this Sentinel is published, if it gives clients an address of the containers' network.
     func publication(ofSentinelFor master: ConfigSample, at host: String) -> String? {
         guard isComplete, hasOwnNetwork, master.hasOwnNetwork, master.matches(name: host),
-            sentinel?.settings["announce-hostnames"]?.reveal().lowercased() != "yes"
+            sentinel?.settings["announce-hostnames"]?.rendered.lowercased() != "yes"
         else { return nil }
         return container?.ports.first { $0.inside == port }?.place.description
     }
 
     /// Whether the files give the server this host name or IP address.
     func matches(name: String) -> Bool {
-        ([host] + (container?.aliases ?? []) + (hasOwnNetwork ? [] : boundAddresses)).contains(name)
+        ([host] + (container?.aliases.map(\.rendered) ?? []) + (hasOwnNetwork ? [] : boundAddresses)).contains(name)
     }
 
     /// The directive with the host that the server announces.
@@ -214,7 +215,7 @@ extension ConfigSample {
     /// The address that the server announces as a cluster node, replica or Sentinel; nil if none is set or known.
     var announced: Endpoint? {
         if let settings = sentinel?.settings {
-            return announcedAddress(host: settings["announce-ip"]?.reveal(), port: settings["announce-port"]?.reveal())
+            return announcedAddress(host: settings["announce-ip"]?.rendered, port: settings["announce-port"]?.rendered)
         }
         let prefix = clusterEnabled == true ? "cluster-announce-" : "replica-announce-"
         guard !lines.unresolvedSettings.contains(where: { $0.hasPrefix(prefix) }) else { return nil }
@@ -258,7 +259,7 @@ extension ConfigSample {
             let hasEffect =
                 name.hasSuffix("PASSWORD")
                 ? ["requirepass", "masterauth", "aclfile", "user"].contains { last($0) != nil }
-                : master != nil || container.variables[name].map { Role(reported: $0) != .replica } == true
+                : master != nil || container.variables[name].map { Role(reported: $0.rendered) != .replica } == true
             return hasEffect || isSentinel || !isComplete || name.hasSuffix("HOST") ? nil : name
         }
         return ContainerFact(
@@ -334,7 +335,7 @@ extension ConfigSample {
         let hasPeerElsewhere = servers.contains { $0.clusterEnabled == true && $0.hasOwnLoopback && $0.host != host }
         if HostKind(address) != .network, hasOwnLoopback, hasPeerElsewhere { return "loopback" }
         if HostKind(address) != .network, hasUnexaminedPeers { return nil }
-        let inside = servers.flatMap { [$0.host] + ($0.container?.aliases ?? []) }
+        let inside = servers.flatMap { [$0.host] + ($0.container?.aliases.map(\.rendered) ?? []) }
         let short = String(address.prefix { $0 != "." })
         return inside.contains(address) || inside.contains(short) || address.hasPrefix("172.") ? "inside" : "outside"
     }

@@ -137,7 +137,7 @@ extension ConfigSample {
                 node: node,
                 name: name,
                 isSet: !secret.isEmpty,
-                valueNumber: secret.reveal().isKnown ? numbers.ordinal(ofPassword: secret) : nil,
+                valueNumber: line.hasUnknownSecret ? nil : numbers.ordinal(ofPassword: secret),
                 origin: file,
                 file: line.file,
                 line: line.number

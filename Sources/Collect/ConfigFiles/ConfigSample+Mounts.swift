@@ -21,9 +21,9 @@ extension ConfigSample {
         else { return nil }
         let data = DataDirectory(self)
         let used =
-            [data.rdb, data.aof, data.aofDirectory, nodesPath, start?.config].compactMap(\.self)
+            [data.rdb, data.aof, data.aofDirectory, nodesPath, start?.config?.rendered].compactMap(\.self)
             + lines.lines.flatMap(\.directive.arguments).filter { $0.hasPrefix("/") }
-        return files.mounts.filter { $0.isKept && !$0.isReadOnly }.map(\.target).first { target in
+        return files.mounts.filter { $0.isKept && !$0.isReadOnly }.compactMap(\.target.known).first { target in
             Self.otherPurposes.isDisjoint(with: target.lowercased().split { !$0.isLetter })
                 && !FilePath.name(of: target).contains(".") && files.lines(target) == nil
                 && !used.contains { FilePath.isWithin($0, of: target) }
@@ -41,23 +41,26 @@ extension ConfigSample {
             return nil
         }
         return start.files.mounts.lazy.compactMap { mount -> String? in
-            if isUnreadConfig(mount.target, by: [self]) { return mount.target }
+            guard let target = mount.target.known else { return nil }
+            if isUnreadConfig(target, by: [self]) { return target }
             guard start.config == nil else { return nil }
-            return start.files.entries(in: mount.target).prefix(Self.maxFilesPerMount)
-                .map { FilePath.absolute($0.name, in: mount.target) }.first { isUnreadConfig($0, by: servers) }
+            return start.files.entries(in: target).prefix(Self.maxFilesPerMount)
+                .map { FilePath.absolute($0.name, in: target) }.first { isUnreadConfig($0, by: servers) }
         }.first
     }
 
     private func isUnreadConfig(_ path: String, by readers: [ConfigSample]) -> Bool {
         // The entrypoints of Bitnami and Redis Stack look for files themselves.
-        guard let start, path.isKnown, path.hasSuffix(".conf"), path != start.config,
+        guard let start, path.hasSuffix(".conf"), path != start.config?.known,
             !["bitnami", "redis-stack", "sentinel"].contains(where: { path.contains($0) })
         else { return false }
         guard let written = start.files.lines(path) else {
             return start.config == nil && ["redis.conf", "valkey.conf"].contains(FilePath.name(of: path))
         }
         let directives = written.compactMap { line in
-            line.text.split(whereSeparator: \.isWhitespace).first.map { (name: $0.lowercased(), place: line.place) }
+            line.text.rendered.split(whereSeparator: \.isWhitespace).first.map {
+                (name: $0.lowercased(), place: line.place)
+            }
         }.filter { !$0.name.hasPrefix("#") }
         guard directives.count(where: { KnownDirectives.contains($0.name) }) * 2 > directives.count,
             !directives.contains(where: { $0.name == "sentinel" }), !lines.included.contains(files.identity(path)),

@@ -32,10 +32,10 @@ package struct ConfigSample: Sendable {
     /// Lines, as file:line, whose problems are already reported for another server.
     var reportedElsewhere: Set<String> = []
 
-    package init(_ file: String, files: FileTree = FileTree(), mayHaveMasks: Bool = false) {
+    package init(_ file: String, files: FileTree = FileTree(), masking: ConfigLines.Masking = .none) {
         self.file = file
         self.files = files
-        lines = ConfigLines(file, files: files, mayHaveMasks: mayHaveMasks)
+        lines = ConfigLines(file, files: files, masking: masking)
     }
 
     init(_ start: ServerStart) {
@@ -45,7 +45,7 @@ package struct ConfigSample: Sendable {
         lines = ConfigLines(start)
         deployment = start.deployment
         // Shaped like a path, so that it is anonymized like one.
-        let name = (start.container?.name ?? start.config.map(FilePath.name))?.known ?? "server"
+        let name = start.container?.name ?? start.config?.fileName.known ?? "server"
         let sanitized = name.replacing(".conf", with: "").map { $0.isLetter || $0.isNumber || $0 == "_" ? $0 : "-" }
         file = "\(start.place.file)/[\(String(sanitized))\(port.map { "@\($0)" } ?? "")]"
     }
@@ -59,7 +59,7 @@ package struct ConfigSample: Sendable {
         let place = SourcePlace(file: path, line: 1)
         var start = ServerStart(at: place, directory: "/", files: DeployedFiles(disk: disk, root: path))
         let settings = ["cluster-enabled yes", "cluster-config-file \(ServerStart.quoted(path))"]
-        start.options = (settings + ["port \(address?.port ?? 6379)"]).map { SourceText($0, at: place) }
+        start.options = (settings + ["port \(address?.port ?? 6379)"]).map { SourceText(known: $0, at: place) }
         start.isComplete = false
         self.init(start)
         assignedHost = address?.host
@@ -80,7 +80,7 @@ package struct ConfigSample: Sendable {
 
     package var isReadable: Bool { lines.isReadable }
     var isComplete: Bool { lines.failure == nil && !lines.isPartial }
-    var directory: String { start?.directory ?? FilePath.directory(of: file) }
+    var directory: String { start?.directory.rendered ?? FilePath.directory(of: file) }
 
     /// The effective line: the last one.
     func last(_ name: String) -> ConfigLines.Line? {
@@ -211,6 +211,12 @@ package struct ConfigSample: Sendable {
         guard let start else { return deployment != nil && !isAbsolute }
         guard isAbsolute else { return !start.directory.isKnown || container == nil && !start.isCertain }
         return start.defaults.contains { $0.text == "dir \(dataDirectory)" }
+    }
+
+    /// False if the path of nodes.conf depends on a working directory that is known only at startup.
+    var isNodesPathKnown: Bool {
+        guard let start, copiedNodesConf == nil else { return true }
+        return start.directory.isKnown || nodesFile.hasPrefix("/") || text("dir")?.hasPrefix("/") == true
     }
 
     package var nodesFile: String { text("cluster-config-file") ?? "nodes.conf" }

@@ -61,7 +61,7 @@ package struct ConfiguredAddresses {
 
     /// Docker gives containers addresses from 172.17.0.0/16 upward, in start order; the first one is the host's.
     private func isUnassignedContainerAddress(_ address: Endpoint) -> Bool {
-        config.container?.declaredNames?.contains(address.host) == false && !address.host.hasSuffix(".1")
+        config.container?.declaredNames?.contains(PartialText(address.host)) == false && !address.host.hasSuffix(".1")
             && address.host.starts(with: #/172\.(1[7-9]|2\d|3[01])\.0\./#)
     }
 
@@ -70,7 +70,9 @@ package struct ConfiguredAddresses {
         let servers = (config.hasOwnNetwork ? deployment : allServers).filter { !$0.isSentinel }
         if config.hasUnexaminedPeers || servers.contains(where: { $0.port == nil }) { return true }
         if config.hasOwnNetwork {
-            guard let names = config.container?.declaredNames, !names.contains(address.host) else { return true }
+            guard let names = config.container?.declaredNames, !names.contains(PartialText(address.host)) else {
+                return true
+            }
             if address.isOnlyLocal { return config.listens(on: address.port) }
             guard address.hostIsAddress else { return mayResolve(address.host, among: names) }
         }
@@ -84,14 +86,15 @@ package struct ConfiguredAddresses {
     }
 
     /// - Parameter names: the services and aliases of a compose file, or the Services of manifests.
-    private func mayResolve(_ host: String, among names: Set<String>) -> Bool {
+    private func mayResolve(_ host: String, among names: Set<PartialText>) -> Bool {
         let labels = host.lowercased().split(separator: ".").map(String.init)
         // A name with another domain than that of Kubernetes may exist outside.
         if labels.count > 1, !labels.contains("svc") { return true }
         // Compose names a container PROJECT-SERVICE-NUMBER, or with underscores before version 2.
         let service = host.wholeMatch(of: #/(.+)[-_]\d+/#)?.output.1
         return names.contains { name in
-            !name.isKnown || labels.prefix(2).contains(name.lowercased())
+            guard let name = name.known else { return true }
+            return labels.prefix(2).contains(name.lowercased())
                 || ["-", "_"].contains { service?.hasSuffix($0 + name) == true }
         }
     }

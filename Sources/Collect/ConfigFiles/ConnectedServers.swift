@@ -61,7 +61,7 @@ enum ConnectedServers {
             let master = config.server(at: address, among: configs)?.config
             links.append(master.map { .file($0.file) } ?? .address(NodeName(address)))
         }
-        links += (config.sentinel?.monitors ?? []).map { .masterName($0.name) }
+        links += (config.sentinel?.monitors ?? []).map { .masterName($0.name.rendered) }
         guard let view = NodesConfSample(config) else { return links }
         links += view.members.map { .nodeID($0.id) }
         // A member that has lost its nodes.conf is known only by its address.

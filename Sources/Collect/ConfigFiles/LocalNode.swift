@@ -97,7 +97,7 @@ package struct LocalNode: Sendable {
     package func config(_ path: String) -> ConfigSample { ConfigSample(path, files: tree) }
 
     package func isSame(_ path: String, as config: ConfigSample) -> Bool {
-        tree.identity(path) == config.files.identity(config.start?.config ?? config.file)
+        tree.identity(path) == config.files.identity(config.start?.config?.rendered ?? config.file)
     }
 
     /// What `logfile` names, else the file into which its standard output goes; a Sentinel reports no settings.

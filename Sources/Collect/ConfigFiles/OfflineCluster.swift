@@ -33,7 +33,7 @@ package struct OfflineCluster {
         /// Whether all its users and passwords are known.
         var hasKnownCredentials: Bool {
             config.isComplete
-                && ["requirepass", "masterauth"].allSatisfy { config.secret($0)?.reveal().isKnown != false }
+                && ["requirepass", "masterauth"].allSatisfy { config.last($0)?.hasUnknownSecret != true }
                 && config.path(of: "aclfile").map { (try? config.files.read($0, part: .start(1))) != nil } != false
         }
         package func user(_ name: String) -> ACLRules? { users.first { $0.user == name } }

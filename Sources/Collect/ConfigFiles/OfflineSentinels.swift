@@ -60,7 +60,7 @@ struct OfflineSentinels {
     private func view(of watch: Watch) -> SentinelView.Master {
         let replicas = replicas(of: watch)
         var fields = watch.monitor.timeouts.mapValues { String($0) }
-        fields["name"] = watch.monitor.name
+        fields["name"] = watch.monitor.name.known
         fields["flags"] = "master"
         fields["quorum"] = watch.monitor.quorum.map { String($0) }
         fields["config-epoch"] = String(watch.monitor.configEpoch)

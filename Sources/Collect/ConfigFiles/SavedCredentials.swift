@@ -26,7 +26,8 @@ package struct SavedCredentials: Sendable {
 
     /// The auth-user and auth-pass of a Sentinel; nil if the file does not monitor that group.
     package func sentinelCredentials(for group: String) -> (user: String?, password: Secret?)? {
-        config.sentinel?.monitors.first { $0.name == group }.map { ($0.user, $0.password) }
+        guard let monitor = config.sentinel?.monitors.first(where: { $0.name.known == group }) else { return nil }
+        return (monitor.user?.rendered, monitor.password.map { Secret($0.rendered) })
     }
 
     /// The included file that has the effective line of a setting; CONFIG REWRITE never changes such a file.

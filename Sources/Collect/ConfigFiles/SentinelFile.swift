@@ -9,21 +9,24 @@ import Nodes
 /// be a misplaced password, so only the name and the address of a well-formed monitor line are ever quoted.
 struct SentinelFile: Sendable {
     struct Monitor: Sendable {
-        let name: String
-        let host: String
+        let name: PartialText
+        let host: PartialText
         let port: Int?
         let quorum: Int?
         let place: String
-        var password: Secret?
-        var user: String?
-        var peers: Set<String> = []
+        var password: PartialText?
+        var user: PartialText?
+        var peers: Set<PartialText> = []
         var knownSentinels: [Endpoint] = []
         var knownReplicas: [Endpoint] = []
         var configEpoch = 0
         /// In milliseconds, by option; a value that is not known is left out.
         var timeouts: [String: Int] = [:]
 
-        var address: Endpoint? { host.isKnown ? port.map { Endpoint(host: host, port: $0) } : nil }
+        var address: Endpoint? {
+            guard let host = host.known, let port else { return nil }
+            return Endpoint(host: host, port: port)
+        }
     }
 
     /// The number of arguments of each option, whether the first is a master's name, and the first version that has it.
@@ -49,30 +52,29 @@ struct SentinelFile: Sendable {
     private(set) var monitors: [Monitor] = []
     private(set) var problems: [ConfigLines.Problem] = []
     /// The values of the options that belong to no master; one of them is a password.
-    private(set) var settings: [String: Secret] = [:]
+    private(set) var settings: [String: PartialText] = [:]
     /// Whether every line could be read, so that an absent option is known to be unset.
     private let isComplete: Bool
     private let release: ServerRelease?
     private var acceptsHostnames = false
-    private var replicas: Set<[String]> = []
+    private var replicas: Set<[PartialText]> = []
 
     init(_ config: ConfigSample) {
         release = config.release
         let lines = config.lines.lines.filter { $0.directive.name == "sentinel" }.prefix(5000).map { line in
-            let text = line.directive.value.secret?.reveal() ?? ""
-            return (
-                line: line, arguments: text.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
-            )
+            let text = line.secret ?? ""
+            return (line: line, arguments: text.split { $0.split(separator: " ", omittingEmptySubsequences: false) })
         }
         isComplete = config.isComplete && lines.allSatisfy { $0.arguments[0].isKnown }
         let isOld = release.map { $0.version.number < 60_200 } ?? false
-        let resolves = lines.last { $0.arguments[0].lowercased() == "resolve-hostnames" }?.arguments.last
-        acceptsHostnames = isOld || !isComplete || resolves.map { $0.lowercased() != "no" } == true
+        let resolves = lines.last { $0.arguments[0].known?.lowercased() == "resolve-hostnames" }?.arguments.last
+        acceptsHostnames = isOld || !isComplete || resolves.map { $0.known?.lowercased() != "no" } == true
         // From 6.2 on, monitor lines are read first.
-        let isMonitor = { (arguments: [String]) in !isOld && arguments[0].lowercased() == "monitor" }
+        let isMonitor = { (arguments: [PartialText]) in !isOld && arguments[0].known?.lowercased() == "monitor" }
         for (line, arguments) in lines.filter({ isMonitor($0.arguments) }) + lines.filter({ !isMonitor($0.arguments) })
         {
-            guard line.directive.argumentCount > 0, arguments[0].isKnown, let text = consume(arguments, line: line),
+            guard line.directive.argumentCount > 0, let name = arguments[0].known?.lowercased(),
+                let text = consume(option: name, arguments: arguments, line: line),
                 problems.count < 200
             else { continue }
             var problem = ConfigLines.Problem(file: line.file, line: line.number, kind: "bad-value", text: text)
@@ -86,25 +88,24 @@ struct SentinelFile: Sendable {
     /// The credentials for each monitored group and for the other Sentinels; none if a line could not be read.
     func credentialFacts(of config: ConfigSample, numbers: inout SecretOrdinals) -> [SentinelCredentialFact] {
         guard isComplete else { return [] }
-        func fact(group: String?, user: String?, password: Secret?) -> SentinelCredentialFact? {
+        func fact(group: PartialText?, user: PartialText?, password: PartialText?) -> SentinelCredentialFact? {
             guard group?.isKnown != false, user?.isKnown != false else { return nil }
             return SentinelCredentialFact(
                 node: config.node,
                 origin: config.file,
-                name: group,
-                user: user?.isEmpty == false ? user : nil,
+                name: group?.known,
+                user: user?.isEmpty == false ? user?.known : nil,
                 isSet: password?.isEmpty == false,
-                valueNo: password.flatMap { $0.reveal().isKnown ? numbers.ordinal(ofPassword: $0) : nil }
+                valueNo: password?.known.flatMap { numbers.ordinal(ofPassword: Secret($0)) }
             )
         }
-        let peers = fact(group: nil, user: settings["sentinel-user"]?.reveal(), password: settings["sentinel-pass"])
+        let peers = fact(group: nil, user: settings["sentinel-user"], password: settings["sentinel-pass"])
         let groups = monitors.map { fact(group: $0.name, user: $0.user, password: $0.password) }
         return (groups + [peers]).compactMap(\.self)
     }
 
     /// Returns why a Sentinel refuses the line.
-    private mutating func consume(_ arguments: [String], line: ConfigLines.Line) -> String? {
-        let name = arguments[0].lowercased()
+    private mutating func consume(option name: String, arguments: [PartialText], line: ConfigLines.Line) -> String? {
         guard let option = Self.options[name] else { return "unknown Sentinel option" }
         if let release,
             release.version.number < option.since || name.hasPrefix("primary-") && release.version.flavour == .redis
@@ -119,11 +120,11 @@ struct SentinelFile: Sendable {
         }
         if name == "monitor" { return monitor(arguments, line: line) }
         guard option.isOfMaster else {
-            settings[name] = Secret(arguments[1...].joined(separator: " "))
-            guard arguments[1].isKnown else { return nil }
-            if name == "myid", arguments[1].utf8.count != 40 { return "sentinel myid must be 40 characters long" }
+            settings[name] = Array(arguments[1...]).joined(separator: " ")
+            guard let value = arguments[1].known else { return nil }
+            if name == "myid", value.utf8.count != 40 { return "sentinel myid must be 40 characters long" }
             let isSwitch = name.hasSuffix("-hostnames") || name == "deny-scripts-reconfig"
-            return isSwitch && !["yes", "no"].contains(arguments[1].lowercased())
+            return isSwitch && !["yes", "no"].contains(value.lowercased())
                 ? "sentinel \(name) takes yes or no" : nil
         }
         guard let index = monitors.firstIndex(where: { $0.name == arguments[1] }) else {
@@ -131,21 +132,23 @@ struct SentinelFile: Sendable {
             return isProved ? "sentinel \(name) refers to a master that has no sentinel monitor line before it" : nil
         }
         var address: Endpoint? {
-            UInt16(arguments[3]).flatMap { $0 > 0 ? Endpoint(host: arguments[2], port: Int($0)) : nil }
+            guard let port = arguments[3].known.flatMap({ UInt16($0) }), port > 0 else { return nil }
+            return Endpoint(host: arguments[2].rendered, port: Int(port))
         }
         switch name {
-        case "auth-pass": monitors[index].password = Secret(arguments[2...].joined(separator: " "))
+        case "auth-pass": monitors[index].password = Array(arguments[2...]).joined(separator: " ")
         case "auth-user": monitors[index].user = arguments[2]
         case "down-after-milliseconds", "failover-timeout":
-            monitors[index].timeouts[name] = arguments[2].known.map(Self.number)
-            if arguments[2].isKnown, Self.number(arguments[2]) <= 0 {
+            let milliseconds = arguments[2].known.map(Self.number)
+            monitors[index].timeouts[name] = milliseconds
+            if let milliseconds, milliseconds <= 0 {
                 return "sentinel \(name) must be at least 1 millisecond"
             }
         case "known-sentinel":
             monitors[index].peers.insert("\(arguments[2]):\(arguments[3])")
             if let address { monitors[index].knownSentinels.append(address) }
             return arguments.count == 5 ? refusal(ofHost: arguments[2]) : nil
-        case "config-epoch": monitors[index].configEpoch = Self.number(arguments[2])
+        case "config-epoch": monitors[index].configEpoch = Self.number(arguments[2].knownPrefix)
         case "known-replica", "known-slave":
             if let address { monitors[index].knownReplicas.append(address) }
             let isNew = replicas.insert(Array(arguments[1...])).inserted || !arguments.allSatisfy(\.isKnown)
@@ -155,7 +158,7 @@ struct SentinelFile: Sendable {
         return nil
     }
 
-    private mutating func monitor(_ arguments: [String], line: ConfigLines.Line) -> String? {
+    private mutating func monitor(_ arguments: [PartialText], line: ConfigLines.Line) -> String? {
         if arguments[1].isKnown, monitors.contains(where: { $0.name == arguments[1] }) {
             return "an earlier line monitors a master of the same name"
         }
@@ -170,9 +173,10 @@ struct SentinelFile: Sendable {
         return refusal(ofHost: arguments[2])
     }
 
-    private func refusal(ofHost host: String) -> String? {
+    private func refusal(ofHost host: PartialText) -> String? {
         var address = in6_addr()
-        guard !acceptsHostnames, host.isKnown, [AF_INET, AF_INET6].allSatisfy({ inet_pton($0, host, &address) != 1 })
+        guard !acceptsHostnames, let host = host.known,
+            [AF_INET, AF_INET6].allSatisfy({ inet_pton($0, host, &address) != 1 })
         else {
             return nil
         }
@@ -211,7 +215,7 @@ extension SentinelMonitorFact {
                 + watches.compactMap { config, monitor -> SentinelMonitorFact? in
                     guard let name = monitor.name.known else { return nil }
                     let master = monitor.address.flatMap { config.server(at: $0, among: group)?.config }
-                    let sentinels = watches.count { $1.name == name || !$1.name.isKnown } + unread.count
+                    let sentinels = watches.count { $1.name.known == name || !$1.name.isKnown } + unread.count
                     let settings = config.sentinel?.settings ?? [:]
                     let announced = config.announced
                     let isLoopback = monitor.address?.isOnlyLocal == true && config.hasOwnNetwork
@@ -220,7 +224,7 @@ extension SentinelMonitorFact {
                     let isSingle =
                         monitor.quorum == 1
                         || config.container?.isScalable == false
-                            && master?.matches(name: String(monitor.host.prefix { $0 != "." })) == true
+                            && master?.matches(name: String(monitor.host.rendered.prefix { $0 != "." })) == true
                     return SentinelMonitorFact(
                         node: config.node,
                         deployment: deployment,
@@ -236,7 +240,9 @@ extension SentinelMonitorFact {
                             && config.container?.isDescribed == true
                             && !group.contains { $0.host == config.host && !$0.isSentinel && $0.port == nil },
                         fileMountedAlone: config.isFileMountedAlone,
-                        publishedAt: master.flatMap { config.publication(ofSentinelFor: $0, at: monitor.host) },
+                        publishedAt: master.flatMap {
+                            config.publication(ofSentinelFor: $0, at: monitor.host.rendered)
+                        },
                         obstacle: monitor.address.flatMap { address in
                             master.flatMap {
                                 (config.networkObstacle(to: $0, at: address) ?? config.tlsObstacle(to: $0))?.why
@@ -244,7 +250,7 @@ extension SentinelMonitorFact {
                         },
                         address: announced?.description,
                         isAddressClosed: announced.map { config.isUnreachable(at: $0, among: group) },
-                        myID: settings["myid"].flatMap { NodeID($0.reveal()) }?.text,
+                        myID: settings["myid"]?.known.flatMap { NodeID($0) }?.text,
                         admitsAll: config.remoteAccess.map { $0 == .open },
                         realPath: config.rewrittenFile
                     )

@@ -29,7 +29,7 @@ struct ServerGroup {
             let targets = server.masterAddresses.map { server.name(ofServerAt: $0, among: deployment) }
             if !server.isSentinel { masters[server.node] = targets.first }
             var links = ([server.node] + targets).map(Link.node)
-            links += (server.sentinel?.monitors ?? []).map { .masterName($0.name) }
+            links += (server.sentinel?.monitors ?? []).map { .masterName($0.name.rendered) }
             if let workload = server.container?.workload { links.append(.workload(workload)) }
             if hasUnknownMaster { links.append(.unknownMaster) }
             sets.join(links)

@@ -191,8 +191,8 @@ struct StartObstacles {
     /// A cluster node opens its nodes.conf for writing when it starts, and a Sentinel checks its config file.
     private mutating func checkMounts() {
         guard let start = config.start, start.isCertain else { return }
-        func isReadOnly(_ path: String) -> Bool { path.isKnown && start.files.mount(of: path)?.isReadOnly == true }
-        if start.isSentinel, let path = start.config, isReadOnly(path) {
+        func isReadOnly(_ path: String) -> Bool { start.files.mount(of: path)?.isReadOnly == true }
+        if start.isSentinel, let path = start.config?.known, isReadOnly(path) {
             let text =
                 """
                 a Sentinel must write to \(path), which is on a read-only mount. Start the Sentinel with a \
@@ -201,7 +201,9 @@ struct StartObstacles {
             note(start, text: text)
         } else if start.isSentinel, start.config == nil, start.isComplete, start.container?.image.family != .bitnami {
             note(start, text: "a Sentinel needs a config file to save its state. Pass one as the first argument")
-        } else if config.clusterEnabled == true, config.isComplete, isReadOnly(config.nodesPath) {
+        } else if config.clusterEnabled == true, config.isComplete, config.isNodesPathKnown,
+            isReadOnly(config.nodesPath)
+        {
             note(
                 ["cluster-config-file", "dir"].first { config.last($0) != nil } ?? "cluster-enabled",
                 text: "a cluster node must write to \(config.nodesPath), which is on a read-only mount"
@@ -221,7 +223,7 @@ struct StartObstacles {
         for case (let name, let directory?) in directories
         where directory.starts(with: #//(var|opt|etc)/.*(redis|valkey|sentinel)/#)
             && start.files.mount(of: directory) == nil
-            && provided.allSatisfy({ $0.isKnown && !FilePath.isWithin($0, of: directory) })
+            && provided.allSatisfy({ $0.isKnown && !FilePath.isWithin($0.rendered, of: directory) })
         {
             return note(
                 name,

@@ -40,7 +40,8 @@ struct UnexaminedServers {
         let canRunTogether = Set(configs.map(\.node)).count == configs.count && Set(dumps).count == dumps.count
         for start in starts {
             guard let path = start.config else { continue }
-            let matching = configs.filter { $0.file.mayBe(start.files.onDisk(path) ?? path) }
+            let pathOnDisk = start.files.onDisk(path) ?? path
+            let matching = configs.filter { pathOnDisk.mayBe($0.file) }
             if canRunTogether, !matching.isEmpty, Self.usesOnlyConfigFile(start) { continue }
             dependent.formUnion(matching.map(\.file))
             // In a container, an included file has another path than on disk.
@@ -53,7 +54,7 @@ struct UnexaminedServers {
             for config in configs {
                 let name = FilePath.name(of: config.file)
                 let isMentioned = scripts.contains { $0.mentions(name) }
-                if isMentioned || name.mayBe(FilePath.name(of: path)) { dependent.insert(config.file) }
+                if isMentioned || path.fileName.mayBe(name) { dependent.insert(config.file) }
             }
         }
         // Without these files, their originals and backups would be taken for servers.
@@ -67,6 +68,6 @@ struct UnexaminedServers {
         guard let path = start.config, start.container == nil, start.isComplete else { return false }
         let addsSettings = start.options.contains { $0.text != "daemonize yes" }
         let isWrittenByScript = ConfigLines(start).omission != nil
-        return !addsSettings && !isWrittenByScript && FilePath.name(of: path) != .unknown
+        return !addsSettings && !isWrittenByScript && path.fileName != .unknown
     }
 }

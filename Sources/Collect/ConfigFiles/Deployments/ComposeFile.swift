@@ -23,7 +23,7 @@ package struct ComposeFile {
         self.project = project
         self.document = override.map { document.overridden(by: $0) } ?? document
         variables = Variables(project.lines(directory + "/.env") ?? [])
-        variables.values["PWD"] = SourceText(directory, at: document.place)
+        variables.values["PWD"] = SourceText(known: directory, at: document.place)
     }
 
     private static func services(of document: YAMLValue) -> [(key: String, value: YAMLValue)] {
@@ -48,7 +48,7 @@ package struct ComposeFile {
                     at: written.place
                 )
                 container.workload = name
-                container.aliases.append(name)
+                container.aliases.append(PartialText(name))
                 container.isScalable = service["container_name"] == nil && reservations(of: service).isEmpty
                 container.mayRunSeparately = service["profiles"] != nil || service["deploy"]?["placement"] != nil
                 // Services with profiles may be alternatives, a swarm shares a port among replicas, and further files
@@ -59,7 +59,7 @@ package struct ComposeFile {
                 return container
             }
         }
-        var owners: [String: Set<String>] = [:]
+        var owners: [PartialText: Set<String>] = [:]
         for container in all {
             for name in container.aliases { owners[name, default: []].insert(container.workload) }
         }
@@ -78,7 +78,8 @@ package struct ComposeFile {
                 container.networks = nil
             }
             container.declaredNames?.formUnion(owners.keys)
-            container.hasSidecar = all.contains { $0.sharesNetworkOf.map(container.aliases.contains) == true }
+            let names = container.aliases.map(\.rendered)
+            container.hasSidecar = all.contains { $0.sharesNetworkOf.map(names.contains) == true }
             return container
         }
     }
@@ -91,32 +92,33 @@ package struct ComposeFile {
         if let other = base["file"]?.text {
             let path = FilePath.normalized(FilePath.absolute(other, in: FilePath.directory(of: document.place.file)))
             home = project.documents(path).first
-            if path != file { project.note(read: path) }
+            if path != file { project.note(read: PartialText(path)) }
         }
         guard let home, let parent = Self.services(of: home).first(where: { $0.key == name }) else { return service }
         return extended(parent.value, in: home, depth: depth + 1).overridden(by: service)
     }
 
     /// A relative path means the directory of the file in which it is written.
-    private func path(_ value: YAMLValue) -> String? {
-        value.text.map { FilePath.normalized(FilePath.absolute($0, in: FilePath.directory(of: value.place.file))) }
+    private func path(_ value: YAMLValue) -> PartialText? {
+        value.partialText?.absolutePath(in: PartialText(FilePath.directory(of: value.place.file))).normalizedPath
     }
 
     private func container(_ name: String, service: YAMLValue, at place: SourcePlace) -> Container {
         var container = Container(name: name, at: place)
-        container.image = ContainerImage(service["image"]?.text ?? "")
+        container.image = ContainerImage(service["image"]?.partialText ?? "")
         if let build = service["build"] {
-            let context = path(build["context"] ?? build) ?? directory
-            let file = FilePath.normalized(FilePath.absolute(build["dockerfile"]?.text ?? "Dockerfile", in: context))
+            let context = path(build["context"] ?? build)?.rendered ?? directory
+            let fileName = build["dockerfile"]?.partialText?.rendered ?? "Dockerfile"
+            let file = FilePath.normalized(FilePath.absolute(fileName, in: context))
             let reference = Dockerfile.Reference(file: file, context: context, arguments: assigned(build["args"]))
             container.build = reference
-            if let tag = service["image"]?.text { project.note(image: tag, build: reference) }
+            if let tag = service["image"]?.partialText { project.note(image: tag, build: reference) }
         }
         container.entrypoint = service["entrypoint"].map(Self.arguments)
         container.command = service["command"].map(Self.arguments)
-        container.directory = service["working_dir"]?.text
-        for entry in service["env_file"].map({ $0.text == nil ? $0.items : [$0] }) ?? [] {
-            let lines = path(entry["path"] ?? entry).flatMap(project.lines)
+        container.directory = service["working_dir"]?.partialText
+        for entry in service["env_file"].map({ $0.partialText == nil ? $0.items : [$0] }) ?? [] {
+            let lines = path(entry["path"] ?? entry)?.known.flatMap(project.lines)
             container.variables.add(lines.map { Variables($0) } ?? Variables(isOpen: true))
         }
         container.variables.add(assigned(service["environment"]))
@@ -130,17 +132,17 @@ package struct ComposeFile {
     }
 
     private func connect(_ container: inout Container, service: YAMLValue) {
-        let mode = (service["network_mode"] ?? service["net"])?.text ?? ""
+        let mode = (service["network_mode"] ?? service["net"])?.partialText ?? ""
         container.usesHostNetwork = mode == "host"
         // The service shares another service's address and ports.
         if let (_, other) = mode.halves(at: ":") {
-            container.sharesNetworkOf = other
+            container.sharesNetworkOf = other.rendered
             container.arePortsKnown = false
         }
         if (Self.nameSources + ["links"]).allSatisfy({ service[$0] == nil }) {
             container.networks = networkNames(of: service)
         }
-        for (name, alias) in (service["links"]?.items ?? []).compactMap({ $0.text?.halves(at: ":") }) {
+        for (name, alias) in (service["links"]?.items ?? []).compactMap({ $0.partialText?.halves(at: ":") }) {
             container.links[alias] = name
         }
         let hasExternalNetwork = document["networks"]?.entries.contains { $0.value["external"] != nil } == true
@@ -149,10 +151,10 @@ package struct ComposeFile {
         }
         let networks = service["networks"]?.entries.map(\.value) ?? []
         let names = networks.flatMap { [$0["ipv4_address"]].compactMap(\.self) + ($0["aliases"]?.items ?? []) }
-        container.aliases = ([service["container_name"], service["hostname"]] + names).compactMap { $0?.text }
+        container.aliases = ([service["container_name"], service["hostname"]] + names).compactMap { $0?.partialText }
         for port in service["ports"]?.items ?? [] {
-            let long = "\(port["published"]?.text ?? ""):\(port["target"]?.text ?? "")"
-            container.publish(SourceText(port.text ?? long, at: port.place))
+            let long = ["published", "target"].map { port[$0]?.partialText ?? "" }.joined(separator: ":")
+            container.publish(SourceText(port.partialText ?? long, at: port.place))
         }
     }
 
@@ -163,46 +165,47 @@ package struct ComposeFile {
             return []
         }
         let ports = (service["ports"]?.items ?? []).compactMap { port -> Container.Reservation? in
-            let long = ["host_ip", "published", "target"].map { port[$0]?.text ?? "" }.joined(separator: ":")
-            let parts = (port.text ?? long).split(separator: ":", omittingEmptySubsequences: false)
-            let address = parts.dropLast(2).joined(separator: ":")
-            guard let number = parts.dropLast().last.flatMap({ UInt16($0) }), number > 0, address.isKnown,
+            let long = ["host_ip", "published", "target"].map { port[$0]?.partialText ?? "" }.joined(separator: ":")
+            let parts = (port.partialText ?? long).split { $0.split(separator: ":", omittingEmptySubsequences: false) }
+            guard let number = parts.dropLast().last?.known.flatMap({ UInt16($0) }), number > 0,
+                let address = Array(parts.dropLast(2)).joined(separator: ":").known,
                 port["mode"]?.text != "host", port["protocol"]?.text != "udp", parts.last?.hasSuffix("/udp") == false
             else { return nil }
             let scope = address.isEmpty ? "0.0.0.0" : address
             return Container.Reservation(kind: .port, value: "\(number)", scope: scope, place: port.place)
         }
         let addresses = (service["networks"]?.entries ?? []).compactMap { network, settings -> Container.Reservation? in
-            guard let address = settings["ipv4_address"]?.source, address.text.isKnown, !address.text.isEmpty else {
-                return nil
-            }
-            return Container.Reservation(kind: .address, value: address.text, scope: network, place: address.place)
+            guard let address = settings["ipv4_address"], let text = address.text, !text.isEmpty else { return nil }
+            return Container.Reservation(kind: .address, value: text, scope: network, place: address.place)
         }
         return ports + addresses
     }
 
     /// Nil if a name is not known; two keys may name the same network.
     private func networkNames(of service: YAMLValue) -> Set<String>? {
-        let listed = service["networks"].map { $0.items.compactMap(\.text) + $0.entries.map(\.key) } ?? []
-        let names = (listed.isEmpty ? ["default"] : listed).map { key -> String in
+        let items = service["networks"]?.items.compactMap(\.partialText) ?? []
+        guard items.allSatisfy(\.isKnown) else { return nil }
+        let listed = items.compactMap(\.known) + (service["networks"]?.entries.map(\.key) ?? [])
+        let names = (listed.isEmpty ? ["default"] : listed).map { key -> PartialText in
             let definition = document["networks"]?[key]
             let name = (definition?["name"] ?? definition?["external"]?["name"])?.text
             return variables.substituting(in: name ?? key)
         }
-        return names.allSatisfy(\.isKnown) ? Set(names) : nil
+        return names.allSatisfy(\.isKnown) ? Set(names.compactMap(\.known)) : nil
     }
 
     private func mount(_ container: inout Container, service: YAMLValue) {
         let name = FilePath.name(of: file)
+        let directory = PartialText(directory)
         for volume in service["volumes"]?.items ?? [] {
-            let home = FilePath.directory(of: volume.place.file)
-            if let text = volume.text {
+            let home = PartialText(FilePath.directory(of: volume.place.file))
+            if let text = volume.partialText {
                 container.mount(text, from: home, project: name)
-            } else if let target = volume["target"]?.text {
-                let source = volume["source"]?.text.map { volume["type"]?.text == "bind" ? "./" + $0 : $0 }
-                let isAbsolute = volume["source"]?.text?.hasPrefix("/") == true
+            } else if let target = volume["target"]?.partialText {
+                var source = volume["source"]?.partialText
+                if let path = source, volume["type"]?.text == "bind", !path.hasPrefix("/") { source = "./\(path)" }
                 container.mount(
-                    isAbsolute ? volume["source"]?.text : source,
+                    source,
                     at: target,
                     from: home,
                     project: name,
@@ -213,9 +216,9 @@ package struct ComposeFile {
         if service["volumes_from"] != nil { container.mount(.unknown, at: "/", from: directory, project: name) }
         for (kind, home) in [("configs", "/"), ("secrets", "/run/secrets")] {
             for entry in service[kind]?.items ?? [] {
-                guard let key = (entry["source"] ?? entry).text else { continue }
-                let target = FilePath.absolute(entry["target"]?.text ?? key, in: home)
-                let definition = document[kind]?[key]?.mapTexts { variables.substituting(in: $0) }
+                guard let key = (entry["source"] ?? entry).partialText else { continue }
+                let target = (entry["target"]?.partialText ?? key).absolutePath(in: PartialText(home))
+                let definition = document[kind]?[key.rendered]?.mapTexts { variables.substituting(in: $0) }
                 // A file is mounted read-only; other contents are copied into the container.
                 let source = definition?["file"].flatMap(path)
                 container.mount(
@@ -234,8 +237,8 @@ package struct ComposeFile {
     private func assigned(_ list: YAMLValue?) -> Variables {
         var result = Variables()
         for entry in list?.assignments.compactMap(\.source) ?? [] {
-            let (name, value) = entry.text.halves(at: "=") ?? (entry.text, variables[entry.text] ?? .unknown)
-            result.values[name] = SourceText(value, at: entry.place)
+            let (name, value) = entry.text.halves(at: "=") ?? (entry.text, variables[entry.text.rendered] ?? .unknown)
+            result.values[name.rendered] = SourceText(value, at: entry.place)
         }
         return result
     }

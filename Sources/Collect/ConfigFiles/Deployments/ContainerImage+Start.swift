@@ -1,5 +1,4 @@
 import ClusterModel
-import Platform
 
 /// Simulates how the entrypoints of well-known images handle arguments and variables.
 ///
@@ -20,7 +19,7 @@ extension ContainerImage {
     /// The server that a script of the image starts; nil for any other executable.
     func start(by commandLine: [SourceText], variables: Variables, files: DeployedFiles) -> ServerStart? {
         guard let executable = commandLine.first else { return nil }
-        let script = FilePath.name(of: executable.text)
+        let script = executable.text.fileName
         var line = [SourceText("redis-server", at: executable.place)]
         func flags(_ names: String...) -> [SourceText] {
             names.compactMap { variables.values[$0] }.flatMap(\.words)
@@ -39,7 +38,7 @@ extension ContainerImage {
         start.isSentinel = name.hasSuffix("-sentinel")
         // A mounted file replaces some of these settings, in a way that differs between releases.
         let isOverridden = files.mounts.contains {
-            $0.target.hasPrefix("/opt/bitnami") && $0.target.contains("etc")
+            $0.target.hasPrefix("/opt/bitnami") && $0.target.mentions("etc")
         }
         start.isComplete = start.isComplete && !isOverridden && !variables.isOpen
         if !isOverridden { start.defaults = bitnamiSettings(variables, at: executable.place) }
@@ -54,18 +53,18 @@ extension ContainerImage {
             return direct ?? variables.values[names[0] + "_FILE"].map { SourceText(.unknown, at: $0.place) }
         }
         var lines: [SourceText] = []
-        func set(_ directive: String, name: String, standard: String? = nil) {
+        func set(_ directive: PartialText, name: String, standard: PartialText? = nil) {
             guard let text = value(name)?.text ?? standard else { return }
-            lines.append(SourceText("\(directive) \(ServerStart.quoted(text))", at: value(name)?.place ?? place))
+            lines.append(SourceText("\(directive) \(text.map(ServerStart.quoted))", at: value(name)?.place ?? place))
         }
         let master = value("MASTER_HOST")
-        let address = "\(master?.text ?? .unknown) \(value("MASTER_PORT_NUMBER")?.text ?? "6379")"
+        let address: PartialText = "\(master?.text ?? .unknown) \(value("MASTER_PORT_NUMBER")?.text ?? "6379")"
         if name.hasSuffix("-sentinel") {
             let group = value("MASTER_SET")?.text ?? (flavour == "redis" ? "mymaster" : "myprimary")
             set("port", name: "SENTINEL_PORT_NUMBER", standard: "26379")
             set("sentinel resolve-hostnames", name: "SENTINEL_RESOLVE_HOSTNAMES", standard: "yes")
             let quorum = value("SENTINEL_QUORUM")
-            let monitor = "sentinel monitor \(group) \(address) \(quorum?.text ?? "2")"
+            let monitor: PartialText = "sentinel monitor \(group) \(address) \(quorum?.text ?? "2")"
             lines.append(SourceText(monitor, at: (quorum ?? master)?.place ?? place))
             set("sentinel auth-pass \(group)", name: "MASTER_PASSWORD")
             set("requirepass", name: "SENTINEL_PASSWORD")
@@ -86,7 +85,7 @@ extension ContainerImage {
                 set("cluster-announce-\(part)", name: "CLUSTER_ANNOUNCE_" + part.uppercased().replacing("-", with: "_"))
             }
         } else if let mode = value("REPLICATION_MODE") {
-            if Role(reported: mode.text) == .replica {
+            if Role(reported: mode.text.rendered) == .replica {
                 lines.append(SourceText("replicaof \(address)", at: master?.place ?? mode.place))
                 set("masterauth", name: "MASTER_PASSWORD")
             } else {

@@ -2,17 +2,22 @@ package import Platform
 
 /// A directory or file that a container sees at a path.
 package struct Mount: Sendable {
-    package let target: String
+    package let target: PartialText
     /// A path of the examined files, or the name of a volume followed by a colon.
-    let source: String
+    let source: PartialText
     /// Whether its contents outlive the container or pod.
     package var isKept = true
     /// Whether it may hold files that can't be seen here, such as a missing ConfigMap.
     var isOpaque = false
     package var isReadOnly = false
 
-    func source(of path: String) -> String? {
-        FilePath.isWithin(path, of: target) ? FilePath.normalized(source + "/" + path.dropFirst(target.count)) : nil
+    /// Unknown parts in the same position are assumed to be equal, as they usually come from one variable.
+    func contains(_ path: PartialText) -> Bool { FilePath.isWithin(path.rendered, of: target.rendered) }
+
+    func source(of path: PartialText) -> PartialText? {
+        guard contains(path) else { return nil }
+        let relativePath = path.map { String($0.dropFirst(target.rendered.count)) }
+        return [source, relativePath].joined(separator: "/").normalizedPath
     }
 }
 
@@ -32,7 +37,7 @@ package struct DeployedFiles: FileSource {
     /// By location: files that exist only once a script or Kubernetes has written them.
     ///
     /// Unknown content is a single unknown line. A partly unknown location stands for all files that match.
-    package var written: [String: [SourceText]] = [:]
+    package var written: [PartialText: [SourceText]] = [:]
 
     package init(disk: FileTree, root: String) {
         self.disk = disk
@@ -42,57 +47,68 @@ package struct DeployedFiles: FileSource {
     package var clock: HostClock { disk.clock }
 
     /// Returns the innermost mount that contains the path.
-    package func mount(of path: String) -> Mount? {
-        let path = FilePath.normalized(path)
-        return mounts.filter { FilePath.isWithin(path, of: $0.target) }.max { $0.target.count < $1.target.count }
+    package func mount(of path: PartialText) -> Mount? {
+        let path = path.normalizedPath
+        return mounts.filter { $0.contains(path) }.max { $0.target.rendered.count < $1.target.rendered.count }
     }
 
+    package func mount(of path: String) -> Mount? { mount(of: PartialText(path)) }
+
     /// Returns a key that identifies a file across all containers that mount it.
-    package func location(_ path: String) -> String {
-        let path = FilePath.normalized(path)
+    package func location(_ path: PartialText) -> PartialText {
+        let path = path.normalizedPath
         guard let container else { return path }
         return mount(of: path)?.source(of: path) ?? "\(container):\(path)"
     }
 
     /// Returns the corresponding path on disk; nil if it is outside the examined files.
-    package func onDisk(_ path: String) -> String? {
+    package func onDisk(_ path: PartialText) -> PartialText? {
         let location = location(path)
-        if location.hasPrefix("/") { return FilePath.isWithin(location, of: root) ? location : nil }
+        if location.hasPrefix("/") { return FilePath.isWithin(location.rendered, of: root) ? location : nil }
         guard mount(of: path) == nil else { return nil }
-        return layers.reversed().lazy.compactMap { $0.source(of: FilePath.normalized(path)) }
-            .first { FilePath.isWithin($0, of: root) && disk.modificationTime(of: $0) != nil }
+        return layers.reversed().lazy.compactMap { $0.source(of: path.normalizedPath) }
+            .first { FilePath.isWithin($0.rendered, of: root) && disk.modificationTime(of: $0.rendered) != nil }
     }
 
+    package func onDisk(_ path: String) -> String? { onDisk(PartialText(path))?.rendered }
+
     /// Returns a file's lines; nil if it is missing, outside the examined files, binary or too large.
-    package func lines(_ path: String) -> [SourceText]? {
+    package func lines(_ path: PartialText) -> [SourceText]? {
         if let lines = written[location(path)] { return lines }
-        guard let real = onDisk(path), let text = disk.smallText(real) else { return nil }
-        return SourceText.lines(text, from: SourcePlace(file: real, line: 1))
+        guard let real = onDisk(path)?.known, let text = disk.smallText(real) else { return nil }
+        return SourceText.lines(PartialText(text), from: SourcePlace(file: real, line: 1))
+    }
+
+    package func lines(_ path: String) -> [SourceText]? { lines(PartialText(path)) }
+
+    /// Whether the file is on disk, or is written before the server starts.
+    func exists(_ path: PartialText) -> Bool {
+        written[location(path)] != nil || FileTree(self).modificationTime(of: path.rendered) != nil
     }
 
     /// The command that may have given a file an unknown content.
-    package func change(of path: String) -> SourcePlace? {
-        let names = [location(path), onDisk(path)].compactMap(\.self)
+    package func change(of path: PartialText) -> SourcePlace? {
+        let names = [location(path), onDisk(path)].compactMap { $0?.rendered }
         let changes = written.filter { pattern, lines in
-            lines.count == 1 && lines[0].text == .unknown && names.contains { $0.mayBe(pattern) }
+            lines.count == 1 && lines[0].text == .unknown && names.contains(where: pattern.mayBe)
         }
-        return changes.min { $0.key < $1.key }?.value.first?.place
+        return changes.min { $0.key.rendered < $1.key.rendered }?.value.first?.place
     }
 
     package func status(_ path: String) throws(FileError) -> FileStatus {
-        if let lines = written[location(path)] {
+        if let lines = written[location(PartialText(path))] {
             return FileStatus(mode: 0o100644, user: 0, group: 0, size: lines.count, modificationTime: clock.now)
         }
         return try withDiskPath(for: path) { real throws(FileError) in try disk.status(real) }
     }
 
     package func read(_ path: String, part: FilePart) throws(FileError) -> [UInt8] {
-        guard let lines = written[location(path)] else {
+        guard let lines = written[location(PartialText(path))] else {
             return try withDiskPath(for: path) { real throws(FileError) in try disk.read(real, part: part) }
         }
         // Only callers of `lines` can handle unknown text.
         guard lines.allSatisfy(\.text.isKnown) else { throw .inaccessible(path) }
-        return lines.flatMap { Array($0.text.utf8) + [0x0A] }
+        return lines.flatMap { Array($0.text.rendered.utf8) + [0x0A] }
     }
 
     private func withDiskPath<Value>(for path: String, body: (String) throws(FileError) -> Value) throws(FileError)
@@ -108,8 +124,8 @@ package struct DeployedFiles: FileSource {
     }
 
     package func entries(in directory: String) -> [FileEntry] {
-        let inside = location(directory)
-        let made = written.keys.filter { FilePath.directory(of: $0) == inside }.map(FilePath.name)
+        let inside = location(PartialText(directory)).rendered
+        let made = written.keys.map(\.rendered).filter { FilePath.directory(of: $0) == inside }.map(FilePath.name)
         var entries = Set(made.map { FileEntry(name: $0, isDirectory: false) })
         if let real = onDisk(directory) { entries.formUnion(disk.entries(in: real)) }
         if container == nil, FilePath.isWithin(root, of: inside), root != inside {
@@ -119,7 +135,7 @@ package struct DeployedFiles: FileSource {
     }
 
     package func identity(_ path: String, resolvesLinks: Bool) -> String {
-        let location = location(path)
+        let location = location(PartialText(path)).rendered
         return location.hasPrefix("/") && FilePath.isWithin(location, of: root) ? disk.identity(location) : location
     }
 

@@ -21,11 +21,11 @@ struct DockerCommand {
                 operands.append(word)
                 continue
             }
-            let isSwitch = verb?.text != "build" && word.text.dropFirst().allSatisfy { "ditP".contains($0) }
+            let isSwitch = verb?.text != "build" && word.text.rendered.dropFirst().allSatisfy { "ditP".contains($0) }
             if let (name, value) = word.text.halves(at: "=") {
-                options.append((name, SourceText(value, at: word.place)))
-            } else if !isSwitch, !Self.switches.contains(word.text), let value = rest.popFirst() {
-                options.append((word.text, value))
+                options.append((name.rendered, SourceText(value, at: word.place)))
+            } else if !isSwitch, !Self.switches.contains(word.text.rendered), let value = rest.popFirst() {
+                options.append((word.text.rendered, value))
             }
         }
     }
@@ -37,14 +37,17 @@ struct DockerCommand {
         guard reader.container == nil, let verb, let first = operands.first else { return nil }
         if verb.text == "build" {
             let context = reader.scope.path(first.text)
-            let file = values("-f", "--file").last.map { reader.scope.path($0.text) } ?? context + "/Dockerfile"
+            let file = values("-f", "--file").last.map { reader.scope.path($0.text) } ?? "\(context)/Dockerfile"
             for tag in values("-t", "--tag") {
-                reader.project.note(image: tag.text, build: Dockerfile.Reference(file: file, context: context))
+                reader.project.note(
+                    image: tag.text,
+                    build: Dockerfile.Reference(file: file.rendered, context: context.rendered)
+                )
             }
         }
         guard ["run", "create"].contains(verb.text) else { return nil }
         let starts = reader.project.starts(in: container(first, reader: reader), written: reader.files.written)
-        let words = (options.map(\.value) + operands).map(\.text).joined(separator: " ")
+        let words = (options.map(\.value) + operands).map(\.text).joined(separator: " ").rendered
         let mayBeServer = !ContainerImage(first.text).name.isKnown && words.contains(#/redis|valkey|sentinel|\.conf/#)
         return starts.isEmpty && mayBeServer ? [ServerStart(unknownAt: verb.place, files: reader.files)] : starts
     }
@@ -66,13 +69,13 @@ struct DockerCommand {
         }
         for entry in values("-e", "--env") {
             let (name, value) = entry.text.halves(at: "=") ?? (entry.text, .unknown)
-            container.variables.values[name] = SourceText(value, at: entry.place)
+            container.variables.values[name.rendered] = SourceText(value, at: entry.place)
         }
         let directory = reader.scope.directory
         let project = FilePath.name(of: container.place.file)
         for volume in values("-v", "--volume") { container.mount(volume.text, from: directory, project: project) }
         for mount in values("--mount") {
-            let pairs = mount.text.split(separator: ",").compactMap { String($0).halves(at: "=") }
+            let pairs = mount.text.split(separator: ",").compactMap { $0.halves(at: "=") }
             guard let target = pairs.first(where: { ["target", "dst", "destination"].contains($0.head) }) else {
                 continue
             }

@@ -19,7 +19,7 @@ package struct Dockerfile {
     private(set) var entrypoint: [SourceText]?
     private(set) var command: [SourceText]?
     private(set) var variables = Variables()
-    private(set) var directory: String?
+    private(set) var directory: PartialText?
     private(set) var files: DeployedFiles
 
     /// An image that is not built here.
@@ -31,16 +31,18 @@ package struct Dockerfile {
     /// Simulates the build; nil if the Dockerfile cannot be read.
     init?(_ reference: Reference, files: DeployedFiles, project: Project) {
         guard let lines = project.lines(reference.file) else { return nil }
-        project.note(read: reference.file)
+        project.note(read: PartialText(reference.file))
         self.files = files
         var arguments = Variables()
-        var stages: Set<String> = []
+        var stages: Set<PartialText> = []
         for instruction in Self.instructions(lines) where project.spend(1) {
-            guard let (keyword, rest) = instruction.text.replacing("\t", with: " ").halves(at: " ") else { continue }
-            let line = SourceText(rest.trimmed, at: instruction.place)
+            guard let (keyword, rest) = instruction.text.known?.replacing("\t", with: " ").halves(at: " ") else {
+                continue
+            }
+            let line = SourceText(known: rest.trimmed, at: instruction.place)
             var scope = arguments
             scope.add(variables)
-            let tokens = SourceText(scope.substituting(in: line.text), at: line.place).words
+            let tokens = SourceText(scope.substituting(in: rest.trimmed), at: line.place).words
             let operands = tokens.map(\.text).filter { !$0.hasPrefix("--") }
             switch keyword.uppercased() {
             case "FROM":
@@ -49,13 +51,14 @@ package struct Dockerfile {
                 stages.formUnion(operands.dropFirst(2))
             case "ARG":
                 for word in tokens {
-                    let (name, value) = word.text.halves(at: "=") ?? (word.text, .unknown)
+                    let (key, value) = word.text.halves(at: "=") ?? (word.text, .unknown)
+                    let name = key.rendered
                     arguments.values[name] = reference.arguments.values[name] ?? SourceText(value, at: word.place)
                 }
             case "ENV": set(tokens)
-            case "WORKDIR": directory = FilePath.absolute(operands.first ?? ".", in: workingDirectory)
+            case "WORKDIR": directory = (operands.first ?? ".").absolutePath(in: workingDirectory)
             case "COPY", "ADD":
-                guard !line.text.contains("--from") else { continue }
+                guard !line.text.mentions("--from") else { continue }
                 copy(Self.list(line)?.map(\.text) ?? operands, from: reference.context, in: project)
             case "RUN":
                 let container = Container(name: "", at: line.place)
@@ -75,37 +78,36 @@ package struct Dockerfile {
         }
     }
 
-    var workingDirectory: String { directory ?? ([.official, .stack].contains(image.family) ? "/data" : "/") }
+    var workingDirectory: PartialText { directory ?? ([.official, .stack].contains(image.family) ? "/data" : "/") }
 
     private mutating func set(_ tokens: [SourceText]) {
         guard let first = tokens.first else { return }
-        guard first.text.contains("=") else {
+        guard first.text.mentions("=") else {
             let value = tokens.dropFirst().map(\.text).joined(separator: " ")
-            return variables.values[first.text] = SourceText(value, at: first.place)
+            return variables.values[first.text.rendered] = SourceText(value, at: first.place)
         }
         for (name, value) in tokens.compactMap({ $0.text.halves(at: "=") }) {
-            variables.values[name] = SourceText(value, at: first.place)
+            variables.values[name.rendered] = SourceText(value, at: first.place)
         }
     }
 
-    private mutating func copy(_ operands: [String], from context: String, in project: Project) {
+    private mutating func copy(_ operands: [PartialText], from context: String, in project: Project) {
         guard let written = operands.last else { return }
-        let target = FilePath.normalized(FilePath.absolute(written, in: workingDirectory))
+        let target = written.absolutePath(in: workingDirectory).normalizedPath
         let directories = ["/", "/etc", "/usr/local/bin", "/usr/local/etc", "/usr/bin", "/data", workingDirectory]
         let isDirectory = written.hasSuffix("/") || directories.contains(target)
-        for name in operands.dropLast() {
+        for name in operands.dropLast().map(\.rendered) {
             let pattern = FilePath.normalized(context + "/" + name)
             guard FilePath.isWithin(pattern, of: files.root), project.spend(20) else { continue }
             for source in FileTree.isPattern(name) ? files.disk.paths(matching: pattern) : [pattern] {
                 let isInside = isDirectory && !files.disk.isDirectory(source)
-                let path = isInside ? FilePath.absolute(FilePath.name(of: source), in: target) : target
-                files.layers.append(Mount(target: path, source: source))
+                let pathInside = PartialText(FilePath.name(of: source)).absolutePath(in: target)
+                let path = isInside ? pathInside : target
+                files.layers.append(Mount(target: path, source: PartialText(source)))
                 files.written[files.location(path)] = nil
                 // The target may also be a directory that a RUN instruction has created.
-                if !isInside, files.disk.isFile(source), !FilePath.name(of: target).contains(".") {
-                    files.layers.append(
-                        Mount(target: FilePath.absolute(FilePath.name(of: source), in: target), source: source)
-                    )
+                if !isInside, files.disk.isFile(source), !target.fileName.mentions(".") {
+                    files.layers.append(Mount(target: pathInside, source: PartialText(source)))
                 }
             }
         }
@@ -116,9 +118,8 @@ package struct Dockerfile {
         var result: [SourceText] = []
         var isContinued = false
         for line in lines {
-            let text = line.text.trimmed
-            guard !text.isEmpty, !text.hasPrefix("#") else { continue }
-            let part = text.hasSuffix("\\") ? String(text.dropLast()) + " " : text
+            guard let text = line.text.known?.trimmed, !text.isEmpty, !text.hasPrefix("#") else { continue }
+            let part = PartialText(text.hasSuffix("\\") ? String(text.dropLast()) + " " : text)
             if isContinued {
                 result[result.count - 1].text += part
             } else {
@@ -130,7 +131,9 @@ package struct Dockerfile {
     }
 
     private static func list(_ line: SourceText) -> [SourceText]? {
-        (try? JSONDecoder().decode([String].self, from: Data(line.text.utf8)))?.map { SourceText($0, at: line.place) }
+        guard let json = line.text.known else { return nil }
+        let words = try? JSONDecoder().decode([String].self, from: Data(json.utf8))
+        return words?.map { SourceText(known: $0, at: line.place) }
     }
 
     private static func commandLine(_ line: SourceText) -> [SourceText] {

@@ -29,7 +29,7 @@ package struct Manifests {
                 let (key, name) = entry.halves(at: "=") ?? (FilePath.name(of: entry), entry)
                 let path = FilePath.normalized(FilePath.directory(of: document.place.file) + "/" + name)
                 guard let lines = project.lines(path) else { continue }
-                project.note(read: path)
+                project.note(read: PartialText(path))
                 let text = lines.map(\.text).joined(separator: "\n")
                 data[key] = YAMLValue(.text(text), at: SourcePlace(file: path, line: 1))
             }
@@ -54,7 +54,7 @@ package struct Manifests {
                 pod.workload = name
                 pod.isPod = true
                 // Only these kinds have predictable pod names.
-                let hostname = kind == "StatefulSet" || kind == "Pod" ? pod.name : .unknown
+                let hostname = kind == "StatefulSet" || kind == "Pod" ? PartialText(pod.name) : .unknown
                 pod.variables.values["HOSTNAME"] = SourceText(hostname, at: workload.place)
                 starts += project.withStepBudget(for: workload.place.file) {
                     self.starts(pod, template: template, of: workload)
@@ -77,7 +77,7 @@ package struct Manifests {
         pod.arePortsKnown = spec["hostNetwork"]?.text != "true"
         pod.hasSidecar = containers.count > 1
         addServices(to: &pod, labels: template["metadata"]?["labels"], ports: ports)
-        var written: [String: [SourceText]] = [:]
+        var written: [PartialText: [SourceText]] = [:]
         var volumes: [String: Mount] = [:]
         for claim in workload["spec"]?["volumeClaimTemplates"]?.items ?? [] {
             let name = claim["metadata"]?["name"]?.text ?? ""
@@ -99,7 +99,9 @@ package struct Manifests {
 
     private mutating func addServices(to pod: inout Container, labels: YAMLValue?, ports: [YAMLValue]) {
         let services = objects.filter { $0["kind"]?.text == "Service" }
-        let names = services.flatMap { [$0["metadata"]?["name"], $0["spec"]?["clusterIP"]] }.compactMap { $0?.text }
+        let names = services.flatMap { [$0["metadata"]?["name"], $0["spec"]?["clusterIP"]] }.compactMap {
+            $0?.partialText
+        }
         if !names.isEmpty, pod.arePortsKnown { pod.declaredNames = Set(names) }
         for service in services {
             let selector = service["spec"]?["selector"]?.entries ?? []
@@ -107,7 +109,7 @@ package struct Manifests {
                 value.text == (key == "statefulset.kubernetes.io/pod-name" ? pod.name : labels?[key]?.text)
             }
             guard !selector.isEmpty, selects, let name = service["metadata"]?["name"]?.text else { continue }
-            pod.aliases.append(name)
+            pod.aliases.append(PartialText(name))
             guard ["NodePort", "LoadBalancer"].contains(service["spec"]?["type"]?.text ?? "") else { continue }
             for port in service["spec"]?["ports"]?.items ?? [] {
                 guard let own = port["port"]?.text else { continue }
@@ -118,7 +120,9 @@ package struct Manifests {
         }
     }
 
-    private mutating func volume(_ volume: YAMLValue, own: String, written: inout [String: [SourceText]]) -> Mount {
+    private mutating func volume(_ volume: YAMLValue, own: PartialText, written: inout [PartialText: [SourceText]])
+        -> Mount
+    {
         if let claim = volume["persistentVolumeClaim"]?["claimName"]?.text {
             return Mount(target: "", source: "claim \(claim) of \(FilePath.name(of: volume.place.file)):")
         }
@@ -132,7 +136,8 @@ package struct Manifests {
         }
         let chosen = reference["items"]?.items.map { ($0["key"]?.text ?? "", $0["path"]?.text ?? "") }
         for (key, path) in chosen ?? data.keys.map({ ($0, $0) }) {
-            written[FilePath.normalized("\(own)/\(path)")] = data[key].map(project.lines)
+            let location: PartialText = "\(own)/\(path)"
+            written[location.normalizedPath] = data[key].map(project.lines)
         }
         return Mount(target: "", source: own, isKept: false, isReadOnly: true)
     }
@@ -152,7 +157,8 @@ package struct Manifests {
             data[key] = value.source
             guard kind == "Secret" else { continue }
             let bytes = Data(base64Encoded: value.text ?? "", options: .ignoreUnknownCharacters)
-            data[key]?.text = bytes.flatMap { String(validating: $0, as: UTF8.self) } ?? .unknown
+            data[key]?.text =
+                bytes.flatMap { String(validating: $0, as: UTF8.self) }.map { PartialText($0) } ?? .unknown
         }
         for (key, value) in object["stringData"]?.entries ?? [] { data[key] = value.source }
         return data
@@ -160,8 +166,8 @@ package struct Manifests {
 
     private mutating func container(_ spec: YAMLValue, in pod: Container, volumes: [String: Mount]) -> Container {
         var container = pod
-        container.image = ContainerImage(spec["image"]?.text ?? "")
-        container.directory = spec["workingDir"]?.text
+        container.image = ContainerImage(spec["image"]?.partialText ?? "")
+        container.directory = spec["workingDir"]?.partialText
         container.declaredPorts = (spec["ports"]?.items ?? []).compactMap {
             $0["containerPort"]?.text.flatMap { Int($0) }
         }
@@ -180,7 +186,9 @@ package struct Manifests {
             container.variables.values[name] = SourceText(text, at: entry.place)
         }
         func arguments(_ list: YAMLValue) -> [SourceText] {
-            list.items.compactMap(\.source).map { SourceText(Self.expand($0.text, container: container), at: $0.place) }
+            list.items.compactMap { item in
+                item.text.map { SourceText(Self.expand($0, container: container), at: item.place) }
+            }
         }
         let entrypoint = spec["command"].map(arguments)
         let command = spec["args"].map(arguments)
@@ -192,11 +200,11 @@ package struct Manifests {
                 continue
             }
             let part = Self.expand((entry["subPath"] ?? entry["subPathExpr"])?.text ?? "", container: container)
-            let source = FilePath.normalized(volume.source + "/" + (part.known ?? pod.name))
+            let source: PartialText = "\(volume.source)/\(part.known ?? pod.name)"
             container.mounts.append(
                 Mount(
-                    target: FilePath.normalized(target),
-                    source: source,
+                    target: PartialText(target).normalizedPath,
+                    source: source.normalizedPath,
                     isKept: volume.isKept,
                     isOpaque: volume.isOpaque,
                     isReadOnly: volume.isReadOnly || entry["readOnly"]?.text == "true"
@@ -206,7 +214,7 @@ package struct Manifests {
         return container
     }
 
-    private mutating func value(_ source: YAMLValue, pod: Container) -> String {
+    private mutating func value(_ source: YAMLValue, pod: Container) -> PartialText {
         if source["fieldRef"]?["fieldPath"]?.text == "metadata.name" { return pod.variables["HOSTNAME"] ?? .unknown }
         for (kind, key) in [("ConfigMap", "configMapKeyRef"), ("Secret", "secretKeyRef")] {
             guard let reference = source[key] else { continue }
@@ -220,13 +228,13 @@ package struct Manifests {
     /// Only those at the start of an argument count: anything else may be part of a password.
     private static func undefinedVariables(in spec: YAMLValue, container: Container) -> [String: SourcePlace] {
         let arguments = ["command", "args"].flatMap { spec[$0]?.items ?? [] }.compactMap(\.source)
-        guard let executable = arguments.first?.text, !container.variables.isOpen,
+        guard let executable = arguments.first?.text.known, !container.variables.isOpen,
             executable.hasPrefix("-") || executable.hasSuffix(".conf")
                 || ScriptReader.servers.contains(FilePath.name(of: executable))
         else { return [:] }
         var found: [String: SourcePlace] = [:]
         for word in arguments where word.text.hasPrefix("$(") {
-            guard let name = String(word.text.dropFirst(2)).halves(at: ")")?.head, !name.isEmpty,
+            guard let name = String(word.text.knownPrefix.dropFirst(2)).halves(at: ")")?.head, !name.isEmpty,
                 name.allSatisfy({ $0.isUppercase || $0.isNumber || $0 == "_" }), container.variables[name] == nil
             else { continue }
             // Kubernetes defines such variables for each Service of the namespace.
@@ -236,16 +244,16 @@ package struct Manifests {
     }
 
     /// Replaces `$(NAME)` where that variable is set; the rest is left to the shell.
-    private static func expand(_ text: String, container: Container) -> String {
-        guard text.mentions("$(") else { return text }
+    private static func expand(_ text: String, container: Container) -> PartialText {
+        guard text.mentions("$(") else { return PartialText(text) }
         let parts = text.components(separatedBy: "$(")
-        var result = parts[0]
+        var result = PartialText(parts[0])
         for part in parts.dropFirst() {
-            guard result.utf8.count < 1 << 18 else { return .unknown }
+            guard result.byteCount < 1 << 18 else { return .unknown }
             let (name, rest) = part.halves(at: ")") ?? ("", "")
             let isVariable = !name.isEmpty && name.allSatisfy { $0.isUppercase || $0.isNumber || $0 == "_" }
             let value = container.variables[name] ?? (isVariable ? .unknown : nil)
-            result += value.map { $0 + rest } ?? "$(" + part
+            result += value.map { "\($0)\(rest)" } ?? "$(\(part)"
         }
         return result
     }

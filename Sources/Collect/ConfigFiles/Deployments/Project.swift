@@ -10,14 +10,14 @@ package final class Project {
     /// Files that another one uses: entrypoints, Dockerfiles, the sources of generated config files.
     ///
     /// A partly unknown path stands for all files that match.
-    package private(set) var used: Set<String> = []
+    package private(set) var used: Set<PartialText> = []
     /// The reason why a file was not fully understood, keyed by path.
     package private(set) var gaps: [String: InputGap] = [:]
     /// Files that scripts of the directory copy, edit or generate.
-    package var generated: [String: [SourceText]] = [:]
+    package var generated: [PartialText: [SourceText]] = [:]
     /// Scripts that start no server, but write a config file whose content is unknown.
     package private(set) var generators: Set<String> = []
-    private var images: [String: Dockerfile.Reference] = [:]
+    private var images: [PartialText: Dockerfile.Reference] = [:]
     private var parsed: [String: [YAMLValue]] = [:]
     /// The remaining step budgets for the current file and for all files.
     private var steps = 0, reserve = 1_000_000
@@ -43,8 +43,10 @@ package final class Project {
 
     func exhaustBudget() { steps = 0 }
 
-    func note(read path: String) { used.insert(path) }
-    func note(image tag: String, build: Dockerfile.Reference) { images[ContainerImage(tag).name] = build }
+    func isUsed(_ path: String) -> Bool { used.contains(PartialText(path)) }
+
+    func note(read path: PartialText) { used.insert(path) }
+    func note(image tag: PartialText, build: Dockerfile.Reference) { images[ContainerImage(tag).name] = build }
     /// Keeps the first gap of each file.
     package func record(_ gap: InputGap, in file: String) { gaps[file] = gaps[file] ?? gap }
 
@@ -58,7 +60,7 @@ package final class Project {
         guard lines.count > 1, let file = self.lines(text.place.file), spend(file.count / 200) else { return lines }
         let found = lines.count { line in
             guard file.indices.contains(line.place.line - 1) else { return false }
-            return file[line.place.line - 1].text.trimmed.hasPrefix(line.text.trimmed.prefix(4))
+            return file[line.place.line - 1].text.rendered.trimmed.hasPrefix(line.text.rendered.trimmed.prefix(4))
         }
         return found * 2 > lines.count ? lines : lines.map { SourceText($0.text, at: text.place) }
     }
@@ -79,7 +81,7 @@ package final class Project {
     }
 
     /// The servers that a container starts.
-    package func starts(in container: Container, written: [String: [SourceText]] = [:]) -> [ServerStart] {
+    package func starts(in container: Container, written: [PartialText: [SourceText]] = [:]) -> [ServerStart] {
         let reader = readCommand(of: container, written: written)
         guard var container = reader.container else { return [] }
         let family = container.image.family
@@ -91,7 +93,7 @@ package final class Project {
             record(gap, in: container.place.file)
         }
         if family == .official, container.build == nil, container.entrypoint == nil, !reader.starts.isEmpty {
-            let isDirect = container.command?.first.map { ScriptReader.servers.contains($0.text) } ?? true
+            let isDirect = container.command?.first.map { ScriptReader.servers.contains($0.text.rendered) } ?? true
             let variable = ContainerImage.bitnamiVariables.first { container.variables[$0]?.isEmpty == false }
             if isDirect { container.ignoredVariable = variable }
         }
@@ -124,7 +126,7 @@ package final class Project {
     }
 
     /// Follows a container's command in its image.
-    func readCommand(of container: Container, written: [String: [SourceText]]) -> ScriptReader {
+    func readCommand(of container: Container, written: [PartialText: [SourceText]]) -> ScriptReader {
         var container = container
         var files = files
         files.container = container.name
@@ -154,9 +156,8 @@ package final class Project {
         } else {
             commandLine = command.isEmpty ? [SourceText("/entrypoint.sh", at: container.place)] : command
         }
-        container.startsServerDirectly = ScriptReader.servers.contains(
-            FilePath.name(of: commandLine.first?.text ?? "")
-        )
+        let executable = commandLine.first?.text.fileName.known
+        container.startsServerDirectly = executable.map(ScriptReader.servers.contains) ?? false
         container.namesServer = commandLine.contains { ScriptReader.servers.contains(where: $0.text.mentions) }
         var reader = ScriptReader(self, files: files, directory: directory, variables: variables, container: container)
         reader.execute(commandLine)
@@ -165,23 +166,23 @@ package final class Project {
 
     /// The servers that a script starts on its own host, and in containers.
     package func starts(script: String) -> [ServerStart] {
-        let isUsedByAnotherFile = used.contains(script)
+        let isUsedByAnotherFile = isUsed(script)
         let starts = withStepBudget(for: script) { read(script: script) }
         // A script may call itself.
-        if !isUsedByAnotherFile { used.remove(script) }
+        if !isUsedByAnotherFile { used.remove(PartialText(script)) }
         return steps > 0 ? starts : [ServerStart(unknownAt: SourcePlace(file: script, line: 1), files: files)]
     }
 
     private func read(script: String) -> [ServerStart] {
         guard let lines = lines(script) else { return [] }
-        let directory = FilePath.directory(of: script)
+        let directory = PartialText(FilePath.directory(of: script))
         var reader = ScriptReader(self, files: files, directory: directory, variables: Variables(isOpen: true))
         reader.read(script: lines, path: script, arguments: [.unknown])
-        for (path, lines) in reader.files.written where path.isKnown && files.disk.modificationTime(of: path) == nil {
-            generated[path] = lines
+        for (path, lines) in reader.files.written {
+            if let known = path.known, files.disk.modificationTime(of: known) == nil { generated[path] = lines }
         }
         let writesConfig = reader.effects.redirectionTargets.contains { path in
-            FilePath.name(of: path).contains(#/(redis|valkey|sentinel).*\.conf$/#) && self.lines(path) == nil
+            path.fileName.rendered.contains(#/(redis|valkey|sentinel).*\.conf$/#) && self.lines(path.rendered) == nil
         }
         if writesConfig, reader.starts.isEmpty { generators.insert(script) }
         return reader.starts
@@ -194,17 +195,19 @@ package final class Project {
         var last: String?
         for line in lines(unit) ?? [] {
             if let name = last, let text = settings[name]?.text, text.hasSuffix("\\") {
-                settings[name]?.text = text.dropLast() + " " + line.text
-            } else if let (name, value) = line.text.halves(at: "=") {
-                let setting = SourceText(value.trimmed, at: line.place)
+                settings[name]?.text = "\(text.map { String($0.dropLast()) }) \(line.text)"
+            } else if let (name, value) = line.text.known?.halves(at: "=") {
+                let setting = SourceText(known: value.trimmed, at: line.place)
                 last = name.trimmed
                 settings[name.trimmed] = setting
                 if last == "Environment" { variables.add(Variables(setting.words)) }
             }
         }
         guard var command = settings["ExecStart"] else { return [] }
-        command.text = variables.substituting(in: String(command.text.drop { "-+!@:".contains($0) }))
-            .replacing("%i", with: String.unknown)
+        let withoutPrefixes = String(command.text.rendered.drop { "-+!@:".contains($0) })
+        // %i is the name of the unit's instance.
+        command.text = variables.substituting(in: withoutPrefixes)
+            .split { $0.split(separator: "%i", omittingEmptySubsequences: false) }.joined(separator: .unknown)
         let directory = settings["WorkingDirectory"]?.text ?? "/"
         var reader = ScriptReader(self, files: files, directory: directory, variables: variables)
         reader.execute(command.words)

@@ -6,13 +6,13 @@ package struct ServerStart: Sendable {
     /// The compose file, manifest, script or unit, and the line that starts the server or its container.
     package var place: SourcePlace
     /// The config file, as the server is given it.
-    package var config: String?
+    package var config: PartialText?
     /// Settings that the image has before any file is read.
     package var defaults: [SourceText] = []
     /// Arguments, as config lines.
     package var options: [SourceText] = []
     package var isSentinel = false
-    package var directory: String
+    package var directory: PartialText
     package var files: DeployedFiles
     package var container: Container?
     /// False if unrecognized input may add settings.
@@ -23,7 +23,7 @@ package struct ServerStart: Sendable {
     package var omission: Omission?
     package var deployment = ""
 
-    package init(at place: SourcePlace, directory: String, files: DeployedFiles) {
+    package init(at place: SourcePlace, directory: PartialText, files: DeployedFiles) {
         self.place = place
         self.directory = directory
         self.files = files
@@ -40,15 +40,15 @@ package struct ServerStart: Sendable {
     /// Reads the arguments as `main` in `server.c` does.
     ///
     /// Nil if the command starts no server, as with `--version`.
-    init?(_ commandLine: [SourceText], directory: String, files: DeployedFiles) {
+    init?(_ commandLine: [SourceText], directory: PartialText, files: DeployedFiles) {
         guard let executable = commandLine.first else { return nil }
         self.init(at: executable.place, directory: directory, files: files)
-        isSentinel = FilePath.name(of: executable.text).contains("-sentinel")
+        isSentinel = executable.text.fileName.mentions("-sentinel")
         var rest = commandLine.dropFirst()
         if let first = rest.first?.text {
             if ["-v", "--version", "-h", "--help", "--test-memory", "--check-system"].contains(first) { return nil }
             if !first.hasPrefix("-") {
-                config = FilePath.normalized(FilePath.absolute(rest.removeFirst().text, in: directory))
+                config = rest.removeFirst().text.absolutePath(in: directory).normalizedPath
             }
         }
         var groups: [[SourceText]] = []
@@ -63,16 +63,17 @@ package struct ServerStart: Sendable {
         }
         for group in groups {
             // One argument may hold name and value: "--appendonly yes".
-            let name = String(group[0].text.dropFirst(2))
+            let name = group[0].text.map { String($0.dropFirst(2)) }
             if name == "sentinel", group.count == 1 {
                 isSentinel = true
                 continue
             }
-            let values = group.dropFirst().map { Self.quoted($0.text) }
+            let values = group.dropFirst().map { $0.text.map(Self.quoted) }
             // An unknown argument may expand to further options.
             if values.dropFirst().contains(where: { !$0.isKnown }), !name.hasSuffix("of") { isComplete = false }
-            let line = ([name] + (values.isEmpty && name == "save" ? ["\"\""] : values)).joined(separator: " ")
-            options.append(SourceText(line.replacing("\n", with: " "), at: files.disk.place(of: group[0])))
+            let arguments: [PartialText] = values.isEmpty && name == "save" ? ["\"\""] : values
+            let line = ([name] + arguments).joined(separator: " ").map { $0.replacing("\n", with: " ") }
+            options.append(SourceText(line, at: files.disk.place(of: group[0])))
         }
     }
 
@@ -121,14 +122,14 @@ package struct Container: Sendable {
     var entrypoint: [SourceText]?
     var command: [SourceText]?
     package var variables = Variables()
-    var directory: String?
+    var directory: PartialText?
     var mounts: [Mount] = []
     /// Additional names and addresses of the container.
-    package var aliases: [String] = []
+    package var aliases: [PartialText] = []
     /// The services that the container knows under other names, by those names.
-    package var links: [String: String] = [:]
+    package var links: [PartialText: PartialText] = [:]
     /// The names and static addresses that its deployment defines; nil if the container's network may have others.
-    package var declaredNames: Set<String>?
+    package var declaredNames: Set<PartialText>?
     /// Whether another container may listen on its address.
     package var hasSidecar = false
     /// The ports that a manifest declares for the container.
@@ -141,7 +142,7 @@ package struct Container: Sendable {
     /// Where its arguments refer to variables that the pod does not define, keyed by variable name.
     package var undefinedVariables: [String: SourcePlace] = [:]
     /// Files defined inline in the compose file, keyed by path.
-    var contents: [String: [SourceText]] = [:]
+    var contents: [PartialText: [SourceText]] = [:]
     package var ports: [Port] = []
     /// False if some published ports could not be read.
     package var arePortsKnown = true
@@ -178,13 +179,13 @@ package struct Container: Sendable {
             || ["REDIS_HOST", "REDIS_URL", "SPRING_REDIS_HOST"].contains { variables[$0] != nil }
     }
 
-    var runsClient: Bool { command?.contains { $0.text.contains("-cli") } == true }
+    var runsClient: Bool { command?.contains { $0.text.mentions("-cli") } == true }
 
     private static let webPorts: Set = [80, 443, 3000, 4000, 5000, 8000, 8080, 8081, 8443, 8888, 9090]
 
     /// Adds `[[address:]outside:]inside[/protocol]`, where both may be ranges.
     mutating func publish(_ port: SourceText) {
-        let parts = port.text.prefix { $0 != "/" }.split(separator: ":", omittingEmptySubsequences: false)
+        let parts = port.text.rendered.prefix { $0 != "/" }.split(separator: ":", omittingEmptySubsequences: false)
         func range(_ text: Substring?) -> ClosedRange<Int>? {
             let ends = (text ?? "").split(separator: "-")
             guard let first = ends.first.flatMap({ UInt16($0) }), let last = ends.last.flatMap({ UInt16($0) }),
@@ -201,8 +202,8 @@ package struct Container: Sendable {
     }
 
     /// Adds `[source:]target[:mode]`; a source is a path or the name of a volume.
-    mutating func mount(_ text: String, from directory: String, project: String) {
-        let parts = text.split(separator: ":").map(String.init)
+    mutating func mount(_ text: PartialText, from directory: PartialText, project: String) {
+        let parts = text.split(separator: ":")
         guard let target = parts.dropFirst().first(where: { $0.hasPrefix("/") }) else {
             if let first = parts.first { mount(nil, at: first, from: directory, project: project) }
             return
@@ -212,18 +213,18 @@ package struct Container: Sendable {
     }
 
     mutating func mount(
-        _ source: String?,
-        at target: String,
-        from directory: String,
+        _ source: PartialText?,
+        at target: PartialText,
+        from directory: PartialText,
         project: String,
         isReadOnly: Bool = false
     ) {
-        let target = FilePath.normalized(target)
+        let target = target.normalizedPath
         var mount = Mount(target: target, source: "\(name):\(target)", isKept: false)
         if let source, !source.isKnown || source.hasPrefix("~") {
             mount = Mount(target: target, source: mount.source, isOpaque: true)
-        } else if let source, source.hasPrefix(".") || source.contains("/") {
-            mount = Mount(target: target, source: FilePath.normalized(FilePath.absolute(source, in: directory)))
+        } else if let source, source.hasPrefix(".") || source.mentions("/") {
+            mount = Mount(target: target, source: source.absolutePath(in: directory).normalizedPath)
         } else if let source {
             mount = Mount(target: target, source: "volume \(source) of \(project):")
         }
@@ -234,9 +235,8 @@ package struct Container: Sendable {
 
     /// Takes `512m` or `1.5gb` of Docker, where units are powers of 1024, or `512Mi` and `1G` of Kubernetes.
     mutating func limitMemory(to size: SourceText) {
-        guard let bytes = isPod ? ResourceQuantity.value(size.text) : ResourceQuantity.dockerBytes(size.text) else {
-            return
-        }
+        let text = size.text.rendered
+        guard let bytes = isPod ? ResourceQuantity.value(text) : ResourceQuantity.dockerBytes(text) else { return }
         if bytes >= 1, bytes < 1e18 { memoryLimit = (Int(bytes), size.place) }
     }
 }
@@ -251,33 +251,33 @@ package struct ContainerImage: Sendable {
     }
 
     /// Without registry and tag.
-    let name: String
+    let name: PartialText
     package let family: Family
     package let executable: ServerRelease?
     /// For a tag that names no release, a version that the server has at least, as a number such as 60200.
     package let oldestVersion: Int?
 
-    init(_ text: String) {
-        var parts = text.prefix { $0 != "@" }.lowercased().split(separator: "/").map(String.init)
+    init(_ text: PartialText) {
+        var parts = text.split { $0.prefix { $0 != "@" }.lowercased().split(separator: "/") }
         let last = parts.popLast() ?? ""
         let (name, tag) = last.halves(at: ":") ?? (last, "")
         let owner = parts.last ?? ""
         self.name = name
-        let flavour = Flavour.allCases.first { name.contains($0.rawValue) }
+        let flavour = Flavour.allCases.first { name.mentions($0.rawValue) }
         let tools = ["export", "insight", "commander", "proxy", "operator", "-ui", "-cli", "admin", "trib", "manager"]
-        let isRegistry = owner.contains(".") || owner.contains(":") || !owner.isKnown
-        if flavour == nil || tools.contains(where: { name.contains($0) }) {
+        let isRegistry = owner.mentions(".") || owner.mentions(":") || !owner.isKnown
+        if flavour == nil || tools.contains(where: name.mentions) {
             family = .other
         } else if owner.hasPrefix("bitnami") {
             family = .bitnami
         } else if name.hasPrefix("redis-stack") {
             family = .stack
-        } else if name == flavour?.rawValue, isRegistry || ["", "library", "valkey", "arm64v8"].contains(owner) {
+        } else if name.known == flavour?.rawValue, isRegistry || ["", "library", "valkey", "arm64v8"].contains(owner) {
             family = .official
         } else {
             family = .custom
         }
-        let version = tag.prefix { $0.isNumber || $0 == "." }
+        let version = tag.knownPrefix.prefix { $0.isNumber || $0 == "." }
         oldestVersion =
             switch family {
             // An image without a version is the latest.
@@ -316,7 +316,9 @@ extension FileTree {
     /// The line with an option, which in a folded YAML text is below the line on which that text begins.
     fileprivate func place(of option: SourceText) -> SourcePlace {
         let start = option.place
-        guard let text = smallText(start.file), let name = option.text.split(separator: " ").first else { return start }
+        guard let text = smallText(start.file), let name = option.text.rendered.split(separator: " ").first else {
+            return start
+        }
         let lines = text.utf8.split(separator: 0x0A, maxSplits: start.line + 40, omittingEmptySubsequences: false)
         let found = lines.dropFirst(max(0, start.line - 1)).prefix(40).firstIndex { line in
             line.split { $0 <= 0x20 || "\"',[]".utf8.contains($0) }.contains { $0.elementsEqual(name.utf8) }

@@ -8,7 +8,7 @@ import Yams
 package struct YAMLValue: Sendable {
     enum Content: Sendable {
         case null
-        case text(String)
+        case text(PartialText)
         case list([YAMLValue])
         case map([String: YAMLValue])
     }
@@ -30,8 +30,11 @@ package struct YAMLValue: Sendable {
         return value
     }
 
-    var text: String? { if case .text(let text) = content { text } else { nil } }
-    var source: SourceText? { text.map { SourceText($0, at: place) } }
+    /// A scalar, in which the substitution of variables may have left unknown parts.
+    var partialText: PartialText? { if case .text(let text) = content { text } else { nil } }
+    /// A scalar that is completely known.
+    var text: String? { partialText?.known }
+    var source: SourceText? { partialText.map { SourceText($0, at: place) } }
     var items: [YAMLValue] { if case .list(let items) = content { items } else { [] } }
 
     /// In the order of their keys.
@@ -39,11 +42,11 @@ package struct YAMLValue: Sendable {
         if case .map(let map) = content { map.sorted { $0.key < $1.key } } else { [] }
     }
 
-    func mapTexts(_ change: (String) -> String) -> YAMLValue {
+    func mapTexts(_ change: (String) -> PartialText) -> YAMLValue {
         var copy = self
         switch content {
         case .null: break
-        case .text(let text): copy.content = .text(change(text))
+        case .text(let text): copy.content = .text(text.known.map(change) ?? text)
         case .list(let items): copy.content = .list(items.map { $0.mapTexts(change) })
         case .map(let map): copy.content = .map(map.mapValues { $0.mapTexts(change) })
         }
@@ -69,7 +72,7 @@ package struct YAMLValue: Sendable {
     var assignments: [YAMLValue] {
         items
             + entries.map { key, value in
-                YAMLValue(.text(value.text.map { "\(key)=\($0)" } ?? key), at: value.place)
+                YAMLValue(.text(value.partialText.map { "\(key)=\($0)" } ?? PartialText(key)), at: value.place)
             }
     }
 }
@@ -162,7 +165,9 @@ extension YAMLValue {
         replaces = tag == "!reset" || tag == "!override"
         if tag == "!reset" { return }
         if let scalar = node.scalar {
-            if scalar.style != .plain || !["", "~", "null"].contains(scalar.string) { content = .text(scalar.string) }
+            if scalar.style != .plain || !["", "~", "null"].contains(scalar.string) {
+                content = .text(PartialText(scalar.string))
+            }
         } else if let items = node.sequence {
             content = .list(items.map { YAMLValue($0, file: file, depth: depth + 1, budget: &budget) })
         } else if let pairs = node.mapping {

@@ -1,33 +1,40 @@
 import ClusterModel
 
 extension PastedFile {
-    /// The content for a temporary copy: with the line numbers of the pasted text, and masked values marked as unknown.
+    private static let mask = "<masked>"
+
+    /// The content for a temporary copy: with the line numbers of the pasted text, and with one spelling for all masks.
     var contents: String {
-        String(repeating: "\n", count: range.lowerBound) + unmaskedText + "\n"
+        String(repeating: "\n", count: range.lowerBound) + unmaskedText.filled(with: Self.mask) + "\n"
     }
 
     /// Whether the author has replaced a password, a hash or an address with something like `***` or `x.x.x.x`.
     var hasMasks: Bool { !unmaskedText.isKnown }
 
-    private var unmaskedText: String {
-        guard hasDirectives else { return text.reveal() }
-        return text.reveal().split(separator: "\n", omittingEmptySubsequences: false).map(Self.markingMasks)
-            .joined(separator: "\n")
+    private var unmaskedText: PartialText {
+        guard hasDirectives else { return PartialText(text.reveal()) }
+        return text.reveal().split(separator: "\n", omittingEmptySubsequences: false)
+            .map { Self.markingMasks(in: String($0)) }.joined(separator: "\n")
     }
 
-    private static func markingMasks(in line: Substring) -> String {
+    /// The line with each masked value as an unknown part; empty for a comment.
+    static func markingMasks(in line: String) -> PartialText {
         guard !line.hasPrefix("#") else { return "" }
-        let joined = line.contains("<") ? String(line).replacing(/<[\w .-]{1,40}>/, with: "<masked>") : String(line)
+        let joined = line.contains("<") ? line.replacing(/<[\w .-]{1,40}>/, with: mask) : line
         let words = joined.split(whereSeparator: \.isWhitespace)
-        let marked = words.enumerated().map { index, word -> Substring in
-            guard words[0] == "user" else {
-                return index > 0 && Placeholder.isMask(word) ? Substring(String.unknown) : word
+        let marked = words.enumerated().map { index, word -> PartialText in
+            if words[0] == "user" {
+                if index > 1, isMaskedPassword(word) { return ">\(.unknown)" }
+            } else if index > 0, Placeholder.isMask(word) {
+                return .unknown
             }
-            let isPassword = word.first.map("#>".contains) == true && Placeholder.isMask(word.dropFirst())
-            let isRule = word.first.map("~&%+-(".contains) == true
-            return index > 1 && !isRule && (isPassword || Placeholder.isMask(word))
-                ? Substring(">" + String.unknown) : word
+            return PartialText(String(word))
         }
-        return marked == words ? String(line) : marked.joined(separator: " ")
+        return marked.allSatisfy(\.isKnown) ? PartialText(line) : marked.joined(separator: " ")
+    }
+
+    private static func isMaskedPassword(_ rule: Substring) -> Bool {
+        guard let first = rule.first, !"~&%+-(".contains(first) else { return false }
+        return Placeholder.isMask(rule) || "#>".contains(first) && Placeholder.isMask(rule.dropFirst())
     }
 }

@@ -1,10 +1,10 @@
 /// A word or an operator of a shell script.
 struct ScriptToken {
     enum Part {
-        case text(String)
+        case text(PartialText)
         case variable(String, isQuoted: Bool)
         /// The commands in `$(…)` or in backquotes.
-        case substitution(String)
+        case substitution(PartialText)
     }
 
     /// The token as it is written, so that a quoted word never equals a keyword or an operator.
@@ -24,14 +24,17 @@ struct ScriptLexer {
     ]
     private static let separators = Set(" \t\n;&|<>()")
 
+    private let standIn: StandIn
     private let characters: [Character]
     /// The line of each character.
     private let places: [SourcePlace]
     private var rest: ArraySlice<Character>
 
     init(_ lines: [SourceText]) {
-        characters = lines.flatMap { Array($0.text) + ["\n"] }
-        places = lines.flatMap { repeatElement($0.place, count: $0.text.count + 1) }
+        standIn = StandIn(for: lines.map(\.text))
+        let texts = lines.map(\.text).map(standIn.encode)
+        characters = texts.flatMap { Array($0) + ["\n"] }
+        places = zip(lines, texts).flatMap { line, text in repeatElement(line.place, count: text.count + 1) }
         rest = characters[...]
     }
 
@@ -113,32 +116,34 @@ struct ScriptLexer {
                 isQuoted.toggle()
                 parts.append(.text(""))
             case "$": parts.append(expansion(isQuoted: isQuoted))
-            case "`": parts.append(.substitution(text(upTo: "`")))
+            case "`": parts.append(.substitution(standIn.decode(text(upTo: "`"))))
             case "\\":
                 guard let escaped = rest.popFirst() else { break }
                 let keepsBackslash = isQuoted && !"$`\"\\".contains(escaped)
-                parts.append(.text(keepsBackslash ? "\\\(escaped)" : "\(escaped)"))
-            case _ where isQuoted: parts.append(.text("\(character)"))
-            case "'": parts.append(.text(text(upTo: "'")))
+                parts.append(literal(keepsBackslash ? "\\\(escaped)" : "\(escaped)"))
+            case _ where isQuoted: parts.append(literal(String(character)))
+            case "'": parts.append(literal(text(upTo: "'")))
             case _ where character == "(" || character == "=" && consume("("):
                 // Arithmetic or an array.
                 _ = text(between: "(", and: ")")
-                parts.append(.text("\(character)" + .unknown))
+                parts.append(.text("\(String(character))\(.unknown)"))
             case "*", "?", "~": parts.append(.text(.unknown))
             case "[", "{":
                 rest = rest.drop { !Self.separators.contains($0) && !"]}\"'$".contains($0) }
                 _ = consume("]") || consume("}")
                 parts.append(.text(.unknown))
-            default: parts.append(.text("\(character)"))
+            default: parts.append(literal(String(character)))
             }
         }
         return ScriptToken(source: String(characters[start..<rest.startIndex]), parts: parts, place: place)
     }
 
+    private func literal(_ text: String) -> ScriptToken.Part { .text(standIn.decode(text)) }
+
     private mutating func expansion(isQuoted: Bool) -> ScriptToken.Part {
         if consume("(") {
             let commands = text(between: "(", and: ")")
-            return commands.hasPrefix("(") ? .text(.unknown) : .substitution(commands)
+            return commands.hasPrefix("(") ? .text(.unknown) : .substitution(standIn.decode(commands))
         }
         if consume("{") { return .variable(text(between: "{", and: "}"), isQuoted: isQuoted) }
         let isSpecial = rest.first.map("0123456789@*#?$!".contains) == true

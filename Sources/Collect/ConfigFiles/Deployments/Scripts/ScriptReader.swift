@@ -32,8 +32,13 @@ struct ScriptReader {
     private var uncertainty: Omission.Cause? { enclosingUncertainty ?? scope.uncertainty }
     var files: DeployedFiles { effects.files }
 
-    init(_ project: Project, files: DeployedFiles, directory: String, variables: Variables, container: Container? = nil)
-    {
+    init(
+        _ project: Project,
+        files: DeployedFiles,
+        directory: PartialText,
+        variables: Variables,
+        container: Container? = nil
+    ) {
         self.project = project
         self.container = container
         scope = ScriptScope(environment: variables, directory: directory)
@@ -47,7 +52,9 @@ struct ScriptReader {
     // MARK: Statements
 
     /// Reads a script that runs in a new shell.
-    mutating func read(script lines: [SourceText], path: String, arguments: [String]) {
+    ///
+    /// - Parameter path: nil if it is unknown.
+    mutating func read(script lines: [SourceText], path: String?, arguments: [PartialText]) {
         let outer = scope
         scope = ScriptScope(environment: outer.environment, directory: outer.directory)
         scope.script = path
@@ -57,7 +64,7 @@ struct ScriptReader {
     }
 
     private mutating func parse(_ lines: [SourceText]) -> [ScriptStatement] {
-        let bytes = lines.map(\.text.utf8.count).reduce(lines.count, +)
+        let bytes = lines.map(\.text.byteCount).reduce(lines.count, +)
         guard project.spend(bytes / 10) else { return [] }
         if let statements = ScriptParser.statements(in: lines) { return statements }
         for line in lines where Self.servers.contains(where: line.text.mentions) && project.spend(Self.stepsPerStart) {
@@ -116,13 +123,13 @@ struct ScriptReader {
         guard word.source.hasPrefix("{"), let match = word.source.wholeMatch(of: #/\{(0|[1-9]\d*)\.\.([1-9]\d*)\}/#),
             let first = Int(match.1), let last = Int(match.2), (0..<200).contains(last - first)
         else { return nil }
-        return (first...last).map { SourceText(String($0), at: word.place) }
+        return (first...last).map { SourceText(known: String($0), at: word.place) }
     }
 
     private func fields(of word: ScriptToken) -> [SourceText] {
         guard project.spend(word.parts.count / 20) else { return [] }
         let fields = scope.fields(of: word)
-        return project.spend(fields.map(\.text.utf8.count).reduce(0, +) / 50) ? fields : []
+        return project.spend(fields.map(\.text.byteCount).reduce(0, +) / 50) ? fields : []
     }
 
     // MARK: Commands of the shell
@@ -191,7 +198,7 @@ struct ScriptReader {
             guard let file = arguments.first, let script = script(named: file.text) else { fallthrough }
             let caller = scope.script
             // `$0` and `BASH_SOURCE` differ in this file.
-            scope.script = .unknown
+            scope.script = nil
             read(parse(script.lines))
             scope.script = caller
         case "eval", "alias":
@@ -208,12 +215,12 @@ struct ScriptReader {
     }
 
     private mutating func assign(_ assignment: SourceText, isExported: Bool) {
-        let name = String(assignment.text.prefix(while: \.isPartOfVariableName))
+        let name = String(assignment.text.knownPrefix.prefix(while: \.isPartOfVariableName))
         if isExported { scope.exported.insert(name) }
         guard let (target, value) = assignment.text.halves(at: "=") else { return }
         // IFS changes how variables are split into arguments.
         if name == "IFS" { scope.uncertainty = .otherCommand }
-        let isConstant = uncertainty == nil && target == name
+        let isConstant = uncertainty == nil && target.known == name
         scope.variables.values[name] = SourceText(isConstant ? value : .unknown, at: assignment.place)
     }
 
@@ -235,7 +242,7 @@ struct ScriptReader {
         defer { scope = outer }
         let commandLine = unwrap(wrappedCommand)
         guard let executable = commandLine.first else { return }
-        let name = FilePath.name(of: executable.text).replacing(".exe", with: "")
+        let name = executable.text.fileName.rendered.replacing(".exe", with: "")
         let arguments = Array(commandLine.dropFirst())
         if Self.servers.contains(name) {
             guard var start = ServerStart(commandLine, directory: scope.directory, files: files) else { return }
@@ -248,8 +255,8 @@ struct ScriptReader {
         } else if Self.shells.contains(name) {
             let options = arguments.prefix { $0.text.hasPrefix("-") || $0.text == "pipefail" }
             let operands = Array(arguments.dropFirst(options.count))
-            if let commands = operands.first, options.contains(where: { $0.text.starts(with: #/-\w*c/#) }) {
-                read(script: project.lines(of: commands), path: .unknown, arguments: operands.dropFirst(2).map(\.text))
+            if let commands = operands.first, options.contains(where: { $0.text.knownPrefix.starts(with: #/-\w*c/#) }) {
+                read(script: project.lines(of: commands), path: nil, arguments: operands.dropFirst(2).map(\.text))
             } else {
                 executeFile(operands.isEmpty ? commandLine : operands, source: source)
             }
@@ -262,12 +269,12 @@ struct ScriptReader {
     private mutating func unwrap(_ commandLine: [SourceText]) -> [SourceText] {
         var rest = commandLine[...]
         while let first = rest.first {
-            let name = FilePath.name(of: first.text)
+            let name = first.text.fileName.rendered
             if let operandCount = Self.wrappers[name] {
                 rest = rest.dropFirst(1 + operandCount)
             } else if ["-u", "-n"].contains(first.text) {
                 rest = rest.dropFirst(2)
-            } else if first.text == "--" || first.text.contains("=") {
+            } else if first.text == "--" || first.text.rendered.contains("=") {
                 assign(rest.removeFirst(), isExported: true)
             } else if name == "docker-entrypoint.sh", script(named: first.text) == nil {
                 return ContainerImage.officialCommand(Array(rest.dropFirst()), at: first.place)
@@ -281,11 +288,11 @@ struct ScriptReader {
     private mutating func executeFile(_ commandLine: [SourceText], source: String) {
         let executable = commandLine[0]
         if let script = script(named: executable.text) {
-            read(script: script.lines, path: script.path, arguments: commandLine.dropFirst().map(\.text))
+            read(script: script.lines, path: script.path.known, arguments: commandLine.dropFirst().map(\.text))
         } else if let start = container?.image.start(by: commandLine, variables: scope.environment, files: files) {
             record([start], by: commandLine)
         } else {
-            if executable.text.hasSuffix(".sh") { missingScript = FilePath.name(of: executable.text).known }
+            if executable.text.hasSuffix(".sh") { missingScript = executable.text.fileName.known }
             guard project.spend(10) else { return }
             let tool = ToolCommand(executable: executable, arguments: commandLine.dropFirst().map(\.text))
             if tool.mayStartServer(source: source, disk: files.disk), project.spend(Self.stepsPerStart) {
@@ -299,11 +306,11 @@ struct ScriptReader {
     }
 
     /// Finds a file; nil if the file is unavailable or not a shell script.
-    private func script(named name: String) -> (path: String, lines: [SourceText])? {
-        let searchPath = container == nil || name.contains("/") ? [] : ["/usr/local/bin", "/usr/bin", "/bin"]
+    private func script(named name: PartialText) -> (path: PartialText, lines: [SourceText])? {
+        let searchPath = container == nil || name.mentions("/") ? [] : ["/usr/local/bin", "/usr/bin", "/bin"]
         for path in [scope.path(name)] + searchPath.map({ "\($0)/\(name)" }) {
             guard let lines = files.lines(path), lines.map(\.text) != [.unknown] else { continue }
-            if let first = lines.first?.text, first.hasPrefix("#!"), !Self.isShebang(first) { return nil }
+            if let first = lines.first?.text.rendered, first.hasPrefix("#!"), !Self.isShebang(first) { return nil }
             effects.noteRead(of: path)
             return (path, lines)
         }
@@ -315,9 +322,9 @@ struct ScriptReader {
         guard project.spend(50) else { return [] }
         let named = arguments.drop { $0.text != "-c" }.dropFirst().prefix(1).map { scope.path($0.text) }
         let copied = files.layers.map(\.target).filter { $0.hasPrefix("/etc/supervisor") }
-        let paths = Set(named + copied + ["/etc/supervisor/supervisord.conf"]).sorted()
+        let paths = Set(named + copied + ["/etc/supervisor/supervisord.conf"]).sorted { $0.rendered < $1.rendered }
         return paths.compactMap(files.lines).joined().compactMap { line in
-            guard let (key, value) = line.text.halves(at: "="), key.trimmed == "command" else { return nil }
+            guard let (key, value) = line.text.halves(at: "="), key.known?.trimmed == "command" else { return nil }
             // Other keys set the directory, the variables and the number of processes.
             return .uncertain(parse([SourceText(value, at: line.place)]), cause: .otherCommand)
         }

@@ -9,17 +9,17 @@ struct ScriptScope {
     /// A variable that is not listed is unknown, since the image or the caller may set it.
     var variables: Variables
     var exported: Set<String>
-    var directory: String
-    /// `$0`.
-    var script = String.unknown
+    var directory: PartialText
+    /// `$0`; nil if it is unknown.
+    var script: String?
     /// `$@`.
-    var arguments = [String.unknown]
+    var arguments = [PartialText.unknown]
     var functions: [String: [ScriptStatement]] = [:]
     var hasExited = false
     /// Why the remaining commands may not run as they are written, for example after a conditional `exit`.
     var uncertainty: Omission.Cause?
 
-    init(environment: Variables, directory: String) {
+    init(environment: Variables, directory: PartialText) {
         variables = environment
         exported = Set(environment.values.keys)
         self.directory = directory
@@ -31,19 +31,20 @@ struct ScriptScope {
     }
 
     /// Resolves a file name; the result keeps the unknown parts.
-    func path(_ name: String) -> String {
-        let path = name.hasPrefix(.unknown) ? name : FilePath.absolute(name, in: directory)
-        let leavesUnknownDirectory = !path.isKnown && FilePath.parts(path).contains("..")
-        return leavesUnknownDirectory ? "\(String.unknown)/\(FilePath.name(of: path))" : FilePath.normalized(path)
+    func path(_ name: PartialText) -> PartialText {
+        let path = name.startsWithUnknown ? name : name.absolutePath(in: directory)
+        let leavesUnknownDirectory = !path.isKnown && path.split(separator: "/").contains("..")
+        return leavesUnknownDirectory ? "\(.unknown)/\(path.fileName)" : path.normalizedPath
     }
 
     /// The word as one text, as in an assignment.
     func text(of word: ScriptToken) -> SourceText {
-        var text = ""
+        var text: PartialText = ""
         for part in word.parts {
             text += value(of: part)
-            guard text.utf8.count < Self.maxWordBytes else {
-                return SourceText(String(text.prefix(Self.keptPrefixLength)) + .unknown, at: word.place)
+            guard text.byteCount < Self.maxWordBytes else {
+                let start = text.map { String($0.prefix(Self.keptPrefixLength)) }
+                return SourceText("\(start)\(.unknown)", at: word.place)
             }
         }
         return SourceText(text, at: word.place)
@@ -55,16 +56,18 @@ struct ScriptScope {
         for part in word.parts {
             guard case .variable(_, isQuoted: false) = part else { continue }
             let value = value(of: part)
-            let isPattern = FileTree.isPattern(value)
+            let isPattern = FileTree.isPattern(value.rendered)
             if word.parts.count == 1, !isPattern {
-                return value.split(whereSeparator: \.isWhitespace).map { SourceText(String($0), at: word.place) }
+                return value.splitAtWhitespace().map { SourceText($0, at: word.place) }
             }
-            if isPattern || value.contains(where: \.isWhitespace) { return [SourceText(.unknown, at: word.place)] }
+            if isPattern || value.rendered.contains(where: \.isWhitespace) {
+                return [SourceText(.unknown, at: word.place)]
+            }
         }
         return [text(of: word)]
     }
 
-    private func value(of part: ScriptToken.Part) -> String {
+    private func value(of part: ScriptToken.Part) -> PartialText {
         switch part {
         case .text(let text): text
         case .variable("PWD", _), .substitution("pwd"): directory
@@ -75,12 +78,12 @@ struct ScriptScope {
         }
     }
 
-    private var scriptDirectory: String { script.known.map(FilePath.directory) ?? .unknown }
+    private var scriptDirectory: PartialText { script.map { PartialText(FilePath.directory(of: $0)) } ?? .unknown }
 
     /// Whether the commands are one of the usual ways to find the directory of the script.
-    private static func printsScriptDirectory(_ commands: String) -> Bool {
+    private static func printsScriptDirectory(_ commands: PartialText) -> Bool {
         guard commands.mentions("dirname") else { return false }
-        let essentials = commands.replacing(#/["{}\s]|--|-P|\[0\]|&?>\s*/dev/null|2>&1/#, with: "")
+        let essentials = commands.rendered.replacing(#/["{}\s]|--|-P|\[0\]|&?>\s*/dev/null|2>&1/#, with: "")
         let idioms = [
             "dirname$0", "dirname$(readlink-f$0)", "dirname$(realpath$0)", "cd$(dirname$0)&&pwd", "cd$(dirname$0);pwd",
             "cd`dirname$0`;pwd",

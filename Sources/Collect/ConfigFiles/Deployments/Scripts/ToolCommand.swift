@@ -3,32 +3,32 @@ import Platform
 /// A command that is neither a server nor a readable script.
 struct ToolCommand {
     /// Tools that neither run their arguments nor change the content of a config file.
-    private static let harmless: Set = [
+    private static let harmless: Set<PartialText> = [
         "echo", "printf", "test", ":", "mkdir", "chmod", "chown", "rm", "ls", "touch", "grep", "head", "tail", "wc",
         "diff", "dirname", "basename", "realpath", "readlink", "which", "type", "hash", "ps", "pgrep", "pkill", "pidof",
         "killall", "trap", "systemctl", "service", "journalctl", "update-rc.d", "apt", "apt-get", "apk", "yum", "dnf",
         "redis-cli", "valkey-cli",
     ]
-    private static let containerTools: Set = ["docker", "podman", "docker-compose", "kubectl"]
-    private static let fileTools: Set = ["cp", "mv", "ln", "install", "scp", "cat", "sed", "awk", "tee"]
+    private static let containerTools: Set<PartialText> = ["docker", "podman", "docker-compose", "kubectl"]
+    private static let fileTools: Set<PartialText> = ["cp", "mv", "ln", "install", "scp", "cat", "sed", "awk", "tee"]
 
     let executable: SourceText
-    let arguments: [String]
+    let arguments: [PartialText]
 
-    var name: String { FilePath.name(of: executable.text) }
+    var name: PartialText { executable.text.fileName }
     var isHarmless: Bool { Self.harmless.contains(name) || name == "command" && arguments.first == "-v" }
 
     /// Whether this is a client that changes the settings, the users or the master of a running server.
     var reconfiguresServer: Bool {
         guard name.hasSuffix("-cli") else { return false }
-        let command = arguments.joined(separator: " ").lowercased()
+        let command = arguments.joined(separator: " ").map { $0.lowercased() }
         return ["config set", "acl setuser", "replicaof", "slaveof", "sentinel set"].contains(where: command.mentions)
     }
 
     /// Whether the tool may run a server, as `ssh`, `xargs` or `$REDIS` do.
     func mayStartServer(source: String, disk: FileTree) -> Bool {
         guard !isHarmless, !Self.fileTools.contains(name) else { return false }
-        let text = source + "\n" + arguments.joined(separator: " ")
+        let text: PartialText = "\(source)\n\(arguments.joined(separator: " "))"
         if !name.isKnown || name == "eval" {
             let runsClient = source.prefix { $0 != " " }.lowercased().contains("cli")
             let script = disk.smallText(executable.place.file) ?? ""

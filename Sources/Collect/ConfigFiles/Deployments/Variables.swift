@@ -1,0 +1,113 @@
+/// Environment variables.
+package struct Variables: Sendable {
+    var values: [String: SourceText] = [:]
+    /// Whether more may be set from outside, so that a missing one is unknown and not empty.
+    package var isOpen = false
+
+    package subscript(name: String) -> PartialText? { values[name]?.text }
+
+    /// Adds other variables, which replace those of the same name.
+    mutating func add(_ other: Variables) {
+        values.merge(other.values) { _, new in new }
+        isOpen = isOpen || other.isOpen
+    }
+}
+
+// MARK: - Environment files
+
+extension Variables {
+    private static let maxLines = 2000
+
+    /// Reads `NAME=value` lines, as in `.env`; a value may refer to earlier ones.
+    init(_ lines: [SourceText]) {
+        for line in lines.prefix(Self.maxLines) {
+            guard let text = line.text.known else { continue }
+            let assignment = String(text.trimmed.trimmingPrefix("export "))
+            guard !assignment.hasPrefix("#"), let (name, written) = assignment.halves(at: "=") else { continue }
+            values[name.trimmed] = SourceText(value(writtenAs: written.trimmed), at: line.place)
+        }
+    }
+
+    /// Removes the quotes or a comment, and substitutes variables outside of single quotes.
+    private func value(writtenAs text: String) -> PartialText {
+        if let quote = text.first, quote == "\"" || quote == "'" {
+            let quoted = String(text.dropFirst().prefix { $0 != quote })
+            return quote == "'" ? PartialText(quoted) : substituting(in: quoted)
+        }
+        guard let comment = text.firstRange(of: " #") else { return substituting(in: text) }
+        return substituting(in: String(text[..<comment.lowerBound]).trimmed)
+    }
+}
+
+// MARK: - Substitution
+
+extension Variables {
+    private static let maxValueBytes = 1 << 16
+    private static let maxNesting = 8
+
+    /// Replaces `$NAME`, `${NAME}`, `${NAME:-default}` and `$$`, as Compose does.
+    ///
+    /// What is not set is unknown.
+    func substituting(in text: String, depth: Int = 0) -> PartialText {
+        guard text.utf8.contains(UInt8(ascii: "$")) else { return PartialText(text) }
+        guard depth < Self.maxNesting else { return .unknown }
+        var result: PartialText = ""
+        var rest = text[...]
+        while let character = rest.popFirst() {
+            guard result.byteCount < Self.maxValueBytes else { return .unknown }
+            if character == "$" {
+                result += expandReference(atStartOf: &rest, depth: depth)
+            } else {
+                result.append(character)
+            }
+        }
+        return result
+    }
+
+    /// Removes the reference that follows a dollar sign, and returns what replaces both.
+    private func expandReference(atStartOf rest: inout Substring, depth: Int) -> PartialText {
+        switch rest.first {
+        case "$":
+            rest.removeFirst()
+            return "$"
+        case "{":
+            return value(ofExpression: Self.removeBracedText(from: &rest), depth: depth)
+        case let first? where first.isPartOfVariableName && !first.isNumber:
+            let name = rest.prefix(while: \.isPartOfVariableName)
+            rest = rest[name.endIndex...]
+            return self[String(name)] ?? .unknown
+        default:
+            return "$"
+        }
+    }
+
+    /// Removes the text from the opening brace to the matching one, and returns what is between them.
+    private static func removeBracedText(from rest: inout Substring) -> Substring {
+        var level = 0
+        let unclosed = rest.prefix { character in
+            if character == "{" { level += 1 }
+            if character == "}" { level -= 1 }
+            return level > 0
+        }
+        rest = rest[unclosed.endIndex...].dropFirst()
+        return unclosed.dropFirst()
+    }
+
+    /// The value of `NAME`, `NAME-default` or `NAME+replacement`; a colon before the sign treats an empty value as unset.
+    private func value(ofExpression expression: Substring, depth: Int) -> PartialText {
+        let name = expression.prefix(while: \.isPartOfVariableName)
+        let value = self[String(name)]
+        var modifier = expression[name.endIndex...]
+        var valueIfSet = value
+        if modifier.first == ":" {
+            modifier.removeFirst()
+            if value == "" { valueIfSet = nil }
+        }
+        let operand = substituting(in: String(modifier.dropFirst()), depth: depth + 1)
+        switch modifier.first {
+        case "-": return valueIfSet ?? operand
+        case "+": return valueIfSet == nil ? "" : operand
+        default: return value ?? .unknown
+        }
+    }
+}

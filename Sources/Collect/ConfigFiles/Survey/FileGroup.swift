@@ -1,0 +1,43 @@
+import Platform
+
+/// The files below one directory, or the files that the user named, sorted by kind.
+struct FileGroup {
+    let paths: [String]
+    /// The directory that contains all files.
+    let root: String
+    /// The directory within which the paths in these files are resolved on disk.
+    let visibleRoot: String
+    /// Whether the user named each file.
+    let areNamed: Bool
+    /// The config files at the top of a server's source distribution; its other files are ignored.
+    private(set) var shippedConfigs: [String] = []
+    private var pathsByKind: [FileKind: [String]] = [:]
+
+    /// Nil if there are no files.
+    init?(_ paths: [String], root: String, areNamed: Bool, loader: ConfigLoader) {
+        guard let first = paths.first else { return nil }
+        self.paths = paths
+        self.root = root
+        self.areNamed = areNamed
+        visibleRoot = loader.visibleRoot(from: areNamed ? first : root + "/.", root: root)
+        let distributions = areNamed ? [] : Layout.serverSources(among: paths, disk: loader.disk)
+        for path in paths {
+            guard let kind = FileKind(path, disk: loader.disk, isNamed: areNamed) else { continue }
+            if !Layout.isShipped(path, in: distributions) {
+                pathsByKind[kind, default: []].append(path)
+            } else if kind == .config, distributions.contains(FilePath.directory(of: path)) {
+                shippedConfigs.append(path)
+            }
+        }
+    }
+
+    subscript(kind: FileKind) -> [String] { pathsByKind[kind] ?? [] }
+}
+
+extension FileTree {
+    /// Whether a text file contains the name of a server or of Sentinel.
+    func mentionsServer(in path: String) -> Bool {
+        guard let text = smallText(path, limit: FileKind.maxYAMLBytes) else { return false }
+        return ["redis", "valkey", "Redis", "REDIS", "sentinel"].contains(where: text.mentions)
+    }
+}

@@ -1,0 +1,255 @@
+import ClusterModel
+import Facts
+import Platform
+
+/// Finds the servers that one group of files describes, and gives each relevant file a row in the inventory.
+struct FileSurvey {
+    private static let maxLooseFilesPerKind = 1000
+    /// The files that a server reads or writes besides its config file.
+    private static let serverFileKinds: [FileKind: InputInventory.Kind] = [
+        .nodesConf: .nodesConf, .acl: .acl, .rdb: .rdb, .aof: .aof, .log: .log,
+    ]
+
+    private(set) var servers: [ConfigSample] = []
+    /// Data and ACL files that belong to no server.
+    private(set) var loose = FileSample()
+
+    private let files: FileGroup
+    /// The servers of other groups, which may use files of this group.
+    private let earlierServers: [ConfigSample]
+    private let loader: ConfigLoader
+    private let inventory: InputInventory
+    private let project: Project
+    /// The servers that have a start command.
+    private var started: StartedServers
+
+    private var disk: FileTree { loader.disk }
+    private var allServers: [ConfigSample] { earlierServers + servers }
+    private var hasServers: Bool { !servers.isEmpty || !started.unexamined.starts.isEmpty }
+
+    init(of files: FileGroup, after earlierServers: [ConfigSample], loader: ConfigLoader, inventory: InputInventory) {
+        self.files = files
+        self.earlierServers = earlierServers
+        self.loader = loader
+        self.inventory = inventory
+        project = Project(root: files.visibleRoot, disk: loader.disk)
+        started = StartedServers(configs: files[.config], project: project, release: loader.release)
+    }
+
+    mutating func run() {
+        var finder = StartFinder(files: files, project: project, inventory: inventory)
+        let starts = finder.findStarts()
+        addStartedServers(starts)
+        listTemplatesAndNotes()
+        addServersWithoutStartCommand()
+        addLooseFiles()
+        markUnexaminedPeers()
+        listGenerators()
+        listGaps()
+        listOtherLaunchers(startFiles: Set(starts.map(\.place.file)))
+        if files.areNamed { listUnusedNamedFiles() }
+    }
+
+    // MARK: Servers
+
+    private mutating func addStartedServers(_ starts: [ServerStart]) {
+        for start in starts { started.add(start) }
+        // The others are added together with the config files beside them.
+        let groupedByStart = Layout.distinct(started.examined).filter { !$0.joinsLayout }
+        servers += Layout.separatingStandalone(in: Layout.attaching(files[.nodesConf], to: groupedByStart))
+    }
+
+    private mutating func addServersWithoutStartCommand() {
+        let used = usedFiles
+        let unused = files[.config].filter { !used.contains($0) }
+        addServers(of: unused, beside: started.examined, nodesConfs: files[.nodesConf], areNamed: files.areNamed)
+
+        // The examples of a source distribution count only if the user can have meant nothing else.
+        let areShippedAtRoot = files.shippedConfigs.allSatisfy { FilePath.directory(of: $0) == files.root }
+        if !hasServers, areShippedAtRoot || inventory.isEmpty {
+            addServers(of: files.shippedConfigs, beside: [], nodesConfs: [], areNamed: false)
+        } else {
+            for path in files.shippedConfigs where !used.contains(path) {
+                inventory.note(path, kind: .spare, detail: "part of the server's source distribution")
+            }
+        }
+        // The row is replaced later if an examined server reads the file.
+        for path in files[.config] where used.contains(path) && !inventory.contains(path) {
+            inventory.skip(path, kind: .config, reason: "a script may change or use the file", remedy: .scanRunning)
+        }
+    }
+
+    /// The files that a started server, a script or another file uses.
+    private var usedFiles: Set<String> {
+        let readByServers = Set(started.examined.flatMap(\.sources))
+        let otherConfigs = files[.config].filter { !readByServers.contains($0) }
+        return readByServers.union(scriptInputs(among: otherConfigs)).union(project.used.compactMap(\.known))
+    }
+
+    /// The config files that scripts edit, copy or pass to servers that are not examined, and their includes.
+    private func scriptInputs(among paths: [String]) -> Set<String> {
+        let patterns = project.used.union(project.generated.keys)
+        var inputs = Set(paths.filter { path in patterns.contains { $0.mayBe(path) } })
+        if !started.unexamined.starts.isEmpty {
+            let others = paths.filter { !inputs.contains($0) }.map(sample)
+            inputs.formUnion(started.unexamined.dependentFiles(among: others, disk: disk))
+        }
+        let included = Set(inputs.map(sample).flatMap(\.lines.included))
+        return inputs.union(paths.filter { included.contains(disk.identity($0)) })
+    }
+
+    private func sample(_ path: String) -> ConfigSample { loader.sample(path, root: files.root) }
+
+    /// Adds the servers that config files describe, grouped by the layout of their directories.
+    private mutating func addServers(
+        of paths: [String],
+        beside startedServers: [ConfigSample],
+        nodesConfs: [String],
+        areNamed: Bool
+    ) {
+        let candidates = paths.map(sample)
+        let nodes = areNamed ? candidates : ConfigFinder.nodes(among: candidates)
+        for config in nodes where config.isReadable && Kvrocks.owns(config) {
+            inventory.note(config.file, kind: .unknown, detail: "belongs to Kvrocks. \(Kvrocks.reason)")
+        }
+        listFragments(among: candidates, nodes: nodes)
+        let layout = Layout(
+            nodes.filter { inventory.kind(of: $0.file) != .unknown }
+                + Layout.distinct(startedServers).filter(\.joinsLayout),
+            started: startedServers,
+            nodesConfs: nodesConfs,
+            root: files.root,
+            areNamed: areNamed
+        )
+        servers += layout.servers
+        for spare in layout.spares { listSpare(spare, beside: layout.servers + startedServers) }
+    }
+
+    private mutating func markUnexaminedPeers() {
+        for (index, server) in servers.enumerated() {
+            let startFileHasGap = server.start.flatMap { project.gaps[$0.place.file] } != nil
+            servers[index].hasUnexaminedPeers = startFileHasGap || started.unexamined.mayIncludePeer(of: server)
+        }
+    }
+
+    // MARK: Logs, data files and ACL files
+
+    /// Lists these files, and examines those that belong to no server.
+    private mutating func addLooseFiles() {
+        // Beside a deployment, such files are often old.
+        let areExamined = files.areNamed || !hasServers
+        let owned = Set(allServers.flatMap(ownedFiles))
+        func loosePaths(_ kind: FileKind) -> [String] {
+            files[kind].prefix(Self.maxLooseFilesPerKind).filter { path in
+                !owned.contains(disk.identity(path)) && !owned.contains(disk.identity(FilePath.directory(of: path)))
+            }
+        }
+        for (fileKind, kind) in Self.serverFileKinds {
+            for path in files[fileKind] { inventory.note(path, kind: kind) }
+            if areExamined, fileKind != .log { continue }
+            for path in loosePaths(fileKind) {
+                inventory.skip(path, kind: kind, reason: "no config file refers to this path", remedy: .nameFile)
+            }
+        }
+        guard areExamined else { return }
+        let nodes = loosePaths(.nodesConf).map { ConfigSample(nodesConf: $0, disk: disk) }
+        servers += Layout.deployments(of: nodes, named: "nodes.conf").joined()
+        loose.aclFiles = loosePaths(.acl).map { path in
+            let hasMasks = loader.pasted[path]?.hasMasks ?? false
+            return ACLFileSample(node: NodeName(path), file: path, files: disk, hasMasks: hasMasks)
+        }
+        loose.dataFiles = loosePaths(.rdb).map { DataFileSample(file: $0, isAOF: false, files: disk) }
+        loose.dataFiles += loosePaths(.aof).map { DataFileSample(file: $0, isAOF: true, files: disk) }
+    }
+
+    /// The identities of the files and directories that a server's settings name.
+    private func ownedFiles(of server: ConfigSample) -> [String] {
+        let data = DataDirectory(server)
+        let optionalPaths = ["aclfile", "logfile"].compactMap(server.path)
+        return (optionalPaths + [server.nodesPath, data.rdb, data.aof, data.aofDirectory]).map { path in
+            guard let pathOnDisk = server.start?.files.onDisk(path) else { return server.files.identity(path) }
+            return disk.identity(pathOnDisk)
+        }
+    }
+
+    // MARK: Files that are not examined
+
+    private func listTemplatesAndNotes() {
+        for path in files[.template] {
+            inventory.skip(path, kind: .template, reason: "a template for a config file", remedy: .render)
+        }
+        for path in files[.notes] {
+            inventory.skip(path, kind: .unknown, reason: "settings mixed with other text", remedy: .nameConfig)
+        }
+    }
+
+    /// Lists the config files that neither describe a node nor are included by another file.
+    private func listFragments(among candidates: [ConfigSample], nodes: [ConfigSample]) {
+        let inUse = Set(candidates.flatMap(\.lines.included)).union(nodes.map { disk.identity($0.file) })
+        let reason = "sets no port and is not included by another file"
+        for config in candidates where !inUse.contains(disk.identity(config.file)) {
+            inventory.skip(config.file, kind: .config, reason: reason, remedy: .nameConfig)
+        }
+    }
+
+    /// A spare file leaves the result incomplete if it may describe a further server.
+    private func listSpare(_ spare: ConfigSample, beside servers: [ConfigSample]) {
+        let reason = "appears to be an example or a backup"
+        if spare.isStock || servers.contains(where: { $0.port == spare.port }) {
+            inventory.note(spare.file, kind: .spare, detail: reason)
+        } else {
+            inventory.skip(spare.file, kind: .spare, reason: reason, remedy: .nameConfig)
+        }
+    }
+
+    private func listGenerators() {
+        let reason = "writes a config file, whose content is unknown"
+        for path in project.generators where !project.isUsed(path) {
+            inventory.skip(path, kind: .script, reason: reason, remedy: .scanRunning)
+        }
+    }
+
+    private func listGaps() {
+        let gaps = started.unexamined.gaps.merging(project.gaps) { first, second in
+            InputGap("\(first.reason); \(second.reason)", remedy: first.remedy)
+        }
+        let examinedStartFiles = Set(allServers.compactMap { $0.start?.place.file })
+        let unexaminedStartFiles = Set(started.unexamined.starts.map(\.place.file))
+        for (path, gap) in gaps {
+            if examinedStartFiles.contains(path) {
+                inventory.note(gap, in: path)
+            } else if unexaminedStartFiles.contains(path), let kind = inventory.kind(of: path) {
+                inventory.skip(path, kind: kind, reason: gap.reason, remedy: gap.remedy)
+            } else if files.areNamed || disk.mentionsServer(in: path) || gap.remedy != nil {
+                inventory.skip(path, kind: .unknown, reason: gap.reason, remedy: gap.remedy)
+            }
+        }
+    }
+
+    /// Prepares a row for each file that mentions a server and may have commands, in case the file gets no other.
+    private func listOtherLaunchers(startFiles: Set<String>) {
+        for kind in [FileKind.yaml, .script, .dockerfile, .unit, .otherLauncher] {
+            for path in files[kind] where disk.mentionsServer(in: path) {
+                let row: InputInventory.Row =
+                    if project.isUsed(path) {
+                        .init(kind: InputInventory.Kind(launcher: kind) ?? .script, detail: "used by another file")
+                    } else if startFiles.contains(path) {
+                        .init(kind: .other, detail: "starts the same servers as another file")
+                    } else if kind == .otherLauncher {
+                        .init(kind: .other, detail: "commands in this format are not interpreted")
+                    } else {
+                        .init(kind: .other, detail: "no command that starts a server was recognized")
+                    }
+                inventory.setFallback(row, for: path)
+            }
+        }
+    }
+
+    private func listUnusedNamedFiles() {
+        let readByServers = Set(allServers.flatMap(\.sources))
+        for path in files.paths where !inventory.contains(path) {
+            if project.isUsed(path) || readByServers.contains(path) { continue }
+            inventory.note(path, kind: .unknown, detail: "starts no Redis or Valkey server")
+        }
+    }
+}

@@ -1,0 +1,152 @@
+import Facts
+import Platform
+
+/// Finds the commands that start servers in compose files, manifests, Dockerfiles, scripts and systemd units.
+struct StartFinder {
+    /// The servers that one file starts.
+    private struct Launcher {
+        let path: String
+        let kind: InputInventory.Kind
+        let starts: [ServerStart]
+    }
+
+    private static let helmMarkers = ["{{ .", "{{.Values", "{{-", "{{ include", "{{ template"]
+    /// Other YAML, such as that of applications and CI, has none of these words.
+    private static let deploymentWords = ["image", "build", "kind", "extends", "configMapGenerator"]
+
+    private let files: FileGroup
+    private let project: Project
+    private let inventory: InputInventory
+    private var composeFiles: [(path: String, containers: [Container])] = []
+    private var manifests: Manifests
+    /// The manifests that have a ConfigMap with a config file.
+    private var configMapFiles: Set<String> = []
+
+    private var disk: FileTree { project.files.disk }
+
+    init(files: FileGroup, project: Project, inventory: InputInventory) {
+        self.files = files
+        self.project = project
+        self.inventory = inventory
+        manifests = Manifests(project)
+    }
+
+    /// Returns all starts, and lists the files that have any.
+    mutating func findStarts() -> [ServerStart] {
+        // Scripts come first, as they may build the images and write the files that the others use.
+        let scripts = files[.script].filter(disk.mentionsServer).map { path in
+            Launcher(path: path, kind: .script, starts: project.starts(script: path))
+        }
+        let units = files[.unit].map { path in
+            Launcher(path: path, kind: .unit, starts: project.withStepBudget(for: path) { project.starts(unit: path) })
+        }
+        for path in files[.yaml] { readYAML(path) }
+        var launchers = composeLaunchers()
+        launchers += manifestLaunchers()
+        launchers += dockerfileLaunchers()
+        launchers += scripts.filter { !project.isUsed($0.path) }
+        launchers += units
+
+        var starts: [ServerStart] = []
+        for launcher in launchers where !launcher.starts.isEmpty {
+            inventory.note(launcher.path, kind: launcher.kind)
+            for var start in launcher.starts {
+                if start.deployment.isEmpty { start.deployment = launcher.path }
+                if start.place.file != launcher.path { start.place = SourcePlace(file: launcher.path, line: 1) }
+                starts.append(start)
+            }
+        }
+        return starts
+    }
+
+    // MARK: YAML
+
+    private mutating func readYAML(_ path: String) {
+        guard disk.mentionsServer(in: path) || FilePath.name(of: path).contains("compose"),
+            let text = disk.smallText(path, limit: FileKind.maxYAMLBytes)
+        else { return }
+        if Self.isHelmTemplate(text) {
+            let reason = "render the template first: helm template … | rcdoctor scan -"
+            if text.mentions("containers:") { inventory.skip(path, kind: .template, reason: reason, remedy: .render) }
+            return
+        }
+        guard Self.deploymentWords.contains(where: text.mentions), !overridesAnotherFile(path) else { return }
+        for document in project.documents(path) {
+            if addComposeFile(document, at: path) { continue }
+            manifests.add(document)
+            if text.mentions("kind: ConfigMap"), text.mentions(".conf: ") { configMapFiles.insert(path) }
+        }
+    }
+
+    private static func isHelmTemplate(_ text: String) -> Bool {
+        guard helmMarkers.contains(where: text.mentions) else { return false }
+        let isRendered = text.mentions("# Source:")
+        let isComposeFile = text.mentions("services:")
+        return !isRendered && !isComposeFile
+    }
+
+    /// An override file is read together with the compose file that it changes.
+    private func overridesAnotherFile(_ path: String) -> Bool {
+        path.contains(".override.") && files[.yaml].contains(path.replacing(".override.", with: "."))
+    }
+
+    /// Returns false for another kind of document.
+    private mutating func addComposeFile(_ document: YAMLValue, at path: String) -> Bool {
+        let overridePath = path.replacing(".yml", with: ".override.yml").replacing(".yaml", with: ".override.yaml")
+        let override = overridePath == path ? nil : project.documents(overridePath).first
+        guard let compose = ComposeFile(document, override: override, project: project) else { return false }
+        composeFiles.append((path, compose.containers))
+        if override != nil {
+            inventory.note(overridePath, kind: .compose, detail: "overrides \(FilePath.name(of: path))")
+        }
+        return true
+    }
+
+    /// The compose files that no other one extends.
+    private func composeLaunchers() -> [Launcher] {
+        composeFiles.filter { !project.isUsed($0.path) }.map { path, containers in
+            let starts = project.withStepBudget(for: path) { containers.flatMap { project.starts(in: $0) } }
+            return Launcher(path: path, kind: .compose, starts: starts)
+        }
+    }
+
+    private mutating func manifestLaunchers() -> [Launcher] {
+        var launchers: [Launcher] = []
+        var workloads: Set<String> = []
+        for var starts in manifests.starts() {
+            guard let pod = starts.first?.container else { continue }
+            let directory = FilePath.directory(of: pod.place.file)
+            // Two workloads with one name are alternatives.
+            let isFirstOfItsName = workloads.insert("\(directory)/\(pod.workload)").inserted
+            let deployment = isFirstOfItsName ? directory : pod.place.description
+            for index in starts.indices { starts[index].deployment = deployment }
+            launchers.append(Launcher(path: pod.place.file, kind: .manifest, starts: starts))
+        }
+        for path in configMapFiles.subtracting(manifests.used) {
+            project.record(InputGap("no pod in the examined files mounts this ConfigMap", remedy: .addFile), in: path)
+        }
+        guard !launchers.isEmpty else { return [] }
+        for path in manifests.used where disk.mentionsServer(in: path) && !inventory.contains(path) {
+            inventory.note(path, kind: .manifest, detail: "pod settings")
+        }
+        return launchers
+    }
+
+    // MARK: Dockerfiles
+
+    /// The images that no other file builds, each as a container that is named after its directory.
+    private func dockerfileLaunchers() -> [Launcher] {
+        var launchers: [Launcher] = []
+        for path in files[.dockerfile] where !project.isUsed(path) && disk.mentionsServer(in: path) {
+            let directory = FilePath.directory(of: path)
+            let name = FilePath.name(of: directory).filter { $0.isLetter || $0.isNumber || $0 == "-" }
+            var container = Container(name: name.isEmpty ? "image" : name, at: SourcePlace(file: path, line: 1))
+            container.build = Dockerfile.Reference(file: path, context: directory)
+            container.variables.isOpen = true
+            container.isDescribed = false
+            let starts = project.withStepBudget(for: path) { project.starts(in: container) }
+            launchers.append(Launcher(path: path, kind: .script, starts: starts))
+        }
+        return launchers
+    }
+}

@@ -1,0 +1,75 @@
+import Facts
+import Platform
+
+/// Reads the settings for each start command, and sets aside the servers whose start is not known exactly.
+struct StartedServers {
+    private(set) var examined: [ConfigSample] = []
+    private(set) var unexamined = UnexaminedServers()
+    /// The paths of the examined config files.
+    private let configs: [String]
+    private let project: Project
+    private let release: ServerRelease?
+
+    init(configs: [String], project: Project, release: ServerRelease?) {
+        self.configs = configs
+        self.project = project
+        self.release = release
+    }
+
+    mutating func add(_ start: ServerStart) {
+        var start = start
+        // Another script may have prepared its files.
+        start.files.written.merge(project.generated) { own, _ in own }
+        if start.omission == nil, let server = server(for: start) {
+            start.omission = server.lines.omission
+            if start.omission == nil { examined.append(server) }
+        }
+        if start.omission != nil { unexamined.starts.append(start) }
+    }
+
+    /// Nil if the server's config file is unavailable and it has no options.
+    private func server(for start: ServerStart) -> ConfigSample? {
+        var start = start
+        if let path = start.config, start.files.change(of: path) == nil, !start.files.exists(path) {
+            // The file is installed somewhere else, or the script is started in another directory.
+            if start.container == nil, let copy = Layout.bestMatch(for: path.rendered, among: configs) {
+                substitute(copy, for: path.rendered, in: &start)
+            } else {
+                project.record(Self.gap(forMissingConfig: path, in: start.files), in: start.place.file)
+                guard !start.options.isEmpty else { return nil }
+                start.config = nil
+                start.isComplete = false
+            }
+        }
+        var config = ConfigSample(start)
+        config.release = start.container?.image.executable ?? release
+        return config
+    }
+
+    /// Starts the server with an examined file, in the directory from which the original path leads to that file.
+    private func substitute(_ copy: String, for path: String, in start: inout ServerStart) {
+        let directory = start.directory.rendered
+        let root = project.files.root
+        // A path outside of the examined files says nothing about the working directory.
+        if FilePath.isWithin(directory, of: root), FilePath.isWithin(path, of: root) {
+            let relativePath = String(path.trimmingPrefix(directory))
+            let endsAlike = copy.hasSuffix(relativePath)
+            let newDirectory = endsAlike ? String(copy.dropLast(relativePath.count)) : FilePath.directory(of: copy)
+            start.directory = PartialText(newDirectory)
+        }
+        start.config = PartialText(copy)
+        start.isCertain = false
+    }
+
+    private static func gap(forMissingConfig path: PartialText, in files: DeployedFiles) -> InputGap {
+        // A word without this extension may be a password.
+        let canBeShown = path.isKnown && path.fileName.hasSuffix(".conf")
+        let name = canBeShown ? path.fileName.rendered : "a config file"
+        let isMountedFromHost = files.mount(of: path) != nil && files.location(path).hasPrefix("/")
+        let place = isMountedFromHost && files.onDisk(path) == nil ? "mounted from outside" : "not among"
+        return InputGap(
+            "starts a server with \(name), which is \(place) the examined files",
+            remedy: path.isKnown ? .addFile : .scanRunning
+        )
+    }
+}
