@@ -41,8 +41,7 @@ package struct FileCollector: Sendable {
         guard !configs.contains(where: \.isReadable), inputs.allSatisfy({ $0.kind == "unknown" }) else { return }
         let reasons = inputs.prefix(5).map { input in
             let detail = input.detail ?? "unrecognized format"
-            return detail.contains(input.path)
-                ? detail : "\(input.path)\(detail.hasPrefix("belongs") ? "" : ":") \(detail)"
+            return detail.contains(input.path) ? detail : "\(input.path): \(detail)"
         }
         throw FileExaminationError(
             description: reasons.isEmpty
