@@ -23,65 +23,74 @@ struct AlignPasswords: Procedure {
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         if let rotation = PasswordRotation(examination) { return rotation.result(for: finding) }
         let alignment = PasswordAlignment(for: finding, in: examination)
-        var result = ProcedureResult(steps: alignment.automaticSteps)
-        let isLockedOut = !examination.lockedNodes.isEmpty
-        guard let (word, holder) = alignment.reference, !isLockedOut else {
-            let usesOnlyACL = examination.vault.passwords(for: "requirepass").isEmpty && !isLockedOut
-            if result.steps.isEmpty || !usesOnlyACL { result.advice = [Self.missingReferenceAdvice(in: examination)] }
-            return result
+        let automaticSteps = alignment.automaticSteps
+
+        guard examination.lockedNodes.isEmpty else {
+            return ProcedureResult(steps: automaticSteps, advice: [Self.adviceOnLockedNodes(in: examination)])
         }
-        let all = alignment.steps(enforcing: word)
-        if all.map(\.node) != result.steps.map(\.node) {
-            let title = finding.rule.language.localized(
-                "set the password of \(holder) on every node (clients without it will be rejected)"
-            )
-            result.options = [RepairOption(title: title, steps: all)]
+        guard let reference = alignment.reference else {
+            // Servers that use only ACL users need no common requirepass, so the automatic steps are a complete repair.
+            let usesOnlyACL = examination.vault.passwords(for: "requirepass").isEmpty
+            if usesOnlyACL, !automaticSteps.isEmpty { return ProcedureResult(steps: automaticSteps) }
+            return ProcedureResult(steps: automaticSteps, advice: [Self.adviceWithoutCommonPassword(in: examination)])
         }
-        return result
+
+        let enforcingSteps = alignment.steps(enforcing: reference.word)
+        let enforcingChangesMore = enforcingSteps.map(\.node) != automaticSteps.map(\.node)
+        guard enforcingChangesMore else { return ProcedureResult(steps: automaticSteps) }
+        let title = finding.rule.language.localized(
+            "set the password of \(reference.holder) on every node (clients without it will be rejected)"
+        )
+        return ProcedureResult(steps: automaticSteps, options: [RepairOption(title: title, steps: enforcingSteps)])
     }
 
     func edits(_ finding: Finding) -> [FileStep] {
-        guard let master = finding.row["master_file"]?.text else { return [] }
-        // A replica without a password would reject the others' masterauth once it is promoted.
-        let names = finding.row["has_password"]?.integer == 1 ? ["masterauth"] : ["masterauth", "requirepass"]
-        return names.flatMap { name in
-            let remark = name == "requirepass" ? ", and comment out any unrestricted 'user default on nopass' line" : ""
-            return finding.edit(
-                .copySecret(name: name, from: "requirepass", ofFile: master),
-                title: "use the master's password" + remark
-            )
-        }
+        guard let masterFile = finding.row["master_file"]?.text else { return [] }
+        let masterauthEdits = finding.edit(
+            .copySecret(name: "masterauth", from: "requirepass", ofFile: masterFile),
+            title: "use the master's password"
+        )
+        let replicaHasPassword = finding.row["has_password"]?.integer == 1
+        if replicaHasPassword { return masterauthEdits }
+
+        // A replica without a password would reject the masterauth of the other servers once it is promoted.
+        let requirepassEdits = finding.edit(
+            .copySecret(name: "requirepass", from: "requirepass", ofFile: masterFile),
+            title: "use the master's password, and comment out any unrestricted 'user default on nopass' line"
+        )
+        return masterauthEdits + requirepassEdits
+    }
+
+    private static func adviceOnLockedNodes(in examination: Examination) -> String {
+        let names = examination.lockedNodes.map(\.name).joined(separator: ", ")
+        return "rcdoctor does not have the password of \(names). Supply it with --node-password."
     }
 
     /// Why no common password can be set: rcdoctor does not know it, or most masters require no password.
-    private static func missingReferenceAdvice(in examination: Examination) -> String {
-        let nodes = examination.servers
-        if case let closed = examination.lockedNodes.map(\.name), !closed.isEmpty {
-            return
-                "rcdoctor does not have the password of \(closed.joined(separator: ", ")). Supply it with "
-                + "--node-password."
-        }
-        let locked = nodes.filter(examination.requiresPassword).map(\.name)
-        let open = nodes.filter { $0.isOpen(to: "default") }.map(\.name)
-        let count = Set(nodes.flatMap { $0.passwordHashes(of: "default") }).count
-        if count == 1, open.isEmpty {
+    private static func adviceWithoutCommonPassword(in examination: Examination) -> String {
+        let servers = examination.servers
+        let protectedServers = servers.filter(examination.requiresPassword).map(\.name)
+        let openServers = servers.filter { $0.isOpen(to: "default") }.map(\.name)
+        let passwordCount = Set(servers.flatMap { $0.passwordHashes(of: "default") }).count
+
+        if passwordCount == 1, openServers.isEmpty {
             return "rcdoctor does not know the password that the nodes accept. Put it in REDISCLI_AUTH, and run the "
                 + "command again without --user."
         }
-        guard count < 2 else {
+        if passwordCount > 1 {
             return
-                "The nodes have \(count) different passwords. Put the one to keep in REDISCLI_AUTH, and run the "
-                + "command again without --user. Add --node-password HOST:PORT=FILE for each node with a "
+                "The nodes have \(passwordCount) different passwords. Put the one to keep in REDISCLI_AUTH, and run "
+                + "the command again without --user. Add --node-password HOST:PORT=FILE for each node with a "
                 + "different password."
         }
-        guard !locked.isEmpty, !open.isEmpty else {
+        if protectedServers.isEmpty || openServers.isEmpty {
             return
                 "No node has requirepass set, so replicas must authenticate as an ACL user. On each replica, "
                 + "set masteruser and masterauth to credentials that its master accepts."
         }
         return
-            "A password is required on \(locked.joined(separator: ", ")), but not on "
-            + "\(open.joined(separator: ", ")). Set one password on every node with rcdoctor password, or "
+            "A password is required on \(protectedServers.joined(separator: ", ")), but not on "
+            + "\(openServers.joined(separator: ", ")). Set one password on every node with rcdoctor password, or "
             + "remove requirepass and masterauth from all nodes."
     }
 }
