@@ -17,14 +17,14 @@ struct FileModes: Sendable {
     private var files: [File] = []
     private let connections: RepairConnections
 
-    init(of paths: [(node: NodeName, path: String)], connections: RepairConnections) async {
+    init(of rewrittenFiles: [Gate.RewrittenFile], connections: RepairConnections) async {
         self.connections = connections
-        for (node, path) in paths {
+        for file in rewrittenFiles {
             do {
-                let mode = try await connections.shell(at: node).run(.mode(of: path))
-                files.append(File(node: node, path: path, mode: mode))
+                let mode = try await connections.shell(at: file.node).run(.mode(of: file.path))
+                files.append(File(node: file.node, path: file.path, mode: mode))
             } catch {
-                Self.warn(about: path, on: node, error: error)
+                Self.warn(about: file.path, on: file.node, error: error)
             }
         }
     }

@@ -7,8 +7,16 @@ import RuleFormat
 /// Decides whether an action may run, and at what risk.
 ///
 /// The gate predicts the ``Effects`` of the action on a ``ClusterState``, and passes them to each ``SafetyCheck``. It
-/// is not told who proposes the action, so repairs, maintenance commands, advice and undo get the same verdict. Every
-/// step passes the gate when it is planned, and again right before it runs.
+/// is not told who proposes the action, so repairs, maintenance commands, advice and undo get the same ``Verdict``.
+///
+/// The checks can object in two ways:
+/// - A *refusal* means that the action must not run, even with confirmation. ``GateRefusal`` lists the reasons, and
+///   ``judge(_:)`` says which check looks for what.
+/// - A higher *risk* only means that the operator has to confirm the action. An action that may lose data is
+///   destructive rather than refused, and the endangered datasets are backed up first.
+///
+/// The gate sends nothing, so a verdict is only as recent as `state`. Each step is therefore evaluated when it is
+/// planned (``PlanReview``), and again with new replies right before it runs (`StepPreconditions`).
 package struct Gate: Sendable {
     /// What rcdoctor or the operator does around a failover, besides sending the command.
     package struct Terms: Sendable {
@@ -47,18 +55,29 @@ package struct Gate: Sendable {
     /// Updates the state as if the action had run, so that later steps are evaluated against the result.
     package mutating func apply(_ action: Action, on node: NodeName) { state.apply(action, on: node) }
 
-    /// Runs all checks; the first refusal is the one that is reported.
+    /// Runs all checks; if several refuse the action, the verdict has the refusal of the first one.
     func judge(_ effects: Effects) -> Verdict {
+        // Each comment says when the check refuses an action.
         let checks: [any SafetyCheck] = [
+            // A finding blocks all repairs, or the promotion of this replica.
             FindingCheck(state: state),
+            // The scan has missed nodes that matter, a lost node is back, or a server would get an unusable address.
             VisibilityCheck(state: state),
+            // The new value of a setting would do harm, or the command would expose a password.
             SettingCheck(state: state),
+            // The new master lacks memory, or the failover could fail or promote the wrong server.
             RoleCheck(state: state),
+            // A replica could not authenticate to its new master, or could not read its RDB format.
             LinkCheck(state: state),
+            // Two masters would accept writes for the same data.
             SingleWriterCheck(state: state),
+            // A node would exit, because it can't save the change in nodes.conf.
             NodesConfCheck(state: state),
+            // Keys would be deleted or hidden, the target of a migration can't hold them, or two clusters could merge.
             SlotCheck(state: state),
+            // Never; this check only warns about the side effects of a rewritten file.
             ConfigFileCheck(state: state),
+            // A dataset that the action may lose can't be backed up, because of its server's state or a full disk.
             DataLossCheck(state: state),
         ]
         var verdict = Verdict()
@@ -81,39 +100,51 @@ package struct Gate: Sendable {
         if case .forget = action { return [] }
         let effects = effects(of: action, on: node)
         let copies = state.copies
+        if case .moved(let move) = effects.slotChange {
+            let replicasOfSource = copies.attachedReplicas(of: move.source.node).map(\.node)
+            return Set([move.source.node, move.target.node] + replicasOfSource)
+        }
+
         var nodes: Set = [node]
         if effects.replacesMaster, let lost = state.facts.lost { nodes.formUnion(lost) }
-        if case .moved(let move) = effects.slotChange {
-            return Set(
-                [move.source.node, move.target.node] + copies.attachedReplicas(of: move.source.node).map(\.node)
-            )
-        }
         if effects.slotChange != nil { return nodes.union(state.masters.map(\.name)) }
+
         // A Sentinel may affect any server, and outside a cluster any server may have been promoted since the scan.
+        let mayBeSentinel = !copies.contains(node)
         let mayMeetSecondMaster = effects.writer != nil && !state.facts.isCluster
-        if !copies.contains(node) || mayMeetSecondMaster { return nodes.union(copies.all.map(\.node)) }
+        if mayBeSentinel || mayMeetSecondMaster { return nodes.union(copies.all.map(\.node)) }
+
         nodes.formUnion(effects.links.map(\.master))
         if let address = action.address { nodes.insert(copies.node(at: address)) }
-        let masters = nodes.map { copies[$0].master ?? $0 }
-        return nodes.union(masters).union(masters.flatMap(copies.descendants).map(\.node))
+        let masters = nodes.map { member in copies[member].master ?? member }
+        let replicas = masters.flatMap(copies.descendants).map(\.node)
+        return nodes.union(masters).union(replicas)
     }
 
     /// The slots whose keys must be counted again right before an action.
     package func slotsToCount(for action: Action, on node: NodeName) -> SlotSet {
         switch effects(of: action, on: node).slotChange {
-        case .assigned(let slots, _), .unassigned(let slots), .closed(let slots): return slots
-        case .moved(let move): return move.slots
-        case .claimed:
-            let others = state.masters.filter { $0.name != node }.reduce(SlotSet()) { $0.union($1.server.slots) }
-            return others.intersection(state.nodes[node]?.slots ?? SlotSet())
-        case nil: return SlotSet()
+        case .assigned(let slots, _), .unassigned(let slots), .closed(let slots): slots
+        case .moved(let move): move.slots
+        case .claimed: disputedSlots(of: node)
+        case nil: SlotSet()
         }
+    }
+
+    /// The slots of a node that another master claims too.
+    private func disputedSlots(of node: NodeName) -> SlotSet {
+        guard let ownSlots = state.nodes[node]?.slots else { return SlotSet() }
+        var slotsOfOthers = SlotSet()
+        for master in state.masters where master.name != node { slotsOfOthers.formUnion(master.server.slots) }
+        return slotsOfOthers.intersection(ownSlots)
     }
 }
 
 /// One precondition of the gate, or one source of risk.
 protocol SafetyCheck {
     var state: ClusterState { get }
+
+    /// Adds a refusal, a risk or a warning to the verdict, if the effects call for one.
     func judge(_ effects: Effects, into verdict: inout Gate.Verdict)
 }
 

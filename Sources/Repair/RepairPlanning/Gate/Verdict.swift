@@ -19,8 +19,9 @@ extension Gate {
 
         /// The limit, as plans and errors show it.
         package var limitText: String {
-            let (seconds, fraction) = limit.components
-            return fraction == 0 ? "\(seconds) s" : "\(String(format: "%.0f", limit.milliseconds)) ms"
+            let isWholeSeconds = limit.components.attoseconds == 0
+            if isWholeSeconds { return "\(limit.components.seconds) s" }
+            return String(format: "%.0f ms", limit.milliseconds)
         }
 
         private enum CodingKeys: String, CodingKey {
@@ -29,9 +30,24 @@ extension Gate {
         }
     }
 
-    /// The risk of an action, and the data that it may lose.
+    /// A config or ACL file that a server replaces.
+    package struct RewrittenFile: Sendable {
+        package let node: NodeName
+        package let path: String
+    }
+
+    /// Whether an action is refused, what its risk is, and which data it may lose.
     package struct Verdict: Sendable {
+        /// Why the action must not run, even with confirmation.
+        package var refusal: GateRefusal?
         package var risk = Risk.safe
+        /// Why data may be lost, with one entry for each dataset or other cause.
+        package var reasons: [String] = []
+        /// The other effects on clients or on the data, each as a phrase in lower case.
+        package var warnings: [String] = []
+        /// The protections that the action gives up.
+        var relaxations: Set<Relaxation> = []
+
         /// Datasets to back up first: the action may overwrite them, and no other node is known to have their data.
         package var endangered: [DataCopy] = []
         /// Datasets that the action overwrites from a node with the same replication ID, but whose contents could not
@@ -39,48 +55,51 @@ extension Gate {
         var unverified: [DataCopy] = []
         /// The nodes in `endangered` that are known to have writes which the remaining dataset lacks.
         var nodesWithUniqueWrites: Set<NodeName> = []
-        /// One sentence for each dataset that describes its contents.
-        package var reasons: [String] = []
-        /// Why the action must not run, even with confirmation.
-        package var refusal: GateRefusal?
         /// Set if the action replaces a running master, which must not accept writes in the meantime.
         package var pause: Pause?
-        /// What else clients or the data may suffer, each as a phrase in lower case.
-        package var warnings: [String] = []
-        /// The protections that the action gives up.
-        var relaxations: Set<Relaxation> = []
-        /// The files that servers replace, and whose modes the executor restores afterwards.
-        package var rewrittenFiles: [(node: NodeName, path: String)] = []
+
+        /// The files whose modes the executor restores after the action.
+        package var rewrittenFiles: [RewrittenFile] = []
         /// Whether a server replaces a file whose mode rcdoctor can't restore.
         var mayChangeFileMode = false
 
+        package init() {}
+
+        /// Whether the action is destructive or refused.
         package var mayLoseData: Bool { risk == .destructive || refusal != nil }
 
         /// Whether the action is destructive only because the next restart may lose data.
         package var onlyEndsPersistence: Bool {
-            risk == .destructive && refusal == nil && reasons.isEmpty && relaxations.contains(.disablesPersistence)
-        }
-
-        /// Why the action may lose data.
-        package func warning(in language: Language) -> String {
-            refusal?.text(in: language) ?? (reasons.isEmpty ? warnings : reasons).joined(separator: " ")
+            guard risk == .destructive, refusal == nil else { return false }
+            return reasons.isEmpty && relaxations.contains(.disablesPersistence)
         }
 
         /// The datasets that are backed up before the action runs.
-        package var datasetsToBackUp: [DataCopy] { endangered.filter { $0.place != .unknown } + unverified }
+        package var datasetsToBackUp: [DataCopy] {
+            let readable = endangered.filter { $0.place != .unknown }
+            return readable + unverified
+        }
+
+        /// The most serious objection to the action: its refusal, the reasons for a loss of data, or the warnings.
+        package func warning(in language: Language) -> String {
+            if let refusal { return refusal.text(in: language) }
+            if !reasons.isEmpty { return reasons.joined(separator: " ") }
+            return warnings.joined(separator: " ")
+        }
 
         /// What overwriting one of the `datasetsToBackUp` loses.
         package func loss(of copy: DataCopy) -> WriteLoss {
             if nodesWithUniqueWrites.contains(copy.node) { return .certain }
-            return endangered.contains { $0.node == copy.node } ? .unknown : .nothing
+            let isEndangered = endangered.contains { $0.node == copy.node }
+            return isEndangered ? .unknown : .nothing
         }
 
-        package init() {}
+        /// Records a refusal, unless there is one already; does nothing for nil.
+        mutating func refuse(_ reason: GateRefusal?) {
+            if refusal == nil { refusal = reason }
+        }
 
-        /// Records a refusal, unless there is one already.
-        mutating func refuse(_ reason: GateRefusal?) { refusal = refusal ?? reason }
-
-        mutating func raise(to least: Risk) { risk = max(risk, least) }
+        mutating func raise(to minimum: Risk) { risk = max(risk, minimum) }
 
         /// Adds a warning; an action that needs one is not safe.
         mutating func warn(_ warning: String) {

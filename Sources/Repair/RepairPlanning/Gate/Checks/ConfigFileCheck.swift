@@ -14,7 +14,7 @@ struct ConfigFileCheck: SafetyCheck {
             // rcdoctor reads files inside containers, but never changes them.
             let hasAccess = state.facts.files?.hasReadFile(of: node, for: command) == true
             if hasAccess, !state.facts.isInContainer(node) {
-                verdict.rewrittenFiles.append((node, path))
+                verdict.rewrittenFiles.append(Gate.RewrittenFile(node: node, path: path))
             } else {
                 verdict.mayChangeFileMode = true
             }
