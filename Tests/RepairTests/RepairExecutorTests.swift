@@ -137,7 +137,7 @@ import Testing
         cluster[port].answers = false
         try await SimulatedRepair.with(cluster, plan: RepairPlan()) { repair in
             let start = repair.servers.clock.now
-            let failure = await repair.connections(for: examination).failure(
+            let failure = await repair.connections(for: examination).conditions.failure(
                 waitingFor: Condition("127.0.0.1:9004", kind: .linkUp),
                 within: .seconds(90),
                 needing: ["127.0.0.1:9001"]

@@ -78,14 +78,15 @@ struct SimulatedRepair {
         try await outcome { try await $0.run(plan, after: journal.stepCount, report: $1) }
     }
 
-    private func outcome(of work: (RepairRun, @escaping RepairRun.Report) async throws -> Bool) async throws -> Outcome
+    private func outcome(of work: (inout RepairRun, @escaping RepairRun.Report) async throws -> Bool) async throws
+        -> Outcome
     {
         let examination = try examine()
         let events = Mutex(Outcome())
-        let run = RepairRun(connections: connections(for: examination), examination: examination, journal: journal) {
+        var run = RepairRun(connections: connections(for: examination), examination: examination, journal: journal) {
             _ in try examine()
         }
-        let isComplete = try await work(run) { event in
+        let isComplete = try await work(&run) { event in
             events.withLock {
                 if case .done(let number, _, _, _) = event { $0.passed.append(number) }
                 if case .failed(let number, _, let reason, _) = event { $0.failures[number] = reason.description }

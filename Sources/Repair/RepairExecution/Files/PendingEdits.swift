@@ -67,7 +67,9 @@ struct PendingEdits: Sendable {
     private func putBackAll() async -> [RepairError] {
         for check in step.verification.checks {
             guard case .failoverEnded = check.kind else { continue }
-            if await connections.failure(waitingFor: check, within: step.verification.timeout) == nil { continue }
+            if await connections.conditions.failure(waitingFor: check, within: step.verification.timeout) == nil {
+                continue
+            }
             return [.edits(.failoverUnconfirmed(check))] + files.map(advice)
         }
         var failures: [RepairError] = []

@@ -133,6 +133,17 @@ package struct Journal: Sendable {
         }
     }
 
+    /// Appends an event of a step, with the step's origin, node and command.
+    func append(_ event: JournalEntry.Event, for step: RepairStep, number: Int, detail: String? = nil) throws {
+        var entry = entry(event)
+        entry.step = number
+        entry.rule = step.origin.label
+        entry.node = step.node
+        entry.run = step.command.shown
+        entry.detail = detail
+        try append(entry)
+    }
+
     private func appendLine(_ entry: JournalEntry) throws {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]

@@ -35,6 +35,10 @@ actor LiveGate {
         await FileModes(of: gate.evaluate(action, on: node).rewrittenFiles, connections: connections)
     }
 
+    /// Queries the nodes that a step affects, counts the keys in its slots, and returns the gate's new verdict.
+    ///
+    /// This adds one check that planning can't make: a step that moves stray keys is destructive if they look like
+    /// outdated copies of the owner's keys, and is refused if the keys can't be compared.
     func evaluate(_ step: RepairStep) async -> Gate.Verdict {
         let action = step.action
         let node = step.node
@@ -99,7 +103,7 @@ actor LiveGate {
             case let info = InfoText(text), info.isRewritingAOF,
             ConfigEdits.isWritingFirstAOF(node, info: info, files: try await configEdits(of: node))
         else { return }
-        guard await connections.failure(waitingFor: written, within: .seconds(10)) == nil else {
+        guard await connections.conditions.failure(waitingFor: written, within: .seconds(10)) == nil else {
             throw .step(.guardFailed(written))
         }
     }

@@ -27,10 +27,6 @@ actor RepairConnections {
     typealias Connector =
         @Sendable (ClusterAccess, Endpoint, _ deadline: ContinuousClock.Instant) async throws -> any RepairConnection
 
-    static let network: Connector = { try await $0.connect(to: $1, deadline: $2) }
-    /// Below the shortest `timeout` that a server can have, which is one second.
-    private static let safeIdleTime: Duration = .milliseconds(500)
-
     /// What a connection of a node is for.
     enum Lane: Hashable { case main, survey, handOver, lock, vitalSigns, login, gate, backup }
 
@@ -40,50 +36,260 @@ actor RepairConnections {
         let database: Int
     }
 
+    static let network: Connector = { access, endpoint, deadline in
+        try await access.connect(to: endpoint, deadline: deadline)
+    }
+    static let defaultTimeout: Duration = .seconds(10)
+    private static let keyCountTimeout: Duration = .seconds(20)
+    private static let importedKeysTimeout: Duration = .seconds(60)
+    /// Below the shortest `timeout` that a server can have, which is one second.
+    private static let safeIdleTime: Duration = .milliseconds(500)
+
     let access: ClusterAccess
-    nonisolated var clock: any MonotonicClock { access.clock }
     /// Nodes by name, with the address at which they were reached.
     let endpoints: [NodeName: Endpoint]
     /// Nodes whose files and processes are on this host.
     let nodesOnThisHost: Set<NodeName>
-    private var vault: SecretVault
+    private let connect: Connector
+    private var credentials: RepairCredentials
     /// Connections that are open or still connecting.
     private var connections: [ConnectionKey: Task<any RepairConnection, any Error>] = [:]
-    private var lastReplies: [ConnectionKey: ContinuousClock.Instant] = [:]
-    private let connect: Connector
-    /// The password that each node last accepted, or that this repair has set since; empty if the node requires none.
-    private var passwords: [NodeName: Secret] = [:]
+    private var lastReplyTimes: [ConnectionKey: ContinuousClock.Instant] = [:]
     private var lastMove: SlotMove?
-    private var evicting: [NodeName: Bool] = [:]
+    private var evictsByNode: [NodeName: Bool] = [:]
+
+    nonisolated var clock: any MonotonicClock { access.clock }
+    nonisolated var conditions: ConditionChecker { ConditionChecker(connections: self) }
+    nonisolated var resolver: CommandResolver { CommandResolver(connections: self) }
 
     init(access: ClusterAccess, examination: Examination, connect: @escaping Connector = network) {
-        self.connect = connect
-        let nodes = examination.sample.nodes
+        let endpoints = Dictionary(examination.sample.nodes.map { ($0.name, $0.endpoint) }) { first, _ in first }
         self.access = access
-        endpoints = Dictionary(nodes.map { ($0.name, $0.endpoint) }) { first, _ in first }
+        self.endpoints = endpoints
+        self.connect = connect
         nodesOnThisHost = examination.hosts.localNodes
-        vault = examination.vault
-        for node in nodes {
-            let user = access.user(for: node.endpoint) ?? "default"
-            let known = [access.password(for: node.endpoint), examination.vault[node.name, "requirepass"]]
-            let valid = (known.compactMap(\.self) + access.fallbackPasswords).first { node.hasPassword($0, for: user) }
-            passwords[node.name] = access.username == nil && node.isOpen(to: user) ? Secret("") : valid
+        credentials = RepairCredentials(access: access, examination: examination, endpoints: endpoints)
+    }
+
+    func close() async {
+        let all = connections.values
+        connections = [:]
+        lastReplyTimes = [:]
+        for opening in all {
+            opening.cancel()
+            try? await opening.value.close()
         }
     }
 
+    // MARK: - Passwords
+
+    /// The passwords that the latest scan has read from the nodes.
+    var vault: SecretVault { credentials.vault }
+
     /// Replaces the known passwords, which a step may have changed.
-    func use(_ vault: SecretVault) { self.vault = vault }
+    func use(_ vault: SecretVault) { credentials.vault = vault }
+
+    /// The arguments of MIGRATE with which another server authenticates to this node; empty if it needs none.
+    func migrateCredentials(for node: NodeName) -> [RESPCommand.Argument] { credentials.migrateArguments(for: node) }
+
+    /// The sources for examining one node and its files, with the node's current password.
+    func sources(for node: NodeName) -> Sources? {
+        guard let endpoint = endpoints[node] else { return nil }
+        var sources = Sources(seeds: [endpoint], access: access)
+        if let password = credentials.currentPasswords[node], !password.isEmpty {
+            sources.access.nodePasswords[endpoint] = password
+        }
+        sources.examinesHost = !nodesOnThisHost.isEmpty
+        return sources
+    }
+
+    /// Returns the reply to AUTH on a connection that is closed afterwards, because AUTH changes its user.
+    func testLogin(as user: String, password: RESPCommand.Argument, at node: NodeName) async throws(RepairError)
+        -> RESPValue
+    {
+        let reply = try await send(RESPCommand("AUTH", arguments: [.text(user), password]), to: node, lane: .login)
+        let key = ConnectionKey(node: node, lane: .login, database: 0)
+        if let opening = connections.removeValue(forKey: key) { try? await opening.value.close() }
+        return reply
+    }
+
+    // MARK: - Sending commands
 
     /// Sends one command and returns its reply; error replies are returned, not thrown.
-    func send(
-        _ command: RESPCommand,
-        to node: NodeName,
-        lane: Lane = .main,
-        within: Duration = .seconds(10)
-    ) async throws(RepairError) -> RESPValue {
-        let replies = try await sendAll([command], to: node, lane: lane, within: within)
+    func send(_ command: RESPCommand, to node: NodeName, lane: Lane = .main, within timeout: Duration = defaultTimeout)
+        async throws(RepairError) -> RESPValue
+    {
+        let replies = try await sendAll([command], to: node, lane: lane, within: timeout)
         guard let reply = replies.first else { throw .node(.noReply(node, command: command)) }
         return reply
+    }
+
+    /// Sends commands as a transaction and returns the last reply, or the first error.
+    func sendTransaction(_ commands: [RESPCommand], to node: NodeName) async throws(RepairError) -> RESPValue {
+        guard commands.count > 1 else { return try await send(commands[0], to: node) }
+        let replies = try await sendAll([RESPCommand("MULTI")] + commands + [RESPCommand("EXEC")], to: node)
+        guard let results = replies.last?.array, let lastResult = results.last else {
+            // EXEC only reports that a command was rejected; that command's own reply has the reason.
+            return replies.first { $0.error != nil } ?? .null
+        }
+        return results.first { $0.error != nil } ?? lastResult
+    }
+
+    /// Sends each command after ASKING, as a node that is importing the slot requires, and returns their replies.
+    func sendAsking(_ commands: [RESPCommand], to node: NodeName, database: Int) async throws(RepairError)
+        -> [RESPValue]
+    {
+        let batch = commands.flatMap { command in [RESPCommand("ASKING"), command] }
+        let replies = try await sendAll(batch, to: node, database: database, within: Self.importedKeysTimeout)
+        // Every other reply is that to ASKING.
+        return stride(from: 1, to: replies.count, by: 2).map { index in replies[index] }
+    }
+
+    /// Pipelines commands and returns their replies.
+    func sendAll(
+        _ commands: [RESPCommand],
+        to node: NodeName,
+        lane: Lane = .main,
+        database: Int = 0,
+        within timeout: Duration = defaultTimeout
+    ) async throws(RepairError) -> [RESPValue] {
+        let key = ConnectionKey(node: node, lane: lane, database: database)
+        // An unstructured task is not cancelled with its parent.
+        let delivery = Task { try await deliver(commands, on: key, within: timeout) }
+        do {
+            return try await delivery.value
+        } catch {
+            throw Self.repairError(for: error, on: node)
+        }
+    }
+
+    /// Sends commands on a connection that the server may have closed, without ever sending a write twice.
+    private func deliver(_ commands: [RESPCommand], on key: ConnectionKey, within timeout: Duration) async throws
+        -> [RESPValue]
+    {
+        let isReadOnly = commands.allSatisfy(Permission.observe.allows)
+        if !isReadOnly { try await ClusterLock.current?.confirm() }
+        let deadline = clock.now + timeout
+        guard let lastReplyTime = lastReplyTimes[key] else {
+            // The connection is new, so it can't have been idle.
+            return try await exchange(commands, on: key, until: deadline)
+        }
+        if isReadOnly { return try await exchangeWithRetry(commands, on: key, until: deadline) }
+        if clock.now - lastReplyTime > Self.safeIdleTime {
+            // PING reopens the connection if the server has closed it, and restarts the server's idle timer.
+            _ = try await exchangeWithRetry([RESPCommand("PING")], on: key, until: deadline)
+        }
+        return try await exchange(commands, on: key, until: deadline)
+    }
+
+    /// Sends read-only commands, and repeats them on a new connection if the server has closed the old one.
+    private func exchangeWithRetry(
+        _ commands: [RESPCommand],
+        on key: ConnectionKey,
+        until deadline: ContinuousClock.Instant
+    ) async throws -> [RESPValue] {
+        do {
+            return try await exchange(commands, on: key, until: deadline)
+        } catch let error as ConnectionError where error.kind == .closedByPeer {
+            return try await exchange(commands, on: key, until: deadline)
+        }
+    }
+
+    /// Sends commands once; opens the connection if necessary, and discards it after an error.
+    private func exchange(_ commands: [RESPCommand], on key: ConnectionKey, until deadline: ContinuousClock.Instant)
+        async throws -> [RESPValue]
+    {
+        let opening = connections[key] ?? Task { try await openConnection(for: key, until: deadline) }
+        connections[key] = opening
+        do {
+            let replies = try await opening.value.send(commands, deadline: deadline, permission: .repair)
+            lastReplyTimes[key] = clock.now
+            TestKill.answered(commands)
+            for (command, reply) in zip(commands, replies) where reply.isOK {
+                credentials.recordPassword(setBy: command, at: key.node)
+            }
+            return replies
+        } catch {
+            // Another task may have opened a new connection in the meantime.
+            if connections[key] == opening {
+                connections[key] = nil
+                lastReplyTimes[key] = nil
+            }
+            throw error
+        }
+    }
+
+    private static func repairError(for error: any Error, on node: NodeName) -> RepairError {
+        if let error = error as? RepairError { return error }
+        guard let error = error as? ConnectionError else { return .node(.unexpected(node, error: error)) }
+        // The usual hints, such as --tls or another port, don't apply to a node that has responded to the scan.
+        return switch error.kind {
+        case .closedByPeer where error.serverError == nil: .node(.closedConnection(node))
+        case .tooMuchData, .protocolViolation: .node(.oversizedReply(node))
+        default: .node(.connection(error))
+        }
+    }
+
+    // MARK: - Connecting
+
+    private func openConnection(for key: ConnectionKey, until deadline: ContinuousClock.Instant) async throws
+        -> any RepairConnection
+    {
+        let node = key.node
+        guard let endpoint = endpoints[node] ?? node.endpoint else { throw RepairError.node(.notAnAddress(node)) }
+        var access = access
+        // A value may be huge, and so is CLIENT LIST during a connection leak.
+        if key.lane == .backup || key.lane == .lock { access.options.limits = .server }
+        let connection = try await connect(access, endpoint, deadline)
+        do {
+            try await authenticate(connection, at: node, until: deadline)
+            if key.database != 0 {
+                let select = RESPCommand("SELECT", .number(key.database))
+                let replies = try await connection.send([select], deadline: deadline, permission: .observe)
+                if let error = replies.first?.error {
+                    throw RepairError.node(.rejected(node, command: select.description, reply: error))
+                }
+            }
+        } catch {
+            await connection.close()
+            throw error
+        }
+        return connection
+    }
+
+    /// Tries each possible password, and throws if the node rejects all of them; sends nothing if none is known.
+    private func authenticate(
+        _ connection: any RepairConnection,
+        at node: NodeName,
+        until deadline: ContinuousClock.Instant
+    ) async throws {
+        var userArguments: [RESPCommand.Argument] = []
+        if let username = credentials.username(for: node) { userArguments = [.text(username)] }
+        var lastRejection: RESPServerError?
+        for password in credentials.candidatePasswords(for: node) {
+            let command = RESPCommand("AUTH", arguments: userArguments + [.secret(password, named: "password")])
+            let replies = try await connection.send([command], deadline: deadline, permission: .observe)
+            guard let rejection = replies.first?.error else {
+                credentials.record(password, for: node)
+                return
+            }
+            if rejection.kind == .noPasswordSet {
+                credentials.record(Secret(""), for: node)
+                return
+            }
+            lastRejection = rejection
+        }
+        if let lastRejection { throw RepairError.node(.rejectedPassword(node, reply: lastRejection)) }
+    }
+
+    // MARK: - Queries
+
+    /// One section of the INFO of a node; it has no fields if the node replies with an error.
+    func info(_ section: String, of node: NodeName, lane: Lane = .main, within timeout: Duration = defaultTimeout)
+        async throws(RepairError) -> InfoText
+    {
+        let reply = try await send(RESPCommand("INFO", .text(section)), to: node, lane: lane, within: timeout)
+        return InfoText(reply.string ?? "")
     }
 
     /// The CLUSTER NODES of a node.
@@ -93,224 +299,6 @@ actor RepairConnections {
             throw .node(.queryFailed(node, command: "CLUSTER NODES", reply: reply.error))
         }
         return ClusterNodes.parse(text)
-    }
-
-    /// Records a slot migration, and returns whether the previous migration was between different nodes.
-    func begin(_ move: SlotMove) -> Bool {
-        defer { lastMove = move }
-        return lastMove?.source.node != move.source.node || lastMove?.target.node != move.target.node
-    }
-
-    /// Sends commands as a transaction and returns the last reply, or the first error.
-    func sendTransaction(_ commands: [RESPCommand], to node: NodeName) async throws(RepairError) -> RESPValue {
-        guard commands.count > 1 else { return try await send(commands[0], to: node) }
-        let replies = try await sendAll([RESPCommand("MULTI")] + commands + [RESPCommand("EXEC")], to: node)
-        let results = replies.last?.array ?? []
-        guard let last = results.last else {
-            // EXEC only reports that a command was rejected; that command's own reply has the reason.
-            return replies.first { $0.error != nil } ?? .null
-        }
-        return results.first { $0.error != nil } ?? last
-    }
-
-    /// Sends each command after ASKING, as a node that is importing the slot requires, and returns their replies.
-    func sendAsking(_ commands: [RESPCommand], to node: NodeName, database: Int) async throws(RepairError)
-        -> [RESPValue]
-    {
-        let batch = commands.flatMap { [RESPCommand("ASKING"), $0] }
-        let replies = try await sendAll(batch, to: node, database: database, within: .seconds(60))
-        return stride(from: 1, to: replies.count, by: 2).map { replies[$0] }
-    }
-
-    /// Pipelines commands and returns their replies.
-    func sendAll(
-        _ commands: [RESPCommand],
-        to node: NodeName,
-        lane: Lane = .main,
-        database: Int = 0,
-        within: Duration = .seconds(10)
-    ) async throws(RepairError) -> [RESPValue] {
-        let line = ConnectionKey(node: node, lane: lane, database: database)
-        // An unstructured task is not cancelled with its parent.
-        let work = Task {
-            let isReadOnly = commands.allSatisfy(Permission.observe.allows)
-            if !isReadOnly { try await ClusterLock.current?.confirm() }
-            let deadline = clock.now + within
-            guard let lastReply = lastReplies[line] else {
-                return try await exchange(commands, on: line, until: deadline)
-            }
-            if isReadOnly {
-                return try await query(commands, on: line, until: deadline)
-            }
-            // This finds out whether the server has closed the connection, and restarts its idle timer.
-            if clock.now - lastReply > Self.safeIdleTime {
-                _ = try await query([RESPCommand("PING")], on: line, until: deadline)
-            }
-            return try await exchange(commands, on: line, until: deadline)
-        }
-        do {
-            return try await work.value
-        } catch {
-            throw failure(error, on: node)
-        }
-    }
-
-    /// Sends read-only commands, and repeats them on a new connection if the server has closed the old one.
-    private func query(_ commands: [RESPCommand], on line: ConnectionKey, until deadline: ContinuousClock.Instant)
-        async throws -> [RESPValue]
-    {
-        do {
-            return try await exchange(commands, on: line, until: deadline)
-        } catch let error as ConnectionError where error.kind == .closedByPeer {
-            return try await exchange(commands, on: line, until: deadline)
-        }
-    }
-
-    private func exchange(_ commands: [RESPCommand], on line: ConnectionKey, until deadline: ContinuousClock.Instant)
-        async throws -> [RESPValue]
-    {
-        let opening = connections[line] ?? Task { try await connection(for: line, until: deadline) }
-        connections[line] = opening
-        do {
-            let replies = try await opening.value.send(commands, deadline: deadline, permission: .repair)
-            lastReplies[line] = clock.now
-            TestKill.answered(commands)
-            for (command, reply) in zip(commands, replies) where reply.isOK {
-                notePassword(setBy: command, at: line.node)
-            }
-            return replies
-        } catch {
-            // Another task may have opened a new connection in the meantime.
-            if connections[line] == opening {
-                connections[line] = nil
-                lastReplies[line] = nil
-            }
-            throw error
-        }
-    }
-
-    /// Keeps later connections from trying the old password, which the server would log as an authentication failure.
-    private func notePassword(setBy command: RESPCommand, at node: NodeName) {
-        guard command.argv.count == 4, (0..<3).map(command.keyword) == ["CONFIG", "SET", "REQUIREPASS"],
-            let endpoint = endpoints[node], access.username == nil
-        else { return }
-        let password = Secret(String(decoding: command.argv[3].bytes, as: UTF8.self))
-        passwords[node] = password
-        access.containers?.setPassword(password, at: endpoint)
-    }
-
-    /// The sources for examining one node and its files, with the node's current password.
-    func sources(for node: NodeName) -> Sources? {
-        guard let endpoint = endpoints[node] else { return nil }
-        var sources = Sources(seeds: [endpoint], access: access)
-        if let password = passwords[node], !password.isEmpty { sources.access.nodePasswords[endpoint] = password }
-        sources.examinesHost = !nodesOnThisHost.isEmpty
-        return sources
-    }
-
-    func close() async {
-        let all = connections.values
-        connections = [:]
-        lastReplies = [:]
-        for opening in all {
-            opening.cancel()
-            try? await opening.value.close()
-        }
-    }
-
-    private func failure(_ error: any Error, on node: NodeName) -> RepairError {
-        guard let error = error as? ConnectionError else {
-            return error as? RepairError ?? .node(.unexpected(node, error: error))
-        }
-        // The usual hints, such as --tls or another port, don't apply to a node that has responded to the scan.
-        return switch error.kind {
-        case .closedByPeer where error.serverError == nil: .node(.closedConnection(node))
-        case .tooMuchData, .protocolViolation:
-            .node(.oversizedReply(node))
-        default: .node(.connection(error))
-        }
-    }
-
-    // MARK: - Queries
-
-    /// Whether a replica reaches the offset that its master has now.
-    func catchesUp(_ replica: NodeName, with master: NodeName, until deadline: ContinuousClock.Instant)
-        async throws(RepairError) -> Bool
-    {
-        let query = RESPCommand("INFO", "replication")
-        let goal = InfoText(try await send(query, to: master).string ?? "")
-        guard let offset = goal.integer("master_repl_offset") else { return false }
-        repeat {
-            let info = InfoText(try await send(query, to: replica, within: .seconds(2)).string ?? "")
-            guard info["master_replid"] == goal["master_replid"] else { return false }
-            if let replicaOffset = info.integer("slave_repl_offset"), replicaOffset >= offset { return true }
-            await clock.wait(for: .milliseconds(10))
-        } while clock.now < deadline
-        return false
-    }
-
-    func holds(_ condition: Condition) async throws(RepairError) -> Bool {
-        if case .caughtUp(let master) = condition.kind,
-            try await !catchesUp(condition.node, with: master, until: clock.now + .seconds(1))
-        {
-            return false
-        }
-        let reply: RESPValue
-        if case .acceptsLogin(let user, let password) = condition.kind {
-            guard let password = password.argument(vault) else { return false }
-            // Use a separate connection: AUTH changes its user.
-            let login = RESPCommand("AUTH", arguments: [.text(user), password])
-            reply = try await send(login, to: condition.node, lane: .login)
-            let line = ConnectionKey(node: condition.node, lane: .login, database: 0)
-            if let opening = connections.removeValue(forKey: line) { try? await opening.value.close() }
-        } else if case .keysInSlot(let slot, _) = condition.kind {
-            reply = .integer(Int64(try await keyCounts(in: Array(slot), at: condition.node).reduce(0) { $0.plus($1) }))
-        } else {
-            reply = try await send(condition.query, to: condition.node)
-        }
-        return condition.holds(reply, vault: vault)
-    }
-
-    /// Waits until the condition holds, and returns nil; gives up after the timeout, or once a node has exited.
-    ///
-    /// Failed queries count as "not yet". The time of an AOF rewrite, which depends on the dataset, does not count.
-    ///
-    /// - Parameter others: the nodes that must be running besides that of the condition.
-    func failure(waitingFor condition: Condition, within timeout: Duration, needing others: [NodeName] = []) async
-        -> CheckError?
-    {
-        let nodes = ([condition.node] + others).withoutDuplicates.filter { endpoints[$0] != nil }
-        var deadline = clock.now + timeout
-        var refusingSince: [NodeName: ContinuousClock.Instant] = [:]
-        while (try? await holds(condition)) != true {
-            if Task.isCancelled { return .interrupted(condition) }
-            if await isProgressing(towards: condition) { deadline = clock.now + timeout }
-            for node in nodes {
-                refusingSince[node] = await refusesConnections(node) ? refusingSince[node] ?? clock.now : nil
-                if let since = refusingSince[node], clock.now - since > Self.noReplyTimeout { return .nodeExited(node) }
-            }
-            guard clock.now < deadline else { return .timedOut(condition, timeout: timeout) }
-            await clock.wait(for: .milliseconds(100))
-        }
-        return nil
-    }
-
-    private func refusesConnections(_ node: NodeName) async -> Bool {
-        do throws(RepairError) {
-            _ = try await send(RESPCommand("PING"), to: node, lane: .vitalSigns, within: .seconds(1))
-            return false
-        } catch {
-            guard case .node(.connection(let cause)) = error else { return false }
-            return cause.kind == .refused
-        }
-    }
-
-    private func isProgressing(towards condition: Condition) async -> Bool {
-        guard condition.kind == .aofWritten, let text = try? await send(condition.query, to: condition.node).string
-        else { return false }
-        let info = InfoText(text)
-        // A server retries a failed first rewrite forever.
-        return info.isRewritingAOF && info["aof_last_bgrewrite_status"] == "ok"
     }
 
     /// The databases in which a node holds keys.
@@ -324,184 +312,66 @@ actor RepairConnections {
 
     /// How many keys a node holds in each of the slots, in all databases together.
     func keyCounts(in slots: [Int], at node: NodeName, lane: Lane = .main) async throws(RepairError) -> [Int] {
-        let queries = slots.map { RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number($0)) }
-        var sums = slots.map { _ in 0 }
+        let queries = slots.map { slot in RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number(slot)) }
+        var totals = Array(repeating: 0, count: slots.count)
         for database in try await databases(of: node, lane: lane) {
-            let replies = try await sendAll(queries, to: node, lane: lane, database: database, within: .seconds(20))
+            let replies = try await sendAll(
+                queries,
+                to: node,
+                lane: lane,
+                database: database,
+                within: Self.keyCountTimeout
+            )
             for (index, reply) in replies.enumerated() {
-                guard let count = reply.integer else {
-                    throw .node(.keysNotCounted(node, reply: reply))
-                }
-                sums[index] = sums[index].plus(Int(count))
+                guard let count = reply.integer else { throw .node(.keysNotCounted(node, reply: reply)) }
+                totals[index] = totals[index].plus(Int(count))
             }
         }
-        return sums
+        return totals
     }
 
     /// The number of keys that DBSIZE counts but CLUSTER COUNTKEYSINSLOT does not, across all databases.
     func hiddenKeyCount(at node: NodeName, lane: Lane = .main) async throws(RepairError) -> Int {
-        var sum = 0
+        var total = 0
         for database in try await databases(of: node, lane: lane) {
             let replies = try await sendAll(
                 HiddenKeys.commands,
                 to: node,
                 lane: lane,
                 database: database,
-                within: .seconds(20)
+                within: Self.keyCountTimeout
             )
-            guard let count = replies.last.flatMap(HiddenKeys.count) else {
-                throw .node(.hiddenKeysNotCounted(node))
-            }
-            sum = sum.plus(count)
+            guard let count = replies.last.flatMap(HiddenKeys.count) else { throw .node(.hiddenKeysNotCounted(node)) }
+            total = total.plus(count)
         }
-        return sum
+        return total
+    }
+
+    // MARK: - Migrations
+
+    /// Records a slot migration, and returns whether the previous migration was between different nodes.
+    func begin(_ move: SlotMove) -> Bool {
+        defer { lastMove = move }
+        guard let previous = lastMove else { return true }
+        return previous.source.node != move.source.node || previous.target.node != move.target.node
     }
 
     /// Whether the node evicts keys at its maxmemory; the result is cached.
     func evicts(_ node: NodeName) async throws(RepairError) -> Bool {
-        if let known = evicting[node] { return known }
-        let info = InfoText(try await send(RESPCommand("INFO", "memory"), to: node, lane: .gate).string ?? "")
-        let evicts = info["maxmemory"] != "0" && info["maxmemory_policy"] != "noeviction"
-        evicting[node] = evicts
+        if let known = evictsByNode[node] { return known }
+        let memory = try await info("memory", of: node, lane: .gate)
+        let evicts = memory["maxmemory"] != "0" && memory["maxmemory_policy"] != "noeviction"
+        evictsByNode[node] = evicts
         return evicts
     }
 
     /// Throws unless that many more bytes fit below the node's maxmemory.
     func requireRoom(for bytes: Int, at node: NodeName) async throws(RepairError) {
-        guard bytes > 0, let text = try await send(RESPCommand("INFO", "memory"), to: node, lane: .gate).string else {
-            return
+        guard bytes > 0 else { return }
+        let reply = try await send(RESPCommand("INFO", "memory"), to: node, lane: .gate)
+        guard let text = reply.string else { return }
+        if let shortage = ServerState(InfoText(text), view: nil).memoryShortage(for: bytes, name: node) {
+            throw .step(.memoryShortage(shortage))
         }
-        if let reason = ServerState(InfoText(text), view: nil).memoryShortage(for: bytes, name: node) {
-            throw .step(.memoryShortage(reason))
-        }
-    }
-
-    // MARK: - Resolving placeholders
-
-    /// Builds a step's command, filling in passwords, ACL rules and library code.
-    func command(_ arguments: [CommandWord]) async throws(RepairError) -> RESPCommand {
-        // A scan reads settings as text, in which U+FFFD replaces the bytes that are not UTF-8.
-        let values = arguments.compactMap { $0.argument(vault)?.bytes }
-        if values.contains(where: { $0.contains("\u{FFFD}".utf8) }) {
-            throw .step(.valueNotUTF8(arguments))
-        }
-        if let command = arguments.command(vault) { return command }
-        guard case .text(let name)? = arguments.first else { throw .step(.notACommand(arguments)) }
-        var resolved: [RESPCommand.Argument] = []
-        for word in arguments.dropFirst() {
-            switch word {
-            case .libraryCode(let node, let library): resolved.append(.bytes(try await code(of: library, at: node)))
-            case .aclRules(let node, let user): resolved += try await aclRules(of: user, at: node)
-            case .passwordHashes(let node, let user):
-                resolved += try await aclRules(of: user, at: node).filter { $0.bytes.first == UInt8(ascii: "#") }
-            case .text, .secret, .marked:
-                guard let argument = word.argument(vault) else {
-                    throw .step(.unknownPassword(arguments))
-                }
-                resolved.append(argument)
-            }
-        }
-        return RESPCommand(name, arguments: resolved)
-    }
-
-    private func code(of library: String, at node: NodeName) async throws(RepairError) -> [UInt8] {
-        let query = RESPCommand("FUNCTION", "LIST", "LIBRARYNAME", .text(library), "WITHCODE")
-        let reply = try await send(query, to: node)
-        guard let code = reply.array?.first?["library_code"]?.bytes else {
-            throw .node(.unreadableLibrary(node, library: library, reply: reply.error))
-        }
-        return code
-    }
-
-    /// The rules after `user NAME` in ACL LIST; they hold hashes of passwords, so all of them are secret.
-    private func aclRules(of user: String, at node: NodeName) async throws(RepairError) -> [RESPCommand.Argument] {
-        let reply = try await send(RESPCommand("ACL", "LIST"), to: node)
-        guard let lines = reply.array?.compactMap(\.string) else {
-            throw .node(.queryFailed(node, command: "ACL LIST", reply: reply.error))
-        }
-        let start = "user \(user) "
-        guard let line = lines.first(where: { $0.hasPrefix(start) }) else {
-            throw .node(.missingUser(node, user: user))
-        }
-        // Selectors are in parentheses and may contain spaces.
-        var rules: [String] = []
-        var depth = 0
-        for part in line.dropFirst(start.count).split(separator: " ") {
-            if depth > 0 { rules[rules.count - 1] += " " + part } else { rules.append(String(part)) }
-            depth += part.count { $0 == "(" } - part.count { $0 == ")" }
-        }
-        return rules.map { .secret($0, named: "rule") }
-    }
-
-    /// How another server would authenticate to this node; empty if it requires no password.
-    func credentials(for node: NodeName) -> [RESPCommand.Argument] {
-        if let username = access.username, let password = password(ofUserAt: node) {
-            return ["AUTH2", .text(username), .secret(password.reveal(), named: "password")]
-        }
-        if let own = passwords[node] { return own.isEmpty ? [] : ["AUTH", .secret(own.reveal(), named: "password")] }
-        return password(ofUserAt: node).map { ["AUTH", .secret($0.reveal(), named: "password")] } ?? []
-    }
-
-    private func password(ofUserAt node: NodeName) -> Secret? {
-        access.password(for: endpoints[node] ?? node.endpoint ?? Endpoint(host: node.text, port: 0))
-    }
-
-    // MARK: - Connecting
-
-    private func connection(for line: ConnectionKey, until deadline: ContinuousClock.Instant) async throws
-        -> any RepairConnection
-    {
-        let node = line.node
-        guard let endpoint = endpoints[node] ?? node.endpoint else {
-            throw RepairError.node(.notAnAddress(node))
-        }
-        var access = access
-        // A value may be huge, and so is CLIENT LIST during a connection leak.
-        if line.lane == .backup || line.lane == .lock { access.options.limits = .server }
-        let connection = try await connect(access, endpoint, deadline)
-        do {
-            try await authenticate(connection, at: node, until: deadline)
-            if line.database != 0 {
-                let select = RESPCommand("SELECT", .number(line.database))
-                let reply = try await connection.send([select], deadline: deadline, permission: .observe).first
-                if let error = reply?.error {
-                    throw RepairError.node(.rejected(node, command: select.description, reply: error))
-                }
-            }
-        } catch {
-            await connection.close()
-            throw error
-        }
-        return connection
-    }
-
-    /// Tries each possible password: the default user's may differ from requirepass, and a repair changes both.
-    private func authenticate(
-        _ connection: any RepairConnection,
-        at node: NodeName,
-        until deadline: ContinuousClock.Instant
-    )
-        async throws
-    {
-        let username = (endpoints[node] ?? node.endpoint).flatMap(access.user(for:))
-        let requirepass = username == nil ? vault[node, "requirepass"] : nil
-        let candidates =
-            [passwords[node], password(ofUserAt: node), requirepass].compactMap(\.self) + access.fallbackPasswords
-        let user = username.map { [RESPCommand.Argument.text($0)] } ?? []
-        var tried: Set<Secret> = []
-        var refusal: RESPServerError?
-        for password in candidates where (!password.isEmpty || !user.isEmpty) && tried.insert(password).inserted {
-            let command = RESPCommand("AUTH", arguments: user + [.secret(password, named: "password")])
-            refusal = try await connection.send([command], deadline: deadline, permission: .observe).first?.error
-            guard let refusal else {
-                passwords[node] = password
-                return
-            }
-            if refusal.kind == .noPasswordSet {
-                passwords[node] = Secret("")
-                return
-            }
-        }
-        if let refusal { throw RepairError.node(.rejectedPassword(node, reply: refusal)) }
     }
 }

@@ -54,7 +54,8 @@ package struct RepairLoop: Sendable {
         let skipped = Mutex<Set<Int>>([])
         var count = try journal.stepCount
         for number in 1...Self.maxRounds {
-            let isComplete = try await round(from: view).run(plan, after: count) { event in
+            var round = makeRound(from: view)
+            let isComplete = try await round.run(plan, after: count) { event in
                 switch event {
                 case .replanned(let number, let step), .dropped(let number, let step):
                     if !step.ordering.isFallback { skipped.withLock { _ = $0.insert(number) } }
@@ -78,7 +79,7 @@ package struct RepairLoop: Sendable {
         return true
     }
 
-    private func round(from examination: Examination) -> RepairRun {
+    private func makeRound(from examination: Examination) -> RepairRun {
         RepairRun(
             connections: RepairConnections(access: access, examination: examination),
             examination: examination,

@@ -10,20 +10,37 @@ import RuleFormat
 /// One round of a repair: one finding at a time, with a rescan in between.
 ///
 /// Steps for a finding that is already resolved are dropped. Only planned steps run: new findings wait for the next
-/// round.
-/// A step that fails with no side effects ends only its finding's repair; any other failure ends the whole repair.
-///
-/// A failed step is reported and journalled, and the result is false. It throws if the journal can't be written.
+/// round. A step that fails with no side effects ends only its finding's repair; any other failure ends the whole
+/// repair.
 package struct RepairRun: Sendable {
     package typealias Report = @Sendable (RepairExecutor.Event) -> Void
     package typealias Reexamine = @Sendable (Settling) async throws -> Examination
 
-    private let clock: any MonotonicClock
+    /// Ends the round after an interruption, or after a failure that has been reported.
+    private struct Stop: Error {}
+
+    /// How well the latest scan shows the steps that have run.
+    private enum Freshness {
+        case current
+        /// The scan may show findings that the steps so far are about to resolve.
+        case unsettled
+        /// A step has run since the scan.
+        case stale
+    }
+
     private let executor: RepairExecutor
-    private let memory: ScanMemory?
-    private let reexamine: Reexamine
-    private let examination: Examination
+    private let rescanner: Rescanner
     private let journal: Journal
+    private let memory: ScanMemory?
+    /// The scan from which the plan was made.
+    private let firstScan: Examination
+
+    private var latestScan: Examination
+    private var freshness = Freshness.current
+    private var hasRunStep = false
+    private var pendingFindings = PendingFindings(of: [])
+    /// The IDs of the findings whose repair has failed.
+    private var failedFindings: Set<String> = []
 
     init(
         connections: RepairConnections,
@@ -33,173 +50,218 @@ package struct RepairRun: Sendable {
         memory: ScanMemory? = nil,
         reexamine: @escaping Reexamine
     ) {
-        clock = connections.clock
         executor = RepairExecutor(
             connections: connections,
             examination: examination,
             journal: journal,
             options: options
         )
-        self.examination = examination
+        rescanner = Rescanner(clock: connections.clock, reexamine: reexamine)
         self.journal = journal
         self.memory = memory
-        self.reexamine = reexamine
+        firstScan = examination
+        latestScan = examination
     }
 
+    /// Journals a plan and runs its steps; call it only once.
+    ///
     /// - Parameter count: how many steps earlier rounds and runs of the same request had.
-    func run(_ plan: RepairPlan, after count: Int = 0, report: @escaping Report) async throws -> Bool {
+    /// - Returns: false if a step has failed, which is reported, or if the task was cancelled.
+    /// - Throws: `JournalError`, and what `reexamine` throws.
+    mutating func run(_ plan: RepairPlan, after count: Int = 0, report: @escaping Report) async throws -> Bool {
         try journal.write(plan)
         let groups = plan.groups(after: count)
-        var view = examination
-        // Whether a step has run since the last scan.
-        var isStale = false
-        // Whether the last scan may show findings that the steps so far are about to resolve.
-        var isUnsettled = false
-        var hasActed = false
-        var pendingFindings = PendingFindings(groups.joined().map { $0 })
-        // Findings whose repair has failed.
-        var failed: Set<String> = []
+        pendingFindings = PendingFindings(of: groups)
         await executor.begin()
-        for group in groups {
-            let numbers = group.map(\.number)
-            if group.allSatisfy({ failed.isSuperset(of: $0.step.findings) }) { continue }
-            let settling = Self.settling(before: group.map(\.step), plannedFrom: examination.diagnosis)
-            if isStale || isUnsettled && settling == .awaited {
-                guard let fresh = try await scan(settling) else { return await stop() }
-                view = fresh
-                isStale = false
-                isUnsettled = settling == .skipped
-                await executor.use(view)
+        do {
+            for group in groups {
+                let hasOnlyFailedFindings = group.allSatisfy { failedFindings.isSuperset(of: $0.step.findings) }
+                if hasOnlyFailedFindings { continue }
+                try await rescanIfNeeded(before: group)
+                try await runSteps(of: group, revision: revise(group, only: plan.selection), report: report)
+                try await awaitResolvedFindings(after: group, report: report)
             }
-            let isRequested = group.allSatisfy(\.step.origin.isRequest)
-            let wanted = hasActed && !isRequested ? RepairPlanner.plan(view, only: plan.selection) : nil
-            let obsolete = wanted.map { $0.obsoleteSteps(in: group) } ?? []
-            let dropsMeet = group.contains { $0.step.isMeet && obsolete.contains($0.number) }
-            var wasRefused = false
-            for (number, planned) in group {
-                // A step that several findings share may rely on the earlier steps of any of them.
-                guard failed.isDisjoint(with: planned.findings) else {
-                    failed.formUnion(planned.findings)
-                    continue
-                }
-                if planned.ordering.isFallback, !wasRefused {
-                    try executor.drop(planned, number: number)
-                    report(.dropped(number: number, planned))
-                    continue
-                }
-                var step = planned
-                if let wanted {
-                    // A finding isn't resolved just because its node can't be seen.
-                    let state = view.sample.nodes.first { $0.name == planned.node }?.state
-                    let isStarted = group.contains { $0.step.node == planned.node && $0.step.hostOperation != nil }
-                    guard state == .answered || state == .busy || isStarted else {
-                        let reason = RepairError.node(.noLongerQueried(planned.node))
-                        report(.failed(number: number, planned, reason: reason, wasRun: false))
-                        failed.formUnion(planned.findings)
-                        continue
-                    }
-                    guard !obsolete.contains(number), let fresh = wanted.step(like: planned) else {
-                        try executor.drop(step, number: number)
-                        let isOpen = view.diagnosis.findings.contains { step.findings.contains($0.id) }
-                        report(isOpen ? .replanned(number: number, step) : .dropped(number: number, step))
-                        continue
-                    }
-                    step = fresh
-                }
-                // Allow CLUSTER FORGET of a slot owner only while the rest of the plan is intact.
-                if !failed.isEmpty || dropsMeet { step.parameters.newSlotOwner = nil }
-                if Task.isCancelled { return await stop() }
-                hasActed = true
-                isStale = true
-                memory?.recordChange()
-                pendingFindings.record(planned)
-                switch try await executor.run(
-                    step,
-                    number: number,
-                    mayLose: planned.risk == .destructive,
-                    report: report
-                ) {
-                case .done: wasRefused = false
-                case .failedCleanly:
-                    wasRefused = true
-                    let hasAlternative = group.contains { $0.number == number + 1 && $0.step.ordering.isFallback }
-                    if !hasAlternative { failed.formUnion(planned.findings) }
-                case .stopped: return await stop()
-                }
-            }
-            pendingFindings.release(failed)
-            let due = pendingFindings.removeDue(at: numbers.last ?? 0)
-            guard let last = group.last, let limit = due.values.max() else { continue }
-            let required = last.step.requiredNodes
-            guard let fresh = try await scan(until: due, within: limit, needing: required) else { return await stop() }
-            view = fresh
-            isStale = false
-            isUnsettled = true
-            await executor.use(view)
-            for left in fresh.diagnosis.findings where due[left.id] != nil {
-                let reason =
-                    fresh.exitedNode(among: required).map(CheckError.nodeExited)
-                    ?? .findingRemains(left, timeout: limit)
-                report(.failed(number: last.number, last.step, reason: .check(reason), wasRun: true))
-                failed.insert(left.id)
-            }
+            guard !Task.isCancelled, failedFindings.isEmpty else { throw Stop() }
+        } catch is Stop {
+            await executor.close()
+            return false
         }
-        if Task.isCancelled || !failed.isEmpty { return await stop() }
         // An undo may break a link on purpose.
-        let replicas = examination.replicas(reconnectingAfter: plan.steps.filter { $0.origin != .request(.undo) })
-        await executor.awaitLinks(of: replicas, report: report)
+        let stepsOtherThanUndo = plan.steps.filter { $0.origin != .request(.undo) }
+        await executor.awaitLinks(of: firstScan.replicas(reconnectingAfter: stepsOtherThanUndo), report: report)
         try await executor.finish()
         return true
+    }
+
+    // MARK: - Before a group of steps
+
+    private mutating func rescanIfNeeded(before group: [NumberedStep]) async throws {
+        let settling = settling(before: group.map(\.step))
+        let needsScan =
+            switch freshness {
+            case .current: false
+            case .unsettled: settling == .awaited
+            case .stale: true
+            }
+        guard needsScan else { return }
+        guard let scan = try await rescanner.scan(settling) else { throw Stop() }
+        await use(scan, freshness: settling == .skipped ? .unsettled : .current)
     }
 
     /// Whether the earlier steps must have taken effect before these steps are checked against the cluster.
     ///
     /// Waiting can only show that a transient finding has ended. That is irrelevant to safe steps for other findings.
-    static func settling(before steps: [RepairStep], plannedFrom diagnosis: Diagnosis) -> Settling {
-        let stable = Set(diagnosis.findings.filter { $0.rule.confirmMilliseconds == nil }.map(\.id))
-        let isIndependent = steps.allSatisfy {
-            $0.risk == .safe && !$0.findings.isEmpty && stable.isSuperset(of: $0.findings)
+    private func settling(before steps: [RepairStep]) -> Settling {
+        let lastingFindings = firstScan.diagnosis.findings.filter { $0.rule.confirmMilliseconds == nil }
+        let lastingIDs = Set(lastingFindings.map(\.id))
+        for step in steps {
+            let repairsLastingFindings = !step.findings.isEmpty && lastingIDs.isSuperset(of: step.findings)
+            guard step.risk == .safe, repairsLastingFindings else { return .awaited }
         }
-        return isIndependent ? .skipped : .awaited
+        return .skipped
     }
 
-    /// Rescans until these findings are resolved, their time is up, or one of the nodes has exited.
-    ///
-    /// - Returns: the last scan; nil if interrupted.
-    private func scan(until resolved: [String: Duration], within limit: Duration, needing nodes: [NodeName])
-        async throws -> Examination?
+    private mutating func use(_ scan: Examination, freshness: Freshness) async {
+        latestScan = scan
+        self.freshness = freshness
+        await executor.use(scan)
+    }
+
+    /// Plans again from the latest scan; nil if no step has run yet, or if the steps don't depend on findings.
+    private func revise(_ group: [NumberedStep], only selection: Selection?) -> Revision? {
+        let isRequested = group.allSatisfy(\.step.origin.isRequest)
+        guard hasRunStep, !isRequested else { return nil }
+        return Revision(of: group, newPlan: RepairPlanner.plan(latestScan, only: selection))
+    }
+
+    // MARK: - Running a group of steps
+
+    private mutating func runSteps(of group: [NumberedStep], revision: Revision?, report: @escaping Report) async throws
     {
-        let deadline = clock.now + limit
-        while let view = try await scan(.skipped) {
-            let isDone = !view.diagnosis.findings.contains { resolved[$0.id] != nil }
-            if isDone || view.exitedNode(among: nodes) != nil { return view }
-            if clock.now > deadline { return try await scan(.awaited) }
-            await clock.wait(for: .milliseconds(300))
+        var previousStepFailed = false
+        for planned in group {
+            // A step that several findings share may rely on the earlier steps of any of them.
+            guard failedFindings.isDisjoint(with: planned.step.findings) else {
+                failedFindings.formUnion(planned.step.findings)
+                continue
+            }
+            if planned.step.ordering.isFallback, !previousStepFailed {
+                try journal.append(.dropped, for: planned.step, number: planned.number)
+                report(.dropped(number: planned.number, planned.step))
+                continue
+            }
+            guard let step = try currentForm(of: planned, revision: revision, report: report) else { continue }
+
+            switch try await execute(step, plannedAs: planned, report: report) {
+            case .done:
+                previousStepFailed = false
+            case .failedCleanly:
+                previousStepFailed = true
+                let hasFallback = group.contains { $0.number == planned.number + 1 && $0.step.ordering.isFallback }
+                if !hasFallback { failedFindings.formUnion(planned.step.findings) }
+            case .stopped:
+                throw Stop()
+            }
         }
-        return nil
     }
 
-    /// Nil if interrupted.
-    private func scan(_ settling: Settling) async throws -> Examination? {
-        var view: Examination?
-        for _ in 0..<3 where !Task.isCancelled {
-            let seen = try await reexamine(settling)
-            view = seen
-            // Retry if a busy node did not count its keys in time: its stray keys would be missed.
-            if !seen.sample.uncounted.contains(where: { $0.status == .timedOut }) { break }
+    /// Returns a step as the latest scan requires it; if it must not run any more, reports why and returns nil.
+    private mutating func currentForm(of planned: NumberedStep, revision: Revision?, report: Report) throws
+        -> RepairStep?
+    {
+        var step = planned.step
+        var isPlanIntact = failedFindings.isEmpty
+        if let revision {
+            // A finding isn't resolved just because its node can't be seen.
+            guard latestScan.hasReply(from: step.node) || revision.nodesWithHostOperation.contains(step.node) else {
+                report(.failed(number: planned.number, step, reason: .node(.noLongerQueried(step.node)), wasRun: false))
+                failedFindings.formUnion(step.findings)
+                return nil
+            }
+            guard let replacement = revision.replacement(for: planned) else {
+                try dropObsolete(planned, report: report)
+                return nil
+            }
+            step = replacement
+            if revision.dropsMeet { isPlanIntact = false }
         }
-        return Task.isCancelled ? nil : view
+        // CLUSTER FORGET of a slot owner relies on the later step that introduces the new owner.
+        if !isPlanIntact { step.parameters.newSlotOwner = nil }
+        return step
     }
 
-    private func stop() async -> Bool {
-        await executor.close()
-        return false
+    private func dropObsolete(_ planned: NumberedStep, report: Report) throws {
+        try journal.append(.dropped, for: planned.step, number: planned.number)
+        let findingRemains = latestScan.diagnosis.findings.contains { planned.step.findings.contains($0.id) }
+        if findingRemains {
+            report(.replanned(number: planned.number, planned.step))
+        } else {
+            report(.dropped(number: planned.number, planned.step))
+        }
+    }
+
+    /// Passes a step to the executor, which permits only the risk that the operator has confirmed for `planned`.
+    private mutating func execute(_ step: RepairStep, plannedAs planned: NumberedStep, report: @escaping Report)
+        async throws -> RepairExecutor.Outcome
+    {
+        if Task.isCancelled { throw Stop() }
+        hasRunStep = true
+        freshness = .stale
+        memory?.recordChange()
+        pendingFindings.record(planned.step)
+        let mayLoseData = planned.step.risk == .destructive
+        return try await executor.run(step, number: planned.number, mayLoseData: mayLoseData, report: report)
+    }
+
+    // MARK: - After a group of steps
+
+    /// Waits until scans no longer show the findings whose last step has run; a finding that remains is a failure.
+    private mutating func awaitResolvedFindings(after group: [NumberedStep], report: Report) async throws {
+        guard let last = group.last else { return }
+        pendingFindings.release(failedFindings)
+        let timeouts = pendingFindings.removeDue(at: last.number)
+        guard let timeout = timeouts.values.max() else { return }
+        let due = Set(timeouts.keys)
+        let requiredNodes = last.step.requiredNodes
+
+        guard let scan = try await rescanner.scan(untilResolved: due, within: timeout, needing: requiredNodes) else {
+            throw Stop()
+        }
+        await use(scan, freshness: .unsettled)
+        for finding in scan.diagnosis.findings where due.contains(finding.id) {
+            let reason: CheckError =
+                if let node = scan.exitedNode(among: requiredNodes) {
+                    .nodeExited(node)
+                } else {
+                    .findingRemains(finding, timeout: timeout)
+                }
+            report(.failed(number: last.number, last.step, reason: .check(reason), wasRun: true))
+            failedFindings.insert(finding.id)
+        }
     }
 }
 
-extension Examination {
-    fileprivate func exitedNode(among nodes: [NodeName]) -> NodeName? {
-        sample.nodes.first { $0.state == .refused && nodes.contains($0.name) }?.name
+/// A group of planned steps, compared with a plan from a later scan.
+private struct Revision {
+    /// Whether the group has a CLUSTER MEET that the new plan lacks.
+    let dropsMeet: Bool
+    /// The nodes that the group starts, or whose files it edits; these nodes need not be running.
+    let nodesWithHostOperation: Set<NodeName>
+    private let newPlan: RepairPlan
+    private let obsoleteNumbers: Set<Int>
+
+    init(of group: [NumberedStep], newPlan: RepairPlan) {
+        let obsoleteNumbers = newPlan.obsoleteSteps(in: group)
+        self.newPlan = newPlan
+        self.obsoleteNumbers = obsoleteNumbers
+        dropsMeet = group.contains { $0.step.isMeet && obsoleteNumbers.contains($0.number) }
+        nodesWithHostOperation = Set(group.filter { $0.step.hostOperation != nil }.map(\.step.node))
+    }
+
+    /// The step of the new plan that does the same work; nil if the planned step is obsolete.
+    func replacement(for planned: NumberedStep) -> RepairStep? {
+        if obsoleteNumbers.contains(planned.number) { return nil }
+        return newPlan.step(like: planned.step)
     }
 }
 
@@ -207,31 +269,43 @@ extension Examination {
 ///
 /// A step may serve several findings, and a finding may need steps of several groups; it is due after the last one.
 private struct PendingFindings {
-    private var last: [String: Int] = [:]
-    /// The time allowed for each repaired finding to clear.
-    private var limits: [String: Duration] = [:]
+    /// The number of the last step of each finding.
+    private var lastSteps: [String: Int] = [:]
+    /// The time allowed for each repaired finding to be resolved.
+    private var timeouts: [String: Duration] = [:]
 
-    init(_ steps: [(number: Int, step: RepairStep)]) {
-        for (number, step) in steps {
-            for finding in step.findings { last[finding] = number }
+    init(of groups: [[NumberedStep]]) {
+        for planned in groups.joined() {
+            for finding in planned.step.findings { lastSteps[finding] = planned.number }
         }
     }
 
-    /// Records the step's first finding; the other findings that it serves are not required to clear.
+    /// Records the step's first finding; the other findings that it serves are not required to be resolved.
     mutating func record(_ step: RepairStep) {
-        guard let limit = step.verification.resolutionTimeout, let finding = step.findings.first else { return }
-        limits[finding] = max(limits[finding] ?? .zero, limit)
+        guard let timeout = step.verification.resolutionTimeout, let finding = step.findings.first else { return }
+        timeouts[finding] = max(timeouts[finding, default: .zero], timeout)
     }
 
-    /// Stops expecting findings to clear once their repair has failed.
+    /// Stops expecting findings to be resolved once their repair has failed.
     mutating func release(_ findings: Set<String>) {
-        for finding in findings { limits[finding] = nil }
+        for finding in findings { timeouts[finding] = nil }
     }
 
     /// Removes and returns the findings that must be resolved after this step, each with its timeout.
     mutating func removeDue(at number: Int) -> [String: Duration] {
-        let due = limits.filter { finding, _ in last[finding].map { $0 <= number } ?? true }
-        for finding in due.keys { limits[finding] = nil }
+        var due: [String: Duration] = [:]
+        for finding in timeouts.keys {
+            if let lastStep = lastSteps[finding], lastStep > number { continue }
+            due[finding] = timeouts.removeValue(forKey: finding)
+        }
         return due
+    }
+}
+
+extension Examination {
+    /// Whether a node has responded to the scan, even if only to report that it is busy.
+    fileprivate func hasReply(from name: NodeName) -> Bool {
+        guard let node = sample.nodes.first(where: { $0.name == name }) else { return false }
+        return node.state == .answered || node.state == .busy
     }
 }

@@ -71,14 +71,14 @@ struct SentinelHandover {
         guard let fence = plan.fence else { return }
         let replicas = ReplicationInfo(try await replicationInfo(of: plan.master))?.replicas ?? []
         for action in fence.installation(connectedReplicas: replicas.count { $0.state == "online" }) {
-            try await send(connections.command(action.argv))
+            try await send(connections.resolver.command(for: action.argv))
         }
     }
 
     /// Removes the fence, and ends the pause.
     private func releaseOldMaster() async {
         do throws(RepairError) {
-            for action in plan.fence?.removal ?? [] { try await send(connections.command(action.argv)) }
+            for action in plan.fence?.removal ?? [] { try await send(connections.resolver.command(for: action.argv)) }
         } catch {
             Warnings.report("\(plan.master) still has temporary min-replicas settings. Run rcdoctor fix", error: error)
         }
@@ -101,7 +101,7 @@ struct SentinelHandover {
     }
 
     private func pauseUntilCaughtUp() async throws(RepairError) {
-        guard try await connections.holds(Condition(plan.master, kind: .isMaster)) else {
+        guard try await connections.conditions.holds(Condition(plan.master, kind: .isMaster)) else {
             throw .handover(.noLongerMaster(plan.master))
         }
         // On a master this changes nothing, and shows that REPLICAOF is neither renamed nor denied.
@@ -110,7 +110,7 @@ struct SentinelHandover {
         try await send(RESPCommand("CLIENT", "PAUSE", .number(Int(Self.pause.milliseconds)), "WRITE"))
         let deadline = connections.clock.now + plan.catchUpTimeout
         for replica in plan.successors.keys.sorted()
-        where try await !connections.catchesUp(replica, with: plan.master, until: deadline) {
+        where try await !connections.conditions.catchesUp(replica, with: plan.master, until: deadline) {
             throw .handover(
                 .replicaLags(replica: replica, master: plan.master, timeout: plan.catchUpTimeout)
             )
@@ -123,7 +123,7 @@ struct SentinelHandover {
     ) {
         while connections.clock.now < deadline {
             for (replica, address) in plan.successors
-            where (try? await connections.holds(Condition(replica, kind: .isMaster))) == true {
+            where (try? await connections.conditions.holds(Condition(replica, kind: .isMaster))) == true {
                 return (replica, address)
             }
             await connections.clock.wait(for: .milliseconds(10))

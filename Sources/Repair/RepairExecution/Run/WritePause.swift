@@ -70,7 +70,7 @@ actor WritePause {
     func awaitDemotion() async -> RepairError? {
         // A server abandons a manual failover after five seconds (CLUSTER_MF_TIMEOUT).
         let deadline = connections.clock.now + .seconds(5)
-        while (try? await connections.holds(Condition(node, kind: .isMaster))) == true {
+        while (try? await connections.conditions.holds(Condition(node, kind: .isMaster))) == true {
             guard connections.clock.now < deadline else {
                 Warnings.report("\(node) is still a master, and accepts writes again. A failover would lose them.")
                 break

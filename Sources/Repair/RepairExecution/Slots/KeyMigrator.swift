@@ -31,7 +31,7 @@ struct KeyMigrator {
     /// - Parameter known: an earlier survey of the slots, if any.
     func migrateKeys(in slots: [Int], known: KeySurvey? = nil) async throws(RepairError) -> MigratedKeys {
         var known = known
-        let login = await connections.credentials(for: target)
+        let login = await connections.migrateCredentials(for: target)
         var migrated = MigratedKeys()
         var left = slots
         var previous: [[[UInt8]]] = []

@@ -3,13 +3,24 @@ import Derivations
 import Diagnosis
 import Examination
 import Facts
-import Hosts
 import Localization
 import Nodes
 import RuleFormat
-import Rules
 
-/// Passes a complete plan through the gate; no plan is shown or run without this review.
+/// Replaces the steps of a plan that must not run with advice, and records the risk of the other steps.
+///
+/// No plan is shown or run without this review. It uses only the examination, and refuses a step for these reasons:
+/// 1. The step rewrites a config file that its server does not have, or that its container would lose.
+/// 2. The scan shows that the server would reject the command, which is disabled or denied to rcdoctor's user.
+/// 3. The step rewrites a file, and would erase edits that the server has not loaded.
+/// 4. The ``Gate`` refuses the step, in the state that the earlier steps of the plan will leave.
+///
+/// For the first three reasons, a rewrite is removed alone, because the running values can still change. Any other
+/// refused step is removed together with all steps of its findings. If it is marked as dispensable, only the dispensable
+/// steps on its node are removed. The repairs of other findings remain, but a command such as `drain` or `set` fails as
+/// a whole if the review has `refusals`.
+///
+/// The steps that remain are checked again right before they run, by `StepPreconditions`.
 struct PlanReview {
     /// The plan with its risks, and with advice in place of the steps that must not run.
     private(set) var plan: RepairPlan
@@ -19,160 +30,138 @@ struct PlanReview {
     private(set) var pendingEdits: [UnloadedEdits] = []
     private let examination: Examination
 
-    init(of plan: RepairPlan, in examination: Examination) {
-        self.plan = plan
+    init(of proposed: RepairPlan, in examination: Examination) {
+        plan = proposed
         self.examination = examination
         guard !plan.isEmpty else { return }
-        var gate = Gate(examination)
-        deferKeyCounts(in: &gate)
-        adviseOnContainerSettings()
-        dropRewritesWithoutFile()
-        replaceRefusedCommands()
-        protectPendingEdits(known: gate.state.facts)
-        refusals += self.plan.assessRisks(with: gate)
+        let gate = makeGate()
+        let rewrites = RewriteReview(examination: examination)
+
+        rewrites.replaceRewritesInContainers(in: &plan)
+        rewrites.replaceRewritesWithoutFile(in: &plan)
+        replaceCommandsThatServersReject()
+        if plan.steps.contains(where: \.action.rewritesFile), let files = gate.state.facts.files {
+            pendingEdits = rewrites.replaceRewritesThatEraseEdits(in: &plan, files: files)
+        }
+        refusals += plan.assessRisks(with: gate)
         renderAdvice(with: gate)
     }
 
-    /// Leaves the key counts of an undo to the executor, because a scan counts only the keys of doubtful slots.
-    private func deferKeyCounts(in gate: inout Gate) {
+    /// Creates the gate, which assumes that the slots that an undo unassigns are empty unless the scan has counted keys.
+    ///
+    /// A scan counts only the keys of doubtful slots. The executor counts the others before the step runs.
+    private func makeGate() -> Gate {
+        var gate = Gate(examination)
         for step in plan.steps where step.origin == .request(.undo) {
             guard case .deleteSlots(let slots) = step.action else { continue }
-            for (owner, _) in gate.state.masters {
-                gate.state.nodes[owner]?.counts.merge(slots.map { ($0, 0) }) { counted, _ in counted }
+            let zeroCounts = slots.map { slot in (slot, 0) }
+            for master in gate.state.masters {
+                gate.state.nodes[master.name]?.counts.merge(zeroCounts) { counted, _ in counted }
+            }
+        }
+        return gate
+    }
+
+    private mutating func replaceCommandsThatServersReject() {
+        guard !plan.steps.isEmpty else { return }
+        let refusedCommands = RefusedCommands(examination)
+        let rejectedSteps = plan.steps.filter { refusedCommands.refusal(of: $0) != nil }
+        let nodesWithRejectedChange = Set(rejectedSteps.filter { !$0.action.rewritesFile }.map(\.node))
+        for step in rejectedSteps {
+            if step.action.rewritesFile {
+                removeRejectedRewrite(step, hasChangeToSave: !nodesWithRejectedChange.contains(step.node))
+            } else if let command = refusedCommands.refusal(of: step) {
+                plan.steps.removeAll { $0.isDropped(with: step) }
+                refusals.append(.refusedCommand(step.node, name: command.name))
+                adviseToRunManually(step)
             }
         }
     }
 
-    private var findingsByID: [String: Finding] {
-        Dictionary(examination.diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
+    private mutating func removeRejectedRewrite(_ rewrite: RepairStep, hasChangeToSave: Bool) {
+        // A restart would revert an unsaved role and lose writes, so the repair has to try, and end with an error.
+        let savesRole = plan.steps.contains { $0.node == rewrite.node && $0.action.changesSavedRole }
+        if savesRole { return }
+        plan.steps.removeAll { $0.isSameWork(as: rewrite) }
+        if hasChangeToSave { adviseToRunManually(rewrite) }
     }
 
+    private mutating func adviseToRunManually(_ step: RepairStep) {
+        let instruction = Instruction(replacing: step, in: examination.language)
+        plan.advice.append(RepairPlan.Advice(about: step, instruction: instruction))
+    }
+
+    /// Turns the actions of the advice into shell commands, which pass the gate too.
     private mutating func renderAdvice(with gate: Gate) {
         guard !plan.advice.isEmpty else { return }
         var adviceGate = AdviceGate(AdviceFacts(examination), gate: gate)
-        let findings = findingsByID
+        let findings = examination.findingsByID
         for (index, advice) in plan.advice.enumerated() {
             plan.advice[index].steps = adviceGate.render(advice.steps, for: findings[advice.finding])
         }
     }
+}
 
-    /// Replaces the steps that a server would refuse with advice, and drops the steps that depend on them.
-    private mutating func replaceRefusedCommands() {
-        guard !plan.steps.isEmpty else { return }
-        let commands = RefusedCommands(examination)
-        let refused = plan.steps.compactMap { step in commands.refusal(of: step).map { (step: step, reason: $0) } }
-        for (step, reason) in refused {
-            if step.action.rewritesFile {
-                // A restart would revert an unsaved role and lose writes, so the repair has to end with an error.
-                if plan.steps.contains(where: { $0.node == step.node && $0.action.changesSavedRole }) { continue }
-                // The running values can still change, even if they can't be saved.
-                plan.steps.removeAll { $0.node == step.node && $0.action == step.action }
-                let followsRefusedChange = refused.contains {
-                    $0.step.node == step.node && !$0.step.action.rewritesFile
-                }
-                if followsRefusedChange { continue }
-            } else {
-                plan.steps.removeAll { $0.isDropped(with: step) }
-                refusals.append(.refusedCommand(step.node, name: reason.name))
-            }
-            let advice = Instruction(replacing: step, in: examination.language)
-            plan.advice.append(
-                RepairPlan.Advice(rule: step.origin.label, finding: step.findings.first ?? "", steps: [advice])
-            )
-        }
-    }
-
-    // MARK: - Changes that can't be saved
-
-    /// Replaces rewrites that a container would lose with advice on what to change; rcdoctor never edits a deployment.
-    private mutating func adviseOnContainerSettings() {
-        guard !examination.hosts.containers.isEmpty else { return }
-        for (node, steps) in Dictionary(grouping: plan.steps, by: \.node).sorted(by: { $0.key < $1.key }) {
-            guard let origin = SettingOrigin(of: node, examination: examination),
-                let save = steps.last(where: { origin.isSave($0.action) })
-            else { continue }
-            plan.steps.removeAll { $0.node == node && origin.isEphemeral($0.action) }
-            // Once the Secret is updated, the server gets the correct passwords at its next start.
-            let lasting = steps.filter { !examination.hosts.hasChangedSecret || !$0.action.changesPassword }
-            if lasting.count < steps.count, lasting.allSatisfy({ $0.action == .rewriteConfig }) { continue }
-            for step in origin.advice(toPersist: lasting.map(\.action))
-            where !plan.advice.contains(where: { $0.steps == [step] }) {
-                plan.advice.append(
-                    RepairPlan.Advice(rule: save.origin.label, finding: save.findings.first ?? "", steps: [step])
-                )
-            }
-        }
-    }
-
-    private mutating func dropRewritesWithoutFile() {
-        let rewrites = plan.steps.filter { $0.action == .rewriteConfig }
-        let fileless = rewrites.filter { examination.member($0.node)?.info?["config_file"]?.isEmpty == true }
-        let dropped = Set(fileless.map(\.node))
-        if let first = fileless.first {
-            let text =
-                "\(dropped.sorted().joined(separator: ", ")) \(dropped.count == 1 ? "runs" : "run") without a config file, so "
-                + "CONFIG REWRITE can't persist the changes. Add them to the file used for the next start."
-            plan.advice.append(RepairPlan.Advice(about: first, text: text))
-        }
-        plan.steps.removeAll { $0.action == .rewriteConfig && dropped.contains($0.node) }
-    }
-
-    /// Records what each rewrite may change in its file, and replaces it with advice if it would change more.
-    private mutating func protectPendingEdits(known facts: ScanFacts) {
-        guard plan.steps.contains(where: \.action.rewritesFile), let files = facts.files else { return }
-        let stepsByNode = Dictionary(grouping: plan.steps, by: \.node)
-        let findings = findingsByID
-        var kept: [RepairStep] = []
-        for var step in plan.steps {
-            if step.action.rewritesFile {
-                let entries = stepsByNode[step.node, default: []].flatMap { $0.intendedEntries(given: findings) }
-                var rewrite = files.rewrite(by: step.action, on: step.node, changing: entries)
-                if mustKeepDeletedLines(step) { rewrite.adds = [] }
-                if let edits = files.objection(to: step.action, on: step.node, permitting: rewrite) {
-                    guard !pendingEdits.contains(edits) else { continue }
-                    pendingEdits.append(edits)
-                    plan.advice.append(RepairPlan.Advice(about: step, text: edits.text(in: examination.language)))
-                    continue
-                }
-                // If an earlier run could check the file, the step must not run without that check.
-                if step.parameters.fileRewrite?.wasRead == true { rewrite.wasRead = true }
-                step.parameters.fileRewrite = rewrite
-                let note = rewrite.wasRead ? files.note(on: step.action, at: step.node) : unreadFileWarning
-                step.impact.warning = note ?? step.impact.warning
-            }
-            kept.append(step)
-        }
-        plan.steps = kept
-    }
-
-    /// Whether a rewrite undoes an earlier one, so that an entry which the file lacks now may have been deleted by hand.
+extension RepairPlan {
+    /// Records the gate's verdict in each step, and replaces the repairs that have a refused step with advice.
     ///
-    /// An indivisible undo only notes such entries, because a refusal would also leave the running values unchanged.
-    private func mustKeepDeletedLines(_ rewrite: RepairStep) -> Bool {
-        guard case .undo(let request)? = plan.maintenance else { return false }
-        return !request.isIndivisible && rewrite.parameters.mayHaveNothingToUndo != true
+    /// - Returns: the refusals, in the order of the steps.
+    @discardableResult
+    mutating func assessRisks(with initialGate: Gate) -> [GateRefusal] {
+        var gate = initialGate
+        // The verdicts on the steps that have passed, which are the first steps of the plan.
+        var verdicts: [Gate.Verdict] = []
+        var refusals: [GateRefusal] = []
+        var explainedReasons: [String: Set<String>] = [:]
+        while verdicts.count < steps.count {
+            let step = steps[verdicts.count]
+            let verdict = gate.evaluate(step)
+            guard let refusal = verdict.refusal else {
+                verdicts.append(verdict)
+                for action in step.precedingSettings + [step.action] { gate.apply(action, on: step.node) }
+                continue
+            }
+
+            refusals.append(refusal)
+            let reason = refusal.text(in: gate.language)
+            if explainedReasons[step.origin.label, default: []].insert(reason).inserted {
+                let lead = "rcdoctor will not run \(step.command.prefix(6).shown) on \(step.node). "
+                advice.append(Advice(about: step, text: lead + reason))
+            }
+            let removesPassedStep = steps.prefix(verdicts.count).contains { $0.isDropped(with: step) }
+            steps.removeAll { $0.isDropped(with: step) }
+            if removesPassedStep {
+                // The verdicts so far may depend on the removed step, so start again.
+                gate = initialGate
+                verdicts = []
+            }
+        }
+        record(verdicts)
+        return refusals
     }
 
-    private var unreadFileWarning: String {
-        let language = examination.language
-        let warning = language.localized(
-            "rcdoctor could not read the file, and will overwrite any edits that the server has not loaded"
-        )
-        return examination.hosts.allContainers.isEmpty
-            ? warning + language.localized(" (--ssh checks the file)") : warning
+    /// Copies each verdict to its step; a dataset or a backup is listed only under the first step that it applies to.
+    private mutating func record(_ verdicts: [Gate.Verdict]) {
+        var listedReasons: Set<String> = []
+        var listedBackups: Set<NodeName> = []
+        for (index, verdict) in verdicts.enumerated() {
+            let newReasons = verdict.reasons.filter { listedReasons.insert($0).inserted }
+            let newBackups = verdict.datasetsToBackUp.map(\.node).filter { listedBackups.insert($0).inserted }
+            var step = steps[index]
+            step.risk = max(step.risk, verdict.risk)
+            step.impact.dataAtRisk = newReasons.isEmpty ? nil : newReasons.joined(separator: " ")
+            step.impact.backedUpNodes = step.action == .saveCopy ? [] : newBackups
+            step.impact.writePause = verdict.pause
+            step.impact.mayChangeFileMode = verdict.mayChangeFileMode
+            for warning in verdict.warnings { step.impact.add(warning: warning) }
+            steps[index] = step
+        }
     }
 }
 
-extension RepairStep {
-    /// The entries that the step or its findings are about, and that a rewrite is therefore meant to replace.
-    fileprivate func intendedEntries(given findingsByID: [String: Finding]) -> [ConfigEntry] {
-        // An undo must not replace an entry that someone has edited since.
-        if origin == .request(.undo) { return parameters.fileRewrite?.changes ?? [] }
-        let roleOrigins: [StepOrigin.Request] = [.replaceLostNodes, .drain, .spread, .failover]
-        let changesRoles = roleOrigins.contains { origin == .request($0) }
-        let names = changesRoles ? ["replicaof"] : findings.compactMap { findingsByID[$0]?.row["name"]?.text }
-        let changes = actions + names.map { .set($0, .text("")) }
-        return changes.flatMap(\.changedEntries) + (parameters.fileRewrite?.changes ?? [])
+extension Examination {
+    var findingsByID: [String: Finding] {
+        Dictionary(diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
     }
 }
 

@@ -30,8 +30,12 @@ package struct RepairPlan: Sendable, Hashable, Codable {
         }
 
         /// Advice in place of a step, listed under the step's first finding.
+        init(about step: RepairStep, instruction: Instruction) {
+            self.init(rule: step.origin.label, finding: step.findings.first ?? "", steps: [instruction])
+        }
+
         init(about step: RepairStep, text: String) {
-            self.init(rule: step.origin.label, finding: step.findings.first ?? "", text: text)
+            self.init(about: step, instruction: Instruction(text))
         }
 
         init(rule: String, finding: String, text: String) {
@@ -119,18 +123,24 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     }
 }
 
+/// A step with its number in the journal, which counts from 1 across all rounds of a repair.
+package struct NumberedStep: Sendable {
+    package let number: Int
+    package let step: RepairStep
+}
+
 extension RepairPlan {
     /// Groups consecutive numbered steps that repair the same finding, or that are safe and belong to one rule.
     ///
     /// - Parameter count: how many steps earlier rounds of the same repair had.
-    package func groups(after count: Int = 0) -> [[(number: Int, step: RepairStep)]] {
-        var groups: [[(number: Int, step: RepairStep)]] = []
+    package func groups(after count: Int = 0) -> [[NumberedStep]] {
+        var groups: [[NumberedStep]] = []
         for (index, step) in steps.enumerated() {
-            let number = count + index + 1
+            let numbered = NumberedStep(number: count + index + 1, step: step)
             if let last = groups.last?.last?.step, last.belongsTogether(with: step) {
-                groups[groups.count - 1].append((number, step))
+                groups[groups.count - 1].append(numbered)
             } else {
-                groups.append([(number, step)])
+                groups.append([numbered])
             }
         }
         return groups
@@ -180,65 +190,13 @@ extension RepairPlan {
         steps.contains { step in !tried.contains { $0.isSameWork(as: step) } }
     }
 
-    /// Records the gate's verdict in each step, and replaces the repairs that have a refused step with advice.
-    ///
-    /// - Returns: the refusals, in the order of the steps.
-    @discardableResult
-    mutating func assessRisks(with first: Gate) -> [GateRefusal] {
-        var gate = first
-        var verdicts: [Gate.Verdict] = []
-        var refusals: [GateRefusal] = []
-        var reportedReasons = Set<[String]>()
-        while verdicts.count < steps.count {
-            let step = steps[verdicts.count]
-            let verdict = gate.evaluate(step)
-            guard let refusal = verdict.refusal else {
-                verdicts.append(verdict)
-                for action in step.precedingSettings + [step.action] { gate.apply(action, on: step.node) }
-                continue
-            }
-            refusals.append(refusal)
-            let reason = refusal.text(in: gate.language)
-            if reportedReasons.insert([step.origin.label, reason]).inserted {
-                let lead = "rcdoctor will not run \(step.command.prefix(6).shown) on \(step.node). "
-                advice.append(Advice(about: step, text: lead + reason))
-            }
-            // The verdicts so far may rest on a step that is removed too.
-            if steps.prefix(verdicts.count).contains(where: { $0.isDropped(with: step) }) {
-                gate = first
-                verdicts = []
-            }
-            steps.removeAll { $0.isDropped(with: step) }
-        }
-        record(verdicts)
-        return refusals
-    }
-
-    /// Each endangered dataset and each backup is listed only under the first step that it applies to.
-    private mutating func record(_ verdicts: [Gate.Verdict]) {
-        var reportedReasons = Set<String>()
-        var saved = Set<NodeName>()
-        for (index, verdict) in verdicts.enumerated() {
-            var step = steps[index]
-            let reasons = verdict.reasons.filter { reportedReasons.insert($0).inserted }
-            let backups = verdict.datasetsToBackUp.map(\.node).filter { saved.insert($0).inserted }
-            step.risk = max(step.risk, verdict.risk)
-            step.impact.dataAtRisk = reasons.isEmpty ? nil : reasons.joined(separator: " ")
-            step.impact.backedUpNodes = step.action == .saveCopy ? [] : backups
-            step.impact.writePause = verdict.pause
-            step.impact.mayChangeFileMode = verdict.mayChangeFileMode
-            for warning in verdict.warnings { step.impact.add(warning: warning) }
-            steps[index] = step
-        }
-    }
-
     /// The step that does the same work.
     package func step(like other: RepairStep) -> RepairStep? { steps.first { $0.isSameWork(as: other) } }
 
     /// Numbers of the steps of an earlier plan's group that this plan no longer has.
     ///
     /// A replica swap is all or nothing: half of it would leave a master without a replica.
-    package func obsoleteSteps(in group: [(number: Int, step: RepairStep)]) -> Set<Int> {
+    package func obsoleteSteps(in group: [NumberedStep]) -> Set<Int> {
         let obsolete = group.filter { step(like: $0.step) == nil }
         let moving = group.filter(\.step.isReplicate)
         let isBroken = moving.contains { one in obsolete.contains { $0.number == one.number } }

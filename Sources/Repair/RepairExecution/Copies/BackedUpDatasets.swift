@@ -1,0 +1,32 @@
+import ClusterModel
+import Derivations
+import Synchronization
+
+/// The datasets that a round of a repair has backed up, in their state at that time.
+final class BackedUpDatasets: Sendable {
+    private struct State: Hashable {
+        let node: NodeName
+        let keys: Int?
+        /// The number of write commands; a master's offset also counts pings, and needs a backlog to advance at all.
+        let writes: Int?
+        /// Nil for a master whose writes are counted.
+        let position: DataCopy.Position?
+
+        init(of dataset: DataCopy) {
+            node = dataset.node
+            keys = dataset.keys
+            writes = dataset.process?.writes
+            if let process = dataset.process, process.isMaster, process.writes != 0 {
+                position = nil
+            } else {
+                position = dataset.position
+            }
+        }
+    }
+
+    private let states = Mutex<Set<State>>([])
+
+    func contains(_ dataset: DataCopy) -> Bool { states.withLock { $0.contains(State(of: dataset)) } }
+
+    func insert(_ dataset: DataCopy) { states.withLock { _ = $0.insert(State(of: dataset)) } }
+}

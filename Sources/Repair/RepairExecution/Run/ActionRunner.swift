@@ -1,0 +1,176 @@
+import ClusterModel
+import Platform
+import RESP
+import RepairPlanning
+
+/// Carries out the action of a step, and journals the step before and after it.
+///
+/// A step whose action may have run in part stays in the journal as begun, so that an undo includes it.
+struct ActionRunner: Sendable {
+    /// What the checks after an action need to know about it.
+    struct Effect {
+        /// How many duplicate keys a migration has merged, each of which lowers the total number of keys.
+        var mergedKeys = 0
+    }
+
+    /// A Sentinel does not promote a replica with stale INFO, and refreshes INFO only every ten seconds.
+    private static let sentinelRefreshTimeout: Duration = .seconds(15)
+    private static let sentinelRetryInterval: Duration = .milliseconds(500)
+
+    let connections: RepairConnections
+    let journal: Journal
+    let options: RepairOptions
+
+    /// - Throws: `JournalError`; the failure of the action itself is the result.
+    func run(_ step: RepairStep, number: Int, report: @escaping RepairRun.Report) async throws
+        -> Result<Effect, RepairError>
+    {
+        switch step.action {
+        case .saveCopy: try await confirmBackup(step, number: number)
+        case .move(let move): try await migrate(move, of: step, number: number, report: report)
+        case .onHost(let operation): try await runOnHost(operation, of: step, number: number)
+        default: try await runCommands(of: step, number: number)
+        }
+    }
+
+    /// Carries out the undo of a step that has just failed; the caller journals the result.
+    func revert(by undo: RepairStep) async throws(RepairError) {
+        switch undo.action {
+        case .move(let move):
+            try await SlotMigrator(connections: connections, move: move) { _ in }.run()
+        case .onHost(let operation):
+            try await connections.execute(operation, at: undo.node)
+        default:
+            let reply = try await send(commands(of: undo), of: undo)
+            if let error = reply.error, !undo.tolerates(error) { throw .node(.errorReply(undo.node, reply: error)) }
+        }
+    }
+
+    /// Completes a step that only backs up a dataset, which ``StepPreconditions`` has done already.
+    private func confirmBackup(_ step: RepairStep, number: Int) async throws -> Result<Effect, RepairError> {
+        if !step.guards.isEmpty {
+            let isStillUnsynced = await connections.conditions.areConfirmed(step.guards)
+            guard isStillUnsynced else { return .failure(.backup(.syncedMeanwhile(step.node))) }
+        }
+        try journal.append(.begin, for: step, number: number)
+        try journal.append(.done, for: step, number: number)
+        return .success(Effect())
+    }
+
+    private func migrate(_ move: SlotMove, of step: RepairStep, number: Int, report: @escaping RepairRun.Report)
+        async throws -> Result<Effect, RepairError>
+    {
+        try journal.append(.begin, for: step, number: number)
+        let migrator = SlotMigrator(connections: connections, move: move, keepsDuplicates: options.keepsDuplicates) {
+            progress in
+            report(.progress(number: number, step, progress))
+        }
+        let mergedKeys: Int
+        do throws(RepairError) {
+            mergedKeys = try await migrator.run()
+        } catch {
+            if case .duplicates(.renamable) = error { report(.needsOption(.keepBoth)) }
+            return .failure(.migration(.stopped(cause: error)))
+        }
+        try journal.append(.done, for: step, number: number)
+        return .success(Effect(mergedKeys: mergedKeys))
+    }
+
+    private func runOnHost(_ planned: HostOperation, of step: RepairStep, number: Int) async throws
+        -> Result<Effect, RepairError>
+    {
+        let operation = planned.withBackup(suffix: journal.backupSuffix(step: number))
+        try journal.append(.begin, for: step, number: number)
+        do throws(RepairError) {
+            try await connections.execute(operation, at: step.node)
+        } catch {
+            if !error.mayHaveSideEffects { try journal.append(.failed, for: step, number: number) }
+            return .failure(error)
+        }
+        try journal.append(.done, for: step, number: number)
+        return .success(Effect())
+    }
+
+    // MARK: - Commands
+
+    private func runCommands(of step: RepairStep, number: Int) async throws -> Result<Effect, RepairError> {
+        let commands: [RESPCommand]
+        do throws(RepairError) {
+            commands = try await self.commands(of: step)
+        } catch {
+            return .failure(error)
+        }
+
+        try journal.append(.begin, for: step, number: number)
+        let reply: RESPValue
+        do throws(RepairError) {
+            reply = try await sendUntilSentinelIsReady(commands, of: step)
+        } catch {
+            // The errors of a handover already say whether the failover may have begun.
+            if step.parameters.handover != nil { return .failure(error) }
+            return .failure(.step(.outcomeUnknown(cause: error)))
+        }
+
+        if let error = reply.error, !step.tolerates(error) {
+            try journal.append(.failed, for: step, number: number, detail: error.description)
+            return .failure(.node(.errorReply(step.node, reply: error)))
+        }
+        try journal.append(.done, for: step, number: number)
+        return .success(Effect())
+    }
+
+    private func commands(of step: RepairStep) async throws(RepairError) -> [RESPCommand] {
+        var commands: [RESPCommand] = []
+        for words in try await currentActions(of: step).flatMap(\.commands) {
+            commands.append(try await connections.resolver.command(for: words))
+        }
+        return commands
+    }
+
+    /// The step's actions; FAILOVER TO accepts only the address under which the master lists the replica now.
+    private func currentActions(of step: RepairStep) async throws(RepairError) -> [Action] {
+        guard case .switchOver(let planned) = step.action else { return step.actions }
+        let info = try await connections.info("replication", of: step.node)
+        // The step's guard has shown that the target is connected, so a single possible replica is the target.
+        guard let replicas = ReplicationInfo(info)?.replicas(possiblyAt: planned.endpoint), replicas.count == 1 else {
+            return step.actions
+        }
+        return step.precedingActions + [.switchOver(PeerAddress(listedByReceiver: replicas[0]))]
+    }
+
+    /// Sends the commands, and repeats them for a while if a Sentinel replies that it has no replica to promote.
+    private func sendUntilSentinelIsReady(_ commands: [RESPCommand], of step: RepairStep) async throws(RepairError)
+        -> RESPValue
+    {
+        let clock = connections.clock
+        var reply = try await send(commands, of: step)
+        let deadline = clock.now + Self.sentinelRefreshTimeout
+        while reply.error?.kind == .noGoodReplica, clock.now < deadline, !Task.isCancelled {
+            await clock.wait(for: Self.sentinelRetryInterval)
+            reply = try await send(commands, of: step)
+        }
+        return reply
+    }
+
+    private func send(_ commands: [RESPCommand], of step: RepairStep) async throws(RepairError) -> RESPValue {
+        if let plan = step.parameters.handover, case .sentinelFailover(let group) = step.action {
+            let handover = SentinelHandover(plan: plan, sentinel: step.node, group: group, connections: connections)
+            return try await handover.run()
+        }
+        return try await connections.sendTransaction(commands, to: step.node)
+    }
+}
+
+extension RepairStep {
+    /// Whether an error reply only means that the step's work is done already, or is under way.
+    fileprivate func tolerates(_ error: RESPServerError) -> Bool {
+        let changesConfiguration = setting != nil || action.rewritesFile
+        if parameters.mayHaveNothingToUndo, !changesConfiguration { return true }
+        return switch error.kind {
+        case .failoverInProgress: true
+        case .slotAlreadyUnassigned: origin == .request(.undo)
+        case .unknownNode: isForget
+        default: false
+        }
+    }
+}

@@ -1,0 +1,81 @@
+import ClusterModel
+import Examination
+import HostAccess
+import Nodes
+import Platform
+import RESP
+import RepairPlanning
+
+/// The users and passwords with which a repair authenticates, while its own steps may change the passwords.
+struct RepairCredentials: Sendable {
+    /// The passwords that the latest scan has read from the nodes.
+    var vault: SecretVault
+    private let access: ClusterAccess
+    private let endpoints: [NodeName: Endpoint]
+    /// The password that each node last accepted, or that this repair has set since; empty if the node requires none.
+    private(set) var currentPasswords: [NodeName: Secret] = [:]
+
+    init(access: ClusterAccess, examination: Examination, endpoints: [NodeName: Endpoint]) {
+        self.access = access
+        self.endpoints = endpoints
+        vault = examination.vault
+        for node in examination.sample.nodes { currentPasswords[node.name] = passwordAtScan(of: node) }
+    }
+
+    private func passwordAtScan(of node: NodeSample) -> Secret? {
+        let user = access.user(for: node.endpoint) ?? "default"
+        if access.username == nil, node.isOpen(to: user) { return Secret("") }
+        let known = [access.password(for: node.endpoint), vault[node.name, "requirepass"]].compactMap(\.self)
+        return (known + access.fallbackPasswords).first { password in node.hasPassword(password, for: user) }
+    }
+
+    /// Records the password that a node has just accepted; an empty one means that the node requires none.
+    mutating func record(_ password: Secret, for node: NodeName) { currentPasswords[node] = password }
+
+    /// Records the new password if a successful command was CONFIG SET requirepass.
+    ///
+    /// Later connections would otherwise try the old password, which the server would log as an authentication failure.
+    mutating func recordPassword(setBy command: RESPCommand, at node: NodeName) {
+        let keywords = ["CONFIG", "SET", "REQUIREPASS"]
+        guard command.argv.count == keywords.count + 1, keywords.indices.map(command.keyword) == keywords else {
+            return
+        }
+        guard let endpoint = endpoints[node], access.username == nil else { return }
+        let password = Secret(String(decoding: command.argv[keywords.count].bytes, as: UTF8.self))
+        currentPasswords[node] = password
+        access.containers?.setPassword(password, at: endpoint)
+    }
+
+    /// Nil for the default user.
+    func username(for node: NodeName) -> String? {
+        guard let endpoint = endpoints[node] ?? node.endpoint else { return nil }
+        return access.user(for: endpoint)
+    }
+
+    /// The passwords to try, in order: the default user's may differ from requirepass, and a repair changes both.
+    func candidatePasswords(for node: NodeName) -> [Secret] {
+        let isDefaultUser = username(for: node) == nil
+        let requirepass = isDefaultUser ? vault[node, "requirepass"] : nil
+        var candidates = [currentPasswords[node], givenPassword(for: node), requirepass].compactMap(\.self)
+        candidates += access.fallbackPasswords
+        // Without a password, a connection already belongs to the default user.
+        if isDefaultUser { candidates.removeAll(where: \.isEmpty) }
+        return candidates.withoutDuplicates
+    }
+
+    /// The arguments of MIGRATE with which another server authenticates to this node; empty if it needs none.
+    func migrateArguments(for node: NodeName) -> [RESPCommand.Argument] {
+        if let username = access.username, let password = givenPassword(for: node) {
+            return ["AUTH2", .text(username), .secret(password.reveal(), named: "password")]
+        }
+        if let current = currentPasswords[node], current.isEmpty { return [] }
+        guard let password = currentPasswords[node] ?? givenPassword(for: node) else { return [] }
+        return ["AUTH", .secret(password.reveal(), named: "password")]
+    }
+
+    /// The password that the operator has supplied for a node.
+    private func givenPassword(for node: NodeName) -> Secret? {
+        let endpoint = endpoints[node] ?? node.endpoint ?? Endpoint(host: node.text, port: 0)
+        return access.password(for: endpoint)
+    }
+}
