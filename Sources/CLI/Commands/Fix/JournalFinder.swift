@@ -6,7 +6,6 @@ import Nodes
 import Platform
 import RepairExecution
 import RepairPlanning
-import Synchronization
 
 /// Finds the journals of earlier repairs, for `--resume` and `--undo`.
 enum JournalFinder {
@@ -74,29 +73,5 @@ enum JournalFinder {
             try RecentClusters.requireNoOther(than: cluster, selectedBy: ShellWord.quoted(journal.path), for: policy)
         }
         return journal
-    }
-}
-
-/// Collects a running repair's journal and failures for the closing message.
-final class RepairResultBox: Sendable {
-    private let held = Mutex<Journal?>(nil)
-    private let failures = Mutex<[(step: RepairStep, reason: RepairError)]>([])
-    private let option = Mutex<RepairOptions.Name?>(nil)
-
-    /// The command-line option that lets a failed step finish.
-    var neededOption: RepairOptions.Name? {
-        get { option.withLock { $0 } }
-        set { option.withLock { $0 = newValue } }
-    }
-
-    /// The failed steps, each with its error.
-    var failed: [(step: RepairStep, reason: RepairError)] {
-        get { failures.withLock { $0 } }
-        set { failures.withLock { $0 = newValue } }
-    }
-
-    var journal: Journal? {
-        get { held.withLock { $0 } }
-        set { held.withLock { $0 = newValue } }
     }
 }

@@ -1,0 +1,117 @@
+import ArgumentParser
+import ClusterModel
+import Diagnosis
+import Examination
+import Foundation
+import Localization
+import Nodes
+import Platform
+import RepairExecution
+import RepairPlanning
+import Reports
+import RuleFormat
+import Rules
+
+/// Reports the state of the cluster after the last step of a request, and decides the exit status.
+struct FinalReport {
+    /// The last plan of the request.
+    let plan: RepairPlan
+    /// Nil if the request has reached its goal.
+    let unmetGoal: UnmetGoal?
+    /// The steps of all plans that have run.
+    let confirmedSteps: [RepairStep]
+    let journal: Journal?
+    /// See `Examination.manualBackup`.
+    let manualBackup: NextStep?
+    let scope: RepairScope
+    let access: ClusterAccess
+    let printer: RepairPrinter
+
+    private var language: Language { printer.language }
+    private var isForTerminal: Bool { printer.flags.format == .terminal }
+
+    /// Records a reached goal in the journal, and prints the report; throws any exit status other than 0.
+    func write(_ examination: Examination) async throws {
+        var examination = examination
+        if unmetGoal == nil, let journal {
+            try RepairSession.mappingErrors(journal.markAsAchieved)
+            RepairHistory().add(to: &examination)
+        }
+        if let maintenance = plan.maintenance {
+            try await writeResult(of: maintenance, in: examination)
+        } else {
+            try await writeResultOfRepair(in: examination)
+        }
+    }
+
+    /// Ignores the other problems of the cluster, which must not stop a rolling restart; ok-to-stop decides that.
+    private func writeResult(of maintenance: Maintenance, in examination: Examination) async throws {
+        if let unmetGoal {
+            let reason = examination.diagnosis.labels.applied(to: unmetGoal.description)
+            throw CommandError(
+                .fixFailed,
+                localized: "the change is incomplete. \(reason) To finish it, run the command again."
+            )
+        }
+        let result = maintenance.result(in: examination, style: printer.style, hasChanged: !confirmedSteps.isEmpty)
+        var writer = ReportWriter(flags: printer.flags)
+        if isForTerminal { writer.customOutput = { _ in Data(result.utf8) } }
+        try await writer.write(examination, with: printer.book)
+    }
+
+    private func writeResultOfRepair(in examination: Examination) async throws {
+        if let unmetGoal { Output.error(unmetGoal.description) }
+        var examination = examination
+        examination.record(examination.ineffectiveSteps(among: confirmedSteps), in: journal)
+        let labels = examination.diagnosis.labels
+
+        let backupReview = try await BackupReview(of: [journal].compactMap(\.self), in: &examination, access: access)
+        let restoreStep = examination.restoreStep
+        if let notice = backupReview.undecidedNotice(in: language) { printer.remind(of: notice, labels: labels) }
+
+        let followUp = RepairFollowUp(manualBackup: manualBackup, scope: scope, in: examination)
+        if let withheld = followUp.withheld { showWithheldSteps(withheld, in: examination) }
+        for reminder in followUp.reminders { printer.remind(of: reminder, labels: labels) }
+
+        var writer = ReportWriter(flags: printer.flags)
+        writer.nextStep = followUp.next
+        writer.followsRepair = true
+        let isHealthy = examination.diagnosis.unmutedFindings.isEmpty && examination.diagnosis.isComplete
+        if let restoreStep, isHealthy, isForTerminal {
+            let headline = language.localized("The servers are healthy now, but some keys exist only in a backup.\n")
+            let text = headline + restoreStep.text(printer.style, labels: labels)
+            writer.customOutput = { _ in Data(text.utf8) }
+        }
+        try await writer.write(examination, with: printer.book)
+
+        // Running the command again would be refused; exit with the same status now.
+        if followUp.withheld?.risk == .destructive { throw ExitCode(ExitStatus.fixFailed.rawValue) }
+        let backupNeedsAttention = restoreStep != nil || manualBackup != nil
+        if backupNeedsAttention || unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
+        try writer.exit(examination.diagnosis)
+        // A repair of all findings must also leave all members running and all slots served.
+        if plan.selection == nil, examination.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
+    }
+
+    private func showWithheldSteps(_ withheld: RepairPlan, in examination: Examination) {
+        let lead = language.localized("These steps may lose data, so they require separate confirmation.")
+        let steps = printer.text(of: withheld, in: examination, for: .offer).steps
+        Output.result("\(lead)\n\(steps)\n")
+    }
+}
+
+extension BackupReview {
+    /// Names the backups that may have lost writes; nil if there is no such backup.
+    fileprivate func undecidedNotice(in language: Language) -> NextStep? {
+        guard !undecided.isEmpty else { return nil }
+        let nodes = language.names(undecided.map(\.node).withoutDuplicates)
+        let text = language.localized(
+            """
+            rcdoctor can't prove that the master has all the data that \(nodes) had. Restore a backup only if you find \
+            that data is missing, because a restore also brings back deleted keys. Backups:
+            """
+        )
+        let locations = undecided.map { backup in "\n  \(backup.location)" }
+        return NextStep(text + locations.joined())
+    }
+}

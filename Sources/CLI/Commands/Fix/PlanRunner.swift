@@ -1,0 +1,244 @@
+import ArgumentParser
+import ClusterModel
+import Diagnosis
+import Examination
+import Foundation
+import Localization
+import Nodes
+import Platform
+import RepairExecution
+import RepairPlanning
+import Reports
+import RuleFormat
+import Rules
+import Synchronization
+
+/// Runs a confirmed plan under the locks, prints its progress, and explains how to continue after a failure.
+struct PlanRunner {
+    let scanner: ExaminationRun
+    let seeds: [Endpoint]
+    let options: RepairOptions
+    /// What may run after the plan without another prompt.
+    let scope: RepairScope
+    let printer: RepairPrinter
+
+    private var language: Language { printer.language }
+
+    /// Runs the steps, and returns their journal; throws the exit status unless all succeed.
+    ///
+    /// - Parameter earlierJournal: the journal to append to; nil to create one.
+    func run(_ plan: RepairPlan, from examination: Examination, continuing earlierJournal: Journal?) async throws
+        -> Journal?
+    {
+        let directory = try RepairSession.stateDirectory().appending(path: "journals")
+        let labels = examination.diagnosis.labels
+        let record = RunRecord()
+        let isComplete: Bool
+        do {
+            isComplete = try await RepairSession(access: scanner.access).withLocks(for: examination) {
+                // The journal is created under the locks, so that a refused run leaves none.
+                let journal = try RepairSession.mappingErrors {
+                    try RepairHistory().supersede(by: plan.request, except: earlierJournal, in: examination)
+                    return try earlierJournal ?? makeJournal(for: plan, of: examination, in: directory)
+                }
+                record.journal = journal
+                return try await runRounds(of: plan, from: examination, journal: journal, record: record)
+            }
+        } catch {
+            // Show the journal after any error, so that completed steps can be undone.
+            if let resume = showJournal(record.journal, in: examination) { printer.show(resume, labels: labels) }
+            throw error
+        }
+
+        let resume = showJournal(record.journal, in: examination)
+        if InterruptHandler.wasInterrupted {
+            if let resume { printer.show(resume, labels: labels) }
+            throw ExitCode(ExitStatus.interrupted.rawValue)
+        }
+        if isComplete { return record.journal }
+        if let option = record.neededOption {
+            // The usual advice for an open slot would fail at the same keys.
+            showHowToFinish(with: option, resume: resume, in: examination)
+        } else {
+            await explainFailures(in: record, before: examination, resume: resume)
+        }
+        throw ExitCode(ExitStatus.fixFailed.rawValue)
+    }
+
+    private func makeJournal(for plan: RepairPlan, of examination: Examination, in directory: URL) throws -> Journal {
+        try Journal(
+            in: directory,
+            targets: examination.targets,
+            members: ClusterIdentity(examination).members,
+            request: plan.request.arguments(for: examination.targets).joined(separator: " "),
+            tool: Version.text
+        )
+    }
+
+    /// Runs the plan and any further rounds, and returns whether all their steps have succeeded.
+    private func runRounds(of plan: RepairPlan, from examination: Examination, journal: Journal, record: RunRecord)
+        async throws -> Bool
+    {
+        let printEvent = eventPrinter(for: examination, after: try journal.stepCount)
+        let loop = RepairLoop(
+            access: scanner.access,
+            journal: journal,
+            options: options,
+            memory: scanner.memory,
+            reexamine: { settling in try await scanner.rescan(seeds, settling: settling) }
+        )
+        return try await loop.run(
+            plan,
+            from: examination,
+            scope: scope,
+            report: { event in
+                record.add(event)
+                printEvent(event)
+            },
+            announceRound: printer.announceFurtherRound
+        )
+    }
+
+    /// - Parameter earlierSteps: how many steps the journal had before this plan, whose steps are shown from 1.
+    private func eventPrinter(for examination: Examination, after earlierSteps: Int) -> RepairRun.Report {
+        let labels = examination.diagnosis.labels
+        let target = examination.targets.map(ShellWord.quoted) + scanner.access.commandLine.allOptions
+        let usesUnicode = printer.style.unicode
+        let isVerbose = printer.flags.verbose
+        return { event in
+            if case .progress(let number, let step, let message) = event {
+                Output.progress("  \(number - earlierSteps)  \(labels[step.node])   \(labels.applied(to: message))")
+                return
+            }
+            let line = StepText.line(
+                event,
+                after: earlierSteps,
+                unicode: usesUnicode,
+                target: target,
+                labels: labels,
+                isVerbose: isVerbose
+            )
+            Output.result(line)
+        }
+    }
+
+    // MARK: - After the steps
+
+    /// Prints the journal's path, and the command that undoes its steps.
+    ///
+    /// - Returns: the recommendation to resume the repair; nil if it can't be resumed.
+    private func showJournal(_ journal: Journal?, in examination: Examination) -> NextStep? {
+        guard let journal else { return nil }
+        guard let state = journal.readableState else {
+            Output.result(StepText.journal(journal.path, undo: nil))
+            return nil
+        }
+        Output.result(StepText.journal(journal.path, undo: undoCommand(for: state, in: examination)))
+        guard state.isUnfinished else { return nil }
+        let resumeOptions = scanner.access.commandLine.allOptions + options.arguments
+        let command = state.current.command("--resume", journal: journal.path, options: resumeOptions)
+        return NextStep(language.localized("Resume the plan:"), command: command)
+    }
+
+    private func undoCommand(for state: JournalState, in examination: Examination) -> String? {
+        guard state.canBeUndone else { return nil }
+        let connectionOptions = scanner.access.commandLine.allOptions
+        let command = state.request.command("--undo", journal: state.journal.path, options: connectionOptions)
+        guard let passwordRequest = state.request.maintenance?.passwordRequest,
+            passwordRequest.needsOldFile(toUndo: state.changes.map(\.step), in: examination)
+        else { return command }
+        return command + " --old-password-file FILE"
+    }
+
+    private func showHowToFinish(with option: RepairOptions.Name, resume: NextStep?, in examination: Examination) {
+        let command = resume?.command ?? examination.command(adding: options.arguments)
+        let text = language.localized("If you accept the consequences described above, finish the plan:")
+        printer.show(NextStep(text, command: "\(command) \(option.rawValue)"), labels: examination.diagnosis.labels)
+    }
+
+    /// Scans again, records the failures, and prints their causes and the next step.
+    private func explainFailures(in record: RunRecord, before: Examination, resume: NextStep?) async {
+        let labels = before.diagnosis.labels
+        let unrepaired = Set(record.failures.flatMap(\.step.findings))
+        // The failure has been reported, and may be the reason why no node responds.
+        guard var after = try? await scanner.examine(seeds) else {
+            showAdvice(for: unrepaired, in: before)
+            if let resume { printer.show(resume, labels: labels) }
+            return
+        }
+        let failedSteps = record.failures.map { after.failure(of: $0.step, reason: $0.reason.description) }
+        after.record(failedSteps, in: record.journal)
+        if let command = resume?.command {
+            Output.result(language.localized("  To resume after the error is resolved:  \(command)\n\n"))
+        }
+        let causes = Set(failedSteps.compactMap(\.cause))
+        if causes.isEmpty { showAdvice(for: unrepaired, in: before) }
+        for finding in after.diagnosis.findings where causes.contains(finding.id) {
+            Output.result(finding.summary(printer.style))
+        }
+        if let last = failedSteps.last { printer.show(after.nextStep(after: last), labels: labels) }
+    }
+
+    /// Prints manual advice for the findings whose repair has failed.
+    private func showAdvice(for findings: Set<String>, in examination: Examination) {
+        let plan = RepairPlanner.advice(findings, in: examination)
+        guard !plan.isEmpty else { return }
+        Output.result(printer.text(of: plan, in: examination, for: .apply).advice)
+    }
+}
+
+/// Collects a running repair's journal and failures for the closing message.
+private final class RunRecord: Sendable {
+    struct Failure {
+        let step: RepairStep
+        let reason: RepairError
+    }
+
+    private struct State {
+        var journal: Journal?
+        var failures: [Failure] = []
+        var neededOption: RepairOptions.Name?
+    }
+
+    private let state = Mutex(State())
+
+    var journal: Journal? {
+        get { state.withLock { $0.journal } }
+        set { state.withLock { $0.journal = newValue } }
+    }
+
+    var failures: [Failure] { state.withLock { $0.failures } }
+
+    /// The command-line option that lets a failed step finish.
+    var neededOption: RepairOptions.Name? { state.withLock { $0.neededOption } }
+
+    func add(_ event: RepairExecutor.Event) {
+        state.withLock { state in
+            switch event {
+            case .needsOption(let option): state.neededOption = option
+            case .failed(_, let step, let reason, _): state.failures.append(Failure(step: step, reason: reason))
+            default: break
+            }
+        }
+    }
+}
+
+extension Examination {
+    /// Adds failed steps here and to the journal, so that neither this report nor later scans recommend them again.
+    mutating func record(_ failures: [FailedStep], in journal: Journal?) {
+        withWarningOnFailure("the failure could not be recorded in the journal") {
+            for failure in failures { try journal?.record(failure) }
+        }
+        failedSteps.insert(contentsOf: failures, at: 0)
+    }
+}
+
+extension RepairOptions {
+    /// The options as they are written on the command line.
+    fileprivate var arguments: [String] {
+        var names: [Name] = []
+        if keepsDuplicates { names.append(.keepBoth) }
+        if allowsDestructive { names.append(.allowDestructive) }
+        return names.map(\.rawValue)
+    }
+}
