@@ -1,0 +1,121 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Foundation
+import History
+import Localization
+import Nodes
+import Reports
+import RuleFormat
+import Rules
+
+/// Describes the findings of one scan for the ``ProblemTracker``.
+struct ProblemDetector {
+    let respondingNodes: Set<String>
+    private let queriedNodes: Set<String>
+    private let unevaluatedRuleIDs: Set<String>
+    private let report: Report
+    private let earlierScans: WatchState
+
+    init(_ report: Report, sample: LiveSample, earlierScans: WatchState) {
+        self.report = report
+        self.earlierScans = earlierScans
+        queriedNodes = Set(sample.nodes.map(\.name.text))
+        respondingNodes = Set(sample.nodes.filter { $0.state == .answered }.map(\.name.text))
+        let unevaluated = report.diagnosis.outcomes.filter { outcome in
+            switch outcome.status {
+            case .fired, .clean: false
+            case .notEvaluated, .broken: true
+            }
+        }
+        unevaluatedRuleIDs = Set(unevaluated.map(\.rule.id))
+    }
+
+    /// One detection for each root cause and each consequence.
+    func detections(at time: Date) -> [ProblemTracker.Detection] {
+        var detections: [ProblemTracker.Detection] = []
+        for problem in report.diagnosis.problems {
+            for finding in problem.findings + problem.consequences {
+                let episode = episode(for: finding, at: time)
+                let isRootCause = finding.causedBy == nil
+                let detection = ProblemTracker.Detection(
+                    episode,
+                    hasAnswer: hasAnswer(about: finding),
+                    consequences: isRootCause ? problem.consequences.count : 0,
+                    isCertain: episode.opened < time,
+                    isRaised: finding.severity > finding.ownSeverity
+                )
+                detections.append(detection)
+            }
+        }
+        return detections
+    }
+
+    /// Whether a problem that this scan did not find may still exist.
+    ///
+    /// - Parameter hadAnswer: whether the node of the problem responded when the problem was last found.
+    func isAbsenceInconclusive(of episode: Episode, hadAnswer: Bool) -> Bool {
+        if unevaluatedRuleIDs.contains(episode.rule) { return true }
+        guard hadAnswer else { return false }
+        if respondingNodes.isEmpty { return true }
+        guard let node = episode.nodes.first else { return false }
+        return queriedNodes.contains(node) && !respondingNodes.contains(node)
+    }
+
+    /// Whether the first node of the finding responded; true if the finding names no node.
+    private func hasAnswer(about finding: Finding) -> Bool {
+        guard let node = finding.nodes.first else { return true }
+        return respondingNodes.contains(node.text)
+    }
+
+    private func episode(for finding: Finding, at time: Date) -> Episode {
+        let firstSeen = earlierScans.startDate(of: finding.id) ?? time
+        return Episode(
+            finding: finding.id,
+            rule: finding.rule.id,
+            severity: finding.severity,
+            title: finding.rule.title,
+            message: finding.message,
+            impact: finding.impact,
+            nodes: finding.nodes.map(\.text),
+            pod: finding.nodes.first.flatMap { node in report.diagnosis.labels.pod(of: node.text) },
+            remedy: remedy(for: finding),
+            cause: finding.causedBy ?? earlierScans.cause(of: finding.id),
+            opened: min(firstSeen, time)
+        )
+    }
+
+    /// The command that repairs the finding, or else the advice.
+    private func remedy(for finding: Finding) -> String? {
+        guard let fix = report.fixes[finding.id] else { return nil }
+        if !fix.steps.isEmpty {
+            // Without a target, fix would take whichever cluster was shown last on that host.
+            let words = ["rcdoctor fix"] + report.repairTargets + ["--apply"] + report.repairOptions
+            return words.joined(separator: " ")
+        }
+        if fix.advice.isEmpty { return nil }
+        return report.diagnosis.labels.forAdvice(on: [finding]).applied(to: fix.advice).text
+    }
+}
+
+extension ProblemTracker.Detection {
+    static let noAnswerRuleID = "watch/no-answer"
+
+    /// The most severe problem, which is raised when no node responds.
+    static func noAnswer(_ reason: String, access: ClusterAccess, style: TerminalStyle, at time: Date) -> Self {
+        let scan = access.commandLine.command("scan", arguments: ["HOST:PORT"])
+        let episode = Episode(
+            finding: "0000000000000000",
+            rule: noAnswerRuleID,
+            severity: .critical,
+            title: style.localized("The cluster can't be examined"),
+            message: style.localized("no node could be examined: ") + reason,
+            impact: style.localized("The cluster is down or unreachable from this host."),
+            nodes: [],
+            remedy: style.localized("run \(scan) on this host and on another host"),
+            opened: time
+        )
+        return Self(episode)
+    }
+}

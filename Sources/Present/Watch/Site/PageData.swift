@@ -1,0 +1,166 @@
+import Diagnosis
+import Foundation
+import History
+import Localization
+import Reports
+import RuleFormat
+
+// These types are sent as JSON, and watch.js reads their properties by name.
+
+/// The data that the page shows for one point in time.
+struct PageState: Encodable {
+    var cluster: String
+    var time: Date
+    var status: PageStatus
+    /// HTML fragments of the report, keyed by element id.
+    var parts: [String: String]
+    /// Seconds between two scans.
+    var every: Double
+    var hasEvents = false
+    var numbers: [NodeMetrics] = []
+    /// The measured causes of the load at that time.
+    var measurements: [PageEvent] = []
+}
+
+extension PageState {
+    /// The state after the latest round.
+    init(of cluster: ScannedCluster, every seconds: TimeInterval, language: Language) throws {
+        let round = cluster.round
+        var parts = try cluster.renderedReport?.parts() ?? [:]
+        if let nodes = round.nodes { parts["topology"] = nodes.html(language: language) }
+        self.init(
+            cluster: cluster.name,
+            time: round.time,
+            status: PageStatus(round, language: language),
+            parts: parts,
+            every: seconds,
+            hasEvents: !round.events.isEmpty,
+            numbers: round.metrics,
+            measurements: round.measurements.map { PageEvent($0, language: language) }
+        )
+    }
+}
+
+/// One cluster in the overview.
+struct OverviewCard: Encodable {
+    let cluster: String
+    let time: Date
+    let verdict: String
+    let status: PageStatus
+    let summary: JSONValue?
+    /// A sentence for each problem, worst first.
+    let problems: [String]
+
+    init(of scanned: ScannedCluster, language: Language) {
+        let round = scanned.round
+        cluster = scanned.name
+        time = round.time
+        status = PageStatus(round, language: language)
+        verdict = status.verdict
+        if let report = round.report {
+            summary = JSONReport.cluster(report.diagnosis.cluster)
+            problems = report.diagnosis.problems.compactMap(\.findings.first?.message)
+        } else {
+            summary = nil
+            problems = round.noAnswerProblems.map(\.message)
+        }
+    }
+}
+
+/// The verdict: its class, its name, and the sentence.
+struct PageStatus: Encodable {
+    let verdict: String
+    let name: String
+    let headline: String
+
+    init(_ report: Report, language: Language) {
+        verdict = report.diagnosis.verdict.rawValue
+        name = language.name(of: report.diagnosis.verdict)
+        headline = report.headline(language)
+    }
+
+    init(_ round: Watch.Round, language: Language) {
+        if let report = round.report, round.hasAnswer {
+            self.init(report, language: language)
+        } else {
+            let reason = round.report?.headline(language) ?? round.noAnswerProblems.first?.message
+            self.init(unreachable: reason, language: language)
+        }
+    }
+
+    private init(unreachable reason: String?, language: Language) {
+        verdict = "unreachable"
+        name = language.localized("no response")
+        headline = reason ?? language.localized("No node could be examined.")
+    }
+}
+
+/// An event, worded as in the terminal.
+struct PageEvent: Encodable {
+    let time: Date
+    let kind: Event.Kind
+    let severity: Severity?
+    let rule: String?
+    let label: String
+    let text: String
+
+    init(_ event: Event, language: Language) {
+        time = event.time
+        kind = event.kind
+        severity = event.severity
+        rule = event.rule
+        label = event.label(language)
+        text = event.sentence(language)
+    }
+}
+
+/// The data for the timeline and the charts.
+struct PageTimeline: Encodable {
+    private static let maxEpisodes = 500
+    private static let maxEvents = 500
+    private static let maxChartPoints = 240
+
+    let since: Date
+    let until: Date
+    /// The episodes of root causes.
+    private(set) var episodes: [Episode] = []
+    private(set) var events: [PageEvent] = []
+    /// The start and end of each period that was watched; nil if no history is kept.
+    private(set) var watched: [[Date]]?
+    /// Rows of `[time, memory, operations, clients, lag, latency]` by node; a pod has one series for all addresses.
+    private(set) var numbers: [String: [[Double?]]] = [:]
+
+    init(emptyFrom since: Date, until: Date) {
+        self.since = since
+        self.until = until
+    }
+
+    init(of history: History, in range: Range<Date>, language: Language) throws {
+        since = range.lowerBound
+        until = range.upperBound
+        for (time, metrics) in try history.metrics(in: range, points: Self.maxChartPoints) {
+            let series = metrics.pod ?? metrics.node
+            numbers[series, default: []].append(Self.chartRow(of: metrics, at: time))
+        }
+
+        let rootCauses = try history.episodes(range).filter { $0.cause == nil }
+        episodes = rootCauses.suffix(Self.maxEpisodes)
+
+        let newestEvents = try history.events(range, maxCount: Self.maxEvents)
+        events = Event.collapsed(newestEvents).map { PageEvent($0, language: language) }
+
+        let periods = try history.watchedPeriods().filter { $0.upperBound > range.lowerBound }
+        watched = periods.map { [$0.lowerBound, $0.upperBound] }
+    }
+
+    private static func chartRow(of metrics: NodeMetrics, at time: Date) -> [Double?] {
+        [
+            time.timeIntervalSince1970,
+            metrics.memory.map(Double.init),
+            metrics.operations,
+            metrics.clients.map(Double.init),
+            metrics.lag.map(Double.init),
+            metrics.latency,
+        ]
+    }
+}

@@ -1,0 +1,29 @@
+import History
+import Reports
+
+/// What the site keeps of one cluster, from its first round on.
+struct ScannedCluster {
+    let name: String
+    /// The latest round.
+    private(set) var round: Watch.Round
+    /// The report of the latest examination; nil if that examination failed.
+    private(set) var renderedReport: RenderedReport?
+    private(set) var history: History?
+    private(set) var scanCount = 0
+    /// The number of scans in which no node responded.
+    private(set) var failedScanCount = 0
+
+    /// Creates a cluster that has not counted any round yet.
+    init(name: String, round: Watch.Round) {
+        self.name = name
+        self.round = round
+    }
+
+    mutating func record(_ round: Watch.Round, history: History?) {
+        self.round = round
+        self.history = history
+        if !round.isPoll { renderedReport = round.report.map(RenderedReport.init) }
+        scanCount += 1
+        if !round.hasAnswer { failedScanCount += 1 }
+    }
+}
