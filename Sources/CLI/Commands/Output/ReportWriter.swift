@@ -25,54 +25,75 @@ struct ReportWriter {
     ///
     /// - Parameter anonymize: whether written files use pseudonyms; the terminal always shows the real names.
     func write(_ examination: Examination, with book: RuleBook, anonymize: Bool = false) async throws {
-        var report = try Report(examination)
-        report.samples = examination.sample.nodes
-        report.nextStep = nextStep ?? report.nextStep
-        report.recentProblems = PastProblem.recent(for: examination, in: flags.languageFlags.language)
-        report.mentionsWhy =
-            mentionsWhy && report.source.kind == "live"
-            && examination.diagnosis.unmutedFindings.allSatisfy { $0.severity < .error }
-        let anonymized = anonymize ? try await PseudonymFile.anonymize(examination, with: book.examiner) : nil
+        var report = try makeReport(on: examination)
+        var anonymized: Examination?
+        if anonymize { anonymized = try await PseudonymFile.anonymize(examination, with: book.examiner) }
         report.snapshot = try SnapshotWriter(save: flags.save).write(
             examination,
             hidden: anonymized,
             fixes: report.fixes
         )
-        try write(report, inFiles: anonymized.map { try Report($0) })
-        guard anonymize else { return }
-        let paths = try [flags.save].compactMap { $0 } + flags.files().map { $0.1 }
-        Output.progress("anonymized: \(paths.joined(separator: ", ")). The report above shows the real names.")
+        if let anonymized {
+            try writeFiles(of: Report(anonymized))
+        } else {
+            try writeFiles(of: report)
+        }
+        try printResult(report)
+        if anonymize { try printAnonymizedPaths() }
     }
 
-    /// Exits with the status for this diagnosis.
+    /// Throws the exit code for this diagnosis, unless that code is 0.
     func exit(_ diagnosis: Diagnosis) throws {
         if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
-        if diagnosis.unmutedFindings.contains(where: { $0.severity >= flags.failOn }) {
-            throw ExitCode(ExitStatus.findings.rawValue)
-        }
+        let hasFailingFinding = diagnosis.unmutedFindings.contains { $0.severity >= flags.failOn }
+        if hasFailingFinding { throw ExitCode(ExitStatus.findings.rawValue) }
         if diagnosis.verdict == .incomplete { throw ExitCode(ExitStatus.incomplete.rawValue) }
     }
 
-    private func write(_ report: Report, inFiles shared: Report?) throws {
+    private func makeReport(on examination: Examination) throws -> Report {
+        var report = try Report(examination)
+        report.samples = examination.sample.nodes
+        if let nextStep { report.nextStep = nextStep }
+        report.recentProblems = PastProblem.recent(for: examination, in: flags.languageFlags.language)
+        let isLive = report.source.kind == "live"
+        let hasError = examination.diagnosis.unmutedFindings.contains { $0.severity >= .error }
+        report.mentionsWhy = mentionsWhy && isLive && !hasError
+        return report
+    }
+
+    private func writeFiles(of report: Report) throws {
         var report = report
-        var shared = shared ?? report
         report.language = flags.languageFlags.language
-        shared.language = flags.languageFlags.language
         for (format, path) in try flags.files() {
-            try ReportFile.write(data(shared, format: format, style: plainStyle), to: path)
+            try ReportFile.write(render(report, as: format, style: fileStyle), to: path)
         }
+    }
+
+    private func printResult(_ report: Report) throws {
+        var report = report
+        report.language = flags.languageFlags.language
         report.followsRepair = followsRepair
-        Output.result(try customOutput?(report) ?? data(report, format: flags.format, style: style))
+        if let customOutput {
+            Output.result(try customOutput(report))
+        } else {
+            Output.result(try render(report, as: flags.format, style: style))
+        }
+    }
+
+    private func printAnonymizedPaths() throws {
+        var paths = try flags.files().map(\.path)
+        if let snapshotPath = flags.save { paths.insert(snapshotPath, at: 0) }
+        Output.progress("anonymized: \(paths.joined(separator: ", ")). The report above shows the real names.")
     }
 
     /// The style of a terminal report that is written to a file.
-    private var plainStyle: TerminalStyle {
+    private var fileStyle: TerminalStyle {
         TerminalStyle(color: false, unicode: true, width: 100, language: flags.languageFlags.language)
     }
 
     var style: TerminalStyle { flags.languageFlags.style(color: flags.color) }
 
-    private func data(_ report: Report, format: ReportFlags.Format, style: TerminalStyle) throws -> Data {
+    private func render(_ report: Report, as format: ReportFlags.Format, style: TerminalStyle) throws -> Data {
         switch format {
         case .json: try JSONReport.data(report)
         case .jsonl: try JSONLinesReport.data(report)
