@@ -120,8 +120,13 @@ package enum Maintenance: Sendable, Hashable, Codable {
         plan.steps = examination.servers.flatMap { RemoveFence.steps(on: $0, in: examination, builder: builder) }
         guard plan.steps.isEmpty else { return plan }
 
-        var planner = try HandoverPlanner(examination, origin: origin, finding: origin.label)
-        if case .drainForUpgrade = self { planner.isForUpgrade = true }
+        let isForUpgrade = if case .drainForUpgrade = self { true } else { false }
+        let planner = try HandoverPlanner(
+            examination,
+            origin: origin,
+            finding: origin.label,
+            isForUpgrade: isForUpgrade
+        )
         let state = planner.state
         try PlanningError.requireNone(of: state.obstacles)
         if let selection = drainedNodes {
@@ -135,7 +140,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
             let muted = Set(examination.diagnosis.findings.filter(\.isMuted).flatMap(\.nodes))
             let nodes = examination.sample.nodes.map(\.name).filter { !muted.contains($0) }
             try PlanningError.requireNone(
-                of: nodes.compactMap { state.copies[$0].master == nil ? state.failure(of: $0) : planner.delay(of: $0) }
+                of: nodes.compactMap { state.copies[$0].master == nil ? state.failure(of: $0) : state.delay(of: $0) }
             )
             plan.steps = planner.spread()
         }

@@ -163,6 +163,49 @@ struct ServiceState {
         return .lagging(replica, bytes: behind, lag: link.lag)
     }
 
+    /// What a restarted replica is still waiting for: its sync, or discovery by the nodes that would elect it.
+    func delay(of replica: NodeName) -> ServiceObstacle? {
+        if let obstacle = syncObstacle(of: replica) { return obstacle }
+        let unawareVoter: NodeName?
+        if let ownLine = examination.member(replica)?.nodes?.myself {
+            unawareVoter = masters.first { voter in
+                guard let line = examination.member(voter)?.nodes?[ownLine.id] else { return true }
+                return !line.isResponsive || line.masterID != ownLine.masterID
+            }
+        } else {
+            unawareVoter = sentinel(unawareOf: replica)?.node
+        }
+        guard let unawareVoter else { return nil }
+        return .unlistedReplica(replica, voter: unawareVoter)
+    }
+
+    private func sentinel(unawareOf replica: NodeName) -> Copies.Sentinel? {
+        guard let master = copies[replica].master else { return nil }
+        return sentinels(monitoring: master).first { sentinel in
+            guard let entry = entry(for: replica, at: sentinel) else { return true }
+            // A Sentinel that still lists the replica as a master would demote it right after its promotion.
+            return Role(reported: entry.text("role-reported")) == .master
+        }
+    }
+
+    func sentinels(monitoring master: NodeName) -> [Copies.Sentinel] { copies.sentinels.filter { $0.master == master } }
+
+    /// The replica's entry in SENTINEL REPLICAS; nil unless the Sentinel considers the replica to be up.
+    func entry(for replica: NodeName, at sentinel: Copies.Sentinel) -> SentinelEntry? {
+        guard let observer = examination.member(sentinel.node), let groups = observer.sentinel?.masters else {
+            return nil
+        }
+        return groups.flatMap(\.replicas).first { entry in
+            guard let address = entry.endpoint?.advertised(by: observer.endpoint) else { return false }
+            return copies.node(at: address) == replica && !entry.hasFlag("s_down")
+        }
+    }
+
+    func replicas(of master: NodeSample) -> [NodeName] { copies.attachedReplicas(of: master.name).map(\.node) }
+
+    /// The replicas that the master lists as online.
+    func onlineReplicas(of master: NodeSample) -> [NodeName] { replicas(of: master).filter { links[$0] != nil } }
+
     /// Why a synced replica may lack keys of its master: its own evictions leave no trace in the replication offset.
     func contentObstacle(of replica: NodeName) -> ServiceObstacle? {
         guard let own = examination.member(replica), let master = examination.member(copies[replica].master) else {

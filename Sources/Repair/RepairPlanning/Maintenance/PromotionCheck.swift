@@ -1,0 +1,137 @@
+import ClusterModel
+import Derivations
+import Examination
+import Facts
+import Localization
+import Nodes
+
+/// Decides whether a replica can replace its running master without losing writes or locking out clients.
+struct PromotionCheck {
+    /// FAILOVER, CLIENT PAUSE WRITE and CLIENT UNPAUSE came with 6.2.
+    static let firstVersionWithFailover = 60_200
+
+    let state: ServiceState
+    let roles: SavedRoles
+    /// Whether each old master is restarted with a newer version right after its handover.
+    let isForUpgrade: Bool
+    private let gate: Gate
+
+    private var examination: Examination { state.examination }
+
+    init(_ examination: Examination, isForUpgrade: Bool = false) throws(PlanningError) {
+        do {
+            state = try ServiceState(examination)
+        } catch {
+            throw PlanningError(RequestObstacle.unreadableScan(error))
+        }
+        gate = Gate(examination)
+        roles = SavedRoles(examination)
+        self.isForUpgrade = isForUpgrade
+    }
+
+    func versionNumber(of server: NodeSample) -> Int? { gate.state.nodes[server.name]?.version?.number }
+
+    func eligibleReplicas(among replicas: [NodeName], of master: NodeSample) -> [NodeSample] {
+        replicas.filter { obstacle(toPromoting: $0, over: master) == nil }.compactMap(examination.member)
+    }
+
+    /// The first reason not to promote the replica; nil if the promotion is safe.
+    func obstacle(toPromoting replica: NodeName, over master: NodeSample) -> PromotionObstacle? {
+        if let service = master.service { return .managed(service: service) }
+        guard state.isCluster || hasFailoverCommand(master) else { return .noFailoverCommand }
+        if let delay = state.delay(of: replica) { return .service(delay) }
+        if let setting = state.copies[replica].noFailoverSetting {
+            return .forbiddenBySetting(replica, setting: setting)
+        }
+
+        // All three kinds of handover have the same effects.
+        let terms = Gate.Terms(upgradesOldMaster: isForUpgrade)
+        let verdict = gate.evaluate(.failover(.coordinated), on: replica, terms: terms)
+        if case .authentication(let refusal) = verdict.refusal { return .authentication(refusal) }
+        if let difference = difference(of: replica, from: master) { return difference }
+        if let server = serverWritingFirstAOF(inGroupOf: master) { return .unfinishedAOF(server.name) }
+        if verdict.mayLoseData { return .mayLoseData(verdict) }
+
+        guard let successor = examination.member(replica),
+            let obstacle = state.writeObstacle(of: successor, replicas: state.onlineReplicas(of: master))
+        else { return nil }
+        return .service(obstacle)
+    }
+
+    /// The credentials or settings that keep a master from being drained and stopped, however long the operator waits.
+    func configurationObstacle(toRestarting master: NodeSample) -> PromotionObstacle? {
+        let replicas = state.replicas(of: master)
+        let obstacles = replicas.compactMap { obstacle(toPromoting: $0, over: master) }
+        let credentialObstacles = obstacles.filter { obstacle in
+            switch obstacle {
+            case .authentication, .differentUser: true
+            default: false
+            }
+        }
+        let affectsAllReplicas = credentialObstacles.count == replicas.count
+        if affectsAllReplicas { return credentialObstacles.first }
+
+        // One of the replicas becomes the master.
+        let remainingReplicas = state.onlineReplicas(of: master).dropFirst()
+        guard let obstacle = state.writeObstacle(of: master, replicas: remainingReplicas) else { return nil }
+        return .service(obstacle)
+    }
+
+    /// What makes a replica a worse master than the current one, without ruling out its promotion.
+    func caveats(of replica: NodeName) -> [String] {
+        let language = state.language
+        var caveats: [String] = []
+        if let master = state.copies[replica].master, state.isVolatile(replica), !state.isVolatile(master) {
+            caveats.append(language.localized("\(replica) has no persistence, unlike the current master."))
+        }
+        if examination.member(replica)?.info?["slave_read_only"] == "0" {
+            caveats.append(language.localized("\(replica) is writable, so its values may differ from the master's."))
+        }
+        let hasReadConfigFile = examination.startsFromFile(replica) && !roles.hasUnreadFile(replica)
+        if hasReadConfigFile, roles.lacksMaster(replica) {
+            caveats.append(
+                language.localized(
+                    """
+                    The config file of \(replica) names no master. If the server's command line has --replicaof, \
+                    remove that option. Otherwise the promoted server will restart as a replica, which leaves no \
+                    master.
+                    """
+                )
+            )
+        }
+        return caveats
+    }
+
+    private func hasFailoverCommand(_ master: NodeSample) -> Bool {
+        guard let version = versionNumber(of: master) else { return false }
+        return version >= Self.firstVersionWithFailover
+    }
+
+    /// How the keys or users of a synced replica differ from those of its master.
+    private func difference(of replica: NodeName, from master: NodeSample) -> PromotionObstacle? {
+        if state.copies[replica].hasOwnKeys(beside: state.copies[master.name]) { return .ownKeys(replica) }
+        if let obstacle = state.contentObstacle(of: replica) { return .service(obstacle) }
+        if hasRejectedWrites(replica, of: master) { return .service(.rejectedWrites(replica)) }
+        if let user = state.differingUsers[replica] {
+            return .differentUser(user, master: master.name, replica: replica)
+        }
+        return nil
+    }
+
+    /// An older replica skips the commands that it does not know, and its offset advances even then.
+    private func hasRejectedWrites(_ replica: NodeName, of master: NodeSample) -> Bool {
+        guard let replicaVersion = gate.state.version(of: replica),
+            let masterVersion = gate.state.version(of: master.name),
+            let errorCount = examination.member(replica)?.info?.integer("unexpected_error_replies")
+        else { return false }
+        return errorCount > 0 && masterVersion.mayHaveCommands(unknownTo: replicaVersion)
+    }
+
+    /// Saving a new role also saves appendonly, so a crash would start such a server without data.
+    private func serverWritingFirstAOF(inGroupOf master: NodeSample) -> NodeSample? {
+        // A cluster node saves its role in nodes.conf.
+        if state.isCluster { return nil }
+        let servers = [master] + state.onlineReplicas(of: master).compactMap(examination.member)
+        return servers.first(where: examination.isWritingFirstAOF)
+    }
+}

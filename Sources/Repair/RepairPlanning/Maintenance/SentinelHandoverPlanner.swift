@@ -1,0 +1,261 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Facts
+import HostAccess
+import Hosts
+import Localization
+import Nodes
+import RuleFormat
+
+/// Plans the handover of one master that a Sentinel monitors.
+///
+/// The Sentinel chooses the successor, so each replica that it may choose must be ready.
+struct SentinelHandoverPlanner {
+    /// A replica that the Sentinel considers to be up, and that will therefore rewrite its config file.
+    private struct ListedReplica {
+        let name: NodeName
+        let entry: SentinelEntry
+    }
+
+    /// The default of replica-priority.
+    private static let defaultPriority = 100
+
+    let master: NodeSample
+    /// The Sentinel that performs the failover.
+    let sentinel: Copies.Sentinel
+    let handoverSteps: HandoverSteps
+    let files: ConfigEdits
+
+    private var promotion: PromotionCheck { handoverSteps.promotion }
+    private var state: ServiceState { promotion.state }
+    private var examination: Examination { state.examination }
+    private var language: Language { state.language }
+
+    /// The failover, and the step that saves the role of the old master unless the failover does so itself.
+    ///
+    /// - Parameters:
+    ///   - drained: the nodes that must not become the master.
+    ///   - choice: the replica that must be promoted; nil if any replica will do.
+    func steps(avoiding drained: [NodeName], requiring choice: SentinelChoice?) throws(PlanningError) -> [RepairStep] {
+        let replicas = listedReplicas
+        let servers = [master.name] + replicas.map(\.name)
+        let authentications = authenticationsOfSentinels(at: servers)
+        try requireNoObstacles(for: replicas, avoiding: drained, authentications: authentications)
+
+        let handover = handover(among: replicas, editedFiles: editedFiles(of: servers))
+        let unverifiedSentinels = sentinelsWithUnknownPassword(in: authentications)
+        var failover = handoverSteps.step(
+            on: sentinel.node,
+            title: language.localized("pause writes on \(master.name), and promote a fully synced replica"),
+            action: .sentinelFailover(sentinel.group),
+            notes: notes(on: handover, replicas: replicas, hasUnverifiedSentinels: !unverifiedSentinels.isEmpty)
+        )
+        failover.parameters.handover = handover
+        failover.guards = [Condition(master.name, kind: .isMaster)]
+        failover.verification.checks = checks(unverifiedSentinels: unverifiedSentinels)
+        if let choice {
+            failover.title = handoverSteps.title(promoting: choice.replica, over: master)
+            failover.parameters.handover?.choice = choice
+            failover.verification.checks.insert(Condition(choice.replica, kind: .isMaster), at: 0)
+        }
+
+        let savesRoleOfMaster = handover.editedFiles?[master.name] != nil
+        return savesRoleOfMaster ? [failover] : [failover, handoverSteps.saveRole(of: master.name)]
+    }
+
+    private func handover(among replicas: [ListedReplica], editedFiles: [NodeName: String]) -> RepairStep.Handover {
+        var successors: [NodeName: PeerAddress] = [:]
+        for replica in replicas where isCandidate(replica) {
+            // A Sentinel learns the addresses of the replicas from their master.
+            guard let endpoint = replica.entry.endpoint else { continue }
+            successors[replica.name] = examination.peerAddress(endpoint, usedBy: master, for: master.name)
+        }
+        return RepairStep.Handover(
+            master: master.name,
+            successors: successors,
+            catchUpTimeout: min(.seconds(1), .milliseconds(sentinel.downAfterMilliseconds / 5)),
+            editedFiles: editedFiles.isEmpty ? nil : editedFiles,
+            fence: WriteFence(for: master)
+        )
+    }
+
+    private func checks(unverifiedSentinels: [Copies.Sentinel]) -> [Condition] {
+        let allHaveSwitched = state.sentinels(monitoring: master.name).map(examination.endOfFailover)
+        let allHaveAuthenticated = unverifiedSentinels.map { Condition($0.node, kind: .reachesMaster(group: $0.group)) }
+        return allHaveSwitched + [handoverSteps.demotion(of: master)] + allHaveAuthenticated
+    }
+
+    /// The warnings that the operator sees before confirming the failover.
+    private func notes(on handover: RepairStep.Handover, replicas: [ListedReplica], hasUnverifiedSentinels: Bool)
+        -> [String]
+    {
+        var notes = handover.successors.keys.sorted().flatMap(promotion.caveats)
+        if let editedFiles = handover.editedFiles {
+            let servers = language.names(editedFiles.keys.sorted())
+            notes.append(
+                language.localized(
+                    "rcdoctor will keep the pending edits in the config files of \(servers), and save the new roles there."
+                )
+            )
+        }
+        if replicas.contains(where: { promotion.roles.hasUnreadFile($0.name) }) {
+            notes.append(
+                language.localized(
+                    """
+                    Sentinel makes the replicas rewrite their config files, which erases any edits that they have not \
+                    loaded. Add --ssh to keep such edits.
+                    """
+                )
+            )
+        }
+        if hasUnverifiedSentinels, !examination.sample.commandLine.hasRemoteShell {
+            notes.append(
+                language.localized(
+                    """
+                    The Sentinels will have to authenticate again after the failover. Add --ssh so that rcdoctor can \
+                    verify their auth-pass first.
+                    """
+                )
+            )
+        }
+        if handover.fence == nil {
+            notes.append(
+                language.localized(
+                    """
+                    rcdoctor can't change min-replicas-to-write on \(master.name). If rcdoctor is killed during this \
+                    step, writes may be lost.
+                    """
+                )
+            )
+        }
+        return notes
+    }
+
+    // MARK: - Replicas
+
+    private var listedReplicas: [ListedReplica] {
+        sentinel.members.compactMap { node in
+            guard node != master.name, let entry = state.entry(for: node, at: sentinel) else { return nil }
+            return ListedReplica(name: node, entry: entry)
+        }
+    }
+
+    /// Whether the Sentinel may promote the replica; its view of the priority may be outdated, so both must agree.
+    private func isCandidate(_ replica: ListedReplica) -> Bool {
+        let isExcludedBySentinel = replica.entry.integer("slave-priority") == 0
+        let isExcludedByOwnSetting = state.copies[replica.name].noFailoverSetting != nil
+        return !(isExcludedBySentinel && isExcludedByOwnSetting)
+    }
+
+    private func requireNoObstacles(
+        for replicas: [ListedReplica],
+        avoiding drained: [NodeName],
+        authentications: [AuthenticationFact]
+    ) throws(PlanningError) {
+        var obstacles: [any Refusal] = []
+        for replica in replicas where isCandidate(replica) {
+            if drained.contains(replica.name) {
+                obstacles.append(HandoverObstacle.unfitCandidate(.drained(replica.name)))
+            } else if let obstacle = promotion.obstacle(toPromoting: replica.name, over: master) {
+                obstacles.append(HandoverObstacle.unfitCandidate(obstacle))
+            }
+        }
+        if let refusal = authentications.compactMap(\.refusal).first { obstacles.append(refusal) }
+        for replica in replicas {
+            if let obstacle = obstacle(toRewritingFileOf: replica.name) { obstacles.append(obstacle) }
+        }
+        try PlanningError.requireNone(of: obstacles)
+    }
+
+    // MARK: - Authentication
+
+    /// How the servers would respond to new connections of the Sentinels.
+    ///
+    /// A failover closes the connections of all Sentinels to the servers whose role changes.
+    private func authenticationsOfSentinels(at servers: [NodeName]) -> [AuthenticationFact] {
+        let model = state.authentication
+        let links = model.links.filter { $0.purpose == .sentinelServer && servers.contains($0.target) }
+        return links.map { model.check($0) }
+    }
+
+    /// The Sentinels for which it is unknown whether the master would accept their credentials.
+    private func sentinelsWithUnknownPassword(in authentications: [AuthenticationFact]) -> [Copies.Sentinel] {
+        let unknown = authentications.filter { $0.target == master.name && $0.result == .unknown }
+        return state.sentinels(monitoring: master.name).filter { sentinel in
+            unknown.contains { $0.origin == sentinel.node }
+        }
+    }
+
+    // MARK: - Pending edits
+
+    /// The paths of the config files whose pending edits rcdoctor can put back after the failover.
+    private func editedFiles(of servers: [NodeName]) -> [NodeName: String] {
+        var paths: [NodeName: String] = [:]
+        for server in servers where canEditFile(of: server) { paths[server] = files.editedConfig(of: server) }
+        return paths
+    }
+
+    private func canEditFile(of node: NodeName) -> Bool {
+        examination.startsFromFile(node) && examination.hosts.canAccessHost(of: node)
+    }
+
+    /// Why Sentinel's CONFIG REWRITE on a replica could erase edits that rcdoctor can't put back.
+    private func obstacle(toRewritingFileOf replica: NodeName) -> ServiceObstacle? {
+        if promotion.roles.hasUnreadFile(replica), examination.sample.commandLine.hasRemoteShell {
+            return .unreadConfigFile(replica)
+        }
+        if canEditFile(of: replica) { return nil }
+        let rewrite = files.rewrite(by: .rewriteConfig, on: replica, changing: [.role])
+        let hasPendingEdits = files.objection(to: .rewriteConfig, on: replica, permitting: rewrite) != nil
+        return hasPendingEdits ? .pendingEdits(replica: replica) : nil
+    }
+
+    // MARK: - A requested successor
+
+    /// Describes the requirement to promote this replica, and throws if the Sentinel could promote another one.
+    func choice(of replica: NodeName) throws(PlanningError) -> SentinelChoice {
+        var priorities: [NodeName: Int] = [:]
+        var listedNames: [String: NodeName] = [:]
+        for node in sentinel.members + state.replicas(of: master) where node != master.name {
+            priorities[node] = examination.member(node)?.info?.integer("slave_priority")
+            if let name = state.entry(for: node, at: sentinel)?.text("name") { listedNames[name] = node }
+        }
+        let choice = SentinelChoice(replica: replica, candidates: priorities.keys.sorted(), listedNames: listedNames)
+        let rivals = choice.rivals(among: replicaEntries, priorities: priorities)
+        if rivals.isEmpty { return choice }
+        throw PlanningError(obstacle(toChoosing: replica, rivals: rivals, priorities: priorities))
+    }
+
+    /// The Sentinel's reply to SENTINEL REPLICAS for the group.
+    private var replicaEntries: [SentinelEntry] {
+        guard let groups = examination.member(sentinel.node)?.sentinel?.masters,
+            let group = groups.first(where: { $0.line.text("name") == sentinel.group })
+        else { return [] }
+        return group.replicas
+    }
+
+    /// Explains why the Sentinel could promote a rival: either its priority allows that, or the Sentinel is outdated.
+    private func obstacle(toChoosing replica: NodeName, rivals: [NodeName], priorities: [NodeName: Int])
+        -> HandoverObstacle
+    {
+        let ownPriority = priorities[replica] ?? Self.defaultPriority
+        let preferredRivals = rivals.filter { rival in
+            guard let priority = priorities[rival] else { return false }
+            return priority > 0 && priority <= ownPriority
+        }
+        if preferredRivals.isEmpty { return .outdatedSentinel(sentinel.node, rivals: rivals) }
+
+        // Unlike 0, a higher value keeps the rivals eligible. Exceeding the master's value permits the failback, too.
+        let masterPriority = master.config?["replica-priority"]?.text.flatMap { Int($0) } ?? Self.defaultPriority
+        let raisedPriority = max(ownPriority, masterPriority).plus(Self.defaultPriority)
+        let command = ["CONFIG", "SET", "replica-priority", "\(raisedPriority)"]
+        let remedy = Instruction(
+            language.localized("Raise the replica-priority of \(language.names(preferredRivals)):"),
+            actions: [Instruction.Action(.run, arguments: command, on: preferredRivals)]
+        )
+        var adviceGate = AdviceGate(AdviceFacts(examination))
+        return .rivals(preferredRivals, of: replica, remedy: adviceGate.render([remedy], for: nil))
+    }
+}
