@@ -169,7 +169,14 @@ package struct RepairExecutor: Sendable {
             try journal.append(.done, for: step, number: number)
             return .success(ActionRunner.Effect())
         }
-        let result = try await attempt(step, number: number, mayLoseData: mayLoseData, report: report)
+        let result: Result<ActionRunner.Effect, RepairError>
+        do {
+            result = try await attempt(step, number: number, mayLoseData: mayLoseData, report: report)
+        } catch {
+            // The journal may have failed after the server rewrote its file.
+            await fileModes.restore()
+            throw error
+        }
         await fileModes.restore()
         if case .failure(let failure) = result, !failure.mayHaveSideEffects, await isGoalReached(of: step) {
             try journal.append(.done, for: step, number: number)
