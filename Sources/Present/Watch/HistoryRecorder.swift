@@ -79,14 +79,17 @@ struct HistoryRecorder {
 
     /// Saves a round, together with the events that could not be saved earlier.
     ///
-    /// - Parameter changedEpisodes: the episodes to save; emptied once they are written.
+    /// - Parameter changedEpisodes: the episodes to save; emptied once they are written, or if the watch has no history.
     mutating func save(
         _ round: Watch.Round,
         changedEpisodes: inout [Episode],
         watchingSince: Date,
         membersMayHaveChanged: Bool
     ) -> String? {
-        guard plan.histories != nil else { return nil }
+        guard plan.histories != nil else {
+            changedEpisodes = []
+            return nil
+        }
         unwrittenEvents = (unwrittenEvents + round.events).suffix(Self.maxUnwrittenEvents)
         guard let history else { return nil }
 
