@@ -27,7 +27,7 @@ package struct CaptureRun: Sendable {
         package let bytes: Int
     }
 
-    /// Packets between checks of the clock and for cancellation; a power of two.
+    /// Packets between checks of the clock and for cancellation; a power of two, so that a mask can test it.
     static let progressInterval = 1 << 17
 
     /// Extends the window to each stall that overlaps it, by reading the whole capture once; has no effect for a pipe.
@@ -56,7 +56,9 @@ package struct CaptureRun: Sendable {
         let path = paths[0]
 
         // Most files hold one capture, so a single pass is tried first. A second pass over a pipe needs a copy.
-        let copy = CaptureInput.isPipe(path) && listing == nil ? PipeCopy() : nil
+        let mayRereadPipe = CaptureInput.isPipe(path) && listing == nil
+        let copy = mayRereadPipe ? PipeCopy() : nil
+        // The path of the copy is valid only while the object exists.
         defer { withExtendedLifetime(copy) {} }
         if let summary = try readInOnePass(path, copy: copy, listing: listing, progress: progress) { return summary }
 
@@ -65,7 +67,10 @@ package struct CaptureRun: Sendable {
         return try merge([readablePath], names: [readablePath: name], listing: nil, progress: progress)
     }
 
-    /// Reads one file in its own order; returns nil if it has several tracks and can be read again to merge them.
+    /// Reads one file in the order in which its packets are stored.
+    ///
+    /// - Parameter copy: receives the bytes of a pipe, for a second pass.
+    /// - Returns: nil if the file holds several captures (see ``CaptureTrack``) and can be read again to merge them.
     private func readInOnePass(
         _ path: String,
         copy: PipeCopy?,
@@ -76,6 +81,7 @@ package struct CaptureRun: Sendable {
         var input = try CaptureInput.open(path, as: names[path], copy: copy)
         listing?.isLive = CaptureInput.isPipe(path)
         input.reader.source.whenIdle = listing?.flush
+        // A pipe must first be copied to its end, and a listing has already printed requests.
         let canRestart = copy == nil && listing == nil
 
         var engine = TrafficEngine(keepsUserData: keepsUserData, listing: listing)
@@ -98,9 +104,11 @@ package struct CaptureRun: Sendable {
 
         let hasCompleteCopy = shouldContinue && copy?.path != nil
         if monitor.hasSeveralTracks, hasCompleteCopy { return nil }
+        // A damaged file gets a summary if any part of it was readable.
         if let failure = file.failure, file.frames == 0 { throw failure }
         try selection.requirePacketInWindow()
-        if monitor.hasTimeReversal, file.failure == nil, listing == nil {
+        let affectsFindings = monitor.hasTimeReversal && listing == nil
+        if affectsFindings, file.failure == nil {
             file.failure = Self.timeReversalError(in: file)
         }
         return engine.summary(files: [file], isComplete: shouldContinue)

@@ -10,7 +10,7 @@ import Facts
 ///
 /// All state of the inner loop is plain memory: no references, no existentials, no arrays of arrays.
 struct TrafficEngine: ~Copyable {
-    /// The number of packets at the start of a connection that are used to confirm its network.
+    /// The number of packets at the start of a connection that are used to confirm its virtual network (VNI).
     private static let confirmingPackets = 4
 
     private var flows = FlowTable()
@@ -31,13 +31,14 @@ struct TrafficEngine: ~Copyable {
 
     // MARK: Packets
 
-    /// Processes the next packet.
+    /// Finds the connection of the next packet, and passes its TCP segment on unless that is a duplicate.
     @inline(__always)
     mutating func consume(_ packet: borrowing Packet) {
         quality.count(packet)
         let outcome = segment.read(packet)
         guard case .segment = outcome else { return quality.countSkipped(outcome, at: packet.time) }
 
+        // Both directions have the same key. Its initializer sets the direction of this segment.
         var direction = 0
         let key = FlowKey(segment, direction: &direction)
         var flow: UnsafeMutablePointer<Flow>
@@ -116,6 +117,7 @@ struct TrafficEngine: ~Copyable {
         if hasEnded { close(flow) }
     }
 
+    /// Counts a packet of a closed connection, and checks whether it shows that a RST was forged.
     @inline(never)
     private mutating func consumeAfterEnd(_ flow: UnsafeMutablePointer<Flow>, direction: Int) {
         quality.account(1, of: flow)
@@ -146,6 +148,8 @@ struct TrafficEngine: ~Copyable {
     }
 
     /// Takes the sender's address from the segment if it was captured closer to the sender than all earlier ones.
+    ///
+    /// Each router lowers the hop limit, so the packet with the highest one is the least likely to have passed a NAT.
     @inline(never)
     private mutating func correctSender(_ flow: UnsafeMutablePointer<Flow>, direction: Int) {
         guard segment.hopLimit > flow.pointee.sender(direction).hopLimit else { return }
@@ -160,6 +164,9 @@ struct TrafficEngine: ~Copyable {
     // MARK: Connections
 
     /// The connection of a segment whose key is unknown, or is used again by a new connection.
+    ///
+    /// Any previous connection with the key is closed. The result is a connection that is known under another key, as
+    /// on the other side of a NAT, or else a new one.
     @inline(never)
     private mutating func findAliasOrBegin(_ key: FlowKey, direction: Int, packet: Packet) -> FlowAliases.Match {
         if let previous = flows.find(key) {
@@ -173,6 +180,7 @@ struct TrafficEngine: ~Copyable {
         return (begin(key, direction: direction, packet: packet), direction)
     }
 
+    /// Adds a connection that begins with the current segment.
     private mutating func begin(_ key: FlowKey, direction: Int, packet: Packet) -> UnsafeMutablePointer<Flow> {
         if flowCount == 0 { records.start = packet.time }
         let source = NodeKey(
@@ -183,6 +191,7 @@ struct TrafficEngine: ~Copyable {
             address: zones.address(segment.destination, in: key.network, isSender: false),
             port: segment.destinationPort
         )
+        // The sender of direction 0 comes first.
         let ends = direction == 0 ? (source, destination) : (destination, source)
         let stream = assignedStream ?? flowCount
         flowCount &+= 1
@@ -271,8 +280,9 @@ struct TrafficEngine: ~Copyable {
         mentioned.formUnion(summary.slotMaps.compactMap(\.target))
         mentioned.formUnion(records.bus.truncatedSenders.map(\.text))
         let clientAddresses = mentioned.union(members.values)
+        let addressesWithoutBusPort = mentioned.subtracting(members.values)
 
-        for address in mentioned.subtracting(members.values) {
+        for address in addressesWithoutBusPort {
             guard let node = Endpoint(address) else { continue }
             let busAddress = Endpoint(host: node.host, port: node.port + NodePorts.busOffset).description
             let isUnused = members[busAddress] == nil && !clientAddresses.contains(busAddress)

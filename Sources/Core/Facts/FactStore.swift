@@ -41,7 +41,7 @@ package struct FactStore: Sendable {
         var configuration = Configuration()
         configuration.label = "facts"
         configuration.prepareDatabase { db in
-            // GRDB checks every column of every statement for its observers, and we have none.
+            // Remove GRDB's authorizer, which checks every column of every statement for observers. We have none.
             sqlite3_set_authorizer(db.sqliteConnection, nil, nil)
             SQLFunctions.register(on: db.sqliteConnection)
             if SharedMemory.isAvailable { SharedMemory.raiseSizeLimit(of: db.sqliteConnection) }
@@ -52,7 +52,7 @@ package struct FactStore: Sendable {
         return try DatabaseQueue(path: SharedMemory.address(name), configuration: configuration)
     }
 
-    /// Runs queries that are known not to write; SQL from elsewhere needs `database.read`.
+    /// Runs rcdoctor's own queries, which must not write; untrusted SQL needs `database.read`, which enforces that.
     package func read<Value>(_ work: (Database) throws -> Value) throws -> Value {
         // GRDB's `read` sets PRAGMA query_only, after which SQLite prepares every cached statement again.
         try database.unsafeRead(work)
@@ -73,13 +73,14 @@ package struct FactStore: Sendable {
         try database.write { db in try work(db, FactWriter(db: db)) }
     }
 
-    /// Copies selected rows from another store, rewriting some texts.
+    /// Copies selected rows of the collected tables from another store, and replaces some of their texts.
     ///
     /// - Parameters:
     ///   - replacements: new texts, by the text that each replaces.
     ///   - passwords: maps the other store's password numbers to ours; unmapped ones become unknown. Nil if all stay as
     ///     they are.
-    ///   - place: where the other store was filled: the paths of two hosts never lead to one file.
+    ///   - place: where the other store was filled. It becomes the prefix of resolved paths, so that equal paths on two
+    ///     hosts do not count as one file.
     ///   - isWanted: called with the table name and the row's node or host.
     package func add(
         from other: FactStore,
@@ -140,7 +141,7 @@ extension FactStore {
 
     /// Derives the columns that an older version did not record from those that it did record.
     package static func fillAddedColumns(in db: Database) throws {
-        // Older snapshots record this only for the scan as a whole.
+        // In older snapshots, only the kind of the scan shows that its nodes were predicted from files.
         try db.execute(
             sql: "UPDATE node SET origin = 'predicted' WHERE origin IS NULL AND 'files' IN (SELECT kind FROM run)"
         )
@@ -165,7 +166,7 @@ extension FactStore {
         )
     }
 
-    /// The original scan's results: its finding ids and the rules it had.
+    /// The ids of the original scan's findings and rules; both are empty if the snapshot has no results.
     package static func results(inSnapshot file: URL) throws -> (findings: Set<String>, rules: Set<String>) {
         try SnapshotFile(file).read { db in
             guard try SnapshotFile.tables(db).isSuperset(of: ["finding", "rule_result"]) else { return ([], []) }
@@ -175,7 +176,7 @@ extension FactStore {
         }
     }
 
-    /// The fixes that the original scan offered.
+    /// The fixes that the original scan offered; empty if the snapshot lacks them, or any required column.
     package static func fixes(inSnapshot file: URL) throws -> [FixFact] {
         let requiredColumns = ["finding", "available", "risk", "advice", "step", "target", "command", "undo"]
         let sql = """
@@ -226,10 +227,11 @@ extension FactStore {
 // MARK: - Common queries
 
 extension FactStore {
-    /// The outcome of each collector on each node.
+    /// The outcome of each collector on each node, without collectors and statuses that this version does not know.
     package func collection() throws -> [CollectionFact] {
         try read { db in
-            // Read by position and use a lookup table: there are about twenty rows per node.
+            // There are about twenty rows per node, so for speed the columns are read by position, and the collectors
+            // are looked up in a dictionary.
             let collectors = Dictionary(uniqueKeysWithValues: CollectorName.allCases.map { ($0.rawValue, $0) })
             let rows = try Row.fetchCursor(db, sql: "SELECT node, collector, status, ms, detail FROM collection")
             var facts: [CollectionFact] = []
@@ -278,7 +280,9 @@ extension FactStore {
         }
     }
 
-    /// The names by which operators know these nodes, one sentence each: pods, and names that nodes announce.
+    /// The names by which operators know these nodes: those of pods and containers, and names that nodes announce.
+    ///
+    /// - Returns: sentences such as `10.0.0.1:6379 is the pod redis-0 on worker-1`, ordered by node.
     package func names(of nodes: Set<String>) throws -> [String] {
         let sql = """
             SELECT node, iif(platform = 'docker', 'the container ', 'the pod ') || pod || coalesce(' on ' || machine, '')
@@ -302,7 +306,7 @@ extension FactStore {
     package func containsUserData() throws -> Bool {
         var conditions: [String] = []
         for table in FactCatalogue.collected {
-            // The name of a refused command is always kept.
+            // An ACL LOG entry for a refused command has the name of that command, which is not user data.
             let exception = table.name == ACLLogFact.table.name ? " AND reason <> 'command'" : ""
             for column in table.columns where column.sensitivity == .userData {
                 conditions.append("EXISTS (SELECT 1 FROM \(table.name) WHERE \(column.name) IS NOT NULL\(exception))")

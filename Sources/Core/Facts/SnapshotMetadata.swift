@@ -37,6 +37,7 @@ package struct SnapshotMetadata: Sendable {
         hasTraffic = try tables.contains("capture_quality") && db.hasRows(in: "capture_quality")
         let names = try DatabaseValue.fetchAll(db, sql: "SELECT node FROM node WHERE state = 'answered' LIMIT 1000")
         nodes = names.compactMap { String.fromDatabaseValue($0) }
+        // `sought` is NULL if the server at the guessed address was examined as a node.
         hasGuessedNodes =
             try tables.contains("guessed_address") && db.hasRows(in: "guessed_address WHERE sought IS NULL")
     }

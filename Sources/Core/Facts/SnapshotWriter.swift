@@ -32,7 +32,7 @@ struct SnapshotWriter {
                 let isNeeded = try keptTables.contains(table) && db.hasRows(in: table)
                 if !isNeeded { try db.execute(sql: "DROP TABLE \(table)") }
             }
-            // Most tables have a few rows, and each has a page of its own.
+            // Small pages save space, because each table takes at least one page and most have only a few rows.
             try db.execute(sql: "PRAGMA page_size = 1024; VACUUM")
         }
         try database.close()

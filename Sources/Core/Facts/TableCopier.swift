@@ -10,7 +10,7 @@ struct TableCopier {
 
     /// Copies the columns of a table that both databases have.
     ///
-    /// - Parameter condition: an SQL expression that selects the rows.
+    /// - Parameter condition: an SQL expression that selects the rows; by default, all of them.
     /// - Throws: ``SnapshotError`` if the row limit is exceeded or a required value is missing; otherwise
     ///   `DatabaseError`.
     func copy(_ table: FactTable, where condition: String = "1") throws {
@@ -34,7 +34,7 @@ struct TableCopier {
             guard count <= Self.rowLimit else {
                 throw SnapshotError("has more than \(Self.rowLimit) rows in \(table.name)")
             }
-            // A table without rows may lack a required column.
+            // This is checked only once there is a row, because an empty table may lack a required column.
             if let missingColumn { throw Self.damage(in: table, withoutValueFor: missingColumn) }
             if let index = requiredIndices.first(where: rows.isNull) {
                 throw Self.damage(in: table, withoutValueFor: columns[index])

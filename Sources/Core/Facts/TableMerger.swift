@@ -21,6 +21,7 @@ struct TableMerger {
         self.passwords = passwords
         self.place = place
         let columns = table.columns.map(\.name)
+        // A row with both columns belongs to the observer, which reported it about the other node.
         nodeIndex = columns.firstIndex(of: "observer") ?? columns.firstIndex(of: "node")
         hostIndex = columns.firstIndex(of: "machine")
         passwordIndex = columns.firstIndex(of: "value_no")
@@ -42,6 +43,7 @@ struct TableMerger {
         }
     }
 
+    /// The values of a row, with replaced texts, our password number, and `place` before an absolute path.
     private func adaptedValues(of row: Row) -> [DatabaseValue] {
         var values = Array(row.databaseValues).map(replacingText)
         if let passwords, let passwordIndex, let number = Int.fromDatabaseValue(values[passwordIndex]) {

@@ -8,6 +8,7 @@ package enum Heap {
     ///
     /// Must run before any other thread starts, or that thread's heap would grow by one system call per page.
     package static func configureForProcess() {
+        // Grow the heap in large steps, to save system calls.
         mallopt(M_TOP_PAD, 8 * mebibyte)
         // Tasks move between threads, and one arena can't reuse the free memory of another.
         mallopt(M_ARENA_MAX, 2)

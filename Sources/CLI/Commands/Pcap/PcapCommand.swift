@@ -136,7 +136,7 @@ struct PcapCommand: ReportCommand {
             var lines = RequestLines(format: flags.format == .terminal ? .table : .json, showsKeys: selection.showsKeys)
             let listing = RequestListing(selection) { requests in Output.result(lines.lines(for: requests)) }
             // Reading stops when the output is closed, as by `head`.
-            let traffic = try readTraffic(into: listing) { state in progress(state) && !Output.hasLostResult }
+            let traffic = try readTraffic(into: listing) { position in progress(position) && !Output.hasLostResult }
             return (traffic, listing.counts)
         }
         explainUnlistedRequests(counts, in: traffic)
@@ -146,7 +146,9 @@ struct PcapCommand: ReportCommand {
         }
     }
 
+    /// Tells on standard error why the list is empty or may be incomplete.
     private func explainUnlistedRequests(_ counts: RequestListing.Counts, in traffic: TrafficSummary) {
+        // The caller reports a capture without requests as an error.
         guard counts.examined > 0 else { return }
         if counts.unchecked > 0 {
             Output.error(
@@ -166,6 +168,7 @@ struct PcapCommand: ReportCommand {
         }
     }
 
+    /// Reports each file that could not be read correctly, and then exits with an error.
     private func requireCompleteFiles(_ traffic: TrafficSummary) throws {
         let failures = traffic.files.compactMap { $0.failure?.description }
         for failure in failures { Output.error("rcdoctor: \(failure)") }
@@ -177,7 +180,7 @@ struct PcapCommand: ReportCommand {
         into listing: RequestListing? = nil,
         progress: (CaptureRun.Progress) -> Bool
     ) throws -> TrafficSummary {
-        // A listing reads the key names itself.
+        // Only a report needs statistics by key name. A listing takes the names from each request.
         let countsKeys = includeUserData && listing == nil
         if let interface {
             let live = LiveCapture(

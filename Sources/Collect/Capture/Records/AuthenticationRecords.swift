@@ -49,7 +49,8 @@ struct AuthenticationRecords {
             isReplica: isReplica,
             outcome: outcome
         )
-        if failures.count < Self.limit || failures[key] != nil {
+        let hasRoom = failures.count < Self.limit || failures[key] != nil
+        if hasRoom {
             failures[key, default: Occurrences()].add(start)
         } else {
             isIncomplete = true
@@ -60,7 +61,10 @@ struct AuthenticationRecords {
     private static func outcome(of client: ClientState) -> Outcome? {
         let marks = client.marks
         if marks.contains(.wrongPassword) { return .wrongPassword }
-        if marks.contains(.noPassword) { return client.modes.contains(.authenticated) ? .late : .noPassword }
+        if marks.contains(.noPassword) {
+            let hasSentPassword = client.modes.contains(.authenticated)
+            return hasSentPassword ? .late : .noPassword
+        }
         if marks.contains(.protected) { return .protected }
         if marks.contains(.tooManyClients) { return .tooManyClients }
         if marks.contains(.noPermission) { return .noPermission }

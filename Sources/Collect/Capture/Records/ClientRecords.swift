@@ -60,6 +60,7 @@ struct ClientRecords: ~Copyable {
         return commands.number(command, word: subcommandStart, count: subcommand.count)
     }
 
+    /// The name of a command in capitals, with its subcommand.
     func name(_ command: UInt16) -> String { commands.traits[Int(command)].name }
 
     mutating func isCommand(_ name: UnsafeRawPointer, count: Int) -> Bool {
@@ -83,14 +84,16 @@ struct ClientRecords: ~Copyable {
         let tagFlag = slotAndFlag & HashSlot.tagged
         pending.slot = UInt16(truncatingIfNeeded: slotAndFlag &- tagFlag)
 
-        // MIGRATE and RESTORE-ASKING, which have the lowest markers, only move the key.
+        // MIGRATE and RESTORE-ASKING only move the key. Their `firstKeyIndex` is `migratingKey` or below.
         let isClientAccess = command.firstKeyIndex > CommandTable.migratingKey
         if isClientAccess {
             conversations.nodes[Int(node)].pointee.count(pending.slot, write: command.writes, isTagged: tagFlag != 0)
         }
+        // Counts the access by key name, if names are kept.
         if let hash = keys?.note(key, slot: pending.slot, isWrite: command.writes, frame: Int(pending.frame)) {
             pending.key = hash
         }
+        // Locations may be tracked for only a sample of the slots.
         if locations.tracks(pending.slot) { track(key, of: request, as: &pending) }
     }
 
@@ -102,7 +105,9 @@ struct ClientRecords: ~Copyable {
         keys?.finish(request.key, bytes: bytes, latency: latency)
     }
 
-    /// Marks a request, so that its reply updates the location of its key.
+    /// Stores the hash of the key and the effect on it in `pending`, so that the reply updates the key's location.
+    ///
+    /// If the command may remove several keys, the locations of the other keys become unknown at once.
     @inline(never)
     private mutating func track(
         _ key: UnsafeRawBufferPointer,
@@ -121,7 +126,7 @@ struct ClientRecords: ~Copyable {
         }
     }
 
-    /// Updates the location of a tracked key from a successful reply.
+    /// Updates the location of a tracked key from a successful reply, and counts any access pattern that this reveals.
     @inline(never)
     mutating func updateKeyLocation(
         of request: PendingRequest,
@@ -149,8 +154,8 @@ struct ClientRecords: ~Copyable {
             let conversation = conversations[statistic.conversation].pointee
             guard conversation.node == node, !conversation.isOwn else { continue }
             let command = commands.compactTraits(statistic.command)
-            let readsKey = command.firstKeyIndex != 0 && !command.writes
-            if readsKey {
+            let hasKey = command.firstKeyIndex != 0
+            if hasKey, !command.writes {
                 count.reads += statistic.replies
                 count.misses += statistic.misses
             }
@@ -163,13 +168,14 @@ struct ClientRecords: ~Copyable {
     /// Counts CLUSTER SLOTS, SHARDS or NODES.
     func noteMapRead(_ conversation: Int32) { conversations[conversation].pointee.mapReads += 1 }
 
+    /// Counts an access pattern; does nothing for nil, or for rcdoctor's own connections.
     mutating func note(_ accessPattern: AccessPattern?, conversation: Int32, at moment: Moment) {
         guard let accessPattern, !isOwn(conversation) else { return }
         let key = AccessPatternKey(conversation: conversation, accessPattern: accessPattern)
         accessPatterns[key, default: Occurrences()].add(moment)
     }
 
-    /// Records that a request contains a password in plain text.
+    /// Records that a request contains a password in plain text, and whether it authenticates as a named user.
     mutating func notePassword(
         in request: ClientRequest,
         as pending: PendingRequest,
@@ -191,12 +197,14 @@ struct ClientRecords: ~Copyable {
         at moment: Moment
     ) {
         let commandName = name(command)
+        // For a command that may lose keys, the reads before it are later compared with those after it.
         let comparesReads = actions.reserveComparison(commandName)
         let readsBefore = comparesReads ? reads(at: conversations[conversation].pointee.node) : nil
-        let argumentsOfActions = ActionArguments.read(commandName) { index in
+        let argumentsPerAction = ActionArguments.read(commandName) { index in
             Self.printableText(of: request, at: index)
         }
-        for arguments in argumentsOfActions {
+        // CONFIG SET is one action for each setting.
+        for arguments in argumentsPerAction {
             let action = ActionRecords.Action(
                 conversation: conversation,
                 command: command,
@@ -236,6 +244,7 @@ struct ClientRecords: ~Copyable {
 
     // MARK: Replies
 
+    /// Keeps a request with its reply, if a test has enabled `pairs`.
     @inline(__always)
     mutating func notePair(_ request: PendingRequest, reply: ClientReply) {
         guard pairs != nil else { return }
@@ -248,14 +257,16 @@ struct ClientRecords: ~Copyable {
     mutating func noteSlow(_ request: PendingRequest, conversation: Int32, replyBytes: Int?, until end: Moment) {
         guard !isOwn(conversation) else { return }
         let replySize = replyBytes ?? 0
+        // Size stands for cost, except for a command such as KEYS, which can be slow at any size.
         let isUnbounded = commands.compactTraits(request.command).isUnbounded
         let cost = isUnbounded ? .max : Int(request.size) + replySize
         guard slow.makeRoom(forCost: cost, sentAt: request.time, until: end) else { return }
+        let hasKeyHash = request.key != 0
         let slowRequest = SlowRequest(
             conversation: conversation,
             command: request.command,
             slot: request.slot,
-            key: request.key == 0 ? nil : keys?.name(request.key, slot: request.slot),
+            key: hasKeyHash ? keys?.name(request.key, slot: request.slot) : nil,
             latency: end.time - request.time,
             requestFrame: Int(request.frame),
             moment: end,
@@ -275,6 +286,7 @@ struct ClientRecords: ~Copyable {
         user: String?,
         at moment: Moment
     ) -> ClientMarks {
+        // Administrative commands are recorded even for rcdoctor's own connections.
         if commands.compactTraits(command).isAction {
             actions.noteRefusal(command, conversation: conversation, code: error.code)
         }
@@ -309,6 +321,7 @@ struct ClientRecords: ~Copyable {
 
     /// Counts an EXEC that returned null: a watched key had changed, and nothing ran.
     mutating func noteAbortedTransaction(_ command: UInt16, conversation: Int32, at moment: Moment) {
+        // The caller does not distinguish EXEC from DISCARD.
         guard name(command) == "EXEC", !isOwn(conversation) else { return }
         let key = ErrorRecords.Key(conversation: conversation, command: command, code: "(null)", reason: nil)
         errors.count(key, at: moment)

@@ -20,7 +20,8 @@ struct Conversation {
         commands += counts.commands
         if wasReset { resets += 1 }
         let hasSeenAllCommands = counts.desyncs == 0 && !session.mayHaveHiddenRequests
-        if !endedOpen, hasSeenAllCommands, counts.commands <= Self.maxShortLivedCommands { shortLived += 1 }
+        let isShortLived = !endedOpen && counts.commands <= Self.maxShortLivedCommands
+        if hasSeenAllCommands, isShortLived { shortLived += 1 }
     }
 }
 
@@ -61,6 +62,7 @@ struct ConversationTable: ~Copyable {
         return ClientConnection(client: client, server: server, node: node, conversation: conversation, isOwn: isOwn)
     }
 
+    /// The index of a server, which is added if it is new; the last index if there is no room for it.
     private mutating func index(of server: NodeKey) -> Int32 {
         if let index = nodeIndexes[server] { return index }
         if nodes.count < Self.nodeLimit {
@@ -72,6 +74,7 @@ struct ConversationTable: ~Copyable {
         return Int32(nodes.count - 1)
     }
 
+    /// The index of a conversation, which is added if it is new; the last index if there is no room for it.
     private mutating func index(of key: Key) -> Int32 {
         if let index = conversationIndexes[key] { return index }
         if conversations.count < Self.conversationLimit {

@@ -9,7 +9,8 @@ struct ErrorLine {
     init?(_ reply: ClientReply) {
         guard let bytes = reply.bytes else { return nil }
         (text, isTruncated) = ErrorReason.line(of: UnsafeRawBufferPointer(start: bytes, count: reply.size))
-        if isTruncated, !text.contains(UInt8(ascii: " ")) { return nil }
+        let isCodeTruncated = isTruncated && !text.contains(UInt8(ascii: " "))
+        if isCodeTruncated { return nil }
         code = ErrorReason.code(text)
     }
 
@@ -73,7 +74,8 @@ struct ErrorRecords {
     }
 
     mutating func count(_ key: Key, at moment: Moment) {
-        if occurrences.count < Self.limit || occurrences[key] != nil {
+        let hasRoom = occurrences.count < Self.limit || occurrences[key] != nil
+        if hasRoom {
             occurrences[key, default: Occurrences()].add(moment)
         } else {
             isIncomplete = true
@@ -86,15 +88,19 @@ struct ErrorRecords {
         if redirects.count >= Self.limit, redirects[key] == nil {
             isIncomplete = true
             key.slot = nil
-            guard redirects.count < Self.limit * 2 || redirects[key] != nil else { return }
+            // The entries without a slot have an allowance of the same size again.
+            let hasRoom = redirects.count < Self.limit * 2 || redirects[key] != nil
+            guard hasRoom else { return }
         }
         redirects[key, default: Occurrences()].add(moment)
     }
 
+    /// The marks for an error that shows a problem with authentication or admission; empty for other errors.
     private static func marks(for error: Key, commandName: String) -> ClientMarks {
         switch error.code {
         // Health checks send PING without a password, and treat the error as a sign of life.
         case "NOAUTH" where commandName != "PING": return .noPassword
+        // Libraries try some commands on each new connection, and work without them.
         case "NOPERM" where !KnownCommands.optional.contains(commandName): return .noPermission
         case "WRONGPASS": return .wrongPassword
         case "DENIED": return .protected
@@ -102,6 +108,7 @@ struct ErrorRecords {
         case "ERR":
             guard let reason = error.reason else { return [] }
             if reason == "invalid password" { return .wrongPassword }
+            // The start of "max number of clients reached", which the snap length may have truncated.
             return reason.hasPrefix("max number of c") ? .tooManyClients : []
         default: return []
         }

@@ -29,21 +29,23 @@ struct SlowRequests {
     /// Latency in nanoseconds that a request must exceed to be among the slowest.
     private(set) var threshold: UInt64 = 1_000_000
 
-    /// Removes the request that represents the same pipeline as a new one, if the new one costs more than twice as much.
+    /// Decides whether a new request may be added, given that a pipeline has only one entry.
+    ///
+    /// An earlier request of the same pipeline is removed if the new one costs more than twice as much.
     ///
     /// - Returns: false if the earlier request stays, and the new one should not be added.
     mutating func makeRoom(forCost cost: Int, sentAt requestTime: UInt64, until end: Moment) -> Bool {
-        let samePipeline = all.lastIndex { earlier in
+        let earlierIndex = all.lastIndex { earlier in
             let waitedTogether = earlier.moment.stream == end.stream && requestTime < earlier.moment.time
             return waitedTogether && end.time &- earlier.moment.time < Self.pipelineReplyTime
         }
-        guard let samePipeline else { return true }
-        guard cost > all[samePipeline].cost.times(2) else { return false }
-        all.remove(at: samePipeline)
+        guard let earlierIndex else { return true }
+        guard cost > all[earlierIndex].cost.times(2) else { return false }
+        all.remove(at: earlierIndex)
         return true
     }
 
-    /// Adds a request, and removes the fastest one if there are too many.
+    /// Adds a request; if there are too many, removes the fastest one and raises the threshold.
     mutating func add(_ request: SlowRequest) {
         all.append(request)
         guard all.count > Self.limit else { return }

@@ -49,17 +49,20 @@ struct ClientRequest {
     /// All complete arguments; of an inline command, only those whose position was recorded.
     var allArguments: [UnsafeRawBufferPointer] {
         var arguments = (0..<rangeCount).compactMap { argument($0) }
-        guard arguments.count == RESPSkim.argumentLimit, bytes.byte(0) == RESPMarker.array else { return arguments }
+        let mayHaveUnrecordedArguments = arguments.count == RESPSkim.argumentLimit
+        guard mayHaveUnrecordedArguments, bytes.byte(0) == RESPMarker.array else { return arguments }
 
         // The further arguments are bulk strings: a header line, the content, and CR LF.
+        let lineEndLength = 2
         let lastRecorded = ranges[arguments.count - 1]
-        var position = lastRecorded.offset + lastRecorded.length + 2
+        var position = lastRecorded.offset + lastRecorded.length + lineEndLength
         var skim = RESPSkim()
         while arguments.count < argumentCount, position < size {
             let length = skim.reply(bytes + position, count: size - position)
+            // An incomplete or invalid string has no positive length, so the element is empty and the loop ends.
             let element = UnsafeRawBufferPointer(start: bytes + position, count: max(0, length))
             guard let headerEnd = element.firstIndex(of: RESPMarker.lineFeed) else { break }
-            arguments.append(UnsafeRawBufferPointer(rebasing: element[(headerEnd + 1)...].dropLast(2)))
+            arguments.append(UnsafeRawBufferPointer(rebasing: element[(headerEnd + 1)...].dropLast(lineEndLength)))
             position += length
         }
         return arguments
@@ -75,6 +78,7 @@ struct ClientRequest {
         var index = hasWord("MIGRATE", at: 0) ? 6 : 1
         while index < rangeCount {
             if hasWord(option, at: index) { return index }
+            // No options follow these two words.
             if hasWord("KEYS", at: index) || hasWord("STREAMS", at: index) { return nil }
             index += 1 + valueCount(ofOptionAt: index)
         }
@@ -83,6 +87,7 @@ struct ClientRequest {
 
     func hasOption(_ option: StaticString) -> Bool { index(ofOption: option) != nil }
 
+    /// How many arguments to skip after an option, because they are names or passwords.
     private func valueCount(ofOptionAt index: Int) -> Int {
         if hasWord("AUTH2", at: index) || hasWord("GROUP", at: index) { return 2 }
         if hasWord("AUTH", at: index) || hasWord("SETNAME", at: index) { return 1 }
@@ -96,7 +101,7 @@ struct ClientRequest {
     func firstKeyIndex(for command: CommandTable.CompactTraits) -> Int? {
         if command.firstKeyIndex > 0 { return Int(command.firstKeyIndex) }
         if command.firstKeyIndex == 0 { return nil }
-        return movableKeyIndex(command.firstKeyIndex)
+        return movableKeyIndex(marker: command.firstKeyIndex)
     }
 
     func keys(for command: CommandTable.CompactTraits) -> RequestKeys {
@@ -104,9 +109,9 @@ struct ClientRequest {
         return command.keyLayout.keys(in: allArguments, argumentCount: argumentCount, first: first)
     }
 
-    /// The index of the first key when it depends on other arguments, as a marker of ``CommandTable`` describes.
+    /// The index of the first key of a command whose `firstKeyIndex` is a negative marker for how to find that key.
     @inline(never)
-    private func movableKeyIndex(_ marker: Int8) -> Int? {
+    private func movableKeyIndex(marker: Int8) -> Int? {
         switch marker {
         case CommandTable.keyAfterCount1:
             return keyIndex(afterCountAt: 1)
@@ -119,10 +124,12 @@ struct ClientRequest {
             if let singleKey = argument(3), !singleKey.isEmpty { return 3 }
             return index(ofOption: "KEYS").map { $0 + 1 }
         default:
+            // The remaining marker is `keyAfterStreams`.
             return index(ofOption: "STREAMS").map { $0 + 1 }
         }
     }
 
+    /// The index after an argument that gives the number of keys, as in EVAL; nil if that number is not positive.
     private func keyIndex(afterCountAt index: Int) -> Int? {
         guard let firstDigit = argument(index)?.first else { return nil }
         let hasKeys = (UInt8(ascii: "1")...UInt8(ascii: "9")).contains(firstDigit)
@@ -131,9 +138,10 @@ struct ClientRequest {
 
     // MARK: Authentication
 
-    /// The user that AUTH or HELLO authenticates as; nil if its name is unusual.
+    /// The user that AUTH or HELLO authenticates as; nil if the name is not captured, or would need quotes in a shell.
     var user: String? {
-        if argumentCount == 2 { return "default" }
+        let hasOnlyPassword = argumentCount == 2
+        if hasOnlyPassword { return "default" }
         let authIndex = hasWord("AUTH", at: 0) ? 0 : index(ofOption: "AUTH")
         guard let authIndex, let name = argument(authIndex + 1) else { return nil }
         return ErrorReason.userName(name)
@@ -141,7 +149,9 @@ struct ClientRequest {
 
     /// Whether AUTH or HELLO names a user other than the default user.
     var namesUser: Bool {
-        guard argumentCount > 2, !hasOption("DEFAULT") else { return false }
+        let hasUserArgument = argumentCount > 2
+        guard hasUserArgument, !hasOption("DEFAULT") else { return false }
+        // `user` is also nil for an unusual name. That counts, unless the name may have been cut off instead.
         return user != nil || !isIncomplete
     }
 

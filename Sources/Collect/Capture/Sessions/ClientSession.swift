@@ -10,6 +10,7 @@ struct ClientSession {
         let time: UInt64
         let frame: Int
 
+        /// A copy of the moment with the time and frame of this arrival.
         func applied(to moment: Moment) -> Moment {
             var earlier = moment
             earlier.time = time
@@ -30,11 +31,13 @@ struct ClientSession {
     private var hasSentMalformedRequest = false
     /// The end of the last request was truncated, and further requests may have followed in the same packet.
     private(set) var mayHaveHiddenRequests = false
+    /// When the text arrived that was buffered before the protocol or the client was identified.
     private var textArrival: Arrival?
 
     private var partialReply = PartialValue()
     /// The reply whose bytes are being skipped.
     private var longReply: ClientReply?
+    /// When the reply began that is being buffered or skipped.
     private var replyArrival: Arrival?
 
     var connection: ClientConnection { matcher.recorder.connection }
@@ -165,6 +168,7 @@ struct ClientSession {
                 } else {
                     records.clients.reader.line(start, count: rest)
                 }
+            // The size is 0 for an incomplete request, and negative for an invalid one.
             if size == 0 { return consumePartialRequest(start, count: rest, at: moment, records: &records) }
             if size < 0 {
                 consumeMalformedRequest(start, count: rest, at: moment, records: &records)
@@ -177,8 +181,8 @@ struct ClientSession {
             guard request.argumentCount > 0 else { continue }
             var pending = PendingRequest(moment, command: records.clients.command(of: request), size: size)
             pending.end = moment.sequenceNumber(beforeLast: rest &- size)
-            if let kind = matcher.read(request, as: &pending, at: moment, records: &records) {
-                return ReplicationStart(kind: kind, bytes: start, count: rest)
+            if let replicationKind = matcher.read(request, as: &pending, at: moment, records: &records) {
+                return ReplicationStart(kind: replicationKind, bytes: start, count: rest)
             }
             matcher.enqueue(pending, into: &records)
         }
@@ -187,6 +191,8 @@ struct ClientSession {
     }
 
     /// Buffers a request that continues in the next segment, or begins to skip it.
+    ///
+    /// - Returns: the bytes, if the request begins a replication stream.
     @inline(never)
     private mutating func consumePartialRequest(
         _ bytes: UnsafeRawPointer,
@@ -206,8 +212,8 @@ struct ClientSession {
             return nil
         }
         var pending = PendingRequest(moment, command: records.clients.command(of: request), size: count)
-        if let kind = matcher.read(request, as: &pending, at: moment, records: &records) {
-            return ReplicationStart(kind: kind, bytes: bytes, count: count)
+        if let replicationKind = matcher.read(request, as: &pending, at: moment, records: &records) {
+            return ReplicationStart(kind: replicationKind, bytes: bytes, count: count)
         }
         longRequest = pending
         partialRequest.beginSkipping(bytes, count: count, after: skim)
@@ -217,8 +223,10 @@ struct ClientSession {
     /// Whether an incomplete request is kept until its end arrives, rather than skipped.
     private static func shouldBuffer(_ request: ClientRequest, at moment: Moment, records: inout TrafficRecords) -> Bool
     {
+        // An inline command announces no length by which it could be skipped.
         let isInline = request.bytes.byte(0) != RESPMarker.array
         if isInline { return true }
+        // The next bytes will never arrive.
         if moment.isTruncated { return false }
         if request.size <= PartialValue.maxBufferedBytes { return true }
 
@@ -227,7 +235,8 @@ struct ClientSession {
             request.size <= PartialValue.maxSearchedBytes
         else { return false }
         let command = records.clients.command(of: request)
-        return records.clients.commands.compactTraits(command).keyLayout != .single
+        let mayHaveSeveralKeys = records.clients.commands.compactTraits(command).keyLayout != .single
+        return mayHaveSeveralKeys
     }
 
     /// Skips more of a long request; returns how many of the bytes belong to it, or nil if it did not end.
@@ -250,6 +259,8 @@ struct ClientSession {
     }
 
     /// Queues a long request, which is timed from its last byte.
+    ///
+    /// - Parameter followingBytes: the number of bytes between the end of the request and `moment.end`.
     private mutating func endLongRequest(at moment: Moment, followingBytes: Int, into records: inout TrafficRecords) {
         guard var pending = longRequest.take() else { return }
         let fullSize = partialRequest.skippedBytes
@@ -280,6 +291,7 @@ struct ClientSession {
         matcher.enqueueMalformed(request, at: moment, into: &records)
     }
 
+    /// Records a new maximum of pending requests, and loses sync if their number is implausible.
     @inline(__always)
     private mutating func checkPipelineDepth(_ records: inout TrafficRecords) {
         guard matcher.queue.count > matcher.counts.deepestPipeline else { return }
@@ -331,6 +343,7 @@ struct ClientSession {
                 return ReplicationStart(kind: .handshake, bytes: start, count: rest)
             }
 
+            // The size is 0 for an incomplete reply, and negative for an invalid one.
             let size = records.clients.reader.reply(start, count: rest)
             if size > 0 {
                 let skim = records.clients.reader.skim
@@ -343,6 +356,7 @@ struct ClientSession {
                 )
                 consumeComplete(reply, endingAt: moment, into: &records)
                 position &+= size
+                // This reply may have completed a replica's handshake, after which the replication stream begins.
                 if let replica = matcher.state.replica, matcher.state.modes.contains(.handshake), replica.isStream {
                     return ReplicationStart(kind: .handshake, bytes: start + size, count: rest - size)
                 }
@@ -395,14 +409,15 @@ struct ClientSession {
         }
         if replyArrival == nil { replyArrival = Arrival(time: moment.time, frame: moment.frame) }
 
+        // The reply to CLUSTER SLOTS or SHARDS is decoded, so all of it is needed.
         let isSlotMap = matcher.queue.firstSpecial == .slotMap
         let bufferLimit = isSlotMap ? SlotMapRecords.maxReplyBytes : PartialValue.maxBufferedBytes
         if count <= bufferLimit, !moment.isTruncated {
             partialReply.keep(bytes, count: count)
         } else {
             let skim = records.clients.reader.skim
-            let start = ClientReply(bytes: bytes, size: count, type: type, elementCount: skim.count, errors: 0)
-            longReply = start.withoutBytes
+            let firstPart = ClientReply(bytes: bytes, size: count, type: type, elementCount: skim.count, errors: 0)
+            longReply = firstPart.withoutBytes
             partialReply.beginSkipping(bytes, count: count, after: skim)
         }
     }
@@ -450,9 +465,14 @@ struct ClientSession {
 
     /// Handles bytes that are missing from the capture.
     mutating func skipHole(fromClient: Bool, count: Int, at moment: Moment, into records: inout TrafficRecords) {
-        // A truncated packet still shows whether requests and replies alternate.
-        if moment.isTruncated, !matcher.sync.isInSync { return }
-        guard matcher.sync.isInSync, !matcher.state.modes.contains(.handshake) else { return desync(&records) }
+        guard matcher.sync.isInSync else {
+            // Sync is regained by counting how often requests and replies alternate. A missing packet restarts that
+            // count, but a truncated packet still shows who sent it.
+            if !moment.isTruncated { desync(&records) }
+            return
+        }
+        let isReplicaHandshake = matcher.state.modes.contains(.handshake)
+        if isReplicaHandshake { return desync(&records) }
         if fromClient {
             skipHoleInRequest(count: count, at: moment, into: &records)
         } else {
@@ -460,6 +480,7 @@ struct ClientSession {
         }
     }
 
+    /// Continues a long request across missing bytes; any other gap in the requests loses sync.
     private mutating func skipHoleInRequest(count: Int, at moment: Moment, into records: inout TrafficRecords) {
         switch partialRequest.skipHole(count) {
         case .incomplete:
@@ -469,7 +490,8 @@ struct ClientSession {
             if !moment.isTruncated { longRequest?.isBlocked = true }
             endLongRequest(at: moment, followingBytes: 0, into: &records)
         case .malformed where moment.isTruncated && longRequest != nil:
-            // The end of the request is unknown, but its start is enough to match it.
+            // The end of the request is unknown, but its start is enough to match it. At least the first missing byte
+            // belongs to the request.
             endLongRequest(at: moment, followingBytes: count - 1, into: &records)
             mayHaveHiddenRequests = true
         case .malformed:
@@ -477,6 +499,7 @@ struct ClientSession {
         }
     }
 
+    /// Continues a long reply across missing bytes; any other gap in the replies loses sync.
     private mutating func skipHoleInReply(count: Int, at moment: Moment, into records: inout TrafficRecords) {
         switch partialReply.skipHole(count) {
         case .incomplete:
@@ -512,6 +535,8 @@ struct ClientSession {
     }
 
     /// Loses sync, because the end of a request or reply was not captured.
+    ///
+    /// If no request is pending, a client that does not pipeline can regain sync at its next request.
     private mutating func desyncAfterTruncation(_ records: inout TrafficRecords) {
         let areAllAnswered = matcher.sync.isInSync && matcher.queue.isEmpty
         desync(&records)
@@ -530,13 +555,16 @@ struct ClientSession {
     ) {
         guard !hasSentMalformedRequest else { return }
         if mayHaveHiddenRequests { desyncAfterTruncation(&records) }
-        matcher.attemptResync(at: moment.time, isAtRest: isAtRest && StreamStart.isRequest(bytes, count: count))
+        let startsRequestAtRest = isAtRest && StreamStart.isRequest(bytes, count: count)
+        matcher.attemptResync(at: moment.time, isAtRest: startsRequestAtRest)
         guard matcher.sync.isInSync else { return }
         dropPartialValues()
         replyArrival = nil
     }
 
     /// Counts the requests at the start of the bytes, although their replies can't be matched.
+    ///
+    /// - Returns: the rest of the bytes, if a REPLCONF ACK shows that the client is a replica.
     @inline(never)
     private mutating func consumeUnsyncedRequests(
         _ bytes: UnsafeRawPointer,
@@ -548,14 +576,16 @@ struct ClientSession {
         var rest = count
         while StreamStart.isRequest(start, count: rest) {
             var size = records.clients.reader.request(start, count: rest)
-            if size == 0, moment.isTruncated { size = rest }
+            let isCutOff = size == 0 && moment.isTruncated
+            if isCutOff { size = rest }
             guard size > 0 else { return nil }
 
             let request = records.clients.reader.lastRequest(at: start, size: size)
             let command = records.clients.command(of: request)
             // A value may hold something that looks like a request.
             guard command != CommandTable.unknown else { return nil }
-            if records.clients.reader.isFromReplica(start, size: size) == true {
+            let isReplicaAck = records.clients.reader.isFromReplica(start, size: size) == true
+            if isReplicaAck {
                 return ReplicationStart(kind: .midStream(isReplica: true), bytes: start, count: rest)
             }
             matcher.countUnpaired(request, command: command, at: moment, into: &records)
@@ -576,7 +606,9 @@ struct ClientSession {
         if StreamStart.isResync(bytes, count: count) {
             return ReplicationStart(kind: .answered, bytes: bytes, count: count)
         }
-        if records.clients.reader.isFromReplica(bytes, size: count) == true {
+        // If the presumed server sends REPLCONF ACK, it is really a replica.
+        let isReplicaAck = records.clients.reader.isFromReplica(bytes, size: count) == true
+        if isReplicaAck {
             return ReplicationStart(kind: .midStream(isReplica: true), bytes: bytes, count: count)
         }
         countUnsyncedErrors(bytes, count: count, at: moment, records: &records)
@@ -592,13 +624,16 @@ struct ClientSession {
     ) {
         guard count < Self.maxUnsyncedErrorBytes else { return }
         let startsWithError = bytes.byte(0) == RESPMarker.error && StreamStart.isReply(bytes, count: count)
-        guard startsWithError, bytes.byte(count - 1) == RESPMarker.lineFeed || moment.isTruncated else { return }
+        guard startsWithError else { return }
+        let endsWithLine = bytes.byte(count - 1) == RESPMarker.lineFeed
+        guard endsWithLine || moment.isTruncated else { return }
 
         var start = bytes
         var rest = count
         while rest > 0 {
             var size = records.clients.reader.reply(start, count: rest)
-            if size == 0, moment.isTruncated { size = rest }
+            let isCutOff = size == 0 && moment.isTruncated
+            if isCutOff { size = rest }
             guard size > 0 else { return }
             if start.byte(0) == RESPMarker.error {
                 let error = ClientReply(bytes: start, size: size, type: RESPMarker.error, elementCount: 0, errors: 1)

@@ -74,8 +74,10 @@ struct ClientState {
             setReplyMode(request, as: &pending)
             return nil
         case .cluster where request.hasWord("SYNCSLOTS", at: 1):
+            // The connection carries a slot migration from here on.
             return .slots
         case .replconf, .psync, .sync:
+            // REPLCONF ACK and GETACK occur only in a stream that is already running.
             if let isReplica = records.clients.reader.isFromReplica(request.bytes, size: request.size) {
                 return .midStream(isReplica: isReplica)
             }
@@ -84,6 +86,7 @@ struct ClientState {
             applyClientCommand(request, as: &pending, on: connection, at: moment, records: &records.clients)
         }
 
+        // During a handshake, the replication session reads each request too.
         replica?.receive(
             fromReplica: true,
             bytes: request.bytes,
@@ -91,7 +94,8 @@ struct ClientState {
             at: moment,
             into: &records.replication
         )
-        if !modes.isDisjoint(with: [.skipsNext, .muted]) { pending.replies = 0 }
+        let isReplyOff = modes.contains(.skipsNext) || modes.contains(.muted)
+        if isReplyOff { pending.replies = 0 }
         modes.remove(.skipsNext)
         return nil
     }
@@ -108,6 +112,7 @@ struct ClientState {
         if records.commands.compactTraits(command).special == .quit { marks.insert(.quit) }
     }
 
+    /// Applies a command that subscribes, blocks, authenticates or otherwise changes how the connection is read.
     private mutating func applyClientCommand(
         _ request: ClientRequest,
         as pending: inout PendingRequest,
@@ -121,6 +126,7 @@ struct ClientState {
         case .blocking, .wait:
             block(&pending)
         case .mayBlock:
+            // The part of the request that is missing may contain BLOCK.
             if request.hasOption("BLOCK") || request.isIncomplete { block(&pending) }
         case .multi:
             modes.insert(.transaction)
@@ -139,6 +145,7 @@ struct ClientState {
         case .cluster where request.hasWord("NODES", at: 1):
             records.noteMapRead(connection.conversation)
         case .client where request.hasWord("SETNAME", at: 1):
+            // A Sentinel names its connections `sentinel-<ID>-cmd` and `sentinel-<ID>-pubsub`.
             if let name = request.argument(2), name.starts(with: "sentinel-".utf8) { modes.insert(.sentinel) }
         case .quit:
             marks.insert(.quit)
@@ -156,10 +163,11 @@ struct ClientState {
         let namedChannels = request.argumentCount - 1
         if namedChannels > 0 { return namedChannels }
         guard pending.special == .unsubscribe else { return 1 }
+        // Without arguments, UNSUBSCRIBE ends all subscriptions of its kind.
         return max(1, subscriptions.count(endedBy: records.name(pending.command)))
     }
 
-    /// Applies CLIENT REPLY ON, OFF or SKIP.
+    /// Applies CLIENT REPLY ON, OFF or SKIP; of these, only ON gets a reply.
     private mutating func setReplyMode(_ request: ClientRequest, as pending: inout PendingRequest) {
         if request.hasWord("ON", at: 2) {
             modes.subtract([.muted, .skipsNext])
@@ -183,6 +191,7 @@ struct ClientState {
         }
     }
 
+    /// Marks the client as a replica, and starts to decode its handshake unless that has already begun.
     private mutating func beginHandshake(on connection: ClientConnection, pendingCount: Int) {
         marks.insert(.replica)
         guard replica == nil else { return }
@@ -190,7 +199,7 @@ struct ClientState {
         modes.insert(.handshake)
     }
 
-    /// Records a command that acts on the server rather than on keys.
+    /// Records an administrative command, or a Sentinel's hello or query; a hello marks the client as a Sentinel.
     private mutating func noteServerCommand(
         _ request: ClientRequest,
         command: UInt16,
@@ -200,8 +209,10 @@ struct ClientState {
     ) {
         let traits = records.commands.compactTraits(command)
         if traits.isAction {
-            // The snap length may have cut off the hello of a Sentinel, which sends its commands in a transaction.
-            let isSentinel = modes.contains(.sentinel) || (moment.isTruncated && modes.contains(.transaction))
+            // The snap length may have cut off the hello that identifies a Sentinel. A transaction is then the only
+            // sign, because a Sentinel sends its commands in one.
+            let isProbablySentinel = moment.isTruncated && modes.contains(.transaction)
+            let isSentinel = modes.contains(.sentinel) || isProbablySentinel
             let conversation = connection.conversation
             records.noteAction(
                 request,
@@ -244,12 +255,14 @@ struct ClientState {
     /// Updates the subscriptions from a confirmation; returns false for any other reply.
     mutating func confirmSubscription(_ reply: ClientReply) -> Bool { subscriptions.confirm(reply) }
 
+    /// Classifies a reply that arrives while SUBSCRIBE or UNSUBSCRIBE is pending, and updates the subscriptions.
     private mutating func applyConfirmation(_ reply: ClientReply, to request: PendingRequest) -> ReplyRole {
         if subscriptions.confirm(reply) { return request.replies > 1 ? .oneOfSeveral : .lastReply }
         let isQueuedInTransaction = reply.type == RESPMarker.simpleString
         return isQueuedInTransaction ? .lastReply : .unsolicited
     }
 
+    /// Applies the effects of a request that take place only with its reply.
     private mutating func applyResult(
         _ reply: ClientReply,
         of request: PendingRequest,
@@ -257,13 +270,16 @@ struct ClientState {
         at moment: Moment,
         records: inout ClientRecords
     ) {
-        if request.special.authenticates, modes.contains(.authenticated), reply.errors == 0 { user = requestedUser }
+        // HELLO may come without a password.
+        let hasSentPassword = request.special.authenticates && modes.contains(.authenticated)
+        if hasSentPassword, reply.errors == 0 { user = requestedUser }
         switch request.special {
         case .hello where reply.type == RESPMarker.map:
             usesRESP3 = true
         case .monitor where reply.type == RESPMarker.simpleString:
             modes.insert(.monitor)
         case .reset where reply.type == RESPMarker.simpleString:
+            // RESET ends all modes. `authenticated` stays, because it only records that a password was sent.
             modes.formIntersection(.authenticated)
             subscriptions = Subscriptions()
             usesRESP3 = false

@@ -56,6 +56,7 @@ struct RequestMatcher {
 
     // MARK: Activity
 
+    /// Records traffic from the client and, if it starts the only pending request, the idle time before that request.
     @inline(__always)
     mutating func noteClientData(count: Int, startsRequest: Bool, at moment: Moment, into timing: inout TimingRecords) {
         if startsRequest, queue.isEmpty {
@@ -66,6 +67,7 @@ struct RequestMatcher {
         if !recorder.connection.isOwn { timing.series.update(at: moment.time) { $0.bytes &+= count } }
     }
 
+    /// Records traffic from the server, which also shows that the server is responsive.
     @inline(__always)
     mutating func noteServerData(count: Int, at moment: Moment, into timing: inout TimingRecords) {
         sync.recordActivity(.server, at: moment.time)
@@ -73,7 +75,11 @@ struct RequestMatcher {
         if let server = recorder.timedServer { timing.noteReplyData(from: server, at: moment.time) }
     }
 
-    /// Notes that the rest of a request has arrived, `pause` nanoseconds after its first bytes.
+    /// Checks whether a request that was sent in two parts had to wait for a delayed ACK.
+    ///
+    /// - Parameters:
+    ///   - firstBytes: the size of the first part.
+    ///   - pause: the nanoseconds between the two parts.
     func noteSplitRequest(firstBytes: Int, pause: UInt64, at moment: Moment, into records: inout ClientRecords) {
         guard queue.isEmpty else { return }
         let pattern = AccessPatternDetector.continuing(firstBytes, after: pause)
@@ -97,13 +103,15 @@ struct RequestMatcher {
         pending.isBlocked = state.blockingCount > 0
 
         if case .none = pending.special {
-            if pending.isBlocked || state.modes.contains(.transaction) {
+            let mustWait = pending.isBlocked || state.modes.contains(.transaction)
+            if mustWait {
                 let pattern = state.accessPatterns.waiting(state.modes, behind: queue.first?.pointee, at: moment)
                 records.clients.note(pattern, conversation: recorder.connection.conversation, at: moment)
             }
-            if state.modes.isDisjoint(with: .affectingRequests) { return nil }
+            let leavesStateUnchanged = state.modes.isDisjoint(with: .affectingRequests)
+            if leavesStateUnchanged { return nil }
         }
-        let stream = state.apply(
+        let replicationKind = state.apply(
             request,
             as: &pending,
             on: recorder.connection,
@@ -111,8 +119,8 @@ struct RequestMatcher {
             at: moment,
             records: &records
         )
-        if stream != nil { recorder.finish(pending, noReply: .unmatched, at: nil, into: &records) }
-        return stream
+        if replicationKind != nil { recorder.finish(pending, noReply: .unmatched, at: nil, into: &records) }
+        return replicationKind
     }
 
     /// Lets a complete request wait for its reply, unless the client has turned replies off.
@@ -133,6 +141,7 @@ struct RequestMatcher {
         pending.end = moment.sequenceNumber(beforeLast: request.size - 1)
         pending.isBlocked = true
         queue.push(pending)
+        // An invalid inline command is not reported as an access pattern.
         if request.bytes.byte(0) == RESPMarker.array {
             records.clients.note(.malformedRequest, conversation: recorder.connection.conversation, at: moment)
         }
@@ -159,6 +168,7 @@ struct RequestMatcher {
     ///
     /// - Returns: false if the reply shows that the connection was not in sync.
     mutating func match(_ reply: ClientReply, at moment: Moment, into records: inout TrafficRecords) -> Bool {
+        // A PROXY header precedes all requests, so its error can only be the first reply.
         if counts.replies == 0, isRefusalOfUnseenProxyHeader(reply, proxyCommand: records.clients.proxyCommand) {
             counts.unsolicited += 1
             noteError(reply, command: records.clients.proxyCommand, at: moment, into: &records.clients)
@@ -166,7 +176,7 @@ struct RequestMatcher {
         }
         guard let oldest = queue.first else { return consumeUnsolicited(reply, at: moment, into: &records.clients) }
 
-        // The server can't have replied to a request that it had not received.
+        // The server can't have replied to a request that it had not acknowledged. Sequence numbers wrap around.
         let wasReceived = Int32(bitPattern: moment.acknowledged &- oldest.pointee.end) >= 0
         guard wasReceived else {
             guard reply.isPushed else { return false }
@@ -209,8 +219,9 @@ struct RequestMatcher {
                 lastRefusal = Refusal(command: pending.command, replyNumber: counts.replies)
                 noteError(reply, command: pending.command, at: moment, into: &records.clients)
             }
-        } else if pending.slot != PendingRequest.noSlot {
-            counts.served &+= 1
+        } else {
+            let hasKey = pending.slot != PendingRequest.noSlot
+            if hasKey { counts.served &+= 1 }
         }
         recorder.finish(pending, with: reply, marks: state.marks, at: moment, into: &records)
     }
@@ -218,10 +229,14 @@ struct RequestMatcher {
     /// Whether the server rejects a PROXY header that a load balancer added after the capture point.
     private func isRefusalOfUnseenProxyHeader(_ reply: ClientReply, proxyCommand: UInt16) -> Bool {
         guard let bytes = reply.bytes, ProxyHeader.isRefusal(bytes, count: reply.size) else { return false }
-        return queue.first?.pointee.command != proxyCommand
+        // A header that was captured is pending like a request, and is matched in the usual way.
+        let wasHeaderCaptured = queue.first?.pointee.command == proxyCommand
+        return !wasHeaderCaptured
     }
 
-    /// Handles a reply that arrives while no request is pending; returns what `match` returns.
+    /// Handles a reply that arrives while no request is pending.
+    ///
+    /// - Returns: false if a server sends such a reply only to a request, so that the connection was not in sync.
     @inline(never)
     private mutating func consumeUnsolicited(
         _ reply: ClientReply,
@@ -261,7 +276,8 @@ struct RequestMatcher {
     }
 
     mutating func attemptResync(at time: UInt64, isAtRest: Bool) {
-        sync.attemptResync(at: time, isAtRest: isAtRest, pipelines: counts.deepestPipeline > 1, pairs: counts.replies)
+        let hasPipelined = counts.deepestPipeline > 1
+        sync.attemptResync(at: time, isAtRest: isAtRest, pipelines: hasPipelined, pairs: counts.replies)
     }
 
     /// Counts a request whose reply can't be identified.
@@ -298,7 +314,8 @@ struct RequestMatcher {
 
     /// Gives each pending request its outcome when the connection or the capture has ended.
     mutating func end(_ reason: NoReplyReason, at end: Moment, into records: inout TrafficRecords) {
-        if unanswered == nil { abandonPending(reason, at: end, into: &records) }
+        let hasAlreadyGivenUp = unanswered != nil
+        if !hasAlreadyGivenUp { abandonPending(reason, at: end, into: &records) }
         finishAllPending(reason, at: end.time, into: &records)
     }
 
@@ -335,9 +352,11 @@ struct RequestMatcher {
 
     /// Records that the pending requests will not be answered in time; they stay queued, to match any late replies.
     private mutating func abandonPending(_ cause: NoReplyReason, at end: Moment, into records: inout TrafficRecords) {
+        // Unmatched requests may have had replies that the capture lacks.
         guard let oldest = queue.first?.pointee, cause != .unmatched else { return }
         let command = records.clients.name(oldest.command)
-        let reason = oldest.blocksByDesign && cause.isCausedByClient ? .leftBlockingCommand : cause
+        let hasLeftBlockingCommand = oldest.blocksByDesign && cause.isCausedByClient
+        let reason = hasLeftBlockingCommand ? .leftBlockingCommand : cause
         // A server closes the connection instead of replying to SHUTDOWN.
         let expectsReply = command != "SHUTDOWN" && oldest.special != .quit && !state.modes.contains(.monitor)
         let isFailure = reason.isFailure && expectsReply && !recorder.connection.isOwn
@@ -345,6 +364,7 @@ struct RequestMatcher {
         queue.forEach { pending in
             if isFailure { records.timing.series.update(at: pending.time) { $0.unanswered += 1 } }
             records.listing?.finish(pending, outcome: .noReply(reason), replyBytes: nil, at: end.time)
+            // A late reply must not list the request again.
             pending.listingNumber = nil
         }
 
@@ -362,9 +382,11 @@ struct RequestMatcher {
         )
     }
 
+    /// Empties the queue, and gives its requests and those of a listed transaction their outcome.
     private mutating func finishAllPending(_ reason: NoReplyReason, at end: UInt64?, into records: inout TrafficRecords)
     {
-        // A server discards the open transaction of a connection that ends.
+        // A server discards the open transaction of a connection that is closed. While requests are pending, one of
+        // them may be the EXEC for the queued commands.
         let isDiscarded = reason.isFailure && state.modes.contains(.transaction) && queue.isEmpty
         recorder.endListedTransaction(as: isDiscarded ? .discarded : .queued, in: records.listing)
         while let pending = queue.first?.pointee {

@@ -63,7 +63,8 @@ struct RequestRecorder {
         into records: inout TrafficRecords
     ) {
         let traits = records.clients.commands.compactTraits(pending.command)
-        if traits.firstKeyIndex != 0, !connection.isOwn {
+        let hasKey = traits.firstKeyIndex != 0
+        if hasKey, !connection.isOwn {
             records.clients.noteKey(of: request, as: &pending, command: traits, node: connection.node)
         }
         statistic(for: pending.command, in: &records.clients).pointee.note(call: request.size, at: moment)
@@ -99,7 +100,8 @@ struct RequestRecorder {
         } else {
             statistic.pointee.lastSuccessTime = moment.time
         }
-        if !isError, pending.slot != PendingRequest.noSlot, pending.effect != .none {
+        let affectsTrackedKey = pending.slot != PendingRequest.noSlot && pending.effect != .none
+        if affectsTrackedKey, !isError {
             records.clients.updateKeyLocation(
                 of: pending,
                 reply: reply,
@@ -120,7 +122,9 @@ struct RequestRecorder {
             }
         }
         addToTotals(pending, replyBytes: reply.size, isError: isError, latency: latency, into: &records)
-        if pending.listingNumber != nil || !listedTransaction.isEmpty {
+        // A request that is not listed itself may end a transaction whose requests are.
+        let affectsListing = pending.listingNumber != nil || !listedTransaction.isEmpty
+        if affectsListing {
             listOutcome(of: pending, reply: reply, at: moment, into: &records)
         }
     }
@@ -134,6 +138,7 @@ struct RequestRecorder {
         into records: inout TrafficRecords
     ) {
         addToTotals(pending, replyBytes: 0, isError: false, latency: nil, into: &records)
+        // An unmatched request may have had a reply, so its wait is unknown.
         let endOfWait = reason == .unmatched ? nil : end
         records.listing?.finish(pending, outcome: .noReply(reason), replyBytes: nil, at: endOfWait)
     }
@@ -150,6 +155,7 @@ struct RequestRecorder {
         // An unknown command may block by design, and a replica's request waits for a background save.
         let mayBlock = pending.isBlocked || pending.command == CommandTable.unknown || marks.contains(.replica)
         guard let timedServer, !mayBlock, end.time > pending.time else { return }
+        // A command that is too cheap to explain the wait was delayed by something else.
         let isCheap = CommandCost.isBelow(
             end.time - pending.time,
             command: records.clients.commands.compactTraits(pending.command),
@@ -185,6 +191,7 @@ struct RequestRecorder {
         }
     }
 
+    /// The counters of this command in the connection's conversation.
     @inline(__always)
     private mutating func statistic(
         for command: UInt16,
@@ -228,6 +235,7 @@ struct RequestRecorder {
         pending.listingNumber = records.listing?.begin(listed) { request.keys(for: traits) }
     }
 
+    /// Gives a listed request the outcome of its reply, or defers that until the end of its transaction.
     @inline(never)
     private mutating func listOutcome(
         of pending: PendingRequest,
@@ -241,6 +249,7 @@ struct RequestRecorder {
         if endsTransaction {
             // EXEC returns null if a watched key has changed, and an error if a command could not be queued.
             let wasExecuted = command == "EXEC" && reply.type == RESPMarker.array && outcome != .null
+            // The requests of an executed transaction keep their own reply, QUEUED, as their outcome.
             endListedTransaction(as: wasExecuted ? .queued : .discarded, in: records.listing)
         }
         if outcome == .queued, pending.listingNumber != nil {

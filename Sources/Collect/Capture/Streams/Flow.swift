@@ -20,8 +20,9 @@ struct Flow {
     /// One endpoint, as seen in the packet captured closest to it, before any NAT.
     struct Sender {
         var end: NodeKey
-        /// 0 until it has sent a packet.
+        /// The TTL of its packets, which is higher closer to the sender; 0 until it has sent a packet.
         var hopLimit: UInt8 = 0
+        /// The VNI of its tunnel; 0 for none.
         var network: UInt32 = 0
     }
 
@@ -111,7 +112,7 @@ struct Flow {
         if direction == 0 { senders.0 = sender } else { senders.1 = sender }
     }
 
-    /// Replaces the client address with the one in the PROXY header.
+    /// Treats the sender of a PROXY header as the client of a new connection, with the address that the header gives.
     mutating func apply(_ header: ProxyHeader, direction: Int) {
         let balancer = sender(direction)
         proxy = Proxy(version: header.version, length: header.length, sender: balancer.end.address)
@@ -148,6 +149,7 @@ struct Flow {
         if segment.isReset {
             resetHopLimit = segment.hopLimit
             resetDirection = direction
+            // A RST in response to the SYN refuses the connection.
             if handshake == .requested, direction != clientDirection { handshake = .refused }
         }
         guard closingDirection == nil else { return }
@@ -184,6 +186,7 @@ struct Flow {
 
 /// The operations that also need the two directions, which are stored behind the flow.
 extension UnsafeMutablePointer<Flow> {
+    /// The moment at which this direction has reached its current read position.
     @inline(__always)
     func moment(_ time: UInt64, frame: Int, direction: Int, acknowledged: UInt32) -> Moment {
         Moment(
@@ -210,6 +213,7 @@ extension UnsafeMutablePointer<Flow> {
 
     /// Whether packets of both ends were captured.
     var isTwoSided: Bool {
+        // A RST does not set `isSeen`, but may be the only packet of its sender.
         let isFirstSeen = directions[0].isSeen || pointee.closingDirection == 0
         let isSecondSeen = directions[1].isSeen || pointee.closingDirection == 1
         return isFirstSeen && isSecondSeen
@@ -218,7 +222,11 @@ extension UnsafeMutablePointer<Flow> {
     /// Whether the segment is the SYN of another connection between the same ends.
     @inline(__always)
     func isReopened(by segment: Segment, direction: Int) -> Bool {
-        segment.isOpening && directions[direction].isKnown && directions[direction].first != segment.sequence
+        guard segment.isOpening else { return false }
+        let hasInitialSequence = directions[direction].isKnown
+        let initialSequence = directions[direction].first
+        // A retransmitted SYN repeats the initial sequence number, and a new connection chooses another one.
+        return hasInitialSequence && segment.sequence != initialSequence
     }
 
     // MARK: Payload
@@ -264,6 +272,7 @@ extension UnsafeMutablePointer<Flow> {
         }
     }
 
+    /// Passes requests or replies to the client session, which may find that a replication stream begins.
     @inline(__always)
     private func receiveRESP(
         _ direction: Int,
@@ -302,8 +311,9 @@ extension UnsafeMutablePointer<Flow> {
     {
         if case .midStream(let isFromReplica) = start.kind {
             let replicaDirection = isFromReplica ? direction : direction ^ 1
-            let isReplicaKnown = isClient(replicaDirection) && pointee.client.connection.hasBegun
-            if !isReplicaKnown { pointee.setClient(replicaDirection, records: &records) }
+            // The replica is the client of a replication stream, whatever was assumed so far.
+            let isRegisteredAsClient = isClient(replicaDirection) && pointee.client.connection.hasBegun
+            if !isRegisteredAsClient { pointee.setClient(replicaDirection, records: &records) }
         }
         pointee.kind = .replication
         pointee.replication = pointee.client.switchToReplication(start.kind, at: moment, records: &records)
@@ -331,9 +341,11 @@ extension UnsafeMutablePointer<Flow> {
     func end(by segment: Segment, direction: Int, at time: UInt64, into records: inout TrafficRecords) {
         let beginsClosing = pointee.closingDirection == nil
         pointee.noteEnd(by: segment, direction: direction, at: time)
-        // The server may still reply after the client's FIN, but a client that has timed out does not read that reply.
+        let isFirstFINOfClient = beginsClosing && noReplyReason == .closedByClient
+        // A request counts as unanswered only if the client has received exactly the replies that were read here.
         let hasSeenAllReplies = segment.acknowledged == directions[direction ^ 1].next
-        guard beginsClosing, noReplyReason == .closedByClient, hasSeenAllReplies else { return }
+        guard isFirstFINOfClient, hasSeenAllReplies else { return }
+        // The server may still reply after the client's FIN, but a client that has timed out does not read that reply.
         let close = momentOfLastFrame(at: time, direction: direction)
         pointee.client.noteClientClose(at: close, into: &records)
         pointee.tlsExchanges.noteClientClose(at: close, into: &records.timing)
@@ -345,6 +357,7 @@ extension UnsafeMutablePointer<Flow> {
     ///   - endedOpen: whether the capture ended while the connection was open.
     ///   - end: the time at which the connection or the capture ended.
     func close(endedOpen: Bool, at end: UInt64, into records: inout TrafficRecords) {
+        // Requests that are still buffered, because no reply has identified the client, must be counted now.
         RoleDetector(flow: self).assumeClientByPort(&records)
         pointee.isClosed = true
         if pointee.kind == .resp { recordClient(endedOpen: endedOpen, at: end, into: &records) }
@@ -352,7 +365,9 @@ extension UnsafeMutablePointer<Flow> {
         endPendingRequests(at: end, into: &records)
 
         let lastRefused = pointee.client.matcher.lastRefusedCommand.map { records.clients.name($0) }
-        records.flows.add(self, during: records.start...Swift.max(records.start, end), lastRefused: lastRefused)
+        // Timestamps may be out of order, but a range must not end before it starts.
+        let capturedPeriod = records.start...Swift.max(records.start, end)
+        records.flows.add(self, during: capturedPeriod, lastRefused: lastRefused)
         closeSessions(endedOpen: endedOpen, at: end, into: &records)
     }
 
@@ -379,6 +394,7 @@ extension UnsafeMutablePointer<Flow> {
     /// Records the totals of a client, and the requests that it left waiting.
     private func recordClient(endedOpen: Bool, at end: UInt64, into records: inout TrafficRecords) {
         records.clients.close(pointee.client, wasReset: pointee.wasReset, endedOpen: endedOpen, start: pointee.start)
+        // In a capture of only one direction, every request would look unanswered.
         guard directions[0].isSeen, directions[1].isSeen else { return }
         records.clients.noteUnanswered(pointee.client, at: momentOfLastFrame(at: end))
         if !endedOpen, isClosedByClient {
@@ -391,16 +407,19 @@ extension UnsafeMutablePointer<Flow> {
         let clientDirection = pointee.probableClientDirection
         let serverDirection = clientDirection ^ 1
         let server = pointee.address(serverDirection)
-        // After a zero window, the kernel may send buffered data although the process has exited.
-        if pointee.client.counts.replies > 0, directions[clientDirection].zeroWindows == 0 {
+        // After a client's zero window, the server's kernel may send buffered data although the process has exited.
+        let repliesProveLiveness = pointee.client.counts.replies > 0 && directions[clientDirection].zeroWindows == 0
+        if repliesProveLiveness {
             outages.noteWorkingConnection(server, from: pointee.firstTime, to: directions[serverDirection].lastTime)
         }
         guard isClosedByServer else { return }
         if pointee.handshake == .refused {
             outages.noteRefusal(server, attempt: pointee.start, at: pointee.closeTime)
-        } else if !pointee.client.state.marks.contains(.quit), !pointee.client.connection.isOwn {
-            outages.noteServerClose(server, at: pointee.closeTime, requests: pointee.client.matcher.waitingCount)
+            return
         }
+        let hasClientQuit = pointee.client.state.marks.contains(.quit)
+        if hasClientQuit || pointee.client.connection.isOwn { return }
+        outages.noteServerClose(server, at: pointee.closeTime, requests: pointee.client.matcher.waitingCount)
     }
 
     /// Ends the wait of the pending requests at the first FIN or RST, or at `end` if there was none.
@@ -424,6 +443,7 @@ extension UnsafeMutablePointer<Flow> {
         pointee.client.free()
     }
 
+    /// Counts an access pattern at the last packet, if the client and the server were identified.
     private func note(_ accessPattern: AccessPattern?, into records: inout TrafficRecords) {
         let connection = pointee.client.connection
         guard connection.hasBegun else { return }

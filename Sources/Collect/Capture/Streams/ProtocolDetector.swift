@@ -18,7 +18,8 @@ struct ProtocolDetector {
 
     @inline(never)
     func detect(_ records: inout TrafficRecords) {
-        if flow.isClient(direction), !flow.pointee.client.bufferedText.isEmpty { return continueBufferedText(&records) }
+        let followsBufferedText = flow.isClient(direction) && !flow.pointee.client.bufferedText.isEmpty
+        if followsBufferedText { return continueBufferedText(&records) }
         if StreamStart.isOwn(bytes, count: count) { flow.pointee.client.markAsOwn() }
 
         if let header = proxyHeader {
@@ -41,6 +42,7 @@ struct ProtocolDetector {
         }
     }
 
+    /// Passes the bytes to the session of the protocol that was just identified.
     private func deliver(_ records: inout TrafficRecords) {
         flow.receive(direction, bytes: bytes, count: count, at: moment, into: &records)
     }
@@ -54,6 +56,7 @@ struct ProtocolDetector {
         return ProxyHeader(bytes, count: count)
     }
 
+    /// Applies the header, and runs the detection again on the bytes that follow it.
     private func detect(after header: ProxyHeader, records: inout TrafficRecords) {
         flow.pointee.apply(header, direction: direction)
         guard count > header.length else { return }
@@ -62,8 +65,10 @@ struct ProtocolDetector {
 
     // MARK: Connections that are older than the capture
 
+    /// Looks for RESP while it is unknown which end is the client; bytes that prove nothing are dropped.
     private func detectWithUnknownRoles(_ records: inout TrafficRecords) {
-        if flow.pointee.requestDirection != nil || startsWithCommand(&records.clients) {
+        let hasSeenRequests = flow.pointee.requestDirection != nil
+        if hasSeenRequests || startsWithCommand(&records.clients) {
             RoleDetector(flow: flow).receive(direction, bytes: bytes, count: count, at: moment, records: &records)
         } else if StreamStart.isResync(bytes, count: count) {
             beginFullSync(&records)
@@ -84,6 +89,7 @@ struct ProtocolDetector {
     /// Whether the bytes start with an array whose first string is the name of a command, so that this is not a reply.
     private func startsWithCommand(_ clients: inout ClientRecords) -> Bool {
         guard StreamStart.isRequest(bytes, count: count) else { return false }
+        // Only the positions of the arguments are needed, so the request may be incomplete.
         _ = clients.reader.request(bytes, count: count)
         let request = clients.reader.lastRequest(at: bytes, size: count)
         return clients.command(of: request) != CommandTable.unknown
@@ -132,6 +138,7 @@ struct ProtocolDetector {
     private func isInlinePipeline(_ clients: inout ClientRecords) -> Bool {
         let text = UnsafeRawBufferPointer(start: bytes, count: count)
         let lines = text.split(separator: RESPMarker.lineFeed, maxSplits: Self.minInlineCommands)
+        // The last part is the rest of the text, which need not be a complete line.
         guard lines.count > Self.minInlineCommands else { return false }
         return lines.prefix(Self.minInlineCommands).allSatisfy { line in
             let firstWord = line.prefix { $0 > UInt8(ascii: " ") }
@@ -165,19 +172,24 @@ struct ProtocolDetector {
     private func acceptInlineCommands(_ records: inout TrafficRecords) {
         var sent = flow.pointee.client.momentOfBufferedText(moment)
         sent.end = flow.directions[oppositeDirection].next
+        // The client had received only the server's SYN, which takes one sequence number.
         sent.acknowledged = flow.directions[direction].first &+ 1
         flow.pointee.becomeRESP(clientDirection: oppositeDirection, records: &records)
         // The session already holds the text, so it needs no new bytes.
         flow.receive(oppositeDirection, bytes: bytes, count: 0, at: sent, into: &records)
     }
 
+    /// Whether the server begins the connection with an error that rejects it, such as that of protected mode.
     private func refusesNewConnection(_ reply: UnsafeRawPointer, count: Int) -> Bool {
-        flow.pointee.client.matcher.sync.isInSync && StreamStart.isRefusal(reply, count: count)
+        // An unidentified connection is in sync only if the capture has its start, and has missed no bytes since.
+        let isNewConnection = flow.pointee.client.matcher.sync.isInSync
+        return isNewConnection && StreamStart.isRefusal(reply, count: count)
     }
 
     /// Whether the data comes from a server: replies in a one-sided capture, or messages to a subscriber.
     private func isFromServer(_ data: UnsafeRawPointer, count: Int) -> Bool {
-        guard !flow.pointee.hasHigherPort(direction), StreamStart.isReply(data, count: count) else { return false }
+        let hasClientPort = flow.pointee.hasHigherPort(direction)
+        guard !hasClientPort, StreamStart.isReply(data, count: count) else { return false }
         let isOneSided = !flow.directions[oppositeDirection].isSeen
         if isOneSided, data.byte(count - 1) == RESPMarker.lineFeed { return true }
         return ClientReply.startsWithMessage(data, count: count)

@@ -13,6 +13,7 @@ struct RoleDetector {
         at moment: Moment,
         records: inout TrafficRecords
     ) {
+        // REPLCONF ACK or GETACK proves a replication stream, and shows which end is the replica.
         if let isReplica = records.clients.reader.isFromReplica(bytes, size: count) {
             let start = ReplicationStart(kind: .midStream(isReplica: isReplica), bytes: bytes, count: count)
             return flow.becomeReplication(start, direction: direction, at: moment, records: &records)
@@ -29,11 +30,11 @@ struct RoleDetector {
 
     /// Decides for a connection that ends without a reply: the sender of the requests is a client if its port is higher.
     func assumeClientByPort(_ records: inout TrafficRecords) {
-        guard flow.pointee.kind == .unknown, let direction = flow.pointee.requestDirection,
-            flow.pointee.hasHigherPort(direction)
-        else { return }
-        // If the server was captured but sent no data, all requests are unanswered.
-        if flow.isTwoSided, flow.directions[direction ^ 1].bytes == 0 { flow.pointee.client.markInSync() }
+        guard flow.pointee.kind == .unknown, let direction = flow.pointee.requestDirection else { return }
+        guard flow.pointee.hasHigherPort(direction) else { return }
+        // If the server was captured but sent no data, the requests are unanswered. Recording that requires sync.
+        let isServerSilent = flow.isTwoSided && flow.directions[direction ^ 1].bytes == 0
+        if isServerSilent { flow.pointee.client.markInSync() }
         let end = flow.momentOfLastFrame(at: flow.pointee.lastTime, direction: direction)
         assumeClient(direction, unreadBytes: 0, at: end, records: &records)
     }
@@ -47,6 +48,7 @@ struct RoleDetector {
         records: inout TrafficRecords
     ) {
         let bufferedCount = flow.pointee.client.bufferedText.count
+        // The buffer must begin with the start of a request.
         guard bufferedCount > 0 || StreamStart.isRequest(bytes, count: count) else { return }
         if bufferedCount + count <= PartialValue.maxBufferedBytes {
             let (text, length) = flow.pointee.client.takeBufferedText(
@@ -79,9 +81,10 @@ struct RoleDetector {
         flow.pointee.becomeRESP(clientDirection: direction, records: &records)
         guard length > 0 else { return }
 
-        // After an idle period, nothing older is in flight.
+        // If the capture had been running for a while before these requests, no older request is in flight.
         let wasIdle = sent.time &- records.start >= SyncState.minIdleTime
-        if wasIdle, flow.directions[direction ^ 1].isSeen { flow.pointee.client.markInSync() }
+        let isServerCaptured = flow.directions[direction ^ 1].isSeen
+        if wasIdle, isServerCaptured { flow.pointee.client.markInSync() }
         flow.receive(direction, bytes: text, count: length, at: sent, into: &records)
     }
 }

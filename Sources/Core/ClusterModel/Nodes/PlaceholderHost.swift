@@ -20,8 +20,10 @@ package enum PlaceholderHost: Sendable {
 
     /// Whether a host has one of these forms, or is the bare name of a log, as in the snapshots of 1.2.0.
     package static func matches(_ host: some StringProtocol) -> Bool {
-        // The first test spares most hosts the slow regular expression.
-        ["unnamed-", "node-", "server-of-", "block-", ".log", ".txt"].contains(where: String(host).containsBytes)
-            && String(host).contains(/^unnamed-|^server-of-|^block-\d+$|^node-[0-9a-f]{8}$|\.(log|txt)(-\d+)?$/)
+        let text = String(host)
+        // A search for these fragments spares most hosts the slow regular expression.
+        let fragments = ["unnamed-", "node-", "server-of-", "block-", ".log", ".txt"]
+        guard fragments.contains(where: text.containsBytes) else { return false }
+        return text.contains(/^unnamed-|^server-of-|^block-\d+$|^node-[0-9a-f]{8}$|\.(log|txt)(-\d+)?$/)
     }
 }
