@@ -96,8 +96,10 @@ package struct Gate: Sendable {
 
     /// The nodes to query again right before an action.
     package func nodesToRefresh(for action: Action, on node: NodeName) -> Set<NodeName> {
+        // The executor has separate checks for these actions, which read the file or the node's CLUSTER NODES.
         if action.rewritesFile { return [] }
         if case .forget = action { return [] }
+
         let effects = effects(of: action, on: node)
         let copies = state.copies
         if case .moved(let move) = effects.slotChange {
@@ -106,6 +108,7 @@ package struct Gate: Sendable {
         }
 
         var nodes: Set = [node]
+        // A node that was declared lost may be running again.
         if effects.replacesMaster, let lost = state.facts.lost { nodes.formUnion(lost) }
         if effects.slotChange != nil { return nodes.union(state.masters.map(\.name)) }
 
@@ -114,8 +117,10 @@ package struct Gate: Sendable {
         let mayMeetSecondMaster = effects.writer != nil && !state.facts.isCluster
         if mayBeSentinel || mayMeetSecondMaster { return nodes.union(copies.all.map(\.node)) }
 
+        // Otherwise, only the replication groups of the node and of the servers that it will connect to matter.
         nodes.formUnion(effects.links.map(\.master))
         if let address = action.address { nodes.insert(copies.node(at: address)) }
+        // A node without a master is the master of its own group.
         let masters = nodes.map { member in copies[member].master ?? member }
         let replicas = masters.flatMap(copies.descendants).map(\.node)
         return nodes.union(masters).union(replicas)

@@ -15,10 +15,12 @@ import RuleFormat
 /// 3. The step rewrites a file, and would erase edits that the server has not loaded.
 /// 4. The ``Gate`` refuses the step, in the state that the earlier steps of the plan will leave.
 ///
-/// For the first three reasons, a rewrite is removed alone, because the running values can still change. Any other
-/// refused step is removed together with all steps of its findings. If it is marked as dispensable, only the dispensable
-/// steps on its node are removed. The repairs of other findings remain, but a command such as `drain` or `set` fails as
-/// a whole if the review has `refusals`.
+/// For the first three reasons, a rewrite is removed alone, because the running values can still change. As an
+/// exception, a rewrite that the server would reject stays in the plan if it has to save a new role.
+///
+/// Any other refused step is removed together with all steps of its findings. If it is marked as dispensable, only the
+/// dispensable steps on its node are removed. The repairs of other findings remain, but a command such as `drain` or
+/// `set` fails as a whole if the review has `refusals`.
 ///
 /// The steps that remain are checked again right before they run, by `StepPreconditions`.
 struct PlanReview {
@@ -26,7 +28,9 @@ struct PlanReview {
     private(set) var plan: RepairPlan
     /// Why steps were removed.
     private(set) var refusals: [GateRefusal] = []
-    /// Why rewrites of files were removed; the running values still change.
+    /// The edits in config and ACL files that a removed rewrite would have erased (reason 3).
+    ///
+    /// The executor's type `PendingEdits` is not involved; it preserves such edits during a Sentinel failover.
     private(set) var pendingEdits: [UnloadedEdits] = []
     private let examination: Examination
 
@@ -47,9 +51,10 @@ struct PlanReview {
         renderAdvice(with: gate)
     }
 
-    /// Creates the gate, which assumes that the slots that an undo unassigns are empty unless the scan has counted keys.
+    /// Creates the gate, with a key count for each slot that an undo unassigns.
     ///
-    /// A scan counts only the keys of doubtful slots. The executor counts the others before the step runs.
+    /// A scan counts only the keys of doubtful slots. The other slots are assumed to be empty here, and the executor
+    /// counts their keys before the step runs.
     private func makeGate() -> Gate {
         var gate = Gate(examination)
         for step in plan.steps where step.origin == .request(.undo) {
@@ -62,15 +67,22 @@ struct PlanReview {
         return gate
     }
 
+    /// Replaces the steps whose command is disabled or denied with advice to make the change manually.
     private mutating func replaceCommandsThatServersReject() {
         guard !plan.steps.isEmpty else { return }
         let refusedCommands = RefusedCommands(examination)
-        let rejectedSteps = plan.steps.filter { refusedCommands.refusal(of: $0) != nil }
-        let nodesWithRejectedChange = Set(rejectedSteps.filter { !$0.action.rewritesFile }.map(\.node))
-        for step in rejectedSteps {
+        var rejections: [(step: RepairStep, command: RefusedCommand)] = []
+        var nodesWithRejectedChange: Set<NodeName> = []
+        for step in plan.steps {
+            guard let command = refusedCommands.refusal(of: step) else { continue }
+            rejections.append((step, command))
+            if !step.action.rewritesFile { nodesWithRejectedChange.insert(step.node) }
+        }
+
+        for (step, command) in rejections {
             if step.action.rewritesFile {
-                removeRejectedRewrite(step, hasChangeToSave: !nodesWithRejectedChange.contains(step.node))
-            } else if let command = refusedCommands.refusal(of: step) {
+                removeRejectedRewrite(step, isChangeRejectedToo: nodesWithRejectedChange.contains(step.node))
+            } else {
                 plan.steps.removeAll { $0.isDropped(with: step) }
                 refusals.append(.refusedCommand(step.node, name: command.name))
                 adviseToRunManually(step)
@@ -78,12 +90,14 @@ struct PlanReview {
         }
     }
 
-    private mutating func removeRejectedRewrite(_ rewrite: RepairStep, hasChangeToSave: Bool) {
+    /// Removes a rewrite that its server would reject, unless the rewrite has to save a new role.
+    private mutating func removeRejectedRewrite(_ rewrite: RepairStep, isChangeRejectedToo: Bool) {
         // A restart would revert an unsaved role and lose writes, so the repair has to try, and end with an error.
         let savesRole = plan.steps.contains { $0.node == rewrite.node && $0.action.changesSavedRole }
         if savesRole { return }
         plan.steps.removeAll { $0.isSameWork(as: rewrite) }
-        if hasChangeToSave { adviseToRunManually(rewrite) }
+        // A rejected change gets its own advice, and leaves nothing to save.
+        if !isChangeRejectedToo { adviseToRunManually(rewrite) }
     }
 
     private mutating func adviseToRunManually(_ step: RepairStep) {
@@ -112,7 +126,7 @@ extension RepairPlan {
         // The verdicts on the steps that have passed, which are the first steps of the plan.
         var verdicts: [Gate.Verdict] = []
         var refusals: [GateRefusal] = []
-        var explainedReasons: [String: Set<String>] = [:]
+        var explainedReasonsByOrigin: [String: Set<String>] = [:]
         while verdicts.count < steps.count {
             let step = steps[verdicts.count]
             let verdict = gate.evaluate(step)
@@ -124,8 +138,10 @@ extension RepairPlan {
 
             refusals.append(refusal)
             let reason = refusal.text(in: gate.language)
-            if explainedReasons[step.origin.label, default: []].insert(reason).inserted {
-                let lead = "rcdoctor will not run \(step.command.prefix(6).shown) on \(step.node). "
+            let isNewReason = explainedReasonsByOrigin[step.origin.label, default: []].insert(reason).inserted
+            if isNewReason {
+                let startOfCommand = step.command.prefix(6).shown
+                let lead = "rcdoctor will not run \(startOfCommand) on \(step.node). "
                 advice.append(Advice(about: step, text: lead + reason))
             }
             let removesPassedStep = steps.prefix(verdicts.count).contains { $0.isDropped(with: step) }
@@ -150,7 +166,8 @@ extension RepairPlan {
             var step = steps[index]
             step.risk = max(step.risk, verdict.risk)
             step.impact.dataAtRisk = newReasons.isEmpty ? nil : newReasons.joined(separator: " ")
-            step.impact.backedUpNodes = step.action == .saveCopy ? [] : newBackups
+            let isItselfABackup = step.action == .saveCopy
+            step.impact.backedUpNodes = isItselfABackup ? [] : newBackups
             step.impact.writePause = verdict.pause
             step.impact.mayChangeFileMode = verdict.mayChangeFileMode
             for warning in verdict.warnings { step.impact.add(warning: warning) }

@@ -33,7 +33,8 @@ struct RewriteReview {
     /// The actions that the operator has to persist in the deployment; nil if its Secret already has all the changes.
     private func actionsToPersist(among actions: [Action]) -> [Action]? {
         // Once the Secret is updated, the server gets the correct passwords at its next start.
-        guard examination.hosts.hasChangedSecret, actions.contains(where: \.changesPassword) else { return actions }
+        let secretHasNewPasswords = examination.hosts.hasChangedSecret && actions.contains(where: \.changesPassword)
+        guard secretHasNewPasswords else { return actions }
         let otherActions = actions.filter { !$0.changesPassword }
         let changesOnlyPasswords = otherActions.allSatisfy { $0 == .rewriteConfig }
         return changesOnlyPasswords ? nil : otherActions
@@ -74,25 +75,27 @@ struct RewriteReview {
             var permitted = files.rewrite(by: step.action, on: step.node, changing: entries)
             if mustKeepDeletedLines(step, in: plan) { permitted.adds = [] }
 
-            guard let edits = files.objection(to: step.action, on: step.node, permitting: permitted) else {
-                keptSteps.append(limit(step, to: permitted, files: files))
-                continue
-            }
-            if !endangeredEdits.contains(edits) {
+            if let edits = files.objection(to: step.action, on: step.node, permitting: permitted) {
+                if endangeredEdits.contains(edits) { continue }
                 endangeredEdits.append(edits)
                 plan.advice.append(RepairPlan.Advice(about: step, text: edits.text(in: examination.language)))
+            } else {
+                keptSteps.append(limit(step, to: permitted, files: files))
             }
         }
         plan.steps = keptSteps
         return endangeredEdits
     }
 
-    /// Whether a rewrite undoes an earlier one, so that an entry which the file lacks now may have been deleted by hand.
+    /// Whether a rewrite must not add the entries that the server has and its file lacks.
     ///
-    /// An indivisible undo only notes such entries, because a refusal would also leave the running values unchanged.
+    /// That applies to the undo of an earlier rewrite, after which someone may have deleted these entries by hand. An
+    /// indivisible undo is exempt, because its refusal would also leave the running values unchanged.
     private func mustKeepDeletedLines(_ rewrite: RepairStep, in plan: RepairPlan) -> Bool {
         guard case .undo(let request)? = plan.maintenance else { return false }
-        return !request.isIndivisible && !rewrite.parameters.mayHaveNothingToUndo
+        if request.isIndivisible { return false }
+        let earlierRewriteHasRun = !rewrite.parameters.mayHaveNothingToUndo
+        return earlierRewriteHasRun
     }
 
     /// Returns the step with the changes that the executor will permit in its file, and with any warning about them.
@@ -132,6 +135,7 @@ extension RepairStep {
         case .request(.replaceLostNodes), .request(.drain), .request(.spread), .request(.failover):
             settingNames = ["replicaof"]
         default:
+            // A finding about a setting has that setting in its column `name`.
             settingNames = findings.compactMap { id in findingsByID[id]?.row["name"]?.text }
         }
         // Only the names of these settings matter, so the value is a placeholder.

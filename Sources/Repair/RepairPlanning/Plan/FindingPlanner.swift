@@ -51,11 +51,13 @@ struct FindingPlanner {
         return plan
     }
 
+    /// Whether the finding is of the rule that `--only` names; without that option, all but advisory findings are.
     private func isSelected(_ finding: Finding) -> Bool {
         guard let selection else { return !finding.isAdvisory }
         return finding.rule.id == selection.rule
     }
 
+    /// Adds a finding's steps, the offer of its optional repairs, and the advice of its procedure and of its rule.
     private mutating func add(_ finding: Finding, isRootCause: Bool) {
         let proposal = proposal(for: finding)
         let chosen = chosenOption(of: proposal)
@@ -66,8 +68,9 @@ struct FindingPlanner {
 
         let isChoice = finding.rule.hasOptionalRepair || !proposal.options.isEmpty
         let hasChosenSteps = chosen != nil && !steps.isEmpty
-        if !hasChosenSteps, offeredChoices.insert(proposal.commandsOfOptions).inserted {
-            plan.advise(finding, steps: offer(of: proposal, for: finding), isChoice: isChoice)
+        if !hasChosenSteps {
+            let isNewOffer = offeredChoices.insert(proposal.commandsOfOptions).inserted
+            if isNewOffer { plan.advise(finding, steps: offer(of: proposal, for: finding), isChoice: isChoice) }
         }
         // A procedure's advice is specific to this cluster, so it always applies.
         for instruction in proposal.advice.map({ Instruction($0) }) + proposal.instructions {
@@ -75,7 +78,7 @@ struct FindingPlanner {
         }
         // Consequences disappear with their cause, so only root causes get the advice of their rule.
         guard isRootCause, steps.isEmpty else { return }
-        guard !replacesRuleAdvice(proposal), !leftToRecovery.contains(finding.id) else { return }
+        if replacesRuleAdvice(proposal) || leftToRecovery.contains(finding.id) { return }
         let advice = ruleAdvice(for: finding, besides: proposal.options)
         plan.advise(finding, steps: advice, isChoice: isChoice)
     }
@@ -87,7 +90,9 @@ struct FindingPlanner {
         // Pasted text lacks the passwords, keys and views that a plan needs, and editing temporary copies is pointless.
         let hasOnlyTemporaryFiles = examination.kind == .files && examination.hasTemporaryInputs
         if examination.kind == .pasted || hasOnlyTemporaryFiles { return referralToRunningNodes(for: finding) }
-        guard !finding.isAssumed, let fixes = resultOfFixes(for: finding) else { return ProcedureResult() }
+        // A finding that rests on an assumption is not repaired.
+        if finding.isAssumed { return ProcedureResult() }
+        guard let fixes = resultOfFixes(for: finding) else { return ProcedureResult() }
 
         var proposal = review.reviewed(fixes, for: finding)
         // `--only` can't act on a managed service, so use the default option; its steps become advice later.
@@ -114,14 +119,15 @@ struct FindingPlanner {
                 continue
             case .command(let command):
                 // No server is running where only files were examined.
-                guard examination.kind != .files else { continue }
+                if examination.kind == .files { continue }
                 guard var step = command.step(for: finding) else { return nil }
                 // The undo of CONFIG REWRITE persists the restored settings, so it needs an earlier change to undo.
                 let followsChange = result.steps.contains { $0.node == step.node }
                 if step.action == .rewriteConfig, !followsChange { step.undo = nil }
                 result.steps.append(step)
             case .procedure(let name, let title, _):
-                guard name != Procedures.recovery else { continue }
+                // `Recovery` plans for all absent members at once.
+                if name == Procedures.recovery { continue }
                 if let procedure = Procedures.named(name) {
                     result += procedure.result(for: finding, in: examination)
                 } else {
@@ -134,7 +140,7 @@ struct FindingPlanner {
 
     // MARK: - Optional repairs
 
-    /// The option that `--only` selects.
+    /// The option that `--only RULE=VALUE` names, or the default option for `--only RULE`; nil without `--only`.
     private func chosenOption(of proposal: ProcedureResult) -> RepairOption? {
         guard let selection else { return nil }
         guard let value = selection.value else { return proposal.options.first(where: \.isDefault) }
@@ -169,12 +175,15 @@ struct FindingPlanner {
 
     /// Whether the proposal already tells the operator what to do.
     private func replacesRuleAdvice(_ proposal: ProcedureResult) -> Bool {
-        guard examination.kind != .pasted, !examination.hasTemporaryInputs else { return false }
+        // With such input, the proposal may be only a referral to the running nodes.
+        if examination.kind == .pasted || examination.hasTemporaryInputs { return false }
         let asksForArguments = proposal.options.contains { !$0.arguments.isEmpty }
         return asksForArguments || !proposal.advice.isEmpty || !proposal.instructions.isEmpty
     }
 
-    /// The rule's advice, without the saved settings if an option changes them too, with checks and an undo.
+    /// The rule's advice, without its instructions to save settings if an option saves settings too.
+    ///
+    /// The option is preferred, because its steps have checks and an undo.
     private mutating func ruleAdvice(for finding: Finding, besides options: [RepairOption]) -> [Instruction] {
         let advice = adviceFacts.advice(for: finding)
         let optionSavesSettings = options.flatMap(\.steps).contains(where: \.action.rewritesFile)
@@ -184,7 +193,7 @@ struct FindingPlanner {
 }
 
 extension Rule {
-    /// The stage of the first command or known procedure.
+    /// The stage of the first command or known procedure; CLUSTER commands run with the changes of roles.
     fileprivate var repairStage: RepairStage {
         for fix in fixes {
             switch fix {

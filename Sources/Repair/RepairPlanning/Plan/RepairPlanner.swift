@@ -43,6 +43,7 @@ package struct RepairPlanner {
     private init(_ examination: Examination, selection: Selection?) {
         self.examination = examination
         self.selection = selection
+        // Nil stands for a recovery that `--only` does not limit.
         var selectedFindings: [Finding]?
         if let selection {
             selectedFindings = examination.diagnosis.unmutedFindings.filter { finding in
@@ -71,6 +72,7 @@ package struct RepairPlanner {
         plan.steps = StepMerger.merge(plan.steps)
         if let lost = examination.lost { plan.steps.removeAll { lost.contains($0.node) } }
         plan = PlanReview(of: plan, in: examination).plan
+        // A plan for `--only` gets no extra backups and no next step.
         guard selection == nil else { return plan }
 
         setAsideNotices()
@@ -137,7 +139,9 @@ package struct RepairPlanner {
     /// Describes the changes to managed servers as advice, because only their service can configure and restart them.
     private mutating func replaceManagedStepsWithAdvice() {
         let managed = Set(examination.sample.nodes.filter { $0.service != nil }.map(\.name))
-        for step in plan.steps where managed.contains(step.node) && !step.action.rewritesFile {
+        for step in plan.steps where managed.contains(step.node) {
+            // A rewrite changes no setting, so it is removed without advice.
+            if step.action.rewritesFile { continue }
             let instruction = Instruction(replacing: step, in: examination.language)
             for finding in step.findings {
                 plan.advice.append(RepairPlan.Advice(rule: step.origin.label, finding: finding, steps: [instruction]))
@@ -151,13 +155,14 @@ package struct RepairPlanner {
         var editedSettingsByFile: [String: Set<String>] = [:]
         plan.steps = plan.steps.filter { step in
             guard let fileStep = step.edit, case .copySecret(let setting, _, _) = fileStep.edit else { return true }
-            return editedSettingsByFile[fileStep.file, default: []].insert(setting).inserted
+            let isFirstEdit = editedSettingsByFile[fileStep.file, default: []].insert(setting).inserted
+            return isFirstEdit
         }
     }
 
     // MARK: - After the review
 
-    /// Takes the advice for notices out of the plan, unless it explains their steps or why all repairs are disabled.
+    /// Moves the advice for notices to `noticeAdvice`, except for notices that have steps or block all repairs.
     private mutating func setAsideNotices() {
         let notices = examination.diagnosis.findings.filter { $0.severity == .notice && !$0.blocks(.repairs) }
         let noticesWithoutSteps = Set(notices.map(\.id)).subtracting(plan.steps.flatMap(\.findings))
@@ -167,7 +172,8 @@ package struct RepairPlanner {
 
     /// Removes the destructive steps of other repairs, which may be harmless or needless once the members are back.
     private mutating func postponeDestructiveStepsWhileMembersAreAbsent() {
-        guard recovery.absent.contains(where: { !$0.isGhost }) else { return }
+        // Only an ID is left of a ghost, so the repairs don't wait for ghosts.
+        if recovery.absent.allSatisfy(\.isGhost) { return }
         plan = plan.withoutDestructive(examination) { step in !step.ordering.isPartOfRecovery }
     }
 

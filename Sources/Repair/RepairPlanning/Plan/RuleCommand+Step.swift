@@ -18,6 +18,7 @@ extension RuleCommand {
             risk: risk
         )
         if step.action == .rewriteConfig {
+            // A second rewrite persists the old settings, once the other steps are undone.
             step.undo = Undo(.rewriteConfig, runsLast: true)
         } else if !undo.isEmpty {
             step.undo = Undo(Action(undo.map(finding.commandWord)))

@@ -32,12 +32,15 @@ struct StepMerger {
             append(step)
             return
         }
+        // A step that persists settings is recognized by its undo, which runs last.
         let persistsSettings = step.undo?.runsLast ?? false
-        guard persistsSettings, hasStep(on: step.node, after: index) else {
+        let mustFollowLaterSteps = persistsSettings && hasStep(on: step.node, after: index)
+        guard mustFollowLaterSteps else {
             steps[index] = earlier.merging(step)
             return
         }
-        if earlier.findings.first == step.findings.first {
+        let isForSameFinding = earlier.findings.first == step.findings.first
+        if isForSameFinding {
             steps[index] = nil
             append(earlier.merging(step))
         } else {

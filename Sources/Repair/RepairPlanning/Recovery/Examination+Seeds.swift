@@ -3,12 +3,16 @@ package import Examination
 import Nodes
 
 extension Examination {
-    /// The seeds for the scans during a repair, without the nodes that are permanently lost.
+    /// The seeds for the scans during a repair.
+    ///
+    /// These are the given seeds that are not permanently lost, or any one server if all of them are lost, followed by
+    /// the cluster nodes that know no other node.
     package func seedsForRescans(from seeds: [Endpoint]) -> [Endpoint] {
-        var known = seeds.filter { lost?.contains(NodeName($0)) != true }
-        if known.isEmpty { known = servers.prefix(1).map(\.endpoint) }
-        // After CLUSTER FORGET of a foreign node's old ID, that node may no longer be listed anywhere.
-        let foreignNodes = sample.nodes.filter { $0.state == .answered && $0.isLoneNode }
-        return known + foreignNodes.map(\.endpoint).filter { !known.contains($0) }
+        var usableSeeds = seeds
+        if let lost { usableSeeds.removeAll { lost.contains(NodeName($0)) } }
+        if usableSeeds.isEmpty, let server = servers.first { usableSeeds = [server.endpoint] }
+        // A scan may find a lone node only through its old ID, which a CLUSTER FORGET of the repair may remove.
+        let loneNodes = sample.nodes.filter { $0.state == .answered && $0.isLoneNode }
+        return usableSeeds + loneNodes.map(\.endpoint).filter { !usableSeeds.contains($0) }
     }
 }

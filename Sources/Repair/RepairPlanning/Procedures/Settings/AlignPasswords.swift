@@ -28,22 +28,24 @@ struct AlignPasswords: Procedure {
         guard examination.lockedNodes.isEmpty else {
             return ProcedureResult(steps: automaticSteps, advice: [Self.adviceOnLockedNodes(in: examination)])
         }
-        guard let reference = alignment.reference else {
+        guard let commonPassword = alignment.reference else {
             // Servers that use only ACL users need no common requirepass, so the automatic steps are a complete repair.
             let usesOnlyACL = examination.vault.passwords(for: "requirepass").isEmpty
             if usesOnlyACL, !automaticSteps.isEmpty { return ProcedureResult(steps: automaticSteps) }
             return ProcedureResult(steps: automaticSteps, advice: [Self.adviceWithoutCommonPassword(in: examination)])
         }
 
-        let enforcingSteps = alignment.steps(enforcing: reference.word)
+        // Enforcing the password is offered as an option, unless the automatic steps already change the same nodes.
+        let enforcingSteps = alignment.steps(enforcing: commonPassword.word)
         let enforcingChangesMore = enforcingSteps.map(\.node) != automaticSteps.map(\.node)
         guard enforcingChangesMore else { return ProcedureResult(steps: automaticSteps) }
         let title = finding.rule.language.localized(
-            "set the password of \(reference.holder) on every node (clients without it will be rejected)"
+            "set the password of \(commonPassword.holder) on every node (clients without it will be rejected)"
         )
         return ProcedureResult(steps: automaticSteps, options: [RepairOption(title: title, steps: enforcingSteps)])
     }
 
+    /// Copies the requirepass of the master's config file to the config file of its replica.
     func edits(_ finding: Finding) -> [FileStep] {
         guard let masterFile = finding.row["master_file"]?.text else { return [] }
         let masterauthEdits = finding.edit(
@@ -66,7 +68,7 @@ struct AlignPasswords: Procedure {
         return "rcdoctor does not have the password of \(names). Supply it with --node-password."
     }
 
-    /// Why no common password can be set: rcdoctor does not know it, or most masters require no password.
+    /// Why no common password can be set, and what the operator can do about it.
     private static func adviceWithoutCommonPassword(in examination: Examination) -> String {
         let servers = examination.servers
         let protectedServers = servers.filter(examination.requiresPassword).map(\.name)
