@@ -7,9 +7,11 @@ final class BackedUpDatasets: Sendable {
     private struct State: Hashable {
         let node: NodeName
         let keys: Int?
-        /// The number of write commands; a master's offset also counts pings, and needs a backlog to advance at all.
+        /// The number of write commands that the server has run.
         let writes: Int?
-        /// Nil for a master whose writes are counted.
+        /// The replication ID and offset; nil for a master whose writes are counted.
+        ///
+        /// A master's offset is a poor sign of changes: it also counts pings, and does not advance without a backlog.
         let position: DataCopy.Position?
 
         init(of dataset: DataCopy) {
@@ -26,6 +28,7 @@ final class BackedUpDatasets: Sendable {
 
     private let states = Mutex<Set<State>>([])
 
+    /// Whether the dataset has been backed up, and has not changed since.
     func contains(_ dataset: DataCopy) -> Bool { states.withLock { $0.contains(State(of: dataset)) } }
 
     func insert(_ dataset: DataCopy) { states.withLock { _ = $0.insert(State(of: dataset)) } }

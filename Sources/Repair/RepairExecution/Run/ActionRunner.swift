@@ -21,6 +21,8 @@ struct ActionRunner: Sendable {
     let journal: Journal
     let options: RepairOptions
 
+    /// Carries out the action of a step whose preconditions hold.
+    ///
     /// - Throws: `JournalError`; the failure of the action itself is the result.
     func run(_ step: RepairStep, number: Int, report: @escaping RepairRun.Report) async throws
         -> Result<Effect, RepairError>
@@ -47,6 +49,8 @@ struct ActionRunner: Sendable {
     }
 
     /// Completes a step that only backs up a dataset, which ``StepPreconditions`` has done already.
+    ///
+    /// If the step has guards, they show that no sync has replaced the replica's dataset during the backup.
     private func confirmBackup(_ step: RepairStep, number: Int) async throws -> Result<Effect, RepairError> {
         if !step.guards.isEmpty {
             let isStillUnsynced = await connections.conditions.areConfirmed(step.guards)
@@ -152,6 +156,7 @@ struct ActionRunner: Sendable {
         return reply
     }
 
+    /// Sends the commands as one transaction; a handover by a Sentinel sends its own commands instead.
     private func send(_ commands: [RESPCommand], of step: RepairStep) async throws(RepairError) -> RESPValue {
         if let plan = step.parameters.handover, case .sentinelFailover(let group) = step.action {
             let handover = SentinelHandover(plan: plan, sentinel: step.node, group: group, connections: connections)
@@ -164,8 +169,9 @@ struct ActionRunner: Sendable {
 extension RepairStep {
     /// Whether an error reply only means that the step's work is done already, or is under way.
     fileprivate func tolerates(_ error: RESPServerError) -> Bool {
-        let changesConfiguration = setting != nil || action.rewritesFile
-        if parameters.mayHaveNothingToUndo, !changesConfiguration { return true }
+        // An undo may be rejected because its original step never ran, but a setting or a rewrite works either way.
+        let worksWithoutOriginalStep = setting != nil || action.rewritesFile
+        if parameters.mayHaveNothingToUndo, !worksWithoutOriginalStep { return true }
         return switch error.kind {
         case .failoverInProgress: true
         case .slotAlreadyUnassigned: origin == .request(.undo)

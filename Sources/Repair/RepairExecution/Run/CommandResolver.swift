@@ -33,6 +33,7 @@ struct CommandResolver: Sendable {
                 arguments += try await aclRules(of: user, at: node)
             case .passwordHashes(let node, let user):
                 let rules = try await aclRules(of: user, at: node)
+                // In ACL LIST, the hash of a password begins with "#".
                 arguments += rules.filter { $0.bytes.first == UInt8(ascii: "#") }
             }
         }

@@ -16,6 +16,8 @@ struct ConditionChecker: Sendable {
     private var clock: any MonotonicClock { connections.clock }
 
     /// Whether a condition holds now; throws if its node can't be queried.
+    ///
+    /// Most conditions evaluate the reply to their own query. A replica first gets one second to catch up.
     func holds(_ condition: Condition) async throws(RepairError) -> Bool {
         let node = condition.node
         let reply: RESPValue
@@ -27,6 +29,7 @@ struct ConditionChecker: Sendable {
             guard let password = word.argument(await connections.vault) else { return false }
             reply = try await connections.testLogin(as: user, password: password, at: node)
         case .keysInSlot(let slots, _):
+            // The count needs a query for each slot and database, so the sum stands in for the reply.
             let counts = try await connections.keyCounts(in: Array(slots), at: node)
             let total = counts.reduce(0) { sum, count in sum.plus(count) }
             reply = .integer(Int64(total))
@@ -57,7 +60,8 @@ struct ConditionChecker: Sendable {
         guard let masterOffset = masterInfo.integer("master_repl_offset") else { return false }
         repeat {
             let replicaInfo = try await connections.info("replication", of: replica, within: .seconds(2))
-            guard replicaInfo["master_replid"] == masterInfo["master_replid"] else { return false }
+            let areOffsetsComparable = replicaInfo["master_replid"] == masterInfo["master_replid"]
+            guard areOffsetsComparable else { return false }
             if let offset = replicaInfo.integer("slave_repl_offset"), offset >= masterOffset { return true }
             await clock.wait(for: Self.offsetPollInterval)
         } while clock.now < deadline
@@ -68,7 +72,8 @@ struct ConditionChecker: Sendable {
     ///
     /// Failed queries count as "not yet". The time of an AOF rewrite, which depends on the dataset, does not count.
     ///
-    /// - Parameter others: the nodes that must be running besides that of the condition.
+    /// - Parameter others: the nodes that must be running besides that of the condition; only those that the scan
+    ///   knows are watched.
     func failure(waitingFor condition: Condition, within timeout: Duration, needing others: [NodeName] = []) async
         -> CheckError?
     {
@@ -85,7 +90,8 @@ struct ConditionChecker: Sendable {
                 }
                 let since = refusingSince[node] ?? clock.now
                 refusingSince[node] = since
-                if clock.now - since > RepairConnections.noReplyTimeout { return .nodeExited(node) }
+                let hasExited = clock.now - since > RepairConnections.noReplyTimeout
+                if hasExited { return .nodeExited(node) }
             }
             guard clock.now < deadline else { return .timedOut(condition, timeout: timeout) }
             await clock.wait(for: Self.pollInterval)

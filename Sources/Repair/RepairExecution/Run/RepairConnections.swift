@@ -72,10 +72,10 @@ actor RepairConnections {
     }
 
     func close() async {
-        let all = connections.values
+        let openings = connections.values
         connections = [:]
         lastReplyTimes = [:]
-        for opening in all {
+        for opening in openings {
             opening.cancel()
             try? await opening.value.close()
         }
@@ -168,7 +168,7 @@ actor RepairConnections {
         -> [RESPValue]
     {
         let isReadOnly = commands.allSatisfy(Permission.observe.allows)
-        if !isReadOnly { try await ClusterLock.current?.confirm() }
+        if !isReadOnly, let lock = ClusterLock.current { try await lock.confirm() }
         let deadline = clock.now + timeout
         guard let lastReplyTime = lastReplyTimes[key] else {
             // The connection is new, so it can't have been idle.
@@ -195,7 +195,9 @@ actor RepairConnections {
         }
     }
 
-    /// Sends commands once; opens the connection if necessary, and discards it after an error.
+    /// Sends commands once, and records any password that they set.
+    ///
+    /// The connection is opened if necessary, and is discarded after an error.
     private func exchange(_ commands: [RESPCommand], on key: ConnectionKey, until deadline: ContinuousClock.Instant)
         async throws -> [RESPValue]
     {
@@ -232,14 +234,16 @@ actor RepairConnections {
 
     // MARK: - Connecting
 
+    /// Connects, authenticates and selects the database; a node that the scan lacks is reached by its name.
     private func openConnection(for key: ConnectionKey, until deadline: ContinuousClock.Instant) async throws
         -> any RepairConnection
     {
         let node = key.node
         guard let endpoint = endpoints[node] ?? node.endpoint else { throw RepairError.node(.notAnAddress(node)) }
         var access = access
-        // A value may be huge, and so is CLIENT LIST during a connection leak.
-        if key.lane == .backup || key.lane == .lock { access.options.limits = .server }
+        // A backup reads entire values, and the lock reads CLIENT LIST, which is huge during a connection leak.
+        let mayGetHugeReplies = key.lane == .backup || key.lane == .lock
+        if mayGetHugeReplies { access.options.limits = .server }
         let connection = try await connect(access, endpoint, deadline)
         do {
             try await authenticate(connection, at: node, until: deadline)
@@ -257,7 +261,9 @@ actor RepairConnections {
         return connection
     }
 
-    /// Tries each possible password, and throws if the node rejects all of them; sends nothing if none is known.
+    /// Tries each possible password, and records the one that works; sends nothing if none is known.
+    ///
+    /// - Throws: if the node rejects all passwords.
     private func authenticate(
         _ connection: any RepairConnection,
         at node: NodeName,
@@ -365,7 +371,7 @@ actor RepairConnections {
         return evicts
     }
 
-    /// Throws unless that many more bytes fit below the node's maxmemory.
+    /// Throws if that many more bytes do not fit below the node's maxmemory; a node that rejects INFO passes.
     func requireRoom(for bytes: Int, at node: NodeName) async throws(RepairError) {
         guard bytes > 0 else { return }
         let reply = try await send(RESPCommand("INFO", "memory"), to: node, lane: .gate)

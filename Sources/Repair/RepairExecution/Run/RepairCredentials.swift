@@ -22,11 +22,13 @@ struct RepairCredentials: Sendable {
         for node in examination.sample.nodes { currentPasswords[node.name] = passwordAtScan(of: node) }
     }
 
+    /// The known password that matches the node's user; empty if the node requires none, and nil if none matches.
     private func passwordAtScan(of node: NodeSample) -> Secret? {
         let user = access.user(for: node.endpoint) ?? "default"
         if access.username == nil, node.isOpen(to: user) { return Secret("") }
-        let known = [access.password(for: node.endpoint), vault[node.name, "requirepass"]].compactMap(\.self)
-        return (known + access.fallbackPasswords).first { password in node.hasPassword(password, for: user) }
+        var candidates = [access.password(for: node.endpoint), vault[node.name, "requirepass"]].compactMap(\.self)
+        candidates += access.fallbackPasswords
+        return candidates.first { password in node.hasPassword(password, for: user) }
     }
 
     /// Records the password that a node has just accepted; an empty one means that the node requires none.
@@ -37,22 +39,24 @@ struct RepairCredentials: Sendable {
     /// Later connections would otherwise try the old password, which the server would log as an authentication failure.
     mutating func recordPassword(setBy command: RESPCommand, at node: NodeName) {
         let keywords = ["CONFIG", "SET", "REQUIREPASS"]
-        guard command.argv.count == keywords.count + 1, keywords.indices.map(command.keyword) == keywords else {
-            return
-        }
+        let hasOneValue = command.argv.count == keywords.count + 1
+        guard hasOneValue, keywords.indices.map(command.keyword) == keywords else { return }
+        // requirepass is the password of the default user only.
         guard let endpoint = endpoints[node], access.username == nil else { return }
         let password = Secret(String(decoding: command.argv[keywords.count].bytes, as: UTF8.self))
         currentPasswords[node] = password
-        access.containers?.setPassword(password, at: endpoint)
+        if let containers = access.containers { containers.setPassword(password, at: endpoint) }
     }
 
-    /// Nil for the default user.
+    /// The user as which rcdoctor authenticates to a node; nil for the default user.
     func username(for node: NodeName) -> String? {
         guard let endpoint = endpoints[node] ?? node.endpoint else { return nil }
         return access.user(for: endpoint)
     }
 
-    /// The passwords to try, in order: the default user's may differ from requirepass, and a repair changes both.
+    /// The passwords to try, in order.
+    ///
+    /// There are several, because the default user's password may differ from requirepass, and a repair changes both.
     func candidatePasswords(for node: NodeName) -> [Secret] {
         let isDefaultUser = username(for: node) == nil
         let requirepass = isDefaultUser ? vault[node, "requirepass"] : nil
@@ -68,13 +72,15 @@ struct RepairCredentials: Sendable {
         if let username = access.username, let password = givenPassword(for: node) {
             return ["AUTH2", .text(username), .secret(password.reveal(), named: "password")]
         }
-        if let current = currentPasswords[node], current.isEmpty { return [] }
+        let requiresNoPassword = currentPasswords[node]?.isEmpty ?? false
+        if requiresNoPassword { return [] }
         guard let password = currentPasswords[node] ?? givenPassword(for: node) else { return [] }
         return ["AUTH", .secret(password.reveal(), named: "password")]
     }
 
     /// The password that the operator has supplied for a node.
     private func givenPassword(for node: NodeName) -> Secret? {
+        // A name that is not an address gets a placeholder, so that the password for all nodes applies.
         let endpoint = endpoints[node] ?? node.endpoint ?? Endpoint(host: node.text, port: 0)
         return access.password(for: endpoint)
     }

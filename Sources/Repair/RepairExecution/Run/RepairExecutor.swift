@@ -125,6 +125,7 @@ package struct RepairExecutor: Sendable {
             return .failedCleanly
         }
 
+        // A server that rewrites a file may change its mode, so the modes are restored after the action.
         let fileModes = await gate.fileModes(before: step.action, on: step.node)
         let effect: ActionRunner.Effect
         switch try await reachGoal(
@@ -137,7 +138,9 @@ package struct RepairExecutor: Sendable {
         case .success(let result):
             effect = result
         case .failure(let failure):
-            await pendingEdits(of: step, number: number)?.abandon(mayHaveFailedOver: failure.mayHaveSideEffects)
+            if let edits = pendingEdits(of: step, number: number) {
+                await edits.abandon(mayHaveFailedOver: failure.mayHaveSideEffects)
+            }
             report(.failed(number: number, step, reason: failure, wasRun: false))
             return Outcome(after: failure)
         }
@@ -195,7 +198,7 @@ package struct RepairExecutor: Sendable {
     {
         let pause: WritePause?
         do throws(RepairError) {
-            pause = try await preconditions.prepare(step, number: number, mayLoseData: mayLoseData, report: report)
+            pause = try await preconditions.prepare(step, number: number, isLossConfirmed: mayLoseData, report: report)
         } catch {
             return .failure(error)
         }
@@ -203,17 +206,19 @@ package struct RepairExecutor: Sendable {
         var result = try await runner.run(step, number: number, report: report)
         if case .success = result {
             await gate.apply(step.action, on: step.node)
-            if let failure = await pause?.awaitDemotion() { result = .failure(failure) }
+            if let pause, let failure = await pause.awaitDemotion() { result = .failure(failure) }
         }
-        await pause?.resumeWrites()
+        if let pause { await pause.resumeWrites() }
         return result
     }
 
     // MARK: - After a step
 
-    /// Verifies a step that has run, and undoes it if it has made the cluster worse; returns nil if all is well.
+    /// Puts pending edits back, verifies a step that has run, and undoes the step if it has made the cluster worse.
+    ///
+    /// - Returns: the error to report; nil if all is well.
     private func verify(_ step: RepairStep, number: Int, effect: ActionRunner.Effect) async throws -> RepairError? {
-        if let failure = await pendingEdits(of: step, number: number)?.putBack() { return failure }
+        if let edits = pendingEdits(of: step, number: number), let failure = await edits.putBack() { return failure }
         if let failedCheck = await verifier.failedCheck(of: step) {
             return try await handle(failedCheck, of: step, number: number)
         }
@@ -237,15 +242,17 @@ package struct RepairExecutor: Sendable {
         }
         // A sync that has started proves that the password works, however long the sync takes.
         let isSyncing = await verifier.isReceivingSync(step.node)
-        if isSyncing, !step.isMeet { return .check(failedCheck) }
-        guard step.isUndoneIfCheckFails, step.undo != nil, !Task.isCancelled else { return .check(failedCheck) }
+        let passwordWorks = isSyncing && !step.isMeet
+        let needsRollback = step.isUndoneIfCheckFails && !passwordWorks
+        guard needsRollback, step.undo != nil, !Task.isCancelled else { return .check(failedCheck) }
         return .rolledBack(failedCheck, try await rollBack(step, number: number))
     }
 
     /// Reverts a step at once, while the passwords from before the step are still in memory.
     private func rollBack(_ step: RepairStep, number: Int) async throws -> Rollback {
         let undoSteps = step.inverse(backupSuffix: journal.backupSuffix(step: number))
-        guard !undoSteps.isEmpty, !step.action.rewritesFile else { return .impossible }
+        // A second rewrite can't bring the old file back; it would save the same running values.
+        if undoSteps.isEmpty || step.action.rewritesFile { return .impossible }
         do throws(RepairError) {
             for undo in undoSteps { try await preconditions.checkRollback(by: undo) }
             for undo in undoSteps {
@@ -259,6 +266,7 @@ package struct RepairExecutor: Sendable {
         return .undone
     }
 
+    /// The edited config files that the step makes a Sentinel overwrite; nil if there are none.
     private func pendingEdits(of step: RepairStep, number: Int) -> PendingEdits? {
         PendingEdits(of: step, backupSuffix: journal.backupSuffix(step: number), connections: connections)
     }

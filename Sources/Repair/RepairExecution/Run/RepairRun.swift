@@ -65,12 +65,12 @@ package struct RepairRun: Sendable {
 
     /// Journals a plan and runs its steps; call it only once.
     ///
-    /// - Parameter count: how many steps earlier rounds and runs of the same request had.
+    /// - Parameter earlierSteps: how many steps earlier rounds and runs of the same request had.
     /// - Returns: false if a step has failed, which is reported, or if the task was cancelled.
     /// - Throws: `JournalError`, and what `reexamine` throws.
-    mutating func run(_ plan: RepairPlan, after count: Int = 0, report: @escaping Report) async throws -> Bool {
+    mutating func run(_ plan: RepairPlan, after earlierSteps: Int = 0, report: @escaping Report) async throws -> Bool {
         try journal.write(plan)
-        let groups = plan.groups(after: count)
+        let groups = plan.groups(after: earlierSteps)
         pendingFindings = PendingFindings(of: groups)
         await executor.begin()
         do {
@@ -78,10 +78,12 @@ package struct RepairRun: Sendable {
                 let hasOnlyFailedFindings = group.allSatisfy { failedFindings.isSuperset(of: $0.step.findings) }
                 if hasOnlyFailedFindings { continue }
                 try await rescanIfNeeded(before: group)
-                try await runSteps(of: group, revision: revise(group, only: plan.selection), report: report)
+                let revision = revise(group, only: plan.selection)
+                try await runSteps(of: group, revision: revision, report: report)
                 try await awaitResolvedFindings(after: group, report: report)
             }
-            guard !Task.isCancelled, failedFindings.isEmpty else { throw Stop() }
+            let hasFailure = !failedFindings.isEmpty
+            if Task.isCancelled || hasFailure { throw Stop() }
         } catch is Stop {
             await executor.close()
             return false
@@ -110,13 +112,15 @@ package struct RepairRun: Sendable {
 
     /// Whether the earlier steps must have taken effect before these steps are checked against the cluster.
     ///
-    /// Waiting can only show that a transient finding has ended. That is irrelevant to safe steps for other findings.
+    /// Waiting matters only for the findings that may end by themselves, whose rules have a `confirm` delay. So the
+    /// wait is skipped if all steps are safe, and repair only findings of rules without that delay.
     private func settling(before steps: [RepairStep]) -> Settling {
-        let lastingFindings = firstScan.diagnosis.findings.filter { $0.rule.confirmMilliseconds == nil }
-        let lastingIDs = Set(lastingFindings.map(\.id))
+        let findingsWithoutDelay = Set(
+            firstScan.diagnosis.findings.filter { $0.rule.confirmMilliseconds == nil }.map(\.id)
+        )
         for step in steps {
-            let repairsLastingFindings = !step.findings.isEmpty && lastingIDs.isSuperset(of: step.findings)
-            guard step.risk == .safe, repairsLastingFindings else { return .awaited }
+            if step.risk != .safe || step.findings.isEmpty { return .awaited }
+            guard findingsWithoutDelay.isSuperset(of: step.findings) else { return .awaited }
         }
         return .skipped
     }
@@ -129,19 +133,21 @@ package struct RepairRun: Sendable {
 
     /// Plans again from the latest scan; nil if no step has run yet, or if the steps don't depend on findings.
     private func revise(_ group: [NumberedStep], only selection: Selection?) -> Revision? {
-        let isRequested = group.allSatisfy(\.step.origin.isRequest)
-        guard hasRunStep, !isRequested else { return nil }
+        let dependsOnFindings = group.contains { !$0.step.origin.isRequest }
+        guard hasRunStep, dependsOnFindings else { return nil }
         return Revision(of: group, newPlan: RepairPlanner.plan(latestScan, only: selection))
     }
 
     // MARK: - Running a group of steps
 
+    /// Runs the steps in order; a fallback runs only if the step before it has failed.
     private mutating func runSteps(of group: [NumberedStep], revision: Revision?, report: @escaping Report) async throws
     {
         var previousStepFailed = false
         for planned in group {
             // A step that several findings share may rely on the earlier steps of any of them.
-            guard failedFindings.isDisjoint(with: planned.step.findings) else {
+            let servesFailedFinding = planned.step.findings.contains(where: failedFindings.contains)
+            if servesFailedFinding {
                 failedFindings.formUnion(planned.step.findings)
                 continue
             }
@@ -170,10 +176,11 @@ package struct RepairRun: Sendable {
         -> RepairStep?
     {
         var step = planned.step
-        var isPlanIntact = failedFindings.isEmpty
+        var mayOmitLaterMeet = !failedFindings.isEmpty
         if let revision {
             // A finding isn't resolved just because its node can't be seen.
-            guard latestScan.hasReply(from: step.node) || revision.nodesWithHostOperation.contains(step.node) else {
+            let mayBeStopped = revision.nodesWithHostOperation.contains(step.node)
+            guard latestScan.hasReply(from: step.node) || mayBeStopped else {
                 report(.failed(number: planned.number, step, reason: .node(.noLongerQueried(step.node)), wasRun: false))
                 failedFindings.formUnion(step.findings)
                 return nil
@@ -183,13 +190,15 @@ package struct RepairRun: Sendable {
                 return nil
             }
             step = replacement
-            if revision.dropsMeet { isPlanIntact = false }
+            if revision.dropsMeet { mayOmitLaterMeet = true }
         }
-        // CLUSTER FORGET of a slot owner relies on the later step that introduces the new owner.
-        if !isPlanIntact { step.parameters.newSlotOwner = nil }
+        // CLUSTER FORGET of a slot owner relies on the later MEET that introduces the new owner. If that MEET may not
+        // run, the FORGET is checked as if the slots had no new owner.
+        if mayOmitLaterMeet { step.parameters.newSlotOwner = nil }
         return step
     }
 
+    /// Journals a step that the new plan lacks, and reports whether its finding is resolved or has a different plan.
     private func dropObsolete(_ planned: NumberedStep, report: Report) throws {
         try journal.append(.dropped, for: planned.step, number: planned.number)
         let findingRemains = latestScan.diagnosis.findings.contains { planned.step.findings.contains($0.id) }
@@ -207,7 +216,7 @@ package struct RepairRun: Sendable {
         if Task.isCancelled { throw Stop() }
         hasRunStep = true
         freshness = .stale
-        memory?.recordChange()
+        if let memory { memory.recordChange() }
         pendingFindings.record(planned.step)
         let mayLoseData = planned.step.risk == .destructive
         return try await executor.run(step, number: planned.number, mayLoseData: mayLoseData, report: report)
@@ -221,14 +230,13 @@ package struct RepairRun: Sendable {
         pendingFindings.release(failedFindings)
         let timeouts = pendingFindings.removeDue(at: last.number)
         guard let timeout = timeouts.values.max() else { return }
-        let due = Set(timeouts.keys)
+        let dueFindings = Set(timeouts.keys)
         let requiredNodes = last.step.requiredNodes
 
-        guard let scan = try await rescanner.scan(untilResolved: due, within: timeout, needing: requiredNodes) else {
-            throw Stop()
-        }
+        guard let scan = try await rescanner.scan(untilResolved: dueFindings, within: timeout, needing: requiredNodes)
+        else { throw Stop() }
         await use(scan, freshness: .unsettled)
-        for finding in scan.diagnosis.findings where due.contains(finding.id) {
+        for finding in scan.diagnosis.findings where dueFindings.contains(finding.id) {
             let reason: CheckError =
                 if let node = scan.exitedNode(among: requiredNodes) {
                     .nodeExited(node)

@@ -37,6 +37,7 @@ struct Rescanner: Sendable {
         while let examination = try await scan(.skipped) {
             let findingRemains = examination.diagnosis.findings.contains { findings.contains($0.id) }
             if !findingRemains || examination.exitedNode(among: nodes) != nil { return examination }
+            // Before a finding counts as unresolved, the last change gets its full time to take effect.
             if clock.now > deadline { return try await scan(.awaited) }
             await clock.wait(for: Self.pollInterval)
         }

@@ -38,9 +38,10 @@ struct StepPreconditions: Sendable {
     /// Compares the file that CONFIG REWRITE or ACL SAVE would replace with its server; any other step may proceed.
     func decideOnRewrite(by step: RepairStep) async -> RewriteDecision {
         guard step.action.rewritesFile else { return .proceed }
-        let planned = step.parameters.fileRewrite ?? .nothing
+        // A step for which the plan has recorded no changes may change nothing in the file.
+        let permittedChanges = step.parameters.fileRewrite ?? .nothing
         do throws(RepairError) {
-            let isPermitted = try await gate.permitsRewrite(by: step.action, on: step.node, planned: planned)
+            let isPermitted = try await gate.permitsRewrite(by: step.action, on: step.node, planned: permittedChanges)
             return isPermitted ? .proceed : .skip
         } catch {
             return .refuse(error)
@@ -49,26 +50,35 @@ struct StepPreconditions: Sendable {
 
     /// Checks a step, backs up what it endangers, and pauses the master that it replaces; throws if it must not run.
     ///
-    /// - Parameter mayLoseData: whether the operator has confirmed the step as destructive.
-    /// - Returns: the pause, if one has begun; the caller must end it after the step.
-    func prepare(_ step: RepairStep, number: Int, mayLoseData: Bool, report: RepairRun.Report)
+    /// - Parameter isLossConfirmed: whether the operator has confirmed the step as destructive.
+    /// - Returns: the pause, which the caller must end after the step; nil if the step runs without a pause.
+    func prepare(_ step: RepairStep, number: Int, isLossConfirmed: Bool, report: RepairRun.Report)
         async throws(RepairError) -> WritePause?
     {
         try await checkGuards(of: step)
         let backupSuffix = journal.backupSuffix(step: number)
-        try await PendingEdits(of: step, backupSuffix: backupSuffix, connections: connections)?.backUp()
-        let verdict = try await checkGate(for: step, mayLoseData: mayLoseData, report: report)
+        if let pendingEdits = PendingEdits(of: step, backupSuffix: backupSuffix, connections: connections) {
+            try await pendingEdits.backUp()
+        }
+        let verdict = try await checkGate(for: step, isLossConfirmed: isLossConfirmed, report: report)
         // Back up before the pause, so that clients wait for a second backup only if they have written since.
         try await backUpDatasets(in: verdict, for: step, number: number, during: nil, report: report)
-        // A backup can take minutes, so the guards may no longer hold.
-        let followsBackup = !verdict.datasetsToBackUp.isEmpty && step.action != .saveCopy
-        if followsBackup, step.move == nil { try await checkGuards(of: step) }
+        if !verdict.datasetsToBackUp.isEmpty {
+            // A backup can take minutes, so the guards may no longer hold. Two actions begin with their own checks:
+            // a step that is only a backup checks its guards, and a migration queries its source and its target.
+            let actionChecksServers = step.action == .saveCopy || step.move != nil
+            if !actionChecksServers { try await checkGuards(of: step) }
+        }
 
-        guard let plannedPause = verdict.pause,
-            let pause = await WritePause.begin(plannedPause, connections: connections)
-        else { return nil }
+        guard let plannedPause = verdict.pause else { return nil }
+        guard let pause = await WritePause.begin(plannedPause, connections: connections) else {
+            // The master has not responded or has rejected the pause, and `begin` has warned that writes may be lost.
+            // The step still runs, because that master may have just failed.
+            return nil
+        }
         do throws(RepairError) {
-            let finalVerdict = try await checkGate(for: step, mayLoseData: mayLoseData, report: report)
+            // Clients may have written until the pause began.
+            let finalVerdict = try await checkGate(for: step, isLossConfirmed: isLossConfirmed, report: report)
             try await backUpDatasets(in: finalVerdict, for: step, number: number, during: pause, report: report)
             try await pause.confirm()
         } catch {
@@ -78,11 +88,15 @@ struct StepPreconditions: Sendable {
         return pause
     }
 
-    /// Throws if the immediate undo of a failed step must not run; nobody has confirmed it, so it may lose no data.
+    /// Throws if the immediate undo of a failed step must not run: a guard fails, it is refused, or it may lose data.
+    ///
+    /// Nobody has confirmed the undo. It may still turn persistence off, which loses no data before the next restart.
     func checkRollback(by undo: RepairStep) async throws(RepairError) {
         try await checkGuards(of: undo)
         let verdict = await gate.evaluate(undo)
-        if verdict.mayLoseData, !verdict.onlyEndsPersistence { throw .undo(.mayLoseData(verdict)) }
+        let isRefused = verdict.refusal != nil
+        let mayLoseDataNow = verdict.risk == .destructive && !verdict.onlyEndsPersistence
+        if isRefused || mayLoseDataNow { throw .undo(.mayLoseData(verdict)) }
     }
 
     /// Throws if the step's reason no longer holds, if its binary is wrong, or if it would leave slots without an owner.
@@ -99,12 +113,13 @@ struct StepPreconditions: Sendable {
     }
 
     /// Returns the gate's current verdict; throws if it is a refusal, or a loss of data that is not confirmed.
-    private func checkGate(for step: RepairStep, mayLoseData: Bool, report: RepairRun.Report)
+    private func checkGate(for step: RepairStep, isLossConfirmed: Bool, report: RepairRun.Report)
         async throws(RepairError) -> Gate.Verdict
     {
         let verdict = await gate.evaluate(step)
         if let refusal = verdict.refusal { throw .step(.refusedByGate(refusal)) }
-        if verdict.risk != .destructive || mayLoseData { return verdict }
+        let needsConfirmation = verdict.risk == .destructive && !isLossConfirmed
+        guard needsConfirmation else { return verdict }
 
         // No plan can foresee that a migration brings deleted keys back, so `--allow destructive` alone permits that.
         let isMigrationThatOverwritesNoDataset = step.move != nil && verdict.endangered.isEmpty

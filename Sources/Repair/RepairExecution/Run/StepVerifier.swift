@@ -21,21 +21,25 @@ struct StepVerifier: Sendable {
     func failedCheck(of step: RepairStep) async -> CheckError? {
         let deadline = clock.now + Self.retryTimeout
         var failure = await runChecks(of: step)
-        guard step.isMeet || step.action == .failover(.coordinated) else { return failure }
+        let isRepeatable = step.isMeet || step.action == .failover(.coordinated)
+        guard isRepeatable else { return failure }
         while failure != nil, clock.now < deadline, !Task.isCancelled {
             if case .nodeExited? = failure { break }
             guard let command = try? await connections.resolver.command(for: step.command) else { break }
+            // The checks decide whether the command has worked, so its reply is ignored.
             if await mayRepeat(step) { _ = try? await connections.send(command, to: step.node) }
             failure = await runChecks(of: step)
         }
         return failure
     }
 
+    /// A MEET may always be repeated, and a failover only while its guards still hold.
     private func mayRepeat(_ step: RepairStep) async -> Bool {
         if step.isMeet { return true }
         return await conditions.areConfirmed(step.guards)
     }
 
+    /// Waits for each check in turn, and returns the first failure; nil if all checks pass, and pass any recheck too.
     private func runChecks(of step: RepairStep) async -> CheckError? {
         let verification = step.verification
         if let delay = verification.delay { await clock.wait(for: delay) }
@@ -71,7 +75,8 @@ struct StepVerifier: Sendable {
         guard case .switchOver = step.action,
             let targetIsMaster = step.verification.checks.first(where: { $0.kind == .isMaster })
         else { return false }
-        guard let isPromoted = try? await conditions.holds(targetIsMaster), !isPromoted else { return false }
+        guard let isPromoted = try? await conditions.holds(targetIsMaster) else { return false }
+        if isPromoted { return false }
         guard let reply = try? await connections.send(RESPCommand("FAILOVER", "ABORT"), to: step.node) else {
             return false
         }
