@@ -49,7 +49,9 @@ struct ApplyRun {
 
     // MARK: - Earlier runs
 
-    /// Returns the request with the goal of the unfinished request that it repeats, if there is one.
+    /// Records the request as the last one, except in a dry run, and returns the request to carry out.
+    ///
+    /// A request that repeats an unfinished one continues with the goal and the journal of that request.
     mutating func begin(_ request: RepairRequest, in examination: Examination, isDryRun: Bool) -> RepairRequest {
         let history = RepairHistory()
         guard let earlier = history.continued(by: request, in: examination) else {
@@ -76,7 +78,7 @@ struct ApplyRun {
         if let lost = scanner.lost { members.subtract(lost) }
         scanner.knownMembers = Set(members.compactMap(\.endpoint))
 
-        // The last step may have run a moment ago.
+        // The last step may have run a moment ago, so the next scan must give it time to take effect.
         scanner.memory.recordChange()
     }
 
@@ -103,14 +105,15 @@ struct ApplyRun {
     private func recordRequest(ofEmptyPlan plan: RepairPlan, in examination: Examination) throws {
         try RepairHistory().supersede(by: plan.request, except: journal, in: examination)
         // The journal must show that its request has been replaced by the undo.
-        if let maintenance = plan.maintenance, maintenance.isUndo { try journal?.write(plan) }
+        if let journal, let maintenance = plan.maintenance, maintenance.isUndo { try journal.write(plan) }
     }
 
-    /// Runs the urgent backups of a plan, asks for confirmation, and runs the other steps.
-    private mutating func apply(_ shownPlan: RepairPlan, in shown: Examination, seeds: [Endpoint]) async throws {
-        var examination = shown
+    /// Runs the urgent backups of a plan, asks for confirmation, runs the other steps, and finishes the request.
+    private mutating func apply(_ shownPlan: RepairPlan, in scan: Examination, seeds: [Endpoint]) async throws {
+        var examination = scan
         if let loss = shownPlan.lost { scanner.lost = Set(loss.addresses) }
         examination.lost = scanner.lost
+        // The repair may remove the evidence for this advice, so the first one is kept for the final report.
         if manualBackup == nil { manualBackup = examination.manualBackup }
 
         var plan = skippingForbiddenSteps(of: shownPlan, in: examination)
@@ -125,7 +128,8 @@ struct ApplyRun {
             scanAfterPrompt = try await confirm(plan, in: examination, seeds: seeds)
         } catch is CommandError where !confirmedSteps.isEmpty {
             // Earlier rounds have changed the servers, so report their state instead of the error.
-            return try await report(try await scanner.examine(seeds), of: plan)
+            let currentState = try await scanner.examine(seeds)
+            return try await report(currentState, of: plan)
         } catch {
             if confirmation.forbids(plan.risk), scope != .exactPlan { showHowToAllow(plan, in: examination) }
             throw error
@@ -139,7 +143,8 @@ struct ApplyRun {
         scanner.knownMembers = examination.groupMembers
         let remainingSeeds = examination.seedsForRescans(from: seeds)
         try await run(plan, from: examination, seeds: remainingSeeds)
-        let isInteractive = scanAfterPrompt != nil && !confirmation.assumesYes
+        let wasPrompted = scanAfterPrompt != nil
+        let isInteractive = wasPrompted && !confirmation.assumesYes
         try await finish(plan, seeds: remainingSeeds, offersFurtherRound: isInteractive)
     }
 
@@ -176,6 +181,7 @@ struct ApplyRun {
         printer.show(nextStep, labels: examination.diagnosis.labels)
     }
 
+    /// Runs a confirmed plan, and keeps its journal and its steps for later rounds; throws unless all steps succeed.
     private mutating func run(_ plan: RepairPlan, from examination: Examination, seeds: [Endpoint]) async throws {
         let runner = PlanRunner(
             scanner: scanner,
@@ -205,10 +211,13 @@ struct ApplyRun {
     }
 
     /// Plans the request again until its goal holds, or until no new step is left; then reports the result.
+    ///
+    /// It waits if the obstacle may end by itself. A new plan does not run if it is destructive, or if `isReviewed`.
     private mutating func reachGoal(of plan: RepairPlan, from first: Examination, seeds: [Endpoint]) async throws {
         let request = currentRequest(of: plan)
         var examination = first
         var poll = Poll(limit: Self.goalTimeout)
+        // Why the latest attempt could not be planned, if waiting may help.
         var refusal: PlanningError?
         while !isReviewed, let unmet = request.unmetGoal(in: examination) {
             refusal = nil
@@ -221,7 +230,9 @@ struct ApplyRun {
             if let remainder, remainder.hasSteps(besides: confirmedSteps), remainder.risk < .destructive {
                 return try await applyFurther(remainder, in: examination, seeds: seeds)
             }
-            guard unmet.mayNeedTime, await poll.waits(because: refusal?.description ?? unmet.description) else { break }
+            guard unmet.mayNeedTime else { break }
+            let hasTimeLeft = await poll.waits(because: refusal?.description ?? unmet.description)
+            guard hasTimeLeft else { break }
             examination = try await poll.examine(seeds, with: scanner)
         }
         if let refusal, request.unmetGoal(in: examination) != nil { Output.error(refusal.description) }

@@ -44,7 +44,9 @@ struct FinalReport {
         }
     }
 
-    /// Ignores the other problems of the cluster, which must not stop a rolling restart; ok-to-stop decides that.
+    /// Prints the result of a command such as `drain` or `set`; throws if it has not reached its goal.
+    ///
+    /// Other problems of the cluster must not stop a rolling restart, so they are left to `ok-to-stop`.
     private func writeResult(of maintenance: Maintenance, in examination: Examination) async throws {
         if let unmetGoal {
             let reason = examination.diagnosis.labels.applied(to: unmetGoal.description)
@@ -59,6 +61,7 @@ struct FinalReport {
         try await writer.write(examination, with: printer.book)
     }
 
+    /// Records ineffective steps, and prints what remains to be done and the report; throws any exit status but 0.
     private func writeResultOfRepair(in examination: Examination) async throws {
         if let unmetGoal { Output.error(unmetGoal.description) }
         var examination = examination
@@ -84,13 +87,14 @@ struct FinalReport {
         }
         try await writer.write(examination, with: printer.book)
 
-        // Running the command again would be refused; exit with the same status now.
+        // A second run would refuse the withheld destructive steps, so this run exits with the status of that refusal.
         if followUp.withheld?.risk == .destructive { throw ExitCode(ExitStatus.fixFailed.rawValue) }
         let backupNeedsAttention = restoreStep != nil || manualBackup != nil
         if backupNeedsAttention || unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
         try writer.exit(examination.diagnosis)
         // A repair of all findings must also leave all members running and all slots served.
-        if plan.selection == nil, examination.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
+        let repairsAllFindings = plan.selection == nil
+        if repairsAllFindings, examination.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
     }
 
     private func showWithheldSteps(_ withheld: RepairPlan, in examination: Examination) {

@@ -46,7 +46,8 @@ struct PlanRunner {
             }
         } catch {
             // Show the journal after any error, so that completed steps can be undone.
-            if let resume = showJournal(record.journal, in: examination) { printer.show(resume, labels: labels) }
+            let resume = showJournal(record.journal, in: examination)
+            if let resume { printer.show(resume, labels: labels) }
             throw error
         }
 
@@ -99,10 +100,12 @@ struct PlanRunner {
         )
     }
 
+    /// Returns a function that prints each event of the repair.
+    ///
     /// - Parameter earlierSteps: how many steps the journal had before this plan, whose steps are shown from 1.
     private func eventPrinter(for examination: Examination, after earlierSteps: Int) -> RepairRun.Report {
         let labels = examination.diagnosis.labels
-        let target = examination.targets.map(ShellWord.quoted) + scanner.access.commandLine.allOptions
+        let targetArguments = examination.targets.map(ShellWord.quoted) + scanner.access.commandLine.allOptions
         let usesUnicode = printer.style.unicode
         let isVerbose = printer.flags.verbose
         return { event in
@@ -114,7 +117,7 @@ struct PlanRunner {
                 event,
                 after: earlierSteps,
                 unicode: usesUnicode,
-                target: target,
+                target: targetArguments,
                 labels: labels,
                 isVerbose: isVerbose
             )
@@ -140,6 +143,7 @@ struct PlanRunner {
         return NextStep(language.localized("Resume the plan:"), command: command)
     }
 
+    /// The `--undo` command, with a placeholder for the old password if it needs one; nil if nothing can be undone.
     private func undoCommand(for state: JournalState, in examination: Examination) -> String? {
         guard state.canBeUndone else { return nil }
         let connectionOptions = scanner.access.commandLine.allOptions
@@ -160,8 +164,8 @@ struct PlanRunner {
     private func explainFailures(in record: RunRecord, before: Examination, resume: NextStep?) async {
         let labels = before.diagnosis.labels
         let unrepaired = Set(record.failures.flatMap(\.step.findings))
-        // The failure has been reported, and may be the reason why no node responds.
         guard var after = try? await scanner.examine(seeds) else {
+            // The error of the scan is not shown: the failed step, which has been reported, may have caused it.
             showAdvice(for: unrepaired, in: before)
             if let resume { printer.show(resume, labels: labels) }
             return
@@ -224,10 +228,11 @@ private final class RunRecord: Sendable {
 }
 
 extension Examination {
-    /// Adds failed steps here and to the journal, so that neither this report nor later scans recommend them again.
+    /// Adds failed steps to the examination and to the journal, so that no report recommends them again.
     mutating func record(_ failures: [FailedStep], in journal: Journal?) {
         withWarningOnFailure("the failure could not be recorded in the journal") {
-            for failure in failures { try journal?.record(failure) }
+            guard let journal else { return }
+            for failure in failures { try journal.record(failure) }
         }
         failedSteps.insert(contentsOf: failures, at: 0)
     }
