@@ -25,6 +25,7 @@ package struct DataCopy: Sendable {
         package let id: String
         package let offset: Int
 
+        /// Whether this position is in the same stream as `other`, and not behind it.
         func covers(_ other: Position) -> Bool { id == other.id && offset >= other.offset }
     }
 
@@ -92,8 +93,8 @@ package struct DataCopy: Sendable {
     package let files: DataFiles
     /// The previous replication ID (`master_replid2`), and the offset at which it was replaced.
     private(set) var previousPosition: Position?
-    /// Whether the replication offset continues from the offset of `previousPosition`.
-    private var continuesPreviousOffset = true
+    /// Whether `previousPosition` was read from the RDB file; the server's own offset does not continue from it then.
+    private var isPreviousPositionFromRDB = false
     /// Whether the replication ID came from replication, and not from a restart.
     private(set) var hasReplicated = false
     /// When the server started with no data; the dataset can't contain anything older.
@@ -167,10 +168,10 @@ package struct DataCopy: Sendable {
         savedAt = reply.savedAt
         lastContactAt = reply.lastContactAt
 
-        // Before 7.0 a master does not restore the replication ID from its RDB file.
+        // Before 7.0 a master does not restore the replication ID from its RDB file, so the ID is read from that file.
         if previousPosition == nil, runsFromUnchangedRDB {
             previousPosition = Position(reportedID: files.rdb?.replid, offset: files.rdb?.offset)
-            continuesPreviousOffset = false
+            isPreviousPositionFromRDB = true
         }
     }
 
@@ -181,19 +182,22 @@ package struct DataCopy: Sendable {
             Self.isSameTime(process.startedAt, as: earlierProcess.startedAt)
         else { return }
 
-        if process.isMaster, !earlierProcess.isMaster {
-            // A promoted replica no longer reports when it last heard from its master.
+        let wasPromotedSince = process.isMaster && !earlierProcess.isMaster
+        if wasPromotedSince {
+            // A promoted replica no longer reports when it last heard from its master. That time takes the place of
+            // the time of a loaded file, because it shows how recent the data was that the new master began with.
             loadedFileWrittenAt = earlier.changedAt
         } else if let writtenAt = earlier.loadedFileWrittenAt {
             loadedFileWrittenAt = writtenAt
         }
-        // Times in whole seconds may differ by one between two queries.
+        // Two queries may round the same time differently, so the first value is kept.
         if let time = changedAt, let earlierTime = earlier.changedAt, Self.isSameTime(time, as: earlierTime) {
             changedAt = earlierTime
         }
-        if process.isMaster, previousPosition == nil, !earlier.continuesPreviousOffset {
+        // A save may have replaced the RDB file from which the earlier position was read.
+        if process.isMaster, previousPosition == nil, earlier.isPreviousPositionFromRDB {
             previousPosition = earlier.previousPosition
-            continuesPreviousOffset = false
+            isPreviousPositionFromRDB = true
         }
     }
 
@@ -230,7 +234,8 @@ extension DataCopy {
     /// Whether the node is a running master, and the RDB file that it loaded has not been written since.
     var runsFromUnchangedRDB: Bool {
         guard let process else { return false }
-        return process.isMaster && process.loaded == .rdb && loadedFileWrittenAt != nil
+        let isLoadedFileUnchanged = loadedFileWrittenAt != nil
+        return process.isMaster && process.loaded == .rdb && isLoadedFileUnchanged
     }
 
     /// Whether the server loaded an AOF that may have held keys, even if the dataset is empty now.
@@ -244,6 +249,7 @@ extension DataCopy {
         return nil
     }
 
+    /// Whether an AOF with keys existed at the start, but the server loaded nothing or an older file.
     private func hasSkippedAOF(_ process: Process) -> Bool {
         guard !process.writesAOF, files.aofHasKeys else { return false }
         guard let writtenAt = files.aofWrittenAt, writtenAt <= process.startedAt else { return false }
@@ -251,6 +257,7 @@ extension DataCopy {
         return process.loaded == .nothing || hasLoadedOlderFile
     }
 
+    /// Whether the RDB file existed at the start, but the server loaded nothing.
     private func hasSkippedRDB(_ process: Process) -> Bool {
         guard process.loaded == .nothing, let writtenAt = files.rdbWrittenAt else { return false }
         return writtenAt <= process.startedAt
@@ -259,10 +266,11 @@ extension DataCopy {
     /// Whether the RDB file is newer than the last save: another server writes it, or a backup was copied there.
     private var hasForeignRDB: Bool {
         // INFO and the file are read at different moments of a scan, and a save point may be reached in between.
-        let scanSeconds = 30
-        guard !hasSavePoints, let savedAt, let age = files.rdb?.ageSeconds else { return false }
+        if hasSavePoints { return false }
+        guard let savedAt, let age = files.rdb?.ageSeconds else { return false }
         let modifiedAt = -age
-        return modifiedAt > savedAt.plus(scanSeconds)
+        let scanDurationSeconds = 30
+        return modifiedAt > savedAt.plus(scanDurationSeconds)
     }
 }
 
@@ -288,19 +296,22 @@ extension DataCopy {
 
     /// Whether the timestamps show that this dataset was still changing when `other` no longer was.
     func hasChanged(after other: DataCopy) -> Bool {
-        guard let changedAt, let otherTime = other.changedAt ?? other.lastContactAt else { return false }
-        return changedAt > otherTime.plus(Self.timeTolerance)
+        // A connected replica has no `changedAt`, but can't have changed since it last heard from its master.
+        guard let changedAt, let otherChangedAt = other.changedAt ?? other.lastContactAt else { return false }
+        return changedAt > otherChangedAt.plus(Self.timeTolerance)
     }
 }
 
 // MARK: - Replication IDs
 
 extension DataCopy {
-    /// Whether this dataset's replication stream includes the replication ID and offset of `other`.
+    /// Whether this dataset has reached the replication position of `other`.
+    ///
+    /// If `other` has not changed since it got a new replication ID, its position under the previous ID is enough.
     func covers(_ other: DataCopy) -> Bool {
         if let current = other.position, hasReached(current) { return true }
         guard let previous = other.previousPosition else { return false }
-        return other.isStill(at: previous) && hasReached(previous)
+        return other.isUnchanged(since: previous) && hasReached(previous)
     }
 
     private func hasReached(_ point: Position) -> Bool {
@@ -309,10 +320,11 @@ extension DataCopy {
         return false
     }
 
-    /// Without writes of its own, a dataset is still at the last offset of its previous replication ID.
-    private func isStill(at previous: Position) -> Bool {
+    /// Whether the data has not changed since `previous`, the last position under the previous replication ID.
+    private func isUnchanged(since previous: Position) -> Bool {
         if let process, process.hasNoWrites { return true }
-        return continuesPreviousOffset && position?.offset == previous.offset
+        if isPreviousPositionFromRDB { return false }
+        return position?.offset == previous.offset
     }
 
     /// Whether the current or previous replication IDs of two datasets show a common history.
@@ -355,9 +367,11 @@ extension DataCopy {
 extension DataCopy {
     /// Whether this is a running replica whose link was up for as long as its stopped master is known to have run.
     func wasConnected(untilStopOf master: DataCopy) -> Bool {
-        guard place == .memory, self.master == master.node, let process, !process.hasNeverSynced else { return false }
+        guard place == .memory, self.master == master.node, let process else { return false }
+        if process.hasNeverSynced { return false }
         let hasLoggedDisconnection = master.disconnections[node] != nil
         if hasLoggedDisconnection || master.hasChanged(after: self) { return false }
+        // A stalled link shows only if both servers have an AOF; otherwise nothing suggests a disconnection.
         guard let lag = aofLag(behind: master) else { return true }
         return lag <= Self.roundingTolerance
     }
@@ -368,11 +382,14 @@ extension DataCopy {
         guard wasConnected(untilStopOf: master), containment(of: master) >= .presumed else { return false }
         // An AOF that ends before the replica's last write may have been switched off, however often it was synced.
         if hasChanged(afterAOFOf: master) { return true }
-        return !master.hasSyncedAOF && !process.hasEvictedKeys
+        let mayAOFBeIncomplete = !master.hasSyncedAOF
+        return mayAOFBeIncomplete && !process.hasEvictedKeys
     }
 
+    /// Whether this replica received writes after the last write to the AOF of its stopped master.
     private func hasChanged(afterAOFOf master: DataCopy) -> Bool {
         guard let lag = aofLag(behind: master) else { return hasChanged(after: master) }
+        // A negative lag means that the replica's AOF ends later than the master's.
         return lag < -Self.roundingTolerance
     }
 

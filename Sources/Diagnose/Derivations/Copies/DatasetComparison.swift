@@ -33,15 +33,19 @@ struct DatasetComparison {
         if own.place == .unknown { return .unknown }
         // A replica may have been queried later than its master, and then has a higher offset.
         if own.covers(other) || isStreamingToOther { return .contained }
-        if own.sharesReplicationID(with: other) || own.hasMissedLastWrites(of: other) { return .lacking }
+        let isBehindOrDiverged = own.sharesReplicationID(with: other)
+        if isBehindOrDiverged || own.hasMissedLastWrites(of: other) { return .lacking }
+        // An AOF has no replication ID, but a replica that was connected until the stop has probably received it all.
         if other.place == .aof, !own.isEmpty, own.wasConnected(untilStopOf: other) { return .presumed }
 
         let containmentByTime = TimestampComparison(own: own, other: other).containment
-        // Timestamps can't rule out that such writes are missing, so containment is never presumed.
+        // Timestamps can't show that `own` has the writes that `other` accepted as a master.
         return hasOtherWrittenAsMaster ? min(containmentByTime, .unknown) : containmentByTime
     }
 
-    /// If `other` is empty because it deleted the keys of `own`, a sync would bring them back.
+    /// The result if `other` is empty: it is contained, unless it may have deleted keys that `own` still has.
+    ///
+    /// Such deletions count as data, because a sync from `own` would bring the keys back.
     private var containmentOfEmptyDataset: Containment {
         if own.isEmpty || own.place == .unknown { return .contained }
         let isOtherAhead = other.covers(own) && !own.covers(other)
@@ -49,27 +53,34 @@ struct DatasetComparison {
         return other.mayHaveLoadedKeysFromAOF ? .unknown : .contained
     }
 
+    /// Whether `own` is running, and `other` is a connected replica of it.
     private var isStreamingToOther: Bool {
         guard own.place == .memory, other.master == own.node, let replica = other.process else { return false }
         return replica.linkIsUp
     }
 
+    /// Whether `other` may have accepted writes as a master: after its promotion, or before its demotion.
     private var hasOtherWrittenAsMaster: Bool {
-        guard let process = other.process, !process.hasNoWrites else { return false }
+        guard let process = other.process else { return false }
+        if process.hasNoWrites { return false }
         // A replica that has never synced can have received its writes only before it was demoted.
         return other.wasPromoted || process.hasNeverSynced
     }
 
     /// An upper bound on containment, from the key and library counts of two running servers.
+    ///
+    /// The result `contained` means only that the counts show nothing missing, or that there are no counts.
     var containmentByContents: Containment {
         guard let ownProcess = own.process, let otherProcess = other.process, !other.isEmpty else { return .contained }
         if other.hasOwnKeys(beside: own) { return .lacking }
         // Only the user can decide whether keys written to a replica are worth keeping.
         if own.master == other.node, own.hasOwnKeys(beside: other) { return .unknown }
+        // A connected replica receives every deletion and flush, so counts that differ don't show a loss.
         if otherProcess.linkIsUp { return .contained }
         if otherProcess.libraries > ownProcess.libraries || own.wasFlushed(unlike: other) { return .lacking }
-        // Counts can't tell a drained queue from a database refilled after a flush, so the dataset is backed up.
+        // Counts can't tell a drained queue from a database refilled after a flush; `presumed` leads to a backup.
         let mayHaveLostKeys = own.lacksMostKeys(of: other) || own.hasMoreFlushes(than: other)
-        return mayHaveLostKeys || otherProcess.isWritableReplica ? .presumed : .contained
+        if mayHaveLostKeys || otherProcess.isWritableReplica { return .presumed }
+        return .contained
     }
 }

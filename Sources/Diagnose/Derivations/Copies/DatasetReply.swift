@@ -42,12 +42,13 @@ struct DatasetReply {
         )
 
         writes = Self.successfulWrites(in: commandStats)
-        // CONFIG RESETSTAT clears commandstats but not `rdb_changes_since_last_save`, which loading an AOF also raises.
-        let mayHaveUncountedWrites = !writesAOF && info["rdb_changes_since_last_save"] != "0"
-        hasNoWrites = writes == 0 && !commandStats.isEmpty && !mayHaveUncountedWrites
+        // CONFIG RESETSTAT clears commandstats, so `rdb_changes_since_last_save` must confirm that nothing was written.
+        // A server with an AOF is exempt, because loading the AOF also raises that counter.
+        let isConfirmed = writesAOF || info["rdb_changes_since_last_save"] == "0"
+        hasNoWrites = writes == 0 && !commandStats.isEmpty && isConfirmed
 
         loaded = writesAOF ? sourceWithAOF() : sourceWithoutAOF()
-        loadedFileWrittenAt = timeOfLoadedFile()
+        loadedFileWrittenAt = writeTimeOfLoadedFile()
     }
 
     // MARK: - The current state
@@ -101,11 +102,14 @@ struct DatasetReply {
 
     private func calls(of command: String) -> Int { statistics(of: command)?.integer("calls") ?? 0 }
 
+    /// Counts the successful calls of write commands, and of unknown commands, such as those of modules.
     private static func successfulWrites(in commandStats: [InfoText.Entry]) -> Int {
         var writes = 0
-        // A module's command is not in the table, and may write.
-        for entry in commandStats where !ServerCommand.nonWriting.contains(entry.command.lowercased()) {
+        for entry in commandStats {
+            let isKnownNotToWrite = ServerCommand.nonWriting.contains(entry.command.lowercased())
+            if isKnownNotToWrite { continue }
             let counts = InfoPairs(entry.value)
+            // INFO lists only commands that were called, so an unreadable count is taken as one call.
             let calls = counts.integer("calls") ?? 1
             let failures = counts.integer("failed_calls") ?? 0
             writes = writes.plus(max(0, calls.minus(failures)))
@@ -115,13 +119,17 @@ struct DatasetReply {
 
     // MARK: - What the server loaded
 
-    /// Reported since 7.0.
+    /// The number of keys in the last RDB file or RDB preamble that the server loaded; nil before 7.0.
     private var loadedKeys: Int? { info.integer("rdb_last_load_keys_loaded") }
 
+    /// What a server with `appendonly no` loaded when it started.
     private func sourceWithoutAOF() -> DataCopy.Source {
         if let loadedKeys { return loadedKeys > 0 ? .rdb : .nothing }
         if hasNoWrites { return keys > 0 ? .rdb : .nothing }
-        guard !files.facts.isEmpty else { return .unknown }
+
+        // The keys may have been written since the start, so only the RDB file can show what the server loaded.
+        let wasDirectoryExamined = !files.facts.isEmpty
+        guard wasDirectoryExamined else { return .unknown }
         guard files.rdb != nil else { return .nothing }
         // A file of unknown age counts as written at the time of the scan.
         let wasSavedSinceStart = (files.rdbWrittenAt ?? 0) > startedAt
@@ -129,22 +137,29 @@ struct DatasetReply {
         return files.rdbHasKeys ? .rdb : .nothing
     }
 
+    /// What a server with `appendonly yes` loaded when it started.
     private func sourceWithAOF() -> DataCopy.Source {
+        // Keys that no command has written must have been loaded.
         let hasKeysWithoutWrites = hasNoWrites && keys > 0
-        // After a rewrite the sizes don't reflect the startup, and the AOF may have been enabled since.
-        let hasRewrittenAOF = info["aof_last_rewrite_time_sec"] != "-1" || info["aof_rewrite_in_progress"] == "1"
-        if hasRewrittenAOF {
+        let hasFinishedRewrite = info["aof_last_rewrite_time_sec"] != "-1"
+        let isRewriting = info["aof_rewrite_in_progress"] == "1"
+        if hasFinishedRewrite || isRewriting {
+            // The sizes no longer describe the AOF at the start, and the AOF may have been enabled since.
             if let loadedKeys, loadedKeys > 0 { return .aof }
             return hasKeysWithoutWrites ? .aof : .unknown
         }
+
         let aofBytes = info.integer("aof_current_size") ?? 0
         if keys == 0, aofBytes <= DataFiles.emptyBytes { return .nothing }
-        if info.isPositive("aof_base_size") || hasKeysWithoutWrites { return .aof }
-        // Without the RDB preamble an empty base file has no bytes, whatever follows it.
+        let hadBaseFileAtStart = info.isPositive("aof_base_size")
+        if hadBaseFileAtStart || hasKeysWithoutWrites { return .aof }
+        // The base size is 0. With the RDB preamble, even an empty base file has a header, so there was no AOF to load.
+        // Without the preamble, there may have been an empty base file, followed by incremental files with keys.
         return files.hasPreamble ? .nothing : .unknown
     }
 
-    private func timeOfLoadedFile() -> Int? {
+    /// Nil if the server loaded no file, or if that file has been written again since the start.
+    private func writeTimeOfLoadedFile() -> Int? {
         let writtenAt: Int? =
             switch loaded {
             case .aof: files.aofWrittenAt
@@ -158,9 +173,11 @@ struct DatasetReply {
 
     // MARK: - Replication
 
-    /// Whether a full sync may have changed the data, which no command counts.
+    /// Whether the server has synced from a master since its start; commandstats does not show such a change of data.
     private var hasSynced: Bool {
-        link.role == .replica ? !link.neverConnected : info.isPositive("total_net_repl_input_bytes")
+        if link.role == .replica { return !link.neverConnected }
+        // A master has received replication traffic only if it was a replica before.
+        return info.isPositive("total_net_repl_input_bytes")
     }
 
     /// Whether the server may have received its data from a master.
@@ -169,15 +186,19 @@ struct DatasetReply {
         return wasPromoted || hasSynced
     }
 
+    /// Whether the replication ID came from replication, and not from a restart.
     var hasReplicated: Bool {
         if wasReplica { return true }
         guard let position, position.offset > 0 else { return false }
+        // A replica that has not synced yet can have its ID only from an RDB file, because an AOF stores none.
         return link.role == .master || loaded != .aof
     }
 
     // MARK: - Times
 
+    /// The latest time at which the data may have changed; nil if unknown, or if it may change at any time.
     var changedAt: Int? {
+        // A replica has received no writes since its link went down.
         if let downSeconds = link.downSeconds { return now.minus(downSeconds) }
         let isAsLoaded = hasNoWrites && !hasSynced
         return isAsLoaded ? loadedFileWrittenAt : nil
@@ -192,12 +213,13 @@ struct DatasetReply {
         }
     }
 
+    /// When the server last wrote its RDB file, or else started; nil if a sync or a running save may have replaced it.
     var savedAt: Int? {
         guard !wasReplica, info["rdb_bgsave_in_progress"] == "0" else { return nil }
-        guard let lastSave = info.integer("rdb_last_save_time"),
+        guard let lastSaveSeconds = info.integer("rdb_last_save_time"),
             let serverMicroseconds = info.integer("server_time_usec")
         else { return nil }
-        let secondsSinceSave = (serverMicroseconds / 1_000_000).minus(lastSave)
+        let secondsSinceSave = (serverMicroseconds / 1_000_000).minus(lastSaveSeconds)
         return now.minus(secondsSinceSave)
     }
 

@@ -13,10 +13,11 @@ struct TimestampComparison {
     let own: DataCopy
     let other: DataCopy
 
+    /// The result of the first test that applies: restarts, then the files of a master, then the last writes.
     var containment: Containment {
         let isMasterOfOther = other.master == own.node
         let isReplicaOfOther = own.master == other.node
-        if isMasterOfOther, hasRunSinceOtherChanged { return .presumed }
+        if isMasterOfOther, isSourceOfOthersData { return .presumed }
         if hasStartedWithoutOthersData { return .lacking }
         if own.isEmpty { return own.mayHaveLoadedKeysFromAOF ? .unknown : .lacking }
         if isMasterOfOther, let containment = containmentInRDBOfMaster { return containment }
@@ -28,24 +29,28 @@ struct TimestampComparison {
 
     // MARK: - Restarts
 
-    /// Whether `own` is a master that has run without a break since its replica `other` last changed.
-    private var hasRunSinceOtherChanged: Bool {
+    /// Whether the master `own` probably sent `other` its data, and has run without a break since `other` last changed.
+    private var isSourceOfOthersData: Bool {
         guard let master = own.process, master.isMaster, let lastChange = lastChangeOfOther else { return false }
-        guard master.startedAt.plus(DataCopy.timeTolerance) < lastChange else { return false }
-        guard other.hasReplicated else {
+        let hasStartedBeforeChange = master.startedAt.plus(DataCopy.timeTolerance) < lastChange
+        guard hasStartedBeforeChange else { return false }
+        if !other.hasReplicated {
             // An RDB without a replication ID was written by a server that had neither master nor replicas.
             if other.place == .rdb { return false }
+            // `other` has no position to compare, so it is enough that `own` has taken part in replication.
             return master.hasServedSync || own.wasPromoted
         }
         // Two failovers, or a long time without replicas, leave no ID in common, but the offset keeps growing.
-        let secondsWithoutReplica = -lastChange
-        let hasBacklogExpired = own.backlogTTL > 0 && secondsWithoutReplica >= own.backlogTTL
+        let secondsWithoutReplica = -lastChange  // Times are relative to the scan.
+        let canBacklogExpire = own.backlogTTL > 0
+        let hasBacklogExpired = canBacklogExpire && secondsWithoutReplica >= own.backlogTTL
         guard own.wasPromoted || hasBacklogExpired else { return false }
         let ownOffset = own.position?.offset ?? 0
         let otherOffset = other.position?.offset ?? 0
         return ownOffset >= otherOffset
     }
 
+    /// When `other` last changed; if that is unknown, a server without writes counts as unchanged since its start.
     private var lastChangeOfOther: Int? {
         if let changedAt = other.changedAt { return changedAt }
         guard let process = other.process, process.hasNoWrites else { return nil }
@@ -57,8 +62,9 @@ struct TimestampComparison {
         guard let startedEmptyAt = own.startedEmptyAt else { return false }
         if let otherChangedAt = other.changedAt, otherChangedAt < startedEmptyAt { return true }
         guard let process = own.process, process.loaded == .nothing else { return false }
-        // A sync from this process would have given `other` the same replication ID.
-        return other.hasReplicated || !process.hasServedSync
+        // A sync from `own` would have left a common replication ID, so replicated data is from another master.
+        if other.hasReplicated { return true }
+        return !process.hasServedSync
     }
 
     // MARK: - The files of a master
@@ -74,14 +80,15 @@ struct TimestampComparison {
             return own.files.rdbKeepsOffset ? .lacking : .unknown
         }
         // A running replica would have reconnected after an ordinary restart, and adopted the new ID.
-        if other.place == .memory, let replica = other.process, !replica.hasNeverSynced { return .unknown }
-        return nil
+        guard other.place == .memory, let replica = other.process else { return nil }
+        return replica.hasNeverSynced ? nil : .unknown
     }
 
     /// Whether the master `other` may have restarted, accepted writes and saved them, all without its replica `own`.
     private var mayHaveMissedWritesInRDBOfMaster: Bool {
         guard other.isFromRDB, own.hasReplicated, let received = own.position else { return false }
         if other.files.rdbKeepsOffset, let saved = other.positionInRDB, saved.offset > received.offset { return true }
+        // The offsets show nothing, so only a replica that changed after the save can't have missed writes.
         return !own.hasChanged(after: other)
     }
 
@@ -99,13 +106,15 @@ struct TimestampComparison {
     // MARK: - The last writes
 
     private var recency: Recency {
+        // For a running master, what matters is how recent the data was that it started with.
         let ownTime = own.isRunningMaster ? own.loadedFileWrittenAt : own.changedAt
         guard let ownTime, let otherTime = other.changedAt else { return .unknown }
         let hasMasterLoadedRDB = own.isRunningMaster && own.process?.loaded == .rdb
-        // An AOF is more recent than an RDB file that was written in the same second.
+        // An AOF may have grown after an RDB file of the same second, so the RDB file needs a lead. In other cases,
+        // `own` may be behind by the rounding error.
         let comparesRDBWithAOF = isOtherOnlyFromAOF && (own.place == .rdb || hasMasterLoadedRDB)
-        let margin = comparesRDBWithAOF ? -DataCopy.roundingTolerance : DataCopy.roundingTolerance
-        return ownTime.plus(margin) >= otherTime ? .atLeastAsRecent : .older
+        let requiredLead = comparesRDBWithAOF ? DataCopy.roundingTolerance : -DataCopy.roundingTolerance
+        return ownTime.minus(requiredLead) >= otherTime ? .atLeastAsRecent : .older
     }
 
     /// Whether `other` is an AOF, or was loaded from one and has not taken part in replication since.
@@ -119,6 +128,6 @@ extension DataCopy {
     /// Whether the dataset is an RDB file, or that of a master which still has the RDB file that it loaded.
     fileprivate var isFromRDB: Bool { place == .rdb || runsFromUnchangedRDB }
 
-    /// The position that the RDB file of such a dataset records; a master gets a new replication ID when it starts.
+    /// The position in the RDB file, if `isFromRDB`; a master that has loaded the file has a new replication ID.
     fileprivate var positionInRDB: Position? { runsFromUnchangedRDB ? previousPosition : position }
 }
