@@ -86,9 +86,10 @@ package struct History: Sendable {
         let prefix = file.deletingPathExtension().lastPathComponent + "."
         let captureNames = StateDirectory.names(in: directory).filter { $0.hasPrefix(prefix) && $0.hasSuffix(".pcap") }
 
-        // The names differ only in their timestamps, so this order is newest first.
+        // The names differ only in their timestamps.
+        let newestFirst = captureNames.sorted(by: >)
         var totalBytes = 0
-        for name in captureNames.sorted(by: >) {
+        for name in newestFirst {
             let path = directory.appending(path: name).path
             let attributes = try? FileManager.default.attributesOfItem(atPath: path)
             if let size = attributes?[.size] as? Int { totalBytes += size }
@@ -129,19 +130,20 @@ package struct History: Sendable {
     ///
     /// Falls back to the first measurement of the following minute, because a load begins before it is measured.
     package func measurements(at time: Date) throws -> [Event] {
+        // The table is created with the first measurement.
         guard try database.read({ try $0.tableExists("measurement") }) else { return [] }
         let sql = """
             SELECT json FROM (
                 -- An earlier measurement is preferred to a later measurement, and then the nearest is taken.
                 SELECT json, node, subject,
-                    row_number() OVER (PARTITION BY node, subject ORDER BY time > :time, abs(time - :time)) AS place
+                    row_number() OVER (PARTITION BY node, subject ORDER BY time > :time, abs(time - :time)) AS priority
                 FROM measurement
                 WHERE time < :time + :minute AND (
                     until >= :time
                     -- A measurement that was valid at the last scan stays valid until the next scan.
                     OR (until > :time - :minute AND until = (SELECT max(w.until) FROM watching AS w))
                 )
-            ) WHERE place = 1 ORDER BY node, subject
+            ) WHERE priority = 1 ORDER BY node, subject
             """
         return try fetchJSON(sql, arguments: ["time": time.milliseconds, "minute": Milliseconds.minute])
     }
@@ -157,7 +159,7 @@ package struct History: Sendable {
         }
     }
 
-    /// Counters that have grown since a time, the latest first.
+    /// The growth of each counter on each node since a time, summed over whole hours; the latest growth comes first.
     package func growth(since: Date) throws -> [CounterGrowth] {
         let sql = """
             SELECT name, node, sum(amount) AS amount, max(last) AS last FROM growth WHERE last >= ?
@@ -177,11 +179,12 @@ package struct History: Sendable {
         }
     }
 
-    /// Time series per node, with at most `points` points each.
+    /// Time series per node: the range is divided into `points` intervals, and each interval is aggregated.
     package func metrics(in range: Range<Date>, points: Int = 300) throws -> [(time: Date, numbers: NodeMetrics)] {
         let start = range.lowerBound.milliseconds
         let end = range.upperBound.milliseconds
         let step = max(1, (end - start) / Int64(points))
+        // The integer division rounds each time down to the start of its interval.
         let sql = """
             SELECT time / :step * :step AS time, node, avg(memory) AS memory, avg(operations) AS operations,
                 avg(clients) AS clients, max(lag) AS lag, avg(latency) AS latency, max(time) AS last
@@ -262,6 +265,7 @@ package struct History: Sendable {
 }
 
 extension Row {
+    /// Reads a REAL column as an integer; nil for NULL.
     fileprivate func truncatedNumber(_ column: String) -> Int? {
         guard let number: Double = self[column] else { return nil }
         return Int(number)
@@ -283,11 +287,13 @@ extension FileLock {
     /// Only one watch writes a history at a time; throws if another one does.
     fileprivate static func acquire(forHistory file: URL) throws -> FileLock {
         let path = file.path + ".lock"
+        let lock: FileLock?
         do {
-            if let lock = try acquire(at: path) { return lock }
+            lock = try acquire(at: path)
         } catch {
             throw HistoryError("\(path) can't be created: \(error)")
         }
-        throw HistoryError("another watch of this cluster is already writing to \(file.path)")
+        guard let lock else { throw HistoryError("another watch of this cluster is already writing to \(file.path)") }
+        return lock
     }
 }

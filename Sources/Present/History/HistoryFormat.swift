@@ -14,8 +14,11 @@ enum HistoryFormat {
     ///
     /// - Throws: `HistoryError` if the file belongs to another application or to a newer version.
     static func openDatabase(at path: String, readonly: Bool) throws -> DatabaseQueue {
-        // This creates the file with mode 0600; SQLite gives its auxiliary files the same permissions.
-        if !readonly { close(try SafeFile.open(path, flags: O_RDWR | O_CREAT)) }
+        if !readonly {
+            // This creates the file with mode 0600; SQLite gives its auxiliary files the same permissions.
+            let descriptor = try SafeFile.open(path, flags: O_RDWR | O_CREAT)
+            close(descriptor)
+        }
         let database = try DatabaseQueue(path: path, configuration: configuration(readonly: readonly))
         let fileApplicationID = try database.read { try Int32.fetchOne($0, sql: "PRAGMA application_id") }
         let fileVersion = try database.read { try Int.fetchOne($0, sql: "PRAGMA user_version") }

@@ -25,9 +25,10 @@ struct HistoryRetention {
 
     /// Replaces the samples of each node in each interval with one sample at the start of the interval.
     private func averageSamples(olderThan age: Int64, over interval: Int64) throws {
+        // The cutoff is rounded down, so that only complete intervals are averaged.
         let cutoff = (now - age) / interval * interval
         let arguments: StatementArguments = ["interval": interval, "cutoff": cutoff]
-        // Only intervals with unaligned samples are averaged, so data that is already downsampled stays unchanged.
+        // An interval whose samples are all at its start has been averaged already, and is skipped.
         try db.execute(
             sql: """
                 CREATE TEMP TABLE thinned AS
@@ -50,6 +51,7 @@ struct HistoryRetention {
         try db.execute(sql: "DELETE FROM episode WHERE closed < ?", arguments: [cutoff])
         try db.execute(sql: "DELETE FROM member WHERE last < ?", arguments: [cutoff])
         try db.execute(sql: "DELETE FROM growth WHERE last < ?", arguments: [cutoff])
+        // These two tables are created on first use.
         if try db.tableExists("measurement") {
             try db.execute(sql: "DELETE FROM measurement WHERE time < ?", arguments: [now - Self.maxMeasurementAge])
         }

@@ -72,9 +72,11 @@ struct HistoryWriter {
         let stored = try storedCounters(of: node)
         for (name, value) in counters where stored[name] != value {
             try db.execute(sql: "INSERT OR REPLACE INTO counter VALUES (?, ?, ?)", arguments: [node, name, value])
+            // Neither the first reading of a counter nor a reset to zero is growth.
             guard let previous = stored[name], value > 0 else { continue }
             let wasReset = value < previous
-            try addGrowth(wasReset ? value : value - previous, toCounter: name, of: node)
+            let growth = wasReset ? value : value - previous
+            try addGrowth(growth, toCounter: name, of: node)
         }
     }
 
@@ -87,6 +89,7 @@ struct HistoryWriter {
         return counters
     }
 
+    /// Adds to the counter's total for the current hour.
     private func addGrowth(_ amount: Int, toCounter name: String, of node: String) throws {
         let hour = scanTime / Milliseconds.hour
         try db.execute(
@@ -98,7 +101,9 @@ struct HistoryWriter {
         )
     }
 
-    /// Records that a measurement is valid until this scan, in a table that files from version 1.0 lack.
+    /// Records that a measurement is valid until this scan.
+    ///
+    /// The table is created on first use, because files from version 1.0 lack it.
     private func writeMeasurement(_ event: Event) throws {
         try db.execute(
             sql: """

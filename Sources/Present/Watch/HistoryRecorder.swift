@@ -51,17 +51,20 @@ struct HistoryRecorder {
         let earlierAddresses = members
         members = [:]
         for (id, member) in cluster.members {
+            // The cluster may list a lost member without an address.
             let listedAddress = ClusterChanges.isAddress(member.node) ? member.node : nil
-            // Scans look for a lost member at its last working address, so keep that address if the cluster drops it.
+            // Scans look for a lost member at its last working address, so that address is preferred.
             members[id] = workingAddresses[id] ?? earlierAddresses[id] ?? listedAddress
         }
         if members.isEmpty {
-            // A server outside a cluster has no ID that survives a restart.
+            // A server outside a cluster has no ID that survives a restart, so its address serves as its ID.
             for address in cluster.nodes.keys { members[address] = address }
         }
     }
 
     /// Opens the history of the members, and passes the problems that the last watch left open to the tracker.
+    ///
+    /// - Returns: an error message, if there is a new one.
     mutating func openHistoryIfNeeded(resuming tracker: inout ProblemTracker) -> String? {
         guard history == nil, let histories = plan.histories else { return nil }
         do {
@@ -119,6 +122,7 @@ struct HistoryRecorder {
         if overlapsLastFile { return }
         let path = history.prepareCaptureFile(at: round.time).path
         do {
+            // No file is written if no packets were captured.
             guard let seconds = try packets.write(to: path) else { return }
             lastCaptureFile = round.time
             let message = plan.style.localized("saved the last \(seconds) s of traffic")
@@ -128,20 +132,24 @@ struct HistoryRecorder {
         }
     }
 
+    /// Removes the counters if the history has the same values already, which saves a query for the node.
     private func omittingUnchangedCounters(_ metrics: NodeMetrics) -> NodeMetrics {
         var metrics = metrics
         if metrics.counters == writtenCounters[metrics.node] { metrics.counters = [:] }
         return metrics
     }
 
-    /// The snapshots to save: one if there are events or one is due, plus the preceding state for critical events.
+    /// The snapshots to save, if the round has events or a snapshot is due.
+    ///
+    /// When a critical problem begins, the baseline is saved too, which shows the state before the problem.
     private func snapshots(for round: Watch.Round, in directory: URL) throws -> [History.Snapshot] {
         let isDue = round.time.timeIntervalSince(lastSnapshot) >= Self.snapshotInterval
         guard isDue || !round.events.isEmpty else { return [] }
         guard let report = round.report, let facts = report.facts else { return [] }
 
-        let fixesByFinding = report.fixes.sorted { $0.key < $1.key }
-        try facts.add(fixesByFinding.flatMap { finding, fix in try fix.facts(of: finding) })
+        // The fixes are stored as facts, so that the snapshot includes them.
+        let sortedFixes = report.fixes.sorted { $0.key < $1.key }
+        try facts.add(sortedFixes.flatMap { findingID, fix in try fix.facts(of: findingID) })
         let isCritical = round.opensCriticalProblem
         let current = History.Snapshot(
             round.time,

@@ -36,7 +36,7 @@ struct HostDataCache {
 
     var haveConfigFilesChanged: Bool { configFiles.haveChanged }
 
-    /// Returns nil if the hosts must be read again.
+    /// The stored reading; nil if it has expired, or if a new finding requires that the hosts are read again.
     func reusableReading(at time: Date, hasRecentError: Bool) -> Reading? {
         guard let reading else { return nil }
         if let unconfirmedSince, time.timeIntervalSince(unconfirmedSince) < Self.newFindingPeriod { return nil }
@@ -45,6 +45,8 @@ struct HostDataCache {
         return isFresh ? reading : nil
     }
 
+    /// Keeps the host data of an examination for later rounds.
+    ///
     /// - Parameter watchingConfigFiles: whether the config files of the nodes are on this host.
     mutating func store(_ examination: Examination, at time: Date, watchingConfigFiles: Bool) {
         reading = Reading(of: examination, at: time)
@@ -53,6 +55,7 @@ struct HostDataCache {
 
     mutating func discard() { reading = nil }
 
+    /// Tracks since when the rounds have had an unconfirmed finding.
     mutating func recordRound(at time: Date, needsRecheck: Bool) {
         if !needsRecheck {
             unconfirmedSince = nil

@@ -28,6 +28,7 @@ struct MetricsReader {
     ) -> [NodeMetrics] {
         let nodesByName = Dictionary(sample.nodes.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })
         var lagsByAddress: [String: Int] = [:]
+        // Each master reports the lags of its replicas; if two report the same address, the greater lag counts.
         for node in sample.nodes { lagsByAddress.merge(node.lags, uniquingKeysWith: max) }
 
         var metrics = lastMetrics.map { last in
@@ -46,6 +47,7 @@ struct MetricsReader {
         return metrics
     }
 
+    /// Sets the rates since the last round, and keeps the counters for the next round.
     private mutating func setCommandRates(in metrics: inout [NodeMetrics], from counters: [NodeName: Counters]) {
         for index in metrics.indices {
             let node = NodeName(metrics[index].node)

@@ -39,11 +39,12 @@ struct ProblemDetector {
             for finding in problem.findings + problem.consequences {
                 let episode = episode(for: finding, at: time)
                 let isRootCause = finding.causedBy == nil
+                let wasSeenByEarlierScan = episode.opened < time
                 let detection = ProblemTracker.Detection(
                     episode,
                     hasAnswer: hasAnswer(about: finding),
                     consequences: isRootCause ? problem.consequences.count : 0,
-                    isCertain: episode.opened < time,
+                    isCertain: wasSeenByEarlierScan,
                     isRaised: finding.severity > finding.ownSeverity
                 )
                 detections.append(detection)
@@ -57,6 +58,7 @@ struct ProblemDetector {
     /// - Parameter hadAnswer: whether the node of the problem responded when the problem was last found.
     func isAbsenceInconclusive(of episode: Episode, hadAnswer: Bool) -> Bool {
         if unevaluatedRuleIDs.contains(episode.rule) { return true }
+        // The remaining case is a node that responded when the problem was found, and has stopped responding since.
         guard hadAnswer else { return false }
         if respondingNodes.isEmpty { return true }
         guard let node = episode.nodes.first else { return false }
@@ -71,6 +73,8 @@ struct ProblemDetector {
 
     private func episode(for finding: Finding, at time: Date) -> Episode {
         let firstSeen = earlierScans.startDate(of: finding.id) ?? time
+        // The cause may be a finding that is not confirmed yet.
+        let cause = finding.causedBy ?? earlierScans.cause(of: finding.id)
         return Episode(
             finding: finding.id,
             rule: finding.rule.id,
@@ -81,7 +85,7 @@ struct ProblemDetector {
             nodes: finding.nodes.map(\.text),
             pod: finding.nodes.first.flatMap { node in report.diagnosis.labels.pod(of: node.text) },
             remedy: remedy(for: finding),
-            cause: finding.causedBy ?? earlierScans.cause(of: finding.id),
+            cause: cause,
             opened: min(firstSeen, time)
         )
     }
@@ -95,25 +99,28 @@ struct ProblemDetector {
             return words.joined(separator: " ")
         }
         if fix.advice.isEmpty { return nil }
-        return report.diagnosis.labels.forAdvice(on: [finding]).applied(to: fix.advice).text
+        let nodeLabels = report.diagnosis.labels.forAdvice(on: [finding])
+        return nodeLabels.applied(to: fix.advice).text
     }
 }
 
 extension ProblemTracker.Detection {
     static let noAnswerRuleID = "watch/no-answer"
+    /// No rule produces this problem, so it has a fixed ID.
+    private static let noAnswerFindingID = "0000000000000000"
 
     /// The most severe problem, which is raised when no node responds.
     static func noAnswer(_ reason: String, access: ClusterAccess, style: TerminalStyle, at time: Date) -> Self {
-        let scan = access.commandLine.command("scan", arguments: ["HOST:PORT"])
+        let scanCommand = access.commandLine.command("scan", arguments: ["HOST:PORT"])
         let episode = Episode(
-            finding: "0000000000000000",
+            finding: noAnswerFindingID,
             rule: noAnswerRuleID,
             severity: .critical,
             title: style.localized("The cluster can't be examined"),
             message: style.localized("no node could be examined: ") + reason,
             impact: style.localized("The cluster is down or unreachable from this host."),
             nodes: [],
-            remedy: style.localized("run \(scan) on this host and on another host"),
+            remedy: style.localized("run \(scanCommand) on this host and on another host"),
             opened: time
         )
         return Self(episode)

@@ -23,11 +23,13 @@ struct RoundTiming {
     }
 
     mutating func beginRound(at time: Date) {
-        if time.timeIntervalSince(nextRoundDue) > Self.maxDelay { watchingSince = time }
+        let followsGap = time.timeIntervalSince(nextRoundDue) > Self.maxDelay
+        if followsGap { watchingSince = time }
     }
 
     mutating func endRound(_ round: Watch.Round) {
-        nextRoundDue = round.time + min(round.seconds, Self.maxRoundDuration) + round.pause / .seconds(1)
+        let pauseSeconds = round.pause / .seconds(1)
+        nextRoundDue = round.time + min(round.seconds, Self.maxRoundDuration) + pauseSeconds
     }
 
     mutating func recordEvent(at time: Date) { lastEvent = time }

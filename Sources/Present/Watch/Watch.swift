@@ -87,7 +87,7 @@ package struct Watch {
         let slowRoundTimer = outages.pollIfRoundIsSlow()
         defer { slowRoundTimer?.cancel() }
 
-        let poll = await poll(at: time)
+        let poll = await pollUnlessExaminationIsDue(at: time)
         if Task.isCancelled { return nil }
         if let poll {
             outages.record(poll, at: time)
@@ -95,9 +95,11 @@ package struct Watch {
         }
 
         let pollFoundChange = poll?.change == .state
+        let wasQuiet = polling?.lastRound.isPoll ?? false
         // The first change after a quiet time probably has new findings, and these need new logs and files.
-        if pollFoundChange, let polling, polling.lastRound.isPoll { hostData.discard() }
+        if pollFoundChange, wasQuiet { hostData.discard() }
         polling = nil
+
         guard let outcome = await examineAndEvaluate(at: time) else { return nil }
         let round = recordRound(with: outcome, at: time)
         scheduleNextExamination(after: round, pollFoundChange: pollFoundChange)
@@ -118,8 +120,8 @@ package struct Watch {
 
     // MARK: - Polling
 
-    /// Polls the nodes; nil if this round has to examine them anyway.
-    private mutating func poll(at time: Date) async -> ClusterPoller.Poll? {
+    /// Returns nil if this round has to examine the nodes anyway; a changed config file also discards the host data.
+    private mutating func pollUnlessExaminationIsDue(at time: Date) async -> ClusterPoller.Poll? {
         if hostData.haveConfigFilesChanged {
             hostData.discard()
             return nil
@@ -132,9 +134,11 @@ package struct Watch {
     private mutating func repeatLastRound(after poll: ClusterPoller.Poll, at time: Date) -> Round? {
         if poll.change == .minor { schedule.recordMinorChange() }
         guard let lastRound = polling?.lastRound, poll.change <= .minor else { return nil }
+        // The minor change may have made an examination due.
         if outages.hasChanges || schedule.isDue(at: time) { return nil }
 
-        // The load monitor must not keep a poll that is replaced by an examination, so a copy is updated first.
+        // Both calls record the poll, or return false to ask for an examination. The load monitor is updated on a
+        // copy, so that it does not keep a poll that the second call rejects.
         let sample = poll.sample
         var updatedLoad = load
         guard updatedLoad.consumeIfQuiet(sample), earlierScans.recordIfQuiet(poll, at: time) else { return nil }
@@ -196,22 +200,24 @@ package struct Watch {
         var sources = try await plan.sources()
         access = sources.access
         examinesHost = sources.examinesHost
+
         var context = WatchContext(state: earlierScans)
         context.measuredNodes = load.measuredNodes
         context.cachedSamples = cachedHostData
         sources.watch = context
-        // Later scans compute rates from the previous scan.
+        // Only the first round waits to measure rates; later rounds compute them from earlier counters.
         sources.awaitedRates = number == 1 ? .errorsAndCommands : .none
         sources.history.fallback = .watchedNodes { [fallbackSeeds, sentinels] sample in
             let hasAnswer = sample.nodes.contains { $0.state == .answered }
-            let members = hasAnswer ? [] : fallbackSeeds.compactMap { Endpoint($0) }
-            return members + sentinels.missing(from: sample)
+            let lastKnownMembers = hasAnswer ? [] : fallbackSeeds.compactMap { Endpoint($0) }
+            return lastKnownMembers + sentinels.missing(from: sample)
         }
         let examination = try await plan.examiner.examine(sources)
         if !Task.isCancelled { outages.record(examination.sample, access: access) }
         return examination
     }
 
+    /// Returns the examination, or throws the errors of the nodes if it has nothing to report.
     private static func requireResult(_ examination: Examination) throws -> Examination {
         guard hasAnswer(examination) || examination.hasResult else { throw HistoryError(failures(in: examination)) }
         return examination
@@ -223,12 +229,16 @@ package struct Watch {
         return examination.sample.nodes.map { labels.applied(toError: $0.failure) }.joined(separator: "; ")
     }
 
+    /// Whether any node responded; true if the examination has only read files or other offline inputs.
     private static func hasAnswer(_ examination: Examination) -> Bool {
         examination.kind != .live || examination.sample.nodes.contains { $0.state == .answered }
     }
 
     // MARK: - Evaluating an examination
 
+    /// Fills the outcome with the report, events and metrics, and opens the history once the members are known.
+    ///
+    /// The outcome keeps what was set before an error.
     private mutating func evaluate(_ examination: Examination, at time: Date, into outcome: inout Outcome) throws {
         outcome.examination = examination
         var report = try plan.report(examination)
@@ -241,8 +251,9 @@ package struct Watch {
             recorder.updateMembers(of: cluster, from: sample)
             if let failure = recorder.openHistoryIfNeeded(resuming: &tracker) { outcome.notes.append(failure) }
             // A round may wait for seconds, and a change must not be dated before it happened.
-            let observed = max(time, timeOfLastReply(in: sample))
-            changeEvents = changes.consume(cluster, labels: examination.diagnosis.labels, at: observed)
+            let observedAt = max(time, timeOfLastReply(in: sample))
+            changeEvents = changes.consume(cluster, labels: examination.diagnosis.labels, at: observedAt)
+            // The packet capture must include the ports of newly discovered nodes.
             plan.packets?.addPorts(Set(sample.nodes.flatMap(\.allPorts)))
         }
         outcome.events = trackProblems(in: report, of: examination, at: time) + changeEvents
@@ -254,10 +265,13 @@ package struct Watch {
     private func timeOfLastReply(in sample: LiveSample) -> Date {
         let replyInstants = sample.nodes.filter { $0.info != nil }.compactMap(\.answeredAt)
         guard let lastReply = replyInstants.max() else { return .now }
-        return Date.now - (access.clock.now - lastReply) / .seconds(1)
+        let secondsAgo = (access.clock.now - lastReply) / .seconds(1)
+        return Date.now - secondsAgo
     }
 
     /// Passes the findings to the tracker, and returns the events of the problems that began or ended.
+    ///
+    /// Also updates the known Sentinels and the fallback seeds.
     private mutating func trackProblems(in report: Report, of examination: Examination, at time: Date) -> [Event] {
         let detector = ProblemDetector(report, sample: examination.sample, earlierScans: earlierScans)
         var detections = detector.detections(at: time)
@@ -292,6 +306,7 @@ package struct Watch {
         )
         recorder.savePackets(for: &round)
         if let failure = save(round) { round.notes.append(failure) }
+        // A round with an unconfirmed finding may already show the next problem, so it is not a baseline.
         if let facts = round.report?.facts, !needsRecheck { recorder.setBaseline(facts, at: time) }
         hostData.recordRound(at: time, needsRecheck: needsRecheck)
         if let sample = outcome.examination?.sample { round.setNodes(round.report?.nodeTable(), updatedWith: sample) }
@@ -304,22 +319,25 @@ package struct Watch {
 
     /// Writes a round to the history, and returns an error message if there is a new one.
     private mutating func save(_ round: Round) -> String? {
-        recorder.save(
+        // Only an examination finds new members, and polling is suspended while one is recorded.
+        let isExamination = polling == nil
+        return recorder.save(
             round,
             changedEpisodes: &tracker.changed,
             watchingSince: timing.watchingSince,
-            membersMayHaveChanged: polling == nil
+            membersMayHaveChanged: isExamination
         )
     }
 
     private mutating func scheduleNextExamination(after round: Round, pollFoundChange: Bool) {
-        // The events of the first round describe the initial state.
+        // The events of the first round describe the initial state, and a measurement is not a change either.
         let reportsChange = round.number > 1 && round.events.contains { $0.kind != .measured }
         schedule.recordExamination(
             at: round.time,
             foundChange: pollFoundChange || reportsChange,
             hasError: hasOpenError
         )
+        // Only an examination can close a problem, and this makes the next one due early.
         if tracker.hasPendingClosures { schedule.recordMinorChange() }
     }
 

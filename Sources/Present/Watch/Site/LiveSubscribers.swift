@@ -42,7 +42,7 @@ final class LiveSubscribers: Sendable {
         }
         continuation.yield(firstMessage ?? Self.comment("waiting for the first scan"))
 
-        // A disconnected client is detected only on write.
+        // A disconnected client is detected only on a write, so a comment is sent at regular intervals.
         let heartbeat = Task { [clock] in
             while await clock.wait(for: Self.heartbeatInterval) {
                 continuation.yield(Self.comment("still here"))
@@ -79,6 +79,7 @@ final class LiveSubscribers: Sendable {
 
     private func remove(_ id: Int) { state.withLock { $0.subscribers[id] = nil } }
 
+    /// A server-sent event with the value as JSON; the line has its own newline, and an empty line ends the event.
     private static func message(_ value: some Encodable) throws -> Data {
         let line = try JSONText.line(value)
         return Data("data: ".utf8) + line + Data("\n".utf8)

@@ -27,6 +27,7 @@ extension PageState {
     init(of cluster: ScannedCluster, every seconds: TimeInterval, language: Language) throws {
         let round = cluster.round
         var parts = try cluster.renderedReport?.parts() ?? [:]
+        // A poll keeps the last report, but has new figures for the table of nodes.
         if let nodes = round.nodes { parts["topology"] = nodes.html(language: language) }
         self.init(
             cluster: cluster.name,
@@ -67,9 +68,11 @@ struct OverviewCard: Encodable {
     }
 }
 
-/// The verdict: its class, its name, and the sentence.
+/// The verdict, as the page shows it.
 struct PageStatus: Encodable {
+    /// The untranslated verdict, or `unreachable`.
     let verdict: String
+    /// The verdict in the language of the page.
     let name: String
     let headline: String
 
@@ -83,6 +86,7 @@ struct PageStatus: Encodable {
         if let report = round.report, round.hasAnswer {
             self.init(report, language: language)
         } else {
+            // Logs and hosts may explain the outage even if no node responded.
             let reason = round.report?.headline(language) ?? round.noAnswerProblems.first?.message
             self.init(unreachable: reason, language: language)
         }

@@ -13,7 +13,7 @@ struct ScannedCluster {
     /// The number of scans in which no node responded.
     private(set) var failedScanCount = 0
 
-    /// Creates a cluster that has not counted any round yet.
+    /// Creates a cluster with counts of zero; the caller passes the same round to `record` as well.
     init(name: String, round: Watch.Round) {
         self.name = name
         self.round = round
@@ -22,6 +22,7 @@ struct ScannedCluster {
     mutating func record(_ round: Watch.Round, history: History?) {
         self.round = round
         self.history = history
+        // A poll repeats the last report, which is rendered already.
         if !round.isPoll { renderedReport = round.report.map(RenderedReport.init) }
         scanCount += 1
         if !round.hasAnswer { failedScanCount += 1 }

@@ -50,7 +50,8 @@ struct WatchMetrics {
         let groups = Dictionary(grouping: problems) { problem in "\(problem.rule) \(problem.severity)" }
         var samples: [MetricPage.Sample] = []
         for (_, group) in groups.sorted(by: { $0.key < $1.key }) {
-            let labels = [("rule", group[0].rule), ("severity", group[0].severity.rawValue)]
+            let problem = group[0]
+            let labels = [("rule", problem.rule), ("severity", problem.severity.rawValue)]
             samples.append((labels: labels, value: Double(group.count)))
         }
         page.addGauge(

@@ -98,10 +98,12 @@ package final class WatchSite: Sendable {
         return .content(file.data, type: file.type)
     }
 
-    /// The script of a page takes its language from the `lang` attribute.
+    /// Serves an HTML file with its `lang` attribute set, from which the script of the page takes its language.
     private func page(_ file: PageFile) -> HTTPResponse {
+        // Each language translates "en" to its own language tag.
+        let languageTag = language.localized("en")
         let html = String(decoding: file.data, as: UTF8.self)
-            .replacing("<html lang=\"en\">", with: "<html lang=\"\(language.localized("en"))\">")
+            .replacing("<html lang=\"en\">", with: "<html lang=\"\(languageTag)\">")
         return .content(Data(html.utf8), type: file.type)
     }
 
