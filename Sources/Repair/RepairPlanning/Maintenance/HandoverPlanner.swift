@@ -75,8 +75,13 @@ struct HandoverPlanner {
                 throw PlanningError(HandoverObstacle.sameShard(node, otherRequested))
             }
             if let obstacle = promotion.obstacle(toPromoting: node, over: master) { throw PlanningError(obstacle) }
-            let choice = try sentinelPlanner(for: master)?.choice(of: node)
-            steps += try handover(from: master, to: replica, requiring: choice)
+            if let planner = sentinelPlanner(for: master) {
+                // A Sentinel picks the successor itself, so the plan must make sure that it picks this replica.
+                let requiredSuccessor = try planner.requireSelection(of: node)
+                steps += try handover(from: master, to: replica, requiring: requiredSuccessor)
+            } else {
+                steps += try handover(from: master, to: replica)
+            }
         }
         return steps
     }
@@ -91,8 +96,8 @@ struct HandoverPlanner {
     func spread() -> [RepairStep] {
         guard state.isCluster else { return [] }
         let masters = respondingMasters
-        let successors = masters.map { promotion.eligibleReplicas(among: state.replicas(of: $0), of: $0) }
-        let shards = zip(masters, successors).map { master, replicas in
+        let eligibleReplicas = masters.map { promotion.eligibleReplicas(among: state.replicas(of: $0), of: $0) }
+        let shards = zip(masters, eligibleReplicas).map { master, replicas in
             let candidateHosts = ([master] + replicas).map(examination.host)
             return MasterPlacement.Shard(host: examination.host(of: master), candidates: candidateHosts)
         }
@@ -103,7 +108,7 @@ struct HandoverPlanner {
         for (index, master) in masters.enumerated() {
             let newHost = placement.shards[index].host
             guard newHost != examination.host(of: master),
-                let successor = successors[index].first(where: { examination.host(of: $0) == newHost })
+                let successor = eligibleReplicas[index].first(where: { examination.host(of: $0) == newHost })
             else { continue }
             steps += handoverSteps.clusterHandover(from: master, to: successor)
         }
@@ -112,23 +117,26 @@ struct HandoverPlanner {
 
     // MARK: - Interrupted handovers
 
-    /// The steps that an interrupted handover has left in the replication groups of these nodes.
+    /// The steps that an interrupted handover has left undone in the replication groups of these nodes.
+    ///
+    /// They save the new roles, and point the replicas of a former master at its successor.
     func finishEarlierHandovers(of nodes: [NodeName]) -> [RepairStep] {
         let roles = promotion.roles
         let servers = roles.groups(of: nodes)
         let formerMasters = servers.filter { hasHandedOver($0, involving: nodes) }
 
-        var changedRoles = Set(formerMasters.map(\.name))
+        var serversWithNewRole = Set(formerMasters.map(\.name))
         var redirections: [RepairStep] = []
         for formerMaster in formerMasters {
             guard let successorName = state.copies[formerMaster.name].master else { continue }
-            changedRoles.insert(successorName)
+            serversWithNewRole.insert(successorName)
             guard let successor = examination.member(successorName) else { continue }
             redirections += handoverSteps.redirect(state.replicas(of: formerMaster), to: successor)
         }
 
         let unsaved = servers.filter { server in
-            let mayBeUnsaved = changedRoles.contains(server.name) && roles.hasUnreadFile(server.name)
+            // A config file that could not be read may still have the old role.
+            let mayBeUnsaved = serversWithNewRole.contains(server.name) && roles.hasUnreadFile(server.name)
             return mayBeUnsaved || roles.isUnsaved(server)
         }
         return unsaved.map { handoverSteps.saveRole(of: $0.name) } + redirections
@@ -144,15 +152,19 @@ struct HandoverPlanner {
 
     // MARK: - One handover
 
-    /// The steps for the topology of the master; without a `choice`, a Sentinel may promote another successor.
+    /// The steps of the kind of failover that suits the master: in a cluster, by a Sentinel, or with FAILOVER.
+    ///
+    /// Only a Sentinel needs `drained` and `requiredSuccessor`, because it picks the successor itself.
     private func handover(
         from master: NodeSample,
         to successor: NodeSample,
         avoiding drained: [NodeName] = [],
-        requiring choice: SentinelChoice? = nil
+        requiring requiredSuccessor: SentinelChoice? = nil
     ) throws(PlanningError) -> [RepairStep] {
         if state.isCluster { return handoverSteps.clusterHandover(from: master, to: successor) }
-        if let planner = sentinelPlanner(for: master) { return try planner.steps(avoiding: drained, requiring: choice) }
+        if let planner = sentinelPlanner(for: master) {
+            return try planner.steps(avoiding: drained, requiring: requiredSuccessor)
+        }
         return handoverSteps.replicationHandover(from: master, to: successor)
     }
 

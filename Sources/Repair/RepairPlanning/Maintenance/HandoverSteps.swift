@@ -20,9 +20,9 @@ struct HandoverSteps {
     private var examination: Examination { state.examination }
     private var language: Language { state.language }
 
-    /// The steps of a CLUSTER FAILOVER.
+    /// The steps of a CLUSTER FAILOVER; empty if the ID of either node is unknown.
     func clusterHandover(from master: NodeSample, to replica: NodeSample) -> [RepairStep] {
-        guard let replicaID = replica.id, let masterLine = master.nodes?.myself else { return [] }
+        guard let replicaID = replica.id, let masterEntry = master.nodes?.myself else { return [] }
         var failover = step(
             on: replica.name,
             title: title(promoting: replica.name, over: master),
@@ -30,13 +30,13 @@ struct HandoverSteps {
             notes: promotion.caveats(of: replica.name)
         )
         failover.guards = [
-            Condition(replica.name, kind: .listsAsReplica(replica: replicaID, master: masterLine.id)),
+            Condition(replica.name, kind: .listsAsReplica(replica: replicaID, master: masterEntry.id)),
             Condition(replica.name, kind: .caughtUp(with: master.name)),
         ]
-        let allSeeNewOwner = examination.clusterMembers.map { $0.sees(masterLine.slots, at: replicaID) }
+        let allSeeNewOwner = examination.clusterMembers.map { $0.sees(masterEntry.slots, at: replicaID) }
         failover.verification.checks =
             [Condition(replica.name, kind: .isMaster)] + allSeeNewOwner + [demotion(of: master)]
-        // An older version may skip commands of its new master, so a failback could lose writes.
+        // An upgrade has no undo: the old version may skip commands of its new master, so a failback could lose writes.
         if !promotion.isForUpgrade { failover.undo = Undo(.failover(.coordinated), on: [master.name]) }
 
         guard let version = promotion.versionNumber(of: master), Self.versionsNeedingUnpause.contains(version) else {
@@ -85,6 +85,7 @@ struct HandoverSteps {
         step(on: node, title: language.localized("save the new role in the config file"), action: .rewriteConfig)
     }
 
+    /// A safe step with the settings that all steps of a handover share; the notes become its warning.
     func step(on node: NodeName, title: String, action: Action, notes: [String] = []) -> RepairStep {
         var step = RepairStep(
             origin: origin,

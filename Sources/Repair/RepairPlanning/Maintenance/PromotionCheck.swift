@@ -44,7 +44,7 @@ struct PromotionCheck {
             return .forbiddenBySetting(replica, setting: setting)
         }
 
-        // All three kinds of handover have the same effects.
+        // CLUSTER FAILOVER also stands for FAILOVER and for Sentinel's failover, which have the same effects.
         let terms = Gate.Terms(upgradesOldMaster: isForUpgrade)
         let verdict = gate.evaluate(.failover(.coordinated), on: replica, terms: terms)
         if case .authentication(let refusal) = verdict.refusal { return .authentication(refusal) }
@@ -52,6 +52,7 @@ struct PromotionCheck {
         if let server = serverWritingFirstAOF(inGroupOf: master) { return .unfinishedAOF(server.name) }
         if verdict.mayLoseData { return .mayLoseData(verdict) }
 
+        // The new master must have enough replicas for its own min-replicas-to-write.
         guard let successor = examination.member(replica),
             let obstacle = state.writeObstacle(of: successor, replicas: state.onlineReplicas(of: master))
         else { return nil }
@@ -71,7 +72,7 @@ struct PromotionCheck {
         let affectsAllReplicas = credentialObstacles.count == replicas.count
         if affectsAllReplicas { return credentialObstacles.first }
 
-        // One of the replicas becomes the master.
+        // One replica becomes the master, and the others must satisfy min-replicas-to-write while the old one is down.
         let remainingReplicas = state.onlineReplicas(of: master).dropFirst()
         guard let obstacle = state.writeObstacle(of: master, replicas: remainingReplicas) else { return nil }
         return .service(obstacle)
@@ -84,7 +85,8 @@ struct PromotionCheck {
         if let master = state.copies[replica].master, state.isVolatile(replica), !state.isVolatile(master) {
             caveats.append(language.localized("\(replica) has no persistence, unlike the current master."))
         }
-        if examination.member(replica)?.info?["slave_read_only"] == "0" {
+        let isWritable = examination.member(replica)?.info?["slave_read_only"] == "0"
+        if isWritable {
             caveats.append(language.localized("\(replica) is writable, so its values may differ from the master's."))
         }
         let hasReadConfigFile = examination.startsFromFile(replica) && !roles.hasUnreadFile(replica)
@@ -118,6 +120,8 @@ struct PromotionCheck {
         return nil
     }
 
+    /// Whether the replica has probably rejected commands of a newer master.
+    ///
     /// An older replica skips the commands that it does not know, and its offset advances even then.
     private func hasRejectedWrites(_ replica: NodeName, of master: NodeSample) -> Bool {
         guard let replicaVersion = gate.state.version(of: replica),
@@ -127,6 +131,8 @@ struct PromotionCheck {
         return errorCount > 0 && masterVersion.mayHaveCommands(unknownTo: replicaVersion)
     }
 
+    /// A server of the group that has enabled its AOF at run time, and has not finished writing it.
+    ///
     /// Saving a new role also saves appendonly, so a crash would start such a server without data.
     private func serverWritingFirstAOF(inGroupOf master: NodeSample) -> NodeSample? {
         // A cluster node saves its role in nodes.conf.

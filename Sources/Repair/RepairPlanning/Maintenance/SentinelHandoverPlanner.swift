@@ -37,14 +37,17 @@ struct SentinelHandoverPlanner {
     ///
     /// - Parameters:
     ///   - drained: the nodes that must not become the master.
-    ///   - choice: the replica that must be promoted; nil if any replica will do.
-    func steps(avoiding drained: [NodeName], requiring choice: SentinelChoice?) throws(PlanningError) -> [RepairStep] {
+    ///   - requiredSuccessor: the replica that must be promoted; nil if any replica will do.
+    func steps(avoiding drained: [NodeName], requiring requiredSuccessor: SentinelChoice?) throws(PlanningError)
+        -> [RepairStep]
+    {
         let replicas = listedReplicas
         let servers = [master.name] + replicas.map(\.name)
         let authentications = authenticationsOfSentinels(at: servers)
         try requireNoObstacles(for: replicas, avoiding: drained, authentications: authentications)
 
-        let handover = handover(among: replicas, editedFiles: editedFiles(of: servers))
+        let editedFiles = editedFiles(of: servers)
+        let handover = handover(among: replicas, editedFiles: editedFiles)
         let unverifiedSentinels = sentinelsWithUnknownPassword(in: authentications)
         var failover = handoverSteps.step(
             on: sentinel.node,
@@ -55,16 +58,18 @@ struct SentinelHandoverPlanner {
         failover.parameters.handover = handover
         failover.guards = [Condition(master.name, kind: .isMaster)]
         failover.verification.checks = checks(unverifiedSentinels: unverifiedSentinels)
-        if let choice {
-            failover.title = handoverSteps.title(promoting: choice.replica, over: master)
-            failover.parameters.handover?.choice = choice
-            failover.verification.checks.insert(Condition(choice.replica, kind: .isMaster), at: 0)
+        if let requiredSuccessor {
+            failover.title = handoverSteps.title(promoting: requiredSuccessor.replica, over: master)
+            failover.parameters.handover?.choice = requiredSuccessor
+            failover.verification.checks.insert(Condition(requiredSuccessor.replica, kind: .isMaster), at: 0)
         }
 
-        let savesRoleOfMaster = handover.editedFiles?[master.name] != nil
-        return savesRoleOfMaster ? [failover] : [failover, handoverSteps.saveRole(of: master.name)]
+        // The failover itself saves the new role in each file whose pending edits it keeps.
+        if editedFiles[master.name] != nil { return [failover] }
+        return [failover, handoverSteps.saveRole(of: master.name)]
     }
 
+    /// The parameters of the failover step: the replicas that may be promoted, and how writes are paused.
     private func handover(among replicas: [ListedReplica], editedFiles: [NodeName: String]) -> RepairStep.Handover {
         var successors: [NodeName: PeerAddress] = [:]
         for replica in replicas where isCandidate(replica) {
@@ -72,15 +77,18 @@ struct SentinelHandoverPlanner {
             guard let endpoint = replica.entry.endpoint else { continue }
             successors[replica.name] = examination.peerAddress(endpoint, usedBy: master, for: master.name)
         }
+        // The pause must be much shorter than down-after-milliseconds, or the master would appear to be down.
+        let catchUpTimeout: Duration = min(.seconds(1), .milliseconds(sentinel.downAfterMilliseconds / 5))
         return RepairStep.Handover(
             master: master.name,
             successors: successors,
-            catchUpTimeout: min(.seconds(1), .milliseconds(sentinel.downAfterMilliseconds / 5)),
+            catchUpTimeout: catchUpTimeout,
             editedFiles: editedFiles.isEmpty ? nil : editedFiles,
             fence: WriteFence(for: master)
         )
     }
 
+    /// What must hold after the failover; `unverifiedSentinels` are those whose credentials could not be checked.
     private func checks(unverifiedSentinels: [Copies.Sentinel]) -> [Condition] {
         let allHaveSwitched = state.sentinels(monitoring: master.name).map(examination.endOfFailover)
         let allHaveAuthenticated = unverifiedSentinels.map { Condition($0.node, kind: .reachesMaster(group: $0.group)) }
@@ -142,13 +150,16 @@ struct SentinelHandoverPlanner {
         }
     }
 
-    /// Whether the Sentinel may promote the replica; its view of the priority may be outdated, so both must agree.
+    /// Whether the Sentinel may promote the replica.
+    ///
+    /// The Sentinel's view may be outdated, so a priority of 0 counts only if the replica reports it too.
     private func isCandidate(_ replica: ListedReplica) -> Bool {
-        let isExcludedBySentinel = replica.entry.integer("slave-priority") == 0
-        let isExcludedByOwnSetting = state.copies[replica.name].noFailoverSetting != nil
-        return !(isExcludedBySentinel && isExcludedByOwnSetting)
+        let isEligibleForSentinel = replica.entry.integer("slave-priority") != 0
+        let isEligibleByOwnSetting = state.copies[replica.name].noFailoverSetting == nil
+        return isEligibleForSentinel || isEligibleByOwnSetting
     }
 
+    /// Throws if a candidate is unfit, if a Sentinel could not authenticate again, or if pending edits would be lost.
     private func requireNoObstacles(
         for replicas: [ListedReplica],
         avoiding drained: [NodeName],
@@ -203,6 +214,7 @@ struct SentinelHandoverPlanner {
 
     /// Why Sentinel's CONFIG REWRITE on a replica could erase edits that rcdoctor can't put back.
     private func obstacle(toRewritingFileOf replica: NodeName) -> ServiceObstacle? {
+        // Without --ssh an unread file is expected, and the step only warns about it.
         if promotion.roles.hasUnreadFile(replica), examination.sample.commandLine.hasRemoteShell {
             return .unreadConfigFile(replica)
         }
@@ -214,15 +226,21 @@ struct SentinelHandoverPlanner {
 
     // MARK: - A requested successor
 
-    /// Describes the requirement to promote this replica, and throws if the Sentinel could promote another one.
-    func choice(of replica: NodeName) throws(PlanningError) -> SentinelChoice {
+    /// Throws unless the Sentinel is certain to select this replica for promotion.
+    ///
+    /// - Returns: what the failover step needs to repeat this check when it runs.
+    func requireSelection(of replica: NodeName) throws(PlanningError) -> SentinelChoice {
         var priorities: [NodeName: Int] = [:]
-        var listedNames: [String: NodeName] = [:]
+        var nodesByListedName: [String: NodeName] = [:]
         for node in sentinel.members + state.replicas(of: master) where node != master.name {
             priorities[node] = examination.member(node)?.info?.integer("slave_priority")
-            if let name = state.entry(for: node, at: sentinel)?.text("name") { listedNames[name] = node }
+            if let name = state.entry(for: node, at: sentinel)?.text("name") { nodesByListedName[name] = node }
         }
-        let choice = SentinelChoice(replica: replica, candidates: priorities.keys.sorted(), listedNames: listedNames)
+        let choice = SentinelChoice(
+            replica: replica,
+            candidates: priorities.keys.sorted(),
+            listedNames: nodesByListedName
+        )
         let rivals = choice.rivals(among: replicaEntries, priorities: priorities)
         if rivals.isEmpty { return choice }
         throw PlanningError(obstacle(toChoosing: replica, rivals: rivals, priorities: priorities))
@@ -236,18 +254,20 @@ struct SentinelHandoverPlanner {
         return group.replicas
     }
 
-    /// Explains why the Sentinel could promote a rival: either its priority allows that, or the Sentinel is outdated.
+    /// Explains why the Sentinel could promote a rival: the priorities allow that, or its view of them is outdated.
     private func obstacle(toChoosing replica: NodeName, rivals: [NodeName], priorities: [NodeName: Int])
         -> HandoverObstacle
     {
         let ownPriority = priorities[replica] ?? Self.defaultPriority
         let preferredRivals = rivals.filter { rival in
             guard let priority = priorities[rival] else { return false }
+            // Sentinel prefers the lowest priority, and never promotes a replica with priority 0.
             return priority > 0 && priority <= ownPriority
         }
         if preferredRivals.isEmpty { return .outdatedSentinel(sentinel.node, rivals: rivals) }
 
-        // Unlike 0, a higher value keeps the rivals eligible. Exceeding the master's value permits the failback, too.
+        // The advice is a higher value instead of 0, so that the rivals can still be promoted in an outage. That value
+        // also exceeds the master's, so that the old master can be promoted again later.
         let masterPriority = master.config?["replica-priority"]?.text.flatMap { Int($0) } ?? Self.defaultPriority
         let raisedPriority = max(ownPriority, masterPriority).plus(Self.defaultPriority)
         let command = ["CONFIG", "SET", "replica-priority", "\(raisedPriority)"]

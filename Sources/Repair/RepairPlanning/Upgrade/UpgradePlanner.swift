@@ -40,6 +40,7 @@ package struct UpgradePlanner {
         )
     }
 
+    /// Adds the notes, the preparation and the steps, unless the upgrade is impossible or already done.
     private mutating func completePlan() throws {
         blockForUnqueriedMembers()
         guard !plan.isBlocked, plan.isPossible, !scope.remainingServers.isEmpty else { return }
@@ -76,6 +77,8 @@ package struct UpgradePlanner {
         plan.notes.append(reason)
     }
 
+    /// Blocks the plan if a server or a Sentinel could not be queried.
+    ///
     /// A plan without such a member could skip its upgrade, or restart a master as if it had no replica.
     private mutating func blockForUnqueriedMembers() {
         let unqueried = UnqueriedMembers(examination).nodes.map(\.text)
@@ -107,6 +110,7 @@ package struct UpgradePlanner {
     /// Throws if a server has ACL rules or functions that the target version would reject at its start.
     private func requireSupportedFeatures() throws(PlanningError) {
         let target = scope.target
+        // Unsupported ACL rules are also a finding, and the operator may have overridden its rule.
         let findingBlocksUpgrade = examination.diagnosis.blockers.contains { $0.blocks(.upgrade) }
         for server in scope.remainingServers {
             if server.hasUnsupportedACLRules, findingBlocksUpgrade {
@@ -120,6 +124,7 @@ package struct UpgradePlanner {
         }
     }
 
+    /// The names of the function libraries that use Valkey's `server` object, which Redis lacks.
     private func valkeyOnlyLibraries(on server: UpgradeServer) -> [String] {
         guard let details = examination.member(server.node)?.details, let pattern = try? Regex(Self.valkeyLuaPattern)
         else { return [] }

@@ -11,11 +11,14 @@ struct UpgradePreparation {
     private var language: Language { scope.language }
 
     var instructions: [UpgradeInstruction] {
+        // A container gets the new version with its image, so there is no binary to install or to test.
         if scope.commands.isInContainers { return backups }
         let install = UpgradeInstruction(language.localized("Install \(scope.target), without restarting any server."))
         return backups + [install] + fileTests
     }
 
+    /// The command that plans a return to the oldest version; nil if only a backup can restore that version.
+    ///
     /// The rollback is planned when it is needed, because its steps depend on the roles and versions at that time.
     var rollbackCommand: String? {
         guard rollback != .backupOnly, let oldest = scope.remainingServers.min(by: { $0.version < $1.version }) else {
@@ -66,15 +69,18 @@ struct UpgradePreparation {
     private func newExecutable(for server: UpgradeServer) -> String {
         if let executable = scope.executable { return ShellWord.quoted(executable) }
         let flavour = scope.target.version.flavour
+        // Without a given path, the new binary replaces the old one, unless the upgrade changes the product.
         if server.version.flavour == flavour, let currentPath = server.executable {
             return Self.shellWord(forReportedExecutable: currentPath)
         }
         return ShellWord.quoted("\(flavour.rawValue)-server")
     }
 
+    /// A shell word for the binary whose path INFO reports; it falls back to a search in PATH if the path is doubtful.
     private static func shellWord(forReportedExecutable path: String) -> String {
         let quotedPath = ShellWord.quoted(path)
-        if FilePath.directory(of: path).hasSuffix("bin") { return quotedPath }
+        let isInBinDirectory = FilePath.directory(of: path).hasSuffix("bin")
+        if isInBinDirectory { return quotedPath }
         // For a binary started through PATH, INFO wrongly reports a path in the working directory.
         let quotedName = ShellWord.quoted(FilePath.name(of: path))
         return "\"$(command -v \(quotedPath) || echo \(quotedName))\""

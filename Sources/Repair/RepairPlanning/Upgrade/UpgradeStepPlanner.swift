@@ -61,7 +61,10 @@ struct UpgradeStepPlanner {
     private mutating func upgradeMaster(_ master: UpgradeServer) throws(PlanningError) {
         if master.inCluster, !master.ownsSlots {
             try restart(master, reason: .withoutSlots)
-        } else if try handOver(master) {
+            return
+        }
+        let hasHandedOver = try handOver(master)
+        if hasHandedOver {
             try restart(master, reason: .formerMaster, forcesFullSync: true)
         } else {
             try restart(master, reason: .alone)
@@ -78,13 +81,14 @@ struct UpgradeStepPlanner {
         gate.apply(action, on: node)
     }
 
+    /// Why the action is unsafe: it would erase pending edits of a file, or may lose data.
     private func objection(to action: Action, on node: NodeName) -> (any Refusal)? {
         if action.rewritesFile {
             let rewrite = files.rewrite(by: action, on: node, changing: [.role])
             guard let pending = files.objection(to: action, on: node, permitting: rewrite) else { return nil }
-            // The step can save the role once these entries match.
-            let unsaved = pending.edits.map(\.entry)
-            return UnloadedEdits(node: node, path: pending.path, edits: pending.edits, unsaved: unsaved)
+            // The refusal asks the operator to correct the edited entries, after which the step can save the role.
+            let editedEntries = pending.edits.map(\.entry)
+            return UnloadedEdits(node: node, path: pending.path, edits: pending.edits, unsaved: editedEntries)
         }
         let verdict = gate.evaluate(action, on: node, terms: Gate.Terms(pausesOldMaster: true, upgradesOldMaster: true))
         return verdict.mayLoseData ? RequestObstacle.mayLoseData(verdict) : nil
@@ -92,14 +96,17 @@ struct UpgradeStepPlanner {
 
     // MARK: - Restarts
 
+    /// Adds the step that restarts a server with the target version; throws if its shutdown or rewrite is unsafe.
     private mutating func restart(_ server: UpgradeServer, reason: UpgradeStep.Reason, forcesFullSync: Bool = false)
         throws(PlanningError)
     {
         let loadsOwnData = mustLoadOwnData(server, reason: reason)
+        // A Sentinel has no data that its shutdown could lose.
         if reason != .sentinel {
             let shutdown = Action.shutDown(.plain("SHUTDOWN") + (loadsOwnData ? .plain("SAVE") : []))
             try checkAndApply(shutdown, on: server.node)
         }
+        // The gate checks later steps against the upgraded server.
         let newVersion = target.version
         gate.state.nodes[server.node]?.version = newVersion
         let rewritesConfig = needsRewrite(server, loadsOwnData: loadsOwnData)
@@ -121,7 +128,7 @@ struct UpgradeStepPlanner {
     private func mustLoadOwnData(_ server: UpgradeServer, reason: UpgradeStep.Reason) -> Bool {
         switch reason {
         case .alone: true
-        // A master without slots still has functions.
+        // A master without slots serves no keys, but may still have functions.
         case .withoutSlots: server.isDowngraded(by: target.version)
         default: false
         }
@@ -141,6 +148,7 @@ struct UpgradeStepPlanner {
     private func checksBeforeStop(of server: UpgradeServer, reason: UpgradeStep.Reason) throws(PlanningError)
         -> [UpgradeInstruction]
     {
+        // A master without a replica is unavailable during its restart in any case, so there is nothing to wait for.
         if reason == .alone { return [] }
         if reason == .sentinel, try isNeededForQuorum(server.node) {
             let warning = language.localized("No automatic failover is possible while this Sentinel is down.")
@@ -198,22 +206,24 @@ struct UpgradeStepPlanner {
 
     // MARK: - Handovers
 
-    /// The replicas that will be connected at the failover, including those that the plan restarts first.
+    /// The replicas that will be connected at the failover: those that are now, and those that the plan restarts first.
     private func connectedReplicas(of master: UpgradeServer) -> [UpgradeServer] {
         scope.servers.filter { server in
             guard server.master == master.node else { return false }
-            return server.isLinked || !target.isReached(by: server.version)
+            let willBeRestarted = !target.isReached(by: server.version)
+            return server.isLinked || willBeRestarted
         }
     }
 
     /// Adds the failover that suits the topology of the master.
     ///
-    /// - Returns: false if no replica can be promoted.
+    /// - Returns: false if no replica can be promoted, or if the master has no command for a failover.
     private mutating func handOver(_ master: UpgradeServer) throws(PlanningError) -> Bool {
         let replicas = connectedReplicas(of: master).map(\.node)
         let candidates = gate.state.copies.successors(among: replicas, areCurrent: true)
         guard let best = candidates.first, let address = examination.peerAddress(ofMaster: best.node, for: master.node)
         else { return false }
+        // Replicas with such a setting are ranked last, so all candidates have one.
         if let setting = best.noFailoverSetting {
             notes.append(
                 language.localized(
@@ -243,6 +253,7 @@ struct UpgradeStepPlanner {
         throws(PlanningError)
     {
         try checkAndApply(.failover(.coordinated), on: successor)
+        // The drain chooses the successor when it runs, so the step names one only if there is no other.
         if isOnlyCandidate {
             addDrain(of: master, listedAs: successor, reason: .takesOver(from: master.node))
         } else {
@@ -270,6 +281,8 @@ struct UpgradeStepPlanner {
         addDrain(of: master, listedAs: master.node, reason: .replaced)
     }
 
+    /// Adds a step that runs `rcdoctor drain` for the master.
+    ///
     /// - Parameter node: the node that the title of the step names.
     private mutating func addDrain(of master: UpgradeServer, listedAs node: NodeName, reason: UpgradeStep.Reason) {
         drainedMasters.append(master.node)
