@@ -25,7 +25,7 @@ struct Deployments {
         loader = ConfigLoader(disk: disk, foreign: foreign, pasted: pasted, release: release)
         for directory in directories { survey(directory: directory) }
         survey(files, root: Self.commonDirectory(of: files), areNamed: true)
-        servers = Self.named(Layout.joiningMasters(distinctServers))
+        servers = Self.withUniqueNames(Layout.joiningMasters(distinctServers))
         inventory.describe(servers, mainDeployment: Self.mainDeployment(of: servers), disk: disk)
         inventory.addFallbacks()
     }
@@ -33,8 +33,10 @@ struct Deployments {
     private mutating func survey(directory: String) {
         let disk = loader.disk
         let (found, isComplete) = ConfigFinder.paths(below: directory, in: disk)
-        // A config file that can't be opened is reported.
-        let paths = found.filter { $0.hasSuffix(".conf") ? !disk.isDirectory($0) : disk.isFile($0) }
+        let paths = found.filter { path in
+            // A config file is kept even if it can't be opened, so that the failure is reported.
+            path.hasSuffix(".conf") ? !disk.isDirectory(path) : disk.isFile(path)
+        }
         survey(paths, root: directory, areNamed: false)
         if !isComplete {
             let reason = "too many files to search; scan a subdirectory"
@@ -77,17 +79,20 @@ struct Deployments {
     // MARK: Names
 
     /// Returns the deployment with the most servers; those with a known start command count double.
+    ///
+    /// Sentinels don't count. Of deployments with equal weights, the first by name is chosen.
     private static func mainDeployment(of servers: [ConfigSample]) -> String? {
         var weights: [String: Int] = [:]
         for server in servers where !server.isSentinel && server.port != nil {
-            weights[server.deployment ?? "", default: 0] += server.start == nil ? 1 : 2
+            let weight = server.start == nil ? 1 : 2
+            weights[server.deployment ?? "", default: 0] += weight
         }
         let highestWeight = weights.values.max()
         return weights.filter { $0.value == highestWeight }.keys.min()
     }
 
     /// Gives each server a name and an origin of its own: rules join on both.
-    private static func named(_ servers: [ConfigSample]) -> [ConfigSample] {
+    private static func withUniqueNames(_ servers: [ConfigSample]) -> [ConfigSample] {
         let main = mainDeployment(of: servers)
         // The main deployment comes first, so that its servers keep their plain names.
         var servers = servers.filter { $0.deployment == main } + servers.filter { $0.deployment != main }
@@ -97,6 +102,7 @@ struct Deployments {
         return servers
     }
 
+    /// Makes the config file of a started server its origin (`file`), if no other server is started with that file.
     private static func useUnsharedFilesAsOrigins(of servers: inout [ConfigSample]) {
         let uses = Dictionary(grouping: servers.compactMap(\.ownFile), by: \.self)
         for index in servers.indices {
@@ -104,7 +110,7 @@ struct Deployments {
         }
     }
 
-    /// Numbers the servers whose address an earlier server of another deployment has.
+    /// Numbers the servers whose address an earlier server of another deployment has; the numbers start at 2.
     private static func numberDuplicates(among servers: inout [ConfigSample]) {
         var firstServers: [NodeName: ConfigSample] = [:]
         var lastNumbers: [NodeName: Int] = [:]

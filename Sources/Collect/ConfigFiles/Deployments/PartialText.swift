@@ -55,7 +55,7 @@ package struct PartialText: Sendable, Hashable, CustomReflectable {
     func hasSuffix(_ suffix: String) -> Bool { knownParts[knownParts.count - 1].hasSuffix(suffix) }
     func mentions(_ text: String) -> Bool { knownParts.contains { $0.mentions(text) } }
 
-    /// Whether some values of the unknown parts make the two texts equal.
+    /// Whether this text may equal `text`, with each unknown part as a wildcard.
     func mayBe(_ text: String) -> Bool {
         if let known { return known == text }
         return fnmatch(filled(with: "*"), text, 0) == 0
@@ -145,6 +145,7 @@ struct StandIn: Sendable {
     /// For input that is completely known.
     static let unneeded = StandIn(scalar: nil)
 
+    /// Nil if the input has no unknown parts.
     private let scalar: Unicode.Scalar?
 
     private init(scalar: Unicode.Scalar?) { self.scalar = scalar }
@@ -155,12 +156,14 @@ struct StandIn: Sendable {
             self = .unneeded
             return
         }
-        let first = PartialText.placeholder
-        let taken = Set(texts.flatMap(\.knownParts).joined().unicodeScalars.filter { $0 >= first })
-        let candidates = (first.value...0x10FFFF).lazy.compactMap { Unicode.Scalar($0) }
-        scalar = candidates.first { !taken.contains($0) } ?? first
+        // Choose the first character, from the placeholder to the end of Unicode, that no text contains.
+        let placeholder = PartialText.placeholder
+        let taken = Set(texts.flatMap(\.knownParts).joined().unicodeScalars.filter { $0 >= placeholder })
+        let candidates = (placeholder.value...0x10FFFF).lazy.compactMap { Unicode.Scalar($0) }
+        scalar = candidates.first { !taken.contains($0) } ?? placeholder
     }
 
+    /// Returns the input for the parser, with the stand-in for each unknown part.
     func encode(_ text: PartialText) -> String {
         guard let scalar else { return text.rendered }
         return text.filled(with: String(scalar))

@@ -77,6 +77,7 @@ extension Variables {
             rest = rest[name.endIndex...]
             return self[String(name)] ?? .unknown
         default:
+            // No reference follows, so the dollar sign is literal.
             return "$"
         }
     }
@@ -84,13 +85,13 @@ extension Variables {
     /// Removes the text from the opening brace to the matching one, and returns what is between them.
     private static func removeBracedText(from rest: inout Substring) -> Substring {
         var level = 0
-        let unclosed = rest.prefix { character in
+        let beforeClosingBrace = rest.prefix { character in
             if character == "{" { level += 1 }
             if character == "}" { level -= 1 }
             return level > 0
         }
-        rest = rest[unclosed.endIndex...].dropFirst()
-        return unclosed.dropFirst()
+        rest = rest[beforeClosingBrace.endIndex...].dropFirst()
+        return beforeClosingBrace.dropFirst()
     }
 
     /// The value of `NAME`, `NAME-default` or `NAME+replacement`; a colon before the sign treats an empty value as unset.
@@ -103,8 +104,9 @@ extension Variables {
             modifier.removeFirst()
             if value == "" { valueIfSet = nil }
         }
+        let sign = modifier.first
         let operand = substituting(in: String(modifier.dropFirst()), depth: depth + 1)
-        switch modifier.first {
+        switch sign {
         case "-": return valueIfSet ?? operand
         case "+": return valueIfSet == nil ? "" : operand
         default: return value ?? .unknown

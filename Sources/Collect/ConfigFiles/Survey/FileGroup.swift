@@ -19,14 +19,17 @@ struct FileGroup {
         self.paths = paths
         self.root = root
         self.areNamed = areNamed
-        visibleRoot = loader.visibleRoot(from: areNamed ? first : root + "/.", root: root)
+        // The loader expects the path of a file, so "." stands for any file directly in a scanned directory.
+        let representative = areNamed ? first : root + "/."
+        visibleRoot = loader.visibleRoot(from: representative, root: root)
         let distributions = areNamed ? [] : Layout.serverSources(among: paths, disk: loader.disk)
         for path in paths {
             guard let kind = FileKind(path, disk: loader.disk, isNamed: areNamed) else { continue }
-            if !Layout.isShipped(path, in: distributions) {
+            if Layout.isShipped(path, in: distributions) {
+                let isTopLevelConfig = kind == .config && distributions.contains(FilePath.directory(of: path))
+                if isTopLevelConfig { shippedConfigs.append(path) }
+            } else {
                 pathsByKind[kind, default: []].append(path)
-            } else if kind == .config, distributions.contains(FilePath.directory(of: path)) {
-                shippedConfigs.append(path)
             }
         }
     }

@@ -54,11 +54,13 @@ struct FileSurvey {
 
     private mutating func addStartedServers(_ starts: [ServerStart]) {
         for start in starts { started.add(start) }
-        // The others are added together with the config files beside them.
+        // A server that joins the directory layout is added later, by `addServers`, with the config files beside it.
         let groupedByStart = Layout.distinct(started.examined).filter { !$0.joinsLayout }
-        servers += Layout.separatingStandalone(in: Layout.attaching(files[.nodesConf], to: groupedByStart))
+        let withNodesConfs = Layout.attaching(files[.nodesConf], to: groupedByStart)
+        servers += Layout.separatingStandalone(in: withNodesConfs)
     }
 
+    /// Adds a server for each config file that nothing else uses, and lists the other config files.
     private mutating func addServersWithoutStartCommand() {
         let used = usedFiles
         let unused = files[.config].filter { !used.contains($0) }
@@ -66,7 +68,8 @@ struct FileSurvey {
 
         // The examples of a source distribution count only if the user can have meant nothing else.
         let areShippedAtRoot = files.shippedConfigs.allSatisfy { FilePath.directory(of: $0) == files.root }
-        if !hasServers, areShippedAtRoot || inventory.isEmpty {
+        let areShippedMeant = !hasServers && (areShippedAtRoot || inventory.isEmpty)
+        if areShippedMeant {
             addServers(of: files.shippedConfigs, beside: [], nodesConfs: [], areNamed: false)
         } else {
             for path in files.shippedConfigs where !used.contains(path) {
@@ -113,9 +116,11 @@ struct FileSurvey {
             inventory.note(config.file, kind: .unknown, detail: "belongs to Kvrocks. \(Kvrocks.reason)")
         }
         listFragments(among: candidates, nodes: nodes)
+        // This leaves out the files of Kvrocks, which were just listed as unknown.
+        let supportedNodes = nodes.filter { inventory.kind(of: $0.file) != .unknown }
+        let startedInLayout = Layout.distinct(startedServers).filter(\.joinsLayout)
         let layout = Layout(
-            nodes.filter { inventory.kind(of: $0.file) != .unknown }
-                + Layout.distinct(startedServers).filter(\.joinsLayout),
+            supportedNodes + startedInLayout,
             started: startedServers,
             nodesConfs: nodesConfs,
             root: files.root,
@@ -127,7 +132,9 @@ struct FileSurvey {
 
     private mutating func markUnexaminedPeers() {
         for (index, server) in servers.enumerated() {
-            let startFileHasGap = server.start.flatMap { project.gaps[$0.place.file] } != nil
+            // The part of a start file that was not understood may start further servers.
+            var startFileHasGap = false
+            if let start = server.start { startFileHasGap = project.gaps[start.place.file] != nil }
             servers[index].hasUnexaminedPeers = startFileHasGap || started.unexamined.mayIncludePeer(of: server)
         }
     }
@@ -136,22 +143,26 @@ struct FileSurvey {
 
     /// Lists these files, and examines those that belong to no server.
     private mutating func addLooseFiles() {
-        // Beside a deployment, such files are often old.
-        let areExamined = files.areNamed || !hasServers
+        // Beside a deployment, loose files are often old, so they are examined only if the user has named them.
+        let examinesLooseFiles = files.areNamed || !hasServers
         let owned = Set(allServers.flatMap(ownedFiles))
         func loosePaths(_ kind: FileKind) -> [String] {
             files[kind].prefix(Self.maxLooseFilesPerKind).filter { path in
-                !owned.contains(disk.identity(path)) && !owned.contains(disk.identity(FilePath.directory(of: path)))
+                let isOwned =
+                    owned.contains(disk.identity(path)) || owned.contains(disk.identity(FilePath.directory(of: path)))
+                return !isOwned
             }
         }
         for (fileKind, kind) in Self.serverFileKinds {
             for path in files[fileKind] { inventory.note(path, kind: kind) }
-            if areExamined, fileKind != .log { continue }
+            // Loose logs are never examined here.
+            let isExaminedBelow = examinesLooseFiles && fileKind != .log
+            if isExaminedBelow { continue }
             for path in loosePaths(fileKind) {
                 inventory.skip(path, kind: kind, reason: "no config file refers to this path", remedy: .nameFile)
             }
         }
-        guard areExamined else { return }
+        guard examinesLooseFiles else { return }
         let nodes = loosePaths(.nodesConf).map { ConfigSample(nodesConf: $0, disk: disk) }
         servers += Layout.deployments(of: nodes, named: "nodes.conf").joined()
         loose.aclFiles = loosePaths(.acl).map { path in
@@ -166,9 +177,11 @@ struct FileSurvey {
     private func ownedFiles(of server: ConfigSample) -> [String] {
         let data = DataDirectory(server)
         let optionalPaths = ["aclfile", "logfile"].compactMap(server.path)
-        return (optionalPaths + [server.nodesPath, data.rdb, data.aof, data.aofDirectory]).map { path in
-            guard let pathOnDisk = server.start?.files.onDisk(path) else { return server.files.identity(path) }
-            return disk.identity(pathOnDisk)
+        let paths = optionalPaths + [server.nodesPath, data.rdb, data.aof, data.aofDirectory]
+        return paths.map { path in
+            // A path in a container may be mounted from the examined files.
+            if let pathOnDisk = server.start?.files.onDisk(path) { return disk.identity(pathOnDisk) }
+            return server.files.identity(path)
         }
     }
 
@@ -192,10 +205,11 @@ struct FileSurvey {
         }
     }
 
-    /// A spare file leaves the result incomplete if it may describe a further server.
+    /// Lists an example or a backup; the result is incomplete if the file may describe a further server.
     private func listSpare(_ spare: ConfigSample, beside servers: [ConfigSample]) {
         let reason = "appears to be an example or a backup"
-        if spare.isStock || servers.contains(where: { $0.port == spare.port }) {
+        let describesNoFurtherServer = spare.isStock || servers.contains { $0.port == spare.port }
+        if describesNoFurtherServer {
             inventory.note(spare.file, kind: .spare, detail: reason)
         } else {
             inventory.skip(spare.file, kind: .spare, reason: reason, remedy: .nameConfig)
@@ -209,6 +223,7 @@ struct FileSurvey {
         }
     }
 
+    /// Lists the files that were not fully understood, or that start servers which are not examined.
     private func listGaps() {
         let gaps = started.unexamined.gaps.merging(project.gaps) { first, second in
             InputGap("\(first.reason); \(second.reason)", remedy: first.remedy)
@@ -221,6 +236,7 @@ struct FileSurvey {
             } else if unexaminedStartFiles.contains(path), let kind = inventory.kind(of: path) {
                 inventory.skip(path, kind: kind, reason: gap.reason, remedy: gap.remedy)
             } else if files.areNamed || disk.mentionsServer(in: path) || gap.remedy != nil {
+                // Any other file is listed only if it may matter to the user.
                 inventory.skip(path, kind: .unknown, reason: gap.reason, remedy: gap.remedy)
             }
         }

@@ -64,7 +64,7 @@ final class InputInventory {
 
     func setFallback(_ row: Row, for path: String) { fallbacks[path] = row }
 
-    /// Lists the files that still have no row.
+    /// Uses the fallback rows for the files that still have no row.
     func addFallbacks() {
         // Without any recognized file, the caller looks for logs and pasted text instead.
         let hasRecognizedFile = rows.values.contains { $0.kind != .unknown && $0.kind != .log }
@@ -80,6 +80,7 @@ final class InputInventory {
         for server in servers { noteUnknownSettings(of: server) }
     }
 
+    /// Adds the number of servers to the row of each start file; a row with nothing to say is removed.
     private func describeStartFiles(of servers: [ConfigSample], mainDeployment: String?) {
         let serversByFile = Dictionary(grouping: servers) { $0.start?.place.file }
         for (path, row) in rows where row.kind.mayStartServers {
@@ -93,6 +94,7 @@ final class InputInventory {
         }
     }
 
+    /// Lists each file from which servers read settings, unless it has a row of another kind than `config`.
     private func describeSettingFiles(of servers: [ConfigSample], mainDeployment: String?, disk: FileTree) {
         var readersByFile: [String: [ConfigSample]] = [:]
         for server in servers {
@@ -100,7 +102,8 @@ final class InputInventory {
         }
         for (path, readers) in readersByFile where !contains(path) || kind(of: path) == .config {
             let summary = Self.summary(of: readers, mainDeployment: mainDeployment)
-            if let failure = readers.first(where: { !$0.isReadable })?.lines.failure {
+            let failedReader = readers.first { !$0.isReadable }
+            if let failure = failedReader?.lines.failure {
                 note(path, kind: .unknown, detail: failure.description)
             } else if let fileKind = FileKind(path, disk: disk, isNamed: false), let kind = Kind(launcher: fileKind) {
                 note(path, kind: kind, detail: "has settings for \(summary)")
@@ -110,6 +113,7 @@ final class InputInventory {
         }
     }
 
+    /// Records a gap in the server's start file or config file, unless its row has one already.
     private func noteUnknownSettings(of server: ConfigSample) {
         let path = server.start?.place.file ?? server.file
         guard let row = rows[path], row.gap == nil, row.kind != .nodesConf else { return }

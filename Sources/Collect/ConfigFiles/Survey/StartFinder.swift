@@ -44,6 +44,7 @@ struct StartFinder {
         var launchers = composeLaunchers()
         launchers += manifestLaunchers()
         launchers += dockerfileLaunchers()
+        // A script that another file runs is covered by that file.
         launchers += scripts.filter { !project.isUsed($0.path) }
         launchers += units
 
@@ -52,6 +53,7 @@ struct StartFinder {
             inventory.note(launcher.path, kind: launcher.kind)
             for var start in launcher.starts {
                 if start.deployment.isEmpty { start.deployment = launcher.path }
+                // A command in a script or image that the launcher uses is attributed to the launcher.
                 if start.place.file != launcher.path { start.place = SourcePlace(file: launcher.path, line: 1) }
                 starts.append(start)
             }
@@ -61,10 +63,10 @@ struct StartFinder {
 
     // MARK: YAML
 
+    /// Adds the documents of a file to `composeFiles` or `manifests`; a Helm template is only listed.
     private mutating func readYAML(_ path: String) {
-        guard disk.mentionsServer(in: path) || FilePath.name(of: path).contains("compose"),
-            let text = disk.smallText(path, limit: FileKind.maxYAMLBytes)
-        else { return }
+        let mayBeRelevant = disk.mentionsServer(in: path) || FilePath.name(of: path).contains("compose")
+        guard mayBeRelevant, let text = disk.smallText(path, limit: FileKind.maxYAMLBytes) else { return }
         if Self.isHelmTemplate(text) {
             let reason = "render the template first: helm template … | rcdoctor scan -"
             if text.mentions("containers:") { inventory.skip(path, kind: .template, reason: reason, remedy: .render) }
@@ -72,7 +74,8 @@ struct StartFinder {
         }
         guard Self.deploymentWords.contains(where: text.mentions), !overridesAnotherFile(path) else { return }
         for document in project.documents(path) {
-            if addComposeFile(document, at: path) { continue }
+            let isComposeFile = addComposeFile(document, at: path)
+            if isComposeFile { continue }
             manifests.add(document)
             if text.mentions("kind: ConfigMap"), text.mentions(".conf: ") { configMapFiles.insert(path) }
         }
@@ -90,7 +93,7 @@ struct StartFinder {
         path.contains(".override.") && files[.yaml].contains(path.replacing(".override.", with: "."))
     }
 
-    /// Returns false for another kind of document.
+    /// Adds a compose file, merged with its override file; returns false for another kind of document.
     private mutating func addComposeFile(_ document: YAMLValue, at path: String) -> Bool {
         let overridePath = path.replacing(".yml", with: ".override.yml").replacing(".yaml", with: ".override.yaml")
         let override = overridePath == path ? nil : project.documents(overridePath).first
@@ -110,13 +113,14 @@ struct StartFinder {
         }
     }
 
+    /// Returns a launcher for each workload, and lists the files whose ConfigMaps or Secrets are used or left unused.
     private mutating func manifestLaunchers() -> [Launcher] {
         var launchers: [Launcher] = []
         var workloads: Set<String> = []
         for var starts in manifests.starts() {
             guard let pod = starts.first?.container else { continue }
             let directory = FilePath.directory(of: pod.place.file)
-            // Two workloads with one name are alternatives.
+            // The workloads of a directory are one deployment, but a second one of the same name is an alternative.
             let isFirstOfItsName = workloads.insert("\(directory)/\(pod.workload)").inserted
             let deployment = isFirstOfItsName ? directory : pod.place.description
             for index in starts.indices { starts[index].deployment = deployment }
@@ -142,6 +146,7 @@ struct StartFinder {
             let name = FilePath.name(of: directory).filter { $0.isLetter || $0.isNumber || $0 == "-" }
             var container = Container(name: name.isEmpty ? "image" : name, at: SourcePlace(file: path, line: 1))
             container.build = Dockerfile.Reference(file: path, context: directory)
+            // The variables, volumes and ports of whoever runs the image are unknown.
             container.variables.isOpen = true
             container.isDescribed = false
             let starts = project.withStepBudget(for: path) { project.starts(in: container) }

@@ -16,6 +16,7 @@ struct StartedServers {
         self.release = release
     }
 
+    /// Adds the server to `examined`, or to `unexamined` if its start or its settings are not known exactly.
     mutating func add(_ start: ServerStart) {
         var start = start
         // Another script may have prepared its files.
@@ -27,9 +28,12 @@ struct StartedServers {
         if start.omission != nil { unexamined.starts.append(start) }
     }
 
-    /// Nil if the server's config file is unavailable and it has no options.
+    /// Reads the settings of a server; a missing config file is replaced by a similar one, or recorded as a gap.
+    ///
+    /// - Returns: nil if the config file is unavailable and the server has no options.
     private func server(for start: ServerStart) -> ConfigSample? {
         var start = start
+        // A file that a script may write does not count as missing.
         if let path = start.config, start.files.change(of: path) == nil, !start.files.exists(path) {
             // The file is installed somewhere else, or the script is started in another directory.
             if start.container == nil, let copy = Layout.bestMatch(for: path.rendered, among: configs) {
@@ -42,7 +46,8 @@ struct StartedServers {
             }
         }
         var config = ConfigSample(start)
-        config.release = start.container?.image.executable ?? release
+        let releaseOfImage = start.container?.image.executable
+        config.release = releaseOfImage ?? release
         return config
     }
 
@@ -66,7 +71,8 @@ struct StartedServers {
         let canBeShown = path.isKnown && path.fileName.hasSuffix(".conf")
         let name = canBeShown ? path.fileName.rendered : "a config file"
         let isMountedFromHost = files.mount(of: path) != nil && files.location(path).hasPrefix("/")
-        let place = isMountedFromHost && files.onDisk(path) == nil ? "mounted from outside" : "not among"
+        let isMountedFromOutside = isMountedFromHost && files.onDisk(path) == nil
+        let place = isMountedFromOutside ? "mounted from outside" : "not among"
         return InputGap(
             "starts a server with \(name), which is \(place) the examined files",
             remedy: path.isKnown ? .addFile : .scanRunning
