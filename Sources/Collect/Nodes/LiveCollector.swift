@@ -22,8 +22,12 @@ package struct LiveCollector: Sendable {
         case detailed
     }
 
-    /// Delay before rechecking possibly transient problems.
+    /// The time from the start of a visit to the second sample, which is taken only while a slow node is awaited.
+    ///
+    /// It is just above the `confirm: 2s` of most rules.
     package static let recheckDelay: Duration = .milliseconds(2050)
+    /// The `subset` that leaves out all members that the seeds list.
+    package static let onlySeeds: Set<Endpoint> = []
     /// Minimum time for follow-ups: the nodes are responsive, but replies from a thousand nodes are being stored
     /// meanwhile.
     static let minFollowUpTime: Duration = .seconds(2)
@@ -39,7 +43,9 @@ package struct LiveCollector: Sendable {
     package var keys: KeySample?
     /// The nodes that timed out in the preceding scan; they get at most `recheckDelay` to respond.
     package var timedOutNodes: [NodeSample] = []
-    /// If set, only the seeds and these members are queried, without CLUSTER SLOTS, SHARDS and LINKS.
+    /// The members of a cluster to query besides the seeds; nil for all.
+    ///
+    /// With a subset, CLUSTER SLOTS, SHARDS and LINKS are not sent.
     package var subset: Set<Endpoint>?
 
     package init(access: ClusterAccess) {
@@ -89,12 +95,14 @@ package struct LiveCollector: Sendable {
         let visitor = visit.visitor
         // A large cluster takes longer, but each follow-up query still gets its share of time.
         let followUpTime = max(access.timeout * (1 - Self.firstBatchShare), Self.minFollowUpTime)
-        let end = max(visitor.started + access.timeout, access.clock.now + followUpTime) + measurement.window
+        let endOfQueries = max(visitor.started + access.timeout, access.clock.now + followUpTime)
+        let end = endOfQueries + measurement.window
         let followUps = FollowUpCollector(access: access, pool: visitor.pool, deadline: end, measurement: measurement)
 
         var first = visit.first
         await followUps.complete(&first, keys: keys)
         first.wasInterrupted = Task.isCancelled
+        // If this process was paused, a timeout says nothing about the probed address.
         let wasPaused = visitor.pauses.paused > .zero
         if wasPaused { first.probes.removeAll { $0.result.isTimeout } }
         var second = visit.second
@@ -106,7 +114,8 @@ package struct LiveCollector: Sendable {
     /// Returns the deadline of a query sent now, extended so that a node discovered late has time to respond.
     func deadline(from start: ContinuousClock.Instant) -> ContinuousClock.Instant {
         let timeout = access.timeout * Self.firstBatchShare
-        return max(start + timeout, access.clock.now + min(timeout, Self.minFollowUpTime))
+        let minResponseTime = min(timeout, Self.minFollowUpTime)
+        return max(start + timeout, access.clock.now + minResponseTime)
     }
 
     private func visit(_ seeds: [Endpoint], depth: Depth) async -> LiveVisit {
@@ -133,8 +142,8 @@ package struct LiveCollector: Sendable {
             for seed in Set(seeds) {
                 group.addTask { await visitor.query(seed, isSeed: true) }
             }
-            for name in discovery.names {
-                group.addTask { .resolved(name, await access.addresses(behind: name)) }
+            for target in discovery.targetsWithHostname {
+                group.addTask { .resolved(target, await access.addresses(behind: target)) }
             }
             group.addTask {
                 await access.clock.wait(until: visitor.started + Self.recheckDelay)
@@ -167,6 +176,7 @@ package struct LiveCollector: Sendable {
                 return { await visitor.guess(otherAddress, asOtherPortOf: address) }
             }
             let isSeed = discovery.isAddressOfTarget(address)
+            // Once enough nodes were asked for their view, another node's line about this one replaces CLUSTER NODES.
             let listing = remainingViews > 0 ? nil : discovery.listing(at: address)
             remainingViews -= 1
             return { await visitor.query(address, preferring: otherAddress, isSeed: isSeed, listing: listing) }
@@ -194,7 +204,7 @@ package struct LiveCollector: Sendable {
     }
 }
 
-/// The samples of one pass over the nodes.
+/// The samples of one visit to the nodes, including the follow-up results.
 package struct LiveSamples: Sendable {
     package let first: LiveSample
     /// A later sample of all nodes that responded; nil unless a slow node left time to query the others again.
@@ -203,7 +213,7 @@ package struct LiveSamples: Sendable {
 
 /// The nodes' first replies, and the connections to them.
 package struct LiveVisit: Sendable {
-    /// Excludes follow-up results.
+    /// The first sample of the nodes, without follow-up results.
     package let first: LiveSample
     let second: LiveSample?
     fileprivate let visitor: NodeVisitor

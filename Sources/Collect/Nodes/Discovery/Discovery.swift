@@ -37,7 +37,7 @@ struct Discovery {
     /// Maximum nodes to query, however many are listed: no known cluster is this large.
     static let maxCount = 4_096
 
-    /// If set, members at other addresses are left out.
+    /// See `LiveCollector.subset`.
     var subset: Set<Endpoint>?
     /// Whether to probe bus ports, search for members that have moved, and sample nodes twice.
     var isThorough = true
@@ -46,7 +46,7 @@ struct Discovery {
     /// Addresses that the operator has named in an option.
     var givenAddresses: Set<Endpoint> = []
     /// The targets that have a hostname; each may resolve to several servers.
-    let names: [Endpoint]
+    let targetsWithHostname: [Endpoint]
 
     private let seeds: [Endpoint]
     private let parallel: Int
@@ -55,6 +55,7 @@ struct Discovery {
     private lazy var addressesInLastScan = Set(lostNodes.lastScan(seeds))
 
     // Progress.
+    /// The addresses whose query has started, and the other addresses of the nodes that were found.
     private var asked: Set<Endpoint>
     private var pendingQueries: Int
     private var pendingOtherSteps: Int
@@ -98,8 +99,8 @@ struct Discovery {
         self.maxCount = maxCount
         asked = Set(seeds)
         pendingQueries = asked.count
-        names = asked.filter { !$0.hostIsAddress && $0.port != 0 }.sorted()
-        pendingOtherSteps = names.count
+        targetsWithHostname = asked.filter { !$0.hostIsAddress && $0.port != 0 }.sorted()
+        pendingOtherSteps = targetsWithHostname.count
     }
 
     var isFinished: Bool { pendingQueries == 0 && pendingOtherSteps == 0 }
@@ -112,6 +113,7 @@ struct Discovery {
         !hasPasswords || wasNamed(guess)
     }
 
+    /// Whether the operator, a member or the last scan has named an address; reads the last scan on first use.
     private mutating func wasNamed(_ address: Endpoint) -> Bool {
         asked.contains(address) || givenAddresses.contains(address)
             || lostNodes.knownMembers.contains(address) || addressesInLastScan.contains(address)
@@ -145,6 +147,7 @@ extension Discovery {
             return finishQuery(with: sample)
         case .guessed(let server, let listedMember):
             if mayBeMember(server) { guessedServers.append(server) }
+            // The guess of a member's other port was started as a query of that member, and is counted as one.
             if let listedMember { return finishQuery(with: listedMember) }
             pendingOtherSteps -= 1
         case .rescanned(let sample):
@@ -169,11 +172,13 @@ extension Discovery {
         return []
     }
 
+    /// Records the result of a query; after the last pending one, looks for servers that no node lists.
     private mutating func finishQuery(with sample: NodeSample) -> [Step] {
         pendingQueries -= 1
         var steps = admit(sample)
         if pendingQueries == 0, isThorough { steps += searchUnlistedAddresses() }
-        // Only a query leads back here, so the search for Sentinels must not wait for a guess.
+        // That search may have started queries, whose end leads back here. The end of a guess does not, so pending
+        // guesses are not awaited.
         if pendingQueries == 0 { steps += listenForUnlistedSentinels() }
         return steps
     }
@@ -181,7 +186,8 @@ extension Discovery {
     /// Adds a node to the result if it is a member, and returns the steps that follow from its replies.
     private mutating func admit(_ queried: NodeSample) -> [Step] {
         let isUnlisted = unlistedAddresses.contains(queried.endpoint)
-        switch isUnlisted ? membershipTest.relation(of: queried) : .member {
+        let relation = isUnlisted ? membershipTest.relation(of: queried) : .member
+        switch relation {
         case .member:
             break
         case .presumedSuccessor:
@@ -209,8 +215,8 @@ extension Discovery {
     private mutating func takeListedMembers(of node: NodeSample) -> [Endpoint] {
         var addresses: [Endpoint] = []
         for member in listed.add(viewOf: node) where !asked.contains(member.address) {
-            let isOutsideSubset = subset?.contains(member.address) == false
-            if asked.count >= maxCount || isOutsideSubset {
+            let isWanted = subset?.contains(member.address) ?? true
+            guard isWanted, asked.count < maxCount else {
                 skippedCount += 1
                 continue
             }
@@ -243,6 +249,7 @@ extension Discovery {
         return [.probeBus(node: node, target: busAddress)]
     }
 
+    /// Queries each server behind the hostname of a target.
     private mutating func queryAddresses(_ addresses: [Endpoint], of target: Endpoint) -> [Step] {
         let newAddresses = addresses.withoutDuplicates.filter { !asked.contains($0) }
         asked.formUnion(newAddresses)
@@ -261,9 +268,9 @@ extension Discovery {
         return connected.map(Step.rescan) + searchUnlistedAddresses()
     }
 
-    /// Looks for Sentinels that are connected to a server but not listed; runs after all listed ones were queried.
+    /// Listens on the first server to which unlisted Sentinels are connected; runs after all listed ones were queried.
     private mutating func listenForUnlistedSentinels() -> [Step] {
-        if let subset, subset.isEmpty { return [] }
+        if subset == LiveCollector.onlySeeds { return [] }
         for server in found.samples where server.nodes == nil {
             let incompleteIDs = sentinels.incompleteIDs(connectedTo: server)
             if incompleteIDs.isEmpty { continue }
@@ -273,6 +280,7 @@ extension Discovery {
         return []
     }
 
+    /// Queries the Sentinel that has sent a message, or listens for the next one if its address was already queried.
     private mutating func querySender(of hello: SentinelHello) -> [Step] {
         sentinels.add(hello)
         let isNewAddress = asked.insert(hello.address).inserted
@@ -296,7 +304,9 @@ extension Discovery {
     private var missingMembers: [ClusterNode] {
         let awaited = asked.subtracting(found.samples.map(\.endpoint))
         let identifiedOrSilent = found.samples.filter { $0.id != nil || $0.state.isSilent }.map(\.endpoint)
-        let lines = awaited.union(identifiedOrSilent).flatMap { listed.byAddress[$0, default: []] }
+        // A server that accepts connections but has not shown its ID may be the listed member, so it is left out.
+        let addresses = awaited.union(identifiedOrSilent)
+        let lines = addresses.flatMap { listed.byAddress[$0, default: []] }
         return (lines + listed.withoutAddress).filter { member in !found.ids.contains(member.id) }
     }
 
@@ -310,7 +320,8 @@ extension Discovery {
 
         var addresses = nodes.flatMap { $0.unlistedReplicas(found.ids) } + formerAddresses.sorted()
         addresses += LostNodeLocator.replicationAddresses(of: missing, listedBy: nodes)
-        if listed.byAddress.isEmpty { addresses += lostNodes.extraCandidates.sorted() }
+        let hasNoListedMembers = listed.byAddress.isEmpty
+        if hasNoListedMembers { addresses += lostNodes.extraCandidates.sorted() }
         var steps = query(unlisted: addresses)
 
         let hasLostAddress = missing.contains { $0.endpoint == nil || $0.flags.contains(.noaddr) }
@@ -320,14 +331,15 @@ extension Discovery {
         return steps
     }
 
-    private func isWorthTrying(_ address: Endpoint) -> Bool {
+    /// Whether an address is valid, and the limit on the number of addresses allows another.
+    private func canTry(_ address: Endpoint) -> Bool {
         let isValid = !address.host.isEmpty && Endpoint.validPorts.contains(address.port)
         return isValid && asked.count + anonymousGuesses.count < maxCount
     }
 
     private mutating func query(unlisted addresses: [Endpoint]) -> [Step] {
         var untried: [Endpoint] = []
-        for address in addresses where isWorthTrying(address) {
+        for address in addresses where canTry(address) {
             if asked.insert(address).inserted { untried.append(address) }
         }
         unlistedAddresses.formUnion(untried)
@@ -337,7 +349,7 @@ extension Discovery {
     /// Queries the trusted addresses like members, and the others without credentials.
     private mutating func guess(_ addresses: [Endpoint], for sought: GuessedServer.Sought) -> [Step] {
         var steps: [Step] = []
-        for address in addresses where isWorthTrying(address) {
+        for address in addresses where canTry(address) {
             if trusts(guess: address) {
                 if !wasNamed(address) { trustedGuesses.insert(address) }
                 steps += query(unlisted: [address])
@@ -349,9 +361,11 @@ extension Discovery {
         return steps
     }
 
+    /// Whether a server at a guessed address may be what was sought, as far as that shows without credentials.
     private func mayBeMember(_ server: GuessedServer) -> Bool {
         if server.sought == .otherPort { return server.sample.isResponsive }
         if server.requiresPassword {
+            // Without the password, it is only known whether the server is a Sentinel.
             let seeksSentinel = server.sought == .sentinel
             return server.sample.isLockedSentinel == seeksSentinel
         }
@@ -362,7 +376,7 @@ extension Discovery {
 // MARK: The result
 
 extension Discovery {
-    /// The samples of the nodes, ordered by address.
+    /// The samples of the nodes, ordered by address; `second` is nil unless all responsive nodes were sampled twice.
     func samples() -> LiveSamples {
         let first = firstSample()
         let hasSecondSampleOfAll = first.nodes.allSatisfy { node in
@@ -407,7 +421,8 @@ extension Discovery {
     ///
     /// Such an address is not a node, so no report or repair leads the operator there.
     private func isStranger(_ sample: NodeSample) -> Bool {
-        guard !sample.isSeed, sample.state != .answered, !sample.state.isErrorReply else { return false }
+        let hasReplied = sample.state == .answered || sample.state.isErrorReply
+        if sample.isSeed || hasReplied { return false }
         let referrers = found.samples.filter { node in node.neighbours.contains(sample.endpoint) }
         return !referrers.isEmpty && referrers.allSatisfy { node in node.suspectedMaster == sample.endpoint }
     }
@@ -430,7 +445,9 @@ extension Discovery {
     /// The guessed servers that no member has named since, while something is still missing that they could be.
     private var unresolvedGuesses: [GuessedServer] {
         guard !guessedServers.isEmpty else { return [] }
-        let lacksMember = Set(missingMembers.map(\.id)).count > found.samples.count(where: \.isLoneNode)
+        // Each lone node may be a missing member that has lost its nodes.conf.
+        let missingIDs = Set(missingMembers.map(\.id))
+        let lacksMember = missingIDs.count > found.samples.count(where: \.isLoneNode)
         let unresolved = guessedServers.filter { server in
             guard !asked.contains(server.address) else { return false }
             return lacksMember || server.sought == .sentinel || server.sought == .otherPort
@@ -440,8 +457,8 @@ extension Discovery {
 
     /// The second client ports of nodes that did not respond, according to CLUSTER SHARDS of another node.
     private func aliasesOfSilentNodes(in nodes: [NodeSample]) -> [Alias] {
-        let replies = nodes.lazy.compactMap(\.details?.advertisedEndpoints)
-        guard let shardEntries = replies.first(where: { !$0.isEmpty }) else { return [] }
+        let shardsReplies = nodes.lazy.compactMap(\.details?.advertisedEndpoints)
+        guard let shardEntries = shardsReplies.first(where: { !$0.isEmpty }) else { return [] }
         var aliases: [Alias] = []
         for node in nodes where node.id == nil {
             guard let listedID = listed.byAddress[node.endpoint]?.first?.id else { continue }

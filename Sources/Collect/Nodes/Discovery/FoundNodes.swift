@@ -25,8 +25,10 @@ struct FoundNodes {
     }
 
     /// Adds a sample unless it is redundant, and returns whether it was added.
+    ///
+    /// The sample replaces a failed one of the same node, or of the target whose hostname resolves to its address.
     mutating func add(_ sample: NodeSample) -> Bool {
-        guard !isFailedAddressOfTarget(sample) else { return false }
+        if isRedundantFailure(sample) { return false }
         if let target = hostnamesByAddress[sample.requestedEndpoint] {
             samples.removeAll { earlier in earlier.requestedEndpoint == target && earlier.state != .answered }
         }
@@ -36,25 +38,23 @@ struct FoundNodes {
             let isNewID = ids.insert(id).inserted
             if !isNewID {
                 recordIfClone(sample)
-                guard sample.state == .answered, removeIncompleteSample(of: id) else { return false }
+                guard sample.state == .answered,
+                    let incomplete = samples.firstIndex(where: { $0.id == id && $0.state != .answered })
+                else { return false }
+                samples.remove(at: incomplete)
             }
         }
         samples.append(sample)
         return true
     }
 
-    /// Whether a query failed at one of the several addresses of a target, for which another query stands.
-    private func isFailedAddressOfTarget(_ sample: NodeSample) -> Bool {
+    /// Whether a failure need not be reported, because it concerns a target whose hostname has several addresses.
+    ///
+    /// The query of the hostname stands for a failed address, and an address that responded for a failed hostname.
+    private func isRedundantFailure(_ sample: NodeSample) -> Bool {
         guard sample.state != .answered else { return false }
         if isAddressOfTarget(sample.requestedEndpoint) { return true }
         return samples.contains { other in hostnamesByAddress[other.requestedEndpoint] == sample.requestedEndpoint }
-    }
-
-    /// Removes the sample of a node whose query failed halfway, and returns whether there was one.
-    private mutating func removeIncompleteSample(of id: NodeID) -> Bool {
-        guard let index = samples.firstIndex(where: { $0.id == id && $0.state != .answered }) else { return false }
-        samples.remove(at: index)
-        return true
     }
 
     /// Records a server if another process has responded with the same node ID.

@@ -13,7 +13,7 @@ struct SentinelHello: Sendable {
     /// Parses `ip,port,id,epoch,name of the master,…`; nil if the message has another form.
     init?(_ message: String, publishedOn server: Endpoint) {
         let fields = message.split(separator: ",")
-        guard fields.count > 2, let port = Int(fields[1]), Endpoint.validPorts.contains(port) else { return nil }
+        guard fields.count >= 3, let port = Int(fields[1]), Endpoint.validPorts.contains(port) else { return nil }
         idPrefix = KnownSentinelAddresses.prefix(of: fields[2])
         address = Endpoint(host: String(fields[0]), port: port).advertised(by: server)
     }
@@ -30,8 +30,8 @@ struct KnownSentinelAddresses: Sendable {
     mutating func add(_ node: NodeSample) {
         guard let view = node.sentinel else { return }
         if let id = view.id { addresses[Self.prefix(of: id), default: []].insert(node.endpoint) }
-        for other in view.others {
-            addresses[other.id, default: []].insert(other.address.advertised(by: node.endpoint))
+        for (idPrefix, address) in view.others {
+            addresses[idPrefix, default: []].insert(address.advertised(by: node.endpoint))
         }
     }
 
@@ -39,7 +39,9 @@ struct KnownSentinelAddresses: Sendable {
         addresses[hello.idPrefix, default: []].insert(hello.address)
     }
 
-    /// The ID prefixes of which more Sentinels are connected to a server than are known, each with its known addresses.
+    /// Finds the Sentinels that are connected to a server from more addresses than are known for their ID.
+    ///
+    /// - Returns: the known addresses, by ID prefix.
     func incompleteIDs(connectedTo server: NodeSample) -> [String: Set<Endpoint>] {
         guard let connected = server.details?.sentinels else { return [:] }
         var incomplete: [String: Set<Endpoint>] = [:]

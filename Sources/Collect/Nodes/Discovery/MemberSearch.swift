@@ -2,7 +2,7 @@ package import ClusterModel
 import Facts
 import HostAccess
 
-/// Decides whether a scan must start again from more addresses, because discovery may have missed members.
+/// Decides whether the collection needs another attempt from more addresses, because discovery may have missed members.
 ///
 /// Discovery follows only what running nodes list. A repair has to compare the datasets of all members of a shard
 /// before it starts one of them, so the search also uses logs, config files and earlier scans.
@@ -35,11 +35,14 @@ package struct MemberSearch: Sendable {
         case watchedNodes(@Sendable (LiveSample) -> [Endpoint])
     }
 
-    /// Which seeds the latest pass has used.
+    /// Which seeds the latest attempt has used.
     private enum Stage {
         case targets
+        /// The targets, and all members in their nodes.conf files.
         case membersOfStoppedNodes
+        /// A few nodes of the last scan.
         case someNeighbors
+        /// No other seeds are left.
         case last
     }
 
@@ -48,9 +51,9 @@ package struct MemberSearch: Sendable {
     /// The number of neighbors that are tried first; small, because reports list each seed as a target.
     private static let maxNeighbors = 3
 
-    /// The addresses from which the next pass discovers the nodes.
+    /// The addresses from which the next attempt discovers the nodes.
     package private(set) var seeds: [Endpoint]
-    /// Where the next pass looks for members that no running node lists.
+    /// Where the next attempt looks for members that no running node lists.
     package private(set) var lostNodes: LostNodeLocator
 
     private let targets: [Endpoint]
@@ -58,7 +61,7 @@ package struct MemberSearch: Sendable {
     private let access: ClusterAccess
     private let fallback: Fallback?
     private var stage = Stage.targets
-    /// The nodes of the first pass, if all were down.
+    /// The nodes of the first attempt, if all were down.
     private var failedNodes: [NodeSample] = []
 
     /// Starts a search from the targets; with `--kubernetes` or `--docker`, from the containers that exist now.
@@ -72,19 +75,20 @@ package struct MemberSearch: Sendable {
         if !targets.isEmpty, let current = await currentContainerAddresses() { seeds = current }
     }
 
-    /// Adds the addresses that a pass has missed.
+    /// Adds the addresses that an attempt has missed.
     ///
-    /// - Returns: whether `seeds` or `lostNodes` have changed, so that another pass is needed.
+    /// - Returns: whether `seeds` or `lostNodes` have changed, so that another attempt is needed.
     package mutating func widen(after sample: LiveSample, clues: Clues) async -> Bool {
         guard !seeds.isEmpty, !Task.isCancelled else { return false }
-        if addPeers(from: clues, missingFrom: sample) { return true }
+        let hasNewPeers = addPeers(from: clues, missingFrom: sample)
+        if hasNewPeers { return true }
         guard let otherSeeds = await nextSeeds(after: sample, clues: clues) else { return false }
         seeds = otherSeeds
         lostNodes = initialLostNodes
         return true
     }
 
-    /// Returns whether the clues name a server that was not yet searched for.
+    /// Adds the peers in the clues to `lostNodes`, and returns whether any is new; those from logs are added only once.
     private mutating func addPeers(from clues: Clues, missingFrom sample: LiveSample) -> Bool {
         let before = lostNodes
         if lostNodes.extraCandidates.isEmpty { lostNodes.extraCandidates = clues.loggedPeers }
@@ -95,36 +99,40 @@ package struct MemberSearch: Sendable {
         return lostNodes.extraCandidates != before.extraCandidates || lostNodes.knownMembers != before.knownMembers
     }
 
-    /// Returns other seeds to try; nil if the seeds have served, or if there are no others.
+    /// Advances the stage, and returns the seeds of the next attempt; nil if `sample` is the result.
     private mutating func nextSeeds(after sample: LiveSample, clues: Clues) async -> [Endpoint]? {
         if access.containers != nil { return await changedContainerAddresses(after: sample) }
         switch stage {
         case .targets:
-            if case .watchedNodes(let neededNodes) = fallback { return addingToTargets(neededNodes(sample)) }
+            if case .watchedNodes(let neededNodes) = fallback { return lastSeeds(adding: neededNodes(sample)) }
             guard case .lastScan = fallback, sample.isDown else { return nil }
             failedNodes = sample.nodes
             let listed = clues.membersOfStoppedNodes.subtracting(targets)
-            if listed.isEmpty { return someNeighbors() }
+            if listed.isEmpty { return fallBackToSomeNeighbors() }
             stage = .membersOfStoppedNodes
             return targets + listed.sorted()
         case .membersOfStoppedNodes:
-            // If any member runs, a few seeds lead to the others, and the report need not list them all as targets.
-            return sample.isDown ? nil : someNeighbors()
+            // This attempt has examined all members, so if all are down, there is nothing else to try.
+            if sample.isDown { return nil }
+            // A member runs. The report lists each seed as a target, so try again from a few seeds instead of all.
+            return fallBackToSomeNeighbors()
         case .someNeighbors:
-            return sample.isDown ? addingToTargets(untriedNeighbors) : nil
+            guard sample.isDown else { return nil }
+            return lastSeeds(adding: untriedNeighbors)
         case .last:
             return nil
         }
     }
 
-    /// The nodes of the last scan that the first pass has not tried.
+    /// The nodes of the last scan that the first attempt has not tried.
     private var untriedNeighbors: [Endpoint] {
         guard case .lastScan(let neighbors, _, _) = fallback else { return [] }
         let tried = Set(failedNodes.map(\.endpoint))
         return neighbors(targets).filter { !tried.contains($0) }
     }
 
-    private mutating func someNeighbors() -> [Endpoint]? {
+    /// Announces a few nodes of the last scan, and returns the seeds for trying them; nil if there are none.
+    private mutating func fallBackToSomeNeighbors() -> [Endpoint]? {
         let others = Array(untriedNeighbors.prefix(Self.maxNeighbors))
         guard case .lastScan(_, let keepsTargets, let announce) = fallback, !others.isEmpty else { return nil }
         announce(failedNodes, others)
@@ -132,14 +140,16 @@ package struct MemberSearch: Sendable {
         return keepsTargets ? targets + others : others
     }
 
-    /// Returns the seeds of the last attempt; nil if all these addresses are targets already.
-    private mutating func addingToTargets(_ addresses: [Endpoint]) -> [Endpoint]? {
+    /// Ends the search, and returns the targets with these addresses; nil if all addresses are targets already.
+    private mutating func lastSeeds(adding addresses: [Endpoint]) -> [Endpoint]? {
         stage = .last
         let others = addresses.withoutDuplicates.filter { !targets.contains($0) }
         return others.isEmpty ? nil : targets + others
     }
 
     /// Lists the containers once more if a node has failed: the tunnel to a removed pod looks like a frozen server.
+    ///
+    /// - Returns: nil unless the addresses have changed.
     private mutating func changedContainerAddresses(after sample: LiveSample) async -> [Endpoint]? {
         let hasFailedNode = sample.nodes.contains { $0.state != .answered }
         guard stage == .targets, hasFailedNode else { return nil }
@@ -151,7 +161,7 @@ package struct MemberSearch: Sendable {
     /// Asks the platform for the addresses of the containers; nil if there are no containers.
     private func currentContainerAddresses() async -> [Endpoint]? {
         guard let containers = access.containers else { return nil }
-        await ContainerSurvey(access)?.refresh()
+        if let survey = ContainerSurvey(access) { await survey.refresh() }
         return containers.seeds.isEmpty ? nil : containers.seeds
     }
 }

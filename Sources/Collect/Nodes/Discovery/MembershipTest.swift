@@ -28,6 +28,7 @@ struct MembershipTest {
         if server.sentinel != nil { return monitorsMember(server) ? .member : .unrelated }
         if server.isOutsideCluster { return replicatesWithMember(server) ? .member : .unrelated }
         guard let view = server.nodes?.nodes else {
+            // A server that rejects the password can't show what it is.
             return server.state == .wrongPassword ? .possibleSuccessor : .unrelated
         }
         if listsMember(view) { return .member }
@@ -48,7 +49,8 @@ struct MembershipTest {
     /// Whether a server outside a cluster replicates with a member, or may have been promoted in place of a target.
     private func replicatesWithMember(_ server: NodeSample) -> Bool {
         members.contains { member in
-            guard member.nodes == nil else { return false }
+            let isClusterNode = member.nodes != nil
+            if isClusterNode { return false }
             if server.neighbours.contains(member.endpoint) || server.sharesReplicationID(with: member) { return true }
             let isStoppedTarget = member.isSeed && member.state.isSilent
             return isStoppedTarget && server.hasFormerReplicationID
@@ -76,8 +78,10 @@ struct MembershipTest {
         }
         let startTime = now.minus(Int64(uptime).times(1000))
         return membersWithoutAddress.contains { member in
-            guard !memberIDs.contains(member.id), member.pongReceived > 0 else { return false }
-            return Self.successorStart.contains(startTime.minus(member.pongReceived))
+            let isLost = !memberIDs.contains(member.id)
+            guard isLost, member.pongReceived > 0 else { return false }
+            let startAfterLastPong = startTime.minus(member.pongReceived)
+            return Self.successorStart.contains(startAfterLastPong)
         }
     }
 }

@@ -22,6 +22,7 @@ struct NodeVisitor: Sendable {
     private let collector: LiveCollector
     private let access: ClusterAccess
     private let lines = SharedLines(keepsAllPongTimes: false)
+    /// Nil for a subset, whose nodes get no queries with large replies.
     private let quotas: LargeReplyQuotas?
     /// Bounds the scan even with thousands of dead addresses.
     private let queueDeadline: ContinuousClock.Instant
@@ -52,7 +53,7 @@ struct NodeVisitor: Sendable {
         return await query(address, isSeed: isSeed, listing: listing)
     }
 
-    /// Queries a node, unless it has been queued for too long.
+    /// Queries a node, unless it has been queued for too long, and leaves the connection in the pool.
     ///
     /// - Parameter listing: see `NodeCollector.listing`.
     func query(_ address: Endpoint, isSeed: Bool, listing: ClusterNode? = nil) async -> DiscoveryEvent {
@@ -62,9 +63,16 @@ struct NodeVisitor: Sendable {
             return .skipped
         }
         let deadline = deadline(wasQueued: wasQueued)
-        let node = NodeCollector(access: access, endpoint: address, seed: isSeed, lines: lines, listing: listing)
-        var reply = await sendFirstBatch(with: node, until: deadline)
-        // The port of a container is not a typo, and the alternate port may belong to its Sentinel.
+        let nodeCollector = NodeCollector(
+            access: access,
+            endpoint: address,
+            seed: isSeed,
+            lines: lines,
+            listing: listing
+        )
+        var reply = await sendFirstBatch(with: nodeCollector, until: deadline)
+        // The operator may have given the wrong port, unless it is that of a container, whose alternate port may belong
+        // to its Sentinel.
         if isSeed, access.containers?.container(at: address) == nil {
             reply = await tryAlternatePort(after: reply, until: deadline)
         }
@@ -82,26 +90,32 @@ struct NodeVisitor: Sendable {
     }
 
     /// Connects and sends the first queries; a node that timed out in the preceding scan gets less time.
-    private func sendFirstBatch(with node: NodeCollector, until deadline: ContinuousClock.Instant) async -> Reply {
-        guard let earlier = collector.timedOutNodes.first(where: { $0.requestedEndpoint == node.endpoint }) else {
-            return await node.run(until: deadline)
+    private func sendFirstBatch(with nodeCollector: NodeCollector, until deadline: ContinuousClock.Instant) async
+        -> Reply
+    {
+        let address = nodeCollector.endpoint
+        guard let earlier = collector.timedOutNodes.first(where: { $0.requestedEndpoint == address }) else {
+            return await nodeCollector.run(until: deadline)
         }
-        var reply = await node.run(until: min(deadline, access.clock.now + LiveCollector.recheckDelay))
+        var reply = await nodeCollector.run(until: min(deadline, access.clock.now + LiveCollector.recheckDelay))
         // Keep the earlier error, which states the full timeout.
         if reply.sample.state == earlier.state { reply.sample.detail = earlier.detail }
         return reply
     }
 
-    /// Tries the port that the operator may have meant by a target that failed.
+    /// Tries the port that the operator may have meant by a target that failed, without sending a password.
     ///
-    /// - Returns: the reply from that port if no password is at stake; otherwise the original reply, with a hint.
+    /// - Returns: the reply from that port if the intended server responds there and this run has no password;
+    ///   otherwise the original reply, with a hint if a server was found.
     private func tryAlternatePort(after failed: Reply, until deadline: ContinuousClock.Instant) async -> Reply {
         guard let address = failed.sample.alternateEndpoint else { return failed }
-        let node = NodeCollector(access: access.anonymous, endpoint: address, seed: true, lines: lines)
-        var alternate = await node.run(until: deadline)
-        // The operator can only have given a bus port by mistake if the server 10000 below is a cluster node.
-        let isPlausibleMistake = failed.sample.state == .refused || alternate.sample.nodes != nil
-        let isIntendedServer = alternate.sample.state == .answered && isPlausibleMistake
+        let nodeCollector = NodeCollector(access: access.anonymous, endpoint: address, seed: true, lines: lines)
+        var alternate = await nodeCollector.run(until: deadline)
+        // A refused port 6379 leads to the port of a Sentinel. Any other failure suggests that a bus port was given,
+        // which requires that the server 10000 below is a cluster node.
+        let mayMeanSentinel = failed.sample.state == .refused
+        let isClusterNode = alternate.sample.nodes != nil
+        let isIntendedServer = alternate.sample.state == .answered && (mayMeanSentinel || isClusterNode)
         if isIntendedServer, !access.hasPasswords {
             await failed.connection?.close()
             alternate.sample.isGuessed = true
@@ -115,6 +129,7 @@ struct NodeVisitor: Sendable {
         return reply
     }
 
+    /// Sends the queries for a Sentinel, and as much of the second batch as `depth` requires.
     private func addDetails(
         to sample: inout NodeSample,
         isSeed: Bool,
@@ -122,20 +137,20 @@ struct NodeVisitor: Sendable {
         until deadline: ContinuousClock.Instant
     ) async {
         await SentinelCollector().run(&sample, over: connection, until: deadline)
-        let details = DetailCollector(access: access, quotas: quotas, lines: lines)
+        let detailCollector = DetailCollector(access: access, quotas: quotas, lines: lines)
         switch depth {
         case .basic:
             break
         case .detailed:
-            await details.run(&sample, over: connection, until: deadline)
+            await detailCollector.run(&sample, over: connection, until: deadline)
         case .overview:
             // Only the client list of a server reveals its Sentinels, which remember the replicas that are down.
             let hasSubscribers = sample.info?.isPositive("pubsub_channels") == true
             let mayHaveSentinels = sample.nodes == nil && hasSubscribers
             if isSeed, mayHaveSentinels {
-                await details.run(&sample, over: connection, until: deadline)
+                await detailCollector.run(&sample, over: connection, until: deadline)
             } else if !sample.isSentinel {
-                sample.details = await details.commandStats(over: connection, until: deadline)
+                sample.details = await detailCollector.commandStats(over: connection, until: deadline)
             }
         }
     }
@@ -150,6 +165,8 @@ struct NodeVisitor: Sendable {
     }
 
     /// Tries the likely other port of a member that is listed by the kind of port that this scan does not use.
+    ///
+    /// The guess is reported only if it requires a password, or if the member does not respond at its listed port.
     func guess(_ address: Endpoint, asOtherPortOf listed: Endpoint) async -> DiscoveryEvent {
         let server = await guess(address, for: .otherPort)
         if server.requiresPassword {
@@ -158,8 +175,8 @@ struct NodeVisitor: Sendable {
             return .guessed(server, listed: NodeSample(endpoint: listed, seed: false, state: .noPassword, detail: hint))
         }
         let event = await query(listed, isSeed: false)
-        guard case .queried(let member) = event, member.state != .answered else { return event }
-        return .guessed(server, listed: member)
+        if case .queried(let member) = event, member.state != .answered { return .guessed(server, listed: member) }
+        return event
     }
 
     private static func hint(naming guess: Endpoint) -> String {
@@ -192,9 +209,14 @@ struct NodeVisitor: Sendable {
         // The pooled connection is closed, so a query would fail without reaching the node.
         guard !earlier.hasMissingReplies else { return earlier }
         let deadline = collector.deadline(from: started)
-        let node = NodeCollector(access: access, endpoint: earlier.endpoint, seed: earlier.isSeed, lines: lines)
+        let nodeCollector = NodeCollector(
+            access: access,
+            endpoint: earlier.endpoint,
+            seed: earlier.isSeed,
+            lines: lines
+        )
         let reply = await pool.withConnection(to: earlier.endpoint, until: deadline) { connection in
-            var sample = await node.ask(connection, authenticate: false, until: deadline)
+            var sample = await nodeCollector.ask(connection, authenticate: false, until: deadline)
             sample.details = earlier.details
             // Rates of errors and of failed commands must cover the same time.
             let statistics = try? await connection.send([RESPCommand("INFO", "commandstats")], deadline: deadline)
@@ -205,6 +227,7 @@ struct NodeVisitor: Sendable {
             return sample
         }
         guard var sample = reply else { return earlier }
+        // Keep what is known only from the discovery, the connection setup and the Sentinel queries.
         sample.authRequired = earlier.authRequired
         sample.sentinel = earlier.sentinel
         sample.isGuessed = earlier.isGuessed

@@ -5,7 +5,7 @@ extension LiveSample {
     /// Whether no node has responded in cluster mode.
     package var isOutsideCluster: Bool { nodes.allSatisfy { $0.nodes == nil && $0.info?["cluster_enabled"] != "1" } }
 
-    /// Whether no node could even be reached.
+    /// Whether no connection could be opened to any node; a hostname that does not resolve does not count as down.
     package var isDown: Bool { nodes.allSatisfy { $0.state.isSilent && $0.state != .unresolvable } }
 
     /// The replicas outside a cluster whose link to their master is down.
@@ -22,8 +22,9 @@ extension LiveSample {
     /// Whether a server outside a cluster is down or disconnected, so that discovery may have missed members.
     var mayLackMembers: Bool {
         guard isOutsideCluster else { return false }
-        let isTargetOrMasterDown = downNodes.contains { $0.isSeed || masterCount == 0 }
-        return isTargetOrMasterDown || !disconnectedReplicas.isEmpty
+        let isTargetDown = downNodes.contains(where: \.isSeed)
+        let mayMasterBeDown = !downNodes.isEmpty && masterCount == 0
+        return isTargetDown || mayMasterBeDown || !disconnectedReplicas.isEmpty
     }
 
     private var downNodes: [NodeSample] { nodes.filter { $0.state.isSilent || $0.state == .unresponsive } }
