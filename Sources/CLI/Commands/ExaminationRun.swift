@@ -85,18 +85,21 @@ struct ExaminationRun {
         return examination
     }
 
-    /// Reading files is quick, so Ctrl-C may simply end the command.
+    /// Examines inputs without running nodes; reading files is quick, so Ctrl-C may simply end the command.
     private static func examineWithoutNodes(_ sources: Sources, with examiner: Examiner) async throws -> Examination {
         let examination = try await examiner.examine(sources)
         if examination.kind == .files, examination.snapshot == nil {
             // The configured addresses connect the files with a later scan of their running servers.
             let configFiles = examination.diagnosis.collection.filter { $0.collector == .configFile }
-            RecentClusters.record(examination.targets + configFiles.map(\.node.text))
+            let configuredAddresses = configFiles.map(\.node.text)
+            RecentClusters.record(examination.targets + configuredAddresses)
         }
         return examination
     }
 
     /// Examines running nodes, and adds what earlier repairs have recorded; after Ctrl-C, the result is partial.
+    ///
+    /// - Parameter keepsTargets: whether targets that are down remain seeds when nodes of the last scan are tried.
     private static func examineNodes(_ given: Sources, with examiner: Examiner, keepsTargets: Bool) async throws
         -> Examination
     {
@@ -135,9 +138,7 @@ struct ExaminationRun {
         )
     }
 
-    /// Also throws a usage error if the seeds belong to two complete clusters with no member in common.
-    ///
-    /// - Parameter hasResult: whether there is something to report.
+    /// Throws if there is nothing to report, or if the seeds belong to two complete clusters with no member in common.
     static func requireAnswer(_ nodes: [NodeSample], hasResult: Bool, arguments: ConnectionArguments) throws {
         if let (first, other) = nodes.seedsOfSeparateClusters {
             throw CommandError(

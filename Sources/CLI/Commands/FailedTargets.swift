@@ -89,23 +89,23 @@ struct FailedTargets {
         return language.localized("Set REDISCLI_AUTH, or use --askpass (and --user).")
     }
 
-    /// How to start stopped servers; nil unless all nodes refuse connections, or if the advice has been followed.
+    /// How to start stopped servers; nil if a node fails in another way, or if `fix` has the needed options already.
     private var startAdvice: String? {
         guard nodes.allSatisfy({ $0.state == .refused }) else { return nil }
         let language = Language.current
         let seeds = nodes.filter(\.isSeed).map(\.name)
         let hasRemoteNode = nodes.contains { !$0.endpoint.isOnlyLocal }
-        let needsSSH = hasRemoteNode && !arguments.hasRemoteShell
+        let lacksSSH = hasRemoteNode && !arguments.hasRemoteShell
         let configOptions = seeds.flatMap { seed in ["--server-config", ShellWord.quoted("\(seed)=FILE")] }
-        let options = needsSSH ? ["--ssh"] : configOptions
+        let options = lacksSSH ? ["--ssh"] : configOptions
 
         if Program.subcommand == "fix" {
-            let hasFollowedAdvice = !needsSSH && arguments.allOptions.contains("--server-config")
-            if hasFollowedAdvice { return nil }
+            let lacksConfigs = !arguments.allOptions.contains("--server-config")
+            guard lacksSSH || lacksConfigs else { return nil }
             return language.localized("To start stopped servers, add \(options.joined(separator: " "))")
         }
         let introduction =
-            needsSSH
+            lacksSSH
             ? language.localized("If all servers are stopped, start them safely over SSH:")
             : language.localized("If all servers are stopped, start them safely. FILE is the server's config file:")
         let command = arguments.command("fix", arguments: seeds.map { ShellWord.quoted($0.text) } + options)

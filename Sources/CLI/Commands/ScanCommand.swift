@@ -62,15 +62,18 @@ struct ScanCommand: ReportCommand, SourceFlags {
         var sources = try await client.adding(to: self.sources(targets, inputs: inputs), flags: ruleFlags)
         sources.access.commandLine.scopeOptions = scopeOptions
         let examination = try await examine(sources, book: book)
-        let reports = ReportWriter(flags: flags)
-        try await reports.write(examination, with: book, anonymize: privacy.anonymize)
-        try reports.exit(examination.diagnosis)
+        let writer = ReportWriter(flags: flags)
+        try await writer.write(examination, with: book, anonymize: privacy.anonymize)
+        try writer.exit(examination.diagnosis)
     }
 
     /// The options that the commands in the report must repeat to examine the same things.
     private var scopeOptions: [String] {
-        host == false ? ruleFlags.arguments + ["--no-host"] : ruleFlags.arguments
+        excludesHost ? ruleFlags.arguments + ["--no-host"] : ruleFlags.arguments
     }
+
+    /// Whether `--no-host` was given; `host` is nil by default.
+    private var excludesHost: Bool { host == false }
 
     /// Reads the files among the targets.
     ///
@@ -80,14 +83,16 @@ struct ScanCommand: ReportCommand, SourceFlags {
         try await why.answerMessage(among: targets)
         let inputs = inputs(targets)
         if inputs.targets.count == 1, let text = inputs.unrecognizedText {
-            try await why.answerIfKnown(text.reveal(), targets: targets.filter { !isPath($0) })
+            let nodeTargets = targets.filter { !isPath($0) }
+            try await why.answerIfKnown(text.reveal(), targets: nodeTargets)
         }
         return inputs
     }
 
     /// Examines the sources, including the servers that run from them if all targets are directories.
     ///
-    /// Correct config files alone do not prove that a cluster is healthy.
+    /// Correct config files alone do not prove that a cluster is healthy. If those servers can't be examined, a
+    /// note is printed and only the files are examined.
     private func examine(_ sources: Sources, book: RuleBook) async throws -> Examination {
         let runningServers = serversRunningFromTargets(of: sources)
         if !runningServers.isEmpty {
@@ -101,7 +106,7 @@ struct ScanCommand: ReportCommand, SourceFlags {
                 let note = Language.current.localized(
                     "Servers are running from this directory, but only their files could be examined."
                 )
-                Output.error("rcdoctor: \(failure.message)\n          \(note)")
+                Output.error("rcdoctor: " + failure.message + FailedTargets.newLine + note)
             }
         }
         return try await ExaminationRun.examine(sources, with: book)
@@ -109,9 +114,10 @@ struct ScanCommand: ReportCommand, SourceFlags {
 
     /// The addresses of the local servers that run from the targets; empty unless all targets are directories.
     private func serversRunningFromTargets(of sources: Sources) -> [String] {
-        guard sources.seeds.isEmpty, host != false, let files = sources.files else { return [] }
+        guard sources.seeds.isEmpty, !excludesHost, let files = sources.files else { return [] }
         let directories = FileTargets(targets)?.directories ?? []
-        guard directories.count == targets.count else { return [] }
+        let areAllDirectories = directories.count == targets.count
+        guard areAllDirectories else { return [] }
         return files.runningServers(from: directories).map(\.description)
     }
 }

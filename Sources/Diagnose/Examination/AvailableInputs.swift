@@ -26,9 +26,11 @@ struct AvailableInputs {
         guard let tables = query.tableUsage?.needed else { return true }
         if tables.contains(SequenceFact.table.name) { return hasSequences }
         if query.readsTraffic { return hasTraffic }
+        // All other queries are about servers.
         guard hasServers else { return false }
         if tables.contains(ReportedFaultFact.table.name) { return hasPastedText }
         let isAboutUpgrade = tables.contains { table in table.hasPrefix(UpgradeFact.table.name) }
-        return preparesUpgrade || !isAboutUpgrade
+        if isAboutUpgrade { return preparesUpgrade }
+        return true
     }
 }

@@ -60,19 +60,20 @@ package struct Examination: Sendable {
         return explainsStoppedServer || sample.nodes.contains(where: \.isExamined)
     }
 
-    /// The datasets of all nodes; if the store can't be read, no dataset is known to contain another.
+    /// The datasets of all nodes; those of `lost` nodes count as erased, unless their files were found.
+    ///
+    /// If the store can't be read, no dataset is known to contain another.
     package var copies: Copies {
         var copies = cache.copies.withLock { cached in
             if let cached { return cached }
             let stored = withWarningOnFailure("the datasets of the nodes can't be compared") {
                 try store.read { database in try Copies(database, samples: sample.nodes) }
             }
-            let copies = stored ?? Copies()
-            cached = copies
-            return copies
+            let loaded = stored ?? Copies()
+            cached = loaded
+            return loaded
         }
         guard let lost else { return copies }
-        // A lost node's dataset still counts if its files were found.
         for node in lost where copies[node].place == .unknown { copies[node].erase() }
         return copies
     }
@@ -142,8 +143,9 @@ extension LiveSample {
 
     fileprivate var indicesOfAnsweredNodes: [NodeName: Int] {
         var indices: [NodeName: Int] = [:]
-        for (index, node) in nodes.enumerated() where node.state == .answered && indices[node.name] == nil {
-            indices[node.name] = index
+        for (index, node) in nodes.enumerated() where node.state == .answered {
+            let isFirstOfItsName = indices[node.name] == nil
+            if isFirstOfItsName { indices[node.name] = index }
         }
         return indices
     }

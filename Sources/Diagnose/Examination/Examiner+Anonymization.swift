@@ -14,13 +14,14 @@ extension Examiner {
         // Any word that a built-in query looks for in a message has to remain. Custom rules may contain real names.
         let builtInRules = rules.filter { !$0.isCustom }
         let publicTexts = builtInRules.flatMap { rule in [rule.explain] + rule.queries.map(\.statement) }
-        let (store, replacements, pseudonyms) = try examination.store.anonymized(
+        let (store, replacements, extendedPseudonyms) = try examination.store.anonymized(
             pseudonyms,
             keepingWordsOf: publicTexts
         )
+        // A snapshot can't be scanned twice, so it lists the findings that count as confirmed.
         let findingIDs = examination.diagnosis.findings.flatMap { possibleIDs(of: $0, replacements: replacements) }
         let snapshot = Snapshot(store: store, findings: Set(findingIDs), rules: Set(rules.map(\.id)))
-        return (try await examine(Sources(snapshot)), pseudonyms)
+        return (try await examine(Sources(snapshot)), extendedPseudonyms)
     }
 
     /// The ids that a finding may have after the texts of its key have been replaced.

@@ -40,6 +40,7 @@ package struct Examiner: Sendable {
                 break
             }
             if case .confirmInSubset = pass.reason {
+                // A subset only confirms findings; the report still describes the full scan.
                 result.isConfirmedBySubset = try await findsAgain(pass.findings, in: laterScan, from: sources)
             } else {
                 scan = laterScan
@@ -75,6 +76,8 @@ package struct Examiner: Sendable {
     }
 
     /// Derives further facts from the collected ones, and evaluates the rules that are about these kinds of input.
+    ///
+    /// For a snapshot, a finding that may be transient is kept only if the snapshot confirms it.
     private func deriveAndEvaluate(_ rules: [Rule], on scan: Scan, from sources: Sources) async throws -> [RuleOutcome]
     {
         let store = scan.store
@@ -83,7 +86,7 @@ package struct Examiner: Sendable {
         let derive = { @Sendable in try Derivations.run(on: store, samples: scan.sample.nodes) }
 
         let outcomes: [RuleOutcome]
-        // Config files may describe several independent clusters.
+        // Config files may describe several independent clusters, each of which is derived and evaluated separately.
         let serverGroups = try sources.isLive ? [] : store.serverGroups()
         if serverGroups.count > 1 {
             outcomes = try GroupedEvaluation(store: store, groups: serverGroups).evaluate(selectRules())
@@ -124,7 +127,8 @@ package struct Examiner: Sendable {
     ) throws -> Diagnosis {
         let omitted = Confirmation.unconfirmed(in: result.diagnosis) + pass.findings
         try store.add([Confirmation.interruptionFact(omitting: omitted)])
-        return try diagnose(Confirmation.keep(result.outcomes, seenIn: []), in: store, watch: nil)
+        let certainOutcomes = Confirmation.keep(result.outcomes, seenIn: [])
+        return try diagnose(certainOutcomes, in: store, watch: nil)
     }
 }
 

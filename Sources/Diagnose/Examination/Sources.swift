@@ -77,8 +77,12 @@ package struct Sources: Sendable {
     /// The most informative kind of input; not meaningful for a snapshot, which has its own.
     var kind: Examination.Kind {
         if isLive { return .live }
-        guard files != nil else { return inputs?.hasPastes == true ? .pasted : .capture }
-        return inputs?.supersedesFiles == true ? .pasted : .files
+        if files != nil {
+            if let inputs, inputs.supersedesFiles { return .pasted }
+            return .files
+        }
+        if let inputs, inputs.hasPastes { return .pasted }
+        return .capture
     }
 
     /// The targets that reports list.

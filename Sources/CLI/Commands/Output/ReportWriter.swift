@@ -28,11 +28,8 @@ struct ReportWriter {
         var report = try makeReport(on: examination)
         var anonymized: Examination?
         if anonymize { anonymized = try await PseudonymFile.anonymize(examination, with: book.examiner) }
-        report.snapshot = try SnapshotWriter(save: flags.save).write(
-            examination,
-            hidden: anonymized,
-            fixes: report.fixes
-        )
+        let snapshotWriter = SnapshotWriter(save: flags.save)
+        report.snapshot = try snapshotWriter.write(examination, hidden: anonymized, fixes: report.fixes)
         if let anonymized {
             try writeFiles(of: Report(anonymized))
         } else {

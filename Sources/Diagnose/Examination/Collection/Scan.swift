@@ -12,7 +12,7 @@ struct Scan: Sendable {
     /// The raw data behind the facts, with passwords; empty for a capture, and for most snapshots.
     var sample = LiveSample()
     var hosts = HostSample()
-    /// A second sample, taken while this pass waited for an unresponsive node.
+    /// The nodes' replies after `LiveCollector.recheckDelay`; nil unless the first pass waited that long for a node.
     var secondSample: LiveSample?
     /// The addresses from which the nodes were discovered.
     var seeds: [Endpoint] = []
@@ -34,6 +34,7 @@ struct Scan: Sendable {
         if ordinalsOfWrittenNodes == nil { try sample.writeNodes(to: store, numbers: &ordinals) }
         try store.add(recordedLinks)
         if sources.kind == .files {
+            // No server was queried, so each cluster or replication group in the files is simulated as just started.
             for (index, servers) in hosts.offlineSamples.enumerated() {
                 try servers.writeNodes(to: store, numbers: &ordinals)
                 try store.add(servers.probes)

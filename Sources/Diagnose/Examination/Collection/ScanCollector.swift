@@ -26,26 +26,30 @@ package struct ScanCollector: Sendable {
         history = sources.access.containers == nil ? sources.history : ServerHistory()
     }
 
-    /// Collects and derives the facts of the seeds alone, including their files; no rule is evaluated.
+    /// Collects and derives the facts of the seeds, including their files; no rule is evaluated.
+    ///
+    /// The other members that a cluster node lists are not queried.
     ///
     /// - Throws: if the fact store cannot be written.
     package static func factsOfSeeds(of sources: Sources) async throws -> FactStore {
+        // These facts are not reported or saved, so they need no version.
         let collector = ScanCollector(sources, toolVersion: "")
-        var nodes = collector.liveCollector(lostNodes: collector.history.lostNodes)
-        nodes.subset = []
-        var sample = await nodes.survey(sources.seeds, withDetails: true)
+        var seedCollector = collector.liveCollector(lostNodes: collector.history.lostNodes)
+        seedCollector.subset = LiveCollector.onlySeeds
+        var sample = await seedCollector.survey(sources.seeds, withDetails: true)
         // The caller looks the facts up by these addresses, even if a node announces another one.
         for index in sample.nodes.indices { sample.nodes[index].endpoint = sample.nodes[index].requestedEndpoint }
+
         let store = try collector.makeStore(seeds: sources.seeds)
-        let scan = Scan(store: store, sample: sample, hosts: await collector.collectHosts(of: sample.nodes))
-        try scan.writeFacts(of: sources)
+        let hosts = await collector.collectHosts(of: sample.nodes)
+        try Scan(store: store, sample: sample, hosts: hosts).writeFacts(of: sources)
         try Derivations.run(on: store)
         return store
     }
 
     // MARK: The first pass
 
-    /// Collects from all sources, and starts again for as long as `MemberSearch` finds further addresses.
+    /// Collects from all sources, and makes another attempt whenever `MemberSearch` finds further addresses.
     ///
     /// - Parameter note: called with a label for each slow step.
     func collect(note: @Sendable (String) -> Void) async throws -> Scan {
@@ -58,11 +62,10 @@ package struct ScanCollector: Sendable {
         )
         while true {
             var scan = try await collectWithoutPause(from: search, note: note)
-            let groups = GroupHistory(
-                of: scan.sample,
-                in: scan.sample.hasUncertainRoles ? history.recordedGroups() : []
-            )
-            if await search.widen(after: scan.sample, clues: clues(in: scan, and: groups)) { continue }
+            let earlierGroups = scan.sample.hasUncertainRoles ? history.recordedGroups() : []
+            let groups = GroupHistory(of: scan.sample, in: earlierGroups)
+            let needsAnotherAttempt = await search.widen(after: scan.sample, clues: clues(in: scan, and: groups))
+            if needsAnotherAttempt { continue }
 
             scan.recordedLinks = scan.hosts.linksOfStoppedSentinels + groups.links
             await runRemainingChecks(for: &scan, note: note)
@@ -91,20 +94,21 @@ package struct ScanCollector: Sendable {
         async let emptyStore = makeStore(seeds: search.seeds)
         let startedAt = clock.now
         let visit = await collector.visit(search.seeds)
-        sources.memory?.observe(visit.first, at: clock.now)
-        visit.first.releaseFreeMemoryIfLarge()
+        let firstReplies = visit.first
+        sources.memory?.observe(firstReplies, at: clock.now)
+        firstReplies.releaseFreeMemoryIfLarge()
 
-        let measurement = chooseRateMeasurement(for: visit.first)
+        let measurement = chooseRateMeasurement(for: firstReplies)
         if measurement == .errors { note("measuring rates") }
         async let samples = collector.complete(visit, measuring: measurement)
-        // The shell that examines a container would distort the rates of its server.
+        // The shell that examines a container would distort the rates of its server, so the rates come first.
         if hasSmallCPULimit { _ = await samples }
-        async let hosts = collectHosts(of: visit.first.nodes)
+        async let hosts = collectHosts(of: firstReplies.nodes)
 
         let store = try await emptyStore
         var ordinals = SampleOrdinals()
-        let firstReplies = visit.first.markingOwnConnections(on: sources.watch?.measuredNodes ?? [])
-        try firstReplies.writeNodes(to: store, numbers: &ordinals)
+        let nodesMeasuredByWatch = sources.watch?.measuredNodes ?? []
+        try firstReplies.markingOwnConnections(on: nodesMeasuredByWatch).writeNodes(to: store, numbers: &ordinals)
         return await Scan(
             store: store,
             sample: samples.first,
@@ -119,11 +123,12 @@ package struct ScanCollector: Sendable {
 
     /// Chooses how long rates are measured, and leaves the error totals in the memory as a baseline for the next scan.
     private func chooseRateMeasurement(for sample: LiveSample) -> RateMeasurement {
-        let waitsForRates = sources.awaitedRates != .none
-        guard waitsForRates || sources.memory != nil else { return .immediate }
+        guard sources.awaitedRates != .none else {
+            if let memory = sources.memory { _ = memory.exchange(sample.clientErrors) }
+            return .immediate
+        }
         let errors = sample.clientErrors
         let earlierErrors = sources.memory?.exchange(errors) ?? [:]
-        guard waitsForRates else { return .immediate }
         if hasSmallCPULimit || sample.needsRates(for: errors, since: earlierErrors) { return .errors }
         return sources.awaitedRates == .errorsAndCommands ? .commands : .immediate
     }
@@ -153,7 +158,8 @@ package struct ScanCollector: Sendable {
         guard let replies = await queryAgain(for: pass, after: earlier, note: note) else { return nil }
         var sample = replies.sample
         // Only the search for members can replace seeds that have stopped since the earlier pass.
-        if sample.isDown, !earlier.sample.isDown, history.fallback != nil { return try await collect(note: note) }
+        let haveSeedsStopped = sample.isDown && !earlier.sample.isDown
+        if haveSeedsStopped, history.fallback != nil { return try await collect(note: note) }
 
         let queriedNodes = Set(sample.nodes.map(\.name))
         var baseline = replies.baseline
@@ -175,7 +181,8 @@ package struct ScanCollector: Sendable {
     private func queryAgain(for pass: NextPass, after earlier: Scan, note: @Sendable (String) -> Void) async
         -> (sample: LiveSample, baseline: LiveSample)?
     {
-        // The earlier pass has waited for a slow node, and has queried the others again meanwhile.
+        // While the earlier pass waited for a slow node, it queried the others again, `LiveCollector.recheckDelay`
+        // after its start. That sample is used regardless of `pass.due`, even if a rule's `confirm` time is longer.
         if let secondSample = earlier.secondSample { return (secondSample, earlier.sample) }
 
         var collector = liveCollector(lostNodes: earlier.lostNodes)
@@ -188,7 +195,8 @@ package struct ScanCollector: Sendable {
         var baseline = earlier.sample
         var due = pass.due
         if hasSmallCPULimit {
-            // Rates must not cover the time in which the scan's shells caused CPU throttling of the servers.
+            // Rates must not cover the time in which the scan's shells caused CPU throttling of the servers, so the
+            // wait starts again from a new baseline.
             baseline = await collector.collect(from: earlier.seeds).first
             due = clock.now + pass.longestDelay
         }
@@ -197,7 +205,8 @@ package struct ScanCollector: Sendable {
         if Task.isCancelled { return nil }
 
         let sample = await collector.collect(from: earlier.seeds).first
-        if pass.nodes == nil { sources.memory?.observe(sample, at: clock.now) }
+        let coversAllNodes = pass.nodes == nil
+        if coversAllNodes { sources.memory?.observe(sample, at: clock.now) }
         return (sample, baseline)
     }
 

@@ -36,7 +36,7 @@ extension Confirmation {
             confirmed = Set(findings.filter { $0.rule.confirmMilliseconds != nil }.map(\.signature))
         }
 
-        /// The findings that may be transient, without those that are already known to last.
+        /// Returns a recheck for each finding that may be transient, unless it is already known to last.
         ///
         /// - Parameter period: the time in which the scan read the state of the nodes.
         func rechecks(
@@ -54,15 +54,26 @@ extension Confirmation {
             return findings.compactMap { finding in
                 let wasReported = confirmed.contains(finding.signature)
                 if wasReported, settling == .skipped { return nil }
+
                 let isKnownToLast = wasReported || finding.isLasting || hasLastingCause(finding)
-                if !isKnownToLast || finding.rule.measuresActivity {
-                    return Recheck(of: finding, since: period.upperBound)
-                }
-                // Even a finding that has lasted may be about to disappear after a recent change to the servers.
-                guard let lastChange else { return nil }
-                let hasOutlastedChange = lastChange + finding.rule.confirmationDelay <= period.lowerBound
-                return hasOutlastedChange ? nil : Recheck(of: finding, since: min(lastChange, period.upperBound))
+                let needsFullDelay = !isKnownToLast || finding.rule.measuresActivity
+                if needsFullDelay { return Recheck(of: finding, since: period.upperBound) }
+                return recheckAfterLastChange(of: finding, observedIn: period)
             }
+        }
+
+        /// Even a finding that has lasted may be about to disappear after a change to the servers.
+        ///
+        /// - Returns: nil if there was no change, or if the finding has outlasted the change by its `confirm` time.
+        private func recheckAfterLastChange(
+            of finding: Finding,
+            observedIn period: ClosedRange<ContinuousClock.Instant>
+        ) -> Recheck? {
+            guard let lastChange else { return nil }
+            let settledAt = lastChange + finding.rule.confirmationDelay
+            if settledAt <= period.lowerBound { return nil }
+            // The wait is never longer than for a new finding.
+            return Recheck(of: finding, since: min(lastChange, period.upperBound))
         }
     }
 }
@@ -73,7 +84,8 @@ extension Finding {
 
     /// Identifies the condition more narrowly than the id does.
     ///
-    /// A reshard keeps moving on to other slots, and a consequence may outlive its cause for a moment.
+    /// The subjects are included because a reshard keeps moving on to other slots, and the cause because a consequence
+    /// may outlive it for a moment.
     fileprivate var signature: UInt64 {
         let columns = [Rule.caseColumn] + rule.subjects.map(\.column)
         let values = columns.map { column in (row[column] ?? .null).description }
@@ -83,6 +95,7 @@ extension Finding {
 }
 
 extension Rule {
+    /// The `confirm` time; zero for a rule without one.
     var confirmationDelay: Duration { .milliseconds(confirmMilliseconds ?? 0) }
 
     /// Whether the query may need the time between two scans as the window of its rates.

@@ -6,28 +6,29 @@ import Rules
 
 /// Filters out transient findings: a rule with `confirm` reports only what two passes have both found.
 enum Confirmation {
-    /// The findings that may be transient.
+    /// The findings that may be transient, including those that block a repair but are not reported.
     ///
     /// A consequence of a finding without `confirm` is certain as well, so typical faults are reported at once.
     static func unconfirmed(in diagnosis: Diagnosis) -> [Finding] {
         let findingsByID = Dictionary(diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
-        func isUnconfirmed(_ finding: Finding) -> Bool {
+        func mayBeTransient(_ finding: Finding) -> Bool {
             guard finding.rule.confirmMilliseconds != nil else { return false }
             guard let causeID = finding.causedBy, let cause = findingsByID[causeID] else { return true }
-            return isUnconfirmed(cause)
+            return mayBeTransient(cause)
         }
         let unreportedBlockers = diagnosis.blockers.filter { blocker in findingsByID[blocker.id] == nil }
-        return (diagnosis.findings + unreportedBlockers).filter(isUnconfirmed)
+        return (diagnosis.findings + unreportedBlockers).filter(mayBeTransient)
     }
 
-    /// Returns the fact that records an interrupted pass.
+    /// Returns the fact that records an interrupted pass, and names the rules whose findings are omitted.
     static func interruptionFact(omitting findings: [Finding]) -> CollectionFact {
-        let ids = Set(findings.map(\.rule.id)).sorted().joined(separator: ", ")
+        let ruleIDs = Set(findings.map(\.rule.id)).sorted().joined(separator: ", ")
         return CollectionFact(
             node: NodeName(standIn: .secondScan),
             collector: .connect,
             status: .timedOut,
-            detail: "the second check was interrupted. Unconfirmed findings may be transient and are omitted: \(ids)"
+            detail:
+                "the second check was interrupted. Unconfirmed findings may be transient and are omitted: \(ruleIDs)"
         )
     }
 

@@ -36,7 +36,7 @@ struct NextPass {
         switch result.lastPass?.reason {
         case nil:
             rechecks = Self.firstRechecks(for: result.diagnosis, of: scan, from: sources)
-            if let subset = Self.subset(of: scan.sample, showing: rechecks.map(\.finding)) {
+            if let subset = Self.sufficientSubset(of: scan.sample, showing: rechecks.map(\.finding)) {
                 reason = .confirmInSubset(subset)
             } else {
                 reason = .confirm
@@ -53,6 +53,7 @@ struct NextPass {
         case .confirmNewFault:
             return nil
         }
+        // Without a finding to recheck, the result is final.
         guard let latestTime = rechecks.map(\.time).max() else { return nil }
         due = latestTime
     }
@@ -96,11 +97,12 @@ extension NextPass {
     ///
     /// The subset consists of the shards that the findings name, the shards of a few other nodes, and all nodes that did
     /// not respond.
-    private static func subset(of sample: LiveSample, showing findings: [Finding]) -> Set<Endpoint>? {
+    private static func sufficientSubset(of sample: LiveSample, showing findings: [Finding]) -> Set<Endpoint>? {
         guard !findings.isEmpty else { return nil }
         let names = Set(findings.flatMap(\.nodes))
         let namedNodes = sample.nodes.filter { node in names.contains(node.name) }
-        var shards = Set((namedNodes + sample.nodes.prefix(witnessCount)).compactMap(\.nodes?.myself?.shard))
+        let witnesses = sample.nodes.prefix(witnessCount)
+        var shards = Set((namedNodes + witnesses).compactMap(\.nodes?.myself?.shard))
 
         // The shard of a node that did not respond comes from another node's view.
         let silentAddresses = Set(namedNodes.filter { $0.nodes == nil }.map(\.endpoint))
@@ -110,11 +112,13 @@ extension NextPass {
             }
         }
         let members = sample.nodes.filter { node in
-            guard let view = node.nodes else { return true }
-            guard let ownLine = view.myself else { return false }
+            let isSilent = node.nodes == nil
+            if isSilent { return true }
+            guard let ownLine = node.nodes?.myself else { return false }
             return shards.contains(ownLine.shard)
         }
-        guard members.count * minNodesPerSubsetNode <= sample.nodes.count else { return nil }
+        let isSmallEnough = members.count * minNodesPerSubsetNode <= sample.nodes.count
+        guard isSmallEnough else { return nil }
         return Set(members.flatMap { [$0.endpoint, $0.requestedEndpoint] })
     }
 }
