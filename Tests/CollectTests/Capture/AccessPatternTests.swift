@@ -42,6 +42,12 @@ import Testing
         #expect(try accessPatterns(off, batch, hangsUp: true) + accessPatterns(batch) == [])
     }
 
+    @Test("the default user is not a named user, in AUTH or in HELLO", arguments: [["AUTH"], ["HELLO", "3", "AUTH"]])
+    func namedUser(command: [String]) throws {
+        #expect(try accessPatterns(TCPScript.command(command + ["app", "secret"])) == ["names_user"])
+        #expect(try accessPatterns(TCPScript.command(command + ["default", "secret"])) == [])
+    }
+
     @Test("a reset is forged if its sender continues", arguments: [true, false])
     func forgedReset(fromClient: Bool) throws {
         var capture = CaptureBuilder()

@@ -150,7 +150,7 @@ struct ClientRequest {
     /// Whether AUTH or HELLO names a user other than the default user.
     var namesUser: Bool {
         let hasUserArgument = argumentCount > 2
-        guard hasUserArgument, !hasOption("DEFAULT") else { return false }
+        guard hasUserArgument, user != "default" else { return false }
         // `user` is also nil for an unusual name. That counts, unless the name may have been cut off instead.
         return user != nil || !isIncomplete
     }
