@@ -81,7 +81,7 @@ extension RealClusters {
         }
 
         @Test(
-            "servers are started where a start or a corrected file helps, and stopped again"
+            "servers are started where a start or a corrected file helps, and an undo leaves them running"
         )
         func repairs() async throws {
             try await PracticeHosts.with(6) { hosts in
@@ -96,10 +96,9 @@ extension RealClusters {
                 #expect(serious.map(\.message) == [], "\(fixed.text)")
 
                 let undone = try await hosts.doctor(["fix", "--undo", "--yes"] + hosts.ssh)
-                #expect(undone.exit == 0, "\(undone.text)")
-                let before = try await hosts.scan()
-                #expect(before.findings.contains { $0.rule == "config/refused-by-server" }, "\(undone.text)")
-                #expect(before.findings.contains { $0.rule == "host/server-not-started" }, "\(undone.text)")
+                #expect(undone.exit == 1, "\(undone.text)")
+                let afterUndo = try await hosts.scan()
+                #expect(afterUndo.cluster.reachable == 6, "the start of a server has no undo: \(undone.text)")
             }
         }
 
