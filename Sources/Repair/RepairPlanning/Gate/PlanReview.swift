@@ -31,7 +31,7 @@ struct PlanReview {
     /// The edits in config and ACL files that a removed rewrite would have erased (reason 3).
     ///
     /// The executor's type `PendingEdits` is not involved; it preserves such edits during a Sentinel failover.
-    private(set) var pendingEdits: [UnloadedEdits] = []
+    private(set) var endangeredEdits: [UnloadedEdits] = []
     private let examination: Examination
 
     init(of proposed: RepairPlan, in examination: Examination) {
@@ -45,7 +45,7 @@ struct PlanReview {
         rewrites.replaceRewritesWithoutFile(in: &plan)
         replaceCommandsThatServersReject()
         if plan.steps.contains(where: \.action.rewritesFile), let files = gate.state.facts.files {
-            pendingEdits = rewrites.replaceRewritesThatEraseEdits(in: &plan, files: files)
+            endangeredEdits = rewrites.replaceRewritesThatEraseEdits(in: &plan, files: files)
         }
         refusals += plan.assessRisks(with: gate)
         renderAdvice(with: gate)

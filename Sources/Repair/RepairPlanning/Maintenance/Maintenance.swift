@@ -105,7 +105,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
         let review = PlanReview(of: plan, in: examination)
         try PlanningError.requireNone(of: review.refusals)
         // The plan of a handover says which role the operator has to save.
-        if !isHandover { try PlanningError.requireNone(of: review.pendingEdits) }
+        if !isHandover { try PlanningError.requireNone(of: review.endangeredEdits) }
         if case .password = self, review.plan.risk == .destructive {
             throw PlanningError(PasswordObstacle.mayLoseData(steps: review.plan.steps))
         }

@@ -32,7 +32,7 @@ struct UndoPlanner {
         var draft = RepairPlan(maintenance: .undo(request))
         draft.steps = request.isIndivisible ? planner.steps : planner.steps.dispensable
         let review = PlanReview(of: draft, in: examination)
-        let obstacles = planner.obstacles + review.refusals + review.pendingEdits
+        let obstacles = planner.obstacles + review.refusals + review.endangeredEdits
         if request.isIndivisible { try PlanningError.requireNone(of: obstacles) }
         var plan = review.plan
         let texts = obstacles.map { $0.text(in: examination.language) }.withoutDuplicates
