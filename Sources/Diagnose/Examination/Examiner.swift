@@ -33,20 +33,25 @@ package struct Examiner: Sendable {
         let collector = ScanCollector(sources, toolVersion: toolVersion)
         var scan = try await collector.collect(note: note)
         var result = try await analyze(scan, from: sources, after: nil)
+        var reasons: [NextPass.Reason] = []
 
-        while let pass = NextPass(after: result, of: scan, from: sources) {
+        while let pass = NextPass(after: result, of: scan, from: sources, earlierReasons: reasons) {
+            reasons.append(pass.reason)
             guard let laterScan = try await collector.collect(pass, after: scan, note: note) else {
                 result.diagnosis = try diagnoseWithoutUnconfirmed(result, interrupted: pass, in: scan.store)
                 break
             }
-            if case .confirmInSubset = pass.reason {
+            switch pass.reason {
+            case .confirmInSubset:
                 // A subset only confirms findings; the report still describes the full scan.
                 result.isConfirmedBySubset = try await findsAgain(pass.findings, in: laterScan, from: sources)
-            } else {
+            case .confirm, .confirmNewFault:
                 scan = laterScan
                 result = try await analyze(scan, from: sources, after: result)
+            case .startOver:
+                scan = laterScan
+                result = try await analyze(scan, from: sources, after: nil)
             }
-            result.lastPass = pass
         }
 
         sources.memory?.remember(result.diagnosis)
@@ -72,7 +77,9 @@ package struct Examiner: Sendable {
         }
         let isAllConfirmed = confirmed.findingCount == outcomes.findingCount
         let diagnosis = isAllConfirmed ? fullDiagnosis : try diagnose(confirmed, in: scan.store, watch: watch)
-        return PassResult(outcomes: outcomes, fullDiagnosis: fullDiagnosis, diagnosis: diagnosis)
+        var result = PassResult(outcomes: outcomes, fullDiagnosis: fullDiagnosis, diagnosis: diagnosis)
+        if scan.sample.isDown { result.hasReachedNode = earlier?.hasReachedNode == true }
+        return result
     }
 
     /// Derives further facts from the collected ones, and evaluates the rules that are about these kinds of input.

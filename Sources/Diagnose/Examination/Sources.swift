@@ -74,6 +74,9 @@ package struct Sources: Sendable {
 
     var isLive: Bool { !seeds.isEmpty }
 
+    /// The history, or an empty one for containers, whose earlier addresses may have been reassigned.
+    var applicableHistory: ServerHistory { access.containers == nil ? history : ServerHistory() }
+
     /// The most informative kind of input; not meaningful for a snapshot, which has its own.
     var kind: Examination.Kind {
         if isLive { return .live }

@@ -39,16 +39,17 @@ import Testing
         return Scan(store: try FactStore(), sample: LiveSample(nodes: SampleCluster(members).samples))
     }
 
+    private func pass(after result: PassResult, of scan: Scan, _ earlierReasons: NextPass.Reason...) -> NextPass? {
+        NextPass(after: result, of: scan, from: sources, earlierReasons: earlierReasons)
+    }
+
     @Test func `a certain finding needs no other pass`() throws {
-        let result = try result(found: [rule("a/certain", needsConfirmation: false)])
-        #expect(NextPass(after: result, of: try scan(), from: sources) == nil)
+        #expect(try pass(after: result(found: [rule("a/certain", needsConfirmation: false)]), of: scan()) == nil)
     }
 
     @Test func `a finding that may be transient needs a pass of all nodes after its delay`() throws {
-        var scan = try scan()
-        scan.startedAt = sources.startInstant
         let before = sources.access.clock.now
-        let pass = try #require(NextPass(after: try result(found: [rule("a/b")]), of: scan, from: sources))
+        let pass = try #require(try pass(after: result(found: [rule("a/b")]), of: scan()))
         #expect(pass.reason == .confirm)
         #expect(pass.due >= before + .seconds(2))
         #expect(pass.progressLabel(wait: .milliseconds(1800)) == "checking again in 2 s: a/b")
@@ -57,36 +58,49 @@ import Testing
     @Test func `files and watches have no second pass`() throws {
         var watched = sources
         watched.watch = WatchContext(state: WatchState())
+        let result = try result(found: [rule("a/b")])
         for sources in [Sources(), watched] {
-            #expect(NextPass(after: try result(found: [rule("a/b")]), of: try scan(), from: sources) == nil)
+            #expect(NextPass(after: result, of: try scan(), from: sources, earlierReasons: []) == nil)
         }
     }
 
     @Test func `a large cluster is queried in full only if a subset does not confirm the findings`() throws {
         let scan = try scan(nodeCount: 64)
         var result = try result(found: [rule("a/b")])
-        result.lastPass = NextPass(after: result, of: scan, from: sources)
-        #expect(result.lastPass?.nodes?.count == 16)
-        #expect(NextPass(after: result, of: scan, from: sources)?.reason == .confirm)
+        let subsetPass = try #require(pass(after: result, of: scan))
+        #expect(subsetPass.nodes?.count == 16)
+        #expect(pass(after: result, of: scan, subsetPass.reason)?.reason == .confirm)
         result.isConfirmedBySubset = true
-        #expect(NextPass(after: result, of: scan, from: sources) == nil)
+        #expect(pass(after: result, of: scan, subsetPass.reason) == nil)
     }
 
     @Test func `an error that only the second pass finds gets a third pass only if a failure is unexplained`() throws {
         let scan = try scan()
-        func pass(after second: PassResult) throws -> NextPass? {
-            var second = second
-            second.lastPass = NextPass(after: try result(found: [rule("a/gone")]), of: scan, from: sources)
-            return NextPass(after: second, of: scan, from: sources)
-        }
         let new = rule("a/new")
         let cause = rule("a/cause", needsConfirmation: false)
-        #expect(try pass(after: result(found: [new], reported: [])) == nil)
-        #expect(try pass(after: result(found: [new, cause], reported: [cause], collection: [failedNode])) == nil)
+        let withoutFailure = try result(found: [new], reported: [])
+        let explained = try result(found: [new, cause], reported: [cause], collection: [failedNode])
+        let unexplained = try result(found: [new], reported: [], collection: [failedNode])
+        #expect(pass(after: withoutFailure, of: scan, .confirm) == nil)
+        #expect(pass(after: explained, of: scan, .confirm) == nil)
+        #expect(pass(after: unexplained, of: scan, .confirm)?.reason == .confirmNewFault)
+        #expect(pass(after: unexplained, of: scan, .confirm, .confirmNewFault) == nil)
+    }
 
-        var unexplained = try result(found: [new], reported: [], collection: [failedNode])
-        unexplained.lastPass = try pass(after: unexplained)
-        #expect(unexplained.lastPass?.reason == .confirmNewFault)
-        #expect(NextPass(after: unexplained, of: scan, from: sources) == nil)
+    @Test func `an examination whose seeds have stopped starts over once, if it has a fallback`() throws {
+        let stoppedSeeds = sources.seeds.map { NodeSample(endpoint: $0, seed: true, state: .refused) }
+        let scan = Scan(store: try FactStore(), sample: LiveSample(nodes: stoppedSeeds))
+        var result = try result(found: [])
+        #expect(pass(after: result, of: scan, .confirm) == nil)
+
+        var withFallback = sources
+        withFallback.history.fallback = .watchedNodes { _ in [] }
+        func reason(after earlierReasons: NextPass.Reason...) -> NextPass.Reason? {
+            NextPass(after: result, of: scan, from: withFallback, earlierReasons: earlierReasons)?.reason
+        }
+        #expect(reason(after: .confirm) == .startOver)
+        #expect(reason(after: .confirm, .startOver, .confirm) == nil)
+        result.hasReachedNode = false
+        #expect(reason(after: .confirm) == nil)
     }
 }

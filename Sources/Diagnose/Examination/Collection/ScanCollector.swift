@@ -22,8 +22,7 @@ package struct ScanCollector: Sendable {
     init(_ sources: Sources, toolVersion: String) {
         self.sources = sources
         self.toolVersion = toolVersion
-        // The addresses that containers had in earlier scans may have been reassigned.
-        history = sources.access.containers == nil ? sources.history : ServerHistory()
+        history = sources.applicableHistory
     }
 
     /// Collects and derives the facts of the seeds, including their files; no rule is evaluated.
@@ -154,13 +153,10 @@ package struct ScanCollector: Sendable {
     /// Local files are read again, because they are compared with the new replies. Other data on hosts is reused.
     func collect(_ pass: NextPass, after earlier: Scan, note: @Sendable (String) -> Void) async throws -> Scan? {
         if Task.isCancelled { return nil }
+        if pass.reason == .startOver { return try await collect(note: note) }
         earlier.sample.releaseFreeMemoryIfLarge()
         guard let replies = await queryAgain(for: pass, after: earlier, note: note) else { return nil }
         var sample = replies.sample
-        // Only the search for members can replace seeds that have stopped since the earlier pass.
-        let haveSeedsStopped = sample.isDown && !earlier.sample.isDown
-        if haveSeedsStopped, history.fallback != nil { return try await collect(note: note) }
-
         let queriedNodes = Set(sample.nodes.map(\.name))
         var baseline = replies.baseline
         baseline.nodes.removeAll { node in !queriedNodes.contains(node.name) }

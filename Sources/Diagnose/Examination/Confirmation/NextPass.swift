@@ -9,7 +9,7 @@ import RuleFormat
 /// A further pass of an examination: why it is needed, which nodes it queries, and when.
 ///
 /// A finding whose rule has `confirm` may be transient, as during a failover. It is reported only if two consecutive
-/// passes find it. `init(after:of:from:)` is the only place that decides on another pass.
+/// passes find it. The initializer is the only place that decides on another pass.
 struct NextPass {
     enum Reason: Equatable {
         /// Findings may be transient, and a few nodes of a large cluster may suffice to find them again.
@@ -20,21 +20,34 @@ struct NextPass {
         case confirm
         /// A node that fails during the examination shows a different fault in each pass, so that none is confirmed.
         case confirmNewFault
+        /// The seeds have stopped during the examination, which therefore begins again with the search for members.
+        case startOver
     }
 
     let reason: Reason
-    /// The findings to confirm, each with the earliest time at which it counts as lasting; never empty.
+    /// The findings to confirm, each with the earliest time at which it counts as lasting; empty for `startOver`.
     let rechecks: [Recheck]
     /// When the nodes are queried: the latest time of the rechecks.
     let due: ContinuousClock.Instant
 
     /// Decides whether another pass is needed; nil if the result is final.
-    init?(after result: PassResult, of scan: Scan, from sources: Sources) {
+    ///
+    /// - Parameter earlierReasons: the reasons for the passes that have followed the first one, in order.
+    init?(after result: PassResult, of scan: Scan, from sources: Sources, earlierReasons: [Reason]) {
         // Files, captures and snapshots don't change, and a watch leaves the confirmation to its next scan.
         guard sources.isLive, sources.watch == nil else { return nil }
 
-        switch result.lastPass?.reason {
-        case nil:
+        let haveSeedsStopped = result.hasReachedNode && scan.sample.isDown
+        let hasOtherSeeds = sources.applicableHistory.fallback != nil
+        if haveSeedsStopped, hasOtherSeeds, !earlierReasons.contains(.startOver) {
+            reason = .startOver
+            rechecks = []
+            due = sources.access.clock.now
+            return
+        }
+
+        switch earlierReasons.last {
+        case nil, .startOver:
             rechecks = Self.firstRechecks(for: result.diagnosis, of: scan, from: sources)
             if let subset = Self.sufficientSubset(of: scan.sample, showing: rechecks.map(\.finding)) {
                 reason = .confirmInSubset(subset)

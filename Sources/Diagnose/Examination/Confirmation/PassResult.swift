@@ -10,9 +10,9 @@ struct PassResult {
     let fullDiagnosis: Diagnosis
     /// The diagnosis to report if no other pass follows.
     var diagnosis: Diagnosis
-    /// Nil after the first pass.
-    var lastPass: NextPass?
-    /// Whether `lastPass` queried a subset of the nodes, and found all its findings again.
+    /// Whether any full pass has reached a node.
+    var hasReachedNode = true
+    /// Whether a later pass queried a subset of the nodes, and found all its findings again.
     var isConfirmedBySubset = false
 
     /// The errors that only the latest full pass has found, and that `diagnosis` therefore omits.
