@@ -201,6 +201,8 @@ struct TrafficEngine: ~Copyable {
     }
 
     /// Begins another attempt to connect, because the SYN of a closed connection was sent again.
+    ///
+    /// `segment` is that SYN, decoded from `packet`. The key of the connection also tells its direction.
     @inline(never)
     private mutating func reopen(_ closed: UnsafeMutablePointer<Flow>, packet: Packet) -> FlowAliases.Match {
         flows.remove(closed)

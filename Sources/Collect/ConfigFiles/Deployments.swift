@@ -126,12 +126,13 @@ struct Deployments {
         }
     }
 
-    /// Lets only the first server report a bad line that several containers share.
+    /// Lets only the first server report a bad line in a file from which a deployment starts several servers.
     private static func markRepeatedProblems(of servers: inout [ConfigSample]) {
         var reported: Set<String> = []
         for (index, server) in servers.enumerated() {
             let badLines = Set(server.problemFacts.map { "\($0.file):\($0.line)" })
-            if server.start != nil { servers[index].reportedElsewhere = badLines.intersection(reported) }
+            let isStartedByDeployment = server.start != nil
+            if isStartedByDeployment { servers[index].reportedElsewhere = badLines.intersection(reported) }
             reported.formUnion(badLines)
         }
     }

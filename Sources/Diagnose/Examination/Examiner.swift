@@ -37,7 +37,7 @@ package struct Examiner: Sendable {
 
         while let pass = NextPass(after: result, of: scan, from: sources, earlierReasons: reasons) {
             reasons.append(pass.reason)
-            guard let laterScan = try await collector.collect(pass, after: scan, note: note) else {
+            guard let laterScan = try await collector.collectAgain(for: pass, after: scan, note: note) else {
                 result.diagnosis = try diagnoseWithoutUnconfirmed(result, interrupted: pass, in: scan.store)
                 break
             }
@@ -77,9 +77,12 @@ package struct Examiner: Sendable {
         }
         let isAllConfirmed = confirmed.findingCount == outcomes.findingCount
         let diagnosis = isAllConfirmed ? fullDiagnosis : try diagnose(confirmed, in: scan.store, watch: watch)
-        var result = PassResult(outcomes: outcomes, fullDiagnosis: fullDiagnosis, diagnosis: diagnosis)
-        if scan.sample.isDown { result.hasReachedNode = earlier?.hasReachedNode == true }
-        return result
+        return PassResult(
+            outcomes: outcomes,
+            fullDiagnosis: fullDiagnosis,
+            diagnosis: diagnosis,
+            hasReachedNode: !scan.sample.isDown || earlier?.hasReachedNode == true
+        )
     }
 
     /// Derives further facts from the collected ones, and evaluates the rules that are about these kinds of input.

@@ -102,7 +102,7 @@ package struct Watch {
 
         guard let outcome = await examineAndEvaluate(at: time) else { return nil }
         let round = recordRound(with: outcome, at: time)
-        scheduleNextExamination(after: round, pollFoundChange: pollFoundChange)
+        updateSchedule(after: round, pollFoundChange: pollFoundChange)
         if let examination = outcome.examination { startPollingIfQuiet(after: round, sample: examination.sample) }
         return finish(round, since: start)
     }
@@ -329,7 +329,7 @@ package struct Watch {
         )
     }
 
-    private mutating func scheduleNextExamination(after round: Round, pollFoundChange: Bool) {
+    private mutating func updateSchedule(after round: Round, pollFoundChange: Bool) {
         // The events of the first round describe the initial state, and a measurement is not a change either.
         let reportsChange = round.number > 1 && round.events.contains { $0.kind != .measured }
         schedule.recordExamination(
@@ -337,7 +337,7 @@ package struct Watch {
             foundChange: pollFoundChange || reportsChange,
             hasError: hasOpenError
         )
-        // Only an examination can close a problem, and this makes the next one due early.
+        // Only an examination can close a problem, so the next one should be as early as after a minor change.
         if tracker.hasPendingClosures { schedule.recordMinorChange() }
     }
 

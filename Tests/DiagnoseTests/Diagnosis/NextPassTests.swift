@@ -30,7 +30,8 @@ import Testing
         return PassResult(
             outcomes: [],
             fullDiagnosis: try diagnosis(of: found),
-            diagnosis: try diagnosis(of: reported ?? found)
+            diagnosis: try diagnosis(of: reported ?? found),
+            hasReachedNode: true
         )
     }
 

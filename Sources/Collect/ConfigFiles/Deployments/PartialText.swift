@@ -165,6 +165,7 @@ struct StandIn: Sendable {
 
     /// Returns the input for the parser, with the stand-in for each unknown part.
     func encode(_ text: PartialText) -> String {
+        // Without a stand-in, the input has no unknown parts to replace.
         guard let scalar else { return text.rendered }
         return text.filled(with: String(scalar))
     }

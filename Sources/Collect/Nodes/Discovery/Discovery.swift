@@ -260,12 +260,20 @@ extension Discovery {
     /// While slow nodes are awaited, samples the other nodes again and searches for members that have moved.
     private mutating func useWaitForSlowNodes() -> [Step] {
         // While nodes are queued there is no idle time, and a delay says nothing about any node.
-        let mayHaveQueue = asked.count > parallel
-        guard isThorough, pendingQueries > 0, !mayHaveQueue else { return [] }
-        // A node that rejected the password would now reply NOAUTH, which is a different finding.
-        let connected = found.samples.filter { $0.connectMilliseconds != nil && $0.state != .wrongPassword }
-        pendingOtherSteps += connected.count
-        return connected.map(Step.rescan) + searchUnlistedAddresses()
+        let allNodesAreQueriedAtOnce = asked.count <= parallel
+        let waitsForSlowNode = pendingQueries > 0
+        guard isThorough, waitsForSlowNode, allNodesAreQueriedAtOnce else { return [] }
+        return rescanConnectedNodes() + searchUnlistedAddresses()
+    }
+
+    private mutating func rescanConnectedNodes() -> [Step] {
+        let nodes = found.samples.filter { node in
+            let hasConnected = node.connectMilliseconds != nil
+            // A node that rejected the password would now reply NOAUTH, which is a different finding.
+            return hasConnected && node.state != .wrongPassword
+        }
+        pendingOtherSteps += nodes.count
+        return nodes.map(Step.rescan)
     }
 
     /// Listens on the first server to which unlisted Sentinels are connected; runs after all listed ones were queried.
@@ -460,9 +468,10 @@ extension Discovery {
         let shardsReplies = nodes.lazy.compactMap(\.details?.advertisedEndpoints)
         guard let shardEntries = shardsReplies.first(where: { !$0.isEmpty }) else { return [] }
         var aliases: [Alias] = []
-        for node in nodes where node.id == nil {
-            guard let listedID = listed.byAddress[node.endpoint]?.first?.id else { continue }
-            let ownEntries = shardEntries.filter { $0.id == listedID.text }
+        let silentNodes = nodes.filter { $0.id == nil }
+        for node in silentNodes {
+            guard let listedMember = listed.byAddress[node.endpoint]?.first else { continue }
+            let ownEntries = shardEntries.filter { entry in entry.id == listedMember.id.text }
             let ports = ownEntries.flatMap { [$0.plainPort, $0.tlsPort] }.compactMap(\.self)
             let knownPort = node.endpoint.port
             guard ports.contains(knownPort), let otherPort = ports.first(where: { $0 != knownPort }) else { continue }

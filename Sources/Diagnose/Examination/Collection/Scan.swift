@@ -22,16 +22,18 @@ struct Scan: Sendable {
     var recordedLinks: [RecordedLinkFact] = []
     /// When the first query was sent.
     var startedAt: ContinuousClock.Instant?
-    /// The numbering of the nodes' facts if the store has them already; the first pass writes them while it waits.
-    var ordinalsOfWrittenNodes: SampleOrdinals?
+    /// Whether the store has the facts of the nodes already; the first pass writes them while it waits.
+    var hasNodeFacts = false
+    /// The numbers that replace passwords in the facts that the store has already.
+    var ordinals = SampleOrdinals()
 
     /// Writes the samples and the other inputs to the store; a snapshot has its facts already.
     func writeFacts(of sources: Sources) throws {
         if let target = sources.upgrade { try store.add([UpgradeFact(target)]) }
         guard sources.snapshot == nil else { return }
 
-        var ordinals = ordinalsOfWrittenNodes ?? SampleOrdinals()
-        if ordinalsOfWrittenNodes == nil { try sample.writeNodes(to: store, numbers: &ordinals) }
+        var ordinals = self.ordinals
+        if !hasNodeFacts { try sample.writeNodes(to: store, numbers: &ordinals) }
         try store.add(recordedLinks)
         if sources.kind == .files {
             // No server was queried, so each cluster or replication group in the files is simulated as just started.

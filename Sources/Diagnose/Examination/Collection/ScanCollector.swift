@@ -116,7 +116,8 @@ package struct ScanCollector: Sendable {
             seeds: search.seeds,
             lostNodes: search.lostNodes,
             startedAt: startedAt,
-            ordinalsOfWrittenNodes: ordinals
+            hasNodeFacts: true,
+            ordinals: ordinals
         )
     }
 
@@ -151,7 +152,7 @@ package struct ScanCollector: Sendable {
     /// Waits until a pass is due, and queries its nodes again; nil if interrupted.
     ///
     /// Local files are read again, because they are compared with the new replies. Other data on hosts is reused.
-    func collect(_ pass: NextPass, after earlier: Scan, note: @Sendable (String) -> Void) async throws -> Scan? {
+    func collectAgain(for pass: NextPass, after earlier: Scan, note: @Sendable (String) -> Void) async throws -> Scan? {
         if Task.isCancelled { return nil }
         if pass.reason == .startOver { return try await collect(note: note) }
         earlier.sample.releaseFreeMemoryIfLarge()

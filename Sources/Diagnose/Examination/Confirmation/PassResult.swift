@@ -11,7 +11,7 @@ struct PassResult {
     /// The diagnosis to report if no other pass follows.
     var diagnosis: Diagnosis
     /// Whether any full pass has reached a node.
-    var hasReachedNode = true
+    var hasReachedNode: Bool
     /// Whether a later pass queried a subset of the nodes, and found all its findings again.
     var isConfirmedBySubset = false
 

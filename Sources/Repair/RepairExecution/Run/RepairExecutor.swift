@@ -15,7 +15,7 @@ package struct RepairExecutor: Sendable {
     package enum Event: Sendable {
         case done(number: Int, RepairStep, elapsed: Duration, checks: [Condition])
         case failed(number: Int, RepairStep, reason: RepairError, wasRun: Bool)
-        /// The step is skipped because its finding is resolved.
+        /// The step is skipped because it is no longer needed, for example because its finding is resolved.
         case dropped(number: Int, RepairStep)
         /// The step is skipped because the plan for its finding has changed; the next round has the new one.
         case replanned(number: Int, RepairStep)
