@@ -104,6 +104,6 @@ struct LiveHandle: ~Copyable {
     }
 
     private static func text(_ errorBuffer: [CChar]) -> String {
-        String(decoding: errorBuffer.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
+        String(decoding: errorBuffer.prefix { $0 != 0 }.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
     }
 }

@@ -27,7 +27,7 @@ struct IPAddress: Hashable, Sendable {
         }
         var text = [CChar](repeating: 0, count: 64)
         guard inet_ntop(AF_INET6, &bytes, &text, 64) != nil else { return "?" }
-        return String(decoding: text.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
+        return String(decoding: text.prefix { $0 != 0 }.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
     }
 }
 

@@ -16,7 +16,7 @@ package final class ScratchDirectory: Sendable {
         for place in places.compactMap(\.self) where place.hasPrefix("/") {
             var pattern = Array("\(place)/rcdoctor-XXXXXX".utf8CString)
             guard mkdtemp(&pattern) != nil else { continue }
-            let made = String(decoding: pattern.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
+            let made = String(decoding: pattern.dropLast().map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
             let real = URL(fileURLWithPath: made).resolvingSymlinksInPath().path
             path = real
             cleaner = ScratchCleaner(of: real)
