@@ -42,6 +42,7 @@ test: lint build-tests ## lint, the unit tests, and the main tests on real serve
 	scripts/test quick $(if $(ONLY),'$(ONLY)')
 
 integration: tools build-all ## also the slower tests, with more tools and servers; ONLY=PATTERN selects some
+	.ci/workflows
 	scripts/test all $(if $(ONLY),'$(ONLY)')
 
 # rcdoctor reads the file itself, so an edit of a rule needs no build.

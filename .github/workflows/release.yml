@@ -3,19 +3,42 @@ on:
   push:
     tags: ["v*"]
 permissions:
-  contents: write
+  contents: read
 jobs:
-  release:
+  # A wrong tag fails here, instead of after the tests and the build.
+  version:
     runs-on: ubuntu-24.04
-    # Debian 12 has the oldest C library that the package supports.
-    container: swift:6.3-bookworm
-    timeout-minutes: 120
+    timeout-minutes: 5
     steps:
-      - run: apt-get update -q && apt-get install -q -y git make binutils patchelf gh
       - uses: actions/checkout@v4
-      - run: git config --global --add safe.directory "$PWD"
-      - run: .ci/run
-      - run: make release
-      - run: gh release create "$GITHUB_REF_NAME" --title "$GITHUB_REF_NAME" --notes-file .build/dist/notes.md .build/dist/files/*
+      - run: scripts/release-notes "$GITHUB_REF_NAME"
+  test:
+    needs: version
+    uses: ./.github/workflows/test.yml
+  build:
+    needs: test
+    strategy:
+      matrix:
+        architecture: [amd64, arm64]
+    uses: ./.github/workflows/make.yml
+    with:
+      target: release
+      architecture: ${{ matrix.architecture }}
+      minutes: 120
+  publish:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: release-*
+          path: parts
+      - run: scripts/merge-release files parts/*
+      - run: scripts/release-notes "$GITHUB_REF_NAME" >notes.md
+      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --title "$GITHUB_REF_NAME" --notes-file notes.md files/*
         env:
           GH_TOKEN: ${{ github.token }}
