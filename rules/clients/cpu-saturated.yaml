@@ -25,7 +25,7 @@ sql: |
     LEFT JOIN threaded AS t ON t.node = u.node
   )
   SELECT s.node AS node, CAST(s.used * 100 AS INTEGER) AS percent,
-    CAST(COALESCE(r.per_second, a.commands_per_second) AS INTEGER) AS commands_per_second,
+    COALESCE(r.per_second, a.commands_per_second) AS commands_per_second,
     c.command AS command, c.amount * 1000 / c.count AS mean_us, c.percent AS share, c.client_host AS client_host,
     CASE WHEN c.client_host IS NOT NULL THEN 'client' WHEN c.node IS NOT NULL THEN 'command' ELSE '' END AS how,
     IIF(s.window_ms < 1500, 'brief', NULL) AS "case", s.polling AS polling

@@ -3,7 +3,7 @@ tests:
     given:
       counter:
         - { node: "h:1", name: slot_map_requests, total: 100000, trend: growing, increase: 200, per_second: 100 }
-    expect: [{ node: "h:1", per_second: 100 }]
+    expect: [{ node: "h:1", per_second: 100.0 }]
   - name: clients that all have just asked
     given:
       counter:
@@ -44,4 +44,4 @@ tests:
   - name: the short measurement of a first scan
     given:
       counter: [{ node: "h:1", name: slot_map_requests, total: 110, trend: growing, increase: 10, per_second: 93.7 }]
-    expect: [{ node: "h:1", per_second: 93 }]
+    expect: [{ node: "h:1", per_second: 93.7 }]

@@ -16,13 +16,13 @@ sql: |
     WHERE c.command IN ('cluster|slots', 'cluster|shards', 'cluster|nodes') AND c.idle_seconds <= 1
     GROUP BY c.node
   )
-  SELECT a.node AS node, CAST(COALESCE(a.per_second, 0) AS INTEGER) AS per_second, a.total AS calls,
+  SELECT a.node AS node, COALESCE(a.per_second, 0) AS per_second, a.total AS calls,
     k.clients AS clients, k.host AS host, k.library AS library, IIF(a.trend = 'unmeasured', 'average', '') AS period
   FROM counter AS a
   LEFT JOIN asking AS k ON k.node = a.node
   -- rcdoctor itself requests the slot map a few times, and a first scan measures for only about 100 ms.
   WHERE a.name = 'slot_map_requests' AND (a.increase >= 5 AND a.per_second > :rate OR k.clients >= :clients)
-message: "{node:node} has received {calls:number} requests for the slot map ({per_second} per second{period})"
+message: "{node:node} has received {calls:number} requests for the slot map ({per_second:number} per second{period})"
 words:
   period: { average: " on average since startup" }
 impact: "The node rebuilds the large reply each time, which leaves less CPU time for other requests."

@@ -3,7 +3,12 @@ tests:
     given:
       memory: [{ node: "h:9001", policy: volatile-lru, limit_bytes: 1000 }]
       rate: [{ node: "h:9001", name: evicted_keys, difference: 40.0, per_second: 20.0, window_ms: 2000 }]
-    expect: [{ node: "h:9001", rate: 20 }]
+    expect: [{ node: "h:9001", rate: 20.0 }]
+  - name: less than one eviction per second
+    given:
+      memory: [{ node: "h:9001", policy: volatile-lru, limit_bytes: 1000 }]
+      rate: [{ node: "h:9001", name: evicted_keys, difference: 1.0, per_second: 0.25, window_ms: 4000 }]
+    expect: [{ node: "h:9001", rate: 0.25 }]
   - name: a cache that is too small
     given:
       memory: [{ node: "h:9001", policy: allkeys-lru, limit_bytes: 1000 }]

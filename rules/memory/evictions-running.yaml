@@ -6,7 +6,7 @@ subjects: [node]
 topics: [OOM, EXECABORT, maxmemory, maxmemory-policy]
 confirm: 2s
 sql: |
-  SELECT m.node AS node, m.policy AS policy, MAX(1, CAST(r.per_second AS INTEGER)) AS rate
+  SELECT m.node AS node, m.policy AS policy, r.per_second AS rate
   FROM memory AS m
   JOIN rate AS r ON r.node = m.node AND r.name = 'evicted_keys' AND r.difference > 0
   LEFT JOIN rate AS h ON h.node = m.node AND h.name = 'keyspace_hits'

@@ -61,7 +61,7 @@ cases:
     explains: [auth/logins-refused, network/packet-loss, network/high-latency]
     sql: |
       SELECT COALESCE(l.replica, l.client) AS replica, l.node AS master, l.count AS attempts,
-        CAST(l.per_second AS INTEGER) AS per_second, CAST(l.seconds AS INTEGER) AS seconds,
+        l.per_second AS per_second, CAST(l.seconds AS INTEGER) AS seconds,
         l.first_frame AS first_frame, l.first_at AS first_at, l.stream AS stream
       FROM traffic_login AS l
       WHERE l.is_replica = 1 AND l.outcome = 'no_password'
@@ -76,7 +76,7 @@ cases:
       {first_frame})
     evidence:
       - source: "{replica:node} to {master:node}"
-        text: "{attempts:plural(attempt)} in {seconds:duration}, {per_second} per second"
+        text: "{attempts:plural(attempt)} in {seconds:duration}, {per_second:number} per second"
       - source: "{replica:node} to {master:node}, {first_at}"
         text: "PSYNC returned -NOAUTH: frame {first_frame}, tcp.stream eq {stream}"
     fix:

@@ -1,5 +1,6 @@
 import ClusterModel
 package import Facts
+import Foundation
 package import Localization
 import RuleFormat
 
@@ -17,7 +18,7 @@ package enum Formatter: Sendable, Hashable {
     case bytes
     /// Bytes of a setting for which 0 means unlimited.
     case limit
-    /// A number with thousands separated.
+    /// A number with thousands separated; a fraction below 10 has two significant digits.
     case number
     /// The time of day of an RFC 3339 text, to the millisecond.
     case time
@@ -67,6 +68,10 @@ package enum Formatter: Sendable, Hashable {
         // The time of a log line keeps its date: a log spans days.
         case (.time, .text(let text)) where text.utf8.count == 23: text.prefix(19).replacing("T", with: " ").description
         case (.plural(let word), .integer(let number)): number.plural(word)
+        case (.number, .real(let number)): Self.rate(number)
+        case (.plural(let word), .real(let number)):
+            // A fraction takes the plural, whose form is the same as for 0.
+            Self.rate(number) == "1" ? 1.plural(word) : Self.rate(number) + 0.plural(word).dropFirst()
         default: value.description
         }
     }
@@ -109,6 +114,12 @@ package enum Formatter: Sendable, Hashable {
         case ..<172_800: "\(seconds / 3600) " + language.localized("h")
         default: "\(seconds / 86_400) " + language.localized("days")
         }
+    }
+
+    /// A number that may be a fraction, such as `0.033`, `2.5` or `1,200`; only zero is shown as 0.
+    package static func rate(_ number: Double) -> String {
+        guard number.magnitude < 9.95 else { return Int64(exactly: number.rounded())?.grouped ?? "\(number)" }
+        return number > 0 && number < 0.001 ? "<0.001" : String(format: "%.2g", number)
     }
 
     package static func bytes(_ count: Int64) -> String {

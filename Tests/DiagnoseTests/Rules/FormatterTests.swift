@@ -51,6 +51,18 @@ import Testing
         #expect(try format("plural(\(word))", value: .integer(number)) == text)
     }
 
+    @Test(
+        "a small rate is never rounded to 0",
+        arguments: [
+            (0, "0 keys"), (0.0004, "<0.001 keys"), (0.0333, "0.033 keys"), (0.25, "0.25 keys"), (1.01, "1 key"),
+            (2.54, "2.5 keys"), (9.97, "10 keys"), (1234.4, "1,234 keys"),
+        ] as [(Double, String)]
+    )
+    func rate(rate: Double, text: String) throws {
+        #expect(try format("plural(key)", value: .real(rate)) == text)
+        #expect(text.hasPrefix(try format("number", value: .real(rate)) + " "))
+    }
+
     @Test("eight ranges of slots are shown, the others counted")
     func slots() throws {
         let ranges = (0..<10).map { "\($0 * 10)-\($0 * 10 + 5)" }

@@ -101,7 +101,7 @@ struct TemplateCheck {
             if reference?.needsColumn == false { continue }
             checkColumn(reference?.column ?? placeholder.column, path: path, offset: placeholder.offset, in: text)
             guard let formatter = placeholder.formatter, let wanted = formatter.type,
-                let known = types[placeholder.column], known != wanted
+                let known = types[placeholder.column], known != wanted, !(known == .real && formatter.acceptsFractions)
             else { continue }
             let typeName = wanted == .text ? "a string" : "an integer"
             let message =
@@ -121,6 +121,13 @@ extension Formatter {
         case .plain, .address, .words: nil
         case .node, .slots, .time: .text
         case .duration, .bytes, .limit, .number, .plural: .integer
+        }
+    }
+
+    var acceptsFractions: Bool {
+        switch self {
+        case .number, .plural: true
+        default: false
         }
     }
 

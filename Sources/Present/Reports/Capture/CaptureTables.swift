@@ -165,10 +165,9 @@ struct CaptureTables {
             ],
             rows: overview.periods.map { period in
                 let isShort = (period.real("seconds") ?? 0) < 5
-                let requestRate = period.rate(of: "requests")
                 return [
                     period.timeOfDay("at", withMilliseconds: isShort),
-                    requestRate < 10 ? String(format: "%.1f", requestRate) : Int64(requestRate.rounded()).grouped,
+                    Rules.Formatter.rate(period.rate(of: "requests")),
                     Rules.Formatter.bytes(Int64(period.rate(of: "bytes"))),
                     Self.duration(microseconds: period.real("mean_us")),
                     Self.duration(microseconds: period.real("max_us")),

@@ -125,7 +125,7 @@ struct CaptureChart {
         let requests = overview.intervals.map { Double($0.number("requests")) / length }
         let failures = overview.intervals.map { Double($0.number("errors") + $0.number("unanswered")) / length }
         let maximum = requests.max() ?? 0
-        return drawFrame(language.localized("requests/s"), maximum: String(format: "%.0f", maximum), at: top)
+        return drawFrame(language.localized("requests/s"), maximum: Rules.Formatter.rate(maximum), at: top)
             + drawBars(requests, maximum: maximum, style: "bars", at: top)
             + drawBars(failures, maximum: maximum, style: "bars failed", at: top)
     }
