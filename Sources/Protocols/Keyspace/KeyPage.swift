@@ -107,13 +107,19 @@ package struct KeyPage: Sendable {
         for index in names.indices where weights[index] > 0 {
             guard let typeIndex = records[index].type.index, typeIndex > 0 else { continue }
             // If MEMORY USAGE is denied, the first keys are used.
-            let score = max(1, records[index].bytes)
-            guard score > ranking.threshold else { continue }
-            let key = names[index].withUnsafeBytes {
-                KeySummary.Key($0, record: records[index], source: source, at: time)
-            }
-            ranking.add(key, score: score)
+            add(index, to: &ranking, score: max(1, records[index].bytes), source: source)
         }
+    }
+
+    /// Ranks the keys of a single source by their LFU counters.
+    package func addFrequencies(to ranking: inout TopKeys) {
+        for index in names.indices { add(index, to: &ranking, score: records[index].frequency ?? 0, source: 0) }
+    }
+
+    private func add(_ index: Int, to ranking: inout TopKeys, score: Int, source: Int) {
+        guard score > ranking.threshold else { return }
+        let key = names[index].withUnsafeBytes { KeySummary.Key($0, record: records[index], source: source, at: time) }
+        ranking.add(key, score: score)
     }
 
     /// A page with only the largest key; nil unless its size exceeds `bytes`.

@@ -53,6 +53,9 @@ package enum KeyType: Hashable, Sendable, CustomStringConvertible {
 
 /// What is known about one key, apart from its name.
 package struct KeyRecord: Hashable, Sendable {
+    /// The LFU counter of a new key (`LFU_INIT_VAL`).
+    package static let initialFrequency = 5
+
     package var database: Int
     package var type: KeyType
     /// Memory of name and value: MEMORY USAGE, or an estimate of it.

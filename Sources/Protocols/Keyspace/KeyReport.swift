@@ -93,6 +93,8 @@ package struct KeyReport: Sendable {
     package var seconds = 0.0
     /// The name of each node's pod or container, keyed by address.
     package var pods: [String: String] = [:]
+    /// The command line that finds the hot keys of the same servers; nil for files.
+    package var hotKeysCommand: String?
     package private(set) var hasNames = true
 
     package init(isOfFiles: Bool, top: Int) {

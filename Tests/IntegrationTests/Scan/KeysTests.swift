@@ -238,6 +238,21 @@ extension RealClusters {
             }
         }
 
+        @Test("a report without keys does not say where keys were read")
+        func nothingRead() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { cluster in
+                try cluster[0].askAll([["SET", "b", "value"], ["WAIT", "1", "0"]])
+                try cluster[1].execute("ACL", "SETUSER", "default", "-info")
+                let fromMaster = try await cluster.doctor("keys", cluster.names[0])
+                #expect(fromMaster.output.contains("Keys were read from the master"), "\(fromMaster.text)")
+
+                try cluster[0].execute("ACL", "SETUSER", "default", "-scan")
+                let refused = try await cluster.doctor("keys", cluster.names[0])
+                #expect(refused.output.hasPrefix("No keys were read"), "\(refused.text)")
+                #expect(!refused.output.contains("read from"), "\(refused.text)")
+            }
+        }
+
         @Test("a scan finds a hash of 300,000 fields, and leads to its name")
         func finding() async throws {
             try await TestServer.with { server in

@@ -34,7 +34,18 @@ import Testing
     @Test("changing needs the executor's permission", arguments: writes)
     func write(command: RESPCommand) {
         #expect(!Permission.observe.allows(command))
+        #expect(!Permission.trackHotKeys.allows(command))
         #expect(Permission.repair.allows(command))
+    }
+
+    @Test("HOTKEYS needs its own permission, and a tracking needs a duration")
+    func hotKeys() {
+        let bounded = RESPCommand("HOTKEYS", "START", "METRICS", "1", "CPU", "DURATION", "5")
+        for command in [bounded, RESPCommand("HOTKEYS", "STOP"), RESPCommand("HOTKEYS", "RESET")] {
+            #expect(!Permission.observe.allows(command))
+            #expect(Permission.trackHotKeys.allows(command))
+        }
+        #expect(!Permission.trackHotKeys.allows(RESPCommand("HOTKEYS", "START", "METRICS", "1", "CPU")))
     }
 
     @Test("no command with the write flag is permitted")

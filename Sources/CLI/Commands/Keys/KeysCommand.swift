@@ -21,6 +21,7 @@ struct KeysCommand: ResultCommand {
         discussion: """
               rcdoctor keys 10.0.0.11:7000                  all shards, all databases
               rcdoctor keys 10.0.0.11:7000 --sample 100000  quicker, with estimates
+              rcdoctor keys 10.0.0.11:7000 --hot            the busiest keys
               rcdoctor keys dump.rdb --report html=keys.html
 
             Reads from replicas that are in sync, and sends no blocking commands.
@@ -30,6 +31,8 @@ struct KeysCommand: ResultCommand {
             file, 69 no target reachable, 77 wrong password, 130 interrupted.
             """
     )
+
+    private static let defaultTrackingSeconds = 5.0
 
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
@@ -42,6 +45,12 @@ struct KeysCommand: ResultCommand {
 
     @Option(help: ArgumentHelp("Sample about this many keys and estimate the totals.", valueName: "n"))
     var sample: Int?
+
+    @Flag(help: "Find the busiest keys, with HOTKEYS (Redis 8.6) or LFU counters.")
+    var hot = false
+
+    @Option(help: ArgumentHelp("With --hot, track the keys for this time. Default: 5s.", valueName: "time"))
+    var duration: TimeSpan?
 
     @Flag(help: "Omit key names, prefixes and hash tags.")
     var noNames = false
@@ -70,30 +79,69 @@ struct KeysCommand: ResultCommand {
         guard (1...10_000).contains(top) else { throw ValidationError("--top must be between 1 and 10000") }
         guard (1...100).contains(maxLoad) else { throw ValidationError("--max-load must be between 1 and 100") }
         if let sample, sample < 1 { throw ValidationError("--sample must be at least 1") }
+        if hot { try validateHotOptions() }
+        if !hot, duration != nil { throw ValidationError("--duration requires --hot") }
+    }
+
+    private func validateHotOptions() throws {
+        guard sample == nil else { throw ValidationError("--hot can't be combined with --sample") }
+        guard !targets.contains(where: KeysRun.isFile) else {
+            throw ValidationError("--hot measures running servers. To list the LFU counters in a file, omit --hot")
+        }
     }
 
     func run() async throws {
         let files: [(format: Format, path: String)] = try ReportFile.parse(reports)
-        let whole = try await read()
-        let report = noNames ? whole.withoutNames : whole
+        if hot {
+            let formats = Set(files.map { $0.format } + [output.format])
+            guard formats.isSubset(of: [.terminal, .json]) else {
+                throw CommandError(.usage, "--hot supports only the formats terminal and json")
+            }
+            let report = try await findHotKeys()
+            try write(to: files, isComplete: report.isComplete) { format, style in
+                try format == .json ? HotKeysJSON.data(report) : Data(HotKeysText(report, style: style).text.utf8)
+            }
+        } else {
+            let whole = try await read()
+            let report = noNames ? whole.withoutNames : whole
+            try write(to: files, isComplete: report.isComplete) { try data(report, format: $0, style: $1) }
+        }
+    }
+
+    /// Writes the result to the files and to standard output, and exits with its status.
+    private func write(
+        to files: [(format: Format, path: String)],
+        isComplete: Bool,
+        data: (Format, TerminalStyle) throws -> Data
+    ) throws {
         let plain = TerminalStyle(color: false, unicode: true, width: 100, language: languageFlags.language)
         // Reading may have taken an hour, so write the remaining outputs even if one file fails.
         var failure: (any Error)?
         for (format, path) in files {
             do {
-                try ReportFile.write(try data(report, format: format, style: plain), to: path)
+                try ReportFile.write(try data(format, plain), to: path)
             } catch {
                 failure = error
             }
         }
-        Output.result(try data(report, format: output.format, style: languageFlags.style(color: color)))
+        Output.result(try data(output.format, languageFlags.style(color: color)))
         if let failure { throw failure }
         if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
-        if !report.isComplete { throw ExitCode(ExitStatus.incomplete.rawValue) }
+        if !isComplete { throw ExitCode(ExitStatus.incomplete.rawValue) }
     }
 
-    private func read() async throws -> KeyReport {
-        let hasFiles = targets.contains(where: KeysRun.isFile)
+    private var hasFiles: Bool { targets.contains(where: KeysRun.isFile) }
+
+    private var keyOptions: KeyOptions {
+        var options = KeyOptions()
+        options.top = top
+        options.maxLoad = maxLoad
+        options.sample = sample
+        return options
+    }
+
+    /// There are no seeds if the targets are files.
+    private func servers() async throws -> (seeds: [Endpoint], access: ClusterAccess) {
         var access = try hasFiles ? ClusterAccess() : connection.access(targets)
         let nodes =
             hasFiles ? [] : try await containerFlags.configure(&access, named: try connection.endpoints(targets))
@@ -104,12 +152,31 @@ struct KeysCommand: ResultCommand {
                 "specify a node or file: rcdoctor keys 127.0.0.1:9001, or rcdoctor keys dump.rdb"
             )
         }
+        return (seeds, access)
+    }
+
+    private func findHotKeys() async throws -> HotKeyReport {
+        let (seeds, access) = try await servers()
+        let sample = try await KeysRun.survey(seeds, access: access)
+        let time = Duration.seconds(duration?.seconds ?? Self.defaultTrackingSeconds)
+        let collector = HotKeyCollector(access: access, options: keyOptions, duration: time)
         let line = ProgressLine()
         defer { line.end() }
-        var options = KeyOptions()
-        options.top = top
-        options.maxLoad = maxLoad
-        options.sample = sample
+        line.show(languageFlags.language.localized("looking for hot keys"))
+        let work = Task { await collector.collect(sample) }
+        let interrupt = InterruptHandler { work.cancel() }
+        defer { interrupt.end() }
+        var report = await work.value
+        report.pods = KeysRun.pods(of: sample, access: access)
+        report.showsNames = !noNames
+        return report
+    }
+
+    private func read() async throws -> KeyReport {
+        let (seeds, access) = try await servers()
+        let line = ProgressLine()
+        defer { line.end() }
+        var options = keyOptions
         let shares = Mutex("")
         if !noNames {
             options.preview = { prefixes, bytes in
@@ -119,7 +186,7 @@ struct KeysCommand: ResultCommand {
                 shares.withLock { $0 = parts.map { "  " + $0 }.joined() }
             }
         }
-        options.progress = { [language = languageFlags.language] done, expected in
+        options.progress = { [language = languageFlags.language, hasFiles] done, expected in
             let text = hasFiles ? Rules.Formatter.bytes : { $0.grouped }
             let amount = text(Int64(done)) + (expected >= done ? " / " + text(Int64(expected)) : "")
             line.show(language.localized("reading keys: \(amount)") + shares.withLock { $0 })

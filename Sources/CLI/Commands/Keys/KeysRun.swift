@@ -22,17 +22,14 @@ enum KeysRun {
         let files = targets.filter(isFile)
         var report: KeyReport
         if files.isEmpty {
-            var collector = LiveCollector(access: access)
-            if access.containers == nil { collector.lostNodes.lastScan = ScanStore.addresses }
-            let sample = await collector.survey(seeds)
-            RecentClusters.record(seeds, nodes: sample.nodes)
-            try ExaminationRun.requireAnswer(
-                sample.nodes,
-                hasResult: sample.nodes.contains(where: \.isExamined),
-                arguments: access.commandLine
-            )
+            let sample = try await survey(seeds, access: access)
             report = await KeyspaceCollector(access: access, options: options).collect(sample)
-            for node in sample.nodes { report.pods[node.name.text] = access.containers?.container(of: node)?.name }
+            report.pods = pods(of: sample, access: access)
+            // A target may be a URI with a password, so the command names a seed that has responded.
+            let examined = sample.nodes.filter(\.isExamined)
+            let seed = (examined.first(where: \.isSeed) ?? examined.first)?.requestedEndpoint
+            let address = seed.map { ShellWord.quoted($0.port == 0 ? $0.host : $0.description) }
+            report.hotKeysCommand = address.map { access.commandLine.command("keys", arguments: [$0, "--hot"]) }
         } else if files.count < targets.count {
             throw CommandError(.usage, "\(files[0]) is a file, but other targets are not. Specify nodes or files.")
         } else if options.sample != nil {
@@ -46,6 +43,25 @@ enum KeysRun {
         }
         report.seconds = (access.clock.now - start).milliseconds / 1000
         return report
+    }
+
+    /// Finds the nodes of a cluster or group of servers; throws a ``CommandError`` if none responds.
+    static func survey(_ seeds: [Endpoint], access: ClusterAccess) async throws -> LiveSample {
+        var collector = LiveCollector(access: access)
+        if access.containers == nil { collector.lostNodes.lastScan = ScanStore.addresses }
+        let sample = await collector.survey(seeds)
+        RecentClusters.record(seeds, nodes: sample.nodes)
+        try ExaminationRun.requireAnswer(
+            sample.nodes,
+            hasResult: sample.nodes.contains(where: \.isExamined),
+            arguments: access.commandLine
+        )
+        return sample
+    }
+
+    /// The name of each node's pod or container, keyed by address.
+    static func pods(of sample: LiveSample, access: ClusterAccess) -> [String: String] {
+        sample.nodes.reduce(into: [:]) { $0[$1.name.text] = access.containers?.container(of: $1)?.name }
     }
 
     /// Whether the target is an existing path other than a socket, or looks like a file name.

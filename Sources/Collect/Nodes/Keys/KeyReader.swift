@@ -40,6 +40,38 @@ struct KeyReader {
         nextStart = connection.clock.now
     }
 
+    /// Connects to a node and authenticates; the caller must close the connection.
+    static func connect(to node: NodeSample, access: ClusterAccess, maxLoad: Int = 100) async throws(ReadError)
+        -> KeyReader
+    {
+        let connection: ServerConnection
+        do {
+            connection = try await access.connect(to: node.endpoint, deadline: access.clock.now + access.timeout)
+        } catch {
+            throw ReadError(error)
+        }
+        var reader = KeyReader(connection, maxLoad: maxLoad)
+        // A connection that fails is closed already.
+        _ = try await reader.send(access.authentication(for: node.endpoint))
+        return reader
+    }
+
+    /// Connects to a master or replica, and prepares to read its keys; the caller must close the connection.
+    static func open(_ node: NodeSample, access: ClusterAccess, maxLoad: Int) async throws(ReadError) -> KeyReader {
+        var reader = try await connect(to: node, access: access, maxLoad: maxLoad)
+        do throws(ReadError) {
+            if node.nodes?.myself?.isReplica == true {
+                let reply = try await reader.send(RESPCommand("READONLY"))
+                guard reply.isOK else { throw ReadError(reason: "READONLY: \(KeyPage.code(of: reply))") }
+            }
+            if maxLoad < 100 { try await reader.measureLatency() }
+        } catch {
+            await reader.connection.close()
+            throw error
+        }
+        return reader
+    }
+
     /// Measures the network round trip, so that throttling does not count it as server time.
     mutating func measureLatency() async throws(ReadError) {
         var shortest = Self.timeout

@@ -41,16 +41,15 @@ struct ShardReader: Sendable {
         guard shard.keys > 0, !Task.isCancelled else { return }
         var node = shard.node
         var reader: KeyReader?
+        var reasonForMaster = shard.replicaNote
         if let replica = shard.replica {
             do throws(ReadError) {
                 reader = try await open(replica)
                 node = replica
                 source.replica = replica.name.text
             } catch {
-                if !Task.isCancelled { notes.append(.replicaNotRead(replica: replica.name.text, reason: error.reason)) }
+                reasonForMaster = .replicaNotRead(replica: replica.name.text, reason: error.reason)
             }
-        } else if let note = shard.replicaNote {
-            notes.append(note)
         }
         // A second connection to the master, used only while the keys are read from a replica.
         var master: KeyReader?
@@ -69,37 +68,25 @@ struct ShardReader: Sendable {
             if !Task.isCancelled { notes.append(.stopped(reason: error.reason)) }
         }
         await adding?.value
+        // The report says where keys were read only if some were.
+        if shared.tally.withLock({ [index] in $0.totals(ofSource: index).keys }) == 0 {
+            source.replica = nil
+        } else if let reasonForMaster {
+            notes.append(reasonForMaster)
+        }
         await reader?.connection.close()
         await master?.connection.close()
     }
 
     /// Whether the master keeps LFU counters; those of a replica do not reflect reads on the master.
-    private var hasLFUCounters: Bool { shard.isMaster && shard.node.evictionPolicy.hasSuffix("lfu") }
+    private var hasLFUCounters: Bool { shard.isMaster && shard.node.hasLFUCounters }
 
     private var hasSlotStatistics: Bool {
         shard.isMaster && shard.node.countsSlotTime
     }
 
     private func open(_ node: NodeSample) async throws(ReadError) -> KeyReader {
-        let connection: ServerConnection
-        do {
-            connection = try await access.connect(to: node.endpoint, deadline: access.clock.now + access.timeout)
-        } catch {
-            throw ReadError(error)
-        }
-        var reader = KeyReader(connection, maxLoad: options.maxLoad)
-        do throws(ReadError) {
-            for command in access.authentication(for: node.endpoint) { _ = try await reader.send(command) }
-            if node.nodes?.myself?.isReplica == true {
-                let reply = try await reader.send(RESPCommand("READONLY"))
-                guard reply.isOK else { throw ReadError(reason: "READONLY: \(KeyPage.code(of: reply))") }
-            }
-            if options.maxLoad < 100 { try await reader.measureLatency() }
-        } catch {
-            await connection.close()
-            throw error
-        }
-        return reader
+        try await KeyReader.open(node, access: access, maxLoad: options.maxLoad)
     }
 
     private mutating func read(
@@ -200,4 +187,6 @@ struct ShardReader: Sendable {
 
 extension NodeSample {
     fileprivate var evictionPolicy: String { info?["maxmemory_policy"] ?? "" }
+
+    var hasLFUCounters: Bool { evictionPolicy.hasSuffix("lfu") }
 }

@@ -91,6 +91,15 @@ struct KeyReportMessages {
         return remarks
     }
 
+    /// How to find hot keys; nil without keys, or if files have LFU counters, which the report lists.
+    var hotKeysHint: (text: String, command: String)? {
+        guard report.summary.totals.keys > 0, !report.isOfFiles || report.summary.hottest.isEmpty else { return nil }
+        return (
+            localized("To find the keys that get the most requests, run:"),
+            report.hotKeysCommand ?? "rcdoctor keys HOST:PORT --hot"
+        )
+    }
+
     func sentence(_ note: KeyReport.Note, about subject: String?) -> String {
         let name = subject ?? ""
         switch note {

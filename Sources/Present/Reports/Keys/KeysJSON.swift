@@ -35,8 +35,8 @@ package enum KeysJSON {
         return .object(fields)
     }
 
-    private static func optional(_ number: Int?) -> JSONValue { number.map(JSONValue.integer) ?? .null }
-    private static func optional(_ text: String?) -> JSONValue { text.map(JSONValue.string) ?? .null }
+    static func optional(_ number: Int?) -> JSONValue { number.map(JSONValue.integer) ?? .null }
+    static func optional(_ text: String?) -> JSONValue { text.map(JSONValue.string) ?? .null }
 
     private static func object(_ totals: KeyTotals, fields: [String: JSONValue]) -> JSONValue {
         var fields = fields

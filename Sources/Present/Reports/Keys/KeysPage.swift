@@ -26,6 +26,7 @@ package struct KeysPage {
         let messages = KeyReportMessages(report: report, language: language)
         let nonce = HTML.nonce()
         let (map, positions) = treemap
+        let hint = messages.hotKeysHint.map { ["\($0.text) \($0.command)"] } ?? []
         let gaps = "<h2 class=\"gaps\">\(language.localized("Incomplete"))</h2>\(list(messages.gaps))"
         return """
             <!DOCTYPE html>
@@ -49,7 +50,7 @@ package struct KeysPage {
             \(map)
             \(KeyTables(report: report, language: language).all.map(section).joined(separator: "\n"))
             </main>
-            <footer>\(list(messages.remarks))</footer>
+            <footer>\(list(messages.remarks + hint))</footer>
             </body>
             </html>
 

@@ -4,10 +4,6 @@ import RuleFormat
 
 /// A ``KeyReport`` for the terminal.
 package struct KeysText {
-    private static let barWidth = 12
-    /// JSON and CSV have longer names in full.
-    private static let longestLabel = 256
-
     private let report: KeyReport
     private let style: TerminalStyle
 
@@ -17,48 +13,16 @@ package struct KeysText {
     }
 
     package var text: String {
+        let layout = KeyLayout(style: style)
         let messages = KeyReportMessages(report: report, language: style.language)
-        var blocks = [wrapped(messages.headline).map(style.bold) + wrapped(messages.origin)]
+        var blocks = [layout.wrapped(messages.headline).map(style.bold) + layout.wrapped(messages.origin)]
         if !messages.gaps.isEmpty {
-            blocks.append([style.painted(style.localized("INCOMPLETE"), as: .warning)] + messages.gaps.flatMap(item))
+            let title = style.painted(style.localized("INCOMPLETE"), as: .warning)
+            blocks.append([title] + messages.gaps.flatMap(layout.item))
         }
-        blocks += KeyTables(report: report, language: style.language).all.map(lines)
-        if !messages.remarks.isEmpty { blocks.append(messages.remarks.flatMap(wrapped).map(style.dim)) }
-        return blocks.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
-    }
-
-    private func wrapped(_ text: String) -> [String] { TextWrap.lines(TerminalText.clean(text), width: style.width) }
-
-    private func item(_ text: String) -> [String] {
-        TextWrap.lines(TerminalText.clean(text), width: style.width - 4).enumerated().map {
-            ($0.offset == 0 ? "  - " : "    ") + $0.element
-        }
-    }
-
-    private func lines(_ table: KeyTable) -> [String] {
-        let cells = [table.columns] + table.rows.map { $0.cells.map(TerminalText.clean) }
-        let widths = table.columns.indices.map { column in cells.map { TextWidth.of($0[column]) }.max() ?? 0 }
-        let hasBars = style.width >= 72 && table.rows.contains { $0.share != nil }
-        func line(_ cells: [String], share: Double?, label: String) -> [String] {
-            var start = zip(cells, widths).map { String(repeating: " ", count: 2 + $1 - TextWidth.of($0)) + $0 }
-                .joined()
-            if hasBars { start += "  " + bar(share ?? 0) }
-            var label = TerminalText.clean(label)
-            if label.count > Self.longestLabel { label = label.prefix(Self.longestLabel) + style.ellipsis }
-            // A name is never broken, so that it can be copied.
-            guard TextWidth.of(start) + 2 + TextWidth.of(label) > style.width else { return [start + "  " + label] }
-            return [String(start.reversed().drop { $0 == " " }.reversed()), "      " + label]
-        }
-        return [style.bold(table.title)] + line(cells[0], share: nil, label: table.labelTitle).map(style.dim)
-            + zip(cells.dropFirst(), table.rows).flatMap { line($0, share: $1.share, label: $1.label) }
-    }
-
-    private func bar(_ share: Double) -> String {
-        let eighths = Int((min(max(share, 0), 1) * Double(Self.barWidth * 8)).rounded())
-        let bar =
-            style.unicode
-            ? String(repeating: "█", count: eighths / 8) + ["", "▏", "▎", "▍", "▌", "▋", "▊", "▉"][eighths % 8]
-            : String(repeating: "#", count: (eighths + 4) / 8)
-        return bar + String(repeating: " ", count: Self.barWidth - bar.count)
+        blocks += KeyTables(report: report, language: style.language).all.map(layout.lines)
+        blocks.append(messages.remarks.flatMap(layout.wrapped).map(style.dim))
+        if let hint = messages.hotKeysHint { blocks.append(layout.suggestion(hint.text, command: hint.command)) }
+        return layout.text(of: blocks)
     }
 }

@@ -2,8 +2,6 @@ import ClusterModel
 
 /// Sums up any number of keys in bounded memory, whether they come from servers or from files.
 package struct KeyTally: Sendable {
-    /// The counter of a new key (`LFU_INIT_VAL`).
-    private static let initialFrequency = 5
     private static let maxOtherTypes = 64
     private static let maxTag = 128
 
@@ -28,7 +26,7 @@ package struct KeyTally: Sendable {
         self.top = top
         largest = TopKeys(count: top)
         longest = TopKeys(count: top)
-        hottest = TopKeys(count: top, above: Self.initialFrequency)
+        hottest = TopKeys(count: top, above: KeyRecord.initialFrequency)
     }
 
     /// Adds a key.
