@@ -38,10 +38,9 @@ words:
     bytes: "the bytes of all key requests ({per_second:bytes} per second in {requests:plural(request)})"
 explain: |
   Keys with the same hash tag, or a single popular key, are served by one thread of one node, while the other nodes are
-  idle. CLUSTER SLOT-STATS (Valkey 8.0, Redis 8.2) counts the CPU time for each slot. To find the key responsible,
-  capture some traffic (rcdoctor pcap --include-user-data) or use rcdoctor keys with an LFU policy. Never run MONITOR on
-  a busy node. Scripts without #!lua are not attributed to a slot. rcdoctor keys shows how much CPU time is
-  unattributed.
+  idle. CLUSTER SLOT-STATS (Valkey 8.0, Redis 8.2) counts the CPU time for each slot. rcdoctor keys --hot finds the
+  key responsible. Never run MONITOR on a busy node. Scripts without #!lua are not attributed to a slot. rcdoctor keys
+  shows how much CPU time is unattributed.
 symptom_of: [balance]
 breaks: [balance]
 explains: [clients/cpu-saturated]
@@ -58,6 +57,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice:
+      - text: Find the hot keys.
+        rcdoctor: keys {node} --hot
       - text: See which keys are in the slot.
         run: CLUSTER GETKEYSINSLOT {slot} 20
       - text: >-

@@ -6,6 +6,28 @@ tests:
         - { node: "h:1", name: total_commands_processed, per_second: 40000 }
         - { node: "h:2", name: total_commands_processed, per_second: 100 }
     expect: [{ node: "h:1", percent: 99 }]
+  - name: one of three masters has most of a moderate load
+    given:
+      shard:
+        [{ master: "h:1", slot_count: 5461 }, { master: "h:2", slot_count: 5461 }, { master: "h:3", slot_count: 5462 }]
+      rate:
+        - { node: "h:1", name: total_commands_processed, per_second: 1400 }
+        - { node: "h:2", name: total_commands_processed, per_second: 300 }
+        - { node: "h:3", name: total_commands_processed, per_second: 300 }
+    expect: [{ node: "h:1", percent: 70 }]
+  - name: one of three masters has all of a small load
+    given:
+      shard:
+        [{ master: "h:1", slot_count: 5461 }, { master: "h:2", slot_count: 5461 }, { master: "h:3", slot_count: 5462 }]
+      rate: [{ node: "h:1", name: total_commands_processed, per_second: 900 }]
+    expect: []
+  - name: one of two masters has three quarters
+    given:
+      shard: [{ master: "h:1", slot_count: 8192 }, { master: "h:2", slot_count: 8192 }]
+      rate:
+        - { node: "h:1", name: total_commands_processed, per_second: 30000 }
+        - { node: "h:2", name: total_commands_processed, per_second: 10000 }
+    expect: []
   - name: both work
     given:
       shard: [{ master: "h:1", slot_count: 8192 }, { master: "h:2", slot_count: 8192 }]

@@ -6,7 +6,7 @@ key: [node]
 subjects: [node]
 confirm: 2s
 parameters:
-  rate: { default: 10000, unit: requests/s, meaning: "minimum request rate of a hot node" }
+  rate: { default: 1000, unit: requests/s, meaning: "minimum request rate of a hot node" }
 sql: |
   WITH load AS (
     SELECT s.master AS node, s.slot_count AS slots, r.per_second AS rate, SUM(r.per_second) OVER () AS total
@@ -15,7 +15,9 @@ sql: |
   SELECT l.node AS node, CAST(l.rate AS INTEGER) AS rate, CAST(l.rate * 100 / l.total AS INTEGER) AS percent,
     l.slots * 100 / 16384 AS slot_percent
   FROM load AS l
-  WHERE l.rate >= :rate AND l.rate > l.total * 0.9 AND l.slots <= 8192
+  WHERE l.rate >= :rate AND l.slots <= 8192
+    -- The node has at least two thirds of the requests, and either 90% or twice its share of the slots.
+    AND l.rate * 3 >= l.total * 2 AND l.rate > l.total * MIN(0.9, l.slots / 8192.0)
 message: "{node:node} receives {percent}% of the requests to masters but owns only {slot_percent}% of the slots"
 impact: "The node can limit the throughput of the cluster. If a hot key or hash tag causes the load, adding nodes will
   not help."
@@ -27,6 +29,7 @@ evidence:
   - { source: "{node:node} INFO stats", text: "{rate:number} commands per second" }
 falsepositives:
   - "A bulk load or benchmark against one node."
+  - "An application with few keys, such as one queue, on a node that has capacity to spare."
   - >-
     Nodes that normally get little traffic, such as replicas. The second busiest node must also have far fewer requests.
   - "A capture taken on this node, which misses the requests to other nodes."
@@ -34,14 +37,10 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
   - advice:
+      - text: Find the hot keys.
+        rcdoctor: keys {node} --hot
       - text: Check which commands dominate. Clients can spread keyless commands, such as PUBLISH, over all nodes.
         run: INFO commandstats
-      - text: Capture the traffic to look for a hot key. Run this as root on the host of {node}.
-        if: not in container
-        rcdoctor: scan {node} --capture 5s --include-user-data
-      - text: Look for hot keys and common hash tags.
-        if: in container
-        rcdoctor: keys {node}
       - text: >-
           Cache a hot key in the clients, read it from replicas, or split it. If many keys share a hash tag, use more
           specific tags.
@@ -68,6 +67,6 @@ cases:
     fix:
       - advice:
           - text: Look for hot keys first, because rebalancing would only move a hot key to another node.
-            rcdoctor: keys {node}
+            rcdoctor: keys {node} --hot
           - text: Check whether the node owns more slots than the other masters, and rebalance the cluster if so.
             rcdoctor: status {node}

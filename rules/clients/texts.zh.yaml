@@ -283,10 +283,11 @@ hot-key-or-slot:
   title: 一个键或槽承担了很大比例的负载
   message: "槽 {slot} 占用了 {node:node} 命令时间的 {percent}%（其中有 {keys:number} 个键）"
   impact: 节点的速度取决于这一个槽；增加节点或重新均衡都没有用，因为一个槽不能再拆分。
-  explain: "哈希标签相同的键，或所有人都访问的一个键，由一个节点的一个线程服务，其他节点却空闲。CLUSTER SLOT-STATS（Valkey 8.0，Redis 8.2）统计每个槽的处理器时间。要找到这个键，\
-    可以抓取一些流量（rcdoctor pcap --include-user-data），或在 LFU 策略下使用 rcdoctor keys；不要在繁忙的节点上使用 MONITOR。\
+  explain: "哈希标签相同的键，或所有人都访问的一个键，由一个节点的一个线程服务，其他节点却空闲。CLUSTER SLOT-STATS（Valkey 8.0，Redis 8.2）统计每个槽的处理器时间。\
+    rcdoctor keys --hot 可以找到这个键；不要在繁忙的节点上使用 MONITOR。\
     不以 #!lua 开头的脚本不计入任何槽；rcdoctor keys 会显示这部分时间。"
   fix:
+    - 查找热键。
     - 查看该槽中有哪些键。
     - 对于热键，可以在客户端缓存、从从节点读取或将其拆分。如果许多键共用一个哈希标签，请细化标签。
   words:
@@ -508,7 +509,7 @@ shard-unavailable:
     - 请从报告为此问题列出的事实或服务器日志中查找原因。
 slot-map-storm:
   title: 客户端不停地查询槽映射
-  message: "{node:node} 被查询槽映射 {calls:number} 次，每秒 {per_second} 次{period}"
+  message: "{node:node} 被查询槽映射 {calls:number} 次，每秒 {per_second:number} 次{period}"
   words:
     period: { average: （启动以来的平均值） }
   impact: 应答很大，而且每次都要重新生成，处理请求的 CPU 所剩无几。
@@ -628,9 +629,8 @@ hot-node:
   impact: 该节点可能限制集群的吞吐量。如果负载来自热键或哈希标签，增加节点也没有用。
   explain: 键均匀分布在各个槽中，请求也是如此，除非大多数请求访问同一个键或同一个哈希标签。所有客户端都向一个种子节点发送不带键的命令时，看起来也一样。槽比其他节点多的节点也是如此。
   fix:
+    - 查找热键。
     - 查看哪些命令最多。PUBLISH 等不带键的命令可以由客户端分散到所有节点。
-    - 抓包查找热键。请在 {node} 所在主机上以 root 身份运行。
-    - 查找热键和共用的哈希标签。
     - 对于热键，可以在客户端缓存、从从节点读取或将其拆分。如果许多键共用一个哈希标签，请细化标签。
   cases:
     capture:

@@ -26,12 +26,13 @@ fork:
     zh: "{node} 为了保存 fork 了 {count} 次，耗时 {amount} 毫秒。"
 
 uneven:
+  suggests: overloaded
   sql: |
     WITH master AS (
-      SELECT p.node AS node, p.commands * 1000 / p.window_ms AS rate
+      SELECT p.node AS node, p.commands * 1000.0 / p.window_ms AS rate
       FROM ping_series AS p JOIN shard AS d ON d.master = p.node
     )
-    SELECT m.rate AS rate, CAST((SELECT AVG(o.rate) FROM master AS o WHERE o.node <> m.node) AS INTEGER) AS others, s.*
+    SELECT m.rate AS rate, (SELECT AVG(o.rate) FROM master AS o WHERE o.node <> m.node) AS others, s.*
     FROM master AS m
     JOIN load_share AS s ON s.node = m.node AND s.resource = 'commands'
     WHERE m.rate >= 100 AND m.rate >= others * 3

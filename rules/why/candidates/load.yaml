@@ -255,7 +255,7 @@ costly-command:
     zh: 一个高开销的命令占用了大量时间
   confirmed_by:
     - sql: |
-        SELECT s.*, s.count * 1000 / p.window_ms AS rate, s.amount * 1000 / s.count AS microseconds
+        SELECT s.*, s.count * 1000.0 / p.window_ms AS rate, s.amount * 1000 / s.count AS microseconds
         FROM load_share AS s
         JOIN ping_series AS p ON p.node = s.node
         -- A command counts as expensive at 50 microseconds per call, because ordinary commands take only
@@ -307,7 +307,7 @@ saturated:
     zh: 普通命令占满了节点的时间
   confirmed_by:
     - sql: |
-        SELECT s.*, MIN(100, p.busy_ms * 100 / p.window_ms) AS busy, p.commands * 1000 / p.window_ms AS rate
+        SELECT s.*, MIN(100, p.busy_ms * 100 / p.window_ms) AS busy, p.commands * 1000.0 / p.window_ms AS rate
         FROM load_share AS s
         JOIN ping_series AS p ON p.node = s.node
         WHERE s.part IN ('command', 'unaccounted') AND busy >= 80
@@ -321,6 +321,9 @@ saturated:
     zh: "{node} 每秒处理 {rate:number} 个命令，繁忙程度 {busy}%；其中最耗时的是 {command}{who}。"
   check: *again
   fix:
+    - text: Check whether a few keys cause the load.
+      zh: 检查负载是否来自少数几个键。
+      rcdoctor: keys {node} --hot
     - text: Pipeline the commands, read from replicas, or spread the keys over more masters.
       zh: 使用管道、从从节点读取，或者把键分散到更多主节点。
     - *names

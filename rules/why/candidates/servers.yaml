@@ -164,7 +164,13 @@ overloaded:
       zh: 比较各主节点的请求量和 CPU 时间。
       run: INFO stats
     - run: INFO cpu
-  remaining_check: *measure
+  remaining_check:
+    - text: Check whether a few keys cause the load.
+      zh: 检查负载是否来自少数几个键。
+      rcdoctor: keys {seed} --hot
+    - text: Measure the load while the error occurs, to see which command and client are responsible.
+      zh: 在出错期间测量，查看是哪个命令和客户端占用了时间。
+      rcdoctor: why slow {seed} --for 60s
 
 network-slow:
   title:
