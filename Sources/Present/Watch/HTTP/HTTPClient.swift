@@ -1,3 +1,4 @@
+import ClusterModel
 package import Foundation
 import NIOCore
 import NIOHTTP1
@@ -33,6 +34,9 @@ package struct HTTPClient: Sendable {
         authorization = parts.user.map { "Basic " + Data("\($0):\(parts.password ?? "")".utf8).base64EncodedString() }
     }
 
+    /// The value of the Host header, which has an IPv6 address in brackets (RFC 9110, section 7.2).
+    var authority: String { Endpoint(host: host, port: port).description }
+
     /// Sends JSON; any status but 2xx is an error.
     package func post(_ json: Data) async throws {
         let channel = try await ClientBootstrap(group: EventLoops.shared).connectTimeout(.seconds(5))
@@ -53,7 +57,7 @@ package struct HTTPClient: Sendable {
             }
         try await channel.executeThenClose { parts, out in
             var headers = HTTPHeaders([
-                ("Host", "\(host):\(port)"), ("Content-Type", "application/json"), ("Connection", "close"),
+                ("Host", authority), ("Content-Type", "application/json"), ("Connection", "close"),
                 ("Content-Length", "\(json.count)"),
             ])
             if let authorization { headers.add(name: "Authorization", value: authorization) }
@@ -70,10 +74,10 @@ package struct HTTPClient: Sendable {
                 case .end:
                     let code = status?.code ?? 0
                     guard code / 100 != 2 else { return }
-                    throw DeliveryError(description: "\(host):\(port) returned HTTP \(code): \(message.prefix(300))")
+                    throw DeliveryError(description: "\(authority) returned HTTP \(code): \(message.prefix(300))")
                 }
             }
-            throw DeliveryError(description: "\(host):\(port) closed the connection without a response")
+            throw DeliveryError(description: "\(authority) closed the connection without a response")
         }
     }
 }
