@@ -168,8 +168,9 @@ def watch():
         known = "auth/|persistence/no-|memory/maxmemory-unset"
         alarms = [event for event in events if event["severity"] not in ("notice", "info") and not re.match(known, event["rule"])]
         false = [event["text"] for event in alarms if str(filling.port) not in event["text"]]
-        for server in servers:
-            for complaint in ("slow", "stuck jobs"):
+        for server, (workloads, _) in zip(servers, HEALTHY):
+            # The list of "sawtooth" is emptied every 40 s, so for 2 s it is the same as a queue without a worker.
+            for complaint in ["slow"] if workloads == "sawtooth" else ["slow", "stuck jobs"]:
                 answer = json.loads(server.doctor("why", complaint, "--for", "2s", "--format", "json"))
                 false += [f"{server.port} {cause['cause']}" for cause in answer["candidates"] if cause["status"] == "confirmed"
                           and cause["cause"] != "evicted"]
