@@ -47,6 +47,13 @@ import Testing
         #expect(commands == ["kill 1\nkill 2", "rcdoctor fix a:1 --apply"])
     }
 
+    @Test("only a notice has its details folded", arguments: [Severity.notice, .warning])
+    func folding(severity: Severity) throws {
+        let rule = SampleRule.rule("a/b", severity: severity, sql: "SELECT node FROM node", key: ["node"], message: "m")
+        let page = try HTMLReport(SampleReport.report(SampleReport.healthyStore(), rules: [rule])).text
+        #expect(page.contains("m</p><details><summary>Details</summary>") == (severity == .notice))
+    }
+
     @Test("a problem is shown with its evidence, impact, fix and consequences")
     func problem() throws {
         let page = try page(try SampleReport.brokenStore())

@@ -57,16 +57,22 @@ struct FindingsSection {
     private func article(_ problem: Problem) -> String {
         guard let first = problem.findings.first else { return "" }
         let severity = problem.severity.rawValue
-        return """
-            <article class="problem \(severity)" data-severity="\(severity)">
-            <h3><span class="label">\(language.name(of: problem.severity))</span> \(HTML.text(problem.rule.title)) \
-            <code class="rule">\(HTML.text(problem.rule.id))</code></h3>
-            <p class="message">\(HTML.text(first.message))</p>\(evidence(first))\(others(problem.findings.dropFirst()))\
-            \(clues(problem))
+        var body = """
+            \(evidence(first))\(others(problem.findings.dropFirst()))\(clues(problem))
             <p><strong>\(language.localized("Impact:"))</strong> \(HTML.text(first.impact))</p>
             \(remedy(problem))
             \(consequences(problem))
             <details><summary>\(language.localized("Why this happens"))</summary><p>\(HTML.text(problem.rule.explain.split(separator: "\n").joined(separator: " ")))</p></details>
+            """
+        // A notice must not take as much room as the problems that need attention.
+        if problem.severity == .notice {
+            body = "<details><summary>\(language.localized("Details"))</summary>\(body)</details>"
+        }
+        return """
+            <article class="problem \(severity)" data-severity="\(severity)">
+            <h3><span class="label">\(language.name(of: problem.severity))</span> \(HTML.text(problem.rule.title)) \
+            <code class="rule">\(HTML.text(problem.rule.id))</code></h3>
+            <p class="message">\(HTML.text(first.message))</p>\(body)
             </article>
             """
     }
