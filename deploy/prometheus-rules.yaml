@@ -19,7 +19,7 @@ groups:
   - name: rcdoctor-clusters
     rules:
       - alert: RedisClusterUnreachable
-        expr: rcdoctor_up == 0
+        expr: rcdoctor_up == 0 unless rcdoctor_blind == 1
         for: 1m
         labels: { severity: critical }
         annotations:

@@ -1,6 +1,7 @@
 package import Foundation
 import GRDB
 import Platform
+import RuleFormat
 
 /// What happened to one cluster, in one SQLite file: problems with their beginning and end, changes, metrics,
 /// snapshots.
@@ -121,6 +122,26 @@ package struct History: Sendable {
         )
     }
 
+    /// The beginnings and ends of outages since a time, in the order in which they were recorded.
+    package func outageEvents(since start: Date) throws -> [Event] {
+        try fetchJSON(
+            "SELECT json FROM event WHERE time >= ? AND json_extract(json, '$.outage') IS NOT NULL ORDER BY number",
+            arguments: [start.milliseconds]
+        )
+    }
+
+    /// The errors and critical problems that were open at a time, oldest first and without consequences.
+    package func seriousProblems(at time: Date) throws -> [Episode] {
+        let episodes: [Episode] = try fetchJSON(
+            """
+            SELECT json FROM episode WHERE opened <= ?1 AND (closed IS NULL OR closed > ?1) AND cause IS NULL
+            ORDER BY opened, finding
+            """,
+            arguments: [time.milliseconds]
+        )
+        return episodes.filter { $0.severity >= .error }
+    }
+
     /// Problems that have not ended.
     package func openEpisodes() throws -> [Episode] {
         try fetchJSON("SELECT json FROM episode WHERE closed IS NULL ORDER BY opened, finding", arguments: [])
@@ -210,8 +231,16 @@ package struct History: Sendable {
 
     /// The last snapshot that was taken up to a time.
     package func snapshot(at time: Date) throws -> Snapshot? {
+        try snapshot(sql: "SELECT * FROM snapshot WHERE time <= ? ORDER BY time DESC LIMIT 1", time: time)
+    }
+
+    /// The first snapshot that was taken after a time.
+    package func snapshot(after time: Date) throws -> Snapshot? {
+        try snapshot(sql: "SELECT * FROM snapshot WHERE time > ? ORDER BY time LIMIT 1", time: time)
+    }
+
+    private func snapshot(sql: String, time: Date) throws -> Snapshot? {
         try database.read { db in
-            let sql = "SELECT time, is_critical, data FROM snapshot WHERE time <= ? ORDER BY time DESC LIMIT 1"
             guard let row = try Row.fetchOne(db, sql: sql, arguments: [time.milliseconds]) else { return nil }
             return Snapshot(Date(milliseconds: row["time"]), isCritical: row["is_critical"], data: row["data"])
         }

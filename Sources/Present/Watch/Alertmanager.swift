@@ -96,10 +96,8 @@ package actor Alertmanager {
             "severity": episode.severity.rawValue, "finding": episode.finding,
         ]
         if let node = episode.nodes.first { labels["node"] = Self.bounded(node) }
-        var annotations = [
-            "summary": Self.bounded(episode.message), "description": Self.bounded(episode.impact),
-            "more": "rcdoctor explain \(episode.rule)",
-        ]
+        var annotations = ["summary": Self.bounded(episode.message), "description": Self.bounded(episode.impact)]
+        if !episode.isAboutWatch { annotations["more"] = "rcdoctor explain \(episode.rule)" }
         if let remedy = episode.remedy { annotations["next"] = Self.bounded(remedy) }
         if let measurement = episode.measurement {
             annotations["measured"] = Self.bounded(measurement.text)

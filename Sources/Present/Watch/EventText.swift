@@ -99,6 +99,9 @@ extension Event {
     /// The local date, as in 2026-12-17.
     package static func day(_ time: Date) -> String { local(time, format: "%Y-%m-%d") }
 
+    /// The local date and time, as in 2026-12-17 03:10:00.
+    package static func dayAndTime(_ time: Date) -> String { "\(day(time)) \(timeOfDay(time))" }
+
     private static func local(_ time: Date, format: String) -> String {
         var seconds = time_t(time.timeIntervalSince1970)
         var parts = tm()

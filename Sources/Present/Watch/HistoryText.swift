@@ -12,7 +12,10 @@ extension History {
     package func text(_ range: Range<Date>, style: TerminalStyle, includesUserData: Bool = true, now: Date = .now)
         throws -> String
     {
-        var events = Event.collapsed(try events(range))
+        // Without these, a period in which a problem only continued would look quiet.
+        let continuing = try seriousProblems(at: range.lowerBound).filter { $0.opened < range.lowerBound }
+        let beginnings = continuing.map { Event($0.opened, kind: .opened, episode: $0) }
+        var events = Event.collapsed(try beginnings + events(range))
         for index in events.indices where !includesUserData && events[index].includesUserData == true {
             events[index].text = style.localized("Add --include-user-data to see the names of keys and clients.")
         }
@@ -42,10 +45,7 @@ extension History {
                 : style.localized("The cluster was not watched in this period.\n")
         }
         for entry in try growth(since: range.lowerBound).prefix(20) {
-            let sentence = entry.sentence(
-                style.language,
-                last: "\(Event.day(entry.last)) \(Event.timeOfDay(entry.last))"
-            )
+            let sentence = entry.sentence(style.language, last: Event.dayAndTime(entry.last))
             text += TerminalText.entry("", text: sentence, indent: 1, column: 1, width: style.width)
         }
         return text

@@ -14,6 +14,7 @@ import Rules
 struct ProblemDetector {
     let respondingNodes: Set<String>
     private let queriedNodes: Set<String>
+    private let blindness: Blindness
     private let unevaluatedRuleIDs: Set<String>
     private let report: Report
     private let earlierScans: WatchState
@@ -22,6 +23,7 @@ struct ProblemDetector {
         self.report = report
         self.earlierScans = earlierScans
         queriedNodes = Set(sample.nodes.map(\.name.text))
+        blindness = Blindness(of: sample)
         respondingNodes = Set(sample.nodes.filter { $0.state == .answered }.map(\.name.text))
         let unevaluated = report.diagnosis.outcomes.filter { outcome in
             switch outcome.status {
@@ -53,16 +55,18 @@ struct ProblemDetector {
         return detections
     }
 
-    /// Whether a problem that this scan did not find may still exist.
+    /// What it means that this scan did not find a problem.
     ///
     /// - Parameter hadAnswer: whether the node of the problem responded when the problem was last found.
-    func isAbsenceInconclusive(of episode: Episode, hadAnswer: Bool) -> Bool {
-        if unevaluatedRuleIDs.contains(episode.rule) { return true }
-        // The remaining case is a node that responded when the problem was found, and has stopped responding since.
-        guard hadAnswer else { return false }
-        if respondingNodes.isEmpty { return true }
-        guard let node = episode.nodes.first else { return false }
-        return queriedNodes.contains(node) && !respondingNodes.contains(node)
+    func absence(of episode: Episode, hadAnswer: Bool) -> ProblemTracker.Absence {
+        if episode.isAboutWatch { return .conclusive }
+        let node = episode.nodes.first
+        let isOutOfSight = respondingNodes.isEmpty || blindness.nodes.contains { $0.name.text == node }
+        if blindness.isTotal || hadAnswer && isOutOfSight { return .unobserved }
+        if unevaluatedRuleIDs.contains(episode.rule) { return .inconclusive }
+        guard hadAnswer, let node else { return .conclusive }
+        let hasStoppedResponding = queriedNodes.contains(node) && !respondingNodes.contains(node)
+        return hasStoppedResponding ? .inconclusive : .conclusive
     }
 
     /// Whether the first node of the finding responded; true if the finding names no node.
@@ -125,4 +129,9 @@ extension ProblemTracker.Detection {
         )
         return Self(episode)
     }
+}
+
+extension Episode {
+    /// Whether the problem is that the watch can't examine the cluster or a node.
+    var isAboutWatch: Bool { [ProblemTracker.Detection.noAnswerRuleID, Blindness.ruleID].contains(rule) }
 }

@@ -35,6 +35,15 @@ package struct ProblemTracker: Sendable {
         }
     }
 
+    /// What it means that a scan has not found a problem.
+    package enum Absence: Sendable {
+        case conclusive
+        /// The rule could not be evaluated, or the node has stopped responding; either may be permanent.
+        case inconclusive
+        /// The watch could not look, so the problem stays open until it can.
+        case unobserved
+    }
+
     private struct Tracked {
         var episode: Episode
         var isReported = false
@@ -88,6 +97,9 @@ package struct ProblemTracker: Sendable {
         changed.append(episode)
     }
 
+    /// The severity of a problem that an earlier scan has found; nil for a new problem.
+    func severity(of finding: String) -> Severity? { tracked[finding]?.episode.severity }
+
     /// Reported problems that are still open, worst first, without consequences.
     package var open: [Episode] {
         tracked.values.filter(\.isReported).map(\.episode)
@@ -106,12 +118,11 @@ package struct ProblemTracker: Sendable {
 
     /// Records a scan's findings.
     ///
-    /// - Parameter isSilent: whether a problem's absence is inconclusive, because its rule could not be evaluated or
-    ///   its node has stopped responding.
+    /// - Parameter absence: judges each known problem that the scan has not found.
     package mutating func consume(
         _ sightings: [Detection],
         at now: Date,
-        isSilent: (_ episode: Episode, _ hadAnswer: Bool) -> Bool
+        absence: (_ episode: Episode, _ hadAnswer: Bool) -> Absence
     ) -> [Event] {
         var events: [Event] = []
         ended = []
@@ -122,8 +133,8 @@ package struct ProblemTracker: Sendable {
         }
         for sighting in sightings { events += consume(sighting, at: now) }
         let seen = Set(sightings.map(\.episode.finding))
-        for id in tracked.keys.sorted() where !seen.contains(id) {
-            events += recordAbsence(of: id, at: now, isSilent: isSilent)
+        for (id, known) in tracked.sorted(by: { $0.key < $1.key }) where !seen.contains(id) {
+            events += record(absence(known.episode, known.hadAnswer), of: id, at: now)
         }
         isFirstScan = false
         return events.sorted { ($1.severity ?? .notice, $0.time) < ($0.severity ?? .notice, $1.time) }
@@ -198,15 +209,11 @@ package struct ProblemTracker: Sendable {
         return Event(known.episode.opened, kind: .flapping, episode: known.episode, count: times.count)
     }
 
-    private mutating func recordAbsence(
-        of id: String,
-        at now: Date,
-        isSilent: (Episode, Bool) -> Bool
-    ) -> [Event] {
+    private mutating func record(_ absence: Absence, of id: String, at now: Date) -> [Event] {
         guard var known = tracked[id] else { return [] }
-        if known.isReported, known.episode.severity >= .error,
-            known.episode.nodes.first.map(failedMasters.contains) == true
-        {
+        let isErrorOfFailedMaster =
+            known.episode.severity >= .error && known.episode.nodes.first.map(failedMasters.contains) == true
+        if known.isReported, absence == .unobserved || isErrorOfFailedMaster {
             tracked[id]?.absentScans = 0
             tracked[id]?.missingSince = nil
             return []
@@ -216,7 +223,7 @@ package struct ProblemTracker: Sendable {
         known.rootCauseScans = 0
         known.consequenceScans = 0
         let away = now.timeIntervalSince(since)
-        if isSilent(known.episode, known.hadAnswer), away < Self.gracePeriod {
+        if absence != .conclusive, away < Self.gracePeriod {
             tracked[id] = known
             return []
         }

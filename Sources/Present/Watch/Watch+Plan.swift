@@ -1,6 +1,7 @@
 package import Capture
 package import Examination
 package import History
+package import Nodes
 package import Platform
 package import Reports
 package import RuleFormat
@@ -10,6 +11,8 @@ extension Watch {
     package struct Plan: Sendable {
         /// The sources, rebuilt for each round.
         package var sources: @Sendable () async throws -> Sources
+        /// Reads the password and certificate files again; only the credentials of the result are used.
+        package var readCredentials: (@Sendable () throws -> ClusterAccess)?
         package var examiner: Examiner
         /// The candidates that explain a measurement.
         package var symptoms: SymptomBook

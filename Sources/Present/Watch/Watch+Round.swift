@@ -27,6 +27,8 @@ extension Watch {
         package var seconds = 0.0
         /// Whether the nodes were only polled: the metrics are new, and the report is that of the round before.
         package var isPoll = false
+        /// Whether all running servers have denied the watch access.
+        package var isBlind = false
         /// The nodes with the figures of this round; nil without a report.
         package var nodes: NodeTable?
 
@@ -37,7 +39,7 @@ extension Watch {
         }
 
         /// The open problems that say why no node could be examined.
-        var noAnswerProblems: [Episode] { open.filter { $0.rule == ProblemTracker.Detection.noAnswerRuleID } }
+        var noAnswerProblems: [Episode] { open.filter { $0.isAboutWatch && $0.nodes.isEmpty } }
 
         /// Sets `nodes` to the table, with the figures of the sample and the command rates of this round.
         mutating func setNodes(_ table: NodeTable?, updatedWith sample: LiveSample) {

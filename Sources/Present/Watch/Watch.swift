@@ -48,6 +48,9 @@ package struct Watch {
 
     /// How the nodes were last reached, for measurements and suggested commands.
     private var access = ClusterAccess()
+    private var credentials: RenewableCredentials
+    /// The nodes that denied the last examination access.
+    private var blindness = Blindness()
     private var examinesHost = false
     /// Members that responded last, as a fallback if the seeds are lost.
     private var fallbackSeeds: [String] = []
@@ -56,6 +59,7 @@ package struct Watch {
     private let earlierScans = WatchState()
 
     private var tracker = ProblemTracker()
+    private var hold = RepairHold()
     private var changes: ClusterChanges
     private var load: LoadMonitor
     private let outages: OutageMonitor
@@ -66,6 +70,7 @@ package struct Watch {
         self.plan = plan
         timing = RoundTiming(every: plan.every)
         schedule = ExaminationSchedule(every: plan.every)
+        credentials = RenewableCredentials(read: plan.readCredentials)
         changes = ClusterChanges(plan.style)
         load = LoadMonitor(plan)
         recorder = HistoryRecorder(plan)
@@ -126,7 +131,8 @@ package struct Watch {
             hostData.discard()
             return nil
         }
-        guard load.allowsPolling, !schedule.isDue(at: time) else { return nil }
+        guard polling != nil, load.allowsPolling, !schedule.isDue(at: time) else { return nil }
+        if await credentials.renew(access) { return nil }
         return await polling?.poller.poll()
     }
 
@@ -159,7 +165,7 @@ package struct Watch {
     }
 
     private mutating func startPollingIfQuiet(after round: Round, sample: LiveSample) {
-        let isQuiet = round.events.isEmpty && !needsRecheck
+        let isQuiet = round.events.isEmpty && !needsRecheck && hold.isEmpty
         guard isQuiet, round.report != nil, let poller = ClusterPoller(after: sample, access: access) else { return }
         polling = Polling(lastRound: round, poller: poller)
     }
@@ -169,17 +175,37 @@ package struct Watch {
     /// Returns nil if the round was cancelled; any other error becomes the problem that no node responds.
     private mutating func examineAndEvaluate(at time: Date) async -> Outcome? {
         var outcome = Outcome()
+        blindness = Blindness()
         do {
             let examination = try await examine(at: time)
             if Task.isCancelled { return nil }
+            blindness = Blindness(of: examination.sample)
+            try Self.requireResult(examination)
             try evaluate(examination, at: time, into: &outcome)
         } catch {
             if Task.isCancelled { return nil }
-            let noAnswer = ProblemTracker.Detection.noAnswer("\(error)", access: access, style: plan.style, at: time)
+            hold = RepairHold()
+            let detections = accessProblems(noAnswerReason: "\(error)", at: time)
             // A failed scan does not show that any other problem has ended.
-            outcome.events += tracker.consume([noAnswer], at: time, isSilent: { _, _ in true })
+            outcome.events += tracker.consume(detections, at: time) { episode, _ in
+                episode.isAboutWatch ? .conclusive : .unobserved
+            }
         }
         return outcome
+    }
+
+    /// The problems of the watch itself: nodes deny it access, or no node responds.
+    ///
+    /// - Parameter noAnswerReason: why no node could be examined; nil if a node has responded.
+    private func accessProblems(noAnswerReason: String?, at time: Date) -> [ProblemTracker.Detection] {
+        let denials = blindness.detections(
+            labels: earlierScans.labels,
+            readFailure: credentials.readFailure,
+            language: plan.style.language,
+            at: time
+        )
+        guard let noAnswerReason, !blindness.isTotal else { return denials }
+        return denials + [.noAnswer(noAnswerReason, access: access, style: plan.style, at: time)]
     }
 
     /// Examines as a plain scan does, except that files, hosts and keys are reused while nothing changes.
@@ -187,17 +213,26 @@ package struct Watch {
         if let reading = hostData.reusableReading(at: time, hasRecentError: hasRecentError(at: time)) {
             let examination = try await examine(reusing: reading.samples)
             // Old logs and files would give a new finding no cause, or a wrong one.
-            if reading.hasSameFindings(as: examination) { return try Self.requireResult(examination) }
+            if reading.hasSameFindings(as: examination) { return examination }
         }
         let examination = try await examine(reusing: nil)
         hostData.store(examination, at: time, watchingConfigFiles: examinesHost)
         schedule.recordHostReading(at: time)
-        return try Self.requireResult(examination)
+        return examination
+    }
+
+    /// Scans the cluster, and scans it again if nodes deny access and the credential files have better credentials.
+    private mutating func examine(reusing cachedHostData: CachedSamples?) async throws -> Examination {
+        var examination = try await examineOnce(reusing: cachedHostData)
+        if await credentials.renew(access) { examination = try await examineOnce(reusing: cachedHostData) }
+        if !Task.isCancelled { outages.record(examination.sample, access: access) }
+        return examination
     }
 
     /// Scans from the seeds; if no node or no Sentinel responds, from the last known ones as well.
-    private mutating func examine(reusing cachedHostData: CachedSamples?) async throws -> Examination {
+    private mutating func examineOnce(reusing cachedHostData: CachedSamples?) async throws -> Examination {
         var sources = try await plan.sources()
+        sources.access = credentials.applied(to: sources.access)
         access = sources.access
         examinesHost = sources.examinesHost
 
@@ -213,14 +248,13 @@ package struct Watch {
             return lastKnownMembers + sentinels.missing(from: sample)
         }
         let examination = try await plan.examiner.examine(sources)
-        if !Task.isCancelled { outages.record(examination.sample, access: access) }
+        credentials.record(examination.sample)
         return examination
     }
 
-    /// Returns the examination, or throws the errors of the nodes if it has nothing to report.
-    private static func requireResult(_ examination: Examination) throws -> Examination {
+    /// Throws the errors of the nodes if the examination has nothing to report.
+    private static func requireResult(_ examination: Examination) throws {
         guard hasAnswer(examination) || examination.hasResult else { throw HistoryError(failures(in: examination)) }
-        return examination
     }
 
     /// Why each node could not be queried, in one line.
@@ -274,16 +308,22 @@ package struct Watch {
     /// Also updates the known Sentinels and the fallback seeds.
     private mutating func trackProblems(in report: Report, of examination: Examination, at time: Date) -> [Event] {
         let detector = ProblemDetector(report, sample: examination.sample, earlierScans: earlierScans)
-        var detections = detector.detections(at: time)
+        let isRepairRunning = examination.sample.nodes.contains { $0.details?.hasRepairLock == true }
+        var detections = hold.filter(
+            detector.detections(at: time),
+            isRepairRunning: isRepairRunning,
+            knownTo: tracker,
+            at: time
+        )
         sentinels.update(with: examination.sample)
-        if detector.respondingNodes.isEmpty {
-            detections.append(.noAnswer(Self.failures(in: examination), access: access, style: plan.style, at: time))
-        } else {
+        let hasAnswer = !detector.respondingNodes.isEmpty
+        detections += accessProblems(noAnswerReason: hasAnswer ? nil : Self.failures(in: examination), at: time)
+        if hasAnswer {
             fallbackSeeds = Array(detector.respondingNodes.sorted().prefix(Self.maxFallbackSeeds))
             detections += sentinels.detections(in: examination, at: time, language: plan.style.language)
         }
         tracker.failedMasters = outages.failedMasters
-        return tracker.consume(detections, at: time, isSilent: detector.isAbsenceInconclusive)
+        return tracker.consume(detections, at: time, absence: detector.absence)
     }
 
     // MARK: - Completing a round
@@ -352,6 +392,7 @@ package struct Watch {
         )
         round.open = tracker.open
         round.ended = tracker.ended
+        round.isBlind = blindness.isTotal
         round.pause = timing.pause(toKeep: interval, after: elapsed)
         round.seconds = elapsed / .seconds(1)
         timing.endRound(round)
@@ -359,7 +400,7 @@ package struct Watch {
     }
 
     /// Whether a prompt recheck would settle a finding.
-    private var needsRecheck: Bool { tracker.needsRecheck || earlierScans.hasUnconfirmedFindings }
+    private var needsRecheck: Bool { tracker.needsRecheck || earlierScans.hasUnconfirmedFindings || hold.hasError }
 
     private var hasOpenError: Bool { tracker.open.contains { $0.severity >= .error } }
 

@@ -78,11 +78,26 @@ struct LivePageIntegrationTests {
         )
     }
 
+    /// The beginning and the end of an outage of three seconds.
+    private func outageEvents(at time: Date) -> [Event] {
+        [Event(time, kind: .outage, text: "OOM"), Event(time + 3, kind: .restored, text: "OOM")].map { event in
+            var event = event
+            event.outage = Outage(
+                reason: .outOfMemory,
+                readable: true,
+                began: Outage.Bounds(earliest: nil, latest: time)
+            )
+            return event
+        }
+    }
+
     private static let checks = #"""
         check(document.querySelector('.message').textContent.startsWith('second: <img src=x'), 'not the last scan');
         check(all('img').length === 0, 'a name has become markup');
-        check(all('#chart .bar-critical').length === 2, 'the timeline lacks a problem');
-        check(all('#events button').length === 2, 'the list lacks an event');
+        check(all('#chart .bar-critical').length === 4, 'the timeline lacks a problem or an outage');
+        check(all('#chart .name').length === 2, 'a notice has a lane');
+        check(/^(Outage|服务中断)$/.test(all('#chart .name')[0].textContent), 'outages are not in the first lane');
+        check(all('#events button').length === 6, 'the list lacks an event');
         const unwatched = document.documentElement.lang === 'en' ? 'not watched' : '未监视';
         check(all('#chart .gap').some(gap => gap.getBBox().width > 30), 'the time between two watches is not marked');
         for (const list of ['#chart-keys', '#events']) {
@@ -99,7 +114,7 @@ struct LivePageIntegrationTests {
         }
         const colours = all('.keys li').filter(key => key.textContent.startsWith('10.0.0.12:7000')).map(key => key.firstChild.className);
         check(colours.length === 2 && colours[0] === colours[1], 'colours of the master: ' + colours);
-        const title = document.querySelector('#chart .name');
+        const title = all('#chart .name')[1];
         check(title.textContent.startsWith('A node is down'), 'the timeline lacks the title');
         check(title.getBBox().x > -2, 'the title is cut off');
         check(/(peak|峰值) 2.38 MB/.test(all('#curves figcaption')[0].textContent), 'the peak is not named');
@@ -124,12 +139,15 @@ struct LivePageIntegrationTests {
         ]
         for round in rounds {
             var moment = History.Entry(round.time + 5, watchingSince: round.time)
-            moment.events = round.events
+            moment.events = round.events + outageEvents(at: round.time)
             moment.episodes = round.open.map { episode in
                 var episode = episode
                 episode.closed = round.time + 4
                 return episode
             }
+            var notice = try #require(moment.episodes.first)
+            (notice.finding, notice.rule, notice.severity) = ("notice", "clients/slowlog-off", .notice)
+            moment.episodes.append(notice)
             moment.metrics = round.metrics
             try history.record(moment)
         }

@@ -87,6 +87,19 @@ struct OutageTrackerTests {
         #expect(!tracker.needsRapidPolls(at: Date(timeIntervalSince1970: 180)))
     }
 
+    @Test("while nodes deny access, the old roles are not used to report an outage")
+    mutating func blind() {
+        let nodes = cluster.members.map { member in
+            NodeSample(
+                endpoint: member.endpoint,
+                seed: false,
+                state: member.endpoint.port == 9001 ? .refused : .wrongPassword
+            )
+        }
+        let reading = ServiceReading(LiveSample(nodes: nodes), time: Date(timeIntervalSince1970: 110), instant: .now)
+        #expect(tracker.consume(reading).isEmpty)
+    }
+
     @Test("a master that rejects writes hides no other outage")
     mutating func overlapping() {
         cluster[9001].infoLines = ["rdb_last_bgsave_status:err"]

@@ -34,7 +34,7 @@ struct ProblemTrackerTests {
                 let parts = word.split(separator: "<").map(String.init)
                 return sighting(parts[0], cause: parts.count > 1 ? parts[1] : nil, at: now)
             }
-            return tracker.consume(sightings, at: now) { _, _ in false }.map {
+            return tracker.consume(sightings, at: now) { _, _ in .conclusive }.map {
                 "\($0.kind) \($0.finding ?? "") \(Int($0.time.timeIntervalSince(start)))"
             }
         }
@@ -54,7 +54,7 @@ struct ProblemTrackerTests {
             var detection = sighting("a", at: start + Double(second))
             detection.episode.severity = isRaised ? .critical : .warning
             detection.isRaised = isRaised
-            _ = tracker.consume([detection], at: start + Double(second)) { _, _ in false }
+            _ = tracker.consume([detection], at: start + Double(second)) { _, _ in .conclusive }
             if isRaised { #expect(tracker.open.map(\.severity) == [.critical]) }
         }
         #expect(tracker.open.map(\.severity) == [.warning])
@@ -71,7 +71,7 @@ struct ProblemTrackerTests {
         var seen = sighting("a", at: start)
         let events = [Severity.warning, .warning, .error, .warning, .error, .notice, .notice].flatMap { severity in
             seen.episode.severity = severity
-            return tracker.consume([seen], at: start) { _, _ in false }
+            return tracker.consume([seen], at: start) { _, _ in .conclusive }
         }
         #expect(events.map(\.severity) == [.warning, .error, .error] && events.last?.kind == .closed)
     }
@@ -79,10 +79,10 @@ struct ProblemTrackerTests {
     @Test("what earlier scans have found as well is reported at once, with its true beginning")
     func certain() {
         var tracker = ProblemTracker()
-        _ = tracker.consume([], at: start) { _, _ in false }
+        _ = tracker.consume([], at: start) { _, _ in .conclusive }
         var seen = sighting("a", at: start + 10)
         seen.isCertain = true
-        let events = tracker.consume([seen], at: start + 12) { _, _ in false }
+        let events = tracker.consume([seen], at: start + 12) { _, _ in .conclusive }
         #expect(events.map(\.kind) == [.opened] && events.map(\.time) == [start + 10])
     }
 
@@ -91,7 +91,7 @@ struct ProblemTrackerTests {
         var tracker = ProblemTracker()
         for second in 0...4 {
             let time = start + Double(second)
-            _ = tracker.consume(second == 1 ? [sighting("a", at: time)] : [], at: time) { _, _ in false }
+            _ = tracker.consume(second == 1 ? [sighting("a", at: time)] : [], at: time) { _, _ in .conclusive }
             #expect(tracker.ended.map(\.finding) == (second == 3 ? ["a"] : []))
         }
     }
@@ -131,12 +131,23 @@ struct ProblemTrackerTests {
         #expect(watch(["a", "a", "a"], from: tracker) == ["closed c 0"])
     }
 
+    @Test("a problem is not resolved while the watch is blind, and does not end before the watch can look again")
+    func blindness() {
+        var tracker = ProblemTracker()
+        _ = tracker.consume([sighting("a", at: start)], at: start) { _, _ in .conclusive }
+        for hour in 1...3 {
+            #expect(tracker.consume([], at: start + Double(hour) * 3600) { _, _ in .unobserved }.isEmpty)
+        }
+        for second in 0...1 { _ = tracker.consume([], at: start + 20_000 + Double(second)) { _, _ in .conclusive } }
+        #expect(tracker.ended.map(\.closed) == [start + 20_000])
+    }
+
     @Test("a problem stays open while its node is silent")
     func silence() {
         var tracker = ProblemTracker()
-        _ = tracker.consume([sighting("a", at: start)], at: start) { _, _ in false }
+        _ = tracker.consume([sighting("a", at: start)], at: start) { _, _ in .conclusive }
         for second in 1...5 {
-            let events = tracker.consume([], at: start + Double(second)) { _, _ in true }
+            let events = tracker.consume([], at: start + Double(second)) { _, _ in .inconclusive }
             #expect(events.isEmpty)
         }
         #expect(tracker.open.map(\.finding) == ["a"])

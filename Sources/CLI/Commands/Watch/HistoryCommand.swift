@@ -5,6 +5,7 @@ import Examination
 import Foundation
 import History
 import Localization
+import Nodes
 import Platform
 import Reports
 import RuleFormat
@@ -104,12 +105,32 @@ struct HistoryCommand: ReportCommand {
     private func report(_ history: History, at time: Date) async throws {
         let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
         let reports = ReportWriter(flags: flags)
-        let examination = try await examine(history, at: time, book: book)
-        try await reports.write(examination, with: book)
+        let moment = try Self.moment(time, in: history)
+        let examination = try await examine(moment, book: book)
+        if let examination { try await reports.write(examination, with: book) }
         if flags.format == .terminal {
-            for event in try history.measurements(at: time) { Output.result(event.line(reports.style)) }
+            let events = try (examination == nil ? moment.events : moment.outages) + history.measurements(at: time)
+            for event in events { Output.result(event.line(reports.style)) }
         }
+        guard let examination else { throw try missingScanError(at: moment, in: history) }
         try reports.exit(examination.diagnosis)
+    }
+
+    private func missingScanError(at moment: PastMoment, in history: History) throws -> CommandError {
+        let language = flags.languageFlags.language
+        let status: ExitStatus = moment.outages.isEmpty ? .incomplete : .findings
+        let reason = moment.reasonForMissingScan(in: language)
+        // An outage or a problem may have begun within the second of the last scan.
+        let lastScanTime = Date(timeIntervalSince1970: moment.lastSnapshot.time.timeIntervalSince1970.rounded(.down))
+        guard let then = try PastMoment(lastScanTime, in: history), then.outages.isEmpty, !then.candidates.isEmpty
+        else {
+            return CommandError(status, reason)
+        }
+        let selection = (clusters.map { ["--clusters", $0] } ?? []) + (target.map { [$0] } ?? [])
+        let arguments = selection + ["--at", Event.dayAndTime(lastScanTime)]
+        let command = ConnectionArguments().command("history", arguments: arguments.map(ShellWord.quoted))
+        let advice = language.localized("To see the last scan before that time, run:")
+        return CommandError(status, [reason, advice, "  " + command].joined(separator: FailedTargets.newLine))
     }
 
     private func compare(_ history: History, text: String) async throws {
@@ -118,8 +139,8 @@ struct HistoryCommand: ReportCommand {
             throw CommandError(.usage, "--diff '\(text)': expected two times, such as 03:00..03:20")
         }
         let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
-        let before = try await examine(history, at: moments[0].date, book: book)
-        let after = try await examine(history, at: moments[1].date, book: book)
+        let before = try await examineClosestScan(to: Self.moment(moments[0].date, in: history), book: book)
+        let after = try await examineClosestScan(to: Self.moment(moments[1].date, in: history), book: book)
         let difference = try Difference(
             before: (before.store, before.diagnosis),
             after: (after.store, after.diagnosis)
@@ -138,23 +159,35 @@ struct HistoryCommand: ReportCommand {
         )
     }
 
-    /// Re-evaluates a snapshot from the history like any other.
-    private func examine(_ history: History, at time: Date, book: RuleBook) async throws -> Examination {
-        guard let kept = try history.snapshot(at: time) else {
-            throw CommandError(
-                .unreadableInput,
-                "the history does not go back to \(Event.day(time)) \(Event.timeOfDay(time))"
-            )
+    private static func moment(_ time: Date, in history: History) throws -> PastMoment {
+        guard let moment = try PastMoment(time, in: history) else {
+            throw CommandError(.unreadableInput, "the history does not go back to \(Event.dayAndTime(time))")
         }
-        if try !history.unwatched(time..<time + 0.001).isEmpty {
-            let asked = Event.timeOfDay(time)
-            let found = "\(Event.day(kept.time)) \(Event.timeOfDay(kept.time))"
-            let message = flags.languageFlags.language.localized(
-                "the cluster was not watched at \(asked). Showing the snapshot from \(found)."
-            )
-            Output.error("rcdoctor: \(message)")
+        return moment
+    }
+
+    /// Re-evaluates the snapshot that shows the cluster at a moment; nil if the history has none.
+    private func examine(_ moment: PastMoment, book: RuleBook) async throws -> Examination? {
+        for snapshot in moment.candidates {
+            let examination = try await book.examiner.examine(snapshot)
+            guard moment.isShown(by: examination.diagnosis) else { continue }
+            Output.error("rcdoctor: " + origin(of: snapshot))
+            return examination
         }
-        return try await book.examiner.examine(kept)
+        return nil
+    }
+
+    /// Falls back to the last snapshot before the moment, with a warning.
+    private func examineClosestScan(to moment: PastMoment, book: RuleBook) async throws -> Examination {
+        if let examination = try await examine(moment, book: book) { return examination }
+        let language = flags.languageFlags.language
+        let sentences = [moment.reasonForMissingScan(in: language), origin(of: moment.lastSnapshot)]
+        Output.error("rcdoctor: " + language.sentences(sentences))
+        return try await book.examiner.examine(moment.lastSnapshot)
+    }
+
+    private func origin(of snapshot: History.Snapshot) -> String {
+        flags.languageFlags.language.localized("Showing the scan from \(Event.dayAndTime(snapshot.time)).")
     }
 }
 

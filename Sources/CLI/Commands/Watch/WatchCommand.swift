@@ -168,6 +168,8 @@ struct WatchCommand: AsyncParsableCommand {
         let name: String
         let seeds: [Endpoint]
         let access: ClusterAccess
+        /// Creates `access` again from the given options, which reads the credential files.
+        let makeAccess: @Sendable (ConnectionFlags) throws -> ClusterAccess
     }
 
     private func watchedClusters() async throws -> [WatchedCluster] {
@@ -177,8 +179,10 @@ struct WatchCommand: AsyncParsableCommand {
                 throw CommandError(.usage, "use --clusters or nodes, not both")
             }
             let clusters = try NamedCluster.read(file)
-            return zip(clusters, try connection.access(toEach: clusters)).map {
-                WatchedCluster(name: $0.name, seeds: $0.seeds, access: $1)
+            return zip(clusters, try connection.access(toEach: clusters)).map { cluster, access in
+                WatchedCluster(name: cluster.name, seeds: cluster.seeds, access: access) {
+                    try $0.access(toEach: [cluster])[0]
+                }
             }
         }
         var access = try connection.access(targets)
@@ -186,9 +190,25 @@ struct WatchCommand: AsyncParsableCommand {
         guard !seeds.isEmpty else {
             throw CommandError(.usage, "specify a node of the cluster: rcdoctor watch 127.0.0.1:9001")
         }
-        return [
-            WatchedCluster(name: name ?? access.containers?.name ?? seeds[0].description, seeds: seeds, access: access)
-        ]
+        let title = name ?? access.containers?.name ?? seeds[0].description
+        return [WatchedCluster(name: title, seeds: seeds, access: access) { [targets] in try $0.access(targets) }]
+    }
+
+    /// Returns a function that reads the credential files again, without a prompt and without warnings.
+    ///
+    /// Nil if a password comes from a pipe or a terminal, where a second read could block the watch.
+    private func credentialReader(of cluster: WatchedCluster) -> (@Sendable () throws -> ClusterAccess)? {
+        let files = [connection.passwordFile, connection.sentinelPasswordFile].compactMap(\.self)
+        guard files.allSatisfy(FileTree().isFile) else { return nil }
+        var flags = connection
+        if flags.askpass {
+            // The watch ignores an empty password, and keeps the one that was typed.
+            flags.askpass = false
+            flags.password = ""
+        }
+        return { [flags] in
+            try Output.$streams.withValue((Output.streams.result, -1)) { try cluster.makeAccess(flags) }
+        }
     }
 
     private func plan(
@@ -216,6 +236,7 @@ struct WatchCommand: AsyncParsableCommand {
             style: style,
             histories: histories
         )
+        plan.readCredentials = credentialReader(of: cluster)
         plan.includesUserData = includeUserData
         plan.packets = try capture.map { try packets(of: cluster, seconds: $0.seconds) }
         return plan

@@ -54,9 +54,10 @@ struct WatchScreen {
         let table = isSingleCluster ? round.nodes.map(lines) ?? [] : []
         var style = style
         style.color = false
+        let verdict = round.report.map { style.language.name(of: $0.diagnosis.verdict) }
         let parts = [
             Event.timeOfDay(round.time), cluster,
-            round.report.map { style.language.name(of: $0.diagnosis.verdict) } ?? style.localized("no response"),
+            round.isBlind ? style.localized("blind") : verdict ?? style.localized("no response"),
             summary.map { style.localized("\($0.reachable) of \($0.nodes) nodes") }
                 ?? "",
             round.report?.counts(style) ?? "",

@@ -36,6 +36,8 @@ package struct DetailFacts: Sendable {
     package var tlsInfo: [InfoText.Entry] = []
     var commandStatsReadAt: ContinuousClock.Instant?
     var clients: [ClientFact] = []
+    /// Whether another rcdoctor holds the lock under which it changes servers.
+    package var hasRepairLock = false
     /// ID prefixes of the connected Sentinels, with a count for each: cloned Sentinels share an ID.
     var sentinels: [String: Int] = [:]
     /// Commands that this server lacks although its version supports them.

@@ -44,6 +44,7 @@ struct DetailReader {
         case .clientList:
             let lines = ClientLine.parse(reply.string ?? "", maxCount: Self.maxCount)
             details.clients = lines.map(client)
+            details.hasRepairLock = lines.contains { $0["name"]?.hasPrefix("rcdoctor-lock/") == true }
             if let own = Self.ownLine(in: lines) {
                 details.ownConnection = (own["addr"].flatMap { Endpoint($0) }, own["laddr"].flatMap { Endpoint($0) })
             }

@@ -16,6 +16,8 @@ final class OutageMonitor: Sendable {
         var clock: any MonotonicClock = ContinuousClock()
         var polling: Task<Void, Never>?
         var lastRapidPoll: ContinuousClock.Instant?
+        /// The nodes that have denied the rapid polls access; the running task does not ask them again.
+        var deniedNodes: Set<NodeName> = []
         var lastChange = Date.distantPast
         var changes: [Outage] = []
 
@@ -79,7 +81,10 @@ final class OutageMonitor: Sendable {
                 return true
             }
             let poller = RapidPoller(after: sample, access: access)
-            if poller.nodes != state.poller?.nodes { state.polling.take()?.cancel() }
+            let hasRegainedAccess = sample.nodes.contains {
+                $0.state == .answered && state.deniedNodes.contains($0.name)
+            }
+            if hasRegainedAccess || poller.nodes != state.poller?.nodes { state.polling.take()?.cancel() }
             state.poller = poller
             if wasPolling { return true }
             if let last = state.lastRapidPoll, last > firstReply {
@@ -110,6 +115,7 @@ final class OutageMonitor: Sendable {
             guard !Task.isCancelled else { return nil }
             state.consume(sample, at: start)
             state.lastRapidPoll = start
+            state.deniedNodes = Set(sample.nodes.filter(\.state.deniesAccess).map(\.name))
             guard state.tracker.needsRapidPolls(at: .now) else {
                 state.polling = nil
                 return nil

@@ -54,6 +54,8 @@ struct OutageTracker {
 
     /// - Returns: the outages that have ended, and those that have begun; one between two polls appears in both forms.
     mutating func consume(_ reading: ServiceReading) -> [Outage] {
+        // While a member denies access, its role may change unseen.
+        known.removeAll { $0.members.keys.contains(where: reading.deniesAccess) }
         var current = reading.impact.shards.map {
             Known(shard: $0, members: reading.members(of: $0.master), time: reading.time(of: $0.master))
         }
@@ -74,7 +76,7 @@ struct OutageTracker {
             var before = Self.matches(of: now, in: known).first
             if now.shard.service == .unknown {
                 if before?.silentSince == nil { before?.silentSince = reading.time }
-                if let before { next.append(before) }
+                if let before, now.shard.master.map(reading.deniesAccess) != true { next.append(before) }
                 continue
             }
             // A member that is down may return as the master.

@@ -54,6 +54,8 @@ struct ServiceReading {
         master.flatMap { samples[$0] }.map { time(milliseconds: 0, before: $0) } ?? time
     }
 
+    func deniesAccess(_ node: NodeName) -> Bool { samples[node]?.state.deniesAccess == true }
+
     /// The counters of a master and of its replicas, as far as these have responded.
     func members(of master: NodeName?) -> [NodeName: Counters] {
         guard let master else { return [:] }

@@ -98,7 +98,7 @@
   const showOverview = cards => {
     at('overview').hidden = false;
     at('name').textContent = either(cards.length === 1 ? '1 cluster' : `${cards.length} clusters`, `${cards.length} 个集群`);
-    const order = ['unreachable', 'critical', 'errors', 'incomplete', 'warnings', 'notices', 'healthy'];
+    const order = ['unreachable', 'blind', 'critical', 'errors', 'incomplete', 'warnings', 'notices', 'healthy'];
     const sorted = [...cards].sort((a, b) =>
       order.indexOf(a.verdict) - order.indexOf(b.verdict) || a.cluster.localeCompare(b.cluster));
     at('overview').replaceChildren(...sorted.map(card => {
@@ -159,7 +159,6 @@
   const key = (style, name) => element('li', {}, element('span', { class: `swatch ${style}` }), name);
   const severities = {
     critical: either('critical', '严重问题'), error: either('error', '错误'), warning: either('warning', '警告'),
-    notice: either('notice', '提示'),
   };
 
   // Moves a title to the left, and then shortens it, until it fits. Text can be measured only in a displayed picture.
@@ -174,7 +173,9 @@
   const drawChart = () => {
     const width = at('chart').clientWidth || 800;
     const lanes = [];
-    for (const episode of past.episodes) {
+    // The severity of a cause does not show when clients were affected, so outages have the first lane.
+    const outages = past.outages.map(outage => ({ ...outage, title: either('Outage', '服务中断'), severity: 'critical' }));
+    for (const episode of [...outages, ...past.episodes]) {
       const [from, to] = [seconds(episode.opened), episode.closed ? seconds(episode.closed) : until()];
       if (to < until() - length) continue;
       // The same problem keeps its lane.
@@ -320,7 +321,7 @@
       const style = ['opened', 'flapping', 'outage'].includes(event.kind) ? event.severity ?? '' : event.kind;
       const button = element('button', { type: 'button' }, stamp(time), element('span', {},
         element('span', { class: `label ${style}` }, event.label), ` ${event.text} `, element('code', { class: 'rule' }, event.rule ?? '')));
-      button.addEventListener('click', () => show(time + 1));
+      button.addEventListener('click', () => show(time));
       return [time, button];
     });
     const quiet = (...children) => element('div', { class: 'quiet' }, ...children);
@@ -367,10 +368,10 @@
     at('pulse').className = 'past';
     at('pulse').textContent = either(`as of ${moment(shown)}`, `${moment(shown)} 时`);
     if (scene) showScene(scene);
-    const then = moment(seconds((scene ?? current).time));
-    const isGap = past && gaps().some(gap => gap[0] < shown && shown < gap[1]);
-    caution(scene && !isGap ? '' : either(`There is no scan from ${moment(shown)}. Showing the scan from ${then}.`,
-      `${moment(shown)} 时没有扫描。以下是 ${then} 的扫描。`));
+    const [wanted, then] = [moment(shown), moment(seconds(current.time))];
+    if (then !== wanted) at('pulse').append(either(`, scan from ${then}`, `，${then} 的扫描`));
+    caution(scene ? '' : either(`There is no scan from ${wanted}. Showing the scan from ${then}.`,
+      `${wanted} 时没有扫描。以下是 ${then} 的扫描。`));
   };
 
   const caution = words => {
@@ -380,7 +381,7 @@
   };
 
   const step = direction => {
-    const times = (past?.events ?? []).map(event => seconds(event.time) + 1).sort((a, b) => a - b);
+    const times = (past?.events ?? []).map(event => seconds(event.time)).sort((a, b) => a - b);
     const from = shown ?? until();
     show((direction < 0 ? times.filter(time => time < from - 0.5).at(-1) : times.find(time => time > from + 0.5)) ?? (direction < 0 ? from : null));
   };

@@ -1,3 +1,4 @@
+import Derivations
 import Diagnosis
 import Foundation
 import History
@@ -70,32 +71,46 @@ struct OverviewCard: Encodable {
 
 /// The verdict, as the page shows it.
 struct PageStatus: Encodable {
-    /// The untranslated verdict, or `unreachable`.
+    /// The untranslated verdict, `unreachable` or `blind`.
     let verdict: String
     /// The verdict in the language of the page.
     let name: String
     let headline: String
 
     init(_ report: Report, language: Language) {
-        verdict = report.diagnosis.verdict.rawValue
-        name = language.name(of: report.diagnosis.verdict)
-        headline = report.headline(language)
+        // The finding that describes an outage may be muted, or not confirmed yet.
+        let verdict = report.diagnosis.cluster.impact.failing.isEmpty ? report.diagnosis.verdict : .critical
+        self.init(verdict: verdict.rawValue, name: language.name(of: verdict), headline: report.headline(language))
     }
 
     init(_ round: Watch.Round, language: Language) {
-        if let report = round.report, round.hasAnswer {
+        if round.isBlind {
+            let title = language.localized("The watch is blind, because it is denied access")
+            let headline = language.sentences([
+                language.localized("\(title)."),
+                language.localized("Problems and outages are not detected. The servers may be healthy."),
+            ])
+            self.init(verdict: "blind", name: language.localized("blind"), headline: headline)
+        } else if let report = round.report, round.hasAnswer {
             self.init(report, language: language)
         } else {
             // Logs and hosts may explain the outage even if no node responded.
             let reason = round.report?.headline(language) ?? round.noAnswerProblems.first?.message
-            self.init(unreachable: reason, language: language)
+            let headline = reason ?? language.localized("No node could be examined.")
+            self.init(verdict: "unreachable", name: language.localized("no response"), headline: headline)
         }
     }
 
-    private init(unreachable reason: String?, language: Language) {
-        verdict = "unreachable"
-        name = language.localized("no response")
-        headline = reason ?? language.localized("No node could be examined.")
+    init(withoutScanAt moment: PastMoment, language: Language) {
+        let verdict: Verdict = moment.outages.isEmpty ? .incomplete : .critical
+        let sentences = [moment.reasonForMissingScan(in: language)] + moment.events.prefix(1).map(\.text)
+        self.init(verdict: verdict.rawValue, name: language.name(of: verdict), headline: language.sentences(sentences))
+    }
+
+    private init(verdict: String, name: String, headline: String) {
+        self.verdict = verdict
+        self.name = name
+        self.headline = headline
     }
 }
 
@@ -120,13 +135,22 @@ struct PageEvent: Encodable {
 
 /// The data for the timeline and the charts.
 struct PageTimeline: Encodable {
+    struct OutageBar: Encodable {
+        let opened: Date
+        let closed: Date?
+        let message: String
+    }
+
+    /// How long before the start of the timeline an outage may have begun.
+    private static let maxOutageLead: TimeInterval = 86_400
     private static let maxEpisodes = 500
     private static let maxEvents = 500
     private static let maxChartPoints = 240
 
     let since: Date
     let until: Date
-    /// The episodes of root causes.
+    private(set) var outages: [OutageBar] = []
+    /// The episodes of root causes; notices appear only as events.
     private(set) var episodes: [Episode] = []
     private(set) var events: [PageEvent] = []
     /// The start and end of each period that was watched; nil if no history is kept.
@@ -147,7 +171,11 @@ struct PageTimeline: Encodable {
             numbers[series, default: []].append(Self.chartRow(of: metrics, at: time))
         }
 
-        let rootCauses = try history.episodes(range).filter { $0.cause == nil }
+        outages = try RecordedOutage.all(in: history, since: since - Self.maxOutageLead)
+            .filter { $0.overlaps(range.lowerBound...range.upperBound) }.suffix(Self.maxEpisodes)
+            .map { OutageBar(opened: $0.beginning.time, closed: $0.end, message: $0.beginning.text) }
+
+        let rootCauses = try history.episodes(range).filter { $0.cause == nil && $0.severity > .notice }
         episodes = rootCauses.suffix(Self.maxEpisodes)
 
         let newestEvents = try history.events(range, maxCount: Self.maxEvents)

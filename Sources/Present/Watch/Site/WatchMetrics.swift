@@ -17,7 +17,10 @@ struct WatchMetrics {
             page.common = [("cluster", String(cluster.name.prefix(Self.maxClusterNameLength)))]
             addScans(of: cluster)
             addOpenProblems(cluster.round.open)
-            if let report = cluster.renderedReport { page.add(contentsOf: report.metrics(labels: page.common)) }
+            // Without access to any server, the figures of a report would look like those of an outage.
+            if let report = cluster.renderedReport, !cluster.round.isBlind {
+                page.add(contentsOf: report.metrics(labels: page.common))
+            }
             addNodes(cluster.round.metrics.prefix(Self.maxNodes))
         }
     }
@@ -27,6 +30,11 @@ struct WatchMetrics {
             "rcdoctor_up",
             help: "1 if any node responded to the last scan.",
             samples: [(labels: [], value: cluster.round.hasAnswer ? 1 : 0)]
+        )
+        page.addGauge(
+            "rcdoctor_blind",
+            help: "1 if all running servers denied the last scan access, so that their state is unknown.",
+            samples: [(labels: [], value: cluster.round.isBlind ? 1 : 0)]
         )
         page.addCounter(
             "rcdoctor_scans_total",

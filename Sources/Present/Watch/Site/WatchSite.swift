@@ -140,6 +140,7 @@ package final class WatchSite: Sendable {
         guard let cluster = cluster(named: name) else {
             return HTTPResponse(404, text: "no such cluster has been scanned")
         }
+        if cluster.round.isBlind { return HTTPResponse(503, text: "the watch is blind: the servers deny it access") }
         guard let report = cluster.round.report else { return HTTPResponse(503, text: "no node responds") }
         return .content(try JSONReport.data(report), type: "application/json")
     }
@@ -179,19 +180,26 @@ package final class WatchSite: Sendable {
         guard let history = cluster(named: name)?.history, let time = Self.date(fromUnixTime: query["time"]) else {
             return HTTPResponse(404, text: "there is no history of this cluster")
         }
-        guard let snapshot = try history.snapshot(at: time) else {
+        guard let moment = try PastMoment(time, in: history) else {
             return HTTPResponse(404, text: "the history does not go back that far")
         }
-        var report = try await reevaluate(snapshot)
-        report.language = language
-        let state = PageState(
+        var state = PageState(
             cluster: name,
-            time: snapshot.time,
-            status: PageStatus(report, language: language),
-            parts: try HTMLReport(report).parts,
+            time: time,
+            status: PageStatus(withoutScanAt: moment, language: language),
+            parts: [:],
             every: secondsBetweenRounds,
             measurements: try history.measurements(at: time).map { PageEvent($0, language: language) }
         )
+        for snapshot in moment.candidates {
+            var report = try await reevaluate(snapshot)
+            guard moment.isShown(by: report.diagnosis) else { continue }
+            report.language = language
+            state.time = snapshot.time
+            state.status = PageStatus(report, language: language)
+            state.parts = try HTMLReport(report).parts
+            break
+        }
         return try .json(state)
     }
 

@@ -50,11 +50,15 @@ extension RealClusters {
         private func agree(scanned: [String], watched: Set<String>) -> Bool {
             // If no node responds, a watch says so beside the reason, and looks at more former members than a scan
             // does.
-            !scanned.isEmpty
+            let watched = Set(watched.map { $0 == Self.blindness && scanned == [Self.silence] ? Self.silence : $0 })
+                .subtracting([Self.blindness])
+            return !scanned.isEmpty
                 && (watched.contains(Self.silence) ? watched.isSuperset(of: scanned) : watched == Set(scanned))
         }
 
         private static let silence = "watch/no-answer"
+        /// A scan exits with an error if all nodes deny access, and has its own findings if only some do.
+        private static let blindness = "watch/blind"
 
         /// The rules of the problems of a scan.
         private func causes(_ scan: ProcessRun) throws -> [String] {

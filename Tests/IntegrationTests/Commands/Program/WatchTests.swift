@@ -59,8 +59,10 @@ extension RealClusters {
                 let history = try await cluster.doctor("history", "--format", "json")
                 let reported = history.output.split(separator: "\n").filter { $0.contains(fault) }
                 #expect(reported.count == 2, "\(history.text)")
-                let then = try await cluster.doctor("history", "--at", "1s", "--brief")
-                #expect([0, 1].contains(then.exit), "\(then.text)")
+                let beginning = try #require(reported.first)
+                let faultTime = try #require(try JSON(parsing: Data(beginning.utf8))["time"]?.string)
+                let then = try await cluster.doctor("history", "--at", faultTime, "--brief")
+                #expect([0, 1, 2].contains(then.exit), "\(then.text)")
                 #expect(then.output.contains("of 6 nodes responded"), "\(then.text)")
             }
         }
