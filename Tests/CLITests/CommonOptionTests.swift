@@ -11,7 +11,7 @@ import Testing
         ("fix :1 --dry-run --apply", 64, "--dry-run and --apply"), ("fix --dry-run --undo", 64, "--undo"),
         ("fix --dry-run --plan @old --apply", 64, "--apply"), ("fix :1 --apply -o @old", 64, "-o and --apply"),
         ("scan shpo --clusters @list", 64, "Expected one of shop"),
-        ("scan shop :2 --clusters @list", 64, "only target"), ("scan shop --clusters @broken", 66, "broken"),
+        ("scan shop blog --clusters @list", 64, "different clusters"), ("scan shop --clusters @broken", 66, "broken"),
     ]
 
     @Test(
@@ -23,7 +23,7 @@ import Testing
         defer { directory.remove() }
         try directory.write("kept", to: "old")
         try directory.write("REDIS0011", to: "dump")
-        try directory.write("clusters: [{ name: shop, nodes: [':1'] }]", to: "list")
+        try directory.write("clusters: [{ name: shop, nodes: [':1'] }, { name: blog, nodes: [':2'] }]", to: "list")
         try directory.write("clusters: [{ password: s3cr3t ]", to: "broken")
         let run = try await directory.run(
             command.split(separator: " ").map { String($0).replacing("@", with: directory.path + "/") }

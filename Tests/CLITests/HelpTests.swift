@@ -27,8 +27,7 @@ import Testing
     @Test("a negative flag has its own entry unless the positive flag exists")
     func negativeFlags() async throws {
         #expect(try await run(["help", "keys"]).output.contains("\n  --no-names "))
-        #expect(try await run(["help", "watch"]).output.contains("\n  --no-host "))
-        #expect(try await !run(["help", "scan"]).output.contains("\n  --no-host "))
+        #expect(try await !run(["help", "options"]).output.contains("\n  --no-host "))
     }
 
     @Test("version is a command, too")

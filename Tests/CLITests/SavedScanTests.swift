@@ -35,6 +35,38 @@ import Testing
         }
     }
 
+    @Test(
+        "output from a snapshot has the time of the scan",
+        arguments: Sweep.of([
+            ["scan"], ["scan", "--brief"], ["why", "slow"], ["fix"], ["upgrade", "--to", "valkey-9.1"],
+        ])
+    )
+    func time(command: [String]) async throws {
+        try await FileClusterDirectory.with { cluster in
+            let file = cluster.directory.file("scan.rcd")
+            let scan = try await cluster.doctor("scan", cluster.path, "--json", "--save", file)
+            let started = try #require(try JSON(parsing: Data(scan.output.utf8))["source"]?["started"]?.string)
+            let run = try await cluster.doctor(command + [file])
+            #expect(run.output.contains(started.dropLast().replacing("T", with: " ") + " UTC"), "\(run.text)")
+        }
+    }
+
+    @Test("a query prints JSON and CSV, and says which scan it has read")
+    func queryFormats() async throws {
+        try await FileClusterDirectory.with { cluster in
+            let file = cluster.directory.file("scan.rcd")
+            _ = try await cluster.doctor("scan", cluster.path, "--save", file)
+            let sql = #"SELECT -1 AS n, NULL AS n, 'a,"b"' AS text, '=1+1' AS formula"#
+            let csv = try await cluster.doctor("query", file, sql, "--format", "csv")
+            #expect(csv.output == "n,n,text,formula\r\n-1,,\"a,\"\"b\"\"\",'=1+1\r\n")
+            #expect(csv.errors.contains(" UTC"))
+            let json = try JSON(parsing: Data(try await cluster.doctor("query", file, sql, "--json").output.utf8))
+            #expect(json["columns"]?.array?.map(\.string) == ["n", "n:1", "text", "formula"])
+            #expect(json["rows"]?.array?.first?["formula"]?.string == "=1+1")
+            #expect(json["started"]?.string?.hasSuffix("Z") == true)
+        }
+    }
+
     @Test("a query prints all its rows, also more than a rule may return")
     func manyRows() async throws {
         try await FileClusterDirectory.with { cluster in

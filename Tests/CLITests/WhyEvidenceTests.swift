@@ -26,13 +26,13 @@ import Testing
         #expect(first["evidence"]?.array?.isEmpty == false)
     }
 
-    @Test("an address in place of the message is answered with the correct command", arguments: [[], ["CLUSTERDOWN"]])
-    func addressFirst(rest: [String]) async throws {
+    @Test("an address in place of the message is answered with the correct command")
+    func onlyAddress() async throws {
         let directory = try TemporaryDirectory("why")
         defer { directory.remove() }
-        let run = try await directory.run(["why", "10.0.0.11:7000"] + rest)
+        let run = try await directory.run(["why", "10.0.0.11:7000"])
         #expect(run.exit == 2)
-        #expect(run.errors.contains("first: rcdoctor why \"MESSAGE\" 10.0.0.11:7000"), "\(run.text)")
+        #expect(run.errors.contains("too: rcdoctor why \"MESSAGE\" 10.0.0.11:7000"), "\(run.text)")
     }
 
     @Test("a cause that the message names is shown with its fix")

@@ -13,6 +13,7 @@ struct DiffCommand: ResultCommand {
         abstract: "Compare the cluster and its findings between two scans.",
         discussion: """
               rcdoctor diff                          the last two scans
+              rcdoctor diff 10.0.0.11:7000           the last two scans of this cluster
               rcdoctor diff before.rcd               a snapshot and the last scan
               rcdoctor diff before.rcd after.rcd     two snapshots
 
@@ -30,8 +31,14 @@ struct DiffCommand: ResultCommand {
 
     @OptionGroup var languageFlags: LanguageFlags
 
+    @Option(help: ConnectionFlags.clustersHelp, completion: .file(extensions: ["yaml", "yml"]))
+    var clusters: String?
+
     @Argument(
-        help: ArgumentHelp("The earlier and the later snapshot.", valueName: "file.rcd"),
+        help: ArgumentHelp(
+            "The earlier and the later snapshot, or a node or the name of a cluster.",
+            valueName: "target"
+        ),
         completion: Completions.snapshot
     )
     var files: [String] = []
@@ -68,17 +75,9 @@ struct DiffCommand: ResultCommand {
 
     /// The scans to compare, the earlier one first.
     private func pair() throws -> (EarlierScan, EarlierScan) {
-        if files.count == 1, let last = try NamedCluster.lastScan(of: files[0]),
-            let before = try NamedCluster.lastScan(of: files[0], before: last.file)
-        {
-            return (before, last)
-        }
-        let given = try files.map { file in
-            do {
-                return try EarlierScan(URL(fileURLWithPath: file))
-            } catch {
-                throw CommandError(.unreadableInput, "\(error)")
-            }
+        let given = try files.map { try SavedScan.find($0, clusters: clusters) }
+        if files.count == 1, !SavedScan.isFile(files[0]) {
+            return (try SavedScan.find(files[0], clusters: clusters, before: given[0].file), given[0])
         }
         if given.count == 2 { return (given[0], given[1]) }
         // A capture and a cluster have nothing in common to compare.

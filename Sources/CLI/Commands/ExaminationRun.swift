@@ -4,6 +4,8 @@ import Diagnosis
 import Examination
 import Facts
 import Foundation
+import HostAccess
+import Hosts
 import Localization
 import Nodes
 import Platform
@@ -151,5 +153,47 @@ struct ExaminationRun {
             )
         }
         if !hasResult { throw FailedTargets(nodes: nodes, arguments: arguments).error }
+    }
+
+    /// Queries the nodes without evaluating rules; throws `CommandError` if no node responds.
+    static func sample(
+        _ seeds: [Endpoint],
+        access: ClusterAccess,
+        query: (LiveCollector, [Endpoint]) async -> LiveSample
+    )
+        async throws -> LiveSample
+    {
+        var collector = LiveCollector(access: access)
+        if access.containers == nil { collector.lostNodes.lastScan = ScanStore.addresses }
+        var sample = await query(collector, seeds)
+        // A refused connection fails at once, so there is time to query the other nodes of the last scan.
+        if access.containers == nil, sample.nodes.allSatisfy({ $0.state == .refused }) {
+            sample = await query(collector, seeds + ScanStore.neighbours(of: seeds).prefix(3))
+        }
+        RecentClusters.record(seeds, nodes: sample.nodes)
+        let hasResult = sample.nodes.contains { $0.isExamined && $0.state != .unresponsive }
+        try requireAnswer(sample.nodes, hasResult: hasResult, arguments: access.commandLine)
+        return sample
+    }
+}
+
+extension ExaminationRun {
+    /// Connects to a cluster; the commands that an examination prints will select the same rules and hosts.
+    init(_ cluster: ClusterOptions, book: RuleBook, rules: RuleFlags) async throws {
+        var access = try await cluster.connect().access
+        access.commandLine.scopeOptions.insert(contentsOf: rules.arguments, at: 0)
+        self.init(access: access, book: book, examinesHost: cluster.examinesHost)
+    }
+
+    /// The nodes that the operator has named, or else the containers of the platform.
+    func seeds(of cluster: ClusterOptions) -> [Endpoint] {
+        cluster.namedNodes.isEmpty ? access.containers?.seeds ?? [] : cluster.namedNodes
+    }
+}
+
+extension ClusterAccess {
+    /// The name of each node's pod or container, keyed by address.
+    func containerNames(in sample: LiveSample) -> [String: String] {
+        sample.nodes.reduce(into: [:]) { $0[$1.name.text] = containers?.container(of: $1)?.name }
     }
 }

@@ -100,7 +100,7 @@ struct FailedTargets {
         let options = lacksSSH ? ["--ssh"] : configOptions
 
         if Program.subcommand == "fix" {
-            let lacksConfigs = !arguments.allOptions.contains("--server-config")
+            let lacksConfigs = !arguments.hostOptions.contains("--server-config")
             guard lacksSSH || lacksConfigs else { return nil }
             return language.localized("To start stopped servers, add \(options.joined(separator: " "))")
         }

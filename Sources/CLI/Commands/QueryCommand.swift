@@ -7,43 +7,62 @@ import Reports
 import RuleFormat
 import Rules
 
-struct QueryCommand: ParsableCommand {
+struct QueryCommand: ResultCommand {
+    enum Format: String, OutputFormat {
+        case terminal, json, csv
+    }
+
     static let configuration = CommandConfiguration(
         commandName: "query",
         abstract: "Query the facts of a scan with SQL.",
         discussion: """
               rcdoctor query "SELECT node, version, role FROM node"
               rcdoctor query incident.rcd "SELECT * FROM replica_link"
+              rcdoctor query 10.0.0.11:7000 "SELECT * FROM node" --format csv
               rcdoctor facts            list the tables
               rcdoctor facts node       list the columns of a table
 
-            By default, the query runs on the latest scan that has the required tables.
+            No node is contacted. The query runs on a snapshot, on the latest scan of a
+            cluster, or by default on the latest scan that has the required tables. The
+            time of that scan is printed to standard error.
             """
     )
 
-    @Argument(help: ArgumentHelp("An optional snapshot, followed by the query.", valueName: "[file] sql"))
+    @OptionGroup var output: OutputFlags<Format>
+
+    @Option(help: ConnectionFlags.clustersHelp, completion: .file(extensions: ["yaml", "yml"]))
+    var clusters: String?
+
+    @Argument(
+        help: ArgumentHelp(
+            "Optionally a snapshot, a node or the name of a cluster, followed by the query.",
+            valueName: "[target] sql"
+        )
+    )
     var operands: [String]
 
     func run() throws {
         guard let sql = operands.last, operands.count <= 2 else {
-            throw CommandError(
-                .usage,
-                "specify at most one snapshot and one query: rcdoctor query [FILE.rcd] \"SELECT …\""
-            )
+            throw CommandError(.usage, "specify at most one target and one query: rcdoctor query [TARGET] \"SELECT …\"")
         }
-        let store = try store(for: sql)
+        let scan = try operands.count == 2 ? SavedScan.find(operands[0], clusters: clusters) : lastScan(for: sql)
+        let store = try store(in: scan.file)
+        Output.error("querying the scan of \(scan.summary)")
+        let result: QueryResult
         do {
-            let rows = try RuleEngine(store: store).query(sql)
-            Output.result(Self.table(rows))
+            let (columns, rows) = try RuleEngine(store: store).query(sql)
+            result = QueryResult(columns: columns, rows: rows)
         } catch {
             throw CommandError(.usage, "the query failed: \(Self.describe(error, in: sql))")
         }
+        switch output.format {
+        case .terminal: Output.result(result.table)
+        case .json: Output.result(try JSONReport.data(result.json(of: scan.title)))
+        case .csv: Output.result(result.csv)
+        }
     }
 
-    private func store(for sql: String) throws -> FactStore {
-        let file =
-            try operands.count == 2
-            ? NamedCluster.lastScan(of: operands[0])?.file ?? URL(fileURLWithPath: operands[0]) : lastScan(for: sql)
+    private func store(in file: URL) throws -> FactStore {
         do {
             let store = try FactStore(snapshot: file)
             try Derivations.run(on: store)
@@ -54,7 +73,7 @@ struct QueryCommand: ParsableCommand {
     }
 
     /// The last scan that can answer the query: only captures fill traffic tables, and they fill no others.
-    private func lastScan(for sql: String) throws -> URL {
+    private func lastScan(for sql: String) throws -> EarlierScan {
         let identifiers = Self.names(in: sql)
         let asksTraffic = FactCatalogue.tables.contains { $0.isTrafficOnly && identifiers.contains($0.name) }
         guard let scan = try ScanStore.newest(where: asksTraffic ? \.title.hasTraffic : \.hasCluster) else {
@@ -64,8 +83,7 @@ struct QueryCommand: ParsableCommand {
                     + "specify a snapshot: rcdoctor query FILE.rcd \"SELECT …\""
             )
         }
-        Output.error("querying the scan of \(scan.summary)")
-        return scan.file
+        return scan
     }
 
     private static func names(in sql: String) -> Set<String> {
@@ -91,11 +109,5 @@ struct QueryCommand: ParsableCommand {
 
     private static func columns(of tables: Set<String>) -> [String] {
         FactCatalogue.tables.filter { tables.contains($0.name) }.flatMap { $0.columns.map(\.name) }
-    }
-
-    /// Columns of equal width, the header first.
-    static func table(_ result: (columns: [String], rows: [ResultRow])) -> String {
-        let cells = [result.columns] + result.rows.map { $0.values.map { $0.isNull ? "" : $0.description } }
-        return TextTable.lines(cells).map { $0 + "\n" }.joined()
     }
 }

@@ -23,7 +23,35 @@ enum SavedScan {
         }
     }
 
-    private static func isFile(_ target: String) -> Bool {
+    /// The snapshot in a file, or else the newest stored scan of the cluster with this name or node.
+    ///
+    /// - Parameters:
+    ///   - target: a path, a name or an address.
+    ///   - clusters: the value of `--clusters`.
+    ///   - later: a stored snapshot; if given, only older scans count.
+    /// - Throws: `CommandError` if the file can't be read, or the cluster has no such scan.
+    static func find(_ target: String, clusters: String?, before later: URL? = nil) throws -> EarlierScan {
+        if isFile(target) || target.contains("/") && !target.contains("://") && !FileTargets.isSocket(target) {
+            do {
+                return try EarlierScan(URL(fileURLWithPath: target))
+            } catch {
+                throw CommandError(.unreadableInput, "\(error)")
+            }
+        }
+        let addresses = Set(try NamedCluster.addresses(of: target, in: clusters))
+        let scan = try ScanStore.newest(before: later) {
+            $0.isLive && !addresses.isDisjoint(with: $0.title.nodes + $0.title.targets)
+        }
+        if let scan { return scan }
+        // A URI may contain a password.
+        let name = target.contains("://") ? addresses.joined() : target
+        throw CommandError(
+            .unreadableInput,
+            "there are not enough earlier scans of \(name). Run: rcdoctor scan \(name)"
+        )
+    }
+
+    static func isFile(_ target: String) -> Bool {
         (FileManager.default.fileExists(atPath: target) || target.hasSuffix(".rcd")) && !FileTargets.isSocket(target)
     }
 }

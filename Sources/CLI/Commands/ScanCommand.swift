@@ -60,20 +60,12 @@ struct ScanCommand: ReportCommand, SourceFlags {
         let inputs = try await readInputsOrAnswerMessage()
         let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
         var sources = try await client.adding(to: self.sources(targets, inputs: inputs), flags: ruleFlags)
-        sources.access.commandLine.scopeOptions = scopeOptions
+        sources.access.commandLine.scopeOptions.insert(contentsOf: ruleFlags.arguments, at: 0)
         let examination = try await examine(sources, book: book)
         let writer = ReportWriter(flags: flags)
         try await writer.write(examination, with: book, anonymize: privacy.anonymize)
         try writer.exit(examination.diagnosis)
     }
-
-    /// The options that the commands in the report must repeat to examine the same things.
-    private var scopeOptions: [String] {
-        excludesHost ? ruleFlags.arguments + ["--no-host"] : ruleFlags.arguments
-    }
-
-    /// Whether `--no-host` was given; `host` is nil by default.
-    private var excludesHost: Bool { host == false }
 
     /// Reads the files among the targets.
     ///
@@ -114,7 +106,7 @@ struct ScanCommand: ReportCommand, SourceFlags {
 
     /// The addresses of the local servers that run from the targets; empty unless all targets are directories.
     private func serversRunningFromTargets(of sources: Sources) -> [String] {
-        guard sources.seeds.isEmpty, !excludesHost, let files = sources.files else { return [] }
+        guard sources.seeds.isEmpty, !hostFlags.skipsLocalHost, let files = sources.files else { return [] }
         let directories = FileTargets(targets)?.directories ?? []
         let areAllDirectories = directories.count == targets.count
         guard areAllDirectories else { return [] }

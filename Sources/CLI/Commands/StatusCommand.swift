@@ -7,7 +7,7 @@ import Nodes
 import Reports
 import Rules
 
-struct StatusCommand: ResultCommand {
+struct StatusCommand: ResultCommand, ClusterFlags {
     static let configuration = CommandConfiguration(
         commandName: "status",
         abstract: "List the nodes: role, state, slots, memory, load and lag.",
@@ -27,6 +27,7 @@ struct StatusCommand: ResultCommand {
 
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
+    @OptionGroup(visibility: .hidden) var hostFlags: HostFlags
     @OptionGroup var output: OutputFlags<BasicFormat>
     @OptionGroup var languageFlags: LanguageFlags
 
@@ -37,15 +38,14 @@ struct StatusCommand: ResultCommand {
     var targets: [String] = []
 
     func run() async throws {
-        var access = try connection.access(targets)
-        let named = try connection.endpoints(targets)
-        var seeds = try await containerFlags.configure(&access, named: named)
-        if seeds.isEmpty, !containerFlags.isGiven { seeds = [ScanCommand.defaultTarget()] }
+        var cluster = try ClusterOptions(targets, flags: self)
+        if !cluster.hasTarget { cluster = try ClusterOptions(defaultFor: self) }
+        let (seeds, access) = try await cluster.connect()
         let table = try await Self.table(seeds: seeds, access: access)
         switch output.format {
         case .json: Output.result(try JSONReport.data(table.statusJSON(toolVersion: Version.text)))
         case .terminal:
-            let nodes = (containerFlags.isGiven ? named : seeds).map { $0.port == 0 ? $0.host : "\($0)" }
+            let nodes = cluster.namedNodes.map { $0.port == 0 ? $0.host : "\($0)" }
             let scan = access.commandLine.command("scan", arguments: nodes.map(Shell.path))
             Output.result(table.statusText(style: languageFlags.style(color: color), scanCommand: scan))
         }
@@ -53,18 +53,7 @@ struct StatusCommand: ResultCommand {
 
     /// Queries the nodes; throws `CommandError` if no node responds.
     static func table(seeds: [Endpoint], access: ClusterAccess) async throws -> NodeTable {
-        var collector = LiveCollector(access: access)
-        if access.containers == nil { collector.lostNodes.lastScan = ScanStore.addresses }
-        var sample = await collector.overview(seeds)
-        // A refused connection fails at once, so there is time to query the other nodes of the last scan.
-        if access.containers == nil, sample.nodes.allSatisfy({ $0.state == .refused }) {
-            sample = await collector.overview(seeds + ScanStore.neighbours(of: seeds).prefix(3))
-        }
-        RecentClusters.record(seeds, nodes: sample.nodes)
-        let hasResult = sample.nodes.contains { $0.isExamined && $0.state != .unresponsive }
-        try ExaminationRun.requireAnswer(sample.nodes, hasResult: hasResult, arguments: access.commandLine)
-        var pods: [String: String] = [:]
-        for node in sample.nodes { pods[node.name.text] = access.containers?.container(of: node)?.name }
-        return NodeTable(sample, labels: NodeLabels(pods: pods))
+        let sample = try await ExaminationRun.sample(seeds, access: access) { await $0.overview($1) }
+        return NodeTable(sample, labels: NodeLabels(pods: access.containerNames(in: sample)))
     }
 }

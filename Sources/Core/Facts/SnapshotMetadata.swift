@@ -15,9 +15,11 @@ package struct SnapshotMetadata: Sendable {
     package let hasGuessedNodes: Bool
 
     /// The targets and the time of the scan, such as `127.0.0.1:9001, 2026-12-17 11:02:33 UTC`.
-    package var summary: String {
-        let time = started.replacing("T", with: " ").replacing("Z", with: " UTC")
-        return (targets + [time]).joined(separator: ", ")
+    package var summary: String { (targets + [Self.readableTime(started)]).joined(separator: ", ") }
+
+    /// Converts a time in RFC 3339 and UTC to the form `2026-12-17 11:02:33 UTC`.
+    package static func readableTime(_ time: String) -> String {
+        time.replacing("T", with: " ").replacing("Z", with: " UTC")
     }
 
     /// Reads the metadata of a snapshot.

@@ -1,5 +1,6 @@
 import Diagnosis
 import Localization
+import Nodes
 import RuleFormat
 import Rules
 
@@ -8,7 +9,11 @@ extension Report {
     func requiredStep(in language: Language) -> NextStep? {
         // A capture has its own advice on what to capture instead.
         guard nextStep == nil, !isCapture else { return nextStep }
-        return CompletionStep(for: diagnosis, arguments: repairTargets + repairOptions, language: language).step
+        return CompletionStep(
+            for: diagnosis,
+            arguments: connection.arguments(of: "scan", repairTargets),
+            language: language
+        ).step
     }
 
     /// The next step of the reports that people read; nil if there is nothing to do.

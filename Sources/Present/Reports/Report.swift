@@ -28,10 +28,8 @@ package struct Report: Sendable {
     package var capture: CaptureOverview?
     /// Shell-quoted arguments that make `rcdoctor fix` examine the same targets.
     package var repairTargets: [String] = []
-    /// Shell-quoted options that make `rcdoctor fix` connect in the same way.
-    package var repairOptions: [String] = []
-    /// The servers were found with `--kubernetes` or `--docker`, so commands need no target.
-    package var isFromContainers = false
+    /// How the commands in the report reach the servers.
+    package var connection = ConnectionArguments()
     /// Remote hosts were examined, and a repair may need access to them.
     package var hasHosts = false
     /// Recent problems from the watch history that the nodes no longer show, or show without a time.
@@ -55,10 +53,7 @@ package struct Report: Sendable {
     }
 
     /// The command that plans a repair of these targets, wherever it is run.
-    var repairCommand: String { (["rcdoctor fix"] + repairTargets + repairOptions).joined(separator: " ") }
-
-    /// A command line of rcdoctor with the options that connect in the same way.
-    func command(_ arguments: String) -> String { (["rcdoctor", arguments] + repairOptions).joined(separator: " ") }
+    var repairCommand: String { connection.command("fix", arguments: repairTargets) }
 
     /// Whether there are no problems other than advisories about the server version.
     var isQuiet: Bool { diagnosis.problems.allSatisfy(\.isAdvisory) }
@@ -128,4 +123,7 @@ package struct ReportSource: Sendable {
         self.started = started
         self.seconds = seconds
     }
+
+    /// ``started`` as people read it, such as `2026-12-17 11:02:33 UTC`.
+    var startTime: String { SnapshotMetadata.readableTime(started) }
 }

@@ -99,8 +99,7 @@ struct ProblemDetector {
         guard let fix = report.fixes[finding.id] else { return nil }
         if !fix.steps.isEmpty {
             // Without a target, fix would take whichever cluster was shown last on that host.
-            let words = ["rcdoctor fix"] + report.repairTargets + ["--apply"] + report.repairOptions
-            return words.joined(separator: " ")
+            return report.connection.command("fix", arguments: report.repairTargets + ["--apply"])
         }
         if fix.advice.isEmpty { return nil }
         let nodeLabels = report.diagnosis.labels.forAdvice(on: [finding])
@@ -115,7 +114,7 @@ extension ProblemTracker.Detection {
 
     /// The most severe problem, which is raised when no node responds.
     static func noAnswer(_ reason: String, access: ClusterAccess, style: TerminalStyle, at time: Date) -> Self {
-        let scanCommand = access.commandLine.command("scan", arguments: ["HOST:PORT"])
+        let scanCommand = access.commandLine.command("scan", arguments: access.commandLine.targetPlaceholder)
         let episode = Episode(
             finding: noAnswerFindingID,
             rule: noAnswerRuleID,

@@ -30,6 +30,16 @@ import Testing
         try #require(Complaint(text, book: try Self.stock.get()), "\(text)")
     }
 
+    @Test("the title of each symptom is recognized as that symptom, in both languages and without capitals")
+    func titles() throws {
+        for symptom in Sweep.of(try Self.stock.get().symptoms.values.sorted { $0.name < $1.name }) {
+            let title = symptom.title
+            for text in [title.english, title.english.lowercased() + ".", title.text(in: .chinese)] {
+                #expect(try complaint(text).symptom.name == symptom.name, "\(text)")
+            }
+        }
+    }
+
     @Test("the true cause of each recorded message is a candidate, with and without its chained exceptions")
     func recorded() throws {
         let lines = try ProjectDirectory.text("fixtures/messages/exceptions.tsv").split(separator: "\n").dropFirst()

@@ -89,9 +89,7 @@ struct ApplyRun {
         scope = RepairScope(of: plan, isReviewed: isReviewed)
         let hasMaintenanceAdvice = plan.maintenance != nil && !plan.advice.isEmpty
         if !plan.steps.isEmpty || hasMaintenanceAdvice {
-            let commandLine = scanner.access.commandLine
-            let options = commandLine.allOptions + commandLine.scopeOptions
-            Output.result(printer.text(of: plan, in: examination, for: .apply, options: options).text)
+            Output.result(printer.text(of: plan, in: examination, for: .apply).text)
         }
         if plan.steps.isEmpty {
             try RepairSession.mappingErrors { try recordRequest(ofEmptyPlan: plan, in: examination) }

@@ -48,7 +48,7 @@ struct FileFixRun {
             Output.result(
                 StepText.journal(
                     journal.path,
-                    undo: RepairRequest().command("--undo", journal: journal.path, options: [])
+                    undo: RepairRequest().command("--undo", journal: journal.path)
                 )
             )
         }

@@ -61,12 +61,6 @@ struct FixCommand: RepairCommand {
     )
     var targets: [String] = []
 
-    @Flag(
-        inversion: .prefixedNo,
-        help: "Examine the local host if nodes run on it (default). Disable with --no-host."
-    )
-    var host = true
-
     @Flag(help: "Apply the plan, after confirmation.")
     var apply = false
 
@@ -101,7 +95,7 @@ struct FixCommand: RepairCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Treat these nodes (addresses or IDs) and their data as permanently lost.",
+            "Treat these nodes (addresses, IDs, hosts or pods) and their data as permanently lost.",
             valueName: "node,…"
         )
     )
@@ -167,12 +161,14 @@ struct FixCommand: RepairCommand {
         case resume = "--resume"
         case restore = "--restore"
 
+        static let goals = ["--only", "--gone"]
+
         var options: [String] {
             let confirming = ["--apply", "--yes", "--allow", "--confirm"]
-            let goals = ["--only", "--gone"]
             return switch self {
-            case .show, .write: goals
-            case .apply: confirming + goals + ["--keep-both"]
+            // A dry run ignores the confirming options, so that any command can be tried without --apply.
+            case .show, .apply: confirming + Self.goals + ["--keep-both"]
+            case .write: confirming.dropFirst() + Self.goals + ["--keep-both"]
             case .saved, .resume: confirming + ["--keep-both"]
             case .undo: ["--yes", "--allow", "--confirm", "--keep-both"]
             case .restore: confirming + ["--server", "--slots", "--replace", "--prefix"]
@@ -217,28 +213,24 @@ struct FixCommand: RepairCommand {
             ("--server", server != nil), ("--slots", slots != nil), ("--replace", replace), ("--prefix", prefix != nil),
         ]
         for (option, isGiven) in given where isGiven && option != mode.rawValue && !mode.options.contains(option) {
-            let needed = Mode.apply.options.contains(option) ? "--apply" : "--restore"
             throw ValidationError(
-                mode == .show ? "\(option) needs \(needed)" : "\(option) and \(mode.rawValue) can't be combined"
+                mode == .show ? "\(option) needs --restore" : "\(option) and \(mode.rawValue) can't be combined"
             )
         }
         if mode == .show, try flags.save != nil || !flags.files().isEmpty {
             throw ValidationError("--save and --report need --apply. For the current state, use rcdoctor scan")
         }
         if promote != nil, gone == nil { throw ValidationError("--promote needs --gone") }
-        let goals = given.filter { $1 && Mode.show.options.contains($0) }.map(\.0).sorted()
+        let goals = given.filter { $1 && Mode.goals.contains($0) }.map(\.0).sorted()
         if goals.count > 1 { throw ValidationError("\(goals[0]) and \(goals[1]) can't be combined") }
         if wait != nil, !undo, !resume {
             throw ValidationError("--wait needs --undo or --resume, or a command such as drain")
         }
         if lostNodes?.isEmpty == true {
-            throw ValidationError("--gone needs addresses or node IDs, separated by commas")
+            throw ValidationError("--gone needs addresses, node IDs, hosts or pods, separated by commas")
         }
         if replace, prefix != nil { throw ValidationError("--replace and --prefix can't be combined") }
         if prefix?.isEmpty == true { throw ValidationError("--prefix needs a value, such as restored:") }
-        guard targets.count <= (mode == .saved ? 0 : mode == .resume ? 1 : .max) else {
-            throw ValidationError("\(mode.rawValue) reads the node addresses from a file. Do not specify nodes.")
-        }
     }
 
     func run() async throws {
@@ -281,15 +273,17 @@ struct FixCommand: RepairCommand {
                 )
             }
             let examination = try await ExaminationRun.examine(Sources(snapshot), with: book)
-            let plan = try RepairSession.refusing { try self.request(only: only).plan(in: examination) }
+            let request = try await self.request(only: only, in: examination)
+            let plan = try RepairSession.refusing { try request.plan(in: examination) }
             try show(plan, of: examination, for: .snapshot, rules: book.rules)
             return try exit(leaving: plan, of: examination)
         }
-        let examining = ExaminationRun(access: try await access(targets), book: book, examinesHost: host)
+        let cluster = try ClusterOptions(targets, flags: self)
+        let saved = try plan.map { try savedPlan(at: $0, for: cluster) }
+        let examining = try await ExaminationRun(cluster, book: book, rules: ruleFlags)
         var run = ApplyRun(examining: examining, flags: flags, confirmation: confirmation)
         run.options.keepsDuplicates = keepBoth
-        let saved = try plan.map { path in try JournalFinder.reading { try SavedPlan(path: path) } }
-        let seeds = try saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(examining.access)
+        let seeds = try saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(of: cluster, run: examining)
         var examination = try await examining.examine(seeds)
         if mode == .apply, only == nil, gone == nil, RepairLoop.shouldAwaitElection(in: examination) {
             Output.error(Language.current.localized("Waiting for the automatic failover."))
@@ -298,41 +292,53 @@ struct FixCommand: RepairCommand {
                 return try await examining.examine(seeds)
             }
         }
-        let request = run.begin(saved?.plan.request ?? self.request(only: only), in: examination, isDryRun: !apply)
+        let requested = try await self.request(only: only, in: examination)
+        let request = run.begin(saved?.plan.request ?? requested, in: examination, isDryRun: !apply)
         let fresh = try RepairSession.refusing { try request.plan(in: examination) }
         if let saved, let plan { try saved.requireMatch(with: fresh, in: examination, path: plan) }
         run.isReviewed = saved != nil
         try await offer(fresh, of: examination, to: run, savingTo: planOut)
     }
 
+    private func savedPlan(at path: String, for cluster: ClusterOptions) throws -> SavedPlan {
+        guard targets.allSatisfy({ $0 == cluster.entry?.name }) else {
+            throw CommandError(.usage, "--plan reads the node addresses from a file. Do not specify nodes.")
+        }
+        let saved = try JournalFinder.reading { try SavedPlan(path: path) }
+        try cluster.requireEntry(toInclude: saved.targets, from: path)
+        return saved
+    }
+
     private func continueJournal() async throws {
-        let nodes = Array(targets.dropFirst())
+        let arguments = try JournalArguments(targets, resumes: resume, flags: self, policy: confirmation)
         let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
-        let scanner = ExaminationRun(access: try await access(nodes), book: book, examinesHost: host)
+        let scanner = try await ExaminationRun(arguments.cluster, book: book, rules: ruleFlags)
         var applying = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)
         applying.options.keepsDuplicates = keepBoth
         var run = JournalRun(applying, wait: wait)
-        if resume { return try await run.resume(try JournalFinder.journalToResume(targets.first, for: confirmation)) }
-        try await run.undo(
-            try JournalFinder.journal(targets.first, for: confirmation),
-            on: try connection.endpoints(nodes)
-        )
+        if resume { return try await run.resume(arguments.journal) }
+        try await run.undo(arguments.journal, on: arguments.cluster.addresses)
     }
 
     private func restoreBackups() async throws {
+        let cluster = try ClusterOptions(targets, flags: self)
         let run = RestoreRun(
             conflict: replace ? .replace : prefix.map { .prefixed(prefix: $0) } ?? .keep,
             slots: slots,
             executable: server,
-            examining: ExaminationRun(access: try await access(targets), examinesHost: host),
+            examining: try await ExaminationRun(cluster, book: RuleBook(), rules: ruleFlags),
             confirmation: confirmation
         )
-        try await run.run(restore, to: try connection.endpoints(targets), style: ReportWriter(flags: flags).style)
+        try await run.run(restore, to: cluster.namedNodes, style: ReportWriter(flags: flags).style)
     }
 
-    private func request(only selection: Selection?) -> RepairRequest {
-        let promoted = promote?.split(separator: ",").map { NodeName(String($0)) }
-        let lost = lostNodes.map { RepairPlan.DeclaredLoss(names: $0, promoted: promoted) }
+    private func request(only selection: Selection?, in examination: Examination) async throws -> RepairRequest {
+        guard let lostNodes else { return RepairRequest(selection: selection) }
+        let lost = try await RepairPlan.DeclaredLoss(
+            resolving: lostNodes,
+            promoting: promote?.split(separator: ",").map(String.init),
+            in: examination
+        )
         return RepairRequest(selection: selection, lost: lost)
     }
 
@@ -347,8 +353,7 @@ struct FixCommand: RepairCommand {
     /// Config files, if the targets or the last scan refer to them.
     private func fileTargets() throws -> FileTargets? {
         if let files = FileTargets(targets) { return files }
-        guard targets.isEmpty, !containerFlags.isGiven, try connection.endpoints([]).isEmpty,
-            let last = try ScanStore.newest(), last.isFileScan
+        guard targets.isEmpty, !selectsCluster, let last = try ScanStore.newest(), last.isFileScan
         else {
             return nil
         }
@@ -356,8 +361,8 @@ struct FixCommand: RepairCommand {
         return try FileTargets(last)
     }
 
-    private func seeds(_ access: ClusterAccess) throws -> [Endpoint] {
-        if let named = try namedSeeds(targets, access: access) { return named }
+    private func seeds(of cluster: ClusterOptions, run: ExaminationRun) throws -> [Endpoint] {
+        if cluster.hasTarget { return run.seeds(of: cluster) }
         let scan = try ScanStore.newest()
         if let scan, !scan.isLive {
             throw CommandError(

@@ -67,7 +67,7 @@ struct JournalRun {
                 language.localized("Nothing to undo in \(journal.path). The unfinished request has been cancelled.\n")
             )
         }
-        let change = state.request.command(for: state.cluster.targets, options: [])
+        let change = state.request.command(for: state.cluster.targets)
         Output.result(language.localized("Undoing \(change)\n\n"))
         if includesRecovery { Output.result(warning + "\n\n") }
         try await plan(state.inverse, of: state, on: named)
@@ -78,8 +78,7 @@ struct JournalRun {
     private func state(of journal: Journal, mode: String) throws -> JournalState {
         let state = try JournalFinder.reading { try JournalState(journal) }
         guard password == nil, state.request.maintenance?.passwordRequest != nil else { return state }
-        let options = run.scanner.access.commandLine.allOptions
-        let command = state.request.command(mode, journal: journal.path, options: options)
+        let command = state.request.command(mode, journal: journal.path, connection: run.scanner.access.commandLine)
         throw CommandError(.usage, localized: "the journal records a password change. Use this command: \(command)")
     }
 

@@ -105,7 +105,7 @@ struct PlanRunner {
     /// - Parameter earlierSteps: how many steps the journal had before this plan, whose steps are shown from 1.
     private func eventPrinter(for examination: Examination, after earlierSteps: Int) -> RepairRun.Report {
         let labels = examination.diagnosis.labels
-        let targetArguments = examination.targets.map(ShellWord.quoted) + scanner.access.commandLine.allOptions
+        let targetArguments = examination.arguments(of: "fix")
         let usesUnicode = printer.style.unicode
         let isVerbose = printer.flags.verbose
         return { event in
@@ -138,16 +138,23 @@ struct PlanRunner {
         }
         Output.result(StepText.journal(journal.path, undo: undoCommand(for: state, in: examination)))
         guard state.isUnfinished else { return nil }
-        let resumeOptions = scanner.access.commandLine.allOptions + options.arguments
-        let command = state.current.command("--resume", journal: journal.path, options: resumeOptions)
+        let command = state.current.command(
+            "--resume",
+            journal: journal.path,
+            connection: scanner.access.commandLine,
+            options: options.arguments
+        )
         return NextStep(language.localized("Resume the plan:"), command: command)
     }
 
     /// The `--undo` command, with a placeholder for the old password if it needs one; nil if nothing can be undone.
     private func undoCommand(for state: JournalState, in examination: Examination) -> String? {
         guard state.canBeUndone else { return nil }
-        let connectionOptions = scanner.access.commandLine.allOptions
-        let command = state.request.command("--undo", journal: state.journal.path, options: connectionOptions)
+        let command = state.request.command(
+            "--undo",
+            journal: state.journal.path,
+            connection: scanner.access.commandLine
+        )
         guard let passwordRequest = state.request.maintenance?.passwordRequest,
             passwordRequest.needsOldFile(toUndo: state.changes.map(\.step), in: examination)
         else { return command }

@@ -2,6 +2,7 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Localization
+import Nodes
 import RepairPlanning
 import Reports
 import RuleFormat
@@ -25,20 +26,12 @@ struct PlanText {
     private let style: TerminalStyle
     private let purpose: Purpose
     private let rules: [String: Rule]
-    private let options: [String]
+    /// The arguments with which `scan` examines the same targets.
+    private let scanArguments: [String]
 
-    /// - Parameters:
-    ///   - rules: in the reader's language.
-    ///   - options: those needed to reproduce the plan.
-    init(
-        _ plan: RepairPlan,
-        of examination: Examination,
-        style: TerminalStyle,
-        for purpose: Purpose,
-        rules: [Rule],
-        options: [String] = []
-    ) {
-        self.options = options
+    /// The rules are in the reader's language.
+    init(_ plan: RepairPlan, of examination: Examination, style: TerminalStyle, for purpose: Purpose, rules: [Rule]) {
+        scanArguments = examination.arguments(of: "scan") + examination.sample.commandLine.scopeOptions
         self.rules = Dictionary(rules.map { ($0.id, $0) }) { first, _ in first }
         self.purpose = purpose
         diagnosis = examination.diagnosis
@@ -49,7 +42,7 @@ struct PlanText {
         } else if plan.next == nil, !plan.steps.isEmpty {
             plan.next = NextStep(
                 applying: plan,
-                command: plan.applyCommand(for: examination.targets, options: options),
+                command: examination.command(applying: plan),
                 in: style.language
             )
         } else if plan.selection != nil {
@@ -108,7 +101,7 @@ struct PlanText {
         }
         return Self.gaps(
             in: diagnosis,
-            arguments: targets.map(ShellWord.quoted) + options,
+            arguments: scanArguments,
             next: plan.next,
             style: style
         )

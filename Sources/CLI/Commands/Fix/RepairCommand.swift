@@ -2,6 +2,7 @@ import ArgumentParser
 import ClusterModel
 import Diagnosis
 import Examination
+import Facts
 import Foundation
 import HostAccess
 import Localization
@@ -14,12 +15,8 @@ import RuleLoading
 import Rules
 
 /// A command that shows a plan, and runs it with `--apply`.
-protocol RepairCommand: ReportCommand {
-    var connection: ConnectionFlags { get }
-    var containerFlags: ContainerFlags { get }
-    var hostFlags: HostFlags { get }
+protocol RepairCommand: ReportCommand, ClusterFlags {
     var ruleFlags: RuleFlags { get }
-    var host: Bool { get }
     var apply: Bool { get }
     /// Whether the plan is the only output, so that `--json` applies to it.
     var isPlainDryRun: Bool { get }
@@ -39,7 +36,7 @@ extension RepairCommand {
         if apply, !plan.steps.isEmpty || plan.maintenance != nil || run.continuesJournal {
             return try await run.showAndApply(plan, in: examination, seeds: seeds)
         }
-        try show(plan, of: examination, for: apply ? .apply : .offer, with: run.scanner)
+        try show(plan, of: examination, for: apply ? .apply : .offer, rules: run.scanner.book.rules)
         if let path { try write(plan, of: examination, to: path) }
         try exit(leaving: plan, of: examination)
     }
@@ -56,38 +53,19 @@ extension RepairCommand {
         Output.result("  \(lead)  \(examination.sample.commandLine.command("fix", arguments: arguments))\n")
     }
 
-    private func show(
-        _ plan: RepairPlan,
-        of examination: Examination,
-        for purpose: PlanText.Purpose,
-        with scanner: ExaminationRun
-    ) throws {
-        let options = scanner.access.commandLine.allOptions + scanner.access.commandLine.scopeOptions
-        try show(plan, of: examination, for: purpose, rules: scanner.book.rules, options: options)
-    }
-
-    func show(
-        _ plan: RepairPlan,
-        of examination: Examination,
-        for purpose: PlanText.Purpose,
-        rules: [Rule],
-        options: [String] = []
-    ) throws {
+    func show(_ plan: RepairPlan, of examination: Examination, for purpose: PlanText.Purpose, rules: [Rule]) throws {
         if flags.format == .json, isPlainDryRun { return Output.result(try SavedPlan(plan, of: examination).json()) }
+        if examination.snapshot != nil {
+            let time = SnapshotMetadata.readableTime(examination.started)
+            Output.result(flags.languageFlags.language.localized("The snapshot was taken on \(time).\n"))
+        }
         if let maintenance = plan.maintenance, plan.isEmpty {
             return Output.result(
                 maintenance.result(in: examination, style: ReportWriter(flags: flags).style, hasChanged: false)
             )
         }
-        let planText = PlanText(
-            plan,
-            of: examination,
-            style: ReportWriter(flags: flags).style,
-            for: purpose,
-            rules: rules,
-            options: options
-        )
-        Output.result(planText.text)
+        let style = ReportWriter(flags: flags).style
+        Output.result(PlanText(plan, of: examination, style: style, for: purpose, rules: rules).text)
     }
 
     /// Throws the exit status of a run that executed no step; with `--apply` it is that of a scan, as after a repair.
@@ -103,20 +81,6 @@ extension RepairCommand {
         } else {
             throw ExitCode(ExitStatus.findings.rawValue)
         }
-    }
-
-    func access(_ targets: [String]) async throws -> ClusterAccess {
-        var access = try connection.access(targets)
-        _ = try await containerFlags.configure(&access, named: try connection.endpoints(targets))
-        try hostFlags.configure(&access)
-        access.commandLine.scopeOptions = ruleFlags.arguments + (host ? [] : ["--no-host"])
-        return access
-    }
-
-    /// The nodes that the arguments or the options select; nil if the command line names none.
-    func namedSeeds(_ targets: [String], access: ClusterAccess) throws -> [Endpoint]? {
-        let named = try connection.endpoints(targets)
-        return named.isEmpty ? access.containers?.seeds : named
     }
 }
 

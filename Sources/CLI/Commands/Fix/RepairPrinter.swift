@@ -17,10 +17,8 @@ struct RepairPrinter {
     var language: Language { flags.languageFlags.language }
     var style: TerminalStyle { ReportWriter(flags: flags).style }
 
-    func text(of plan: RepairPlan, in examination: Examination, for purpose: PlanText.Purpose, options: [String] = [])
-        -> PlanText
-    {
-        PlanText(plan, of: examination, style: style, for: purpose, rules: book.rules, options: options)
+    func text(of plan: RepairPlan, in examination: Examination, for purpose: PlanText.Purpose) -> PlanText {
+        PlanText(plan, of: examination, style: style, for: purpose, rules: book.rules)
     }
 
     func announceFurtherRound() { Output.result(language.localized("\n  Steps for remaining or new problems:\n\n")) }

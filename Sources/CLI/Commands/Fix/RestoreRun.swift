@@ -37,7 +37,7 @@ struct RestoreRun {
         }
         // The restore may have been the next step of a repair that is not finished.
         let now = try await examining.examine(seeds, isOnlyForPlan: true)
-        let completion = CompletionStep(for: now.diagnosis, arguments: target(now), language: language)
+        let completion = CompletionStep(for: now.diagnosis, arguments: now.arguments(of: "scan"), language: language)
         if let next = RepairPlanner.plan(now).next ?? completion.step {
             Output.result(next.text(style, labels: now.diagnosis.labels))
         }
@@ -152,7 +152,7 @@ struct RestoreRun {
                     StepText.line(
                         .saved(number: 1, copy),
                         unicode: false,
-                        target: target(examination),
+                        target: examination.arguments(of: "fix"),
                         labels: examination.diagnosis.labels
                     )
                 )
@@ -173,15 +173,12 @@ struct RestoreRun {
         }
     }
 
-    private func target(_ examination: Examination) -> [String] {
-        examination.targets.map(ShellWord.quoted) + access.commandLine.allOptions
-    }
-
     /// Prints the ways to restore the keys that were skipped because their values differ.
     private func reportConflicts(_ tally: BackupRestore.Tally, of path: String, in examination: Examination) {
         guard tally.different > 0 else { return }
         let options = SavedBackup.restoreOptions(executable: executable, slots: slots)
-        let command = (["  rcdoctor fix"] + target(examination) + ["--restore", ShellWord.quoted(path)] + options)
+        let command =
+            (["  rcdoctor fix"] + examination.arguments(of: "fix") + ["--restore", ShellWord.quoted(path)] + options)
             .joined(separator: " ")
         Output.result(
             TerminalText.clean(

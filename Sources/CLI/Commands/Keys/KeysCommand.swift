@@ -10,7 +10,7 @@ import RuleFormat
 import Rules
 import Synchronization
 
-struct KeysCommand: ResultCommand {
+struct KeysCommand: ResultCommand, ClusterFlags {
     enum Format: String, OutputFormat {
         case terminal, json, csv, html
     }
@@ -36,6 +36,7 @@ struct KeysCommand: ResultCommand {
 
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
+    @OptionGroup(visibility: .hidden) var hostFlags: HostFlags
 
     @Option(help: ArgumentHelp("Number of entries in each list.", valueName: "n"))
     var top = KeyOptions().top
@@ -49,7 +50,10 @@ struct KeysCommand: ResultCommand {
     @Flag(help: "Find the busiest keys, with HOTKEYS (Redis 8.6) or LFU counters.")
     var hot = false
 
-    @Option(help: ArgumentHelp("With --hot, track the keys for this time. Default: 5s.", valueName: "time"))
+    @Option(
+        name: [.long, .customLong("for")],
+        help: ArgumentHelp("With --hot, track the keys for this time. Default: 5s.", valueName: "duration")
+    )
     var duration: TimeSpan?
 
     @Flag(help: "Omit key names, prefixes and hash tags.")
@@ -142,10 +146,13 @@ struct KeysCommand: ResultCommand {
 
     /// There are no seeds if the targets are files.
     private func servers() async throws -> (seeds: [Endpoint], access: ClusterAccess) {
-        var access = try hasFiles ? ClusterAccess() : connection.access(targets)
-        let nodes =
-            hasFiles ? [] : try await containerFlags.configure(&access, named: try connection.endpoints(targets))
-        let seeds = hasFiles || targets.isEmpty ? nodes : try connection.endpoints(targets)
+        var seeds: [Endpoint] = []
+        var access = ClusterAccess()
+        if !hasFiles {
+            let cluster = try ClusterOptions(targets, flags: self)
+            (seeds, access) = try await cluster.connect()
+            if !cluster.addresses.isEmpty { seeds = cluster.namedNodes }
+        }
         guard hasFiles || !seeds.isEmpty else {
             throw CommandError(
                 .usage,
@@ -157,7 +164,7 @@ struct KeysCommand: ResultCommand {
 
     private func findHotKeys() async throws -> HotKeyReport {
         let (seeds, access) = try await servers()
-        let sample = try await KeysRun.survey(seeds, access: access)
+        let sample = try await ExaminationRun.sample(seeds, access: access) { await $0.survey($1) }
         let time = Duration.seconds(duration?.seconds ?? Self.defaultTrackingSeconds)
         let collector = HotKeyCollector(access: access, options: keyOptions, duration: time)
         let line = ProgressLine()
@@ -167,7 +174,7 @@ struct KeysCommand: ResultCommand {
         let interrupt = InterruptHandler { work.cancel() }
         defer { interrupt.end() }
         var report = await work.value
-        report.pods = KeysRun.pods(of: sample, access: access)
+        report.pods = access.containerNames(in: sample)
         report.showsNames = !noNames
         return report
     }
@@ -191,7 +198,7 @@ struct KeysCommand: ResultCommand {
             let amount = text(Int64(done)) + (expected >= done ? " / " + text(Int64(expected)) : "")
             line.show(language.localized("reading keys: \(amount)") + shares.withLock { $0 })
         }
-        let work = Task { [options, access, targets] in
+        let work = Task { [options, seeds, access, targets] in
             try await KeysRun.report(targets, seeds: seeds, access: access, options: options)
         }
         let interrupt = InterruptHandler { work.cancel() }

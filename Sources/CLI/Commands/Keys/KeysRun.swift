@@ -22,9 +22,9 @@ enum KeysRun {
         let files = targets.filter(isFile)
         var report: KeyReport
         if files.isEmpty {
-            let sample = try await survey(seeds, access: access)
+            let sample = try await ExaminationRun.sample(seeds, access: access) { await $0.survey($1) }
             report = await KeyspaceCollector(access: access, options: options).collect(sample)
-            report.pods = pods(of: sample, access: access)
+            report.pods = access.containerNames(in: sample)
             // A target may be a URI with a password, so the command names a seed that has responded.
             let examined = sample.nodes.filter(\.isExamined)
             let seed = (examined.first(where: \.isSeed) ?? examined.first)?.requestedEndpoint
@@ -43,25 +43,6 @@ enum KeysRun {
         }
         report.seconds = (access.clock.now - start).milliseconds / 1000
         return report
-    }
-
-    /// Finds the nodes of a cluster or group of servers; throws a ``CommandError`` if none responds.
-    static func survey(_ seeds: [Endpoint], access: ClusterAccess) async throws -> LiveSample {
-        var collector = LiveCollector(access: access)
-        if access.containers == nil { collector.lostNodes.lastScan = ScanStore.addresses }
-        let sample = await collector.survey(seeds)
-        RecentClusters.record(seeds, nodes: sample.nodes)
-        try ExaminationRun.requireAnswer(
-            sample.nodes,
-            hasResult: sample.nodes.contains(where: \.isExamined),
-            arguments: access.commandLine
-        )
-        return sample
-    }
-
-    /// The name of each node's pod or container, keyed by address.
-    static func pods(of sample: LiveSample, access: ClusterAccess) -> [String: String] {
-        sample.nodes.reduce(into: [:]) { $0[$1.name.text] = access.containers?.container(of: $1)?.name }
     }
 
     /// Whether the target is an existing path other than a socket, or looks like a file name.

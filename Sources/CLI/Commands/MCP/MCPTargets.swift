@@ -27,31 +27,28 @@ final class MCPTargets: Sendable {
 
     /// Validates the targets and options at startup, so that errors reach the operator rather than the assistant.
     init(_ arguments: [String], flags: any SourceFlags) async throws {
-        var access = flags.containerFlags.isGiven ? try flags.connection.access() : ClusterAccess()
-        let servers = try await flags.containerFlags.configure(&access, named: [])
-        let platform =
-            access.containers.map { [Target(name: $0.name ?? "containers", arguments: [], seeds: servers)] } ?? []
-        all =
-            try platform
-            + arguments.map { argument in
-                guard flags.isPath(argument) else {
-                    _ = try flags.connection.access([argument])
-                    let seeds = try flags.connection.endpoints([argument])
-                    let cluster = try NamedCluster.find([argument], in: flags.connection.clusters)
-                    return Target(
-                        name: cluster?.name ?? seeds.map(\.description).joined(separator: " "),
-                        arguments: [argument],
-                        seeds: seeds
-                    )
-                }
+        var targets: [Target] = []
+        if flags.containerFlags.isGiven {
+            let (servers, access) = try await ClusterOptions([], flags: flags).connect()
+            targets.append(Target(name: access.containers?.name ?? "containers", arguments: [], seeds: servers))
+        }
+        for argument in arguments {
+            if flags.isPath(argument) {
                 guard FileManager.default.isReadableFile(atPath: argument) else {
                     throw CommandError(
                         .unreadableInput,
                         "cannot read \(argument). Specify the full path of a file or directory."
                     )
                 }
-                return Target(name: argument, arguments: [argument], seeds: [])
+                targets.append(Target(name: argument, arguments: [argument], seeds: []))
+            } else {
+                let cluster = try ClusterOptions([argument], flags: flags)
+                let seeds = try await cluster.connect().seeds
+                let name = cluster.entry?.name ?? seeds.map(\.description).joined(separator: " ")
+                targets.append(Target(name: name, arguments: [argument], seeds: seeds))
             }
+        }
+        all = targets
         self.flags = flags
     }
 
@@ -64,12 +61,7 @@ final class MCPTargets: Sendable {
 
     /// The current seeds of a running cluster, and the access to them.
     func connection(to target: Target) async throws -> (seeds: [Endpoint], access: ClusterAccess) {
-        var access = try flags.connection.access(target.arguments)
-        let seeds = try await flags.containerFlags.configure(
-            &access,
-            named: target.arguments.isEmpty ? [] : target.seeds
-        )
-        return (seeds, access)
+        try await ClusterOptions(target.arguments, flags: flags).connect()
     }
 
     /// Examines a target as `scan` does, but saves nothing.
@@ -77,7 +69,7 @@ final class MCPTargets: Sendable {
     /// - Parameter client: checks on behalf of an application; if given, an unreachable cluster is not an error.
     func examine(_ target: Target, book: RuleBook, client: ClientProbe? = nil) async throws -> Examination {
         var sources = try await flags.sources(target.arguments)
-        if flags.host != true {
+        if flags.hostFlags.host != true {
             // These would read files of this host, and try its ports and the addresses of earlier scans.
             sources.examinesHost = false
             sources.history.knownServers = KnownServers()

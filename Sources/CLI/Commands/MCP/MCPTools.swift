@@ -166,7 +166,7 @@ struct MCPTools: Sendable {
             do {
                 let statement = try RuleConnection(examination.store, maxText: 20_000).prepare(sql)
                 let rows = try statement.rows(budget: budget)
-                let table = QueryCommand.table((statement.columns, Array(rows.prefix(Self.maxRows))))
+                let table = QueryResult(columns: statement.columns, rows: Array(rows.prefix(Self.maxRows))).table
                 let more =
                     rows.count > Self.maxRows ? "[Truncated: only the first \(Self.maxRows) rows are shown.]\n" : ""
                 return "From the scan of \(examination.started):\n" + table + more
@@ -256,8 +256,7 @@ struct MCPTools: Sendable {
                 of: examination,
                 style: style,
                 for: .offer,
-                rules: rules.rules,
-                options: examination.sample.commandLine.allOptions
+                rules: rules.rules
             ).text
         }
     }

@@ -46,7 +46,7 @@ extension Maintenance {
             )
         }
         let line = examination.sample.commandLine
-        let target = examination.diagnosis.labels.isEmpty ? examination.targets.prefix(1) : []
+        let target = examination.targets.prefix(1)
         let next = NextStep(
             style.localized("Check that the nodes can be stopped:"),
             command: line.command(

@@ -34,7 +34,6 @@ extension MaintenanceCommand {
         """
     }
 
-    var host: Bool { options.host }
     var apply: Bool { options.apply }
     var isPlainDryRun: Bool { !apply && options.planOut == nil }
 
@@ -48,8 +47,9 @@ extension MaintenanceCommand {
         let (targets, operands) = try splitArguments()
         try validate(operands: operands)
         let book = try RuleBook(ruleFlags, language: options.planOut == nil ? flags.languageFlags.language : .english)
-        var scanner = ExaminationRun(access: try await access(targets), book: book, examinesHost: host)
-        let seeds = try namedSeeds(targets, access: scanner.access) ?? []
+        let cluster = try ClusterOptions(targets, flags: self)
+        var scanner = try await ExaminationRun(cluster, book: book, rules: ruleFlags)
+        let seeds = scanner.seeds(of: cluster)
         if Self.needsEveryMember { scanner.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
         var run = ApplyRun(examining: scanner, flags: flags, confirmation: options.confirmation)
         var poll = Poll(limit: options.wait)
@@ -62,22 +62,22 @@ extension MaintenanceCommand {
 
     /// Separates the targets from the operands, and throws a usage error if either is missing.
     private func splitArguments() throws -> (targets: [String], operands: [String]) {
-        let hasHostOption = try !connection.endpoints([]).isEmpty
         let targets = Array(arguments.dropLast(Self.operandNames.count))
         let name = Self.configuration.commandName ?? ""
         let usage = (["rcdoctor", name, "HOST:PORT"] + Self.operandNames).joined(separator: " ")
-        guard arguments.count >= Self.operandNames.count, !targets.isEmpty || hasHostOption || containerFlags.isGiven
+        guard arguments.count >= Self.operandNames.count, !targets.isEmpty || selectsCluster
         else { throw CommandError(.usage, localized: "an argument is missing. Use: \(usage)") }
         // In a list with spaces, all names but the last would be taken for targets.
-        let isPod = containerFlags.isGiven && targets.contains { Endpoint($0) == nil }
-        if Self.operandNames.last?.hasSuffix(",...") == true, isPod || targets.count > (hasHostOption ? 0 : 1) {
+        let hasName = try containerFlags.isGiven && NamedCluster.find(targets, in: connection.clusters) != nil
+        let isPod = containerFlags.isGiven && !hasName && targets.contains { Endpoint($0) == nil }
+        if Self.operandNames.last?.hasSuffix(",...") == true, isPod || targets.count > (connection.namesNode ? 0 : 1) {
             throw CommandError(.usage, localized: "there are too many arguments. Separate names with commas: \(usage)")
         }
         return (targets, Array(arguments.dropFirst(targets.count)))
     }
 }
 
-/// The options of every ``MaintenanceCommand``; the shared groups are not nested here, as ``SourceFlags`` explains.
+/// The options of every ``MaintenanceCommand``; the shared groups are not nested here, as ``ClusterFlags`` explains.
 struct MaintenanceFlags: ParsableArguments {
     @Flag(help: "Apply the plan, after confirmation.")
     var apply = false
@@ -103,9 +103,6 @@ struct MaintenanceFlags: ParsableArguments {
     @Option(help: ArgumentHelp("Save the plan, for rcdoctor fix --plan.", valueName: "file"), completion: .file())
     var planOut: String?
 
-    @Flag(inversion: .prefixedNo, help: "Examine the local host if nodes run on it (default). Disable with --no-host.")
-    var host = true
-
     var confirmation: ConfirmationPolicy {
         ConfirmationPolicy(assumesYes: yes, allowsDestructive: allow == .destructive, givenWord: confirm)
     }
@@ -117,10 +114,8 @@ struct MaintenanceFlags: ParsableArguments {
         if apply, let (option, _) = showing.first(where: \.1) {
             throw ValidationError("\(option) and --apply can't be combined")
         }
-        let applying = [
-            ("--yes", yes), ("--confirm", confirm != nil), ("--allow", allow != nil), ("--save", flags.save != nil),
-            ("--report", try !flags.files().isEmpty),
-        ]
-        if !apply, let (option, _) = applying.first(where: \.1) { throw ValidationError("\(option) needs --apply") }
+        if !apply, try flags.save != nil || !flags.files().isEmpty {
+            throw ValidationError("--save and --report need --apply. For the current state, use rcdoctor scan")
+        }
     }
 }

@@ -12,7 +12,7 @@ import Reports
 import RuleLoading
 import Rules
 
-struct OkToStopCommand: ResultCommand {
+struct OkToStopCommand: ResultCommand, ClusterFlags {
     static let configuration = CommandConfiguration(
         commandName: "ok-to-stop",
         abstract: "Check whether nodes, hosts or pods can safely be stopped together.",
@@ -48,12 +48,6 @@ struct OkToStopCommand: ResultCommand {
     )
     var restartCheck = true
 
-    @Flag(
-        inversion: .prefixedNo,
-        help: "Examine the local host if nodes run on it (default). Disable with --no-host."
-    )
-    var host = true
-
     @OptionGroup var output: OutputFlags<BasicFormat>
     @OptionGroup var languageFlags: LanguageFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
@@ -69,9 +63,10 @@ struct OkToStopCommand: ResultCommand {
     var targets: [String] = []
 
     func run() async throws {
-        let count = try containerFlags.isGiven || !connection.endpoints([]).isEmpty ? 0 : 1
-        let target = Array(targets.prefix(count))
-        let names = targets.dropFirst(count)
+        let first = Array(targets.prefix(1))
+        let hasTarget =
+            try !selectsCluster || targets.count > 1 && NamedCluster.find(first, in: connection.clusters) != nil
+        let names = targets.dropFirst(hasTarget ? 1 : 0)
         guard !names.isEmpty else {
             throw CommandError(
                 .usage,
@@ -79,12 +74,10 @@ struct OkToStopCommand: ResultCommand {
                     "specify a cluster address and the nodes to stop: rcdoctor ok-to-stop HOST:PORT NODE|HOST|POD"
             )
         }
-        var access = try connection.access(target)
-        let seeds = try await containerFlags.configure(&access, named: try connection.endpoints(target))
-        try hostFlags.configure(&access)
-        access.commandLine.scopeOptions = ruleFlags.arguments + (host ? [] : ["--no-host"])
+        let cluster = try ClusterOptions(hasTarget ? first : [], flags: self)
         let book = try RuleBook(ruleFlags, language: languageFlags.language)
-        let scanner = ExaminationRun(access: access, book: book, examinesHost: host)
+        let scanner = try await ExaminationRun(cluster, book: book, rules: ruleFlags)
+        let seeds = scanner.access.containers?.seeds ?? cluster.namedNodes
         var poll = Poll(limit: wait)
         while true {
             let examination = try await poll.examine(seeds, with: scanner)

@@ -81,28 +81,28 @@ struct PasswordCommand: RepairCommand {
     @Flag(help: "Undo a change, by default the last one.")
     var undo = false
 
-    @Flag(inversion: .prefixedNo, help: "Examine the local host if nodes run on it (default). Disable with --no-host.")
-    var host = true
-
     private var confirmation: ConfirmationPolicy { ConfirmationPolicy(assumesYes: yes) }
+
+    private static let recordedArgumentsError = ValidationError(
+        "--undo and --resume read the nodes, --for and --retire from the journal, so omit these arguments"
+    )
 
     func validate() throws {
         if undo, resume { throw ValidationError("--undo and --resume can't be combined") }
-        if undo || resume, retire || changedUser != nil || targets.count > 1 {
-            throw ValidationError(
-                "--undo and --resume read the nodes, --for and --retire from the journal, so omit these arguments"
-            )
+        if undo || resume, retire || changedUser != nil {
+            throw Self.recordedArgumentsError
         }
         let makesChanges = apply || undo || resume
-        if yes, !makesChanges { throw ValidationError("--yes needs --apply") }
         if outputFile != nil, makesChanges { throw ValidationError("-o is only for a dry run") }
     }
 
     func run() async throws {
         if undo || resume { return try await continueJournal() }
         var request = request(for: changedUser ?? "default", retires: retire)
-        var scanner = try await scanner(targets, for: request)
-        guard let seeds = try namedSeeds(targets, access: scanner.access) else {
+        let cluster = try ClusterOptions(targets, flags: self)
+        var scanner = try await scanner(cluster, for: request)
+        let seeds = scanner.seeds(of: cluster)
+        guard cluster.hasTarget else {
             throw CommandError(.usage, "specify a node: rcdoctor password HOST:PORT --new-password-file FILE")
         }
         // Outside a cluster, no server lists a stopped replica or Sentinel.
@@ -116,10 +116,9 @@ struct PasswordCommand: RepairCommand {
     }
 
     private func continueJournal() async throws {
-        let journal =
-            try undo
-            ? JournalFinder.journal(targets.first, for: confirmation)
-            : JournalFinder.journalToResume(targets.first, for: confirmation)
+        let arguments = try JournalArguments(targets, resumes: resume, flags: self, policy: confirmation)
+        guard arguments.cluster.addresses.isEmpty || connection.namesNode else { throw Self.recordedArgumentsError }
+        let journal = arguments.journal
         let state = try JournalFinder.reading { try JournalState(journal) }
         guard let recorded = state.request.maintenance?.passwordRequest else {
             throw CommandError(.usage, "\(journal.path) does not record a password change. Use rcdoctor fix instead.")
@@ -129,7 +128,7 @@ struct PasswordCommand: RepairCommand {
         }
         var request = request(for: recorded.user, retires: recorded.retires)
         request.unsavedRuns = recorded.unsavedRuns
-        let scanner = try await scanner([], for: request)
+        let scanner = try await scanner(arguments.cluster, for: request)
         var run = JournalRun(ApplyRun(examining: scanner, flags: flags, confirmation: confirmation), password: request)
         if undo { return try await run.undo(journal, on: []) }
         try await run.resume(journal)
@@ -144,16 +143,16 @@ struct PasswordCommand: RepairCommand {
         )
     }
 
-    private func scanner(_ targets: [String], for request: PasswordRequest) async throws -> ExaminationRun {
+    private func scanner(_ cluster: ClusterOptions, for request: PasswordRequest) async throws -> ExaminationRun {
         let new = try Self.password(inFile: newPasswordFile, option: "--new-password-file")
         let old = try oldPasswordFile.map { try Self.password(inFile: $0, option: "--old-password-file") }
         guard new != old else {
             throw CommandError(.usage, "--new-password-file and --old-password-file contain the same password.")
         }
-        var access = try await access(targets)
-        access.addPasswords(new: new, old: old, of: request.user)
         let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
-        return ExaminationRun(access: access, book: book, examinesHost: host)
+        var scanner = try await ExaminationRun(cluster, book: book, rules: ruleFlags)
+        scanner.access.addPasswords(new: new, old: old, of: request.user)
+        return scanner
     }
 
     private static func password(inFile path: String, option: String) throws -> Secret {

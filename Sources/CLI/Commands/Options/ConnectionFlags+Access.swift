@@ -8,69 +8,23 @@ import RuleFormat
 import ServerConnection
 
 extension ConnectionFlags {
-    /// The targets: the given nodes or those of a named cluster, else -s, else -h/-p, else the URI.
-    func endpoints(_ targets: [String]) throws -> [Endpoint] {
-        if let cluster = try NamedCluster.find(targets, in: clusters) { return cluster.seeds }
-        var endpoints: [Endpoint] = []
-        for target in try Target.parse(targets) where !endpoints.contains(target.endpoint) {
-            endpoints.append(target.endpoint)
-        }
-        if endpoints.isEmpty, let socket {
-            endpoints.append(Routes.socket(URL(fileURLWithPath: socket).standardizedFileURL.path))
-        }
-        if endpoints.isEmpty, host != nil || port != nil {
-            endpoints.append(Endpoint(host: host ?? "127.0.0.1", port: port ?? Target.defaultPort))
-        }
-        if endpoints.isEmpty, let uri { endpoints.append(try ServerURI(uri).endpoint) }
-        return endpoints
+    /// Whether `-s`, `-h`, `-p` or `-u` was given.
+    var namesNode: Bool { socket != nil || host != nil || port != nil || uri != nil }
+
+    /// The node of `-s`, else that of `-h` and `-p`, else that of `-u`.
+    func node() throws -> Endpoint? {
+        if let socket { return Routes.socket(URL(fileURLWithPath: socket).standardizedFileURL.path) }
+        if host != nil || port != nil { return Endpoint(host: host ?? "127.0.0.1", port: port ?? Target.defaultPort) }
+        return try uri.map { try ServerURI($0).endpoint }
     }
 
-    /// Credentials and transport, from options, environment, and targets that are URIs or named clusters.
-    func access(_ targets: [String] = []) throws -> ClusterAccess {
-        guard let cluster = try NamedCluster.find(targets, in: clusters) else {
-            return try access(uri: Target.parse(targets).lazy.compactMap(\.uri).first, typed: typedPassword())
-        }
-        var flags = addingTLS(of: cluster)
-        let clusterUser = cluster.user ?? "default"
-        // The password in the list belongs to the user in the list.
-        if user == nil || user == clusterUser {
-            flags.user = cluster.user
-            flags.passwordFile = passwordFile ?? cluster.passwordFile
-        }
-        let clusterSentinelUser = cluster.sentinelUser ?? "default"
-        if sentinelUser == nil || sentinelUser == clusterSentinelUser {
-            flags.sentinelUser = cluster.sentinelUser
-            flags.sentinelPasswordFile = sentinelPasswordFile ?? cluster.sentinelPasswordFile
-        }
-        return try flags.access(uri: nil, typed: typedPassword())
-    }
+    var hasTypedPassword: Bool { askpass || password != nil }
 
-    /// The access to each cluster of a list; the credentials of the command line are only defaults here.
-    func access(toEach clusters: [NamedCluster]) throws -> [ClusterAccess] {
-        let typed = try typedPassword()
-        return try clusters.map { cluster in
-            var flags = addingTLS(of: cluster)
-            flags.user = cluster.user ?? user
-            flags.passwordFile = cluster.passwordFile ?? passwordFile
-            flags.sentinelUser = cluster.sentinelUser ?? sentinelUser
-            flags.sentinelPasswordFile = cluster.sentinelPasswordFile ?? sentinelPasswordFile
-            return try flags.access(uri: nil, typed: cluster.passwordFile == nil ? typed : nil)
-        }
-    }
+    /// The password of `-a`, or the answer to the prompt of `--askpass`.
+    func typedPassword() throws -> Secret? { askpass ? try PasswordPrompt.ask() : password.map { Secret($0) } }
 
-    private func addingTLS(of cluster: NamedCluster) -> ConnectionFlags {
-        var flags = self
-        flags.tls = tls || cluster.usesTLS
-        flags.cacert = cacert ?? cluster.cacert
-        flags.cert = cert ?? cluster.cert
-        flags.key = key ?? cluster.key
-        flags.sni = sni ?? cluster.sni
-        return flags
-    }
-
-    private func typedPassword() throws -> Secret? { askpass ? try PasswordPrompt.ask() : password.map { Secret($0) } }
-
-    private func access(uri target: ServerURI?, typed: Secret?) throws -> ClusterAccess {
+    /// Credentials and transport, from the options, the environment, and a target that is a URI.
+    func access(uri target: ServerURI?, typed: Secret?) throws -> ClusterAccess {
         LogLevel.start(logLevel)
         let parsed = try uri.map(ServerURI.init) ?? target
         var options = ConnectionOptions(addressFamily: ipv4 ? .ipv4 : ipv6 ? .ipv6 : .any)
@@ -96,7 +50,7 @@ extension ConnectionFlags {
             options: options,
             timeout: .milliseconds(Int((requestedTimeout ?? 3) * 1000))
         )
-        access.maxConnections = try FileLimit.sockets(wanted: parallel)
+        access.maxConnections = try FileLimit.sockets(wanted: parallel ?? access.maxConnections)
         for entry in map where !access.routes.add(entry) {
             throw CommandError(
                 .usage,
@@ -105,8 +59,7 @@ extension ConnectionFlags {
         }
         for entry in nodePassword {
             let (nodes, password) = try Self.password(entry, option: "--node-password", key: "HOST:PORT") { list in
-                let nodes = list.split(separator: ",", omittingEmptySubsequences: false).map { Endpoint($0) }
-                return nodes.contains(nil) ? nil : nodes.compactMap(\.self)
+                Target.endpoints(inList: list)
             }
             for node in nodes { access.nodePasswords[node] = password }
         }

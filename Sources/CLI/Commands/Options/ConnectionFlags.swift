@@ -103,20 +103,20 @@ struct ConnectionFlags: ParsableArguments {
     @Flag(name: .customShort("c"), help: .hidden)
     var clusterMode = false
 
-    @Flag(name: .customShort("4"), help: "IPv4 only.")
+    @Flag(name: [.customShort("4"), .long], help: "IPv4 only.")
     var ipv4 = false
 
-    @Flag(name: .customShort("6"), help: "IPv6 only.")
+    @Flag(name: [.customShort("6"), .long], help: "IPv6 only.")
     var ipv6 = false
 
     @Flag(help: "Do not warn about a password on the command line.")
     var noAuthWarning = false
 
-    @Option(help: ArgumentHelp("Timeout for each node, in seconds. Default: 3.", valueName: "seconds"))
-    var timeout: Double?
+    @Option(help: ArgumentHelp("Timeout for each node. Default: 3s.", valueName: "duration"))
+    var timeout: TimeSpan?
 
-    @Option(help: ArgumentHelp("Maximum number of concurrent connections.", valueName: "number"))
-    var parallel = 64
+    @Option(help: ArgumentHelp("Maximum number of concurrent connections. Default: 64.", valueName: "number"))
+    var parallel: Int?
 
     @Option(
         help: ArgumentHelp(
@@ -130,18 +130,18 @@ struct ConnectionFlags: ParsableArguments {
     /// The seconds of `--timeout`, for which the tests can set a default in a debug build.
     var requestedTimeout: Double? {
         #if DEBUG
-            timeout ?? Environment.variables["RCDOCTOR_TEST_TIMEOUT"].flatMap { UInt8($0) }.map { Double($0) }
+            timeout?.seconds ?? Environment.variables["RCDOCTOR_TEST_TIMEOUT"].flatMap { UInt8($0) }.map { Double($0) }
         #else
-            timeout
+            timeout?.seconds
         #endif
     }
 
     func validate() throws {
-        guard (1...10_000).contains(parallel) else {
+        if let parallel, !(1...10_000).contains(parallel) {
             throw ValidationError("--parallel \(parallel): expected a number from 1 to 10000")
         }
-        if let timeout, !(0.1...3600).contains(timeout) {
-            throw ValidationError("--timeout \(timeout): expected a time between 0.1 and 3600 seconds")
+        if let timeout, !(0.1...3600).contains(timeout.seconds) {
+            throw ValidationError("--timeout \(timeout.defaultValueDescription): expected a duration from 100ms to 1h")
         }
         guard !(ipv4 && ipv6) else { throw ValidationError("-4 and -6 can't be combined") }
         guard port.map({ (1...65535).contains($0) }) ?? true else {

@@ -36,12 +36,13 @@ struct ContainerFlags: ParsableArguments {
 
     private var usesKubernetes: Bool { kubernetes || Program.isKubectlPlugin && docker == nil }
 
-    func validate() throws {
-        guard !kubernetes || docker == nil else { throw ValidationError("use --kubernetes or --docker, not both") }
+    /// Throws a usage error for options that contradict each other; call it after clusters.yaml has added its keys.
+    func requireConsistency() throws {
+        guard !kubernetes || docker == nil else { throw CommandError(.usage, "use --kubernetes or --docker, not both") }
         guard usesKubernetes || namespace == nil && selector == nil else {
-            throw ValidationError("-n and -l select pods: add --kubernetes")
+            throw CommandError(.usage, "-n and -l select pods: add --kubernetes")
         }
-        guard isGiven || context == nil else { throw ValidationError("--context needs --kubernetes or --docker") }
+        guard isGiven || context == nil else { throw CommandError(.usage, "--context needs --kubernetes or --docker") }
     }
 
     /// Configures `access` to connect through Kubernetes or Docker, if requested.
@@ -92,6 +93,7 @@ struct ContainerFlags: ParsableArguments {
         }
         for gap in set.gaps { Output.error("rcdoctor: \(gap)") }
         let options = [("-n", namespace), ("-l", selector), ("--context", context)]
+        access.commandLine.selectsContainers = true
         access.commandLine.ownOptions +=
             (usesKubernetes ? ["--kubernetes"] : [project.map { "--docker=" + ShellWord.quoted($0) } ?? "--docker"])
             + options.flatMap { name, value in value.map { [name, ShellWord.quoted($0)] } ?? [] }

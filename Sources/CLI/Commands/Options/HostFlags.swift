@@ -39,6 +39,23 @@ struct HostFlags: ParsableArguments {
     )
     var serverConfig: [String] = []
 
+    @Flag(
+        inversion: .prefixedNo,
+        help: """
+            The local host is examined if nodes run on it; --no-host skips it. With --host, a scan also checks the \
+            installed server binaries.
+            """
+    )
+    var host: Bool?
+
+    /// Whether `--no-host` was given.
+    var skipsLocalHost: Bool {
+        get { host == false }
+        set { if newValue { host = false } }
+    }
+
+    var usesSSH: Bool { ssh || sshUser != nil || sshConfig != nil }
+
     /// Adds host access, if requested.
     func configure(_ access: inout ClusterAccess) throws {
         if let hosts = try transport() {
@@ -51,10 +68,10 @@ struct HostFlags: ParsableArguments {
         }
         for entry in serverConfig {
             let parts = entry.split(separator: "=", maxSplits: 1)
-            guard parts.count == 2, let node = Endpoint(parts[0]), parts[1].hasPrefix("/") else {
+            guard parts.count == 2, let nodes = Target.endpoints(inList: parts[0]), parts[1].hasPrefix("/") else {
                 throw CommandError(.usage, "--server-config expects HOST:PORT=PATH, with an absolute path")
             }
-            access.serverConfigs[node.description] = String(parts[1])
+            for node in nodes { access.serverConfigs[node.description] = String(parts[1]) }
             access.commandLine.hostOptions += ["--server-config", ShellWord.quoted(entry)]
         }
         // A longer node timeout also applies to hosts.
@@ -74,7 +91,7 @@ struct HostFlags: ParsableArguments {
 
     private func transport() throws -> HostAccess? {
         if let via {
-            guard !ssh, sshUser == nil, sshConfig == nil else {
+            guard !usesSSH else {
                 throw CommandError(.usage, "use --ssh or --via, not both")
             }
             guard let arguments = ArgumentSplitter.arguments(in: via), !arguments.isEmpty else {
@@ -85,7 +102,7 @@ struct HostFlags: ParsableArguments {
             }
             return HostAccess(.command(arguments), usesSudo: sudo)
         }
-        guard ssh || sshUser != nil || sshConfig != nil else {
+        guard usesSSH else {
             if sudo { throw CommandError(.usage, "--sudo applies to remote hosts: add --ssh") }
             return nil
         }

@@ -1,24 +1,17 @@
 import ClusterModel
-import Examination
-import Facts
 import Foundation
 import Platform
+import RuleFormat
 import RuleLoading
 import Yams
 
-/// An entry of clusters.yaml; its paths are absolute.
+/// An entry of clusters.yaml.
 struct NamedCluster {
     let name: String
+    /// Empty if Kubernetes or Docker lists the nodes.
     let seeds: [Endpoint]
-    let user, passwordFile: String?
-    let sentinelUser, sentinelPasswordFile: String?
-    let usesTLS: Bool
-    let cacert, cert, key, sni: String?
-
-    private static let keys = [
-        "name", "nodes", "user", "password-file", "tls", "cacert", "cert", "key", "sni", "sentinel-user",
-        "sentinel-password-file",
-    ]
+    /// The options, by the name of their ``ClusterKey``; paths are absolute.
+    let values: [String: [String]]
 
     /// The working directory is not searched: a list can send any file, as a password, to any host.
     private static var defaultFile: String? {
@@ -29,39 +22,34 @@ struct NamedCluster {
     /// Returns the cluster that the targets name; nil if they are addresses.
     ///
     /// - Parameter file: the value of `--clusters`; nil for the default list, which need not exist.
-    /// - Throws: `CommandError` if the list is invalid, `file` lacks the name, or the name is not the only target.
+    /// - Throws: `CommandError` if the list is invalid, `file` lacks the name, or the targets have two names.
     static func find(_ targets: [String], in file: String?) throws -> NamedCluster? {
         let names = targets.filter { !$0.contains(":") && !$0.hasPrefix("/") }
         guard let first = names.first, let path = file ?? defaultFile else { return nil }
         let all = try read(path)
-        guard let cluster = all.first(where: { names.contains($0.name) }) else {
-            guard file != nil else { return nil }
-            let known = all.map(\.name).joined(separator: ", ")
-            throw CommandError(.usage, "\(path) has no cluster named '\(first)'. Expected one of \(known).")
+        let named = all.filter { names.contains($0.name) }
+        guard named.count <= 1 else {
+            throw CommandError(.usage, "\(named[0].name) and \(named[1].name) are different clusters. Specify one.")
         }
-        guard targets.count == 1 else {
-            throw CommandError(.usage, "\(cluster.name) is a cluster in \(path) and must be the only target.")
-        }
-        return cluster
+        guard named.isEmpty, file != nil else { return named.first }
+        let known = all.map(\.name).joined(separator: ", ")
+        throw CommandError(.usage, "\(path) has no cluster named '\(first)'. Expected one of \(known).")
     }
 
-    /// The newest stored scan of the cluster with this name; nil if the argument is a file or an unknown name.
+    /// The addresses under which earlier scans and watches know a target, which is a name or an address.
     ///
-    /// - Parameter later: a stored snapshot; if given, only older scans count.
-    /// - Throws: `CommandError` if the cluster has no such scan.
-    static func lastScan(of name: String, before later: URL? = nil) throws -> EarlierScan? {
-        guard !FileManager.default.fileExists(atPath: name), let cluster = try find([name], in: nil) else { return nil }
-        let seeds = Set(cluster.seeds.map(\.description))
-        let scan = try ScanStore.newest(before: later) {
-            $0.isLive && !seeds.isDisjoint(with: $0.title.nodes + $0.title.targets)
+    /// - Throws: `CommandError` for an invalid target, and for a cluster without `nodes`.
+    static func addresses(of target: String, in file: String?) throws -> [String] {
+        guard let cluster = try find([target], in: file) else {
+            return try Target.parse([target]).map(\.endpoint.description)
         }
-        guard let scan else {
+        guard !cluster.seeds.isEmpty else {
             throw CommandError(
-                .unreadableInput,
-                "there are not enough earlier scans of \(name). Run: rcdoctor scan \(name)"
+                .usage,
+                "\(target) has no `nodes`, so its earlier scans can't be identified. Specify the address of one server."
             )
         }
-        return scan
+        return cluster.seeds.map(\.description)
     }
 
     /// Reads a list of clusters; throws `CommandError` if it is unreadable or invalid.
@@ -86,33 +74,28 @@ struct NamedCluster {
 
     private init(_ entry: [String: Any], directory: String) throws {
         guard let name = entry["name"] as? String else { throw InputError("each cluster needs a unique name") }
-        for (key, value) in entry where key != "nodes" {
-            guard Self.keys.contains(key) else {
-                throw InputError(
-                    "\(name) has the unknown key '\(key)'. Expected one of \(Self.keys.joined(separator: ", "))."
-                )
+        let keys = ClusterKey.all
+        var values: [String: [String]] = [:]
+        for (keyName, value) in entry where keyName != "name" && keyName != "nodes" {
+            guard let key = keys.first(where: { $0.name == keyName }) else {
+                let hint = didYouMean(keyName, among: ["name", "nodes"] + keys.map(\.name)).map {
+                    "Did you mean '\($0)'?"
+                }
+                let known = "Expected one of name, nodes, \(keys.map(\.name).joined(separator: ", "))."
+                throw InputError("\(name) has the unknown key '\(keyName)'. \(hint ?? known)")
             }
-            guard key == "tls" ? value is Bool : value is String else {
-                throw InputError("`\(key)` of \(name) must be \(key == "tls" ? "true or false" : "a string")")
+            guard let texts = key.values(ofYAML: value, directory: directory) else {
+                throw InputError("`\(keyName)` of \(name) must be \(key.expectation)")
             }
+            if !texts.isEmpty { values[keyName] = texts }
         }
-        func path(_ key: String) -> String? {
-            guard let path = entry[key] as? String else { return nil }
-            let isBesideList = !path.hasPrefix("/") && FileManager.default.fileExists(atPath: "\(directory)/\(path)")
-            return isBesideList ? "\(directory)/\(path)" : URL(fileURLWithPath: path).path
+        let nodes = try Target.parse((entry["nodes"] as? [Any] ?? []).map { "\($0)" })
+        guard !nodes.isEmpty || values["kubernetes"] != nil || values["docker"] != nil else {
+            throw InputError("\(name) needs `nodes`, a list of HOST:PORT, or else `kubernetes` or `docker`")
         }
-        let nodes = try Target.parse(entry["nodes"] as? [String] ?? [])
-        guard !nodes.isEmpty else { throw InputError("\(name) needs `nodes`, a list of HOST:PORT") }
+        if nodes.contains(where: { $0.uri?.isTLS == true }) { values["tls"] = ["true"] }
         self.name = name
+        self.values = values
         seeds = nodes.map(\.endpoint)
-        user = entry["user"] as? String
-        passwordFile = path("password-file")
-        sentinelUser = entry["sentinel-user"] as? String
-        sentinelPasswordFile = path("sentinel-password-file")
-        usesTLS = entry["tls"] as? Bool == true || nodes.contains { $0.uri?.isTLS == true }
-        cacert = path("cacert")
-        cert = path("cert")
-        key = path("key")
-        sni = entry["sni"] as? String
     }
 }

@@ -6,7 +6,6 @@ import Facts
 import Foundation
 import HostAccess
 import Hosts
-import Lab
 import Localization
 import Nodes
 import RuleFormat
@@ -31,32 +30,16 @@ struct LocalFlags: ParsableArguments {
         }
     )
     var server: ServerRelease?
-
-    @Flag(
-        inversion: .prefixedNo,
-        help: ArgumentHelp(
-            "Also check the server binaries installed on this host. Use --no-host to skip all checks of the local host."
-        )
-    )
-    var host: Bool?
-
 }
 
 /// The options of a command that say what is examined, and how it is reached.
-///
-/// This is a protocol because each level of nested option groups makes parsing four times slower in a debug build.
-protocol SourceFlags: Sendable {
-    var connection: ConnectionFlags { get }
+protocol SourceFlags: ClusterFlags {
     var local: LocalFlags { get }
-    var containerFlags: ContainerFlags { get }
-    var hostFlags: HostFlags { get }
     var trafficFlags: TrafficFlags { get }
     var privacy: PrivacyFlags { get }
 }
 
 extension SourceFlags {
-    var host: Bool? { local.host }
-
     /// Resolves the targets, which are either snapshots or any mix of nodes, files, directories, archives and `-`.
     ///
     /// - Parameter inputs: the files among the targets, if they have been read; a pipe can be read only once.
@@ -66,13 +49,13 @@ extension SourceFlags {
         if !inputs.snapshots.isEmpty {
             return Sources(try snapshot(inputs, isAlone: inputs.snapshots.count == targets.count))
         }
-        var seeds = try connection.endpoints(nodes)
-        if inputs.targets.isEmpty, seeds.isEmpty, !containerFlags.isGiven { seeds = [Self.defaultTarget()] }
+        var cluster = try ClusterOptions(nodes, flags: self)
+        if inputs.targets.isEmpty, !cluster.hasTarget { cluster = try ClusterOptions(defaultFor: self) }
         try trafficFlags.check()
-        var access = seeds.isEmpty && !containerFlags.isGiven ? ClusterAccess() : try connection.access(nodes)
+        var seeds: [Endpoint] = []
+        var access = ClusterAccess()
+        if cluster.hasTarget { (seeds, access) = try await cluster.connect() }
         access.includesUserData = privacy.includeUserData
-        seeds = try await containerFlags.configure(&access, named: seeds)
-        if !seeds.isEmpty { try hostFlags.configure(&access) }
 
         var sources = Sources()
         sources.files = files(&inputs)
@@ -89,10 +72,10 @@ extension SourceFlags {
         for reason in Self.reasons(inputs) { Output.error("rcdoctor: \(reason)") }
         sources.seeds = seeds
         sources.access = access
-        sources.examinesHost = host ?? true
+        sources.examinesHost = cluster.examinesHost
         sources.awaitedRates = .errorsAndCommands
         sources.history = ExaminationRun.savedHistory(examinesHost: sources.examinesHost)
-        sources.tools = host == true ? ToolCollector() : nil
+        sources.tools = hostFlags.host == true ? ToolCollector() : nil
         return sources
     }
 
@@ -154,14 +137,5 @@ extension SourceFlags {
             "  redis-cli -p 7000 cluster nodes | rcdoctor scan -",
         ]
         return CommandError(.unreadableInput, (reasons(inputs) + hint).joined(separator: "\n          "))
-    }
-
-    /// The default target: the practice cluster if it runs, else the server of this host.
-    static func defaultTarget() -> Endpoint {
-        let lab = try? Lab.open(.standard())
-        let running = lab?.endpoints.first { lab?.process($0.port) != nil }
-        let endpoint = running ?? Endpoint(host: "127.0.0.1", port: Target.defaultPort)
-        Output.progress("scanning \(endpoint)\(running == nil ? "" : ", the practice lab")")
-        return endpoint
     }
 }

@@ -29,6 +29,15 @@ struct Target {
         return targets
     }
 
+    /// Parses the comma-separated nodes of an option; nil unless each has a port.
+    static func endpoints(inList list: Substring) -> [Endpoint]? {
+        let texts = list.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
+        guard let targets = try? texts.flatMap(expanded).map({ try Target($0) }),
+            targets.allSatisfy({ !$0.isBareHost && $0.uri == nil })
+        else { return nil }
+        return targets.map(\.endpoint)
+    }
+
     /// One address for each port of `HOST:FIRST-LAST`; any other text as it is.
     private static func expanded(_ text: String) throws -> [String] {
         guard text.contains("-"), !text.contains("/"),

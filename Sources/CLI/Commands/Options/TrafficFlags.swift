@@ -19,7 +19,7 @@ struct TrafficFlags: ParsableArguments {
             Capture local traffic for this long before the scan (requires root or CAP_NET_RAW). With --ssh, capture \
             on the hosts of all nodes.
             """,
-            valueName: "time"
+            valueName: "duration"
         )
     )
     var capture: TimeSpan?

@@ -38,9 +38,8 @@ extension Report {
         )
         // Name the targets explicitly: a report may be read later, or on another host.
         repairTargets = examination.targets.map(Shell.path)
-        repairOptions = examination.sample.commandLine.allOptions
+        connection = examination.sample.commandLine
         nextStep = snapshot == nil ? plan?.next : nil
-        isFromContainers = !examination.hosts.allContainers.isEmpty
-        hasHosts = !examination.hosts.isLocalOnly || isFromContainers
+        hasHosts = !examination.hosts.isLocalOnly || !examination.hosts.allContainers.isEmpty
     }
 }

@@ -38,7 +38,10 @@ struct PcapCommand: ReportCommand {
     )
     var interface: String?
 
-    @Option(help: ArgumentHelp("Stop after this time: 30s, 2m. Default: until Ctrl-C.", valueName: "time"))
+    @Option(
+        name: [.long, .customLong("for")],
+        help: ArgumentHelp("Stop after this time: 30s, 2m. Default: until Ctrl-C.", valueName: "duration")
+    )
     var duration: TimeSpan?
 
     @Option(

@@ -24,7 +24,7 @@ struct RequestFlags: ParsableArguments {
     )
     var keyPatterns: [String] = []
 
-    @Option(help: ArgumentHelp("List only requests that waited longer: 5ms, 1s.", valueName: "time"))
+    @Option(help: ArgumentHelp("List only requests that waited longer: 5ms, 1s.", valueName: "duration"))
     var slowerThan: TimeSpan?
 
     var listsRequests: Bool { requests || !commandLists.isEmpty || !keyPatterns.isEmpty || slowerThan != nil }

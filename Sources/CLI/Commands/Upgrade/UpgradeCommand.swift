@@ -10,7 +10,7 @@ import Reports
 import RuleFormat
 import RuleLoading
 
-struct UpgradeCommand: ResultCommand {
+struct UpgradeCommand: ResultCommand, ClusterFlags {
     static let configuration = CommandConfiguration(
         commandName: "upgrade",
         abstract: "Plan an upgrade: incompatibilities, restart order and rollback.",
@@ -83,14 +83,14 @@ struct UpgradeCommand: ResultCommand {
 
     private func sources() async throws -> Sources {
         if let snapshot = try SavedScan.load(from: targets) { return Sources(snapshot) }
-        var access = try connection.access(targets)
-        let seeds = try await containerFlags.configure(&access, named: try connection.endpoints(targets))
+        let cluster = try ClusterOptions(targets, flags: self)
+        let (seeds, access) = try await cluster.connect()
         guard !seeds.isEmpty else {
             throw CommandError(.usage, "specify a node or a snapshot: rcdoctor upgrade 127.0.0.1:9001 --to \(to)")
         }
         var sources = Sources(seeds: seeds, access: access)
-        try hostFlags.configure(&sources.access)
-        sources.access.commandLine.scopeOptions = ruleFlags.arguments
+        sources.examinesHost = cluster.examinesHost
+        sources.access.commandLine.scopeOptions.insert(contentsOf: ruleFlags.arguments, at: 0)
         sources.history.knownServers = ScanStore.knownServers
         // The steps use redis-cli or valkey-cli, whichever is installed.
         sources.tools = ToolCollector()

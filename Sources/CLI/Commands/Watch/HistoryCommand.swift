@@ -53,9 +53,11 @@ struct HistoryCommand: ReportCommand {
         let start = since?.date ?? .distantPast
         let end = until?.date ?? .distantFuture
         guard start <= end else { throw CommandError(.usage, "--since is later than --until. Swap the two times.") }
-        let targets = target.map { [$0] } ?? []
-        let cluster = try NamedCluster.find(targets, in: clusters)
-        let history = try Self.find(cluster?.seeds.map(\.description) ?? targets, clusterName: cluster?.name)
+        let nodes = try target.map { try NamedCluster.addresses(of: $0, in: clusters) } ?? []
+        let history = try Self.find(
+            nodes,
+            clusterName: NamedCluster.find(target.map { [$0] } ?? [], in: clusters)?.name
+        )
         if let at { return try await report(history, at: at.date) }
         if let diff { return try await compare(history, text: diff) }
         let range = start..<end

@@ -10,11 +10,8 @@ struct TimeArgument: ExpressibleByArgument {
     init?(argument: String) { self.init(argument, now: .now) }
 
     init?(_ text: String, now: Date) {
-        let units: [Character: Double] = ["s": 1, "m": 60, "h": 3600, "d": 86_400]
-        if let unit = text.last.flatMap({ units[$0] }), let number = Double(text.dropLast()), number >= 0,
-            number * unit < 1e9
-        {
-            date = now - number * unit
+        if let seconds = TimeSpan.seconds(withUnits: text), seconds < 1e9 {
+            date = now - seconds
             return
         }
         let utc = text.wholeMatch(of: /(.+T[\d:]+)(?:\.\d+)?Z/)?.1

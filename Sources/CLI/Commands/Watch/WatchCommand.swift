@@ -12,7 +12,7 @@ import RuleFormat
 import RuleLoading
 import Watch
 
-struct WatchCommand: AsyncParsableCommand {
+struct WatchCommand: AsyncParsableCommand, ClusterFlags {
     static let configuration = CommandConfiguration(
         commandName: "watch",
         abstract: "Scan a cluster continuously and report problems and changes.",
@@ -35,7 +35,7 @@ struct WatchCommand: AsyncParsableCommand {
             """
     )
 
-    @Option(help: ArgumentHelp("Interval between scans, for example 10s or 1m.", valueName: "time"))
+    @Option(help: ArgumentHelp("Interval between scans, for example 10s or 1m.", valueName: "duration"))
     var every: TimeSpan = TimeSpan(seconds: 10)
 
     @OptionGroup var output: OutputFlags<BasicFormat>
@@ -46,13 +46,10 @@ struct WatchCommand: AsyncParsableCommand {
     @Option(
         help: ArgumentHelp(
             "Buffer traffic for this long, and save it when a critical problem begins (requires root or CAP_NET_RAW).",
-            valueName: "time"
+            valueName: "duration"
         )
     )
     var capture: TimeSpan?
-
-    @Flag(help: "Do not examine the host, log files and config files.")
-    var noHost = false
 
     @Flag(help: "Include key and client names in measurements and in the history.")
     var includeUserData = false
@@ -166,48 +163,47 @@ struct WatchCommand: AsyncParsableCommand {
 
     private struct WatchedCluster {
         let name: String
+        let options: ClusterOptions
         let seeds: [Endpoint]
         let access: ClusterAccess
-        /// Creates `access` again from the given options, which reads the credential files.
-        let makeAccess: @Sendable (ConnectionFlags) throws -> ClusterAccess
     }
 
     private func watchedClusters() async throws -> [WatchedCluster] {
-        let name = try NamedCluster.find(targets, in: connection.clusters)?.name
-        if let file = connection.clusters, name == nil {
-            guard targets.isEmpty, !containerFlags.isGiven else {
-                throw CommandError(.usage, "use --clusters or nodes, not both")
+        let typedPassword = try connection.typedPassword()
+        var clusters: [WatchedCluster] = []
+        for options in try clusterOptions() {
+            let (seeds, access) = try await options.connect(typedPassword: typedPassword)
+            guard let firstSeed = seeds.first else {
+                throw CommandError(.usage, "specify a node of the cluster: rcdoctor watch 127.0.0.1:9001")
             }
-            let clusters = try NamedCluster.read(file)
-            return zip(clusters, try connection.access(toEach: clusters)).map { cluster, access in
-                WatchedCluster(name: cluster.name, seeds: cluster.seeds, access: access) {
-                    try $0.access(toEach: [cluster])[0]
-                }
-            }
+            let name = options.entry?.name ?? access.containers?.name ?? firstSeed.description
+            clusters.append(WatchedCluster(name: name, options: options, seeds: seeds, access: access))
         }
-        var access = try connection.access(targets)
-        let seeds = try await containerFlags.configure(&access, named: try connection.endpoints(targets))
-        guard !seeds.isEmpty else {
-            throw CommandError(.usage, "specify a node of the cluster: rcdoctor watch 127.0.0.1:9001")
+        return clusters
+    }
+
+    /// The cluster of the targets, or else all clusters in the file of `--clusters`.
+    private func clusterOptions() throws -> [ClusterOptions] {
+        guard let file = connection.clusters, try NamedCluster.find(targets, in: file) == nil else {
+            return [try ClusterOptions(targets, flags: self)]
         }
-        let title = name ?? access.containers?.name ?? seeds[0].description
-        return [WatchedCluster(name: title, seeds: seeds, access: access) { [targets] in try $0.access(targets) }]
+        guard targets.isEmpty, !containerFlags.isGiven else {
+            throw CommandError(.usage, "use --clusters or nodes, not both")
+        }
+        return try NamedCluster.read(file).map { try ClusterOptions(listed: $0, flags: self) }
     }
 
     /// Returns a function that reads the credential files again, without a prompt and without warnings.
     ///
     /// Nil if a password comes from a pipe or a terminal, where a second read could block the watch.
     private func credentialReader(of cluster: WatchedCluster) -> (@Sendable () throws -> ClusterAccess)? {
-        let files = [connection.passwordFile, connection.sentinelPasswordFile].compactMap(\.self)
+        let options = cluster.options
+        let files = [options.connection.passwordFile, options.connection.sentinelPasswordFile].compactMap(\.self)
         guard files.allSatisfy(FileTree().isFile) else { return nil }
-        var flags = connection
-        if flags.askpass {
-            // The watch ignores an empty password, and keeps the one that was typed.
-            flags.askpass = false
-            flags.password = ""
-        }
-        return { [flags] in
-            try Output.$streams.withValue((Output.streams.result, -1)) { try cluster.makeAccess(flags) }
+        return { [password = cluster.access.password] in
+            try Output.$streams.withValue((Output.streams.result, -1)) {
+                try options.readCredentials(typedPassword: password)
+            }
         }
     }
 
@@ -219,14 +215,13 @@ struct WatchCommand: AsyncParsableCommand {
         histories: HistoryDirectory?
     ) throws -> Watch.Plan {
         var access = cluster.access
-        try hostFlags.configure(&access)
         let every = Duration.milliseconds(Int(every.seconds * 1000))
         // A hung node must not stretch a scan beyond the interval, which would delay other events.
-        if connection.requestedTimeout == nil, access.containers == nil {
+        if cluster.options.connection.requestedTimeout == nil, access.containers == nil {
             access.timeout = min(access.timeout, max(.seconds(1), every))
         }
         ExaminationRun.prepareSQLite(for: book)
-        let run = ExaminationRun(access: access, book: book, examinesHost: !noHost)
+        let run = ExaminationRun(access: access, book: book, examinesHost: cluster.options.examinesHost)
         var plan = Watch.Plan(
             sources: { run.sources(cluster.seeds) },
             examiner: book.examiner,

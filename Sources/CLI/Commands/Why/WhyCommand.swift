@@ -2,6 +2,7 @@ import ArgumentParser
 import ClusterModel
 import Foundation
 import Platform
+import RuleFormat
 
 struct WhyCommand: ReportCommand, SourceFlags {
     static let configuration = CommandConfiguration(
@@ -20,7 +21,7 @@ struct WhyCommand: ReportCommand, SourceFlags {
             too. The rest of the text is not stored, and no address in it is contacted.
 
             Instead of a message, use: slow, no failover, data lost, replica behind,
-            memory full, too many connections, stuck jobs, or missing messages.
+            memory full, too many connections, stuck jobs, missing messages, or hot key.
 
             Exit status: 1 a cause is confirmed, 2 no cause is confirmed.
             """
@@ -37,34 +38,40 @@ struct WhyCommand: ReportCommand, SourceFlags {
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
 
     @Option(
-        name: .customLong("for"),
-        help: ArgumentHelp("How long to measure the load. Default: 5s.", valueName: "time")
+        name: [.customLong("for"), .customLong("duration")],
+        help: ArgumentHelp("How long to measure the load. Default: 5s.", valueName: "duration")
     )
     var window: TimeSpan?
 
     @Argument(
-        help: ArgumentHelp("The error message or stack trace, a log file, or - for standard input.", valueName: "text")
+        help: ArgumentHelp(
+            """
+            The error message or stack trace, a log file, or - for standard input. Before or after it: what to \
+            examine, as for scan.
+            """,
+            valueName: "text [target...]"
+        ),
+        completion: .file()
     )
-    var text: String
-
-    @Argument(help: ArgumentHelp("What to examine, as for scan.", valueName: "target"), completion: .file())
-    var targets: [String] = []
+    var arguments: [String]
 
     /// The input limit; only the end of a longer log is kept.
     private static let maxBytes = 1 << 20
 
     func run() async throws {
-        guard text != "-" || !targets.contains("-") else {
+        let arguments = WhyArguments(arguments, clusters: connection.clusters, book: try SymptomBook(ruleFlags))
+        guard arguments.message != "-" || !arguments.targets.contains("-") else {
             throw CommandError(.usage, "standard input can supply the error or a target, not both. Put one in a file.")
         }
         try await WhyRun(self, client: client, flags: flags, ruleFlags: ruleFlags).answer(
-            try message(),
-            targets: targets,
+            try Self.read(arguments.message),
+            targets: arguments.targets,
             seconds: window?.seconds
         )
     }
 
-    private func message() throws -> String {
+    /// The contents of the file or of standard input, or else the text itself.
+    private static func read(_ text: String) throws -> String {
         var isDirectory: ObjCBool = false
         let isFile = FileManager.default.fileExists(atPath: text, isDirectory: &isDirectory) && !isDirectory.boolValue
         guard text == "-" || isFile else { return text }

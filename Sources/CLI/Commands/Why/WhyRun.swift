@@ -57,8 +57,8 @@ struct WhyRun {
         }
         let book = try SymptomBook(ruleFlags)
         let library = try client.namedLibrary(in: book)
-        if Self.isAddress(text), !hasSource(targets.filter { Complaint($0, book: book) == nil }) {
-            Output.error("rcdoctor: give the error message first: rcdoctor why \"MESSAGE\" \(ShellWord.quoted(text))")
+        if Self.isAddress(text), !hasSource(targets) {
+            Output.error("rcdoctor: specify the error message too: rcdoctor why \"MESSAGE\" \(ShellWord.quoted(text))")
             return try await scanInstead(nil)
         }
         var inputs = source.inputs(targets)
@@ -121,10 +121,7 @@ struct WhyRun {
 
     /// Whether anything to examine was given; unlike `scan`, `why` has no default target.
     private func hasSource(_ targets: [String]) -> Bool {
-        let connection = source.connection
-        return !targets.isEmpty || !source.local.conf.isEmpty || !source.trafficFlags.files.isEmpty
-            || source.containerFlags.isGiven || connection.port != nil
-            || [connection.host, connection.socket, connection.uri].contains { $0 != nil }
+        !targets.isEmpty || !source.local.conf.isEmpty || !source.trafficFlags.files.isEmpty || source.selectsCluster
     }
 
     private func render(_ answer: Answer, report: Report?) throws -> Data {

@@ -55,7 +55,7 @@ package struct NodeSample: Sendable {
     /// Whether it is a Sentinel to which rcdoctor could not authenticate; `isSentinel` is then false.
     package var isLockedSentinel = false
     /// Rejected queries, with the server's error.
-    var refusals: [CollectorName: String] = [:]
+    package internal(set) var refusals: [CollectorName: String] = [:]
     /// The queries of the first batch that were left when the connection failed or timed out.
     var unansweredQueries: Set<NodeQuery> = []
 

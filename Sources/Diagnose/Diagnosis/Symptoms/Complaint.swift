@@ -8,6 +8,8 @@ package struct Complaint: Sendable {
     package let symptom: Symptom
     /// The pattern that matched, as written in the symptom's file.
     package let pattern: String
+    /// Whether the text is a known phrase and nothing else, such as `no failover`.
+    package let isExactMatch: Bool
     package var library: ClientLibrary?
     /// Other symptoms in the text that are at least as close to a cause.
     package let others: [Symptom]
@@ -65,8 +67,20 @@ package struct Complaint: Sendable {
                 all += Self.hits(library.messages[symptom.name] ?? [], of: symptom, library: library.name, in: text)
             }
         }
-        if all.isEmpty, text.bytes.count <= Self.maxKeywordTextBytes {
-            all = symptoms.flatMap { Self.hits($0.keywords + [$0.name], of: $0, in: text) }
+        func isWholeText(_ hit: Hit) -> Bool {
+            // A full stop or a line break may follow.
+            hit.match.range.lowerBound == 0 && text.bytes[hit.match.range.upperBound...].allSatisfy(". ".utf8.contains)
+        }
+        if text.bytes.count <= Self.maxKeywordTextBytes {
+            let titles = symptoms.flatMap {
+                Self.hits([$0.title.english, $0.title.chinese].compactMap(\.self), of: $0, in: text)
+            }
+            // The title of one symptom may contain a message of another.
+            if let title = titles.first(where: isWholeText) {
+                all = [title] + all.filter { $0.symptom.name == title.symptom.name }
+            } else if all.isEmpty {
+                all = titles + symptoms.flatMap { Self.hits($0.keywords + [$0.name], of: $0, in: text) }
+            }
         }
         let hits = all.filter { hit in !all.contains { $0.covers(hit) } }
         let counts = Dictionary(grouping: hits, by: \.pattern.text).mapValues(\.count)
@@ -83,6 +97,7 @@ package struct Complaint: Sendable {
         topology = topologies.count == 1 ? topologies.first : nil
         symptom = best.symptom
         pattern = best.pattern.text
+        isExactMatch = all.contains(where: isWholeText)
         let library = Self.library(among: libraries, hits: all, text: text)
         self.library = library
         others = symptoms.filter { other in

@@ -73,7 +73,7 @@ package struct HTMLReport {
     private var targets: String { String(report.labels[report.source.targets].joined(separator: " ").prefix(200)) }
 
     private var header: String {
-        let started = report.source.started.replacing("T", with: " ").replacing("Z", with: " UTC")
+        let started = report.source.startTime
         // A very long name must not push the findings off the screen.
         let headline = report.headline(language).replacing(/[!-~]{100,}/) { "\($0.output.prefix(20))…" }
         return """

@@ -49,8 +49,7 @@ package enum KeysCSV {
         for (subject, note) in report.notes {
             rows.append([.list: note.isGap ? "incomplete" : "notes", .name: messages.sentence(note, about: subject)])
         }
-        let lines = [Column.allCases.map(\.rawValue)] + rows.map { row in Column.allCases.map { cell(row[$0] ?? "") } }
-        return lines.map { $0.joined(separator: ",") + "\r\n" }.joined()
+        return CSV.text([Column.allCases.map(\.rawValue)] + rows.map { row in Column.allCases.map { row[$0] ?? "" } })
     }
 
     private static func key(_ list: String, key: KeySummary.Key, report: KeyReport) -> Row {
@@ -64,15 +63,5 @@ package enum KeysCSV {
         row[.counter] = key.record.frequency?.description
         row[.accuracy] = report.isOfFiles ? "estimate" : nil
         return row
-    }
-
-    /// A spreadsheet would run a text that begins with `= + - @` as a formula, so it gets an apostrophe.
-    private static func cell(_ text: String) -> String {
-        var text = TerminalText.clean(text)
-        if let first = text.unicodeScalars.first(where: { $0 != " " }), "=+-@".unicodeScalars.contains(first) {
-            text = "'" + text
-        }
-        guard text.unicodeScalars.contains(where: ",;\"\n".unicodeScalars.contains) else { return text }
-        return "\"" + text.unicodeScalars.map { $0 == "\"" ? "\"\"" : String($0) }.joined() + "\""
     }
 }

@@ -1,6 +1,7 @@
 import ClusterModel
 import Diagnosis
 import Localization
+import Nodes
 import RuleFormat
 import Rules
 
@@ -67,7 +68,7 @@ package struct MarkdownReport {
             blocks.append("**\(language.localized("Impact:"))** \(Markdown.escaped(impact))")
         }
         if let size = outline.repairSize {
-            blocks.append(language.localized("**Fix:** `\(report.command("fix"))`") + size)
+            blocks.append(language.localized("**Fix:** `\(report.connection.command("fix"))`") + size)
             let steps = outline.repairSteps.map { "\(report.labels[$0.on])  \($0.run)" }
             if verbose { blocks.append(Markdown.code(steps.joined(separator: "\n"))) }
         }

@@ -2,6 +2,7 @@ import ClusterModel
 package import Diagnosis
 import Facts
 import Localization
+import Nodes
 import RuleFormat
 import Rules
 
@@ -80,7 +81,7 @@ package struct ProblemBlock {
     }
 
     private var remedy: String {
-        let repair = outline.repairSize.map { outline.report.command("fix") + $0 }
+        let repair = outline.repairSize.map { outline.report.connection.command("fix") + $0 }
         let pointer = outline.isAdviceInNextStep ? style.localized("see the next step below") : nil
         return ([repair, pointer].compactMap(\.self) + outline.advice).enumerated().map { index, paragraph in
             entry(index == 0 ? style.localized("fix") : style.localized("also"), text: paragraph)

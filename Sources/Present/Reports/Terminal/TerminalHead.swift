@@ -44,13 +44,22 @@ package struct TerminalHead {
     package var line: String {
         if let capture, report.isCapture { return line([report.toolVersion, targets] + capture.header) }
         return line(
-            [report.toolVersion, targets, cluster.version, cluster.service, completeness, verbose ? seconds : nil]
-                .compactMap { $0 }
+            [
+                report.toolVersion, targets, scanTime, cluster.version, cluster.service, completeness,
+                verbose ? seconds : nil,
+            ].compactMap { $0 }
         )
     }
 
     /// What was examined, and how many nodes responded.
-    var subject: String { TerminalText.clean([targets, completeness].joined(separator: "   ")) }
+    var subject: String {
+        TerminalText.clean([targets, scanTime, completeness].compactMap(\.self).joined(separator: "   "))
+    }
+
+    /// When a saved scan was made; nil for a new scan.
+    private var scanTime: String? {
+        report.source.kind == "snapshot" ? style.localized("scanned on \(report.source.startTime)") : nil
+    }
 
     private var completeness: String {
         if let capture, report.isCapture { return capture.header.first ?? "" }

@@ -2,6 +2,7 @@ import ClusterModel
 package import Diagnosis
 import Facts
 import Localization
+import Nodes
 import Platform
 import RuleFormat
 package import Rules
@@ -242,7 +243,7 @@ package struct TerminalReport {
     private var why: String {
         guard report.mentionsWhy else { return "" }
         let message = style.localized("If the application still fails:")
-        let command = report.command("why \"MESSAGE\"" + (report.isFromContainers ? "" : " HOST:PORT"))
+        let command = report.connection.command("why", arguments: ["\"MESSAGE\""] + report.connection.targetPlaceholder)
         return "  \(message) \(TerminalText.clean(command))\n"
     }
 

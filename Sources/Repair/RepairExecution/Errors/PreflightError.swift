@@ -1,3 +1,4 @@
+import ClusterModel
 import Examination
 import Localization
 package import Nodes
@@ -22,7 +23,7 @@ extension PreflightError: CustomStringConvertible {
         switch self {
         case .otherNodes(let path, let targets, let connection):
             let name = targets.joined(separator: " ")
-            let command = connection.command("fix", arguments: [name])
+            let command = connection.command("fix", arguments: targets.map(ShellWord.quoted))
             return language.localized(
                 """
                 \(path) was created for different nodes than those now running at \(name). Create a new plan: \

@@ -26,7 +26,7 @@ package struct JournalState: Sendable {
 
     /// ``current`` as the operator has typed it, without the options for connecting.
     package var summary: String {
-        let command = request.command(for: cluster.targets, options: [])
+        let command = request.command(for: cluster.targets)
         return isUndoing ? Language.current.localized("the undo of \(command)") : command
     }
 
@@ -97,7 +97,7 @@ package struct JournalState: Sendable {
     /// Throws unless the request may be resumed.
     package func requireUnfinished(connection: ConnectionArguments) throws(PreflightError) {
         guard !isUnfinished else { return }
-        let command = request.command(for: cluster.targets, options: connection.allOptions)
+        let command = request.command(for: cluster.targets, connection: connection)
         if isSuperseded { throw .superseded(journal, planCommand: command) }
         if isUndoing { throw .alreadyUndone(journal, planCommand: command) }
         if let harmfulStep { throw .harmfulStep(number: harmfulStep, journal: journal, planCommand: command) }

@@ -156,7 +156,8 @@ extension JournalState {
             command: current.command(
                 "--resume",
                 journal: journal.path,
-                options: line.allOptions + (needsShell ? ["--ssh"] : [])
+                connection: line,
+                options: needsShell ? ["--ssh"] : []
             )
         )
     }

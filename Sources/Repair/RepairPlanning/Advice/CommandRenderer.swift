@@ -56,8 +56,8 @@ struct CommandRenderer {
     /// Writes `rcdoctor set` for each pair of a name and a value.
     mutating func writeSetCommands(for settings: [[String]]) {
         for operands in settings {
-            let arguments = ShellLine.joining(facts.examination.targets + operands + ["--apply"])
-            commands.append(connection.command("set", arguments: [arguments] + connection.scopeOptions))
+            let arguments = (facts.examination.targets + operands + ["--apply"]).map { ShellLine.joining([$0]) }
+            commands.append(connection.command("set", arguments: arguments + connection.scopeOptions))
         }
         let names = settings.joined().flatMap(ShellLine.variables).withoutDuplicates
         if !names.isEmpty { noteVariables(names) }
@@ -129,6 +129,9 @@ struct CommandRenderer {
         case .rcdoctor:
             let hasShell = connection.hasRemoteShell || origin != nil
             let rest = arguments.dropFirst().filter { $0 != "--ssh" || !hasShell }.map(ShellWord.quoted)
+            var connection = self.connection
+            // Advice names any member as the target, and each member leads to the whole cluster.
+            connection.cluster?.add(facts.examination.clusterMembers.map(\.endpoint))
             let command = connection.command(arguments.first ?? "", arguments: rest)
             if commands.last != command { commands.append(command) }
         case .kubectl: append(((facts.container(of: node) ?? facts.anyContainer)?.tool ?? ["kubectl"]) + arguments)

@@ -1,3 +1,4 @@
+import ClusterModel
 package import Diagnosis
 package import Examination
 import Facts
@@ -10,12 +11,14 @@ extension Examination {
     /// The language that the rules were loaded in, which is also used for the messages of a plan.
     var language: Language { diagnosis.outcomes.lazy.map(\.rule.language).first { $0 != .english } ?? .english }
 
+    /// The targets and connection options with which a subcommand examines the same servers, quoted for a shell.
+    package func arguments(of subcommand: String) -> [String] {
+        sample.commandLine.arguments(of: subcommand, targets.map(ShellWord.quoted))
+    }
+
     /// The complete command that applies a plan, by default all repairs; `arguments` must be quoted for a shell.
     package func command(applying plan: RepairPlan? = nil, adding arguments: [String] = []) -> String {
-        (plan ?? RepairPlan()).applyCommand(
-            for: targets,
-            options: sample.commandLine.allOptions + sample.commandLine.scopeOptions + arguments
-        )
+        (plan ?? RepairPlan()).applyCommand(for: targets, connection: sample.commandLine, options: arguments)
     }
 }
 

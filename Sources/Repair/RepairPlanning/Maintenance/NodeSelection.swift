@@ -105,3 +105,32 @@ package struct NodeSelection: Sendable, Hashable, Codable {
           UNION SELECT node FROM node WHERE state <> 'refused')
         """
 }
+
+extension RepairPlan.DeclaredLoss {
+    /// Declares the members with these names lost; names have the same forms as in a ``NodeSelection``.
+    ///
+    /// Hosts and pods are replaced by addresses, so that a resumed request can't include further nodes. A name that
+    /// matches nothing is kept, and the planner then lists the members that don't respond.
+    ///
+    /// - Throws: a database error if the facts can't be read.
+    package init(resolving names: [String], promoting replicas: [String]?, in examination: Examination) async throws {
+        let members = Member.all(in: examination)
+        func resolve(_ names: [String], isExact: (Member, String) -> Bool) async throws -> [String] {
+            var resolved: [String] = []
+            for name in names {
+                var nodes: [NodeName] = []
+                if !members.contains(where: { isExact($0, name) }) {
+                    do {
+                        nodes = try await NodeSelection([name], in: examination).nodes
+                    } catch is PlanningError {}
+                }
+                let addresses = nodes.filter { node in members.contains { $0.address == node } }.map(\.text)
+                resolved += addresses.isEmpty ? [name] : addresses
+            }
+            return resolved.withoutDuplicates
+        }
+        let lost = try await resolve(names) { member, name in member.matches(name: name) }
+        let promoted = try await resolve(replicas ?? []) { member, name in member.address?.text == name }
+        self.init(names: lost, promoted: replicas == nil ? nil : promoted.map { NodeName($0) })
+    }
+}

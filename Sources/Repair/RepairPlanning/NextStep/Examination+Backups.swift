@@ -23,10 +23,12 @@ extension Examination {
             clients have deleted since:
             """
         )
-        let arguments =
-            targets.map(ShellWord.quoted) + sample.commandLine.allOptions
-            + restored.flatMap { ["--restore", ShellWord.quoted($0.location)] } + oldest.options
-        return NextStep(text, command: (["rcdoctor fix"] + arguments).joined(separator: " "))
+        let command = sample.commandLine.command(
+            "fix",
+            arguments: targets.map(ShellWord.quoted),
+            trailing: restored.flatMap { ["--restore", ShellWord.quoted($0.location)] } + oldest.options
+        )
+        return NextStep(text, command: command)
     }
 
     /// Whether a full sync of this replica has begun, or its master has accepted one.

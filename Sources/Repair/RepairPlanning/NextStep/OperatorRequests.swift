@@ -114,8 +114,10 @@ struct OperatorRequests {
         )
         let text = language.sentences([evidence, instruction])
         let known = examination.clusterMembers.map(\.name.text).filter { !examination.targets.contains($0) }
-        let options = examination.sample.commandLine.allOptions + examination.sample.commandLine.scopeOptions
-        let command = RepairPlan().applyCommand(for: examination.targets + known + ["NEW_ADDRESSES"], options: options)
+        let command = RepairPlan().applyCommand(
+            for: examination.targets + known + ["NEW_ADDRESSES"],
+            connection: examination.sample.commandLine
+        )
         return request(NextStep(text, command: command), for: silent)
     }
 

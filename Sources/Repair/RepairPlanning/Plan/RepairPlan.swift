@@ -2,6 +2,7 @@ package import ClusterModel
 import Derivations
 package import Diagnosis
 package import Examination
+package import Nodes
 package import RuleFormat
 
 /// Everything that can be done about a diagnosis, in order, and what is left for a person.
@@ -92,9 +93,18 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     }
 
     /// The shell command that makes this plan again and applies it; `options` must be quoted already.
-    package func applyCommand(for targets: [String], options: [String] = []) -> String {
+    package func applyCommand(
+        for targets: [String],
+        connection: ConnectionArguments = ConnectionArguments(),
+        options: [String] = []
+    ) -> String {
         let permission = risk == .destructive ? ["--allow destructive"] : []
-        return request.command(for: targets, options: ["--apply"] + options + permission)
+        return request.command(
+            for: targets,
+            connection: connection,
+            applies: true,
+            options: connection.scopeOptions + options + permission
+        )
     }
 
     /// The part that concerns each finding, by its ID, as reports show it.

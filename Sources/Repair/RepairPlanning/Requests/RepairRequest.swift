@@ -1,7 +1,7 @@
 import ClusterModel
 import Diagnosis
 package import Examination
-import Nodes
+package import Nodes
 import RuleFormat
 
 /// What the operator has asked for, independent of the steps that achieve it.
@@ -122,20 +122,38 @@ package struct RepairRequest: Sendable, Hashable {
         return arguments
     }
 
-    /// The shell command that makes this request; `options` must be quoted already.
+    /// The shell command that makes this request.
     ///
     /// It names the targets, because the last scan may change in the meantime.
-    package func command(for targets: [String], options: [String]) -> String {
-        (["rcdoctor"] + arguments(for: targets).map(ShellWord.quoted) + options).joined(separator: " ")
+    ///
+    /// - Parameters:
+    ///   - targets: addresses or paths, not quoted.
+    ///   - connection: how the operator has reached the targets.
+    ///   - applies: whether to add `--apply`.
+    ///   - options: further options, quoted for a shell.
+    package func command(
+        for targets: [String],
+        connection: ConnectionArguments = ConnectionArguments(),
+        applies: Bool = false,
+        options: [String] = []
+    ) -> String {
+        let words = arguments(for: targets).map(ShellWord.quoted) + (applies ? ["--apply"] : [])
+        return connection.command(words[0], arguments: Array(words.dropFirst()), trailing: options)
     }
 
     /// The shell command that continues this request from its journal; `options` must be quoted already.
     ///
-    /// - Parameter mode: `--resume` or `--undo`.
-    package func command(_ mode: String, journal path: String, options: [String]) -> String {
+    /// The mode is `--resume` or `--undo`.
+    package func command(
+        _ mode: String,
+        journal path: String,
+        connection: ConnectionArguments = ConnectionArguments(),
+        options: [String] = []
+    )
+        -> String
+    {
         let password = maintenance?.passwordRequest
-        let arguments =
-            ["rcdoctor", password == nil ? "fix" : "password", mode, path] + (password?.fileArguments ?? [])
-        return (arguments.map(ShellWord.quoted) + options).joined(separator: " ")
+        let arguments = ([mode, path] + (password?.fileArguments ?? [])).map(ShellWord.quoted)
+        return connection.command(password == nil ? "fix" : "password", arguments: arguments, trailing: options)
     }
 }

@@ -21,9 +21,9 @@ extension RealClusters {
                 cluster.members.forEach { $0.kill() }
 
                 #expect(plan.output.contains("CONFIG SET masterauth <password of "))
-                // Only the end differs: it says how to carry the plan out.
+                // A saved plan begins with its time, and ends without a command that applies it.
                 let saved = try await cluster.doctor("fix", file).output.split(separator: "\n")
-                #expect(saved.dropLast() == plan.output.split(separator: "\n").dropLast(2))
+                #expect(saved.dropFirst().dropLast() == plan.output.split(separator: "\n").dropLast(2))
                 #expect(try await cluster.doctor("fix", file, "--apply", "--yes").exit == 64)
 
                 let offline = try await cluster.doctor("scan", file, "--format", "json")
