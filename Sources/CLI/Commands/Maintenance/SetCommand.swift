@@ -15,7 +15,8 @@ struct SetCommand: MaintenanceCommand {
 
             rcdoctor checks the value against each server, changes the servers in a safe
             order, and rewrites their config files. All nodes must be running. To go back,
-            use rcdoctor fix --undo. These settings are accepted:
+            use rcdoctor fix --undo. To see the current values, use rcdoctor get.
+            These settings are accepted:
 
             \(TerminalText.paragraph(ChangeableSetting.names, indent: 2, width: 78))
             \(exitStatusHelp)
