@@ -25,6 +25,8 @@ extension RealClusters {
                 #expect(output.count(where: \.isNewline) <= 24, "must fit one screen: \(output)")
             }
             for command in commands[repair..<outage] { try await shell.run(command) }
+            let capture = #"gzip -dc "$PROJECT/fixtures/captures/traffic/key-deleted.pcap.gz" > sessions.pcap"#
+            try await shell.run(DocumentedCommand(text: capture))
             for quote in quotes where !quote.text.hasPrefix("rcdoctor scan") { try await shell.run(quote) }
             try await restartReplica(in: &shell)
             for command in commands[outage...] { try await shell.run(command) }
