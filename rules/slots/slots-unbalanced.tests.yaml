@@ -28,3 +28,34 @@ tests:
       shard: [{ master: "h:1", slot_count: 12000 }, { master: "h:2", slot_count: 4384 }]
       memory: [{ node: "h:1", used_bytes: 900 }, { node: "h:2", used_bytes: 900 }, { node: "h:3", used_bytes: 9 }]
     expect: [{ most: "h:1", case: null }]
+  - name: a master was just added
+    given:
+      shard: [{ master: "h:1", slot_count: 8192 }, { master: "h:2", slot_count: 8192 }]
+      member: [{ node: "h:3", role: master, slot_count: 0, observers: 2 }]
+      node: [{ node: "h:3", slots_owned: 0, known_nodes: 3 }]
+      memory: [{ node: "h:1", used_bytes: 900 }, { node: "h:3", used_bytes: 9 }]
+    expect: [{ least: "h:3", least_slots: 0, share: 5461, case: small_share }]
+  - name: a rebalance stopped before the new master had its share
+    given:
+      shard:
+        - { master: "h:1", slot_count: 4096 }
+        - { master: "h:2", slot_count: 4596 }
+        - { master: "h:3", slot_count: 4692 }
+        - { master: "h:4", slot_count: 3000 }
+    expect: [{ least: "h:4", case: small_share }]
+  - name: a replica, a failed master, a reset node, a node that claims slots and one that has not joined need no slots
+    given:
+      shard: [{ master: "h:1", slot_count: 8192 }, { master: "h:2", slot_count: 8192 }]
+      member:
+        - { node: "h:3", role: replica, slot_count: 0, observers: 5 }
+        - { node: "h:4", role: master, slot_count: 0, observers: 5 }
+        - { node: "h:5", role: master, slot_count: 0, observers: 5 }
+        - { node: "h:6", role: master, slot_count: 0, observers: 5 }
+        - { node: "h:7", role: master, slot_count: 0, observers: 0 }
+      node:
+        - { node: "h:3", slots_owned: 0, known_nodes: 6 }
+        - { node: "h:4", state: refused }
+        - { node: "h:5", slots_owned: 0, known_nodes: 1 }
+        - { node: "h:6", slots_owned: 9, known_nodes: 6 }
+        - { node: "h:7", slots_owned: 0, known_nodes: 2 }
+    expect: []

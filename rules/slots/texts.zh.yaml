@@ -319,6 +319,10 @@ slots-unbalanced:
   fix:
     - 让每个主节点分得相同数量的槽
     - 如果用 redis-cli 重新均衡槽，请选择流量较低的时段。
+  cases:
+    small_share:
+      message: "{least:node} 拥有 {least_slots:number} 个槽，均分应为 {share:number} 个"
+      impact: 其他主节点得到的键和负载比这个主节点多。
 migration-rolled-back:
   title: 已迁移的键可能只存在于原主节点的 RDB 文件中
   message: 从 {node:node} 迁出的键现在可能只存在于它的 RDB 文件中

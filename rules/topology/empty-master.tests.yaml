@@ -5,12 +5,15 @@ tests:
       node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 4000 }]
       shard: [{ master: "h:9001", master_id: aa, live_replicas: 1 }]
     expect: [{ node: "h:9007", neediest: "h:9001" }]
-  - name: added five minutes ago
+  - name: just added, with a replica
     given:
-      member: [{ node: "h:9007", role: master, slot_count: 0, observers: 6 }]
-      node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 300 }]
+      member:
+        - { node: "h:9007", role: master, slot_count: 0, observers: 7 }
+        - { node: "h:9008", role: replica, master: "h:9007" }
+        - { node: "h:9004", role: replica, master: "h:9001" }
+      node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 3 }]
       shard: [{ master: "h:9001", live_replicas: 1 }]
-    expect: []
+    expect: [{ node: "h:9007", replicas: 1 }]
   - name: slots are being moved to it
     given:
       member: [{ node: "h:9007", role: master, slot_count: 0, observers: 6 }]

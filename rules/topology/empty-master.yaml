@@ -5,14 +5,12 @@ for: cluster
 key: [node]
 subjects: [node]
 sql: |
-  SELECT m.node AS node, n.uptime_seconds AS uptime_seconds, n.keys AS keys,
+  SELECT m.node AS node, n.keys AS keys, (SELECT COUNT(*) FROM member AS r WHERE r.master = m.node) AS replicas,
     (SELECT s.master FROM shard AS s ORDER BY s.live_replicas, s.master LIMIT 1) AS neediest,
     (SELECT s.master_id FROM shard AS s ORDER BY s.live_replicas, s.master LIMIT 1) AS neediest_id
   FROM member AS m
   JOIN node AS n ON n.node = m.node AND n.state = 'answered'
   WHERE m.role = 'master' AND m.slot_count = 0 AND m.observers > 0 AND n.slots_owned = 0
-    -- Skip masters that started less than ten minutes ago, because the operator may be about to assign slots.
-    AND n.uptime_seconds >= 600
     AND EXISTS (SELECT 1 FROM shard AS s)
     AND NOT EXISTS (SELECT 1 FROM open_slot AS o WHERE o.node = m.node OR o.peer = m.node)
 message: "{node:node} is a master without slots"
@@ -21,6 +19,7 @@ explain: |
   A node that joins a cluster is a master without slots until it is assigned slots or configured as a replica.
   Resharding all slots away from a master has the same result.
   To check manually: its line in CLUSTER NODES shows master and ends after "connected".
+explains: [slots/slots-unbalanced]
 evidence:
   - { source: "CLUSTER NODES", text: "{node} is a master, no slots" }
 falsepositives:
@@ -36,7 +35,7 @@ fix:
   - advice:
       - text: Unless you plan to assign slots to the node or to remove it, make it a replica of {neediest}, which has
           the fewest replicas.
-        if: not keys
+        if: [not keys, not replicas]
         run: CLUSTER REPLICATE {neediest_id}
       - text: The node still contains keys that clients cannot reach. Back them up before you give the node slots, make
           it a replica or remove it.

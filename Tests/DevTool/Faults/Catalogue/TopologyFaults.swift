@@ -71,9 +71,9 @@ enum TopologyFaults {
         LabFault(
             "empty-master",
             rule: "topology/empty-master",
-            summary: "a master was added ten minutes ago and still has no slots",
+            summary: "a master was added and has no slots",
             at: .extra,
-            settles: 602,
+            settles: 3,
             steps: [.extra(), .send(.master, "CLUSTER", "MEET", "{extra.host}", "{extra.port}")]
         ),
         LabFault(

@@ -16,11 +16,13 @@ struct UseEmptyMaster: Procedure {
         guard let node = examination.member(finding.row["node"]?.nodeName) else { return ProcedureResult() }
         let owners = examination.mastersWithSlots
         let isEmpty = node.info?.entries(in: "keyspace").isEmpty == true
-        let replicatedCount = owners.count { owner in
-            owner.id.map { !examination.liveReplicas(of: $0).isEmpty } ?? false
+        func hasReplica(_ master: NodeSample) -> Bool {
+            master.id.map { !examination.liveReplicas(of: $0).isEmpty } ?? false
         }
+        let replicatedCount = owners.count(where: hasReplica)
         // Where no shard has a replica, that is intentional, and the new node was meant as a master.
-        if isEmpty, replicatedCount > 0, replicatedCount < owners.count, let row = finding.row["neediest"]?.nodeName,
+        let lacksReplica = replicatedCount > 0 && replicatedCount < owners.count
+        if isEmpty, lacksReplica, !hasReplica(node), let row = finding.row["neediest"]?.nodeName,
             let master = examination.member(row)
         {
             return ProcedureResult(
