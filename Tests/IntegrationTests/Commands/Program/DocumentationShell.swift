@@ -3,7 +3,7 @@ import TestSupport
 
 /// Runs the commands of a page as a reader would: in an empty directory, with rcdoctor on the PATH.
 struct DocumentationShell {
-    /// The ports that replace 9001 to 9006.
+    /// The ports that replace 9001 to 9008.
     let ports: [Int]
     let directory: TemporaryDirectory
     private let home: TemporaryDirectory
@@ -13,7 +13,7 @@ struct DocumentationShell {
 
     init(tolerating tolerance: DocumentedCommand.Tolerance) throws {
         self.tolerance = tolerance
-        ports = try Ports.claim(6)
+        ports = try Ports.claim(8)
         directory = try TemporaryDirectory("guide")
         home = try TemporaryDirectory("home")
         let executables = URL(fileURLWithPath: try BuiltBinary.path()).deletingLastPathComponent().path
@@ -23,7 +23,7 @@ struct DocumentationShell {
 
     /// The commands of a page of the project, with this shell's ports.
     func commands(of path: String) throws -> [DocumentedCommand] {
-        let page = try ProjectDirectory.text(path).replacing(/900([1-6])/) { "\(ports[(Int($0.1) ?? 1) - 1])" }
+        let page = try ProjectDirectory.text(path).replacing(/900([1-8])/) { "\(ports[(Int($0.1) ?? 1) - 1])" }
         return DocumentedCommand.all(in: page)
     }
 
@@ -47,7 +47,9 @@ struct DocumentationShell {
         return output
     }
 
+    /// Also kills the servers that the commands have started there.
     func removeDirectories() {
+        for process in directory.processIDs { kill(process, SIGKILL) }
         home.remove()
         directory.remove()
     }

@@ -14,7 +14,7 @@ struct DocumentedCommand {
     var output = ""
 
     /// Whether the command may be repeated while the servers settle.
-    var isRepeatable: Bool { !output.isEmpty && !text.contains("--apply") && !text.contains("--cluster create") }
+    var isRepeatable: Bool { !output.isEmpty && !text.contains(/--apply|--cluster (create|add-node|rebalance)/) }
 
     private var continuesOnNextLine: Bool {
         text.hasSuffix("\\") || (text.hasPrefix("for ") && !text.hasSuffix("done"))

@@ -1,4 +1,3 @@
-import Foundation
 import TestSupport
 import Testing
 
@@ -7,12 +6,7 @@ extension RealClusters {
         @Test("the tutorial runs as printed, and both READMEs quote it accurately", .tags(.long))
         func tutorial() async throws {
             var shell = try DocumentationShell(tolerating: .addressesAndVersions)
-            defer {
-                // A server removes its pid file when it shuts down.
-                let pidFiles = shell.ports.compactMap { shell.directory.read("\($0)/redis.pid") }
-                for process in pidFiles.compactMap({ pid_t($0.dropLast()) }) { kill(process, SIGKILL) }
-                shell.removeDirectories()
-            }
+            defer { shell.removeDirectories() }
             let commands = try shell.commands(of: "docs/guides/tutorial.md")
             let repair = try #require(commands.firstIndex { $0.text == "rcdoctor fix" })
             let outage = try #require(commands.firstIndex { $0.text.hasPrefix("kill ") })
