@@ -82,7 +82,10 @@ package struct RuleBook {
     }
 
     /// Looks up rules by current or former id, with or without the area; returns several if the name is ambiguous.
+    ///
+    /// Ignored rules are included, so that their names are not taken for mistakes.
     package func rules(named name: String) -> [Rule] {
+        let rules = rules + (unfilteredRules ?? []).filter { policy.ignoredRules.contains($0.id) }
         let id = RuleNames(rules).current(name)
         let named = rules.filter { $0.id == id || $0.id.hasSuffix("/" + id) }
         guard named.isEmpty else { return named }

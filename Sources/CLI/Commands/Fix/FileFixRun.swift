@@ -25,7 +25,7 @@ struct FileFixRun {
         if flags.format == .json, !apply {
             Output.result(try SavedPlan(plan, of: examination).json())
         } else {
-            Output.result(text(plan, for: examination.targets, isOffer: !apply))
+            Output.result(text(plan, of: examination, isOffer: !apply))
         }
         guard apply, !plan.steps.isEmpty else {
             if flags.format != .json { Output.result(gaps(of: examination)) }
@@ -68,7 +68,7 @@ struct FileFixRun {
                 language.localized("\n  No edits are left. The changes take effect when the nodes next start.\n")
             )
         } else {
-            Output.result("\n" + text(left, for: after.targets, isOffer: false))
+            Output.result("\n" + text(left, of: after, isOffer: false))
         }
         Output.result(left.steps.isEmpty ? gaps(of: after) : offer(of: left, for: after.targets))
         try exit(leaving: left, of: after)
@@ -88,10 +88,16 @@ struct FileFixRun {
         try await ExaminationRun.examine(targets.sources(), with: book)
     }
 
-    private func text(_ plan: RepairPlan, for targets: [String], isOffer: Bool) -> String {
+    private func text(_ plan: RepairPlan, of examination: Examination, isOffer: Bool) -> String {
+        let targets = examination.targets
         let name = targets.joined(separator: " ")
-        guard !plan.isEmpty else { return language.localized("Nothing to repair in \(name).\n") }
         let style = ReportWriter(flags: flags).style
+        if let selection = SelectionText(plan, for: examination.diagnosis, style: style) {
+            guard plan.advice.isEmpty else { return selection.text + "\n" + PlanText.advice(plan, style: style) }
+            let next = selection.nextStep(arguments: targets.map(ShellWord.quoted))
+            return selection.text + next.text(style, labels: examination.diagnosis.labels)
+        }
+        guard !plan.isEmpty else { return language.localized("Nothing to repair in \(name).\n") }
         var text = PlanText.title(name, isUnchanged: isOffer, style: style)
         if !plan.advice.isEmpty { text += "\n" + PlanText.advice(plan, style: style) }
         var rule = ""

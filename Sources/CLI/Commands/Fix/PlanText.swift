@@ -21,6 +21,7 @@ struct PlanText {
     private let plan: RepairPlan
     /// Whether there is nothing to repair, within the selection if there is one.
     private let isEmpty: Bool
+    private let selectionText: SelectionText?
     private let targets: [String]
     private let diagnosis: Diagnosis
     private let style: TerminalStyle
@@ -35,6 +36,7 @@ struct PlanText {
         self.rules = Dictionary(rules.map { ($0.id, $0) }) { first, _ in first }
         self.purpose = purpose
         diagnosis = examination.diagnosis
+        selectionText = SelectionText(plan, for: examination.diagnosis, style: style)
         var plan = plan
         // The final scan of a repair prints its own next step.
         if purpose == .snapshot || purpose == .apply && !plan.steps.isEmpty {
@@ -46,7 +48,8 @@ struct PlanText {
                 in: style.language
             )
         } else if plan.selection != nil {
-            plan.next = RepairPlanner.plan(examination).next
+            let pointer = plan.advice.isEmpty ? selectionText?.nextStep(arguments: scanArguments) : nil
+            plan.next = RepairPlanner.plan(examination).next ?? pointer
         }
         isEmpty = plan.steps.isEmpty && plan.advice.isEmpty && (plan.next == nil || plan.selection != nil)
         if let next = plan.next { plan.advice.removeAll { next.includes($0.steps) } }
@@ -59,8 +62,19 @@ struct PlanText {
 
     var text: String {
         let name = labels[targets].joined(separator: " ")
-        guard !isEmpty else { return style.localized("Nothing to repair at \(name).\n") + next }
+        if let selectionText { return selectionText.text + steps + next }
+        guard !isEmpty else { return style.localized("Nothing to repair at \(name).\n") + optionalRepairs + next }
         return Self.title(name, isUnchanged: purpose != .apply, style: style) + errors + steps + next
+    }
+
+    /// The notices that have a repair, which only `--only` selects.
+    private var optionalRepairs: String {
+        guard !plan.noticesWithRepair.isEmpty else { return "" }
+        let rules = style.language.list(plan.noticesWithRepair)
+        let hint = style.localized(
+            "Notices are repaired only on request. To see the plan for one, add --only and its rule: \(rules)"
+        )
+        return TerminalText.paragraph(hint, indent: 0, width: style.width)
     }
 
     static func title(_ name: String, isUnchanged: Bool, style: TerminalStyle) -> String {

@@ -83,6 +83,10 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     package var isEmpty: Bool { steps.isEmpty && advice.isEmpty && next == nil }
     /// Whether the plan contains only optional repairs.
     package var hasOnlyChoices: Bool { steps.isEmpty && advice.allSatisfy { $0.isChoice == true } }
+    /// The rules of the notices that have an optional repair.
+    package var noticesWithRepair: [String] {
+        noticeAdvice.filter { $0.isChoice == true }.map(\.rule).withoutDuplicates
+    }
     package var risk: Risk { steps.map(\.risk).max() ?? .safe }
 
     /// The request that this plan was made for.
