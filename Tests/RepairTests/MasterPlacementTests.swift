@@ -12,14 +12,29 @@ import Testing
         ]
     )
     func balance(shards: String, expected: String) {
+        let placement = balanced(shards) { $0 }
+        #expect(placement.shards.map(\.place.host).sorted() == expected.map(String.init).sorted())
+        let moves = zip(placement.shards, expected).count { $0.candidates[0].host != String($1) }
+        #expect(placement.shards.count { $0.place != $0.candidates[0] } == moves)
+    }
+
+    /// The hosts a and A are in one zone, and so on.
+    @Test(
+        "masters are spread over the zones, unless that would crowd a host",
+        arguments: [("ab Ac bA", "acb"), ("ab Ab bA", "aAb"), ("ab aB bA", "aBb"), ("ab Ab bc", "abc")]
+    )
+    func zones(shards: String, expected: String) {
+        #expect(balanced(shards) { $0.lowercased() }.shards.map(\.place.host).joined() == expected)
+    }
+
+    private func balanced(_ shards: String, zone: (String) -> String) -> MasterPlacement {
         var placement = MasterPlacement(
-            shards: shards.split(separator: " ").map {
-                .init(host: String($0.prefix(1)), candidates: $0.map(String.init))
+            shards: shards.split(separator: " ").map { hosts in
+                let places = hosts.map { MasterPlacement.Place(host: String($0), zone: zone(String($0))) }
+                return MasterPlacement.Shard(place: places[0], candidates: places)
             }
         )
         placement.balance()
-        #expect(placement.shards.map(\.host).sorted() == expected.map(String.init).sorted())
-        let moves = zip(placement.shards, expected).count { $0.candidates[0] != String($1) }
-        #expect(placement.shards.count { $0.host != $0.candidates[0] } == moves)
+        return placement
     }
 }

@@ -39,7 +39,6 @@ fix:
   - advice:
       - text: Give every shard a replica outside the zone "{zone}".
         if: shards
-      - text: Promote replicas in other zones, one at a time, until every zone has fewer than half of the masters. This
-          requires three zones, or four zones for four masters. Set CHOSEN_REPLICA to the replica to promote.
-        on: CHOSEN_REPLICA
-        run: CLUSTER FAILOVER
+      - text: Each zone must have fewer than half of the masters. This requires replicas in three zones, or in four
+          zones for four masters. Add any that are missing, then review the plan for spreading the masters.
+        rcdoctor: spread {all.seed}

@@ -830,8 +830,8 @@ one-zone-decides:
     个可用区。可用区取自配置项 availability-zone。"
   fix:
     - 为每个分片在 {zone} 之外添加一个从节点。
-    - "逐个提升其他可用区的从节点，直到每个可用区的主节点都少于一半，这需要三个可用区。CHOSEN_REPLICA 是要提升的从节\
-      点。四个主节点需要四个可用区。"
+    - "每个可用区的主节点必须少于一半。这需要三个可用区中都有从节点，四个主节点则需要四个可用区。请先补齐从节点，再查\
+      看分散主节点的计划。"
 failover-waits:
   title: 节点超时过长，宕机的主节点迟迟不被取代
   message: "{node:node} 已宕机，它的从节点要等 {seconds:duration}才会接管：cluster-node-timeout 为 {timeout_ms}"

@@ -5,6 +5,7 @@ import Localization
 import Nodes
 import RepairPlanning
 import Reports
+import RuleFormat
 import Rules
 
 extension Maintenance {
@@ -40,11 +41,7 @@ extension Maintenance {
             }
             return TerminalText.clean(lines.joined())
         }
-        guard let selection = drainedNodes else {
-            return style.localized(
-                "All servers are running and synced. The masters are spread over the hosts as evenly as possible.\n"
-            )
-        }
+        guard let selection = drainedNodes else { return placement(in: examination, style: style) }
         let line = examination.sample.commandLine
         let target = examination.targets.prefix(1)
         let next = NextStep(
@@ -58,6 +55,31 @@ extension Maintenance {
             style.localized("The drain of \(style.language.names(selection.names)) is complete.\n")
         )
             + next.text(style, labels: examination.diagnosis.labels)
+    }
+
+    /// The result of `spread`, with the remaining findings whose advice recommends that command.
+    private func placement(in examination: Examination, style: TerminalStyle) -> String {
+        let remaining = examination.diagnosis.unmutedFindings.filter { finding in
+            finding.rule.advice.contains { $0.kind == .rcdoctor && $0.arguments.first == "spread" }
+        }
+        guard !remaining.isEmpty else {
+            return style.localized(
+                "All servers are running and synced. The masters are spread over the hosts as evenly as possible.\n"
+            )
+        }
+        let reason = style.localized(
+            """
+            All servers are running and synced. Failovers can't resolve the following problems, because a failover \
+            only moves a master to one of its own replicas, and no eligible replica is in a better place.
+            """
+        )
+        let line = examination.sample.commandLine
+        let next = NextStep(
+            style.localized("Add or move replicas to other hosts or zones. For the advice on each problem:"),
+            command: line.command("scan", arguments: examination.targets.map(ShellWord.quoted) + line.scopeOptions)
+        )
+        return TerminalText.paragraph(reason, indent: 0, width: style.width) + "\n"
+            + remaining.map { $0.summary(style) }.joined() + next.text(style, labels: examination.diagnosis.labels)
     }
 }
 

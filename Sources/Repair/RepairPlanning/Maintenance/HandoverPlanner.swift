@@ -92,27 +92,31 @@ struct HandoverPlanner {
 
     // MARK: - Spreading
 
-    /// The steps that even out the number of masters per host; empty outside of a cluster.
+    /// The steps that even out the number of masters per host and per zone; empty outside of a cluster.
     func spread() -> [RepairStep] {
         guard state.isCluster else { return [] }
         let masters = respondingMasters
         let eligibleReplicas = masters.map { promotion.eligibleReplicas(among: state.replicas(of: $0), of: $0) }
         let shards = zip(masters, eligibleReplicas).map { master, replicas in
-            let candidateHosts = ([master] + replicas).map(examination.host)
-            return MasterPlacement.Shard(host: examination.host(of: master), candidates: candidateHosts)
+            MasterPlacement.Shard(place: place(of: master), candidates: ([master] + replicas).map(place))
         }
         var placement = MasterPlacement(shards: shards)
         placement.balance()
 
         var steps: [RepairStep] = []
         for (index, master) in masters.enumerated() {
-            let newHost = placement.shards[index].host
-            guard newHost != examination.host(of: master),
-                let successor = eligibleReplicas[index].first(where: { examination.host(of: $0) == newHost })
+            let newPlace = placement.shards[index].place
+            guard newPlace != place(of: master),
+                let successor = eligibleReplicas[index].first(where: { place(of: $0) == newPlace })
             else { continue }
             steps += handoverSteps.clusterHandover(from: master, to: successor)
         }
         return steps
+    }
+
+    private func place(of node: NodeSample) -> MasterPlacement.Place {
+        let host = examination.host(of: node)
+        return MasterPlacement.Place(host: host, zone: state.zones[node.name] ?? host)
     }
 
     // MARK: - Interrupted handovers

@@ -11,7 +11,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
     case drain(NodeSelection)
     /// A drain of masters that are upgraded next, and so need not be able to sync from their successors.
     case drainForUpgrade(NodeSelection)
-    /// Distributes the masters of a cluster evenly over its hosts.
+    /// Distributes the masters of a cluster evenly over its hosts and zones.
     case spread
     /// Promotes these replicas in place of their masters.
     case failover(NodeSelection)

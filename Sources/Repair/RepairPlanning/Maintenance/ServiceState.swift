@@ -30,6 +30,8 @@ struct ServiceState {
     let links: [NodeName: Link]
     /// For each replica, an enabled ACL user of its master that is missing or different on the replica, if any.
     let differingUsers: [NodeName: String]
+    /// The availability zone of each member, or else its host, which may have several addresses.
+    let zones: [NodeName: String]
     private let slotCount: Int
     private let suspectedMasters: [NodeName]
     private let migratingNodes: [NodeName]
@@ -58,6 +60,9 @@ struct ServiceState {
         }
         differingUsers = try rows(Self.userDifferences).reduce(into: [:]) {
             $0[$1["node"] as NodeName] = $1["user"] as String
+        }
+        zones = try rows("SELECT node, coalesce(zone, machine) AS zone FROM placement").reduce(into: [:]) {
+            $0[$1["node"] as NodeName] = $1["zone"] as String?
         }
         migratingNodes = try examination.migratingNodes()
     }

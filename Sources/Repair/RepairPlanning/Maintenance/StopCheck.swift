@@ -12,7 +12,7 @@ package struct StopCheck {
     package let selection: NodeSelection
     /// Why the answer is no; empty if the answer is yes.
     package private(set) var reasons: [any Refusal] = []
-    /// The redundancy that would be lost, and what could not be checked about a restart.
+    /// The redundancy that is or would be lost, and what could not be checked about a restart.
     package private(set) var notes: [String] = []
     /// The drain or repair that would help; nil if there is none, and if the answer is yes.
     package private(set) var next: NextStep?
@@ -43,6 +43,7 @@ package struct StopCheck {
             checkNodesConfFiles()
             checkMasters()
         }
+        noteOtherAbsentNodes()
         noteOverriddenFindings()
         let needsRepair = examination.diagnosis.unmutedFindings.contains {
             $0.ownSeverity >= .error || hasReason($0.obstacle)
@@ -57,6 +58,26 @@ package struct StopCheck {
     /// Whether the obstacle is among the reasons; several checks may find the same one.
     private func hasReason(_ obstacle: ServiceObstacle) -> Bool {
         reasons.contains { $0 as? ServiceObstacle == obstacle }
+    }
+
+    /// Names the hosts and the nodes that are down already, unless they are selected or among the reasons.
+    private mutating func noteOtherAbsentNodes() {
+        let absent = examination.absentMembers.filter { member in
+            guard let failure = state.failure(of: member.node) else { return false }
+            return [.stopped, .removed, .hung, .hostUnreachable].contains(member.reason)
+                && !selection.nodes.contains(member.node) && !hasReason(failure)
+        }
+        let liveHosts = Set(examination.sample.nodes.filter { $0.state == .answered }.map(\.endpoint.host))
+        for members in absent.grouped(by: \.host) {
+            let nodes = language.names(members.map(\.node))
+            if let host = members.first?.host, members.count > 1, !liveHosts.contains(host) {
+                notes.append(language.localized("All nodes on the host \(host) are already down: \(nodes)."))
+            } else {
+                notes.append(
+                    language.localized("\(members.count, "other node is|other nodes are") already down: \(nodes).")
+                )
+            }
+        }
     }
 
     private mutating func noteOverriddenFindings() {
