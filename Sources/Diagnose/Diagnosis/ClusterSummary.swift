@@ -16,6 +16,7 @@ package struct ClusterSummary: Sendable, Hashable {
     /// Replicas whose link to their master is down, for example during their first sync.
     package var unsyncedReplicas = 0
     package var impact = ClientImpact()
+    package var promotion: Promotion?
     package var version: String?
     /// The cloud service that manages it, if any.
     package var service: String?
@@ -68,12 +69,14 @@ package struct ClusterSummary: Sendable, Hashable {
             guard let row else { throw DatabaseError(message: "no summary") }
             // Files alone reveal the topology, but not the cluster state.
             if row["at_rest"] { return ClusterSummary(topology: Self.topology(in: row)) }
+            let nodes = try NodeStatus.all(in: db)
             var summary = ClusterSummary(
                 row,
-                counts: NodeCounts(try NodeStatus.all(in: db)),
+                counts: NodeCounts(nodes),
                 impact: try ClientImpact(db),
                 version: try Self.versions(db)
             )
+            summary.promotion = try Promotion(db, nodes: nodes)
             summary.refusals = try Self.refusals(db)
             return summary
         }

@@ -69,7 +69,17 @@ private struct Headline {
         var sentences: [String?] = [sourcePrefix(for: outage == nil ? finding : nil) + effect]
         sentences += language.explanation(titled: rootTitle, isKnown: !root.isUnexplained).map(Optional.some)
         if let other { sentences.append(language.localized("Another problem: \(title(of: other))")) }
-        return sentences
+        guard isLive, let served, areMastersSpared else { return sentences }
+        return sentences + [promotion, served, missingFailover]
+    }
+
+    /// Whether clients are affected only on servers that serve no writes, such as replicas and replaced masters.
+    private var areMastersSpared: Bool {
+        let masters = Set(cluster.impact.shards.compactMap(\.master?.text))
+        return diagnosis.unmutedFindings.filter { $0.clientEffect != .unproved }.allSatisfy { finding in
+            guard finding.clientEffect.namesNodes, let server = finding.affectedServer else { return false }
+            return !masters.contains(server)
+        }
     }
 
     private struct Outage {
@@ -145,7 +155,7 @@ private struct Headline {
             sourcePrefix(for: nil) + (served ?? language.localized("it is unknown whether clients are affected"))
         guard served != nil else { return firstProblem.map { [$0, state] } ?? [state, incomplete] }
         if let problem = diagnosis.problems.first, problem.severity >= .warning {
-            return [firstProblem, state, problem.severity >= .error ? missingFailover : nil]
+            return [firstProblem, promotion, state, problem.severity >= .error ? missingFailover : nil]
         }
         guard diagnosis.isComplete else { return [unsyncedReplicas, state, incomplete] }
         guard let unsyncedReplicas else { return [state, nothingFound] }
@@ -157,6 +167,14 @@ private struct Headline {
     private var unsyncedReplicas: String? {
         let count = cluster.unsyncedReplicas
         return count > 0 ? language.localized("\(count, "replica has|replicas have") not finished syncing") : nil
+    }
+
+    private var promotion: String? {
+        guard let promotion = cluster.promotion else { return nil }
+        let successors = names(distinct(promotion.successors.map(\.text)))
+        return promotion.isInferred
+            ? language.localized("A failover has probably promoted \(successors)")
+            : language.localized("A failover has promoted \(successors)")
     }
 
     /// Masters that have no replica by design are not mentioned.

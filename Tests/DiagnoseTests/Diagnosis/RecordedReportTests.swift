@@ -47,7 +47,8 @@ import Testing
         let isHarmless = headline.contains("ll slots are served") || headline.contains(" is up.")
         if cluster.slotsDown > 0 { #expect(!isHarmless && !text.contains("state: ok"), "\(text)") }
         if examination.diagnosis.unmutedFindings.contains(where: { $0.clientEffect != .unproved }) {
-            #expect(!isHarmless, "\(headline)")
+            // All slots may be served although clients of a replica fail, but the verdict must begin with that failure.
+            #expect(!isHarmless || headline.lowercased().contains("root cause"), "\(headline)")
         }
         if name.hasPrefix("healthy-") { #expect(!headline.contains("Root cause"), "\(headline)") }
         if examination.kind == .files { #expect(headline.contains("Only files were examined"), "\(headline)") }

@@ -73,6 +73,20 @@ import Testing
         #expect(down.diagnosis.cluster.state == "fail")
     }
 
+    @Test("if only a replaced master is unreachable, it names the successor and says that all slots are served")
+    func replacedMaster() throws {
+        let failover = """
+            UPDATE member SET role = 'master', slots = '', fail_votes = 5, observers = 5 WHERE node = '127.0.0.1:9004';
+            UPDATE node SET state = 'timed_out' WHERE node = '127.0.0.1:9004';
+            INSERT INTO copy (node, master, place) VALUES ('127.0.0.1:9004', '127.0.0.1:9001', 'unknown')
+            """
+        var unreachable = rule(.error, effect: .connectionsFail)
+        unreachable.sql = "SELECT node FROM node WHERE state = 'timed_out'"
+        let headline = try report([unreachable], changing: failover).headline(.english)
+        #expect(headline.hasPrefix("Some connections to 127.0.0.1:9004 fail."))
+        #expect(headline.contains("A failover has promoted 127.0.0.1:9001. All slots are served."))
+    }
+
     @Test("a master that requires a password has responded, but proves nothing about its slots")
     func refusals() throws {
         let locked = try report([], changing: "UPDATE node SET state = 'no_password' WHERE node <= '127.0.0.1:9003'")

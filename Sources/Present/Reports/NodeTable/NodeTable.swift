@@ -67,7 +67,8 @@ package struct NodeTable: Sendable {
 
     /// Each master followed by its replicas and the failed masters that it has replaced; other nodes stand alone.
     var shards: [[Entry]] {
-        let successor = probableSuccessor
+        let successors = nodes.probableSuccessors
+        let successor = successors.count == 1 ? successors.first : nil
         let parents = nodes.map { $0.wasReplaced ? $0.master ?? successor : $0.role == .replica ? $0.master : nil }
         let children = Dictionary(grouping: nodes.indices) { parents[$0] }
         var placed: Set<Int> = []
@@ -82,18 +83,6 @@ package struct NodeTable: Sendable {
             }
             return shard.isEmpty ? nil : shard
         }
-    }
-
-    /// If one master was replaced, the only master that was promoted and has fewer replicas than another.
-    private var probableSuccessor: String? {
-        guard nodes.count(where: \.wasReplaced) == 1 else { return nil }
-        let sizes = Dictionary(grouping: nodes.filter { $0.role == .replica }, by: \.master).mapValues(\.count)
-        let owners = nodes.filter(\.ownsSlots)
-        let largest = sizes.values.max() ?? 0
-        let candidates = owners.filter {
-            $0.wasPromoted && (owners.count == 1 || sizes[$0.address, default: 0] < largest)
-        }
-        return candidates.count == 1 ? candidates.first?.address : nil
     }
 
     var impact: ClientImpact { ClientImpact(nodes: nodes) }
