@@ -137,6 +137,5 @@ import Testing
         files["sentinels.sh"] = Data("for n in 1 2 3; do redis-sentinel sentinel-2640$n.conf; done".utf8)
         let run = try await files.run(["scan"])
         #expect(run.output.contains("# sentinel monitor orders 10.60.0.5 6401 2"), "\(run.text)")
-        #expect(!run.output.contains("Nothing is urgent"))
     }
 }

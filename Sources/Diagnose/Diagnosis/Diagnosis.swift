@@ -178,13 +178,15 @@ extension Finding {
         if isModelled || quoter.isPredicted && evidence.isEmpty {
             evidence += try quoter.roles(of: nodes)
         }
+        // A message that consists only of placeholders is blank if their values are empty.
+        let message = try filled(rule.message)
         self.init(
             id: Fingerprint.of(rule, row: row),
             rule: rule,
             ownSeverity: isAssumed && !rule.hasFixedSeverity ? min(severity, .warning) : severity,
             isLowered: severity < whole.applying(row.queryName).severity,
             isAssumed: isAssumed,
-            observation: try (assumption ?? "") + filled(rule.message),
+            observation: (assumption ?? "") + (message.allSatisfy(\.isWhitespace) ? rule.title : message),
             cause: try rule.cause.map(filled).flatMap { $0.isEmpty ? nil : $0 },
             impact: impact,
             nodes: nodes.map(NodeName.init),

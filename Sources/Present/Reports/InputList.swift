@@ -12,6 +12,8 @@ struct InputList {
 
     /// More files of one kind than this are counted, not named.
     private static let maxNamed = 3
+    /// The kinds of file that describe or start a server.
+    private static let serverKinds = ["config", "sentinel_config", "compose", "manifest", "script", "unit"]
 
     init(_ report: Report, language: Language) {
         inputs = report.diagnosis.inputs
@@ -22,9 +24,11 @@ struct InputList {
 
     /// The lines about all inputs, each with a title that says whether the inputs were used.
     ///
-    /// - Parameter namesAll: false to count the files of a kind if there are many.
+    /// - Parameter namesAll: false to count the files of a kind if there are many, and to omit irrelevant files.
     func entries(namesAll: Bool = false) -> [(title: String, text: String)] {
-        let unused = reasons(namesAll: namesAll) { $0.kind == "other" ? $0.detail : nil }
+        // Unused files matter to the reader only if they may explain why no server was found.
+        let listsUnused = namesAll || !inputs.contains { Self.serverKinds.contains($0.kind) }
+        let unused = listsUnused ? reasons(namesAll: namesAll) { isUnused($0) ? $0.detail : nil } : []
         let skipped = reasons(namesAll: namesAll) {
             ["unknown", InputFact.textKind].contains($0.kind) ? $0.detail ?? "" : $0.skipped
         }
@@ -34,10 +38,15 @@ struct InputList {
 
     var missingTitle: String { language.localized("For a more complete diagnosis, add the output of:") }
 
+    /// Whether the result is complete without the file, although the file mentions a server.
+    private func isUnused(_ input: InputFact) -> Bool {
+        input.kind == "other" || input.kind == "spare" && input.skipped == nil
+    }
+
     /// `nodes.txt: pasted text (CLUSTER NODES of 10.0.0.1:7000)`, or `6 config files` for many.
     private func read(all: Bool) -> [String] {
         let inputs = inputs.filter {
-            !["other", InputFact.textKind].contains($0.kind) && ($0.skipped == nil || $0.skipped != $0.detail)
+            !isUnused($0) && $0.kind != InputFact.textKind && ($0.skipped == nil || $0.skipped != $0.detail)
         }
         var kinds: [String] = []
         for input in inputs where input.kind != "unknown" && !kinds.contains(input.kind) { kinds.append(input.kind) }
@@ -45,7 +54,7 @@ struct InputList {
             let files = inputs.filter { $0.kind == kind }
             let name = name(of: kind)
             guard all || files.count <= Self.maxNamed else {
-                let plurals = ["nodes_conf": "nodes.conf files", "spare": "unused config files"]
+                let plurals = ["nodes_conf": "nodes.conf files"]
                 let plural = language == .english ? plurals[kind] ?? name + "s" : name
                 return [language.localized("\(files.count) \(plural)\(hint: "files of a kind")")]
             }
@@ -81,7 +90,6 @@ struct InputList {
         case "script": language.localized("start script")
         case "unit": language.localized("systemd unit")
         case "template": language.localized("template")
-        case "spare": language.localized("unused config file")
         default: kind
         }
     }

@@ -9,7 +9,7 @@ import Rules
 struct ProblemOutline {
     /// How much is said, in ascending order.
     enum Detail: Comparable {
-        /// One line with the severity and the rule.
+        /// The severity and the rule, with the message or the title.
         case name
         /// The messages, without evidence or advice.
         case message
@@ -105,7 +105,7 @@ struct ProblemOutline {
     }
 
     /// Alternative descriptions of what is affected, the longest first: the places, or the number of nodes.
-    func extents(of findings: [Finding]) -> [String] {
+    private func extents(of findings: [Finding]) -> [String] {
         let places = language.shortList(of: findings.compactMap(place).withoutDuplicates)
         let nodes = findings.compactMap(\.nodes.first).withoutDuplicates
         let count = nodes.count > 1 ? language.localized("\(nodes.count, "node")") : ""

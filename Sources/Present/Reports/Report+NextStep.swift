@@ -26,7 +26,7 @@ extension Report {
         guard var step = recommendedStep(in: language) else { return nil }
         guard let first = outlines.first else { return step }
         if first.detail < .essential, step == adviceStep(in: language) {
-            return NextStep(language.localized("Nothing is urgent. Add -v to read the notices."))
+            return NextStep(language.localized("Add -v to read the notices."))
         }
         for outline in outlines where outline.detail > .name {
             guard let finding = outline.problem.findings.first else { continue }
@@ -46,13 +46,7 @@ extension Report {
     /// The next step if no problem has an automatic repair.
     private func adviceStep(in language: Language) -> NextStep? {
         guard let first = diagnosis.problems.first, !first.isAdvisory else { return nil }
-        // Files can't show that clients are unaffected, and often prove a serious fault only under an assumption.
-        let mayBeFailing = diagnosis.cluster.nodes == 0 && !isCapture && first.rule.harm != .later
-        let mayLoseData = first.findings.contains(where: \.warnsOfDataLoss)
-        let text =
-            first.severity >= (mayBeFailing || mayLoseData ? .warning : .error)
-            ? language.localized("Follow the advice for the first problem. For background:")
-            : language.localized("Nothing is urgent. For background on the first problem:")
+        let text = language.localized("Follow the advice for the first problem. For background:")
         return NextStep(text, command: "rcdoctor explain \(first.rule.id)")
     }
 }

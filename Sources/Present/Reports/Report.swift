@@ -1,3 +1,4 @@
+import ClusterModel
 package import Diagnosis
 package import Facts
 package import Localization
@@ -67,6 +68,16 @@ package struct Report: Sendable {
     /// Whether only captures were examined, and none of the rules reads traffic.
     var isUnevaluatedCapture: Bool {
         isCapture && !diagnosis.outcomes.contains { $0.rule.queries.contains(where: \.readsTraffic) }
+    }
+
+    /// One line for each reason why rules were not evaluated, with the rule or the number of rules.
+    func unevaluatedRules(in language: Language) -> [String] {
+        let skipped = diagnosis.outcomes.compactMap { outcome -> (rule: String, reason: String)? in
+            if case .notEvaluated(let reason) = outcome.status { (outcome.rule.id, reason) } else { nil }
+        }
+        return skipped.grouped { $0.reason }.map { group in
+            "\(group.count == 1 ? group[0].rule : language.rules(group.count)): \(group[0].reason)"
+        }
     }
 
     package init(

@@ -59,6 +59,40 @@ import Testing
         }
     }
 
+    @Test("a notice keeps its title where the line has no room for it")
+    func longNotice() throws {
+        var notice = rule("a/notice-with-a-long-name", severity: .notice)
+        notice.title = "A node has a setting that is worth a longer description"
+        #expect(terminal(try report([notice])).contains("NOTICE \(notice.id)\n  \(notice.title)\n"))
+    }
+
+    @Test("a finding whose message is blank has the title of its rule")
+    func blankMessage() throws {
+        var notice = rule("a/notice", severity: .notice)
+        notice.sql = "SELECT node, '' AS detail FROM node WHERE node = '127.0.0.1:9001'"
+        notice.message = "{detail}"
+        #expect(try report([notice]).diagnosis.findings.map(\.message) == [notice.title])
+    }
+
+    @Test("-v begins with the findings, and counts the rules that were not evaluated by reason")
+    func unevaluatedRules() throws {
+        let unevaluated = (1...3).map { SampleRule.rule("z/unseen-\($0)", sql: "SELECT node FROM slot_keys") }
+        let report = try report([rule("a/warning", severity: .warning)] + unevaluated)
+        for text in [terminal(report, verbose: true), MarkdownReport(report, verbose: true).text] {
+            #expect(text.contains(/(?s)WARNING a.warning.*3 rules: CLUSTER COUNTKEYSINSLOT/), "\(text)")
+            #expect(text.ranges(of: "COUNTKEYSINSLOT").count == 1, "\(text)")
+        }
+    }
+
+    @Test("the next step makes no claim about urgency")
+    func urgency() throws {
+        var warning = rule("a/warning", severity: .warning)
+        warning.harm = .later
+        #expect(terminal(try report([warning])).contains("Next step: Follow the advice for the first problem."))
+        let notice = rule("a/notice", severity: .notice)
+        #expect(terminal(try report([notice])).hasSuffix("Next step: Add -v to read the notices.\n"))
+    }
+
     @Test("the next step does not repeat the finding")
     func manualStep() throws {
         var report = try report([rule("a/error", severity: .error)])

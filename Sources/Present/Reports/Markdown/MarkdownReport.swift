@@ -98,12 +98,10 @@ package struct MarkdownReport {
 
     /// Most rules that were not evaluated don't apply to the deployment, so a short report lists only broken rules.
     private var notEvaluated: [String] {
-        let skipped = report.diagnosis.outcomes.compactMap { outcome -> String? in
-            switch outcome.status {
-            case .notEvaluated(let reason) where verbose, .broken(let reason): "\(outcome.rule.id): \(reason)"
-            case .fired, .clean, .notEvaluated: nil
-            }
+        let broken = report.diagnosis.outcomes.compactMap { outcome -> String? in
+            if case .broken(let reason) = outcome.status { "\(outcome.rule.id): \(reason)" } else { nil }
         }
+        let skipped = broken + (verbose ? report.unevaluatedRules(in: language) : [])
         return skipped.isEmpty ? [] : ["## \(language.localized("Not evaluated"))", list(skipped)]
     }
 

@@ -38,17 +38,21 @@ package struct ProblemBlock {
 
     private var problem: Problem { outline.problem }
 
+    /// The severity and the rule, with the message or the title; a title that does not fit gets a line of its own.
     private var name: String {
+        let start = problem.title(style)
         let messages = problem.findings.count == 1 ? problem.findings.map(\.message) : []
-        let texts = messages + [problem.rule.title] + outline.extents(of: problem.findings)
-        return singleLine(problem.title(style), endings: texts.map { "  " + $0 })
+        let endings = (messages + [problem.rule.title]).map { "  " + $0 }
+        guard let ending = firstFitting(endings, after: start) else {
+            return start + "\n" + line(problem.rule.title, indent: 2)
+        }
+        return start + ending + "\n"
     }
 
-    /// One line, with the first of the endings that fits.
-    private func singleLine(_ start: String, endings: [String]) -> String {
+    /// The first of the endings that fits on the rest of the line.
+    private func firstFitting(_ endings: [String], after start: String) -> String? {
         let room = style.width - TextWidth.withoutColours(start)
-        let ending = endings.map(TerminalText.clean).first { TextWidth.of($0) <= room && !$0.contains("\n") }
-        return start + (ending ?? "") + "\n"
+        return endings.map(TerminalText.clean).first { TextWidth.of($0) <= room && !$0.contains("\n") }
     }
 
     private func evidence(_ lines: [Evidence]) -> String {
@@ -96,7 +100,7 @@ package struct ProblemBlock {
             let name = "\(style.label(consequence.severity)) \(TerminalText.clean(consequence.rule))"
             let start = "  \(isLast ? style.corner : style.branch) \(name)   \(label)"
             let endings = consequence.messages.isEmpty ? consequence.extents.map { style.localized(" (\($0))") } : []
-            return singleLine(start, endings: endings)
+            return start + (firstFitting(endings, after: start) ?? "") + "\n"
                 + consequence.messages.map { line($0, indent: 6, trunk: !isLast) }.joined()
         }.joined()
     }

@@ -30,11 +30,7 @@ package struct TerminalReport {
 
     private var head: TerminalHead { TerminalHead(report: report, style: style, verbose: verbose) }
 
-    /// The traffic and the long lists of -v precede the problems, which would otherwise scroll off the screen.
-    private var overview: String {
-        if verbose { return head.text + traffic + "\n" + details.text }
-        return report.followsRepair ? "" : head.text + traffic
-    }
+    private var overview: String { report.followsRepair && !verbose ? "" : head.text + traffic }
 
     private var details: VerboseDetails { VerboseDetails(report: report, style: style) }
 
@@ -55,7 +51,7 @@ package struct TerminalReport {
 
     /// The log events, and everything that limits the result.
     private var background: String {
-        let remarks = verbose ? saved + leftOut : details.brokenRules + unevaluatedRules
+        let remarks = verbose ? details.text + saved + leftOut : details.brokenRules + unevaluatedRules
         let notes = silentNodes + mutedAndNotes + recentProblems + remarks + permissions + unexaminedHosts
         // Without a blank line, the notes would look like a part of the last problem.
         let needsGap = !notes.isEmpty && (verbose || report.isCapture || !report.isQuiet)
@@ -183,7 +179,7 @@ package struct TerminalReport {
 
     /// Why rules were not evaluated on a capture that looks healthy, one line per reason.
     private var unevaluatedRules: String {
-        capture == nil || hasWarnings ? "" : details.unevaluatedByReason
+        capture == nil || hasWarnings ? "" : details.unevaluated
     }
 
     private func paragraph(_ text: String) -> String { TerminalText.paragraph(text, indent: 2, width: style.width) }

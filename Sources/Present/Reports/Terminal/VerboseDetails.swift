@@ -7,8 +7,7 @@ import Platform
 import RuleFormat
 import Rules
 
-/// What -v adds: log events, rules that were not evaluated and why, rules that found nothing, and which nodes were
-/// slow.
+/// What -v adds after the problems: log events, why rules were not evaluated, and which nodes were slow.
 struct VerboseDetails {
     let report: Report
     let style: TerminalStyle
@@ -16,19 +15,12 @@ struct VerboseDetails {
     private static let nodesShown = 5
 
     var text: String {
-        // Most rules for captures need a kind of traffic that a typical capture lacks.
-        if report.isCapture { return totals + brokenRules + unevaluatedByReason }
-        return totals + logEvents + brokenRules + unevaluated + clean + slowest
+        let rules = totals + brokenRules + unevaluated
+        return report.isCapture ? rules : logEvents + rules + slowest
     }
 
-    /// The number of rules that were not evaluated, for each reason.
-    var unevaluatedByReason: String {
-        let reasons = report.diagnosis.outcomes.compactMap { outcome -> String? in
-            if case .notEvaluated(let reason) = outcome.status { reason } else { nil }
-        }
-        return reasons.grouped(by: \.self).map {
-            entry(style.localized("not evaluated"), text: "\(style.language.rules($0.count)): \($0[0])")
-        }.joined()
+    var unevaluated: String {
+        report.unevaluatedRules(in: style.language).map { entry(style.localized("not evaluated"), text: $0) }.joined()
     }
 
     /// The rules that failed, which every report lists.
@@ -49,28 +41,6 @@ struct VerboseDetails {
             try report.facts.map { try RecentLogEvents($0) }
         }?
         .text(style, labels: report.labels) ?? ""
-    }
-
-    private var unevaluated: String {
-        report.diagnosis.outcomes.compactMap { outcome in
-            guard case .notEvaluated(let reason) = outcome.status else { return nil }
-            return entry(style.localized("not evaluated"), text: "\(outcome.rule.id): \(reason)")
-        }.joined()
-    }
-
-    private var clean: String {
-        let ids = report.diagnosis.outcomes.compactMap { outcome -> String? in
-            guard case .clean = outcome.status else { return nil }
-            guard let hosts = outcome.hosts, hosts.seen < hosts.all else { return outcome.rule.id }
-            return "\(outcome.rule.id) (\(hosts.seen)/\(hosts.all))"
-        }
-        let areas = Dictionary(grouping: ids) { String($0.prefix { $0 != "/" }) }
-        return areas.sorted { $0.key < $1.key }.map { area, ids in
-            entry(
-                style.localized("passed"),
-                text: "\(area): " + ids.map { $0.dropFirst(area.count + 1) }.joined(separator: ", ")
-            )
-        }.joined()
     }
 
     /// Time spent waiting for each node; nodes are queried in parallel.
