@@ -29,9 +29,12 @@ import Testing
         try await FileClusterDirectory.with { cluster in
             let run = try await cluster.doctor("scan", cluster.path, "-v")
             #expect(run.output.contains("6 config files"))
-            #expect(run.output.contains("topology/cluster-not-formed: running nodes are required"))
-            #expect(run.output.contains("auth/password-not-on-every-node: running nodes are required"))
-            #expect(!run.output.contains("config/refused-by-server"))
+            #expect(run.output.contains("rules: running nodes are required"))
+            let json = try await cluster.doctor("scan", cluster.path, "--format", "json")
+            let unevaluated = try ScanReport(json).rules.notEvaluated.map(\.rule)
+            #expect(unevaluated.contains("topology/cluster-not-formed"))
+            #expect(unevaluated.contains("auth/password-not-on-every-node"))
+            #expect(!unevaluated.contains("config/refused-by-server"))
         }
     }
 
