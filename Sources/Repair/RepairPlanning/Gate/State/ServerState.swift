@@ -152,6 +152,11 @@ package struct ServerState: Sendable {
         hiddenKeys > 0 && !some.subtracting(slots).subtracting(importing).isEmpty
     }
 
+    /// Whether the node holds keys that would become visible if it were assigned these slots of another master.
+    func hasStrayKeys(in some: SlotSet) -> Bool {
+        slots.isEmpty ? keys > 0 : mayHideKeys(in: some) || some.contains { counts[$0, default: 0] > 0 }
+    }
+
     /// The number of keys in these slots; nil if some slots were not counted or may have hidden keys.
     func keys(in some: SlotSet) -> Int? {
         if keys == 0 { return 0 }

@@ -26,8 +26,16 @@ struct RebalanceSlots: Procedure {
                 advice: open ? ["Finish the open slot migrations first, then run rcdoctor fix again."] : []
             )
         }
+        let transfers = SlotShares(masters.map { $0.nodes?.myself?.slots ?? SlotSet() }).transfers
+        let servers = ClusterState(examination).nodes
+        if let transfer = transfers.first(where: { servers[masters[$0.to].name]?.hasStrayKeys(in: $0.slots) == true }) {
+            return ProcedureResult(advice: [
+                "\(masters[transfer.to].name) holds keys in slots that it does not own. A rebalance would make those "
+                    + "keys visible again, although they may be outdated. Migrate or delete them first."
+            ])
+        }
         var result = ProcedureResult()
-        for transfer in SlotShares(masters.map { $0.nodes?.myself?.slots ?? SlotSet() }).transfers {
+        for transfer in transfers {
             let source = masters[transfer.from]
             let target = masters[transfer.to]
             for part in transfer.slots.parts(of: Self.stepSize) {
