@@ -69,7 +69,8 @@ extension RealClusters {
 
                 let running = try await group.doctor("fix", group.names[1], "--gone", ":\(group.ports[1])", "--no-host")
                 #expect(running.errors.contains("\(group.names[1]) can't be declared lost"), "\(running.text)")
-                let plan = try await group.doctor("fix", group.names[1], "--gone", "127.0.0.2", "--no-host")
+                // The replica runs on the same host, at another address.
+                let plan = try await group.doctor("fix", group.names[1], "--gone", "127.0.0.2")
                 let command = String(try #require(plan.output.split(separator: "\n").last))
                 #expect(command.contains("--gone \(master) --apply"), "\(plan.text)")
 

@@ -22,8 +22,13 @@ package struct NodeSelection: Sendable, Hashable, Codable {
     ///
     /// - Throws: `PlanningError` if a name matches no node, and a database error if the facts can't be read.
     package init(_ names: [String], in examination: Examination) async throws {
-        let known = try await Self.identities(in: examination)
         let local = examination.hosts.localNodes.isEmpty ? [] : Set(FileTree().ownAddresses.map(String.init))
+        try await self.init(names, in: examination, localAddresses: local)
+    }
+
+    /// A name that resolves to one of the local addresses selects the nodes at all of them.
+    fileprivate init(_ names: [String], in examination: Examination, localAddresses local: Set<String>) async throws {
+        let known = try await Self.identities(in: examination)
         var selected: Set<NodeName> = []
         for name in names {
             let address = Endpoint(name) ?? Endpoint("127.0.0.1:\(name.trimmingPrefix(":"))")
@@ -110,7 +115,8 @@ extension RepairPlan.DeclaredLoss {
     /// Declares the members with these names lost; names have the same forms as in a ``NodeSelection``.
     ///
     /// Hosts and pods are replaced by addresses, so that a resumed request can't include further nodes. A name that
-    /// matches nothing is kept, and the planner then lists the members that don't respond.
+    /// matches nothing is kept, and the planner then lists the members that don't respond. Because data is given up,
+    /// the host part of a node's address does not stand for the other addresses of that host.
     ///
     /// - Throws: a database error if the facts can't be read.
     package init(resolving names: [String], promoting replicas: [String]?, in examination: Examination) async throws {
@@ -121,9 +127,10 @@ extension RepairPlan.DeclaredLoss {
                 var nodes: [NodeName] = []
                 if !members.contains(where: { isExact($0, name) }) {
                     do {
-                        nodes = try await NodeSelection([name], in: examination).nodes
+                        nodes = try await NodeSelection([name], in: examination, localAddresses: []).nodes
                     } catch is PlanningError {}
                 }
+                if case let exact = nodes.filter({ $0.endpoint?.host == name }), !exact.isEmpty { nodes = exact }
                 let addresses = nodes.filter { node in members.contains { $0.address == node } }.map(\.text)
                 resolved += addresses.isEmpty ? [name] : addresses
             }
