@@ -643,6 +643,21 @@ flushed:
         attempt.
       zh: 对应用的用户禁用 FLUSHALL 和 FLUSHDB 后，ACL LOG 会记下下一个尝试的客户端。
 
+deleted:
+  title:
+    en: A client deleted the keys
+    zh: 有客户端删除了这些键
+  suggested_by:
+    - sql: |
+        SELECT node, command, calls FROM command_stat WHERE command IN ('del', 'unlink', 'getdel') AND calls > 0
+      source: "{node} INFO commandstats"
+      text: "{command}: {calls:plural(call)}"
+  check:
+    - text: Servers do not record who deletes a key. To see the next deletion, replace KEY_PATTERN with a key or a
+        pattern, and run this as root on the host of each master.
+      zh: 服务器不记录是谁删除了键。要看到下一次删除，请把 KEY_PATTERN 换成键名或模式，并在每个主节点所在主机上以 root 身份运行。
+      rcdoctor: pcap --interface any --key {KEY_PATTERN}
+
 restarted-empty:
   title:
     en: A master has lost its data, for example in a restart

@@ -16,7 +16,15 @@ words:
   - 丢数据
   - 键丢失
 candidates:
-  [evicted, flushed, restarted-empty, deleted-with-slot, expired, keys-elsewhere, recent-failover, other-servers]
+  - evicted
+  - flushed
+  - restarted-empty
+  - deleted-with-slot
+  - expired
+  - deleted
+  - keys-elsewhere
+  - recent-failover
+  - other-servers
 settings: [maxmemory-policy, appendonly, save]
 examples:
   - data lost

@@ -2,7 +2,9 @@ title:
   en: Commands are slow
   zh: 命令很慢
 kind: complaint
-words: [latency, slowly, high cpu, hangs, hot key, hot keys, hotkey, hotkeys, hot slot, hot shard, hot node, 慢, 延迟高, 卡顿, 热点, 热 key]
+words:
+  [latency, slowly, high cpu, hangs, hot key, hot keys, hotkey, hotkeys, hot slot, hot shard, hot node,
+  慢, 延迟高, 卡顿, 热点, 热 key]
 symptom_of: [speed, network]
 candidates:
   - node-frozen
