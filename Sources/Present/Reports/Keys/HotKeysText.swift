@@ -28,7 +28,14 @@ package struct HotKeysText {
         blocks += tables.map(layout.lines)
         blocks.append([style.bold(style.localized("Nodes, the busiest first"))] + outcomes.flatMap(layout.item))
         blocks.append(remarks.flatMap(layout.wrapped).map(style.dim))
-        blocks += captures.map { layout.suggestion($0.text, command: $0.command) }
+        let captures = captures
+        blocks += captures.prefix(Self.maxCaptures).map { layout.suggestion($0.text, command: $0.command) }
+        if captures.count > Self.maxCaptures {
+            let hint = style.localized(
+                "These hosts have the busiest nodes. On another host, use its ports in the filter."
+            )
+            blocks.append(layout.wrapped(hint))
+        }
         return layout.text(of: blocks)
     }
 
@@ -95,7 +102,7 @@ package struct HotKeysText {
     private var captures: [(text: String, command: String)] {
         var hosts: Set<String> = []
         var captures: [(text: String, command: String)] = []
-        for node in report.nodes where captures.count < Self.maxCaptures {
+        for node in report.nodes {
             guard let command = report.captureCommand(for: node), hosts.insert(node.endpoint.host).inserted else {
                 continue
             }
