@@ -76,7 +76,7 @@ extension RealClusters {
                 }
                 // The FAIL flag is intermittent, and rcdoctor has nothing to repair while it is clear.
                 var fix = try await Self.forget(in: cluster, observer: observer, storm: storm)
-                for _ in 0..<4 where fix.output.contains("Nothing to repair") {
+                for _ in 0..<4 where fix.output.contains("has no finding") {
                     fix = try await Self.forget(in: cluster, observer: observer, storm: storm)
                 }
                 storm.cancel()
