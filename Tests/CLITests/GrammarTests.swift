@@ -74,6 +74,13 @@ import Testing
         #expect(command.hasSuffix("=FILE --ssh-user ops"))
     }
 
+    @Test("a name has precedence over a directory of that name", arguments: Sweep.of(commands))
+    func nameOfDirectory(command: [String]) async throws {
+        // This directory exists whatever the working directory is.
+        let run = try await run([command[0], ".."] + command.dropFirst(), clusters: "{ name: '..', nodes: [':1'] }")
+        #expect(run.exit == 69, "\(run.text)")
+    }
+
     @Test(
         arguments: Sweep.of([
             ("{ name: shop, nodes: [':1'], shh: true }", "Did you mean 'ssh'?"),

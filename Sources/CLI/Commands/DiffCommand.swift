@@ -76,7 +76,7 @@ struct DiffCommand: ResultCommand {
     /// The scans to compare, the earlier one first.
     private func pair() throws -> (EarlierScan, EarlierScan) {
         let given = try files.map { try SavedScan.find($0, clusters: clusters) }
-        if files.count == 1, !SavedScan.isFile(files[0]) {
+        if files.count == 1, !SavedScan.isSnapshot(files[0], clusters: clusters) {
             return (try SavedScan.find(files[0], clusters: clusters, before: given[0].file), given[0])
         }
         if given.count == 2 { return (given[0], given[1]) }

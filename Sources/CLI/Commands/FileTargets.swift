@@ -14,9 +14,10 @@ struct FileTargets {
     let nodes: [String]
 
     /// Nil if no target is a file or directory.
-    init?(_ targets: [String]) {
-        let directories = targets.filter(Self.isDirectory)
-        let named = targets.filter { !Self.isDirectory($0) && ($0.hasSuffix(".conf") || Self.isServerFile($0)) }
+    init?(_ targets: [String], isClusterName: (String) -> Bool = { _ in false }) {
+        let paths = targets.filter { !isClusterName($0) }
+        let directories = paths.filter(Self.isDirectory)
+        let named = paths.filter { !Self.isDirectory($0) && ($0.hasSuffix(".conf") || Self.isServerFile($0)) }
         guard !directories.isEmpty || !named.isEmpty else { return nil }
         self.directories = directories.map(Self.absolute)
         files = named.map(Self.absolute)

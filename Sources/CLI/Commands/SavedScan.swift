@@ -31,7 +31,7 @@ enum SavedScan {
     ///   - later: a stored snapshot; if given, only older scans count.
     /// - Throws: `CommandError` if the file can't be read, or the cluster has no such scan.
     static func find(_ target: String, clusters: String?, before later: URL? = nil) throws -> EarlierScan {
-        if isFile(target) || target.contains("/") && !target.contains("://") && !FileTargets.isSocket(target) {
+        if isSnapshot(target, clusters: clusters) {
             do {
                 return try EarlierScan(URL(fileURLWithPath: target))
             } catch {
@@ -49,6 +49,12 @@ enum SavedScan {
             .unreadableInput,
             "there are not enough earlier scans of \(name). Run: rcdoctor scan \(name)"
         )
+    }
+
+    /// Whether a target is a path rather than a name or an address.
+    static func isSnapshot(_ target: String, clusters: String?) -> Bool {
+        let hasDirectory = target.contains("/") && !target.contains("://") && !FileTargets.isSocket(target)
+        return hasDirectory || isFile(target) && !NamedCluster.isName(target, in: clusters)
     }
 
     static func isFile(_ target: String) -> Bool {

@@ -37,7 +37,10 @@ extension RealClusters {
                     to: "list.yaml"
                 )
                 run = try await cluster.doctor("status", "secure", "--clusters", cluster.directory.file("list.yaml"))
-                #expect(run.output.hasPrefix("6 of 6 nodes") && run.output.contains("--tls --cacert"), "\(run.text)")
+                #expect(
+                    run.output.hasPrefix("6 of 6 nodes") && run.output.contains("scan secure --clusters"),
+                    "\(run.text)"
+                )
                 let directory = ["--tls", "--cacertdir", certificates.authorityDirectory, "--sni", "localhost"]
                 run = try await cluster.doctor(
                     ["scan", cluster.names[0], "--format", "json"] + directory + (authenticatesClients ? own : [])

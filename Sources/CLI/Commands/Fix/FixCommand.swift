@@ -261,7 +261,9 @@ struct FixCommand: RepairCommand {
             let run = FileFixRun(flags: flags, book: book, targets: files)
             return try await run.run(apply: apply, only: only, confirmation: confirmation)
         }
-        if plan == nil, let snapshot = try SavedScan.load(from: targets, forRepair: true) {
+        if plan == nil, !targets.contains(where: isClusterName),
+            let snapshot = try SavedScan.load(from: targets, forRepair: true)
+        {
             guard !apply, planOut == nil else {
                 throw CommandError(
                     .usage,
@@ -352,7 +354,7 @@ struct FixCommand: RepairCommand {
 
     /// Config files, if the targets or the last scan refer to them.
     private func fileTargets() throws -> FileTargets? {
-        if let files = FileTargets(targets) { return files }
+        if let files = FileTargets(targets, isClusterName: isClusterName) { return files }
         guard targets.isEmpty, !selectsCluster, let last = try ScanStore.newest(), last.isFileScan
         else {
             return nil

@@ -1,4 +1,3 @@
-import Foundation
 import RepairExecution
 import RepairPlanning
 
@@ -10,8 +9,7 @@ struct JournalArguments {
 
     /// Finds the journal; throws `CommandError` if there is none, or if it belongs to another cluster than the name.
     init(_ arguments: [String], resumes: Bool, flags: some ClusterFlags, policy: ConfirmationPolicy) throws {
-        let words = arguments.filter { !FileManager.default.fileExists(atPath: $0) }
-        let name = try NamedCluster.find(words, in: flags.connection.clusters)?.name
+        let name = arguments.first(where: flags.isClusterName)
         let others = arguments.filter { $0 != name }
         guard !resumes || others.count <= 1 else {
             throw CommandError(.usage, "--resume reads the node addresses from a file. Do not specify nodes.")
@@ -21,7 +19,7 @@ struct JournalArguments {
             try resumes
             ? JournalFinder.journalToResume(others.first, for: policy)
             : JournalFinder.journal(others.first, for: policy)
-        if cluster.addresses.isEmpty, let recorded = journal.cluster {
+        if let recorded = journal.cluster {
             try cluster.requireEntry(toInclude: recorded.targets, from: journal.path)
         }
     }

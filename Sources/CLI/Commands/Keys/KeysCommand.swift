@@ -89,7 +89,7 @@ struct KeysCommand: ResultCommand, ClusterFlags {
 
     private func validateHotOptions() throws {
         guard sample == nil else { throw ValidationError("--hot can't be combined with --sample") }
-        guard !targets.contains(where: KeysRun.isFile) else {
+        guard !hasFiles else {
             throw ValidationError("--hot measures running servers. To list the LFU counters in a file, omit --hot")
         }
     }
@@ -134,7 +134,7 @@ struct KeysCommand: ResultCommand, ClusterFlags {
         if !isComplete { throw ExitCode(ExitStatus.incomplete.rawValue) }
     }
 
-    private var hasFiles: Bool { targets.contains(where: KeysRun.isFile) }
+    private var hasFiles: Bool { targets.contains { KeysRun.isFile($0) && !isClusterName($0) } }
 
     private var keyOptions: KeyOptions {
         var options = KeyOptions()

@@ -14,12 +14,12 @@ enum KeysRun {
     ///
     /// Throws a ``CommandError`` if no node responds or a file can't be opened.
     ///
-    /// - Parameter seeds: nodes of one cluster or group of servers; used unless the targets are files.
+    /// - Parameter seeds: nodes of one cluster or group of servers; empty if the targets are files.
     static func report(_ targets: [String], seeds: [Endpoint], access: ClusterAccess, options: KeyOptions) async throws
         -> KeyReport
     {
         let start = access.clock.now
-        let files = targets.filter(isFile)
+        let files = seeds.isEmpty ? targets.filter(isFile) : []
         var report: KeyReport
         if files.isEmpty {
             let sample = try await ExaminationRun.sample(seeds, access: access) { await $0.survey($1) }

@@ -68,8 +68,7 @@ extension MaintenanceCommand {
         guard arguments.count >= Self.operandNames.count, !targets.isEmpty || selectsCluster
         else { throw CommandError(.usage, localized: "an argument is missing. Use: \(usage)") }
         // In a list with spaces, all names but the last would be taken for targets.
-        let hasName = try containerFlags.isGiven && NamedCluster.find(targets, in: connection.clusters) != nil
-        let isPod = containerFlags.isGiven && !hasName && targets.contains { Endpoint($0) == nil }
+        let isPod = containerFlags.isGiven && targets.contains { Endpoint($0) == nil && !isClusterName($0) }
         if Self.operandNames.last?.hasSuffix(",...") == true, isPod || targets.count > (connection.namesNode ? 0 : 1) {
             throw CommandError(.usage, localized: "there are too many arguments. Separate names with commas: \(usage)")
         }

@@ -65,7 +65,7 @@ struct OkToStopCommand: ResultCommand, ClusterFlags {
     func run() async throws {
         let first = Array(targets.prefix(1))
         let hasTarget =
-            try !selectsCluster || targets.count > 1 && NamedCluster.find(first, in: connection.clusters) != nil
+            !selectsCluster || targets.count > 1 && first.contains(where: isClusterName)
         let names = targets.dropFirst(hasTarget ? 1 : 0)
         guard !names.isEmpty else {
             throw CommandError(

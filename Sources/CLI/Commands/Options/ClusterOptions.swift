@@ -18,6 +18,9 @@ protocol ClusterFlags: Sendable {
 extension ClusterFlags {
     /// Whether an option selects the cluster, so that the command needs no target.
     var selectsCluster: Bool { containerFlags.isGiven || connection.namesNode }
+
+    /// Whether a target is the name of a cluster; see ``NamedCluster/isName(_:in:)``.
+    func isClusterName(_ target: String) -> Bool { NamedCluster.isName(target, in: connection.clusters) }
 }
 
 /// How one cluster is reached: the targets and options of the command line, completed by an entry of clusters.yaml.
@@ -76,6 +79,9 @@ struct ClusterOptions: Sendable {
     }
 
     private mutating func adopt(_ entry: NamedCluster, isPreferred: Bool) throws {
+        guard isPreferred || uri == nil && connection.uri == nil else {
+            throw CommandError(.usage, "a URI can't be combined with the name \(entry.name). Use --user and --askpass.")
+        }
         let skippedKeys = isPreferred ? [] : keysContradictingOptions(in: entry)
         if isPreferred, entry.values["password-file"] != nil {
             connection.password = nil
@@ -115,9 +121,14 @@ struct ClusterOptions: Sendable {
 
     /// Throws a usage error if the operator has named a cluster, and a journal or a saved plan belongs to another one.
     func requireEntry(toInclude recorded: [String], from path: String) throws {
-        guard let entry, !entry.seeds.isEmpty else { return }
-        let members = (namedNodes + ScanStore.neighbours(of: entry.seeds)).map(\.description)
-        guard Set(recorded).isDisjoint(with: members) else { return }
+        guard let entry else { return }
+        if entry.seeds.isEmpty {
+            // Containers change their addresses, so only files can be ruled out here; the node IDs are compared later.
+            if recorded.allSatisfy({ Endpoint($0) != nil }) { return }
+        } else {
+            let members = (entry.seeds + ScanStore.neighbours(of: entry.seeds)).map(\.description)
+            if recorded.contains(where: members.contains) { return }
+        }
         throw CommandError(
             .usage,
             localized:
@@ -142,14 +153,15 @@ struct ClusterOptions: Sendable {
         var access = try readCredentials(typedPassword: typedPassword)
         let seeds = try await containers.configure(&access, named: namedNodes)
         try hosts.configure(&access)
-        // A printed command gets the option from the entry, or from the additions to the entry.
-        if !examinesHost, entry == nil { access.commandLine.scopeOptions = ["--no-host"] }
-        if let entry {
+        // Among containers, an address selects one of several clusters, which the name alone would not.
+        if let entry, addresses.isEmpty || !containers.isGiven {
             access.commandLine.cluster = ConnectionArguments.NamedCluster(
                 name: entry.name,
                 addresses: entry.seeds + (containers.isGiven ? seeds : []),
                 options: additionsToEntry
             )
+        } else if !examinesHost {
+            access.commandLine.scopeOptions = ["--no-host"]
         }
         return (seeds, access)
     }

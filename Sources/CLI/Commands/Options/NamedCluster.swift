@@ -36,6 +36,12 @@ struct NamedCluster {
         throw CommandError(.usage, "\(path) has no cluster named '\(first)'. Expected one of \(known).")
     }
 
+    /// Whether a word is the name of a cluster, which has precedence over a file or directory of that name.
+    static func isName(_ word: String, in file: String?) -> Bool {
+        // An invalid list is reported when the targets are resolved.
+        !word.contains("/") && (try? find([word], in: file)) != nil
+    }
+
     /// The addresses under which earlier scans and watches know a target, which is a name or an address.
     ///
     /// - Throws: `CommandError` for an invalid target, and for a cluster without `nodes`.

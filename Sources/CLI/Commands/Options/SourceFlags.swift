@@ -87,8 +87,8 @@ extension SourceFlags {
         let endings = [
             ".conf", ".rcd", ".txt", ".log", ".yml", ".yaml", ".rdb", ".aof", ".pcap", ".pcapng", ".gz", ".tgz",
         ]
-        return target == "-" || FileManager.default.fileExists(atPath: target)
-            || endings.contains(where: target.hasSuffix)
+        let looksLikePath = FileManager.default.fileExists(atPath: target) || endings.contains(where: target.hasSuffix)
+        return target == "-" || looksLikePath && !isClusterName(target)
     }
 
     private func snapshot(_ inputs: Inputs, isAlone: Bool) throws -> Snapshot {

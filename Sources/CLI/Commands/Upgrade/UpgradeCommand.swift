@@ -82,7 +82,9 @@ struct UpgradeCommand: ResultCommand, ClusterFlags {
     }
 
     private func sources() async throws -> Sources {
-        if let snapshot = try SavedScan.load(from: targets) { return Sources(snapshot) }
+        if !targets.contains(where: isClusterName), let snapshot = try SavedScan.load(from: targets) {
+            return Sources(snapshot)
+        }
         let cluster = try ClusterOptions(targets, flags: self)
         let (seeds, access) = try await cluster.connect()
         guard !seeds.isEmpty else {

@@ -16,11 +16,10 @@ struct WhyArguments {
     ///   - clusters: the value of `--clusters`.
     ///   - book: the known symptoms.
     init(_ arguments: [String], clusters: String?, book: SymptomBook) {
-        func isPath(_ word: String) -> Bool { word == "-" || SavedScan.isFile(word) }
+        func isPath(_ word: String) -> Bool { word == "-" || SavedScan.isFile(word) && !isServer(word) }
         func isServer(_ word: String) -> Bool {
             guard !word.contains(where: \.isWhitespace) else { return false }
-            // A list that is invalid, or lacks the name, is reported when the targets are resolved.
-            return Self.isAddress(word) || (try? NamedCluster.find([word], in: clusters)) != nil
+            return Self.isAddress(word) || NamedCluster.isName(word, in: clusters)
         }
         let texts = arguments.indices.filter { !isPath(arguments[$0]) && !isServer(arguments[$0]) }
 
