@@ -346,6 +346,13 @@ extension RealClusters {
                 )
                 try group[successor].ask("CLUSTER", "FAILOVER")
                 try await wait(for: "the failover") { try group[side].info("master_link_status") == "up" }
+                // An importing node loses the slot's owner when it learns of the demotion, which would stop a repair.
+                try await wait(for: "all nodes to learn of the demotion") {
+                    try group.members.allSatisfy { member in
+                        let view = try member.ask("CLUSTER", "NODES").string ?? ""
+                        return view.split(separator: "\n").contains { $0.hasPrefix(ids[side]) && $0.contains("slave") }
+                    }
+                }
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 let reads = try group.ports.indices.map {
                     try group[$0].askAll((0..<20).map { ["GET", "\(tag)\($0)"] })
