@@ -17,17 +17,27 @@ package struct KnownBackup: Sendable {
     /// The other options that `--restore` needs, quoted for a shell.
     package let options: [String]
     package let original: Original
+    /// Whether the node is a replica whose dataset has not changed since the backup.
+    package let isCurrent: Bool
     /// Whether it was restored, or the masters were found to have its keys.
     package var isRestored: Bool
 
     /// Whether it has writes that exist nowhere else.
     package var needsRestore: Bool { !isRestored && original != .intact }
 
-    package init(node: NodeName, location: String, options: [String], original: Original, isRestored: Bool) {
+    package init(
+        node: NodeName,
+        location: String,
+        options: [String],
+        original: Original,
+        isCurrent: Bool,
+        isRestored: Bool
+    ) {
         self.node = node
         self.location = location
         self.options = options
         self.original = original
+        self.isCurrent = isCurrent
         self.isRestored = isRestored
     }
 }

@@ -617,6 +617,56 @@ extension RealClusters {
                 }
             }
         }
+
+        @Test("a stopped replica is started before min-replicas-to-write is lowered")
+        func replicaForWrites() async throws {
+            try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["min-replicas-to-write 1"] }) { group in
+                let targets = group.names.joined(separator: " ")
+                _ = try await group.shell("rcdoctor scan \(targets)")
+                group[1].kill()
+                try await wait(for: "the master to reject writes") {
+                    try group[0].info("min_slaves_good_slaves") == "0"
+                }
+                let run = try await group.shell("rcdoctor scan \(targets)")
+                #expect(run.output.contains("replication/min-replicas-blocks-writes"), "\(run.text)")
+                #expect(run.nextStep.contains("rcdoctor fix \(targets) --apply"), "\(run.text)")
+            }
+        }
+
+        @Test("a stopped Sentinel is started before the others are corrected manually")
+        func stoppedSentinel() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
+                let target = group.sentinels[2].name
+                _ = try await group.shell("rcdoctor scan \(target)")
+                for sentinel in group.sentinels {
+                    let name = try #require(try sentinel.ask("SENTINEL", "MASTERS").array?.first?["name"]?.string)
+                    try sentinel.execute("SENTINEL", "SET", name, "down-after-milliseconds", "600000")
+                }
+                group.sentinels[0].kill()
+                try group[1].execute("REPLICAOF", "NO", "ONE")
+                try group[0].execute("REPLICAOF", "127.0.0.1", "\(group.ports[1])")
+                try await wait(for: "the Sentinels to see the new role") {
+                    let run = try await group.shell("rcdoctor scan \(target)")
+                    guard run.output.contains("ERROR sentinel/watches-replica") else { throw NotYetError(run.text) }
+                    #expect(run.nextStep.contains("rcdoctor fix \(target) --apply"), "\(run.text)")
+                    return true
+                }
+            }
+        }
+
+        @Test("after the backup of a diverged replica, the next step is the repair and not another backup")
+        func backupOnlyOnce() async throws {
+            try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["save \"\"", "appendonly no"] }) { group in
+                try group[0].writeKeys(count: 20, prefix: "old", replicas: 1)
+                try await group[1].lockOut()
+                group[0].kill()
+                try await group[0].start()
+                try group[0].writeKeys(count: 30, prefix: "new")
+                let run = try await group.shell("rcdoctor fix \(group.names.joined(separator: " ")) --apply --yes")
+                #expect(run.output.contains("backup saved"), "\(run.text)")
+                #expect(run.nextStep.contains("--allow destructive"), "\(run.text)")
+            }
+        }
     }
 }
 

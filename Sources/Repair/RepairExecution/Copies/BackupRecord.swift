@@ -40,6 +40,14 @@ struct BackupRecord: Codable, Sendable {
         return isSameSource && isSamePosition && !wasMaster && backup.bytes == other.backup.bytes
     }
 
+    /// Whether this is a backup of a running replica that has received nothing since.
+    func hasSameData(asReplica copy: DataCopy) -> Bool {
+        guard isFromMemory, !wasMaster, copy.process?.isMaster == false, let position = copy.position else {
+            return false
+        }
+        return position.id == replicationID && position.offset == offset
+    }
+
     /// Whether this is a later backup of the same running dataset.
     func supersedes(_ older: BackupRecord) -> Bool {
         let isSameStream = replicationID != nil && replicationID == older.replicationID

@@ -1,4 +1,5 @@
 package import ClusterModel
+import Derivations
 package import Examination
 package import Foundation
 import HostAccess
@@ -41,6 +42,8 @@ package struct BackupRecords: Sendable {
                     location: record.backup.location,
                     options: record.backup.restoreOptions + (needsShell ? ["--ssh"] : []),
                     original: original ?? .lost,
+                    isCurrent: original == .intact
+                        && record.hasSameData(asReplica: examination.copies[record.backup.node]),
                     isRestored: record.isRestored
                 )
             )

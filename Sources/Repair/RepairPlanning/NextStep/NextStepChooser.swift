@@ -27,6 +27,7 @@ struct NextStepChooser {
 
     private var examination: Examination { recovery.examination }
     private var language: Language { examination.language }
+    private var canRecoverSafely: Bool { safePlan.steps.contains { $0.ordering.isPartOfRecovery } }
 
     /// - Parameter choices: the options of each choice, by the ID of its finding.
     init(plan: RepairPlan, recovery: Recovery, requests: [OperatorRequests.Request], choices: [String: [RepairOption]])
@@ -71,7 +72,6 @@ struct NextStepChooser {
     private var returnOfMembers: NextStep? {
         let hasOutage = !recovery.outages.isEmpty
         // Starting a server restores service whatever has stopped it, but starting a mere replica can wait.
-        let canRecoverSafely = safePlan.steps.contains { $0.ordering.isPartOfRecovery }
         if canRecoverSafely, hasOutage || problemsAffectingClients.isEmpty { return apply(safePlan) }
         if let missingInput = guessedServers ?? passwords { return missingInput }
         if let request = requests.first(where: \.endsOutage) { return step(for: request) }
@@ -134,9 +134,12 @@ struct NextStepChooser {
         if problem.isUnexplained, causes.contains(where: \.clientEffect.isOutage), let repair = apply(safePlan) {
             return repair
         }
+        let mayEndByItself = causes.allSatisfy { $0.rule.symptomOf.contains(where: Self.settling.contains) }
+        // A stopped Sentinel may know of a newer failover, and would miss a manual correction of the others.
+        let needsAllSentinels = causes.contains { $0.rule.breaks.contains("sentinel_discovery") }
+        if canRecoverSafely, mayEndByItself || needsAllSentinels { return apply(safePlan) }
         if let choice = choice(among: causes) { return choice }
         if plan.addresses(causes + findings.filter(\.affectsClients)) { return apply(plan) }
-        let mayEndByItself = causes.allSatisfy { $0.rule.symptomOf.contains(where: Self.settling.contains) }
         if mayEndByItself, let waitForRecovery { return waitForRecovery }
         return causes.first.map(manualStep)
     }
@@ -168,7 +171,7 @@ struct NextStepChooser {
     }
 
     private var urgentBackup: NextStep? {
-        let saved = examination.backups.filter { $0.original == .awaitingSync }.map(\.node)
+        let saved = examination.backups.filter { $0.original == .awaitingSync || $0.isCurrent }.map(\.node)
         let unsaved = plan.steps.filter { $0.action == .saveCopy && !saved.contains($0.node) }.map(\.node)
         guard !unsaved.isEmpty, examination.failure(repeatedBy: plan) == nil else { return nil }
         let replicas = language.names(unsaved)
