@@ -47,6 +47,25 @@ extension RealClusters {
             }
         }
 
+        @Test("an undo is refused on a node of another cluster, and runs on any node of the journal's cluster")
+        func otherCluster() async throws {
+            try await TestCluster.with(nodes: 3) { cluster in
+                let change = try await cluster.applyMaintenance("set", "maxmemory", "1gb")
+                let journal = String(try #require(change.output.firstMatch(of: /--undo (\S+)\n/)).1)
+                let arguments = ["fix", "--yes", "--undo", journal]
+                for settings in [["cluster-enabled yes"], []] {
+                    try await TestServer.with(settings: settings) { other in
+                        let undo = try await cluster.doctor(arguments + [other.name])
+                        let refusal = "different nodes than those now running at \(other.name)."
+                        #expect(undo.exit == 3 && undo.errors.contains(refusal), "\(undo.text)")
+                        #expect(try cluster[0].info("maxmemory") != "0")
+                    }
+                }
+                let undo = try await cluster.doctor(arguments + [cluster[2].name])
+                #expect(try cluster[0].info("maxmemory") == "0", "\(undo.text)")
+            }
+        }
+
         /// What every node reports about itself.
         private struct State: Equatable {
             var settings: [String: [String: String]] = [:]

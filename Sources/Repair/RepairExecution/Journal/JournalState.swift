@@ -119,6 +119,10 @@ package struct JournalState: Sendable {
         if isCluster || !hasNamedNodes && password == nil {
             try cluster.requireMatch(in: examination, for: journal.path)
         }
+        let foreignTargets = isCluster && hasNamedNodes ? cluster.foreignTargets(in: examination) : []
+        guard foreignTargets.isEmpty else {
+            throw .otherNodes(path: journal.path, targets: foreignTargets, connection: examination.sample.commandLine)
+        }
         guard let password, case .undo(let undo) = inverse.maintenance else { return }
         do {
             try password.requireSamePassword(asIn: undo.stepsInEffect, in: examination)

@@ -28,4 +28,18 @@ package struct ClusterIdentity: Sendable, Hashable, Codable {
     package func isReplaced(in examination: Examination) -> Bool {
         !members.isEmpty && Set(members).isDisjoint(with: ClusterIdentity(examination).members)
     }
+
+    /// The targets of the examination that responded, and neither are nor list any of these members.
+    ///
+    /// Empty if no members were recorded. The other nodes are ignored, because a scan may have added them from a journal.
+    package func foreignTargets(in examination: Examination) -> [String] {
+        guard !members.isEmpty else { return [] }
+        let recorded = Set(members)
+        return examination.sample.nodes.filter { node in
+            guard node.isSeed, let ownID = node.id else { return false }
+            let knownIDs = node.nodes?.nodes.map(\.id) ?? [ownID]
+            return recorded.isDisjoint(with: knownIDs.map(\.text))
+        }
+        .map(\.endpoint.description)
+    }
 }
