@@ -63,6 +63,12 @@ def is_served(deployment):
     return all(writable(masters[tag][:1], tag) for tag in TAGS)
 
 
+def printed_recovery(output):
+    """The arguments of the last `fix --gone` command in rcdoctor's output, or None."""
+    commands = re.findall(r"^ *rcdoctor (fix .*--gone.*)", output, re.MULTILINE)
+    return shlex.split(commands[-1]) if commands else None
+
+
 def main(seed, _, servers, root, records, seconds, program, *__):
     history, root, records = events.draw(int(seed), "lost"), Path(root), Path(records)
     deployment = Deployment(history, (Path(servers) / history.server / "server").resolve(), root)
@@ -89,8 +95,10 @@ def main(seed, _, servers, root, records, seconds, program, *__):
         for _ in range(2):
             if is_served(deployment):
                 break
-            printed = re.findall(r"^ *rcdoctor (fix .*--gone.*)", run("scan", *targets)[1], re.MULTILINE)
-            words = shlex.split(printed[-1]) if printed else ["fix", *targets, "--apply"]
+            words = printed_recovery(run("scan", *targets)[1]) or ["fix", *targets, "--apply"]
+            if "--apply" not in words:
+                # The scan has recommended a dry run, which prints the command that applies the plan.
+                words = printed_recovery(run(*words)[1]) or words
             # What a person would type at the prompt.
             plan = run(*[word for word in words if word not in ("--apply", "--allow", "destructive")])[1]
             confirm = re.findall(r"add: +(--confirm \S+)", plan) if "destructive" in words else []
