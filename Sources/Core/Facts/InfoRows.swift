@@ -5,7 +5,7 @@ package import GRDB
 package struct InfoRows {
     /// The nodes that have rows, in the order of the table.
     package private(set) var nodes: [NodeName] = []
-    /// The row ids between which each node's rows lie; the table has no index.
+    /// The row ids between which each node's rows lie; the table's index is ordered by field.
     private var ranges: [NodeName: ClosedRange<Int64>] = [:]
     private let query: RawStatement
 
@@ -13,10 +13,16 @@ package struct InfoRows {
     /// - Throws: `DatabaseError`.
     package init(_ db: Database, where condition: String) throws {
         query = try RawStatement(
-            "SELECT section, field, value FROM info WHERE rowid BETWEEN ? AND ? AND node = ? AND (\(condition))",
+            """
+            SELECT section, field, value FROM info NOT INDEXED
+            WHERE rowid BETWEEN ? AND ? AND node = ? AND (\(condition))
+            """,
             database: db
         )
-        let search = try RawStatement("SELECT rowid, node FROM info WHERE rowid > ? AND node IS NOT ?", database: db)
+        let search = try RawStatement(
+            "SELECT rowid, node FROM info NOT INDEXED WHERE rowid > ? AND node IS NOT ?",
+            database: db
+        )
         func nextNode(after start: (row: Int64, node: NodeName)?) throws -> (row: Int64, node: NodeName)? {
             defer { search.reset() }
             search.bind(.integer(start?.row ?? 0), to: 1)
