@@ -14,6 +14,12 @@ tables:
       ["[sz]inter*"], ["[sz]diff*"], [hgetall], [hkeys], [hvals], [smembers], [lrem], ["[lx]trim"], [copy], [dump],
       [lcs], [bitop], [geo*], [publish], ["*.*"], ["*scan"], ["m[gs]et"]]
 sql: |
+  WITH costly_command AS (
+    SELECT s.command AS command, MIN(o.pattern) AS pattern
+    FROM (SELECT DISTINCT e.command AS command FROM slow_entry AS e) AS s
+    JOIN costly AS o ON s.command GLOB o.pattern
+    GROUP BY s.command
+  )
   SELECT s.node AS node, s.command AS command, COUNT(*) AS times, MAX(s.duration_us) / 1000 AS longest_ms,
     MIN(s.age_seconds) AS age_seconds, IIF(s.command = 'save', 'save', NULL) AS "case",
     -- Raise the severity to "error" if repeated calls blocked the node for a quarter of the last five seconds.
@@ -26,7 +32,7 @@ sql: |
     IIF(COUNT(DISTINCT s.client_host) = 1 AND COUNT(s.client_host) = COUNT(*), 'one', '') AS who
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
-  LEFT JOIN costly AS c ON c.pattern = (SELECT MIN(o.pattern) FROM costly AS o WHERE s.command GLOB o.pattern)
+  LEFT JOIN costly_command AS c ON c.command = s.command
   WHERE s.age_seconds <= 3600 AND s.duration_us >= :milliseconds * 100
     -- Skip the stalls that clients/event-loop-blocked reports.
     AND (c.pattern IS NULL OR c.pattern IN ('*scan', 'm[gs]et')

@@ -89,7 +89,7 @@ cases:
       LEFT JOIN maintenance AS w ON w.node = m.node
       WHERE m.node NOT IN (SELECT l.node FROM server_log AS l)
         -- Peers reconnect to a node that stalls, so a new link to a server that has run for longer dates an outage.
-        AND EXISTS (SELECT 1 FROM bus_link AS b WHERE b.peer = s.master AND b.direction = 'to' AND b.age_ms < 600000
+        AND s.master IN (SELECT b.peer FROM bus_link AS b WHERE b.direction = 'to' AND b.age_ms < 600000
           AND b.observer IN (SELECT o.node FROM node AS o WHERE o.uptime_seconds > 600))
       GROUP BY s.master
       HAVING times >= 3
