@@ -43,6 +43,7 @@ test: lint build-tests ## lint, the unit tests, and the main tests on real serve
 
 integration: tools build-all ## also the slower tests, with more tools and servers; ONLY=PATTERN selects some
 	.ci/workflows
+	"$(DEV_TOOL)" rule-cost rules
 	scripts/test all $(if $(ONLY),'$(ONLY)')
 
 # rcdoctor reads the file itself, so an edit of a rule needs no build.
@@ -104,7 +105,6 @@ captures: build-all ## every capture in every tunnel and format; needs root
 
 scale: build-all ## huge replies, and up to 1000 simulated nodes
 	scripts/test all 'HostileNodeTests/(lines$(if $(SHORT),,|gossip))'
-	"$(DEV_TOOL)" rule-cost rules$(if $(SHORT),/slots)
 	.build/debug/Simulator measure --rcdoctor "$(PROGRAM)" $(if $(SHORT),10)
 
 # FAULTS takes the options of Benchmarks/inject-faults, such as "--only NAME" or "--readme docs/reference/benchmarks.md".

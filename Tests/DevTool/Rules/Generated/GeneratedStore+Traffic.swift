@@ -40,6 +40,16 @@ extension GeneratedStore {
         INSERT INTO counter (node, name, total, trend, increase, per_second, recent)
         SELECT node, 'errorstat_' || error, count, 'past', 0, 0, 0 FROM error_stat
         """,
+        """
+        INSERT INTO rate (node, name, difference, per_second, window_ms)
+        SELECT g.node, r.name, 10, 10, 1000
+        FROM g, (
+            SELECT 'expire_cycle_cpu_milliseconds' AS name UNION SELECT 'expired_keys' UNION SELECT 'evicted_keys'
+            UNION SELECT 'keyspace_hits' UNION SELECT 'keyspace_misses' UNION SELECT 'total_commands_processed'
+            UNION SELECT 'total_connections_received' UNION SELECT 'total_net_input_bytes'
+            UNION SELECT 'total_net_output_bytes' UNION SELECT 'total_error_replies' UNION SELECT 'errorstat_MOVED'
+        ) AS r
+        """,
         "INSERT INTO server_status (node, saves_rdb, persists, loading) SELECT node, 1, 1, 0 FROM g",
         """
         INSERT INTO slot_stat (node, slot, keys, cpu_us, input_bytes, output_bytes)
