@@ -63,10 +63,11 @@ import Testing
         let advice = "Create a new one: rcdoctor scan HOST:PORT --save FILE.rcd"
         let unnamed = try refusal("UPDATE info SET node = NULL")
         #expect(unnamed == "FILE is damaged: a row of info has no node. \(advice)")
-        let older = try refusal("ALTER TABLE info DROP COLUMN field")
+        let dropField = "DROP INDEX info_by_field; ALTER TABLE info DROP COLUMN field"
+        let older = try refusal(dropField)
         #expect(older == "FILE is damaged: a row of info has no field. \(advice)")
         // An empty table may have any schema version, and missing optional columns are unknown.
-        #expect(try refusal("DELETE FROM info; ALTER TABLE info DROP COLUMN field") == nil)
+        #expect(try refusal("DELETE FROM info; \(dropField)") == nil)
         try store.add([CollectionFact(node: "h:1", collector: .info, status: .ok)])
         #expect(try refusal("UPDATE collection SET detail = NULL, ms = NULL") == nil)
     }
