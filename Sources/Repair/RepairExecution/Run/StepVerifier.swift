@@ -19,6 +19,10 @@ struct StepVerifier: Sendable {
     ///
     /// A server may accept MEET or a coordinated failover without any effect, so these commands are repeated.
     func failedCheck(of step: RepairStep) async -> CheckError? {
+        if case .switchOver = step.action {
+            // A failed check aborts the failover, and an abort during the handshake would leave two masters.
+            return await Uninterruptible.run { await runChecks(of: step) }
+        }
         let deadline = clock.now + Self.retryTimeout
         var failure = await runChecks(of: step)
         let isRepeatable = step.isMeet || step.action == .failover(.coordinated)
