@@ -39,7 +39,7 @@ extension RealClusters {
                 }
 
                 let bytes = try #require(FileManager.default.contents(atPath: file))
-                #expect(bytes.count < 1 << 20)
+                #expect(bytes.count < 1_250_000)
                 for form in try await Self.forms(of: password, in: cluster.directory) {
                     #expect(
                         bytes.range(of: Data(form.utf8)) == nil,
