@@ -23,6 +23,8 @@ package struct ClusterAccess: Sendable {
     package var maxConnections = 64
     /// Alternative addresses for nodes that are not directly reachable.
     package var routes = Routes()
+    /// The seeds from clusters.yaml; unlike a target on the command line, such a node may have left the cluster long ago.
+    package var configuredSeeds: Set<Endpoint> = []
     /// Access to the nodes' hosts; nil if only the nodes are queried.
     package var hosts: HostAccess?
     /// The config files of stopped servers, by address; each is a path on the server's host.

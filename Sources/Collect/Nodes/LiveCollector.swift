@@ -136,6 +136,7 @@ package struct LiveCollector: Sendable {
         discovery.isThorough = visitor.depth != .overview
         discovery.hasPasswords = access.hasPasswords
         discovery.givenAddresses = Set(access.nodePasswords.keys)
+        discovery.configuredSeeds = access.configuredSeeds
         var remainingViews = visitor.depth == .overview ? Self.maxOverviewViews : Int.max
 
         await withTaskGroup(of: DiscoveryEvent.self) { group in
@@ -157,7 +158,14 @@ package struct LiveCollector: Sendable {
             }
             group.cancelAll()
         }
+        for seed in discovery.obsoleteSeeds.sorted() { warn(aboutObsoleteSeed: seed) }
         return discovery.samples()
+    }
+
+    private func warn(aboutObsoleteSeed seed: Endpoint) {
+        let problem = "\(seed) does not respond, and is ignored because the nodes were found at other addresses"
+        let isConfigured = access.configuredSeeds.contains(seed)
+        Warnings.report(isConfigured ? "\(problem). If this address is obsolete, replace it in clusters.yaml" : problem)
     }
 
     /// Returns the function that runs a step.

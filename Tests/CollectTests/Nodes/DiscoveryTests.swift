@@ -87,6 +87,39 @@ import Testing
         #expect(steps.isEmpty && discovery.isFinished && discovery.samples().first.nodes.map(\.state) == [.refused])
     }
 
+    /// The ports in the result, if nothing responds at the seed `silent` and the other nodes reply with `samples`.
+    private func ports(silent: Endpoint, isConfigured: Bool, samples: [NodeSample]) -> [Int] {
+        var discovery = Discovery(seeds: [samples[0].endpoint, silent])
+        if isConfigured { discovery.configuredSeeds = [silent] }
+        _ = discovery.handle(.queried(NodeSample(endpoint: silent, seed: true, state: .unreachable)))
+        for sample in samples { _ = discovery.handle(.queried(sample)) }
+        return discovery.samples().first.nodes.map(\.endpoint.port).sorted()
+    }
+
+    @Test(arguments: [true, false])
+    func `a silent seed is no node if its member responds at another address`(isConfigured: Bool) throws {
+        var samples = try SampleCluster(replicas: false).samples
+        let oldAddress = samples[2].endpoint
+        #expect(ports(silent: oldAddress, isConfigured: isConfigured, samples: Array(samples[..<2])).contains(9003))
+        samples[2].endpoint = Endpoint(host: "127.0.0.1", port: 9103)
+        #expect(ports(silent: oldAddress, isConfigured: isConfigured, samples: samples) == [9001, 9002, 9103])
+    }
+
+    @Test func `a silent seed that no node lists is ignored only if it is configured and the cluster is complete`()
+        throws
+    {
+        let silent = Endpoint(host: "db.example", port: 9100)
+        var cluster = try SampleCluster(replicas: false)
+        #expect(ports(silent: silent, isConfigured: true, samples: cluster.samples) == [9001, 9002, 9003])
+        #expect(ports(silent: silent, isConfigured: false, samples: cluster.samples).contains(9100))
+
+        var withMissingMember = cluster
+        withMissingMember[9003].answers = false
+        #expect(ports(silent: silent, isConfigured: true, samples: withMissingMember.samples).contains(9100))
+        cluster[9003].slots = ""
+        #expect(ports(silent: silent, isConfigured: true, samples: cluster.samples).contains(9100))
+    }
+
     @Test("a node that is not at its announced port is tried at the port that matches its bus port")
     func announcedElsewhere() throws {
         let samples = try SampleCluster().samples

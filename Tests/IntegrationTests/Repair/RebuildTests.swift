@@ -96,7 +96,7 @@ extension RealClusters {
             }
         }
 
-        @Test("the plan for six new addresses fits 40 lines")
+        @Test("the plan for six new addresses fits 40 lines, and is the same with the old addresses in clusters.yaml")
         func newAddresses() async throws {
             try await TestCluster.withDaemons(
                 nodes: 6,
@@ -110,6 +110,17 @@ extension RealClusters {
                 }
                 let plan = try await group.doctorOnAll("fix", "--no-host")
                 #expect(plan.output.contains("CLUSTER MEET") && plan.output.count { $0 == "\n" } <= 40, "\(plan.text)")
+
+                let oldAddresses = group.ports.prefix(3).map { "127.0.0.9:\($0)" }
+                try group.directory.write("clusters: [{ name: shop, nodes: \(oldAddresses) }]", to: "clusters.yaml")
+                let byName = ["fix", "shop", "--clusters", group.directory.file("clusters.yaml"), "--no-host"]
+                let namedPlan = try await group.doctor(byName + group.names)
+                let risks = try #require(plan.output.firstMatch(of: /\d+ steps on 6 nodes: .*\n/)).0
+                #expect(namedPlan.output.contains(risks), "\(namedPlan.text)")
+
+                let repair = try await group.doctor(byName + group.names + ["--apply", "--yes"])
+                #expect(repair.exit == 0, "\(repair.text)")
+                #expect(repair.errors.contains("replace it in clusters.yaml"), "\(repair.text)")
             }
         }
 

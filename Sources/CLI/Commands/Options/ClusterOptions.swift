@@ -153,6 +153,7 @@ struct ClusterOptions: Sendable {
         var access = try readCredentials(typedPassword: typedPassword)
         let seeds = try await containers.configure(&access, named: namedNodes)
         try hosts.configure(&access)
+        access.configuredSeeds = Set(entry?.seeds ?? []).subtracting(addresses)
         // Among containers, an address selects one of several clusters, which the name alone would not.
         if let entry, addresses.isEmpty || !containers.isGiven {
             access.commandLine.cluster = ConnectionArguments.NamedCluster(

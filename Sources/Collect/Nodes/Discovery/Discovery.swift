@@ -45,6 +45,8 @@ struct Discovery {
     var hasPasswords = false
     /// Addresses that the operator has named in an option.
     var givenAddresses: Set<Endpoint> = []
+    /// See `ClusterAccess.configuredSeeds`.
+    var configuredSeeds: Set<Endpoint> = []
     /// The targets that have a hostname; each may resolve to several servers.
     let targetsWithHostname: [Endpoint]
 
@@ -398,10 +400,23 @@ extension Discovery {
         return LiveSamples(first: first, second: second)
     }
 
+    /// The seeds that are not nodes, because nothing responds there and the cluster's members were found elsewhere.
+    ///
+    /// As a node, the old address of a master would hide that its replicas will sync as soon as they find the master.
+    var obsoleteSeeds: Set<Endpoint> {
+        let seeds = found.samples.filter(\.isSeed)
+        let silentSeeds = seeds.filter(\.state.isSilent).map(\.endpoint)
+        guard !silentSeeds.isEmpty, seeds.contains(where: \.listsOwnersOfAllSlots) else { return [] }
+        // While a member is missing, an address that no node lists may be another name for that member.
+        let unlistedSeeds = missingMembers.isEmpty ? configuredSeeds.filter { !listed.lists($0) } : []
+        return Set(silentSeeds.filter { unlistedSeeds.contains($0) || haveMembersMoved(from: $0) })
+    }
+
     private func firstSample() -> LiveSample {
         let doubtfulSuccessors = hasMoreLoneNodesThanLostMembers ? presumedSuccessors : []
+        let excluded = doubtfulSuccessors.union(obsoleteSeeds)
         let members = found.samples.filter { node in
-            !doubtfulSuccessors.contains(node.endpoint) && !isStranger(node) && !isAbandonedAddress(node)
+            !excluded.contains(node.endpoint) && !isStranger(node) && !isAbandonedAddress(node)
         }
         let nodes = members.sorted { $0.endpoint < $1.endpoint }.map(checkingClusterMode)
         var nodesByID: [NodeID: NodeSample] = [:]
@@ -435,9 +450,14 @@ extension Discovery {
         return !referrers.isEmpty && referrers.allSatisfy { node in node.suspectedMaster == sample.endpoint }
     }
 
-    /// Whether no node identifies itself at an address, and all members that are listed there were found elsewhere.
+    /// Whether no node identifies itself at the former address of a member; for seeds, see `obsoleteSeeds`.
     private func isAbandonedAddress(_ sample: NodeSample) -> Bool {
-        guard !sample.isSeed, sample.id == nil, let lines = listed.byAddress[sample.endpoint] else { return false }
+        !sample.isSeed && sample.id == nil && haveMembersMoved(from: sample.endpoint)
+    }
+
+    /// Whether members are listed at an address that has not shown a node ID, and all of them were found elsewhere.
+    private func haveMembersMoved(from address: Endpoint) -> Bool {
+        guard let lines = listed.byAddress[address] else { return false }
         return lines.allSatisfy { member in found.ids.contains(member.id) }
     }
 

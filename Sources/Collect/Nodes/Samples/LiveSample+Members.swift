@@ -55,7 +55,8 @@ extension NodeSample {
     /// Whether the node is in cluster mode and knows no other node.
     package var isLoneNode: Bool { nodes?.nodes.count == 1 }
 
-    fileprivate var listsOwnersOfAllSlots: Bool {
+    /// Whether the node is in cluster mode and knows an owner for every slot.
+    var listsOwnersOfAllSlots: Bool {
         guard let view = nodes else { return false }
         let assignedCount = view.nodes.reduce(0) { count, member in count + member.slots.count }
         return assignedCount == HashSlot.count
