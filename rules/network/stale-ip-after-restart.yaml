@@ -58,8 +58,8 @@ symptom_of: [address]
 breaks: [connections]
 explains: [replication/replica-wrong-master-address, topology/shard-down, topology/master-majority-lost]
 evidence:
-  - { source: "CLUSTER NODES of {observers:plural(other node)}", text: "{claimed}" }
-  - { source: "the node's own entry", text: "{own_address}" }
+  - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{claimed}" }
+  - { source: current address, text: "{own_address}" }
   - { source: "connect to {claimed}", text: "{result}" }
 falsepositives:
   - "The address has just changed, and gossip has not propagated yet."
