@@ -97,7 +97,7 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `a silent seed is no node if its member responds at another address`(isConfigured: Bool) throws {
+    func `a silent seed is ignored if its member responds at another address`(isConfigured: Bool) throws {
         var samples = try SampleCluster(replicas: false).samples
         let oldAddress = samples[2].endpoint
         #expect(ports(silent: oldAddress, isConfigured: isConfigured, samples: Array(samples[..<2])).contains(9003))
