@@ -66,6 +66,29 @@ extension RealClusters {
             }
         }
 
+        @Test("an undo is refused if the journal's target now belongs to another replication group")
+        func reusedAddress() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                let change = try await group.doctor("set", group.names[1], "maxmemory", "1gb", "--apply", "--yes")
+                let journal = String(try #require(change.output.firstMatch(of: /--undo (\S+)\n/)).1)
+                try await TestServer.with { other in
+                    group[1].kill()
+                    try await group[1].start()
+                    try group[1].execute("CONFIG", "SET", "masterauth", "")
+                    try group[1].execute("REPLICAOF", "127.0.0.1", "\(other.port)")
+                    try await wait(for: "the sync") { try group[1].info("master_link_status") == "up" }
+                    let undo = try await group.doctor("fix", "--yes", "--undo", journal)
+                    #expect(undo.errors.contains("different nodes than those now running"), "\(undo.text)")
+                    #expect(try group[1].info("maxmemory") != "0")
+                }
+                // With a new run ID, the server is recognized only by the master in its config file.
+                group[1].kill()
+                try await group[1].start()
+                let undo = try await group.doctor("fix", "--yes", "--undo", journal)
+                #expect(try group[1].info("maxmemory") == "0", "\(undo.text)")
+            }
+        }
+
         /// What every node reports about itself.
         private struct State: Equatable {
             var settings: [String: [String: String]] = [:]

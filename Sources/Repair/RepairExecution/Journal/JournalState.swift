@@ -1,3 +1,4 @@
+import ClusterModel
 package import Examination
 import Localization
 package import Nodes
@@ -118,10 +119,12 @@ package struct JournalState: Sendable {
         let isCluster = examination.sample.nodes.contains { $0.nodes != nil }
         if isCluster || !hasNamedNodes && password == nil {
             try cluster.requireMatch(in: examination, for: journal.path)
-        }
-        let foreignTargets = isCluster && hasNamedNodes ? cluster.foreignTargets(in: examination) : []
-        guard foreignTargets.isEmpty else {
-            throw .otherNodes(path: journal.path, targets: foreignTargets, connection: examination.sample.commandLine)
+            // The interrupted repair may have reset one of its own targets, which gives that node a new ID.
+            let foreign = cluster.foreignTargets(in: examination).filter { hasNamedNodes || !$0.isLoneNode }
+            guard foreign.isEmpty else {
+                let targets = foreign.map(\.endpoint.description)
+                throw .otherNodes(path: journal.path, targets: targets, connection: examination.sample.commandLine)
+            }
         }
         guard let password, case .undo(let undo) = inverse.maintenance else { return }
         do {

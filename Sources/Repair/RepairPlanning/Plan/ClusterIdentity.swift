@@ -1,6 +1,7 @@
 import ClusterModel
+import Derivations
 package import Examination
-import Nodes
+package import Nodes
 
 /// The nodes that a plan, a journal or a backup was made for: others may have the same addresses later.
 package struct ClusterIdentity: Sendable, Hashable, Codable {
@@ -14,14 +15,12 @@ package struct ClusterIdentity: Sendable, Hashable, Codable {
     }
 
     package init(_ examination: Examination) {
-        let ids = examination.sample.nodes.flatMap { node -> [String?] in
-            guard node.nodes == nil else { return [node.id?.text] }
-            return [node.id?.text, node.info?["master_replid"], node.info?["master_replid2"]]
-        }
-        self.init(
-            targets: examination.targets,
-            members: Set(ids.compactMap(\.self).filter { $0.contains { $0 != "0" } }).sorted()
-        )
+        self.init(targets: examination.targets, members: Set(examination.sample.nodes.flatMap(Self.ids)).sorted())
+    }
+
+    private static func ids(of node: NodeSample) -> [String] {
+        let replicationIDs = node.nodes == nil ? [node.info?["master_replid"], node.info?["master_replid2"]] : []
+        return ([node.id?.text] + replicationIDs).compactMap(\.self).filter { $0.contains { $0 != "0" } }
     }
 
     /// Whether the examination has none of these members; false if no members were recorded.
@@ -29,17 +28,20 @@ package struct ClusterIdentity: Sendable, Hashable, Codable {
         !members.isEmpty && Set(members).isDisjoint(with: ClusterIdentity(examination).members)
     }
 
-    /// The targets of the examination that responded, and neither are nor list any of these members.
+    /// The targets of the examination that responded, and are neither one of these members nor connected with one.
     ///
     /// Empty if no members were recorded. The other nodes are ignored, because a scan may have added them from a journal.
-    package func foreignTargets(in examination: Examination) -> [String] {
+    package func foreignTargets(in examination: Examination) -> [NodeSample] {
         guard !members.isEmpty else { return [] }
         let recorded = Set(members)
-        return examination.sample.nodes.filter { node in
-            guard node.isSeed, let ownID = node.id else { return false }
-            let knownIDs = node.nodes?.nodes.map(\.id) ?? [ownID]
-            return recorded.isDisjoint(with: knownIDs.map(\.text))
+        let nodes = examination.sample.nodes
+        let recognized = Set(nodes.filter { !recorded.isDisjoint(with: Self.ids(of: $0)) }.map(\.name))
+        let copies = examination.copies
+        return nodes.filter { node in
+            guard node.isSeed, node.id != nil, !recognized.contains(node.name) else { return false }
+            if let view = node.nodes { return recorded.isDisjoint(with: view.nodes.map(\.id.text)) }
+            let monitored = copies.sentinels.filter { $0.node == node.name }.flatMap(\.members)
+            return recognized.isDisjoint(with: monitored + copies.shard(of: node.name).map(\.node))
         }
-        .map(\.endpoint.description)
     }
 }
