@@ -33,6 +33,24 @@ extension RealClusters {
             }
         }
 
+        @Test("a master whose FAILOVER has lost its target during the handshake becomes the master again")
+        func lostFailoverTarget() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                let (master, target) = (group[0], group[1])
+                try master.execute("SET", "key", "value")
+                target.freeze()
+                try master.execute("FAILOVER", "TO", "127.0.0.1", "\(target.port)", "FORCE", "TIMEOUT", "1")
+                try await wait(for: "the handshake") {
+                    try master.info("master_failover_state") == "failover-in-progress"
+                }
+                target.kill()
+
+                let fix = try await group.doctor("fix", master.name, "--gone", target.name, "--apply", "--yes")
+                try #require(try master.info("role") == "master", "\(fix.text)")
+                #expect(try master.ask("GETSET", "key", "next").string == "value")
+            }
+        }
+
         @Test("a rejected promotion is not recommended again, and can be repeated once it is permitted")
         func rejectedPromotion() async throws {
             try await TestCluster.with { cluster in

@@ -24,6 +24,8 @@ package struct ReplicationInfo: Sendable, Hashable {
     /// False while the master prepares the data. Also false for a Valkey 9.1 replica that its master keeps rejecting,
     /// which constantly reports `master_sync_in_progress:1` with `master_sync_left_bytes:-1`.
     package var isReceivingSync = false
+    /// Whether FAILOVER has made this node a replica, and the target has not yet confirmed its promotion.
+    package var isInFailoverHandshake = false
     /// The replica's offset in its master's stream, in bytes.
     package var replicaOffset: Int64?
     /// The end of this node's own stream in bytes.
@@ -72,6 +74,7 @@ extension ReplicationInfo {
         lastIOSeconds = info.integer("master_last_io_seconds_ago").flatMap { $0 < 0 ? nil : $0 }
         replicaOffset = info.integer("slave_repl_offset").map(Int64.init)
         syncInProgress = info.integer("master_sync_in_progress") == 1
+        isInFailoverHandshake = info["master_failover_state"] == "failover-in-progress"
         let left = info.integer("master_sync_left_bytes") ?? -1
         let read = info.integer("master_sync_read_bytes") ?? 0
         isReceivingSync = syncInProgress && (left != -1 || read > 0)

@@ -117,7 +117,7 @@ package struct ClientImpact: Sendable, Hashable {
         // If each replica follows another replica, the group has no master. FAILOVER passes through this state.
         let upstream = nodes.filter { replicas[$0.address] != nil && $0.info?.role == .replica }
         guard upstream.count == replicas.count, let first = upstream.min(by: { $0.address < $1.address }),
-            !upstream.contains(where: { $0.info?["master_failover_state"] == "failover-in-progress" })
+            !upstream.contains(where: { $0.info.flatMap(ReplicationInfo.init)?.isInFailoverHandshake == true })
         else { return [] }
         return [Shard(master: first.name, service: first.service)]
     }

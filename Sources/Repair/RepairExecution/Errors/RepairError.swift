@@ -45,8 +45,7 @@ extension RepairError: CustomStringConvertible {
         case .backup(let error): error.description
         case .undo(let error): error.description
         case .lock(let error): error.description
-        case .rolledBack(let error, let rollback):
-            if case .failoverAborted = rollback { "\(error). \(rollback)" } else { "\(error); \(rollback)" }
+        case .rolledBack(let error, let rollback): "\(error); \(rollback)"
         case .interrupted: "interrupted"
         }
     }

@@ -125,6 +125,10 @@ struct ActionRunner: Sendable {
 
     private func commands(of step: RepairStep) async throws(RepairError) -> [RESPCommand] {
         var commands: [RESPCommand] = []
+        // A server rejects REPLICAOF until its own FAILOVER has ended, even if the target is lost.
+        if step.action == .promote, await connections.replication(of: step.node)?.isInFailoverHandshake == true {
+            commands.append(FailoverAbort.command)
+        }
         for words in try await currentActions(of: step).flatMap(\.commands) {
             commands.append(try await connections.resolver.command(for: words))
         }

@@ -298,6 +298,12 @@ actor RepairConnections {
         return InfoText(reply.string ?? "")
     }
 
+    /// The replication state of a node; nil if the node can't be queried.
+    func replication(of node: NodeName, within timeout: Duration = defaultTimeout) async -> ReplicationInfo? {
+        guard let info = try? await info("replication", of: node, within: timeout) else { return nil }
+        return ReplicationInfo(info)
+    }
+
     /// The CLUSTER NODES of a node.
     func view(of node: NodeName) async throws(RepairError) -> ClusterNodes {
         let reply = try await send(RESPCommand("CLUSTER", "NODES"), to: node)

@@ -219,8 +219,10 @@ package struct RepairExecutor: Sendable {
     /// - Returns: the error to report; nil if all is well.
     private func verify(_ step: RepairStep, number: Int, effect: ActionRunner.Effect) async throws -> RepairError? {
         if let edits = pendingEdits(of: step, number: number), let failure = await edits.putBack() { return failure }
-        if let failedCheck = await verifier.failedCheck(of: step) {
-            return try await handle(failedCheck, of: step, number: number)
+        if let failedCheck = await verifier.failedCheck(of: step),
+            let failure = try await handle(failedCheck, of: step, number: number)
+        {
+            return failure
         }
         let regressions = await vitalSigns.regressions(
             after: step.action,
@@ -235,10 +237,12 @@ package struct RepairExecutor: Sendable {
 
     /// Reverts a stalled failover, a MEET that produced no link, or a masterauth that does not work.
     ///
-    /// - Returns: the error to report, which includes the result of any undo.
-    private func handle(_ failedCheck: CheckError, of step: RepairStep, number: Int) async throws -> RepairError {
-        if await verifier.abortStalledFailover(step) {
-            return .rolledBack(failedCheck, .failoverAborted(master: step.node))
+    /// - Returns: the error to report, which includes the result of any undo; nil if a failover has succeeded after all.
+    private func handle(_ failedCheck: CheckError, of step: RepairStep, number: Int) async throws -> RepairError? {
+        switch await FailoverAbort(of: step, connections: connections)?.run() {
+        case .promoted?: return await verifier.failedCheck(of: step).map(RepairError.check)
+        case .failed(let rollback)?: return .rolledBack(failedCheck, rollback)
+        case .notStalled?, nil: break
         }
         // A sync that has started proves that the password works, however long the sync takes.
         let isSyncing = await verifier.isReceivingSync(step.node)

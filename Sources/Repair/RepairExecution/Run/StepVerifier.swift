@@ -20,7 +20,7 @@ struct StepVerifier: Sendable {
     /// A server may accept MEET or a coordinated failover without any effect, so these commands are repeated.
     func failedCheck(of step: RepairStep) async -> CheckError? {
         if case .switchOver = step.action {
-            // A failed check aborts the failover, and an abort during the handshake would leave two masters.
+            // A failed check aborts the failover, which must first have the time to finish.
             return await Uninterruptible.run { await runChecks(of: step) }
         }
         let deadline = clock.now + Self.retryTimeout
@@ -72,26 +72,9 @@ struct StepVerifier: Sendable {
         return nil
     }
 
-    /// Aborts a FAILOVER whose target has not become the master, and returns whether it did so.
-    ///
-    /// The command's timeout covers only the wait for the offset; a failed handshake leaves the group without a master.
-    func abortStalledFailover(_ step: RepairStep) async -> Bool {
-        guard case .switchOver = step.action,
-            let targetIsMaster = step.verification.checks.first(where: { $0.kind == .isMaster })
-        else { return false }
-        guard let isPromoted = try? await conditions.holds(targetIsMaster) else { return false }
-        if isPromoted { return false }
-        guard let reply = try? await connections.send(RESPCommand("FAILOVER", "ABORT"), to: step.node) else {
-            return false
-        }
-        return reply.isOK
-    }
-
     /// Whether the data of a full sync is arriving at a node; false if the node can't be queried.
     func isReceivingSync(_ node: NodeName) async -> Bool {
-        guard let info = try? await connections.info("replication", of: node), let replication = ReplicationInfo(info)
-        else { return false }
-        return replication.isReceivingSync
+        await connections.replication(of: node)?.isReceivingSync == true
     }
 }
 
