@@ -40,8 +40,8 @@ package struct ClusterIdentity: Sendable, Hashable, Codable {
         return nodes.filter { node in
             guard node.isSeed, node.id != nil, !recognized.contains(node.name) else { return false }
             if let view = node.nodes { return recorded.isDisjoint(with: view.nodes.map(\.id.text)) }
-            let monitored = copies.sentinels.filter { $0.node == node.name }.flatMap(\.members)
-            return recognized.isDisjoint(with: monitored + copies.shard(of: node.name).map(\.node))
+            let monitoredGroups = copies.sentinels.map { [$0.node] + $0.members }.filter { $0.contains(node.name) }
+            return recognized.isDisjoint(with: monitoredGroups.joined() + copies.shard(of: node.name).map(\.node))
         }
     }
 }
