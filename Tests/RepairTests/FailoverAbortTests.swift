@@ -11,27 +11,44 @@ import Testing
 @testable import RepairPlanning
 
 @Suite struct FailoverAbortTests {
-    private static let abortAndPause = ["MULTI", "FAILOVER ABORT", "CLIENT PAUSE 15000 WRITE", "EXEC"]
-    private static let demotion = "REPLICAOF 127.0.0.1 9004"
+    private static let abortAndPause = ["MULTI", "FAILOVER ABORT", "CLIENT PAUSE 600000 WRITE", "EXEC"]
+    private static let closeHandshake = "CLIENT KILL ID 7"
+
+    /// What the target reports in INFO.
+    enum Target: String {
+        case replica = "role:slave"
+        case promoted = "role:master\r\nmaster_replid2:aaaa"
+        case restarted = "role:master\r\nmaster_replid2:0000"
+    }
 
     /// A master on port 9001 that is in the handshake of a FAILOVER, and its target on port 9004.
     private final class StalledGroup: Sendable {
-        /// The roles that the target reports, one for each query; afterwards it does not respond.
-        let targetRoles: Mutex<[String]>
-        /// The commands that change the master, in the order in which they were sent.
+        private static let master = [
+            "role:slave", "master_host:127.0.0.1", "master_port:9004", "master_replid:aaaa",
+            "master_failover_state:failover-in-progress",
+        ]
+
+        /// The states of the target, one for each INFO; afterwards it does not answer INFO.
+        let targetStates: Mutex<[Target]>
+        /// The commands that change a server, in the order in which they were sent.
         let writes = Mutex<[String]>([])
 
-        init(targetRoles: [String]) { self.targetRoles = Mutex(targetRoles) }
+        init(targetStates: [Target]) { self.targetStates = Mutex(targetStates) }
 
         func reply(to command: RESPCommand, at port: Int) -> RESPValue? {
-            if command.name == "PING" { return .simpleString("PONG") }
-            guard command.name == "INFO" else {
+            switch command.description {
+            case "PING":
+                return .simpleString("PONG")
+            case "CLIENT LIST TYPE normal":
+                return .bulk(Array("id=5 flags=N cmd=get\nid=7 flags=N cmd=replconf\n".utf8))
+            case "INFO replication" where port == 9001:
+                return .bulk(Array(Self.master.joined(separator: "\r\n").utf8))
+            case "INFO replication":
+                return targetStates.withLock { $0.isEmpty ? nil : .bulk(Array($0.removeFirst().rawValue.utf8)) }
+            default:
                 writes.withLock { $0.append(command.description) }
                 return command.name == "EXEC" ? .array([.simpleString("OK")]) : .simpleString("OK")
             }
-            let handshake = "master_host:127.0.0.1\r\nmaster_port:9004\r\nmaster_failover_state:failover-in-progress"
-            if port == 9001 { return .bulk(Array("role:slave\r\n\(handshake)".utf8)) }
-            return targetRoles.withLock { $0.isEmpty ? nil : .bulk(Array("role:\($0.removeFirst())".utf8)) }
         }
     }
 
@@ -50,10 +67,10 @@ import Testing
         func close() {}
     }
 
-    /// Returns the outcome as text, and the commands that have changed the master.
-    private func abort(targetRoles: [String]) async throws -> (outcome: String, writes: [String]) {
+    /// Returns the outcome as text, and the commands that have changed a server.
+    private func abort(targetStates: [Target]) async throws -> (outcome: String, writes: [String]) {
         let cluster = try SampleCluster()
-        let group = StalledGroup(targetRoles: targetRoles)
+        let group = StalledGroup(targetStates: targetStates)
         var access = ClusterAccess()
         access.options.clock = VirtualClock()
         let connections = RepairConnections(access: access, examination: try Examining(cluster).examination) {
@@ -70,29 +87,29 @@ import Testing
         return (text, group.writes.withLock { $0 })
     }
 
-    @Test func `the old master takes writes again once the target has remained a replica`() async throws {
-        let result = try await abort(targetRoles: ["slave", "slave", "slave"])
+    @Test(arguments: [Target.replica, .restarted])
+    func `the old master resumes writes if the target has not been promoted`(state: Target) async throws {
+        let result = try await abort(targetStates: [.replica, state])
         #expect(result.outcome.contains("127.0.0.1:9001 is the master again"))
-        #expect(result.writes == Self.abortAndPause + ["CLIENT UNPAUSE"])
+        #expect(result.writes == Self.abortAndPause + [Self.closeHandshake, "CLIENT UNPAUSE"])
     }
 
-    @Test(arguments: [["slave", "master", "master"], ["slave", "slave", "master"]])
-    func `the old master follows a target that was promoted despite the abort`(roles: [String]) async throws {
-        let result = try await abort(targetRoles: roles)
+    @Test func `the old master follows a target that was promoted despite the abort`() async throws {
+        let result = try await abort(targetStates: [.replica, .promoted])
+        let demotion = ["REPLICAOF 127.0.0.1 9004", "CLIENT UNPAUSE"]
         #expect(result.outcome == "promoted")
-        #expect(result.writes == Self.abortAndPause + [Self.demotion, "CLIENT UNPAUSE"])
+        #expect(result.writes == Self.abortAndPause + [Self.closeHandshake] + demotion)
     }
 
-    @Test(arguments: [["slave"], ["slave", "slave"]])
-    func `the old master takes no writes if the target stops responding`(roles: [String]) async throws {
-        let result = try await abort(targetRoles: roles)
-        #expect(result.outcome.contains("--gone 127.0.0.1:9004"))
-        #expect(result.writes == Self.abortAndPause + [Self.demotion, "CLIENT UNPAUSE"])
+    @Test func `the old master stays a paused master if the target stops responding after the abort`() async throws {
+        let result = try await abort(targetStates: [.replica])
+        #expect(result.outcome.contains("writes to 127.0.0.1:9001 stay paused for 10 minutes"))
+        #expect(result.writes == Self.abortAndPause + [Self.closeHandshake])
     }
 
-    @Test(arguments: [([], "no server accepts writes"), (["master"], "promoted")])
-    func `nothing is aborted if the target may be the master already`(roles: [String], outcome: String) async throws {
-        let result = try await abort(targetRoles: roles)
+    @Test(arguments: [([], "--gone 127.0.0.1:9004"), ([Target.promoted], "promoted")])
+    func `nothing is aborted if the target may be the master already`(states: [Target], outcome: String) async throws {
+        let result = try await abort(targetStates: states)
         #expect(result.outcome.contains(outcome))
         #expect(result.writes.isEmpty)
     }

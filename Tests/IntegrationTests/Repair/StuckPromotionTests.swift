@@ -38,6 +38,7 @@ extension RealClusters {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 let (master, target) = (group[0], group[1])
                 try master.execute("SET", "key", "value")
+                try await wait(for: "the replica") { try master.info("slave0")?.contains("state=online") == true }
                 target.freeze()
                 try master.execute("FAILOVER", "TO", "127.0.0.1", "\(target.port)", "FORCE", "TIMEOUT", "1")
                 try await wait(for: "the handshake") {

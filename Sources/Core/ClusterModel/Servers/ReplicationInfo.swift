@@ -30,6 +30,10 @@ package struct ReplicationInfo: Sendable, Hashable {
     package var replicaOffset: Int64?
     /// The end of this node's own stream in bytes.
     package var masterReplOffset: Int64?
+    /// The ID of the replication stream that this node produces or follows.
+    package var replicationID: String?
+    /// The ID before the last promotion; all zeros if there was none.
+    package var previousReplicationID: String?
     /// The replicas attached to this node.
     package var replicas: [AttachedReplica] = []
 
@@ -60,6 +64,8 @@ extension ReplicationInfo {
         guard let role = info.role, role != .sentinel else { return nil }
         self.init(role: role)
         masterReplOffset = info.integer("master_repl_offset").map(Int64.init)
+        replicationID = info["master_replid"]
+        previousReplicationID = info["master_replid2"]
         replicas = info.entries(withPrefix: "slave").filter { Self.isReplicaLine($0.field) }.map {
             AttachedReplica($0.value)
         }

@@ -8,6 +8,8 @@ package enum Rollback: Sendable {
     case failoverAborted(master: NodeName)
     /// The old master has remained a replica, because the target of the failover may have been promoted.
     case failoverTargetSilent(master: NodeName, target: NodeName)
+    /// The old master is a master again, but paused, because the target may have been promoted after the abort.
+    case failoverAbortUnconfirmed(master: NodeName, target: NodeName)
 }
 
 extension Rollback: CustomStringConvertible {
@@ -26,6 +28,12 @@ extension Rollback: CustomStringConvertible {
             no server accepts writes now. \(master) remains a replica, because \(target) does not respond and may \
             have been promoted. Run rcdoctor fix when \(target) responds again, or with --gone \(target) if that \
             server is permanently lost
+            """
+        case .failoverAbortUnconfirmed(let master, let target):
+            """
+            the failover was aborted, but \(target) may still be promoted, so writes to \(master) stay paused for \
+            \(FailoverAbort.pause.components.seconds / 60) minutes. Stop \(target) or wait until it responds, and then \
+            run rcdoctor fix
             """
         }
     }

@@ -7,7 +7,7 @@ import RepairPlanning
 ///
 /// The command's TIMEOUT covers only the wait for the offset. After that, the old master is a replica, and asks the
 /// target to promote itself with `PSYNC … FAILOVER`. FAILOVER ABORT does not withdraw a request that is already on its
-/// way (`abortFailover` in `replication.c`), so the old master stays paused until the target has shown its role.
+/// way (`abortFailover` in `replication.c`), so the old master stays paused until the target can no longer receive it.
 struct FailoverAbort: Sendable {
     enum Outcome: Sendable {
         /// The old master is in no handshake, or can't be queried.
@@ -19,12 +19,8 @@ struct FailoverAbort: Sendable {
     }
 
     static let command = RESPCommand("FAILOVER", "ABORT")
-
-    /// The time for a request of the old master to reach the target.
-    private static let transitTime: Duration = .seconds(1)
-    private static let queryTimeout: Duration = .seconds(3)
-    /// Longer than `transitTime`, two queries of the target, and one command to the old master.
-    private static let pause: Duration = .seconds(15)
+    /// How long the old master stays paused if the target's role remains unknown; enough for the operator to react.
+    static let pause: Duration = .seconds(600)
 
     private let master: NodeName
     private let target: NodeName
@@ -42,66 +38,67 @@ struct FailoverAbort: Sendable {
 
     func run() async -> Outcome {
         await Uninterruptible.run {
-            guard let handshake = await replication(of: master), handshake.isInFailoverHandshake,
-                let host = handshake.masterHost, let port = handshake.masterPort
-            else { return .notStalled }
-            switch await replication(of: target)?.role {
-            case .master?: return .promoted
-            // The target may have been promoted, and may have taken writes, before it stopped responding.
-            case nil: return .failed(noMaster)
-            default: break
+            guard let handshake = await connections.replication(of: master), handshake.isInFailoverHandshake else {
+                return .notStalled
             }
+            // A silent target may have been promoted, and may have taken writes, before it stopped responding.
+            guard let before = await connections.replication(of: target) else {
+                return .failed(.failoverTargetSilent(master: master, target: target))
+            }
+            if before.role == .master { return .promoted }
             do throws(RepairError) {
-                return try await abort(following: RESPCommand("REPLICAOF", .text(host), .number(port)))
+                return try await abort(handshake)
             } catch {
                 return .failed(.failed(cause: error))
             }
         }
     }
 
-    private var noMaster: Rollback { .failoverTargetSilent(master: master, target: target) }
-
-    /// Aborts the failover, and demotes the old master again unless the target has remained a replica.
+    /// Aborts the failover, and demotes the old master again if the target has been promoted nevertheless.
     ///
-    /// - Parameter demotion: the command that makes the old master a replica of the target.
-    private func abort(following demotion: RESPCommand) async throws(RepairError) -> Outcome {
+    /// - Parameter handshake: the state of the old master before the abort.
+    private func abort(_ handshake: ReplicationInfo) async throws(RepairError) -> Outcome {
+        let unpause = RESPCommand("CLIENT", "UNPAUSE")
         // On Redis 6.2, the abort also ends an earlier CLIENT PAUSE, so the pause follows it in one transaction.
         let pause = RESPCommand("CLIENT", "PAUSE", .number(Int(Self.pause.milliseconds)), "WRITE")
-        let reply = try await connections.sendTransaction([Self.command, pause], to: master)
-        let outcome: Outcome
-        if let error = reply.error {
-            outcome = .failed(.failed(cause: .node(.rejected(master, command: Self.command.description, reply: error))))
-        } else {
-            switch await settledRoleOfTarget() {
-            case .master?:
-                try await send(demotion)
-                outcome = .promoted
-            case nil:
-                try await send(demotion)
-                outcome = .failed(noMaster)
-            default:
-                outcome = .failed(.failoverAborted(master: master))
+        if let error = try await connections.sendTransaction([Self.command, pause], to: master).error {
+            try await send(unpause, to: master)
+            throw .node(.rejected(master, command: Self.command.description, reply: error))
+        }
+        guard let after = await finalStateOfTarget() else {
+            return .failed(.failoverAbortUnconfirmed(master: master, target: target))
+        }
+        // A target that has restarted may be an empty master, which the old master must not follow.
+        let wasPromoted = after.role == .master && after.previousReplicationID == handshake.replicationID
+        if wasPromoted, let host = handshake.masterHost, let port = handshake.masterPort {
+            try await send(RESPCommand("REPLICAOF", .text(host), .number(port)), to: master)
+        }
+        try await send(unpause, to: master)
+        return wasPromoted ? .promoted : .failed(.failoverAborted(master: master))
+    }
+
+    /// Closes the target's end of the handshake, and returns the state of the target; nil if either fails.
+    ///
+    /// The old master's kernel keeps retransmitting the request, so waiting is not enough. Any other server whose
+    /// handshake is closed as well simply reconnects.
+    private func finalStateOfTarget() async -> ReplicationInfo? {
+        do {
+            let list = try await send(RESPCommand("CLIENT", "LIST", "TYPE", "normal"), to: target)
+            let handshakes = ClientLine.parse(list.string ?? "").filter { $0["cmd"] == "replconf" }
+            for id in handshakes.compactMap({ $0.integer("id") }) {
+                try await send(RESPCommand("CLIENT", "KILL", "ID", .number(id)), to: target)
             }
+        } catch {
+            Warnings.report("the handshake of the failover can't be closed on \(target)", error: error)
+            return nil
         }
-        try await send(RESPCommand("CLIENT", "UNPAUSE"))
-        return outcome
+        return await connections.replication(of: target)
     }
 
-    /// The role of the target once it has read all that the old master has sent; nil if it does not respond.
-    private func settledRoleOfTarget() async -> Role? {
-        await connections.clock.wait(for: Self.transitTime)
-        // A server that has been blocked may answer the first query before it reads the old master's connection.
-        guard await replication(of: target) != nil else { return nil }
-        return await replication(of: target)?.role
-    }
-
-    private func replication(of node: NodeName) async -> ReplicationInfo? {
-        await connections.replication(of: node, within: Self.queryTimeout)
-    }
-
-    private func send(_ command: RESPCommand) async throws(RepairError) {
-        if let error = try await connections.send(command, to: master).error {
-            throw .node(.rejected(master, command: command.description, reply: error))
-        }
+    @discardableResult
+    private func send(_ command: RESPCommand, to node: NodeName) async throws(RepairError) -> RESPValue {
+        let reply = try await connections.send(command, to: node)
+        if let error = reply.error { throw .node(.rejected(node, command: command.description, reply: error)) }
+        return reply
     }
 }

@@ -299,8 +299,8 @@ actor RepairConnections {
     }
 
     /// The replication state of a node; nil if the node can't be queried.
-    func replication(of node: NodeName, within timeout: Duration = defaultTimeout) async -> ReplicationInfo? {
-        guard let info = try? await info("replication", of: node, within: timeout) else { return nil }
+    func replication(of node: NodeName) async -> ReplicationInfo? {
+        guard let info = try? await info("replication", of: node) else { return nil }
         return ReplicationInfo(info)
     }
 
