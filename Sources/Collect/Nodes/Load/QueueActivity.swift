@@ -6,6 +6,8 @@ import ClusterModel
 struct QueueActivity: Sendable {
     private let first: [String: Int]
     private var last: [String: Int] = [:]
+    /// How often the counters were read before `last`; each reading is one INFO, which the later ones count.
+    private var earlierReadings = 0
     /// The IDs of the connections that were seen with each command, and of those that were seen blocked in it.
     private var senders: [String: Set<Int>] = [:]
     private var blocked: [String: Set<Int>] = [:]
@@ -25,7 +27,10 @@ struct QueueActivity: Sendable {
     init(calls: [String: Int]?) { first = calls ?? [:] }
 
     /// - Parameter calls: the counts after the latest sample.
-    mutating func update(calls: [String: Int]?) { last = calls ?? [:] }
+    mutating func update(calls: [String: Int]?) {
+        last = calls ?? [:]
+        earlierReadings += 1
+    }
 
     /// Adds a reply to CLIENT LIST, from `seconds` after the first sample.
     mutating func add(_ clients: [ClientLine], after seconds: Int) {
@@ -39,8 +44,13 @@ struct QueueActivity: Sendable {
         }
     }
 
-    /// Whether the counters were read twice, and none fell, as they do with CONFIG RESETSTAT.
-    var isCounted: Bool { !first.isEmpty && first.allSatisfy { last[$0.key, default: 0] >= $0.value } }
+    /// Whether the counters were read twice, without a CONFIG RESETSTAT in between.
+    ///
+    /// If a reset also preceded the first reading, no counter need fall, but rcdoctor's own INFO calls are missing.
+    var isCounted: Bool {
+        let hasFallen = first.contains { last[$0.key, default: 0] < $0.value }
+        return !first.isEmpty && !hasFallen && calls(of: "info") >= earlierReadings
+    }
 
     /// Whether the counters go back to the creation of a group, and show no acknowledgement.
     var lacksAcknowledgements: Bool {
