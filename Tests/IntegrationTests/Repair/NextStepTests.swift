@@ -654,6 +654,27 @@ extension RealClusters {
             }
         }
 
+        @Test("Sentinels that are about to leave a demoted master are not corrected manually")
+        func demotedMaster() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
+                let scan = "rcdoctor scan \(group.sentinels[2].name)"
+                try group[1].execute("REPLICAOF", "NO", "ONE")
+                try group[0].execute("REPLICAOF", "127.0.0.1", "\(group.ports[1])")
+                try await wait(for: "the Sentinels to see the new role") {
+                    let run = try await group.shell(scan)
+                    guard run.output.contains("ERROR sentinel/watches-replica") else { throw NotYetError(run.text) }
+                    #expect(run.nextStep.contains("Sentinels to switch to the master \(group[1].name)"), "\(run.text)")
+                    #expect(!run.output.contains("SENTINEL REMOVE"), "\(run.text)")
+                    return true
+                }
+                try await wait(for: "the Sentinels to switch") {
+                    try group.sentinels.allSatisfy { sentinel in
+                        try sentinel.ask("SENTINEL", "MASTERS").array?.first?["port"]?.string == "\(group.ports[1])"
+                    }
+                }
+            }
+        }
+
         @Test("after the backup of a diverged replica, the next step is the repair and not another backup")
         func backupOnlyOnce() async throws {
             try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["save \"\"", "appendonly no"] }) { group in

@@ -138,6 +138,7 @@ struct NextStepChooser {
         // A stopped Sentinel may know of a newer failover, and would miss a manual correction of the others.
         let needsAllSentinels = causes.contains { $0.rule.breaks.contains("sentinel_discovery") }
         if canRecoverSafely, mayEndByItself || needsAllSentinels { return apply(safePlan) }
+        if needsAllSentinels, let wait = waitForSentinels(ending: causes) { return wait }
         if let choice = choice(among: causes) { return choice }
         if plan.addresses(causes + findings.filter(\.affectsClients)) { return apply(plan) }
         if mayEndByItself, let waitForRecovery { return waitForRecovery }
@@ -309,6 +310,19 @@ struct NextStepChooser {
         }
         let syncing = examination.unsyncedReplicas.filter { $0.info?["master_sync_in_progress"] == "1" }.map(\.name)
         return waitForSync(of: syncing)
+    }
+
+    /// The wait for Sentinels that monitor a replica, and are about to switch to its master.
+    private func waitForSentinels(ending findings: [Finding]) -> NextStep? {
+        let elections = findings.compactMap { Election(ending: $0, in: examination) }
+        guard let election = elections.first else { return nil }
+        let seconds = Int(election.timeLeft.components.seconds)
+        let wait = language.localized(
+            "Wait \(seconds) s for the Sentinels to switch to the master \(election.replica)."
+        )
+        var step = NextStep(language.sentences([wait, language.localized("Then scan again.")]))
+        step.waitSeconds = seconds
+        return step
     }
 
     /// The plan of a finding's only option, if the gate refuses it: its advice has the reason instead of the command.

@@ -15,6 +15,9 @@ struct Election {
     private static let votingTime = Duration.seconds(3)
     /// Sentinels that have not replaced a master this long after they marked it as down are stuck.
     private static let maxSentinelTime = Duration.seconds(20)
+    /// A Sentinel marks a master as down once it has reported the replica role for down-after-milliseconds plus this
+    /// time, which is two INFO periods (`sentinelCheckSubjectivelyDown` in `sentinel.c`).
+    private static let wrongRoleTolerance = Duration.seconds(20)
 
     /// The time allowed for a start, until the server replies to pings.
     static let startTime = Duration.seconds(4)
@@ -31,11 +34,33 @@ struct Election {
     init?(replacing master: Member, among members: [Member], in examination: Examination) {
         let pending =
             master.line == nil
-            ? Self.bySentinels(master, in: examination) : Self.byMasters(master, among: members, in: examination)
+            ? Self.bySentinels(master.name, in: examination, delay: Self.delayAfterSilence)
+            : Self.byMasters(master, among: members, in: examination)
         guard let pending else { return nil }
-        self.master = master.name
-        replica = pending.replica
-        timeLeft = .seconds(max(.zero, pending.delay).components.seconds) + Self.votingTime
+        self.init(master: master.name, replica: pending.replica, delay: pending.delay)
+    }
+
+    /// The failover by which the Sentinels correct themselves, after their master has become a replica.
+    ///
+    /// Nil unless the real master is their only candidate. Promoting another replica can lose writes, and such a replica
+    /// soon wins: its offset grows, while a Sentinel keeps the last offset that the real master had as a replica.
+    /// - Parameter finding: a finding whose main node is the demoted server.
+    init?(ending finding: Finding, in examination: Examination) {
+        let copies = examination.copies
+        guard let server = finding.nodes.first, let realMaster = copies[server].master,
+            copies[realMaster].process?.isMaster == true
+        else { return nil }
+        let listedServers = Set(copies.sentinels.filter { $0.master == server }.flatMap(\.members))
+        guard listedServers == [server, realMaster],
+            let pending = Self.bySentinels(server, despite: finding, in: examination, delay: Self.delayAfterDemotion)
+        else { return nil }
+        self.init(master: server, replica: pending.replica, delay: pending.delay)
+    }
+
+    private init?(master: NodeName, replica: NodeName, delay: Duration) {
+        self.master = master
+        self.replica = replica
+        timeLeft = .seconds(max(.zero, delay).components.seconds) + Self.votingTime
         if timeLeft > Self.maxTime { return nil }
     }
 
@@ -60,19 +85,34 @@ struct Election {
         return silence > timeout * 2 + votingTime ? nil : (replica.name, timeout - silence)
     }
 
-    private static func bySentinels(_ master: Member, in examination: Examination)
-        -> (replica: NodeName, delay: Duration)?
-    {
+    private static func delayAfterSilence(_ entry: SentinelEntry, downAfter: Duration) -> Duration? {
+        entry.integer("last-ok-ping-reply").map { downAfter - .milliseconds($0) }
+    }
+
+    private static func delayAfterDemotion(_ entry: SentinelEntry, downAfter: Duration) -> Duration? {
+        let hasNoticed = Role(reported: entry.text("role-reported")) == .replica
+        let elapsed = hasNoticed ? entry.integer("role-reported-time") : 0
+        return elapsed.map { downAfter + wrongRoleTolerance - .milliseconds($0) }
+    }
+
+    /// - Parameters:
+    ///   - trigger: the finding that causes this failover, and therefore does not prevent it.
+    ///   - timeUntilDown: when a Sentinel will mark the master as down; negative if it already has.
+    private static func bySentinels(
+        _ master: NodeName,
+        despite trigger: Finding? = nil,
+        in examination: Examination,
+        delay timeUntilDown: (SentinelEntry, _ downAfter: Duration) -> Duration?
+    ) -> (replica: NodeName, delay: Duration)? {
         let isBlocked = examination.diagnosis.unfilteredFindings.contains {
-            $0.rule.breaks.contains("sentinel_failover") && $0.ownSeverity >= .error
+            $0.rule.breaks.contains("sentinel_failover") && $0.ownSeverity >= .error && $0.id != trigger?.id
         }
-        let sentinels = examination.copies.sentinels.filter { $0.master == master.name }
+        let sentinels = examination.copies.sentinels.filter { $0.master == master }
         guard !isBlocked, let sentinel = sentinels.first(where: { examination.member($0.candidate) != nil }),
             let replica = sentinel.candidate, let entry = examination.entry(of: sentinel),
-            let silence = entry.integer("last-ok-ping-reply")
+            let delay = timeUntilDown(entry, .milliseconds(sentinel.downAfterMilliseconds)),
+            delay + maxSentinelTime > .zero
         else { return nil }
-        let delay = Duration.milliseconds(sentinel.downAfterMilliseconds) - .milliseconds(silence)
-        guard delay + maxSentinelTime > .zero else { return nil }
         // The Sentinels may not have noticed yet that some of them are down, too.
         let majority = (entry.integer("num-other-sentinels") ?? 0).plus(1) / 2 + 1
         let neededVotes = max(majority, entry.integer("quorum") ?? 1)
