@@ -675,6 +675,25 @@ extension RealClusters {
             }
         }
 
+        @Test("the next step is not to wait for Sentinels that could promote a replica which has just joined")
+        func demotedMasterWithNewReplica() async throws {
+            try await TestCluster.withDaemons(nodes: 1) { spare in
+                try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
+                    let sentinel = group.sentinels[2]
+                    try group[1].execute("REPLICAOF", "NO", "ONE")
+                    try group[0].execute("REPLICAOF", "127.0.0.1", "\(group.ports[1])")
+                    try await wait(for: "a Sentinel to see the new role") {
+                        try sentinel.ask("SENTINEL", "MASTERS").array?.first?["role-reported"]?.string == "slave"
+                    }
+                    // The Sentinel discovers the replica with its next INFO, ten seconds from now.
+                    try spare[0].execute("REPLICAOF", "127.0.0.1", "\(group.ports[0])")
+                    let run = try await group.shell("rcdoctor scan \(sentinel.name) \(spare[0].name)")
+                    #expect(run.output.contains("ERROR sentinel/watches-replica"), "\(run.text)")
+                    #expect(!run.nextStep.contains("Sentinels to switch"), "\(run.text)")
+                }
+            }
+        }
+
         @Test("after the backup of a diverged replica, the next step is the repair and not another backup")
         func backupOnlyOnce() async throws {
             try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["save \"\"", "appendonly no"] }) { group in

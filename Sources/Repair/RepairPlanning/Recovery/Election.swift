@@ -50,8 +50,11 @@ struct Election {
         guard let server = finding.nodes.first, let realMaster = copies[server].master,
             copies[realMaster].process?.isMaster == true
         else { return nil }
-        let listedServers = Set(copies.sentinels.filter { $0.master == server }.flatMap(\.members))
-        guard listedServers == [server, realMaster],
+        let sentinels = copies.sentinels.filter { $0.master == server }
+        // The Sentinels may still list a replica that has left, and will soon discover one that has just joined.
+        let group = Set(sentinels.flatMap(\.members) + copies.descendants(of: realMaster).map(\.node))
+        let haveSameTimeout = Set(sentinels.map(\.downAfterMilliseconds)).count == 1
+        guard group == [server, realMaster], haveSameTimeout,
             let pending = Self.bySentinels(server, despite: finding, in: examination, delay: Self.delayAfterDemotion)
         else { return nil }
         self.init(master: server, replica: pending.replica, delay: pending.delay)
