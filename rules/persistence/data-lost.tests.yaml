@@ -87,8 +87,18 @@ tests:
       persistence: [{ node: "h:1", aof_enabled: 0 }]
       server_status: [{ node: "h:1", persists: 0 }]
       replica_link: [{ node: "h:2", master: "h:1", status: up }]
-      command_stat: [{ node: "h:1", command: restore, calls: 200, failed: 0 }]
+      completed_restore: [{ node: "h:1", age_seconds: 3 }]
     expect: []
+  - name: the application has run RESTORE, and the last restore by rcdoctor was before the restart
+    given:
+      node: [{ node: "h:1", keys: 3, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 900 }]
+      member: [{ id: aa, node: "h:1", role: master }, { id: bb, node: "h:2", role: replica, master: "h:1" }]
+      persistence: [{ node: "h:1", aof_enabled: 0 }]
+      server_status: [{ node: "h:1", persists: 0 }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+      command_stat: [{ node: "h:1", command: restore, calls: 1, failed: 0 }]
+      completed_restore: [{ node: "h:1", age_seconds: 500 }]
+    expect: [{ case: restarted_empty, keys: 3 }]
   - name: all were started together
     given:
       node: [{ node: "h:1", keys: 3, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 13 }]

@@ -161,8 +161,8 @@ cases:
       LEFT JOIN replication AS w ON w.node = r.node
       -- If the server restarted as a replica and was promoted later, a full sync has restored its data.
       LEFT JOIN log_event AS s ON s.node = m.node AND s.kind = 'full-sync' AND s.since_start = 1
-      -- RESTORE commands since the restart show that the keys were restored from a backup.
-      LEFT JOIN command_stat AS b ON b.node = m.node AND b.command = 'restore' AND b.calls > COALESCE(b.failed, 0)
+      -- Applications run RESTORE too, so only a complete restore by rcdoctor shows that the keys are back.
+      LEFT JOIN completed_restore AS b ON b.node = m.node AND b.age_seconds <= n.uptime_seconds
       WHERE m.role = 'master' AND s.node IS NULL AND b.node IS NULL
         AND (h.replid2 GLOB '*[^0]*' AND (n.keys > 0 OR v.persists IS NOT 0)) IS NOT 1
         -- The sync has reset the replica's offset, but not its count of received bytes (7.0+), which includes pings.
@@ -248,14 +248,15 @@ cases:
     title: A replica synced an empty dataset
     severity: critical
     subjects: { replica: from, node: to }
-    optional: [copy, persistence]
+    optional: [completed_restore, copy, node, persistence]
     breaks: [full_sync]
     explains: [traffic/server-gone, replication/master-restart-wipes-replicas, persistence/no-persistence-in-shard]
     sql: |
       SELECT s.peer AS node, s.node AS replica, s.first_at AS at, s.first_frame AS frame, s.file AS file
       FROM sequence AS s
-      -- RESTORE commands on the master show that the keys were restored from a backup.
-      LEFT JOIN command_stat AS b ON b.node = s.peer AND b.command = 'restore' AND b.calls > COALESCE(b.failed, 0)
+      -- A restore may precede the sync, so it is enough that the master has not restarted since.
+      LEFT JOIN completed_restore AS b ON b.node IN (s.peer, s.node)
+        AND b.age_seconds <= (SELECT n.uptime_seconds FROM node AS n WHERE n.node = b.node)
       -- A sync from over a day ago is no longer relevant, unless the user pasted the log to have it explained.
       WHERE s.kind = 'empty-copy' AND b.node IS NULL
         -- A master that has loaded commands from its AOF was empty before its restart, too.

@@ -11,7 +11,7 @@ sql: |
   WITH pair AS (
     SELECT c.node AS replica, c.master AS master, c.keys AS keys, m.keys AS master_keys, c.replid AS replid,
       c.offset AS offset, m.replid AS master_replid, m.offset AS master_offset, m.loaded AS loaded,
-      l.syncing AS syncing, c.holds_master IN ('contained', 'presumed') AS has_all,
+      l.syncing AS syncing, c.holds_master IN ('contained', 'superseded') AS has_all,
       -- A replica counts the flushes of its master, but only since its own start.
       c.master_flushed = 1 AND l.never_connected IS NOT 1 AS was_flushed,
       -- A replica with the master's replication ID and a lower offset may only be behind.

@@ -1,3 +1,4 @@
+import ArgumentParser
 import CSQLite
 import ClusterModel
 import Diagnosis
@@ -23,6 +24,8 @@ struct ExaminationRun {
     /// The members that each scan of a repair examines, even while no running node lists them.
     var knownMembers: Set<Endpoint> = []
     let memory = ScanMemory.persistent()
+    /// Set for a command that plans repairs, and therefore compares the datasets that replication IDs don't relate.
+    var comparer: DatasetComparer?
 
     /// Examines a running cluster.
     ///
@@ -31,9 +34,7 @@ struct ExaminationRun {
         var sources = sources(seeds)
         sources.awaitedRates = isOnlyForPlan ? .errors : .errorsAndCommands
         sources.memory = memory
-        var examination = try await Self.examine(sources, with: book)
-        examination.lost = lost
-        return examination
+        return try await examine(sources, isInterruptible: true) { try await Self.examine($0, with: book) }
     }
 
     /// Like `examine`, but during a repair, which handles interruptions itself.
@@ -41,10 +42,42 @@ struct ExaminationRun {
         var sources = sources(seeds)
         sources.memory = memory
         sources.settling = settling
-        var examination = try await book.examiner.examine(sources) { Output.progress($0) }
-        examination.lost = lost
-        try Self.requireAnswer(examination)
-        return examination
+        return try await examine(sources, isInterruptible: false) { sources in
+            let examination = try await book.examiner.examine(sources) { Output.progress($0) }
+            try Self.requireAnswer(examination)
+            return examination
+        }
+    }
+
+    /// Scans, and scans again if a comparison of datasets has given the rules and the planner new facts.
+    ///
+    /// - Parameter isInterruptible: whether Ctrl-C during a comparison ends the command.
+    private func examine(_ given: Sources, isInterruptible: Bool, scan: (Sources) async throws -> Examination)
+        async throws -> Examination
+    {
+        func scanWithResults() async throws -> Examination {
+            var sources = given
+            sources.comparisons = await comparer?.results ?? []
+            var examination = try await scan(sources)
+            examination.lost = lost
+            examination.hasComparedDatasets = comparer != nil
+            return examination
+        }
+        let examination = try await scanWithResults()
+        guard let comparer, !InterruptHandler.wasInterrupted else { return examination }
+
+        let line = ProgressLine()
+        let work = Task { [access] in await comparer.compare(in: examination, access: access, progress: line.show) }
+        let interrupt = isInterruptible ? InterruptHandler { work.cancel() } : nil
+        let hasNewResults = await withTaskCancellationHandler {
+            await work.value
+        } onCancel: {
+            work.cancel()
+        }
+        interrupt?.end()
+        line.end()
+        if isInterruptible, InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
+        return hasNewResults ? try await scanWithResults() : examination
     }
 
     func sources(_ seeds: [Endpoint]) -> Sources {
@@ -60,6 +93,7 @@ struct ExaminationRun {
         var history = ServerHistory()
         history.knownServers = ScanStore.knownServers
         history.recordedGroups = ScanStore.recordedGroups
+        history.restores = RepairHistory().completedRestores
         history.lostNodes = ScanStore.lostNodes(alsoOnThisHost: examinesHost, watched: HistoryCommand.addresses)
         return history
     }
@@ -114,7 +148,9 @@ struct ExaminationRun {
             keepsTargets: keepsTargets,
             announce: announceFallback
         )
-        let work = Task { [sources] in try await examiner.examine(sources) { Output.progress($0) } }
+        // The addresses of containers are reassigned.
+        let lost = sources.access.containers == nil ? repairs.recentlyLost(near: sources.seeds) : []
+        let work = Task { [sources] in try await examine(sources, lookingFor: lost, with: examiner) }
         let interrupt = InterruptHandler { work.cancel() }
         defer { interrupt.end() }
 
@@ -123,6 +159,19 @@ struct ExaminationRun {
         repairs.add(to: &examination)
         await BackupRecords().add(to: &examination, access: sources.access)
         return examination
+    }
+
+    /// Examines running nodes, and includes the servers that were declared lost if they run as masters with data again.
+    private static func examine(_ given: Sources, lookingFor lost: Set<Endpoint>, with examiner: Examiner) async throws
+        -> Examination
+    {
+        async let masters = LiveCollector.mastersWithData(among: lost, access: given.access)
+        let examination = try await examiner.examine(given) { Output.progress($0) }
+        let returned = await masters.subtracting(examination.sample.nodes.flatMap(\.clientEndpoints))
+        guard !returned.isEmpty, !Task.isCancelled else { return examination }
+        var sources = given
+        sources.history.lostNodes.knownMembers.formUnion(returned)
+        return try await examiner.examine(sources) { Output.progress($0) }
     }
 
     private static func announceFallback(failed: [NodeSample], others: [Endpoint]) {

@@ -174,6 +174,11 @@ package struct HostSample: Sendable {
     /// Whether a node's host is accessible.
     package func canAccessHost(of node: NodeName) -> Bool { remoteNodes.contains(node) || localNodes.contains(node) }
 
+    /// Whether the host of a node shows its process, or a process that listens on its port.
+    package func showsProcess(of node: NodeName) -> Bool {
+        system.processes.contains { $0.node == node } || remoteNodes.contains(node) && stoppedServer(named: node) == nil
+    }
+
     /// What is known of a stopped node on an accessible host.
     package func stoppedServer(named node: NodeName) -> StoppedServerFact? {
         canAccessHost(of: node) ? system.stopped.first { $0.node == node } : nil

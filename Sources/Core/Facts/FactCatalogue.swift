@@ -86,6 +86,8 @@ package enum FactCatalogue {
         RateFact.table,
         AliasFact.table,
         RecordedLinkFact.table,
+        DatasetComparisonFact.table,
+        CompletedRestoreFact.table,
         GuessedAddressFact.table,
         SentinelFact.table,
         SentinelMasterFact.table,

@@ -47,6 +47,8 @@ package struct Examination: Sendable {
     package var unfinishedChange: NextStep?
     /// The backups that repairs on this host have made of writes which the masters lacked, the oldest first.
     package var backups: [KnownBackup] = []
+    /// Whether the datasets that replication IDs don't relate were compared; a plain scan does not compare them.
+    package var hasComparedDatasets = false
     private let cache = Cache()
 
     private final class Cache: Sendable {

@@ -21,6 +21,8 @@ package struct KnownBackup: Sendable {
     package let isCurrent: Bool
     /// Whether it was restored, or the masters were found to have its keys.
     package var isRestored: Bool
+    /// The prefix under which to restore the keys that an earlier restore has skipped, because their values differ.
+    package var prefixForSkippedKeys: String?
 
     /// Whether it has writes that exist nowhere else.
     package var needsRestore: Bool { !isRestored && original != .intact }

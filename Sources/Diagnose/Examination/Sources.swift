@@ -1,6 +1,7 @@
 package import Capture
 package import ClusterModel
 package import ConfigFiles
+package import Facts
 import Foundation
 import HostAccess
 package import Hosts
@@ -53,6 +54,8 @@ package struct Sources: Sendable {
     /// What recent scans have established; a watch has `watch` instead.
     package var memory: ScanMemory?
     package var settling = Settling.awaited
+    /// What this run has found by comparing datasets.
+    package var comparisons: [DatasetComparisonFact] = []
     /// Set if the examination is one of the scans of a watch.
     package var watch: WatchContext?
 
@@ -108,6 +111,7 @@ package struct ServerHistory: Sendable {
     package var lostNodes = LostNodeLocator()
     /// Where to find other seeds if the targets are down; nil to examine only what the targets lead to.
     package var fallback: MemberSearch.Fallback?
+    package var restores: [CompletedRestoreFact] = []
 
     /// Creates an empty history.
     package init() {}

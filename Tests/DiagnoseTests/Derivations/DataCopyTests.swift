@@ -31,7 +31,7 @@ import Testing
             // Deletions under one replication ID.
             (99, "master_replid:aa master_repl_offset:900 written:1", Containment.contained, Containment.lacking),
             // If most keys were deleted, the other dataset is backed up first.
-            (3, "master_replid:aa master_repl_offset:900 written:1", .presumed, .lacking),
+            (3, "master_replid:aa master_repl_offset:900 written:1", .superseded, .lacking),
             // A promoted replica that had all writes.
             (
                 99, "master_replid:bb master_repl_offset:900 master_replid2:aa second_repl_offset:501 written:1",
@@ -52,7 +52,7 @@ import Testing
             // Restarted from its AOF, and with a new one.
             (
                 190, "master_replid:bb master_repl_offset:0 aof_enabled:1 aof_base_size:88 aof_current_size:999",
-                .presumed, .unknown
+                .unknown, .unknown
             ),
             (
                 5, "master_replid:bb master_repl_offset:0 aof_enabled:1 aof_base_size:0 aof_current_size:999 written:1",
@@ -73,7 +73,7 @@ import Testing
             keys: 200,
             fields: "uptime_in_seconds:9000 master_replid:bb master_repl_offset:900 written:1"
         )
-        #expect(master.containment(of: replica(down: 4_000)) == .presumed)
+        #expect(master.containment(of: replica(down: 4_000)) == .superseded)
         #expect(master.containment(of: replica(down: 60)) == .lacking)
     }
 
@@ -83,44 +83,36 @@ import Testing
         return DataCopy(node: "master", files: DataFiles(facts: [file], readsAOF: true))
     }
 
-    @Test("a replica counts as connected until the end only if its master wrote nothing later")
-    func connectedUntilStop() {
-        #expect(replica(down: 60).wasConnected(untilStopOf: stoppedMaster))
-        #expect(!replica(down: 200).wasConnected(untilStopOf: stoppedMaster))
-        let stalled = copy(
-            "replica",
-            keys: 1,
-            fields: "role:slave master_link_status:up master_last_io_seconds_ago:200"
-        )
-        #expect(!stalled.wasConnected(untilStopOf: stoppedMaster))
+    @Test("the times of files don't relate an AOF to a replica", arguments: [60, 100, 200])
+    func fileTimes(down: Int) {
+        #expect(replica(down: down).containment(of: stoppedMaster) == .unknown)
+        #expect(stoppedMaster.containment(of: replica(down: down)) == .unknown)
     }
 
-    @Test("an AOF that was synced to disk wins, unless it ends before the replica's last contact")
-    func syncedAOF() {
-        var master = stoppedMaster
-        #expect(replica(down: 100).isPreferred(toAOFOf: master))
-        master.hasSyncedAOF = true
-        #expect(!replica(down: 100).isPreferred(toAOFOf: master))
-        #expect(replica(down: 60).isPreferred(toAOFOf: master))
+    @Test("a comparison holds until the contained dataset changes, and outlasts the start of the other server")
+    func comparison() throws {
+        var replica = replica()
+        let pair = try #require(Copies([stoppedMaster, replica]).uncomparedPairs.first)
+        replica.comparisons = [pair.fact(.contained), pair.reversed.fact(.contained)]
+        #expect(stoppedMaster.containment(of: replica) == .contained)
+
+        let loaded = "master_replid:bb master_repl_offset:0 aof_enabled:1 aof_base_size:88 aof_current_size:999"
+        #expect(copy("master", keys: 190, fields: loaded).containment(of: replica) == .contained)
+        #expect(copy("master", keys: 0, fields: "master_replid:bb").containment(of: replica) == .lacking)
+        replica.process?.writes += 1
+        #expect(stoppedMaster.containment(of: replica) == .unknown)
     }
 
-    @Test("the replica's own AOF shows a link that had stalled before it broke")
-    func stalledLink() {
-        let file = DataFileFact(node: "replica", kind: "aof", path: "/r/a.aof", bytes: 99, ageSeconds: 110, state: "ok")
-        let fields = "role:slave master_link_status:down master_link_down_since_seconds:90 aof_enabled:1"
-        let stalled = copy("replica", keys: 5, fields: fields, files: [file])
-        #expect(!stalled.isPreferred(toAOFOf: stoppedMaster))
-        #expect(stalled.lacksWrites(of: stoppedMaster))
-    }
-
-    @Test("a disconnection in the master's log rules a replica out; a later write to the AOF is a missing write")
-    func loggedDisconnection() {
-        var master = stoppedMaster
-        master.disconnections["replica"] = -60
-        #expect(!replica(down: 60).wasConnected(untilStopOf: master))
-        #expect(!replica(down: 60).lacksWrites(of: master))
-        master.disconnections["replica"] = -200
-        #expect(replica(down: 200).lacksWrites(of: master))
+    @Test("a successor supersedes the old master's AOF, unless the log shows a write after their link was lost")
+    func successor() {
+        let promoted = "master_replid:bb master_repl_offset:900 master_replid2:aa second_repl_offset:501"
+        let successor = copy("new", keys: 5, fields: "\(promoted) total_net_repl_input_bytes:500 written:1")
+        var old = stoppedMaster
+        (old.master, old.wasReplaced) = ("new", true)
+        old.disconnections["new"] = -60
+        #expect(successor.containment(of: old) == .superseded)
+        old.disconnections["new"] = -200
+        #expect(successor.containment(of: old) == .unknown)
     }
 
     @Test("a dataset that can't be examined is contained in nothing, and contains nothing")

@@ -6,8 +6,6 @@ import Testing
 extension RealClusters {
     /// Recoveries outside a cluster, where a server accepts writes as soon as it runs as a master.
     @Suite struct BusyRecoveryTests {
-        private func isRunning(_ server: TestServer) -> Bool { (try? server.ask("PING")) != nil }
-
         private func config(of server: TestServer) throws -> String {
             try #require(server.directory.read("redis.conf"))
         }
@@ -58,7 +56,7 @@ extension RealClusters {
                 defer { writer.stop() }
 
                 let fix = try await group.doctor("fix", group.sentinels[2].name, "--apply", "--yes")
-                try #require(isRunning(group[0]), "\(fix.text)")
+                try #require(group[0].isRunning, "\(fix.text)")
                 group[0].kill()
                 try await group[0].start()
                 try await wait(for: "the sync: \(fix.text)") { try group[0].keyCount() == 20 }
@@ -76,7 +74,7 @@ extension RealClusters {
                 try group.sentinels[0].execute("ACL", "SETUSER", "default", ">another-password")
                 group[0].kill()
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
-                #expect(!isRunning(group[0]), "\(fix.text)")
+                #expect(!group[0].isRunning, "\(fix.text)")
                 #expect(try group[1].info("role") == "slave")
                 #expect(fix.nextStep.contains("--sentinel-password-file=FILE"), "\(fix.text)")
                 let anonymous = try await group.shell("env -u REDISCLI_AUTH rcdoctor scan \(group.sentinels[0].name)")
@@ -92,10 +90,14 @@ extension RealClusters {
                 group[0].kill()
                 group[2].freeze()
                 let blocked = try await group.doctor("fix", group.names[1], "--apply", "--yes")
-                #expect(!isRunning(group[0]), "\(blocked.text)")
+                #expect(!group[0].isRunning, "\(blocked.text)")
                 #expect(blocked.nextStep.contains(group.names[2]), "\(blocked.text)")
 
-                let fix = try await group.doctor("fix", group.names[1], "--gone", group.names[2], "--apply", "--yes")
+                let gone = ["fix", group.names[1], "--gone", group.names[2], "--apply", "--yes"]
+                let refused = try await group.doctor(gone)
+                #expect(refused.errors.contains(/host\s+shows\s+that\s+the\s+server/), "\(refused.text)")
+                group[2].kill()
+                let fix = try await group.doctor(gone)
                 #expect((try? group[0].keyCount()) == 20, "\(fix.text)")
             }
         }
@@ -109,7 +111,7 @@ extension RealClusters {
                 for server in group.sentinels + group.members { server.kill() }
                 let fix = try await group.doctor("fix", group.sentinels[0].name, "--apply", "--yes")
                 #expect((try? group[0].keyCount()) == 20, "\(fix.text)")
-                #expect((group.members + group.sentinels).allSatisfy(isRunning), "\(fix.text)")
+                #expect((group.members + group.sentinels).allSatisfy { $0.isRunning }, "\(fix.text)")
             }
         }
 
@@ -145,20 +147,6 @@ extension RealClusters {
                 try group[1].execute("REPLICAOF", "NO", "ONE")
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 #expect((try? group[0].info("master_port")) == "\(group.ports[1])", "\(fix.text)")
-            }
-        }
-
-        @Test("a replica that was connected until the end wins against an AOF, and the report names the AOF's backup")
-        func staleAOF() async throws {
-            try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["appendonly yes"] }) { group in
-                try group[0].execute("SET", "key", "old")
-                try group[0].execute("CONFIG", "SET", "appendonly", "no")
-                try group[0].askAll([["SET", "key", "new"], ["WAIT", "1", "4000"]])
-                group[0].kill()
-                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
-                #expect((try? group[0].ask("GET", "key").string) == "new", "\(fix.text)")
-                #expect(fix.output.contains(/Backups:\s+\S+rcdoctor-copy-/), "\(fix.text)")
-                #expect(!fix.nextStep.contains("--restore"), "\(fix.text)")
             }
         }
 

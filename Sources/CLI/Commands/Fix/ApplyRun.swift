@@ -117,7 +117,7 @@ struct ApplyRun {
         var plan = skippingForbiddenSteps(of: shownPlan, in: examination)
         if let backups = confirmation.urgentBackups(of: plan, scope: scope, in: examination) {
             plan.steps.removeFirst(backups.steps.count)
-            try await run(backups, from: examination, seeds: seeds)
+            _ = try await run(backups, from: examination, seeds: seeds)
             if plan.steps.isEmpty { return try await finish(plan, seeds: seeds, offersFurtherRound: true) }
         }
 
@@ -140,7 +140,8 @@ struct ApplyRun {
         scanner.access.learnPasswords(from: examination, for: plan)
         scanner.knownMembers = examination.groupMembers
         let remainingSeeds = examination.seedsForRescans(from: seeds)
-        try await run(plan, from: examination, seeds: remainingSeeds)
+        let unlistedReplicas = try await run(plan, from: examination, seeds: remainingSeeds)
+        guard unlistedReplicas.isEmpty else { return try await replan(plan, seeds: remainingSeeds + unlistedReplicas) }
         let wasPrompted = scanAfterPrompt != nil
         let isInteractive = wasPrompted && !confirmation.assumesYes
         try await finish(plan, seeds: remainingSeeds, offersFurtherRound: isInteractive)
@@ -180,16 +181,31 @@ struct ApplyRun {
     }
 
     /// Runs a confirmed plan, and keeps its journal and its steps for later rounds; throws unless all steps succeed.
-    private mutating func run(_ plan: RepairPlan, from examination: Examination, seeds: [Endpoint]) async throws {
+    ///
+    /// - Returns: the replicas that have turned up, so that the plan has stopped before the start of their master.
+    private mutating func run(_ plan: RepairPlan, from examination: Examination, seeds: [Endpoint]) async throws
+        -> [Endpoint]
+    {
         let runner = PlanRunner(
             scanner: scanner,
             seeds: seeds,
             options: options,
             scope: confirmation.unattendedPart(of: scope),
+            mayReplan: !isReviewed,
             printer: printer
         )
-        journal = try await runner.run(plan, from: examination, continuing: journal)
-        confirmedSteps += plan.steps
+        let result = try await runner.run(plan, from: examination, continuing: journal)
+        journal = result.journal
+        if result.unlistedReplicas.isEmpty { confirmedSteps += plan.steps }
+        return result.unlistedReplicas
+    }
+
+    /// Plans the request again with further targets, and asks for confirmation again.
+    private mutating func replan(_ plan: RepairPlan, seeds: [Endpoint]) async throws {
+        let examination = try await scanner.examine(seeds)
+        let fresh = try RepairSession.refusing { try currentRequest(of: plan).plan(in: examination) }
+        if fresh.steps.isEmpty { return try await report(examination, of: fresh) }
+        try await applyFurther(fresh, in: examination, seeds: seeds)
     }
 
     // MARK: - After a plan

@@ -282,7 +282,8 @@ struct FixCommand: RepairCommand {
         }
         let cluster = try ClusterOptions(targets, flags: self)
         let saved = try plan.map { try savedPlan(at: $0, for: cluster) }
-        let examining = try await ExaminationRun(cluster, book: book, rules: ruleFlags)
+        var examining = try await ExaminationRun(cluster, book: book, rules: ruleFlags)
+        examining.comparer = DatasetComparer()
         var run = ApplyRun(examining: examining, flags: flags, confirmation: confirmation)
         run.options.keepsDuplicates = keepBoth
         let seeds = try saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(of: cluster, run: examining)
@@ -314,7 +315,8 @@ struct FixCommand: RepairCommand {
     private func continueJournal() async throws {
         let arguments = try JournalArguments(targets, resumes: resume, flags: self, policy: confirmation)
         let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
-        let scanner = try await ExaminationRun(arguments.cluster, book: book, rules: ruleFlags)
+        var scanner = try await ExaminationRun(arguments.cluster, book: book, rules: ruleFlags)
+        scanner.comparer = DatasetComparer()
         var applying = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)
         applying.options.keepsDuplicates = keepBoth
         var run = JournalRun(applying, wait: wait)

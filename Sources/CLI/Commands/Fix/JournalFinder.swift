@@ -54,6 +54,12 @@ enum JournalFinder {
         }
         guard let journal = last.journal else {
             let earlier = history.newest?.path ?? "FILE"
+            if last.isUnknown {
+                throw CommandError(
+                    .fixFailed,
+                    localized: "the last request could not be recorded. Specify a journal, such as \(earlier)"
+                )
+            }
             throw CommandError(
                 .fixFailed,
                 localized:

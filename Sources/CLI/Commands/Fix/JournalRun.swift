@@ -45,6 +45,21 @@ struct JournalRun {
 
     /// - Parameter named: the nodes given on the command line; if empty, the journal's targets.
     mutating func undo(_ journal: Journal, on named: [Endpoint]) async throws {
+        // The first entry that the undo appends replaces the incomplete one.
+        let mayBeTruncated = journal.endsWithinEntry
+        try await undoRecordedSteps(of: journal, on: named)
+        guard mayBeTruncated else { return }
+        throw CommandError(
+            .fixFailed,
+            localized:
+                """
+                \(journal.path) ended within an entry. If the file was truncated, its later steps have not been undone. \
+                Check the servers, or undo a complete copy of the journal.
+                """
+        )
+    }
+
+    private mutating func undoRecordedSteps(of journal: Journal, on named: [Endpoint]) async throws {
         if let files = try? FileUndo(journal), !files.restores.isEmpty { return try restoreFiles(files, of: journal) }
         let hasPlan = try JournalFinder.reading(journal.entries).contains { $0.plan != nil }
         guard hasPlan else { return reportNothingToUndo(in: journal) }

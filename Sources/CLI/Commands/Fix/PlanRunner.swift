@@ -20,15 +20,18 @@ struct PlanRunner {
     let options: RepairOptions
     /// What may run after the plan without another prompt.
     let scope: RepairScope
+    /// Whether another plan may take the place of this one.
+    let mayReplan: Bool
     let printer: RepairPrinter
 
     private var language: Language { printer.language }
 
-    /// Runs the steps, and returns their journal; throws the exit status unless all succeed.
+    /// Runs the steps; throws the exit status unless all succeed, or the plan has to be made again with more replicas.
     ///
     /// - Parameter earlierJournal: the journal to append to; nil to create one.
+    /// - Returns: the journal, and the replicas that a start has found waiting.
     func run(_ plan: RepairPlan, from examination: Examination, continuing earlierJournal: Journal?) async throws
-        -> Journal?
+        -> (journal: Journal?, unlistedReplicas: [Endpoint])
     {
         let directory = try RepairSession.stateDirectory().appending(path: "journals")
         let labels = examination.diagnosis.labels
@@ -51,12 +54,15 @@ struct PlanRunner {
             throw error
         }
 
+        if mayReplan, !record.unlistedReplicas.isEmpty, !InterruptHandler.wasInterrupted {
+            return (record.journal, record.unlistedReplicas)
+        }
         let resume = showJournal(record.journal, in: examination)
         if InterruptHandler.wasInterrupted {
             if let resume { printer.show(resume, labels: labels) }
             throw ExitCode(ExitStatus.interrupted.rawValue)
         }
-        if isComplete { return record.journal }
+        if isComplete { return (record.journal, []) }
         if let option = record.neededOption {
             // The usual advice for an open slot would fail at the same keys.
             showHowToFinish(with: option, resume: resume, in: examination)
@@ -219,6 +225,16 @@ private final class RunRecord: Sendable {
     }
 
     var failures: [Failure] { state.withLock { $0.failures } }
+
+    /// The replicas that were waiting for a master which was about to start; empty after any other failure.
+    var unlistedReplicas: [Endpoint] {
+        var addresses: [Endpoint] = []
+        for failure in failures {
+            guard case .step(.unlistedReplicas(let waiting)) = failure.reason else { return [] }
+            addresses += waiting
+        }
+        return addresses
+    }
 
     /// The command-line option that lets a failed step finish.
     var neededOption: RepairOptions.Name? { state.withLock { $0.neededOption } }

@@ -21,6 +21,11 @@ struct RestoreRun {
     let examining: ExaminationRun
     let confirmation: ConfirmationPolicy
 
+    /// When the run began, in seconds since 1970.
+    private let startTime = Int(Date.now.timeIntervalSince1970)
+
+    /// The prefix to recommend for the keys that this run skips.
+    private var unusedPrefix: String { conflict == .keep ? "restored:" : "restored-\(startTime):" }
     private var language: Language { .current }
     private var access: ClusterAccess { examining.access }
 
@@ -62,7 +67,11 @@ struct RestoreRun {
             let result = await Task { [self] in try await run(restore, of: path, on: examination) }.result
             await restore.close()
             let isComplete = try result.get()
-            BackupRecords().markRestored(path, slots: slots, in: examination)
+            if isComplete {
+                BackupRecords().markRestored(path, slots: slots, in: examination)
+            } else {
+                BackupRecords().markSkippedKeys(in: path, slots: slots, prefix: unusedPrefix, in: examination)
+            }
             return (examination, isComplete)
         } catch let error as JournalError {
             throw CommandError(.unreadableInput, "\(error) " + language.localized("Nothing was changed."))
@@ -120,13 +129,6 @@ struct RestoreRun {
                 """
             )
         )
-        if planned.expiringSooner > 0 {
-            Output.result(
-                language.localized(
-                    "The backup has a longer TTL for \(planned.expiringSooner, "key"). That TTL will be restored.\n"
-                )
-            )
-        }
         guard let request = restore.confirmationRequest(for: planned) else {
             reportConflicts(planned, of: path, in: examination)
             return planned.different == 0
@@ -144,6 +146,7 @@ struct RestoreRun {
                     in: directory,
                     targets: examination.targets,
                     members: ClusterIdentity(examination).members,
+                    request: Journal.restoreRequest,
                     tool: Version.text
                 )
             }
@@ -169,7 +172,7 @@ struct RestoreRun {
                 )
             }
             if conflict != .replace { reportConflicts(planned, of: path, in: examination) }
-            return done.skipped == 0 && (conflict == .replace || planned.different == 0)
+            return restore.isComplete(planned, outcome: done)
         }
     }
 
@@ -187,7 +190,7 @@ struct RestoreRun {
                     Skipped \(tally.different, "key") whose current value differs from the backup. To restore under a \
                     prefix:\n
                     """
-                ) + "\(command) --prefix \(conflict == .keep ? "restored:" : "OTHER-PREFIX")\n"
+                ) + "\(command) --prefix \(unusedPrefix)\n"
                     + language.localized("To back up and then overwrite the current values:\n")
                     + "\(command) --replace --allow destructive\n"
             )

@@ -4,6 +4,7 @@ import Diagnosis
 import Examination
 import Localization
 import Nodes
+import RepairExecution
 import RepairPlanning
 import RuleFormat
 import RuleLoading
@@ -49,6 +50,7 @@ extension MaintenanceCommand {
         let book = try RuleBook(ruleFlags, language: options.planOut == nil ? flags.languageFlags.language : .english)
         let cluster = try ClusterOptions(targets, flags: self)
         var scanner = try await ExaminationRun(cluster, book: book, rules: ruleFlags)
+        scanner.comparer = DatasetComparer()
         let seeds = scanner.seeds(of: cluster)
         if Self.needsEveryMember { scanner.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
         var run = ApplyRun(examining: scanner, flags: flags, confirmation: options.confirmation)

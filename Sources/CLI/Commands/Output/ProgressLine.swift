@@ -6,6 +6,7 @@ import Synchronization
 final class ProgressLine: Sendable {
     private let isTerminal = isatty(Output.streams.errors) == 1
     private let clock: any MonotonicClock
+    private let isShown = Atomic(false)
     private let last: Mutex<ContinuousClock.Instant>
 
     init(clock: any MonotonicClock = ContinuousClock()) {
@@ -21,10 +22,12 @@ final class ProgressLine: Sendable {
             last = clock.now
             return true
         }
-        if isDue { Output.progressLine(text) }
+        guard isDue else { return }
+        isShown.store(true, ordering: .relaxed)
+        Output.progressLine(text)
     }
 
     func end() {
-        if isTerminal { Output.progressLine("") }
+        if isShown.exchange(false, ordering: .relaxed) { Output.progressLine("") }
     }
 }

@@ -43,14 +43,15 @@ package enum AOFTail: Sendable, Hashable {
         while index + 2 < bytes.count {
             guard let line = bytes[index...].firstIndex(of: 0x0A), line + 1 < bytes.count else { return nil }
             let start = line + 1
-            if bytes[start] == UInt8(ascii: "*"), let (_, end) = number(bytes, start: start + 1), end < bytes.count,
-                bytes[end] == UInt8(ascii: "$")
-            {
-                return start
-            }
+            if isCommandStart(bytes, at: start) { return start }
             index = start
         }
         return nil
+    }
+
+    static func isCommandStart(_ bytes: [UInt8], at start: Int) -> Bool {
+        guard bytes[start] == UInt8(ascii: "*"), let (_, end) = number(bytes, start: start + 1) else { return false }
+        return end < bytes.count && bytes[end] == UInt8(ascii: "$")
     }
 
     private static func evaluate(_ bytes: [UInt8], from start: Int) -> AOFTail {
@@ -70,7 +71,8 @@ package enum AOFTail: Sendable, Hashable {
         return .whole
     }
 
-    private static func command(_ bytes: [UInt8], position: inout Int) -> AOFTail {
+    /// Parses the command that begins with `*` at `position`, and moves past it if it is whole.
+    static func command(_ bytes: [UInt8], position: inout Int, argument: (Range<Int>) -> Void = { _ in }) -> AOFTail {
         guard let (count, afterCount) = number(bytes, start: position + 1) else {
             return couldContinue(bytes, start: position + 1) ? .truncated : .junk
         }
@@ -84,6 +86,7 @@ package enum AOFTail: Sendable, Hashable {
             }
             guard length <= bytes.count - start, start + length + 2 <= bytes.count else { return .truncated }
             guard bytes[start + length] == 0x0D, bytes[start + length + 1] == 0x0A else { return .junk }
+            argument(start..<start + length)
             index = start + length + 2
         }
         position = index

@@ -49,7 +49,10 @@ package struct DataCopy: Sendable {
         /// Keys have come from another master (MIGRATE, ASKING) since startup.
         package var hasImported: Bool
         package var writesAOF: Bool
+        var runID: String?
         var startedAt: Int
+        /// The server has synced from a master since startup.
+        var hasSynced: Bool
         /// A replica has synced from this server since startup.
         var hasServedSync: Bool
         /// The databases that have keys, by their names in INFO, such as `db0`.
@@ -58,13 +61,9 @@ package struct DataCopy: Sendable {
         package var libraries: Int
         /// Calls of FLUSHALL and FLUSHDB since startup; a replica counts those of its master.
         var flushes: Int
-        var hasEvictedKeys: Bool
         var isWritableReplica: Bool
         /// The server is a replica that has not reached a master since it started or was demoted.
         package var hasNeverSynced: Bool
-
-        /// The number of keys without a TTL, which is unaffected by expiring keys.
-        var keysWithoutTTL: Int { databases.values.reduce(0) { $0.plus($1.withoutTTL) } }
 
         func keys(in database: String) -> Int { databases[database]?.all ?? 0 }
     }
@@ -109,8 +108,12 @@ package struct DataCopy: Sendable {
     var backlogTTL = 3600
     /// When a stopped master logged the loss of each replica that did not connect again, by the replica's address.
     var disconnections: [NodeName: Int] = [:]
-    /// Whether a stopped server had synced its AOF to disk: it was shut down cleanly, or has `appendfsync always`.
-    var hasSyncedAOF = false
+    /// Whether this is a stopped master that the cluster, the Sentinels or the operator have replaced by `master`.
+    package internal(set) var wasReplaced = false
+    /// Whether a stopped server has no data files, although it should have written some.
+    package internal(set) var lacksDataFiles = false
+    /// The comparisons of this dataset with those that may replace it.
+    var comparisons: [DatasetComparisonFact] = []
 
     /// The dataset of a stopped node, or, without files, one that can't be examined.
     package init(node: NodeName, files: DataFiles = DataFiles()) {
@@ -178,6 +181,7 @@ package struct DataCopy: Sendable {
     /// Carries over what an earlier reply of the same process revealed and the current reply does not.
     package mutating func carryOver(from earlier: DataCopy) {
         backlogTTL = earlier.backlogTTL
+        comparisons = earlier.comparisons
         guard let process, let earlierProcess = earlier.process,
             Self.isSameTime(process.startedAt, as: earlierProcess.startedAt)
         else { return }
@@ -279,18 +283,18 @@ extension DataCopy {
 extension DataCopy {
     /// Returns whether this dataset contains all the data of `other`.
     ///
-    /// Replication IDs and offsets decide, because keys that were deleted, expired or evicted within one replication
-    /// stream are not lost data. Comparing the contents can only lower the result.
+    /// The history of the writes decides, because keys that were deleted, expired or evicted within one history are not
+    /// lost data. Key counts can only lower the result.
     package func containment(of other: DataCopy) -> Containment {
         let comparison = DatasetComparison(own: self, other: other)
-        return min(comparison.containmentByReplicationID, comparison.containmentByContents)
+        return min(comparison.containmentByHistory, comparison.containmentByCounts)
     }
 
     /// Whether `other` is known to have writes that never reached this dataset.
     ///
     /// Unlike `containment(of:)`, this ignores keys that a later write, such as a flush, has removed.
     package func lacksWrites(of other: DataCopy) -> Bool {
-        let containment = DatasetComparison(own: self, other: other).containmentByReplicationID
+        let containment = DatasetComparison(own: self, other: other).containmentByHistory
         return containment == .lacking || other.hasOwnKeys(beside: self)
     }
 
@@ -359,58 +363,6 @@ extension DataCopy {
             let ownKeys = process?.keys(in: database) ?? 0
             return otherCounts.withoutTTL > ownKeys.times(2)
         }
-    }
-}
-
-// MARK: - A replica and its stopped master
-
-extension DataCopy {
-    /// Whether this is a running replica whose link was up for as long as its stopped master is known to have run.
-    func wasConnected(untilStopOf master: DataCopy) -> Bool {
-        guard place == .memory, self.master == master.node, let process else { return false }
-        if process.hasNeverSynced { return false }
-        let hasLoggedDisconnection = master.disconnections[node] != nil
-        if hasLoggedDisconnection || master.hasChanged(after: self) { return false }
-        // A stalled link shows only if both servers have an AOF; otherwise nothing suggests a disconnection.
-        guard let lag = aofLag(behind: master) else { return true }
-        return lag <= Self.roundingTolerance
-    }
-
-    /// Whether to promote this replica instead of starting its master from an AOF, whose end may have been lost.
-    package func isPreferred(toAOFOf master: DataCopy) -> Bool {
-        guard master.place == .aof, !isEmpty, let process else { return false }
-        guard wasConnected(untilStopOf: master), containment(of: master) >= .presumed else { return false }
-        // An AOF that ends before the replica's last write may have been switched off, however often it was synced.
-        if hasChanged(afterAOFOf: master) { return true }
-        let mayAOFBeIncomplete = !master.hasSyncedAOF
-        return mayAOFBeIncomplete && !process.hasEvictedKeys
-    }
-
-    /// Whether this replica received writes after the last write to the AOF of its stopped master.
-    private func hasChanged(afterAOFOf master: DataCopy) -> Bool {
-        guard let lag = aofLag(behind: master) else { return hasChanged(after: master) }
-        // A negative lag means that the replica's AOF ends later than the master's.
-        return lag < -Self.roundingTolerance
-    }
-
-    /// Whether a stopped master wrote to its AOF after this replica had stopped receiving its writes.
-    func hasMissedLastWrites(of master: DataCopy) -> Bool {
-        if let lag = aofLag(behind: master), lag > Self.timeTolerance { return true }
-        guard master.place == .aof, let lastWriteAt = master.changedAt, let disconnectedAt = master.disconnections[node]
-        else { return false }
-        // The replica may have received further writes through another replica.
-        if let changedAt, changedAt >= lastWriteAt { return false }
-        return lastWriteAt > disconnectedAt.plus(Self.roundingTolerance)
-    }
-
-    /// The seconds by which the AOF of this running replica ends before that of its stopped master; nil if unknown.
-    ///
-    /// This also shows a link that had stalled, which both servers report as up until `repl-timeout`.
-    private func aofLag(behind master: DataCopy) -> Int? {
-        guard let process, process.writesAOF, !process.isMaster else { return nil }
-        guard self.master == master.node, master.place == .aof else { return nil }
-        guard let ownAge = files.aofAge, let masterAge = master.files.aofAge else { return nil }
-        return ownAge.minus(masterAge)
     }
 }
 

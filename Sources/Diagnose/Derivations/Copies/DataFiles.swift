@@ -17,7 +17,8 @@ package struct DataFiles: Sendable {
     /// All parts of the AOF, its manifest too.
     package var aof: [DataFileFact] { facts.filter { $0.kind.hasPrefix("aof") && $0.isPresent } }
 
-    private var aofData: [DataFileFact] { aof.filter { $0.kind != "aof-manifest" } }
+    /// The parts of the AOF that hold data, in the order in which a server loads them.
+    package var aofData: [DataFileFact] { aof.filter { $0.kind != "aof-manifest" } }
 
     var rdbHasKeys: Bool { rdb.map(Self.hasKeys) ?? false }
     /// Whether the server that wrote the RDB file restores its replication offset from it: version 10 came with 7.0.

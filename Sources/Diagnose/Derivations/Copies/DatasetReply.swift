@@ -69,12 +69,13 @@ struct DatasetReply {
             writes: writes,
             hasImported: ["restore-asking", "restore", "asking"].contains { statistics(of: $0) != nil },
             writesAOF: writesAOF,
+            runID: info["run_id"],
             startedAt: startedAt,
+            hasSynced: hasSynced,
             hasServedSync: info.isPositive("sync_full") || info.isPositive("sync_partial_ok"),
             databases: databases,
             libraries: info.integer("number_of_libraries") ?? 0,
             flushes: calls(of: "flushall").plus(calls(of: "flushdb")),
-            hasEvictedKeys: info.isPositive("evicted_keys"),
             isWritableReplica: link.role == .replica && info["slave_read_only"] == "0",
             hasNeverSynced: link.role == .replica && link.neverConnected
         )

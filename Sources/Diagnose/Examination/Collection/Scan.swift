@@ -35,6 +35,8 @@ struct Scan: Sendable {
         var ordinals = self.ordinals
         if !hasNodeFacts { try sample.writeNodes(to: store, numbers: &ordinals) }
         try store.add(recordedLinks)
+        try store.add(sources.comparisons)
+        if sources.isLive { try store.add(sources.history.restores) }
         if sources.kind == .files {
             // No server was queried, so each cluster or replication group in the files is simulated as just started.
             for (index, servers) in hosts.offlineSamples.enumerated() {

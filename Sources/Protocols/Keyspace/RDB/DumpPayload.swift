@@ -16,18 +16,30 @@ package enum DumpPayload {
     ///
     /// The order of a set or hash depends on the process and on the history of the key, and so does its encoding.
     /// Each server has its own times for the consumers of a stream.
-    /// Other types, and the ziplists of Redis 6, are equal only if their bytes are.
+    /// Other types, such as those of modules, are equal only if their bytes are.
     package static func areEqual(_ one: [UInt8], _ other: [UInt8]) -> Bool {
         if one.dropLast(10) == other.dropLast(10) { return true }
         guard let contents = try? contents(of: one) else { return false }
         return contents == (try? self.contents(of: other))
     }
 
-    private enum Contents: Equatable {
+    /// A hash that is the same for equal values; it is valid only within this process.
+    package static func hash(of payload: [UInt8]) -> Int {
+        var hasher = Hasher()
+        switch try? contents(of: payload) {
+        case .string(let bytes): bytes.withUnsafeBytes { hasher.combine(bytes: $0) }
+        case let contents?: hasher.combine(contents)
+        case nil: payload.dropLast(10).withUnsafeBytes { hasher.combine(bytes: $0) }
+        }
+        return hasher.finalize()
+    }
+
+    private enum Contents: Hashable {
         case string([UInt8])
         case list([[UInt8]])
         case set(Set<[UInt8]>)
         case hash([[UInt8]: [UInt8]])
+        case sortedSet([[UInt8]: Double])
         case stream([UInt8])
     }
 
@@ -40,8 +52,21 @@ package enum DumpPayload {
         case 0: return .string(try string(&input))
         case 2: return .set(Set(try strings(&input, each: 1)))
         case 4: return hash(try strings(&input, each: 2))
+        case 5:
+            var scores: [[UInt8]: Double] = [:]
+            for _ in 0..<(try input.count()) {
+                let member = try string(&input)
+                scores[member] = Double(bitPattern: try input.fixed(UInt64.self))
+            }
+            return .sortedSet(scores)
         case 11: return intset(try string(&input)).map { .set(Set($0)) }
+        case 12: return ziplist(try string(&input)).flatMap(sortedSet)
+        case 13: return ziplist(try string(&input)).map(hash)
+        case 14:
+            let nodes = try strings(&input, each: 1).map(ziplist)
+            return nodes.contains(nil) ? nil : .list(nodes.flatMap { $0 ?? [] })
         case 16: return listpack(try string(&input)).map(hash)
+        case 17: return listpack(try string(&input)).flatMap(sortedSet)
         case 20: return listpack(try string(&input)).map { .set(Set($0)) }
         case 15: return try stream(payload, from: &input, version: 1)
         case 19: return try stream(payload, from: &input, version: 2)
@@ -109,6 +134,36 @@ package enum DumpPayload {
 
     private static func hash(_ strings: [[UInt8]]) -> Contents {
         .hash(Dictionary(stride(from: 1, to: strings.count, by: 2).map { (strings[$0 - 1], strings[$0]) }) { $1 })
+    }
+
+    private static func sortedSet(_ strings: [[UInt8]]) -> Contents? {
+        var scores: [[UInt8]: Double] = [:]
+        for index in stride(from: 1, to: strings.count, by: 2) {
+            guard let score = Double(String(decoding: strings[index], as: UTF8.self)) else { return nil }
+            scores[strings[index - 1]] = score
+        }
+        return .sortedSet(scores)
+    }
+
+    private static func ziplist(_ bytes: [UInt8]) -> [[UInt8]]? {
+        var rest = bytes.dropFirst(10)
+        var entries: [[UInt8]] = []
+        while let previous = rest.first, previous != 0xFF {
+            rest = rest.dropFirst(previous == 0xFE ? 5 : 1)
+            guard let first = rest.popFirst() else { return nil }
+            if (0xF1...0xFD).contains(first) {
+                entries.append(decimal([first - 0xF1], bits: 8))
+            } else if let width = [0xFE: 1, 0xC0: 2, 0xF0: 3, 0xD0: 4, 0xE0: 8][first] {
+                entries.append(decimal(rest.prefix(width), bits: 8 * width))
+                rest = rest.dropFirst(width)
+            } else {
+                let lengthBytes = first < 0x40 ? 0 : first < 0x80 ? 1 : 4
+                let length = rest.prefix(lengthBytes).reduce(Int(first & 0x3F)) { $0 << 8 | Int($1) }
+                entries.append(Array(rest.dropFirst(lengthBytes).prefix(length)))
+                rest = rest.dropFirst(lengthBytes + length)
+            }
+        }
+        return rest.count == 1 ? entries : nil
     }
 
     private static func intset(_ bytes: [UInt8]) -> [[UInt8]]? {

@@ -32,6 +32,19 @@ package struct BackupFile: Sendable {
         }
     }
 
+    /// Turns keys into the commands of a backup, and counts them.
+    struct KeyEncoder {
+        private(set) var count = 0
+        private var database: Int?
+
+        mutating func commands(for key: Key) -> [RESPCommand] {
+            let selection = key.database == database ? [] : [RESPCommand("SELECT", .number(key.database))]
+            database = key.database
+            count += 1
+            return selection + [key.restoreCommand()]
+        }
+    }
+
     /// How many bytes are read or written at a time, unless a key is larger.
     static let batchBytes = 1 << 20
 
@@ -41,6 +54,8 @@ package struct BackupFile: Sendable {
     static func start(_ origin: Origin) throws -> RESPCommand {
         RESPCommand("ECHO", .text(startMark + String(decoding: try JSONEncoder().encode(origin), as: UTF8.self)))
     }
+
+    static func load(library code: [UInt8]) -> RESPCommand { RESPCommand("FUNCTION", "LOAD", .bytes(code)) }
 
     static func end(keys: Int) -> RESPCommand { RESPCommand("ECHO", .text("\(endMark)\(keys)")) }
 

@@ -6,7 +6,7 @@ import Nodes
 import Platform
 import RepairPlanning
 
-/// What is known about a backup of writes that the masters lacked; see ``BackupRecords``.
+/// What is known about a backup of writes that the masters lacked, or of a dataset that awaits a decision; see ``BackupRecords``.
 struct BackupRecord: Codable, Sendable {
     let backup: SavedBackup
     let cluster: ClusterIdentity
@@ -20,6 +20,11 @@ struct BackupRecord: Codable, Sendable {
     /// Set once a scan has seen that the node no longer has the dataset.
     var isOverwritten: Bool
     var isRestored = false
+    /// Set once a restore has skipped keys whose values differ.
+    var prefixForSkippedKeys: String?
+
+    /// Whether the dataset is known to have had writes that the masters lacked.
+    var hasLostWrites: Bool { backup.loss == .certain || backup.slots != nil }
 
     init(_ backup: SavedBackup, of copy: DataCopy, in cluster: ClusterIdentity) {
         self.backup = backup

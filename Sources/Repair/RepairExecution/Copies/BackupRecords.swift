@@ -31,37 +31,56 @@ package struct BackupRecords: Sendable {
                 continue
             }
             let original = record.original(in: examination)
+            // The operator has decided against a dataset that is not known to have lost writes.
+            if original != .intact, !record.hasLostWrites {
+                if original == .lost { unlink(path) }
+                continue
+            }
             if original == .lost, !record.isOverwritten {
                 record.isOverwritten = true
                 write(record, to: path)
             }
             let needsShell = record.backup.isRemote && access.hosts == nil
-            backups.append(
-                KnownBackup(
-                    node: record.backup.node,
-                    location: record.backup.location,
-                    options: record.backup.restoreOptions + (needsShell ? ["--ssh"] : []),
-                    original: original ?? .lost,
-                    isCurrent: original == .intact
-                        && record.hasSameData(asReplica: examination.copies[record.backup.node]),
-                    isRestored: record.isRestored
-                )
+            let prefixOption = record.prefixForSkippedKeys.map { ["--prefix", ShellWord.quoted($0)] } ?? []
+            var backup = KnownBackup(
+                node: record.backup.node,
+                location: record.backup.location,
+                options: record.backup.restoreOptions + prefixOption + (needsShell ? ["--ssh"] : []),
+                original: original ?? .lost,
+                isCurrent: original == .intact && record.hasSameData(asReplica: examination.copies[record.backup.node]),
+                isRestored: record.isRestored
             )
+            backup.prefixForSkippedKeys = record.prefixForSkippedKeys
+            backups.append(backup)
         }
         examination.backups = backups
     }
 
-    /// Records that the examined deployment has the keys of a backup.
+    /// Records that the examined deployment has all keys of a backup.
     ///
     /// - Parameter slots: the slots that were restored; nil for all.
     package func markRestored(_ location: String, slots: SlotSet?, in examination: Examination) {
+        update(location, slots: slots, in: examination) { $0.isRestored = true }
+    }
+
+    /// Records that a restore has skipped keys whose values differ, so that the next step restores them under a prefix.
+    package func markSkippedKeys(in location: String, slots: SlotSet?, prefix: String, in examination: Examination) {
+        update(location, slots: slots, in: examination) { $0.prefixForSkippedKeys = prefix }
+    }
+
+    private func update(
+        _ location: String,
+        slots: SlotSet?,
+        in examination: Examination,
+        change: (inout BackupRecord) -> Void
+    ) {
         let files = FileTree()
         for (path, var record) in all where record.belongs(to: examination) {
             let backup = record.backup
             // The operator may have named the backup by another path, or on its own host.
             let isNamed = backup.location == location || files.identity(backup.path) == files.identity(location)
             guard isNamed, (backup.slots ?? .all).subtracting(slots ?? .all).isEmpty else { continue }
-            record.isRestored = true
+            change(&record)
             write(record, to: path)
         }
     }

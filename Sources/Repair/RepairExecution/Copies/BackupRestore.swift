@@ -21,15 +21,15 @@ package struct BackupRestore: Sendable {
     package struct Tally: Sendable {
         package var missing = 0
         package var equal = 0
-        /// Keys that exist with a different value, under their prefixed name too if a prefix was given.
+        /// Keys that exist with a different value or a shorter TTL, under their prefixed name too if a prefix was given.
         package var different = 0
         /// Keys that exist with a different value and can be restored under their prefixed name.
         package var prefixed = 0
         package var expired = 0
         /// The masters that hold the keys counted in `different`.
         package var differingNodes: Set<NodeName> = []
-        /// Keys that have the same value but expire sooner than in the backup.
-        package var expiringSooner = 0
+        /// The masters that the keys belong to.
+        fileprivate var nodes: Set<NodeName> = []
         /// The positions in the file of the missing keys; as ranges, because a whole dataset may be missing.
         fileprivate var missingPositions = RangeSet<Int>()
         /// The state of each other key that needs a write, by its position in the file.
@@ -47,7 +47,7 @@ package struct BackupRestore: Sendable {
 
     /// A compact record of a key's state on its master.
     fileprivate struct KeyState {
-        enum Relation { case missing, equal, expiringSooner, different }
+        enum Relation { case missing, equal, different }
 
         var relation: Relation
         /// Whether the state is that of the prefixed name.
@@ -58,8 +58,8 @@ package struct BackupRestore: Sendable {
         var expiry = Int.max
     }
 
-    /// Expiration times come from PTTL and the local clock, so they differ by up to this much.
-    private static let expiryTolerance: Duration = .seconds(2)
+    /// Expiration times are computed from PTTL, so they differ by up to this much.
+    static let expiryTolerance: Duration = .seconds(2)
 
     private let connections: RepairConnections
     private let masters: [NodeName: SlotSet]
@@ -109,14 +109,15 @@ package struct BackupRestore: Sendable {
             }
             for (number, key) in batch.sorted(by: { $0.key < $1.key }) {
                 guard let state = states[number] else { continue }
+                let node = try place(of: key).node
+                tally.nodes.insert(node)
                 switch state.relation {
                 case .missing where state.isPrefixed: tally.prefixed += 1
                 case .missing: tally.missing += 1
                 case .equal: tally.equal += 1
-                case .expiringSooner: tally.expiringSooner += 1
                 case .different:
                     tally.different += 1
-                    tally.differingNodes.insert(try place(of: key).node)
+                    tally.differingNodes.insert(node)
                 }
                 if state.relation == .missing, !state.isPrefixed {
                     tally.missingPositions.insert(contentsOf: number..<number + 1)
@@ -162,13 +163,23 @@ package struct BackupRestore: Sendable {
         let outcome = try await write(planned)
         entry.event = .done
         for line in [entry, journal.entry(.finished)] { try journal.append(line) }
+        for node in planned.nodes.sorted() where isComplete(planned, outcome: outcome) {
+            var result = journal.entry(.achieved)
+            result.node = node
+            try journal.append(result)
+        }
         return outcome
+    }
+
+    /// Whether every key of the backup is on a master now, under its own name or a prefix.
+    package func isComplete(_ planned: Tally, outcome: Outcome) -> Bool {
+        outcome.skipped == 0 && (conflict == .replace || planned.different == 0)
     }
 
     /// What the operator has to confirm for the result of `compare`; nil if there is nothing to write.
     package func confirmationRequest(for planned: Tally) -> ConfirmationRequest? {
         let replaces = conflict == .replace && planned.different > 0
-        guard replaces || planned.missing + planned.prefixed + planned.expiringSooner > 0 else { return nil }
+        guard replaces || planned.missing + planned.prefixed > 0 else { return nil }
         return ConfirmationRequest(
             risk: replaces ? .destructive : .disruptive,
             target: cluster.targets.first,
@@ -202,8 +213,6 @@ package struct BackupRestore: Sendable {
         let database: Int
     }
 
-    private static var now: Int { Int(Date.now.timeIntervalSince1970 * 1000) }
-
     /// - Returns: how many keys were left out because they have expired.
     private func forEachBatch(_ body: (Batch) async throws -> Void) async throws -> Int {
         var count = 0
@@ -213,7 +222,7 @@ package struct BackupRestore: Sendable {
             if Task.isCancelled {
                 throw RepairError.backup(.restoreInterrupted)
             }
-            let now = Self.now
+            let now = ServerClock.localTime
             let selected = zip(count..., keys).filter { slots?.contains(HashSlot.of(key: $1.name)) ?? true }
             let unexpired = Batch(uniqueKeysWithValues: selected.filter { $1.expiry == 0 || $1.expiry > now })
             count += keys.count
@@ -258,16 +267,15 @@ package struct BackupRestore: Sendable {
         var states: [Int: KeyState] = [:]
         for (place, keys) in try Dictionary(grouping: batch, by: { try self.place(of: $0.value) }) {
             let queries = ["PTTL", "DUMP"].flatMap { name in keys.map { RESPCommand(name, .bytes($0.value.name)) } }
-            let queryTime = Self.now
+            let queryTime = try await connections.serverClock(of: place.node).now
             let replies = try await send(first + queries, to: place).dropFirst(first.count)
             for ((number, key), (left, dump)) in zip(keys, zip(replies, replies.dropFirst(keys.count))) {
                 let expiry = left.integer.flatMap { $0 < 0 ? nil : queryTime.plus(Int($0)) } ?? .max
                 let savedExpiry = key.expiry == 0 ? Int.max : key.expiry
+                // The application may have shortened the TTL since, so that is a conflict like any other.
                 let isSooner = .milliseconds(expiry) + Self.expiryTolerance < Duration.milliseconds(savedExpiry)
                 let relation: KeyState.Relation =
-                    dump.bytes.map {
-                        DumpPayload.areEqual($0, key.payload) ? (isSooner ? .expiringSooner : .equal) : .different
-                    }
+                    dump.bytes.map { DumpPayload.areEqual($0, key.payload) && !isSooner ? .equal : .different }
                     ?? .missing
                 var hasher = Hasher()
                 dump.bytes?.withUnsafeBytes { hasher.combine(bytes: $0) }

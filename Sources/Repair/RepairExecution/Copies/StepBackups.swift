@@ -23,7 +23,13 @@ struct StepBackups: Sendable {
     }
 
     /// - Parameter number: that of the step in the journal.
-    func save(_ copy: DataCopy, loss: WriteLoss, for step: RepairStep, number: Int, during pause: WritePause?)
+    func save(
+        _ copy: DataCopy,
+        under verdict: Gate.Verdict,
+        for step: RepairStep,
+        number: Int,
+        during pause: WritePause?
+    )
         async throws(RepairError) -> SavedBackup
     {
         var backup: SavedBackup
@@ -38,8 +44,9 @@ struct StepBackups: Sendable {
             throw .backup(.failed(copy.node, cause: error))
         }
         // What the node has in memory says nothing about its file.
-        backup.loss = backup.slots == nil ? loss : .unknown
-        if backup.loss == .certain || backup.slots != nil { records.add(BackupRecord(backup, of: copy, in: cluster)) }
+        backup.loss = backup.slots == nil ? verdict.loss(of: copy) : .unknown
+        let record = BackupRecord(backup, of: copy, in: cluster)
+        if record.hasLostWrites || verdict.undecidedNodes.contains(copy.node) { records.add(record) }
         // If the failure persists, the next write to the journal stops the repair.
         withWarningOnFailure("the backup \(backup.path) could not be recorded in the journal") {
             try journal.append(journal.entry(saved: backup, step: number))

@@ -9,6 +9,7 @@ package enum HandoverError: Error {
     case replicaLags(replica: NodeName, master: NodeName, timeout: Duration)
     case noPromotion(sentinel: NodeName)
     case rival(NodeName, of: NodeName)
+    case notPaused(NodeName, cause: RepairError)
     case pauseLimitReached(Gate.Pause)
     case pauseNotRenewed(NodeName)
     case pauseEndedEarly(NodeName)
@@ -28,6 +29,8 @@ extension HandoverError: CustomStringConvertible {
             "Sentinel \(sentinel) did not promote any of the synced replicas"
         case .rival(let rival, let replica):
             "Sentinel could now promote \(rival) instead of \(replica). Compare their replica-priority"
+        case .notPaused(let node, let cause):
+            "\(node) can't be paused, so writes to it during this step may be lost: \(cause)"
         case .pauseLimitReached(let pause):
             "the write pause on \(pause.node) reached its limit of \(pause.limitText). " + Self.remedy(for: pause.node)
         case .pauseNotRenewed(let node):

@@ -12,6 +12,9 @@ package enum StepError: Error {
     case guardFailed(Condition)
     case refusedByGate(GateRefusal)
     case riskNotConfirmed(Gate.Verdict)
+    /// Replicas that the scan has not examined are waiting for the server that the step would start.
+    case unlistedReplicas([Endpoint])
+    case replicasNotSought(reason: String)
     case outcomeUnknown(cause: RepairError)
 }
 
@@ -35,6 +38,12 @@ extension StepError: CustomStringConvertible {
             refusal.description
         case .riskNotConfirmed(let verdict):
             "the step is destructive, and you have not confirmed that risk. \(verdict.warning(in: .current))"
+        case .unlistedReplicas(let addresses):
+            "the data of these waiting replicas has to be compared first: "
+                + addresses.map(\.description).joined(separator: ", ")
+        case .replicasNotSought(let reason):
+            "rcdoctor can't check whether further replicas are waiting for this server, whose data a sync would "
+                + "overwrite: \(reason)"
         case .outcomeUnknown(let cause):
             "\(cause). The command may or may not have run"
         }

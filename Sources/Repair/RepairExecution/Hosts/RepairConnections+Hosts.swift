@@ -41,28 +41,20 @@ extension RepairConnections {
 
     /// Copies the data files of a node into a directory next to them.
     func save(_ copy: DataCopy, as name: String, executable: String?) async throws(RepairError) -> SavedBackup {
-        guard let rdb = copy.files.facts.first(where: { $0.kind == "rdb" }) else { throw .backup(.dataFilesNotFound) }
-        let files = copy.place == .aof ? copy.files.aof : [rdb]
-        guard let main = files.first(where: { ["aof-manifest", "aof", "rdb"].contains($0.kind) }) else {
+        let isAOF = copy.place == .aof
+        guard let rdb = DataFileSet(rdbIn: copy.files), let files = isAOF ? DataFileSet(aofIn: copy.files) : rdb else {
             throw .backup(.dataFilesNotFound)
         }
-        let prefix = FilePath.absolute("rcdoctor-copy-\(name)", in: FilePath.directory(of: rdb.path))
-        let file = URL(fileURLWithPath: main.path).lastPathComponent
-        let config =
-            switch main.kind {
-            case "rdb": "dbfilename \"\(file)\"\n"
-            case "aof": "appendonly yes\nappendfilename \"\(file)\"\n"
-            default: "appendonly yes\nappenddirname aof\nappendfilename \"\(file.dropLast(".manifest".count))\"\n"
-            }
+        let prefix = FilePath.absolute("rcdoctor-copy-\(name)", in: FilePath.directory(of: rdb.parts[0].path))
         let bytes = copy.bytes ?? 0
-        let command = ShellCommand.save(files.map(\.path), bytes: bytes, prefix: prefix, config: config)
+        let command = ShellCommand.save(files.all.map(\.path), bytes: bytes, prefix: prefix, config: files.config)
         let directory = try await shell(at: copy.node).run(command)
         return SavedBackup(
             node: copy.node,
             path: directory,
             bytes: bytes,
             keys: nil,
-            executable: main.kind == "rdb" ? nil : executable ?? SavedBackup.defaultExecutable,
+            executable: isAOF ? executable ?? SavedBackup.defaultExecutable : nil,
             isRemote: !nodesOnThisHost.contains(copy.node)
         )
     }
@@ -109,12 +101,17 @@ extension RepairConnections {
         if let unit = server.unit { queries.append(.journal(of: unit)) }
         let answers = (try? await shell.call(queries)) ?? []
         for text in [said] + answers.filter({ $0.status == 0 }).map(\.text) {
-            let summary = LogSummary(text, isTail: true)
-            let start = summary[.started]?.line ?? 0
-            let last = summary.events.last { $0.line >= start && Self.fatalEvents.contains($0.kind) }
-            if let last = last ?? summary[.fatalError] { return .serverExited(logLine: last.text) }
+            if let line = Self.reasonForExit(in: text) { return .serverExited(logLine: line) }
         }
         return .serverExitedSilently(log: server.log)
+    }
+
+    /// The line of a server's output that says why its last start has failed, without any secret.
+    static func reasonForExit(in output: String) -> String? {
+        let summary = LogSummary(output, isTail: true)
+        let start = summary[.started]?.line ?? 0
+        let last = summary.events.last { $0.line >= start && fatalEvents.contains($0.kind) }
+        return (last ?? summary[.fatalError])?.text
     }
 
     private static let fatalEvents: Set<LogEventKind> = [

@@ -61,10 +61,44 @@ struct ShellCommand: ShellCall {
     ///
     /// - Parameter executable: the server that converts an AOF; it runs on a copy of the files, without a TCP port.
     static func openRDB(in directory: String, with executable: String) -> ShellCommand {
-        ShellCommand("r_open_rdb", directory, executable)
+        ShellCommand("r_open_rdb", "r_find_rdb", directory, executable)
     }
 
-    /// Prints the next 16 MiB of the file that `openRDB` has opened; nothing at its end.
+    /// Opens the RDB file of a stopped server for `readRDB`.
+    static func openRDB(file: String) -> ShellCommand { ShellCommand("r_open_rdb", "r_real_path", file) }
+
+    /// Opens the dataset of a server's AOF for `readRDB`; the executable runs on a copy, as the owner of the files.
+    ///
+    /// - Parameter files: each with the number of bytes to load; nil for all.
+    static func openAOF(_ files: [(path: String, bytes: Int?)], bytes: Int, config: String, with executable: String)
+        -> ShellCommand
+    {
+        let list = files.flatMap { [$0.path, $0.bytes.map(String.init) ?? ""] }
+        return ShellCommand("r_open_rdb", "r_load_aof", executable, String(bytes / 1024), config, more: list)
+    }
+
+    /// Prints the size of a file on one line, and then at most `count` bytes at its end.
+    static func readEnd(of file: String, count: Int) -> ShellCommand { ShellCommand("r_read_end", file, "\(count)") }
+
+    /// Starts the stand-in of a ``ReplicaSearch``, which ends at the latest with this shell.
+    static func startStandIn(for server: ServerStart, options: [String]) -> ShellCommand {
+        ShellCommand(
+            "r_start_stand_in",
+            server.user ?? "",
+            server.directory,
+            server.executable,
+            server.config,
+            more: options
+        )
+    }
+
+    /// Fails unless the stand-in is running.
+    static let checkStandIn = ShellCommand("r_check_stand_in")
+
+    /// Stops the stand-in; if it has exited already, fails with the end of its output.
+    static let stopStandIn = ShellCommand("r_stop_stand_in")
+
+    /// Prints the next 16 MiB of the file that was opened last; nothing at its end.
     static let readRDB = ShellCommand("r_read_rdb")
 
     /// The definitions of the shell functions that these commands call.

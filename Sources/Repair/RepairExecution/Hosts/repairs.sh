@@ -124,6 +124,47 @@ r_put() (
     mv -fT new "../${1##*/}" && r_sync ..
 )
 
+# r_require_room KIB
+# Fails unless the current directory has room for that much data.
+r_require_room() {
+    free=$(df -Pk . | { read -r _; read -r _ _ _ free _; echo "$free"; })
+    # As much again stays free for the server, between 1 and 64 MiB.
+    need=$(($1 + ($1 > 65536 ? 65536 : $1 > 1024 ? $1 : 1024)))
+    [ "${free:-0}" -ge $need ] || r_fail "the copy needs $need KiB, but $(pwd -P) has only $free KiB free"
+}
+
+# r_copy FILE [BYTES]
+# Copies a data file, or its first bytes, into the current directory; the parts of an AOF go into `aof`.
+r_copy() (
+    case ${1##*/} in
+    *.base.* | *.incr.* | *.manifest) into=aof ;;
+    *) into=. ;;
+    esac
+    exec 4>"$into/${1##*/}" && r_open "$1" || exit
+    if [ -n "$2" ]; then head -c "$2"; else cat; fi <&3 >&4
+)
+
+# r_exec USER EXECUTABLE ARGUMENT...
+# Replaces the shell with an executable, so that its process ID is known. Only root changes to USER, a name or an ID.
+r_exec() {
+    user=$1 && shift
+    case $(id -u):$user in
+    0: | 0:0 | 0:root | [1-9]*) exec "$@" ;;
+    esac
+    if setpriv --help 2>&1 | grep -q reuid; then
+        group=$(id -g "$user" 2>/dev/null) && exec setpriv --reuid "$user" --regid "$group" --init-groups -- "$@"
+        exec setpriv --reuid "$user" --regid "$user" --clear-groups -- "$@"
+    fi
+    # shellcheck disable=SC2016 # The shell that su starts expands the arguments.
+    exec su -s /bin/sh -c 'exec "$0" "$@"' -- "$(id -un "$user")" "$@"
+}
+
+# r_give USER PATH
+# Makes a user the owner of a directory and its files, if this shell runs as root.
+r_give() {
+    [ -z "$1" ] || [ "$(id -u)" != 0 ] || chown -R "$1" "$2"
+}
+
 # ---- Config files
 
 # r_read PATH MAX_BYTES
@@ -209,7 +250,49 @@ r_version() {
     return 1
 }
 
-# ---- Backups of data files
+# r_start_stand_in USER DIRECTORY EXECUTABLE CONFIG OPTION...
+# Starts a server in the background that only pretends to load an AOF. With a `key-load-delay` of 100 microseconds it
+# reaches the invalid last line after 20 s or more, and exits even if this shell was killed.
+r_start_stand_in() {
+    stand_in_dir=$(mktemp -d) && stand_in_log=$(mktemp) || return
+    awk 'BEGIN { for (i = 0; i < 200000; i++) printf "*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n"; print "end" }' \
+        >"$stand_in_dir/appendonly.aof" && r_give "$1" "$stand_in_dir"
+    (user=$1 && cd "$2" && shift 2 && r_exec "$user" "$@" --dir "$stand_in_dir") >"$stand_in_log" 2>&1 &
+    stand_in=$!
+    trap 'r_stop_stand_in >/dev/null' EXIT
+    trap 'exit 1' HUP INT PIPE TERM
+}
+
+# r_check_stand_in
+# Succeeds if that server is running.
+r_check_stand_in() { [ -n "$stand_in" ] && grep -q '^State:[^Z]*$' "/proc/$stand_in/status" 2>/dev/null; }
+
+# r_stop_stand_in
+# Stops that server, and removes its files. If it has exited by itself, prints the end of its output, and fails.
+r_stop_stand_in() {
+    trap - EXIT
+    if r_check_stand_in; then
+        kill -9 "$stand_in" && failed=0
+    else
+        tail -n 50 "$stand_in_log"
+        failed=1
+    fi
+    wait "$stand_in" 2>/dev/null
+    rm -rf "$stand_in_dir" "$stand_in_log"
+    return "$failed"
+}
+
+# ---- Data files
+
+# r_read_end PATH BYTES
+# Prints the size of a file on one line, followed by at most that many bytes before that size.
+r_read_end() (
+    r_open "$1"
+    size=$(stat -L -c %s /proc/self/fd/3) || exit
+    skip=$((size > $2 ? size - $2 : 0))
+    echo "$size"
+    tail -c +$((skip + 1)) <&3 2>/dev/null | head -c $((size - skip))
+)
 
 # r_save PREFIX KIB CONFIG FILE...
 # Copies data files of that total size into a new private directory, with the text CONFIG as redis.conf. Prints the path
@@ -217,18 +300,11 @@ r_version() {
 r_save() (
     prefix=$1 need=$2 config=$3 && shift 3
     r_enter "${prefix%/*}/."
-    free=$(df -Pk . | { read -r _; read -r _ _ _ free _; echo "$free"; })
-    # As much again stays free for the server, between 1 and 64 MiB.
-    need=$((need + (need > 65536 ? 65536 : need > 1024 ? need : 1024)))
-    [ "${free:-0}" -ge $need ] || r_fail "the backup needs $need KiB, but $here has only $free KiB free"
+    r_require_room "$need"
     umask 077 && r_private "${prefix##*/}"
     (
         mkdir aof && printf %s "$config" >redis.conf && for file; do
-            case $file in
-            *.base.* | *.incr.* | *.manifest) into=aof ;;
-            *) into=. ;;
-            esac
-            (exec 4>"$into/${file##*/}" && r_open "$file" && cat <&3 >&4) || exit
+            r_copy "$file" || exit
         done
     ) || {
         rm -rf ./*
@@ -239,37 +315,66 @@ r_save() (
     echo "$here"
 )
 
-# r_convert SERVER
-# Has a server load the backup in the current directory, and prints the path of an RDB file in the directory `work`.
+# r_convert SERVER [USER]
+# Has a server load the files in the directory `work/data`, and prints the path of an RDB file with their dataset. The
+# server is killed once it uses more memory than the host has left.
 r_convert() (
     trap 'kill -9 $pid 2>/dev/null; rm -rf "$work"' EXIT
     trap 'exit 1' HUP INT PIPE TERM
-    cp -R ./* "$work" && cd "$work" || exit
+    log=$work/log
+    cd -P "$work/data" && mv redis.conf .. && r_give "$2" . || exit
     # An AOF does not record how many databases its server had, and each costs up to 6 kB of memory.
     for databases in 1024 32768 1048576; do
-        : >log
-        "$1" ./redis.conf --port 0 --unixsocket socket --databases $databases --dbfilename converted.rdb \
-            --save 86400 1 >>log 2>&1 &
+        : >"$log"
+        (
+            echo 1000 >/proc/self/oom_score_adj
+            r_exec "$2" "$1" - --port 0 --unixsocket socket --databases $databases --dbfilename converted.rdb \
+                --save 86400 1
+        ) <../redis.conf >>"$log" 2>&1 &
         pid=$! stopped=
         while kill -0 $pid 2>/dev/null; do
-            if grep -q 'Error trying to save' log; then
+            if grep -q 'Error trying to save' "$log"; then
                 kill -9 $pid
-            elif [ -z "$stopped" ] && grep -qi 'ready to accept' log; then
+            elif awk '/^MemAvailable:/ { free = $2 } /^VmRSS:/ { used = $2 } END { exit !(free && used > free) }' \
+                /proc/meminfo /proc/$pid/status 2>/dev/null; then
+                r_fail "the host has too little free memory to load the AOF"
+            elif [ -z "$stopped" ] && grep -qi 'ready to accept' "$log"; then
                 # SIGTERM makes the server save its dataset and exit.
                 kill $pid
                 stopped=1
             fi
             # The output keeps the connection alive, and ends this function if rcdoctor has gone.
             echo >&2
-            sleep 0.2 2>/dev/null || sleep 1
+            sleep 0.1 2>/dev/null || sleep 1
         done
         pid=
-        grep -qE 'DB index is out of range|more than [0-9]+ databases' log || break
+        grep -qE 'DB index is out of range|more than [0-9]+ databases' "$log" || break
         rm -f converted.rdb
     done
-    [ -f converted.rdb ] || r_fail "$1 failed to load the files: $(grep . log | tail -n 3 | tr '\n' ' ')"
+    [ -f converted.rdb ] || r_fail "$1 failed to load the files: $(grep . "$log" | tail -n 3 | tr '\n' ' ')"
     trap - EXIT
-    readlink -f converted.rdb
+    echo "$(pwd -P)/converted.rdb"
+)
+
+# r_load_aof SERVER KIB CONFIG [FILE BYTES]...
+# Like `r_convert`, for copies of a server's own files, or of their first BYTES. An AOF can hold any command, so the
+# server runs as the owner of the first file.
+r_load_aof() (
+    server=$1 size=$2 config=$3 && shift 3
+    owner=$(r_open "$1" && stat -L -c %u /proc/self/fd/3) || r_fail "$owner"
+    # The RDB file needs at most as much space again.
+    cd "$work" && r_require_room $((2 * size))
+    mkdir data data/aof && cd data && printf %s "$config" >redis.conf || exit
+    while [ $# -gt 0 ]; do
+        r_copy "$1" "$2" && shift 2 || exit
+    done
+    r_convert "$server" "$owner"
+)
+
+# r_real_path PATH
+# Prints the path of a regular file without symbolic links.
+r_real_path() (
+    r_open "$1" && echo "${here%/}/$name"
 )
 
 # r_find_rdb DIRECTORY SERVER
@@ -282,18 +387,18 @@ r_find_rdb() (
     name=$(sed -n 's/^dbfilename "\(.*\)"$/\1/p' redis.conf) || exit
     if [ -z "$name" ] && [ -f dump.rdb ] && ! grep -q '^appendonly yes' redis.conf; then name=dump.rdb; fi
     if [ -z "$name" ]; then
-        r_convert "$2"
+        mkdir "$work/data" && cp -R ./* "$work/data" && r_convert "$2"
     else
         r_open "$name" && echo "$here/$name"
     fi
 )
 
-# r_open_rdb DIRECTORY SERVER
-# Opens the dataset of a backup as an RDB file on descriptor 5, which stays open for `r_read_rdb`.
+# r_open_rdb FUNCTION ARGUMENT...
+# Opens the RDB file whose path one of the three functions above prints, as descriptor 5 for `r_read_rdb`.
 r_open_rdb() {
     work=$(mktemp -d) || return
     # After a failure, `rdb` holds the reason instead of the path.
-    rdb=$(r_find_rdb "$@") && exec 5<"$rdb" &&
+    rdb=$("$@") && exec 5<"$rdb" &&
         rdb=$([ "$(readlink /proc/self/fd/5)" = "$rdb" ] || r_fail "$rdb has just been replaced")
     # The open file outlasts its name, so nothing is left behind if rcdoctor is killed.
     failed=$? && rm -rf "$work"

@@ -17,6 +17,9 @@ package struct Journal: Sendable {
     /// Smaller journals take only milliseconds to decode.
     private static let minCachedBytes = 64 << 10
 
+    /// The request in the journal of a restore, which has no plan.
+    package static let restoreRequest = "fix --restore"
+
     package let path: String
     private let stateDirectory: URL
     /// Where the keys of running nodes are backed up.
@@ -41,7 +44,12 @@ package struct Journal: Sendable {
         entry.members = members
         entry.request = request
         entry.tool = tool
-        try append(entry)
+        do {
+            try appendLine(entry)
+        } catch {
+            unlink(path)
+            throw JournalError("cannot write the journal \(path): \(SystemReason.of(error)). Nothing was changed.")
+        }
         markAsLastRequest()
     }
 
@@ -78,6 +86,20 @@ package struct Journal: Sendable {
     package var cluster: ClusterIdentity? {
         guard let first = try? entries().first, let targets = first.targets else { return nil }
         return ClusterIdentity(targets: targets, members: first.members ?? [])
+    }
+
+    /// The entry that says what the journal is about; nil if it can't be read.
+    var firstEntry: JournalEntry? {
+        guard let data = FileManager.default.contents(atPath: path) else { return nil }
+        return try? JSONDecoder().decode(JournalEntry.self, from: data.prefix { $0 != UInt8(ascii: "\n") })
+    }
+
+    /// Whether the file ends within an entry, after a crash or because it was truncated.
+    package var endsWithinEntry: Bool {
+        guard let data = FileManager.default.contents(atPath: path), data.last != UInt8(ascii: "\n"),
+            let lastLine = data.split(separator: UInt8(ascii: "\n")).last
+        else { return false }
+        return (try? JSONDecoder().decode(JournalEntry.self, from: lastLine)) == nil
     }
 
     /// Whether the journal is too old to be read.

@@ -31,6 +31,14 @@ package struct JournalState: Sendable {
         return isUndoing ? Language.current.localized("the undo of \(command)") : command
     }
 
+    /// The targets of the request, and the nodes that its steps have changed or checked.
+    var addresses: Set<NodeName> {
+        let steps = changes.map(\.step)
+        return Set(
+            cluster.targets.map { NodeName($0) } + steps.flatMap { [$0.node] + $0.verification.checks.map(\.node) }
+        )
+    }
+
     /// Whether anything may be left to resume.
     package var isUnfinished: Bool { !isAchieved && !isSuperseded && (harmfulStep == nil || isUndoing) }
 
@@ -113,7 +121,7 @@ package struct JournalState: Sendable {
     package func requireSameSubject(as request: RepairRequest, in examination: Examination, hasNamedNodes: Bool)
         throws(PreflightError)
     {
-        // Standalone servers get a new ID at each start, so naming them explicitly skips the identity check.
+        // Standalone servers get a new ID at each start, so if they are named, their addresses are enough.
         // A password change recognizes them by the password that it has set.
         let password = request.maintenance?.passwordRequest
         let isCluster = examination.sample.nodes.contains { $0.nodes != nil }
@@ -124,6 +132,15 @@ package struct JournalState: Sendable {
             guard foreign.isEmpty else {
                 let targets = foreign.map(\.endpoint.description)
                 throw .otherNodes(path: journal.path, targets: targets, connection: examination.sample.commandLine)
+            }
+        } else if hasNamedNodes {
+            let isNamedAndRunning = examination.sample.nodes.contains { $0.isSeed && $0.id != nil }
+            let isKnownAddress = examination.targets.contains { addresses.contains(NodeName($0)) }
+            guard cluster.foreignTargets(in: examination, besides: addresses).isEmpty,
+                isNamedAndRunning || isKnownAddress
+            else {
+                let connection = examination.sample.commandLine
+                throw .otherNodes(path: journal.path, targets: examination.targets, connection: connection)
             }
         }
         guard let password, case .undo(let undo) = inverse.maintenance else { return }

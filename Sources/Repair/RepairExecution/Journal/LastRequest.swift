@@ -13,18 +13,26 @@ package struct LastRequest: Codable {
 
     private static func path(in state: URL) -> String { state.appending(path: "last-request.json").path }
 
+    /// Whether the record is empty or damaged, so that the request is not known.
+    package var isUnknown: Bool { journal == nil && arguments == nil }
+
     /// Nil if no request is recorded in the state directory.
     static func read(in state: URL) -> LastRequest? {
         guard let data = FileManager.default.contents(atPath: path(in: state)) else { return nil }
-        return withWarningOnFailure("\(path(in: state)) is ignored") {
-            try JSONDecoder().decode(LastRequest.self, from: data)
-        }
+        return (try? JSONDecoder().decode(LastRequest.self, from: data)) ?? LastRequest(journal: nil, arguments: nil)
     }
 
     func write(in state: URL) {
-        withWarningOnFailure("a later --undo needs the path of the journal") {
+        let path = Self.path(in: state)
+        let isWritten = withWarningOnFailure("a later --undo needs the path of the journal") {
             try StateDirectory.create(state)
-            try SafeFile.write(JSONEncoder().encode(self), to: Self.path(in: state), mode: 0o600)
+            try SafeFile.write(JSONEncoder().encode(self), to: path, mode: 0o600)
+            return true
+        }
+        // The earlier request must not pass for the last one. Emptying the file works even on a full disk.
+        if isWritten == nil, let descriptor = try? SafeFile.open(path, flags: O_WRONLY) {
+            ftruncate(descriptor, 0)
+            close(descriptor)
         }
     }
 }

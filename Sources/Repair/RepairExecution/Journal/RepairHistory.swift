@@ -1,6 +1,7 @@
 package import ClusterModel
 import Diagnosis
 package import Examination
+package import Facts
 package import Foundation
 import Localization
 import Nodes
@@ -16,6 +17,9 @@ package struct RepairHistory {
     ///
     /// Later, the clients may have adapted to the current state.
     private static let continuationPeriod: Duration = .seconds(24 * 3600)
+
+    /// How long scans look for a server that was declared lost.
+    private static let lostNodePeriod: Duration = .seconds(7 * 24 * 3600)
 
     private let state: URL?
     private let newestFirst: [Journal]
@@ -67,15 +71,41 @@ package struct RepairHistory {
     }
 
     private func recentlyUnfinished() -> [JournalState] {
-        let oldest = Int(Date.now.timeIntervalSince1970) - Int(Self.continuationPeriod.components.seconds)
-        let journals = recent.filter { FileTree().modificationTime(of: $0.path).map { $0 >= oldest } == true }
-        return journals.compactMap(\.readableState).filter(\.isUnfinished)
+        journals(within: Self.continuationPeriod, among: recent).compactMap(\.readableState).filter(\.isUnfinished)
     }
 
     /// The members of the interrupted handovers that involve any of these addresses.
     package func handoverMembers(near seeds: [Endpoint]) -> Set<Endpoint> {
         let groups = recentlyUnfinished().map { Set($0.current.goal.handoverMembers.compactMap(\.endpoint)) }
         return Set(groups.filter { !$0.isDisjoint(with: seeds) }.joined())
+    }
+
+    /// The addresses that were declared lost in the last week, in repairs that involved any of these addresses.
+    package func recentlyLost(near seeds: [Endpoint]) -> Set<Endpoint> {
+        let names = seeds.map(NodeName.init)
+        let states = journals(within: Self.lostNodePeriod, among: newestFirst)
+            .filter { $0.firstEntry?.request?.contains(" --gone ") == true }.compactMap(\.readableState)
+        let related = states.filter {
+            $0.changes.contains(where: \.mayHaveRun) && !$0.addresses.isDisjoint(with: names)
+        }
+        return Set(related.flatMap { $0.request.lost?.addresses ?? [] }.compactMap(\.endpoint))
+    }
+
+    /// The restores of the last 24 hours that have skipped no key.
+    package var completedRestores: [CompletedRestoreFact] {
+        let restores = journals(within: Self.continuationPeriod, among: newestFirst)
+            .filter { $0.firstEntry?.request == Journal.restoreRequest }
+        return restores.flatMap { (try? $0.entries()) ?? [] }.compactMap { entry in
+            guard entry.event == .achieved, let node = entry.node, let time = try? Date(entry.at, strategy: .iso8601)
+            else { return nil }
+            return CompletedRestoreFact(node: node, ageSeconds: Int(Date.now.timeIntervalSince(time)))
+        }
+    }
+
+    /// The journals that were written to within this period.
+    private func journals(within period: Duration, among journals: [Journal]) -> [Journal] {
+        let oldest = Int(Date.now.timeIntervalSince1970) - Int(period.components.seconds)
+        return journals.filter { FileTree().modificationTime(of: $0.path).map { $0 >= oldest } == true }
     }
 
     /// The unfinished request that this one repeats; nil if there is none.

@@ -36,9 +36,6 @@ actor LiveGate {
     }
 
     /// Queries the nodes that a step affects, counts the keys in its slots, and returns the gate's new verdict.
-    ///
-    /// This adds one check that planning can't make: a step that moves stray keys is destructive if they look like
-    /// outdated copies of the owner's keys, and is refused if the keys can't be compared.
     func evaluate(_ step: RepairStep) async -> Gate.Verdict {
         let action = step.action
         let node = step.node
@@ -49,17 +46,6 @@ actor LiveGate {
             await refresh(gate.nodesToRefresh(for: action, on: node))
             await countKeys(for: action, on: node)
             verdict = gate.evaluate(step)
-            do {
-                if case .move(let move) = action, !verdict.mayLoseData, try await hasStaleCopies(move) {
-                    verdict.risk = .destructive
-                    verdict.reasons = [
-                        "Keys that clients deleted on \(move.target.node) would reappear, because the keys to "
-                            + "be moved look like outdated duplicates. Add --allow destructive to move them anyway."
-                    ]
-                }
-            } catch {
-                verdict.refusal = .keyComparisonFailed(error)
-            }
             if !verdict.mayLoseData { break }
         }
         return verdict
@@ -125,21 +111,6 @@ actor LiveGate {
 
     /// Records a completed action, since earlier steps determine which master a stopped node will sync from.
     func apply(_ action: Action, on node: NodeName) { gate.apply(action, on: node) }
-
-    /// Whether the stray keys appear to be outdated copies of the owner's keys.
-    ///
-    /// MIGRATE leaves a key on one side only. If the owner has some keys of a sample and lacks others, clients may have
-    /// deleted the latter there.
-    private func hasStaleCopies(_ move: SlotMove) async throws(RepairError) -> Bool {
-        guard move.kind == .keys, gate.state.nodes[move.target.node]?.hasDeletedKeys == true else { return false }
-        let keyCounts = gate.state.nodes[move.source.node]?.counts ?? [:]
-        let slots = move.slots.filter { keyCounts[$0, default: 0] > 0 }.prefix(10)
-        let queries = slots.map { RESPCommand("CLUSTER", "GETKEYSINSLOT", .number($0), "1000") }
-        let lists = try await connections.sendAll(queries, to: move.source.node, lane: .gate)
-        let checks = lists.flatMap { $0.array ?? [] }.compactMap(\.bytes).map { RESPCommand("EXISTS", .bytes($0)) }
-        let answers = try await connections.sendAll(checks, to: move.target.node, lane: .gate)
-        return Set(answers.compactMap(\.integer)) == [0, 1]
-    }
 
     private func refresh(_ nodes: Set<NodeName>) async {
         let queries = [RESPCommand("INFO"), RESPCommand("INFO", "commandstats"), RESPCommand("CLUSTER", "NODES")]

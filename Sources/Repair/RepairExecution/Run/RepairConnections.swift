@@ -28,7 +28,7 @@ actor RepairConnections {
         @Sendable (ClusterAccess, Endpoint, _ deadline: ContinuousClock.Instant) async throws -> any RepairConnection
 
     /// What a connection of a node is for.
-    enum Lane: Hashable { case main, survey, handOver, lock, vitalSigns, login, gate, backup }
+    enum Lane: Hashable { case main, survey, handOver, lock, vitalSigns, login, gate, backup, standIn }
 
     private struct ConnectionKey: Hashable {
         let node: NodeName
@@ -57,6 +57,7 @@ actor RepairConnections {
     private var lastReplyTimes: [ConnectionKey: ContinuousClock.Instant] = [:]
     private var lastMove: SlotMove?
     private var evictsByNode: [NodeName: Bool] = [:]
+    private var serverClocks: [NodeName: ServerClock] = [:]
 
     nonisolated var clock: any MonotonicClock { access.clock }
     nonisolated var conditions: ConditionChecker { ConditionChecker(connections: self) }
@@ -296,6 +297,14 @@ actor RepairConnections {
     {
         let reply = try await send(RESPCommand("INFO", .text(section)), to: node, lane: lane, within: timeout)
         return InfoText(reply.string ?? "")
+    }
+
+    /// The clock of a node; the result is cached.
+    func serverClock(of node: NodeName) async throws(RepairError) -> ServerClock {
+        if let known = serverClocks[node] { return known }
+        let clock = ServerClock(try await info("server", of: node, lane: .backup))
+        serverClocks[node] = clock
+        return clock
     }
 
     /// The replication state of a node; nil if the node can't be queried.

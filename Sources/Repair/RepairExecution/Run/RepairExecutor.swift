@@ -20,7 +20,7 @@ package struct RepairExecutor: Sendable {
         /// The step is skipped because the plan for its finding has changed; the next round has the new one.
         case replanned(number: Int, RepairStep)
         case saved(number: Int, SavedBackup)
-        /// A migration has stopped at duplicate keys, and can be finished with this command-line option.
+        /// The step has stopped, and can be finished with this command-line option.
         case needsOption(RepairOptions.Name)
         /// Progress of a long step.
         case progress(number: Int, RepairStep, String)
@@ -65,6 +65,7 @@ package struct RepairExecutor: Sendable {
             connections: connections,
             gate: gate,
             backups: backups,
+            replicaSearch: ReplicaSearch(connections: connections, examination: examination),
             journal: journal,
             options: options
         )

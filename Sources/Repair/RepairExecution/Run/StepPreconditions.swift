@@ -1,5 +1,6 @@
 import ClusterModel
 import Derivations
+import Platform
 import RepairPlanning
 import RuleFormat
 
@@ -12,7 +13,8 @@ import RuleFormat
 /// 3. The step would start a binary of the wrong version, or make a node forget the owner of some slots.
 /// 4. The `Gate` refuses the step. The checks are those of planning, but ``LiveGate`` gives them new replies.
 /// 5. The gate finds the step destructive, and the operator has confirmed only a lower risk.
-/// 6. A backup fails, or the pause of a master that is to be replaced ends too early.
+/// 6. The step starts a master for which a replica is waiting whose data has not been compared.
+/// 7. A backup fails, or a master that is to be replaced can't be paused for long enough.
 ///
 /// The command of a refused step is not sent. The step is reported as failed, and ``RepairRun`` skips the remaining
 /// steps of its findings, unless the next step is a fallback. The repairs of other findings continue. As an exception,
@@ -31,6 +33,7 @@ struct StepPreconditions: Sendable {
     let connections: RepairConnections
     let gate: LiveGate
     let backups: StepBackups
+    let replicaSearch: ReplicaSearch
     let journal: Journal
     let options: RepairOptions
     let backedUp = BackedUpDatasets()
@@ -60,7 +63,15 @@ struct StepPreconditions: Sendable {
         if let pendingEdits = PendingEdits(of: step, backupSuffix: backupSuffix, connections: connections) {
             try await pendingEdits.backUp()
         }
-        let verdict = try await checkGate(for: step, isLossConfirmed: isLossConfirmed, report: report)
+        let verdict = try await checkGate(for: step, isLossConfirmed: isLossConfirmed)
+        if case .start(let server)? = step.hostOperation {
+            do {
+                try await replicaSearch.requireOnlyKnownReplicas(of: step.node, startedBy: server)
+            } catch {
+                guard case .step(.replicasNotSought) = error else { throw error }
+                try proceed(without: error, report: report)
+            }
+        }
         // Back up before the pause, so that clients wait for a second backup only if they have written since.
         try await backUpDatasets(in: verdict, for: step, number: number, during: nil, report: report)
         if !verdict.datasetsToBackUp.isEmpty {
@@ -71,14 +82,16 @@ struct StepPreconditions: Sendable {
         }
 
         guard let plannedPause = verdict.pause else { return nil }
-        guard let pause = await WritePause.begin(plannedPause, connections: connections) else {
-            // The master has not responded or has rejected the pause, and `begin` has warned that writes may be lost.
-            // The step still runs, because that master may have just failed.
+        let pause: WritePause
+        do {
+            pause = try await WritePause.begin(plannedPause, connections: connections)
+        } catch {
+            try proceed(without: error, report: report)
             return nil
         }
         do throws(RepairError) {
             // Clients may have written until the pause began.
-            let finalVerdict = try await checkGate(for: step, isLossConfirmed: isLossConfirmed, report: report)
+            let finalVerdict = try await checkGate(for: step, isLossConfirmed: isLossConfirmed)
             try await backUpDatasets(in: finalVerdict, for: step, number: number, during: pause, report: report)
             try await pause.confirm()
         } catch {
@@ -113,21 +126,20 @@ struct StepPreconditions: Sendable {
     }
 
     /// Returns the gate's current verdict; throws if it is a refusal, or a loss of data that is not confirmed.
-    private func checkGate(for step: RepairStep, isLossConfirmed: Bool, report: RepairRun.Report)
-        async throws(RepairError) -> Gate.Verdict
-    {
+    private func checkGate(for step: RepairStep, isLossConfirmed: Bool) async throws(RepairError) -> Gate.Verdict {
         let verdict = await gate.evaluate(step)
         if let refusal = verdict.refusal { throw .step(.refusedByGate(refusal)) }
-        let needsConfirmation = verdict.risk == .destructive && !isLossConfirmed
-        guard needsConfirmation else { return verdict }
+        guard verdict.risk < .destructive || isLossConfirmed else { throw .step(.riskNotConfirmed(verdict)) }
+        return verdict
+    }
 
-        // No plan can foresee that a migration brings deleted keys back, so `--allow destructive` alone permits that.
-        let isMigrationThatOverwritesNoDataset = step.move != nil && verdict.endangered.isEmpty
-        if isMigrationThatOverwritesNoDataset {
-            if options.allowsDestructive { return verdict }
+    /// Throws the failure of a safeguard; no plan can foresee it, so `--allow destructive` alone lets the step run.
+    private func proceed(without failedSafeguard: RepairError, report: RepairRun.Report) throws(RepairError) {
+        guard options.allowsDestructive else {
             report(.needsOption(.allowDestructive))
+            throw failedSafeguard
         }
-        throw .step(.riskNotConfirmed(verdict))
+        Warnings.report(failedSafeguard.description)
     }
 
     /// Backs up the datasets that the verdict names, except those that have not changed since an earlier backup.
@@ -141,8 +153,7 @@ struct StepPreconditions: Sendable {
         var datasets = verdict.datasetsToBackUp
         if step.parameters.backsUpDataFiles { datasets = datasets.map(\.onDisk) }
         for dataset in datasets where !backedUp.contains(dataset) {
-            let loss = verdict.loss(of: dataset)
-            let backup = try await backups.save(dataset, loss: loss, for: step, number: number, during: pause)
+            let backup = try await backups.save(dataset, under: verdict, for: step, number: number, during: pause)
             report(.saved(number: number, backup))
             backedUp.insert(dataset)
         }

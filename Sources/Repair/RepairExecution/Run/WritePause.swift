@@ -30,16 +30,15 @@ actor WritePause {
         end = now + limit
     }
 
-    /// Nil, with a warning, if the master does not pause; the step runs anyway, as that master may have just failed.
-    static func begin(_ planned: Gate.Pause, connections: RepairConnections) async -> WritePause? {
+    /// Throws if the master does not pause.
+    static func begin(_ planned: Gate.Pause, connections: RepairConnections) async throws(RepairError) -> WritePause {
         let pause = WritePause(planned, connections: connections)
         do {
             try await pause.start()
-            return pause
         } catch {
-            Warnings.report("\(pause.node) can't be paused, so writes to it during this step may be lost", error: error)
-            return nil
+            throw .handover(.notPaused(planned.node, cause: error))
         }
+        return pause
     }
 
     /// Extends the pause; call it often before the step's command is sent.

@@ -7,6 +7,7 @@ struct EffectPredictor {
     private let state: ClusterState
     private let terms: Gate.Terms
     private(set) var effects: Effects
+    private var startsServer = false
 
     private var node: NodeName { effects.node }
     private var copies: Copies { state.copies }
@@ -161,7 +162,11 @@ struct EffectPredictor {
     }
 
     private mutating func overwrite(_ copy: DataCopy, with source: DataCopy, containment: Containment) {
-        effects.overwrites.append(Effects.Overwrite(copy: copy, source: source, containment: containment))
+        let staysStopped = !startsServer || copy.node != node
+        let isDeferred = staysStopped && containment < .superseded && copies.awaitsDecision(on: copy, against: source)
+        effects.overwrites.append(
+            Effects.Overwrite(copy: copy, source: source, containment: containment, isDeferred: isDeferred)
+        )
     }
 
     private mutating func attach(to master: NodeName, as kind: Effects.Link.Kind) {
@@ -295,6 +300,7 @@ struct EffectPredictor {
 
     private mutating func start(_ server: ServerStart) {
         effects.disruptsClients = true
+        startsServer = true
         let stored = copies[node]
         if stored.master == nil, server.isSentinel != true { effects.groupWithNewMaster = node }
         let hasFiles = [.rdb, .aof].contains(stored.place)
@@ -307,7 +313,9 @@ struct EffectPredictor {
         }
         let master = stored.master.map { copies[$0] }
         // A replica keeps its data while its master is stopped; the sync is evaluated when the master starts.
-        if let master, !master.isStopped || loaded.place != stored.place { sync(stored, from: master) }
+        if let master, !master.isStopped || state.runningMasters.contains(master.node) || loaded.place != stored.place {
+            sync(stored, from: master)
+        }
         // A replica serves no sync before it has synced itself.
         let runningMaster = master?.place == .memory ? master : nil
         let followers = copies.attachedReplicas(of: node)
@@ -317,9 +325,13 @@ struct EffectPredictor {
         // A flush keeps the replication ID like any other write, and files don't show how many keys they hold.
         let running = followers.filter { $0.place == .memory }
         if runningMaster == nil { effects.unverified = running.filter { $0.position != stored.position } }
+        // A replica that has synced shows what the master had, and is judged as an overwrite.
+        let isDataKnown = running.contains { $0.process?.hasNeverSynced == false }
+        effects.startsWithoutDataFiles =
+            master == nil && stored.lacksDataFiles && !isDataKnown && server.isSentinel != true
         // An election that has begun may still replace a master with a replica that lacks some of its writes.
         let hasElections = !copies.sentinels.isEmpty || nodes.values.contains { $0.id != nil }
-        let mayBeReplaced = hasElections && running.contains { $0.containment(of: stored) < .presumed }
+        let mayBeReplaced = hasElections && running.contains { $0.containment(of: stored) < .superseded }
         if hasFiles, master != nil || mayBeReplaced { effects.unverified.append(stored) }
     }
 
@@ -343,7 +355,7 @@ struct EffectPredictor {
         if master.place == .memory || state.runningMasters.contains(master.node) { attach(to: master.node, as: .new) }
         // The files of a stopped replica are the last backup if its master has been flushed meanwhile.
         if !stored.isEmpty, master.hasMoreFlushes(than: stored) {
-            overwrite(stored, with: master, containment: master.isEmpty ? .lacking : .presumed)
+            overwrite(stored, with: master, containment: master.isEmpty ? .lacking : .superseded)
         }
     }
 

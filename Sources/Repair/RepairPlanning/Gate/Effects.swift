@@ -10,6 +10,8 @@ struct Effects {
         let copy: DataCopy
         let source: DataCopy
         let containment: Containment
+        /// Whether the dataset stays untouched until a later start of its server; see `Copies.awaitsDecision`.
+        let isDeferred: Bool
     }
 
     /// A dataset that ends without a replacement.
@@ -88,6 +90,8 @@ struct Effects {
     /// See `Gate.Verdict.unverified`.
     var unverified: [DataCopy] = []
     var removal: Removal?
+    /// Whether a master starts empty, because its data files are missing.
+    var startsWithoutDataFiles = false
     var links: [Link] = []
     var slotChange: SlotChange?
 

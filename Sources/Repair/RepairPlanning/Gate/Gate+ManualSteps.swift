@@ -68,7 +68,7 @@ extension Gate {
         if let setting = state.copies[node].noFailoverSetting, best.noFailoverSetting == nil {
             return .forbiddenBySetting(node, setting: setting, alternative: best.node)
         }
-        return areCurrent || state.copies[node].containment(of: best) >= .presumed
+        return areCurrent || state.copies[node].containment(of: best) >= .superseded
             ? nil : .olderData(node, alternative: best.node)
     }
 

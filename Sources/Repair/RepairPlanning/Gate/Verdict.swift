@@ -55,6 +55,8 @@ extension Gate {
         var unverified: [DataCopy] = []
         /// The nodes in `endangered` that are known to have writes which the remaining dataset lacks.
         var nodesWithUniqueWrites: Set<NodeName> = []
+        /// The stopped nodes in `endangered` whose start will need a consent of its own.
+        package internal(set) var undecidedNodes: Set<NodeName> = []
         /// Set if the action replaces a running master, which must not accept writes in the meantime.
         package var pause: Pause?
 

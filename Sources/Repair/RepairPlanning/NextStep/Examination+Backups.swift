@@ -16,13 +16,22 @@ extension Examination {
         guard let oldest = backups.first(where: \.needsRestore) else { return nil }
         let restored = backups.filter { $0.needsRestore && $0.options == oldest.options }
         let nodes = language.names(restored.map(\.node).withoutDuplicates)
-        let text = language.localized(
+        var text = language.localized(
             """
             Some writes that \(nodes) had received are missing on the master, but are in a backup. The following \
             command restores the missing keys, and replaces no current value. It also brings back any keys that \
             clients have deleted since:
             """
         )
+        if let prefix = oldest.prefixForSkippedKeys {
+            text = language.localized(
+                """
+                The backup of \(nodes) has values that differ from the current ones, and that the restore has skipped. \
+                If you don't need them, delete the backup. Otherwise, restore them under the prefix \"\(prefix)\", \
+                and merge them in your application:
+                """
+            )
+        }
         let command = sample.commandLine.command(
             "fix",
             arguments: targets.map(ShellWord.quoted),

@@ -63,9 +63,9 @@ struct NextStepChooser {
             return manualStep(for: blocker)
         }
         if isBackupUrgent, let urgentBackup { return urgentBackup }
-        if let election = requests.map(\.step).first(where: { $0.waitSeconds != nil }) { return election }
+        if let election = requests.map(\.step).first(where: { $0.waitSeconds != nil }) { return comparison ?? election }
         // Other repairs would work against the goal of an interrupted change.
-        return examination.unfinishedChange
+        return examination.unfinishedChange ?? comparison
     }
 
     /// The step that brings back the shards that are down, or that lets rcdoctor examine all members.
@@ -164,11 +164,53 @@ struct NextStepChooser {
         if let failure = examination.failure(repeatedBy: plan) {
             return remedy(avoiding: failure, in: plan) ?? examination.manualStep(after: failure)
         }
+        if plan.risk == .destructive, let comparisonOfAOFs { return comparisonOfAOFs }
         var step = NextStep(applying: plan, command: examination.command(applying: plan), in: language)
-        if let caveat = ReplicationRecovery(recovery).unlistedReplicas {
-            step.text = language.sentences([caveat, step.text])
-        }
+        // Mounting a disk is better than the start that the plan offers.
+        let started = plan.steps.filter { $0.risk == .destructive && $0.hostOperation != nil }.map(\.node)
+        let empty = started.withoutDuplicates.map { recovery.copies[$0] }.filter(\.lacksDataFiles)
+        step.text = language.sentences(empty.map { $0.missingFilesWarning(in: language) } + [step.text])
         return step
+    }
+
+    /// The repair, if it first has to compare datasets in order to know which steps are safe.
+    private var comparison: NextStep? {
+        let mayAvertElection = recovery.elections.contains(where: \.leavesTimeToStart)
+        let isUndecided = plan.risk == .destructive || !recovery.unrestored.isEmpty
+        guard !examination.hasComparedDatasets, recovery.elections.isEmpty ? isUndecided : mayAvertElection else {
+            return nil
+        }
+        let pairs = examination.copies.uncomparedPairs.filter { !$0.isSuperseded }
+        guard !pairs.isEmpty else { return nil }
+        let nodes = language.names(pairs.flatMap { [$0.source.node, $0.copy.node] }.withoutDuplicates)
+        let text = language.localized(
+            """
+            A scan can't tell which of \(nodes) has the newest data. Run the repair, which compares the datasets first \
+            (you will be asked to confirm the plan):
+            """
+        )
+        return NextStep(text, command: examination.command())
+    }
+
+    /// Access to the hosts, if their AOFs may prove what the keys of two running servers have left open.
+    private var comparisonOfAOFs: NextStep? {
+        let hosts = examination.hosts
+        guard !examination.sample.commandLine.hasRemoteShell, hosts.allContainers.isEmpty else { return nil }
+        let copies = examination.copies
+        for copy in copies.all where copy.process?.writesAOF == true && copy.node.endpoint?.isOnlyLocal == false {
+            guard let master = copy.master.map({ copies[$0] }), master.process?.writesAOF == true,
+                copies.survival(of: copy, under: master) == .unknown,
+                ![copy.node, master.node].allSatisfy(hosts.canAccessHost)
+            else { continue }
+            let text = language.localized(
+                """
+                The keys of \(copy.node) and \(master.node) don't show which dataset is newer. Let rcdoctor compare \
+                their AOFs over SSH:
+                """
+            )
+            return NextStep(text, command: examination.command(adding: ["--ssh"]))
+        }
+        return nil
     }
 
     private var urgentBackup: NextStep? {

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import Derivations
 package import Examination
 package import Nodes
@@ -31,12 +31,15 @@ package struct ClusterIdentity: Sendable, Hashable, Codable {
     /// The targets of the examination that responded, and are neither one of these members nor connected with one.
     ///
     /// Empty if no members were recorded. The other nodes are ignored, because a scan may have added them from a journal.
-    package func foreignTargets(in examination: Examination) -> [NodeSample] {
-        guard !members.isEmpty else { return [] }
+    ///
+    /// - Parameter addresses: the servers at these addresses count as members, whatever their IDs.
+    package func foreignTargets(in examination: Examination, besides addresses: Set<NodeName> = []) -> [NodeSample] {
+        guard !members.isEmpty || !addresses.isEmpty else { return [] }
         let recorded = Set(members)
         let nodes = examination.sample.nodes
-        let recognized = Set(nodes.filter { !recorded.isDisjoint(with: Self.ids(of: $0)) }.map(\.name))
         let copies = examination.copies
+        let recognized = Set(nodes.filter { !recorded.isDisjoint(with: Self.ids(of: $0)) }.map(\.name))
+            .union(addresses.map(copies.node(at:)))
         return nodes.filter { node in
             guard node.isSeed, node.id != nil, !recognized.contains(node.name) else { return false }
             if let view = node.nodes { return recorded.isDisjoint(with: view.nodes.map(\.id.text)) }

@@ -44,7 +44,7 @@ package struct ServerStart: Sendable, Hashable, Codable {
     package var executable: String
     /// The version that last ran: an older binary may not read the files, and a newer binary would be an upgrade.
     package var version: String?
-    var config: String
+    package var config: String
     /// The working directory.
     package var directory: String
     /// Nil: the user running the repair.

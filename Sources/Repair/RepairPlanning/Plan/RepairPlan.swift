@@ -160,7 +160,7 @@ extension RepairPlan {
         return groups
     }
 
-    /// Omits the findings that need a destructive step, and rechecks the later steps, which may have depended on it.
+    /// Omits the destructive steps with those that depend on them, and rechecks the other steps.
     ///
     /// - Parameter isCandidate: limits this to some of the destructive steps.
     package func withoutDestructive(_ examination: Examination, where isCandidate: (RepairStep) -> Bool = { _ in true })
@@ -169,9 +169,8 @@ extension RepairPlan {
         var plan = self
         plan.steps.removeAll { $0.risk == .destructive && $0.ordering.isFallback }
         while case let risky = plan.steps.filter({ $0.risk == .destructive && isCandidate($0) }), !risky.isEmpty {
-            let held = Set(risky.flatMap(\.findings))
-            plan.steps.removeAll {
-                !held.isDisjoint(with: $0.findings) && ($0.action != .saveCopy || $0.origin.isRequest)
+            plan.steps.removeAll { step in
+                risky.contains(where: step.isDropped) && (step.action != .saveCopy || step.origin.isRequest)
             }
             plan.assessRisks(with: Gate(examination))
         }

@@ -2,6 +2,7 @@ import ClusterModel
 import Derivations
 import Diagnosis
 import Examination
+import Hosts
 import Localization
 import Nodes
 import RuleFormat
@@ -130,7 +131,12 @@ enum LostNodes {
     {
         // A new server may run at the address of the lost one.
         let matches = members.filter { $0.matches(name: name) }
-        if let member = matches.first(where: { $0.signOfLife == nil }) { return member }
+        if let member = matches.first(where: { $0.signOfLife == nil }) {
+            guard member.isGhost || !examination.hosts.showsProcess(of: member.name) else {
+                throw PlanningError(RecoveryObjection.alive(member.name, sign: .process))
+            }
+            return member
+        }
         if let member = matches.first, let sign = member.signOfLife {
             throw PlanningError(RecoveryObjection.alive(member.name, sign: sign))
         }

@@ -123,7 +123,8 @@ struct Recovery {
     /// Whether a failover by the Sentinels could overwrite one running replica with the older data of another.
     private func hasUnequalReplicas(_ master: Member) -> Bool {
         let running = copies.attachedReplicas(of: master.name).filter { $0.place == .memory }
-        return running.contains { one in running.contains { $0.node != one.node && one.containment(of: $0) < .presumed }
+        return running.contains { one in
+            running.contains { $0.node != one.node && one.containment(of: $0) < .superseded }
         }
     }
 
@@ -145,7 +146,7 @@ struct Recovery {
         return (causes + direct + own + general).filter { seen.insert($0.id).inserted }
     }
 
-    /// A warning for a stopped master whose files are not proved to contain the data of its replicas.
+    /// A warning for a stopped master whose files are missing, or are not proved to contain the data of its replicas.
     func wipeWarning(for master: Member) -> String? {
         let language = examination.language
         let files = copies[master.name]
@@ -153,6 +154,7 @@ struct Recovery {
         if let newer = datasets.first(where: { copies.survival(of: $0, under: files) == .lacking }) {
             return language.localized("Don't start \(master.name): it would overwrite the newer data of \(newer.node).")
         }
+        if files.lacksDataFiles, datasets.isEmpty { return files.missingFilesWarning(in: language) }
         return datasets.first { copies.survival(of: $0, under: files) < .contained }.map { replica in
             language.localized(
                 """
@@ -189,7 +191,7 @@ struct Recovery {
         }
         let ranked = copies.successors(among: available)
         // Of equally current replicas, one that is running is promoted sooner.
-        let best = ranked.first { $0.place == .memory && $0.containment(of: ranked[0]) >= .presumed } ?? ranked.first
+        let best = ranked.first { $0.place == .memory && $0.containment(of: ranked[0]) >= .superseded } ?? ranked.first
         let successor = ranked.first?.place == .memory ? ranked.first : best
         if lost.contains(master) {
             return (available.first(where: chosen.contains) ?? successor?.node).map(Remedy.promote) ?? .reassignSlots
@@ -202,18 +204,13 @@ struct Recovery {
         if !isForced, let election = Election(replacing: master, among: members, in: examination) {
             // The election would discard the writes that a lagging replica lacks.
             let elected = copies[election.replica]
-            let lagsBehindFiles = hasNewest && elected.containment(of: files) < .presumed
+            let lagsBehindFiles = hasNewest && elected.containment(of: files) < .superseded
             if isBlocked || !lagsBehindFiles || !election.leavesTimeToStart { return .wait(election) }
         }
         if isBlocked { return .hold }
-        if let successor, successor.isPreferred(toAOFOf: files),
-            case .promote = promotion(of: successor.node, over: master)
-        {
-            return .promote(successor.node)
-        }
         if hasNewest { return .startMaster }
         if let newest, newest.node != master.name {
-            let isAtLeastAsRecent = successor.map { $0.containment(of: newest) >= .presumed } ?? false
+            let isAtLeastAsRecent = successor.map { $0.containment(of: newest) >= .superseded } ?? false
             return promotion(of: isAtLeastAsRecent ? successor?.node ?? newest.node : newest.node, over: master)
         }
         guard let successor else { return canStart ? .startMaster : .hold }
@@ -221,10 +218,32 @@ struct Recovery {
         if files.containment(of: successor) == .lacking, successor.containment(of: files) > .lacking {
             return promotion(of: successor.node, over: master)
         }
+        if canStart, files.place != .unknown, let remedy = remedy(forDiverged: master, from: successor) {
+            return remedy
+        }
         if canStart, !isCluster || files.containment(of: successor) > successor.containment(of: files) {
             return .startMaster
         }
         return isCluster && (isForced || !successor.isEmpty) ? promotion(of: successor.node, over: master) : .hold
+    }
+
+    /// The remedy if no dataset of the shard contains all others; nil if the replica can't be promoted.
+    ///
+    /// Service comes back in a way that overwrites nothing, if there is one. Otherwise the operator has to consent, and
+    /// is offered the dataset that keeps more keys.
+    private func remedy(forDiverged master: Member, from successor: DataCopy) -> Remedy? {
+        let files = copies[master.name]
+        let running = copies.attachedReplicas(of: master.name).filter { $0.place == .memory }
+        let startOverwritesNothing = running.allSatisfy { copies.survival(of: $0, under: files) >= .superseded }
+        if startOverwritesNothing, successor.containment(of: files) < .superseded { return .startMaster }
+        // Without Sentinels or a cluster, clients reach only the master, which has to sync from the replica first.
+        let staysMaster = isCluster || copies.sentinels.contains { $0.master == master.name }
+        let difference = files.comparison(with: successor)
+        let hasMoreKeys = (difference?.missingKeys ?? 0) > (difference?.extraKeys ?? 0)
+        guard staysMaster || hasMoreKeys, case .promote = promotion(of: successor.node, over: master) else {
+            return nil
+        }
+        return .promote(successor.node)
     }
 
     /// Promotes a replica over a master that was not declared lost, if the known preconditions hold.

@@ -57,8 +57,11 @@ struct ReplicationRecovery {
             case .wait, .reassignSlots, .hold: break
             }
         }
-        if let step = plan.steps.firstIndex(where: { $0.hostOperation != nil }), let warning = unlistedReplicas {
-            plan.steps[step].impact.warning = warning
+        for (index, step) in plan.steps.enumerated() {
+            guard case .start? = step.hostOperation, examination.mayHaveUnlistedReplicas(step.node) else { continue }
+            plan.steps[index].impact.warning = language.localized(
+                "rcdoctor first listens at this address for a few seconds, to find and compare any further replicas"
+            )
         }
         if !recovery.lost.isEmpty, !plan.steps.isEmpty, let resetAdvice {
             plan.advice.append(Recovery.advice(resetAdvice))
@@ -112,20 +115,6 @@ struct ReplicationRecovery {
         let startup = recovery.start(master, asReplicaOf: successor.name)
         result.steps = startup.filter { $0.edit != nil } + result.steps + startup.filter { $0.edit == nil }.dispensable
         return result
-    }
-
-    /// A warning that a stopped master may have further replicas; nil if Sentinels or a nodes.conf list them all.
-    var unlistedReplicas: String? {
-        guard copies.sentinels.isEmpty, !recovery.isCluster, examination.hosts.membersOfStoppedServers.isEmpty,
-            let master = recovery.outages.first?.master.name
-        else { return nil }
-        let list = language.names(copies.shard(of: master).map(\.node))
-        return language.localized(
-            """
-            rcdoctor has compared only the data of \(list). If \(master) has other replicas, they may have newer data. \
-            Pass their addresses to rcdoctor too.
-            """
-        )
     }
 
     /// Why the plan of `--gone` can't give each group a master; nil if the known preconditions hold.
@@ -298,7 +287,7 @@ struct ReplicationRecovery {
         guard let candidate, replicas.contains(where: { $0.name == candidate }) else { return false }
         if replicas.contains(where: { chosen.contains($0.name) }) { return chosen.contains(candidate) }
         return replicas.allSatisfy {
-            $0.name == candidate || copies[candidate].containment(of: copies[$0.name]) >= .presumed
+            $0.name == candidate || copies[candidate].containment(of: copies[$0.name]) >= .superseded
         }
     }
 

@@ -14,7 +14,6 @@ package enum GateRefusal: Refusal {
     case mayMergeClusters(NodeName)
     case incompatibleFormat(writer: NodeName, reader: NodeName, rdbVersion: Int)
     case wrongSavedRole(NodeName, correction: FileStep)
-    case keyComparisonFailed(any Error)
     case exposedSecret
     case refusedCommand(NodeName, name: String)
     case secondMaster(NodeName, master: NodeName)
@@ -81,8 +80,6 @@ package enum GateRefusal: Refusal {
             language.localized(
                 "Before you start \(node), correct its role in \(correction.file) (\(correction.summary))."
             )
-        case .keyComparisonFailed(let error):
-            "the keys can't be compared with those on the slot's owner: \(error)"
         case .refusedCommand(let node, let name):
             language.localized("\(node) refuses the command \(name).")
         case .exposedSecret:

@@ -85,11 +85,19 @@ enum RecoveryObjection: Refusal, Equatable {
 enum SignOfLife: Refusal, Equatable {
     case responds
     case inContact(peer: NodeName)
+    case process
 
     func text(in language: Language) -> String {
         switch self {
         case .responds:
             language.localized("it still responds. Stop it first, or remove it from --gone.")
+        case .process:
+            language.localized(
+                """
+                its host shows that the server is still running, so it may be serving clients. Stop it first, or \
+                remove it from --gone.
+                """
+            )
         case .inContact(let peer):
             language.localized(
                 "\(peer) is still in contact with it. If the node has just failed, try again in a moment."

@@ -8,6 +8,12 @@ package struct ServerExecutable: Sendable, CustomTestStringConvertible {
 
     package var testDescription: String { name }
 
+    /// The path under the binary's own name, by which rcdoctor recognizes it as a server.
+    package var realPath: String {
+        let directory = URL(fileURLWithPath: path).deletingLastPathComponent()
+        return directory.appending(path: name.hasPrefix("valkey") ? "bin/valkey-server" : "bin/redis-server").path
+    }
+
     /// False where it could not be installed: `.ci/servers` has said so, and its tests are skipped.
     package var isHere: Bool { FileManager.default.isExecutableFile(atPath: path) }
 

@@ -22,8 +22,8 @@ package struct CopyFact: Fact {
     package var loaded: String?
     /// Seconds since the data last changed, at the least; NULL if unknown, or if it may change at any time.
     package var ageSeconds: Int?
-    /// Whether its master, or the master of another shard, has all of this data: contained, presumed, unknown or
-    /// lacking.
+    /// Whether its master, or the master of another shard, has all of this data: contained (proved), superseded
+    /// (the master has taken over from this dataset, and may have changed it since), unknown or lacking.
     package var inMaster: String?
     /// Whether it has all of its master's data; same values as in_master.
     package var holdsMaster: String?

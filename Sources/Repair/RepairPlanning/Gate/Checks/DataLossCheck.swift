@@ -14,6 +14,7 @@ struct DataLossCheck: SafetyCheck {
         if !effects.changesServer { judgeBackup(of: copy, into: &verdict) }
         for overwrite in effects.overwrites { judge(overwrite, into: &verdict) }
         if let removal = effects.removal { judge(removal, of: copy, into: &verdict) }
+        if effects.startsWithoutDataFiles { verdict.markDestructive(because: copy.missingFilesWarning(in: language)) }
         if let command = effects.unknownCommand {
             let name = command.prefix(2).shown
             verdict.markDestructive(because: language.localized("rcdoctor does not know what \(name) does."))
@@ -43,36 +44,9 @@ struct DataLossCheck: SafetyCheck {
         guard containment != .contained, !verdict.endangered.contains(where: { $0.node == copy.node }) else { return }
         verdict.endangered.append(copy)
         if containment == .lacking, other.lacksWrites(of: copy) { verdict.nodesWithUniqueWrites.insert(copy.node) }
-        verdict.raise(to: containment == .presumed ? .disruptive : .destructive)
-        let name = copy.node
-        let isOwnSource = other.node == name
-        let source =
-            other.node == NodeName(standIn: .newMaster) ? language.localized("its new master") : other.node.text
-        let wasFlushed = other.hasMoreFlushes(than: copy) && !verdict.nodesWithUniqueWrites.contains(name)
-        let danger =
-            switch containment {
-            case .lacking where isOwnSource:
-                language.localized("\(name) would start empty and overwrite its data file.")
-            case .lacking where wasFlushed, .presumed where wasFlushed:
-                language.localized("Keys may be lost, because \(source) has been flushed.")
-            case .lacking: language.localized("\(source) is missing some writes, which would be lost.")
-            case .presumed where copy.place == .aof || other.place == .aof:
-                language.localized(
-                    "An AOF has no replication offset, so rcdoctor can't prove which dataset is newer."
-                )
-            case .presumed:
-                language.localized(
-                    "No loss is expected, but rcdoctor can't verify that."
-                )
-            case .unknown, .contained: language.localized("Any writes that are missing on \(source) would be lost.")
-            }
-        let own = copy.summary(language, isBrief: containment == .presumed)
-        let new = other.summary(language, isBrief: containment == .presumed)
-        let details = language.localized(
-            "The data on \(name) (\(own)) may be overwritten by a sync from \(source) (\(new))."
-        )
-        let unsaved = copy.place == .unknown ? language.localized("rcdoctor can't back up \(name).") : ""
-        verdict.reasons.append(language.sentences([isOwnSource ? "" : details, danger, unsaved]))
+        if overwrite.isDeferred { verdict.undecidedNodes.insert(copy.node) }
+        verdict.raise(to: containment == .superseded || overwrite.isDeferred ? .disruptive : .destructive)
+        verdict.reasons.append(overwrite.explanation(in: language))
     }
 
     private func judge(_ removal: Effects.Removal, of copy: DataCopy, into verdict: inout Gate.Verdict) {
@@ -109,28 +83,5 @@ struct DataLossCheck: SafetyCheck {
         let reserveBytes = 1 << 20
         let needed = bytes.plus(reserveBytes)
         return free < needed ? .noRoomForBackup(stored.node, directory: disk.path, bytes: needed) : nil
-    }
-}
-
-extension DataCopy {
-    /// A short description of the dataset.
-    var summary: String { summary(.english) }
-
-    func summary(_ language: Language, isBrief: Bool = false) -> String {
-        let size = Formatter.bytes(Int64(bytes ?? 0))
-        let age = changedAt.map { changed in
-            let time = Formatter.duration(Int64(max(1, -changed)), in: language)
-            return language.localized(", last written \(time) ago")
-        }
-        var count = language.localized("\(keys ?? 0, "key")")
-        if let libraries = process?.libraries, libraries > 0 { count += language.localized(" and functions") }
-        let amount = bytes == 0 ? "" : language.localized(", ") + size
-        return switch place {
-        case .memory: count + (isEmpty || isBrief ? "" : amount)
-        case .rdb: language.localized("an RDB file of \(size)") + (age ?? "")
-        case .aof: language.localized("an AOF of \(size)") + (age ?? "")
-        case .none: language.localized("no data")
-        case .unknown: language.localized("size unknown")
-        }
     }
 }

@@ -91,6 +91,8 @@ struct SlotCheck: SafetyCheck {
             origin = "\(source) has been replaced by \(target) as the master of its shard"
         } else if let process = copies[source].process, [.rdb, .aof].contains(process.loaded), !process.hasImported {
             origin = "\(source) loaded these keys from a file that may be outdated"
+        } else if to.mayHaveDeletedKeys(in: from.occupiedSlots(among: move.slots), heldBy: from) {
+            origin = "Clients can't reach these keys on \(source), and may have deleted keys on \(target)"
         } else {
             return
         }

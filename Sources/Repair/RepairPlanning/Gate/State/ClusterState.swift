@@ -139,7 +139,10 @@ package struct ClusterState: Sendable {
         case .onHost(.edit):
             guard let address = action.address else { break }
             let master = copies.node(at: address)
-            superseded.formUnion(datasets(behind: node, following: master).map(\.node))
+            let decided = datasets(behind: node, following: master).filter {
+                !copies.awaitsDecision(on: $0, against: copies[master])
+            }
+            superseded.formUnion(decided.map(\.node))
             copies[node].master = master
         case .erase: copies[node].erase()
         case .move(let move):
@@ -166,12 +169,13 @@ package struct ClusterState: Sendable {
 
     private mutating func changeRoles(to winner: NodeName) {
         guard let old = copies[winner].master else { return }
+        let isDecided = !copies.awaitsDecision(on: copies[old], against: copies[winner])
         // After a failover to a connected replica, the old master is a connected replica too.
         let isLinked = copies[winner].process?.linkIsUp == true
         copies[old].process?.linkIsUp = isLinked
         for node in [old] + copies.attachedReplicas(of: old).map(\.node) { copies[node].master = winner }
         runningMasters.remove(old)
         makeMaster(winner)
-        if [.rdb, .aof].contains(copies[old].place) { superseded.insert(old) }
+        if [.rdb, .aof].contains(copies[old].place), isDecided { superseded.insert(old) }
     }
 }

@@ -1,4 +1,6 @@
 package import ClusterModel
+package import Examination
+import Nodes
 
 /// A server's counters of legitimately removed keys.
 package struct KeyRemovalCounters: Sendable {
@@ -27,13 +29,15 @@ package struct KeyRemovalCounters: Sendable {
     package init() {}
 
     /// Reads the `stats` and `commandstats` sections of INFO.
-    package init(_ info: InfoText) {
+    package init(_ info: InfoText) { self.init(info, commandStats: info.entries(in: "commandstats")) }
+
+    init(_ info: InfoText, commandStats: [InfoText.Entry]) {
         // A hash is deleted when its last field expires.
         expired = (info.integer("expired_keys") ?? 0).plus(
             info.integer("expired_subkeys") ?? info.integer("expired_fields") ?? 0
         )
         evicted = info.integer("evicted_keys") ?? 0
-        for entry in info.entries(in: "commandstats") {
+        for entry in commandStats {
             guard let name = entry.field.split(separator: "_", maxSplits: 1).last.map(String.init) else { continue }
             let calls = InfoPairs(entry.value).integer("calls") ?? 0
             // Module commands have a dot in their name.
@@ -78,5 +82,15 @@ package struct KeyRemovalCounters: Sendable {
     package func explains(bySlot missing: [Int]) -> Bool {
         let left = missing.sorted(by: >).dropFirst(deletions).reduce(0) { $0.plus($1) }
         return flushes > 0 || left <= expired.plus(evicted).plus(removals)
+    }
+}
+
+extension Examination {
+    /// The counters of a running node, since its start.
+    package func keyRemovals(on node: NodeName) -> KeyRemovalCounters? {
+        guard let sample = member(node), let info = sample.info, let commandStats = sample.details?.commandStats,
+            !commandStats.isEmpty
+        else { return nil }
+        return KeyRemovalCounters(info, commandStats: commandStats)
     }
 }

@@ -7,8 +7,7 @@ package struct ServerState: Sendable {
     private(set) var masterID: NodeID?
     var version: ServerVersion?
     package private(set) var isMaster = false
-    /// Whether clients have run commands that can delete keys since the node started.
-    package private(set) var hasDeletedKeys = false
+    private var removals = KeyRemovalCounters()
     package var slots = SlotSet()
     /// The number of keys by slot, for the slots that were counted.
     package var counts: [Int: Int] = [:]
@@ -20,6 +19,7 @@ package struct ServerState: Sendable {
     private(set) var hasBeenMember = false
     private var view: ClusterNodes?
     private var importing = SlotSet()
+    private var migrating = SlotSet()
     private(set) var keys = 0
     private(set) var hasKeysOutsideDatabase0 = false
     /// Bytes that count towards `maxmemory`, and bytes of keys.
@@ -42,6 +42,7 @@ package struct ServerState: Sendable {
         guard let info = node.info else { return nil }
         self.init(info, view: node.nodes, cluster: node.clusterInfo)
         config = node.config
+        if let details = node.details { removals = KeyRemovalCounters(info, commandStats: details.commandStats) }
     }
 
     package init(_ info: InfoText, view: ClusterNodes?, cluster: ClusterInfo? = nil) {
@@ -57,7 +58,7 @@ package struct ServerState: Sendable {
         self.info = info
         version = ServerVersion(info: info)
         isMaster = info.role == .master
-        hasDeletedKeys = KeyRemovalCounters(info).hasRemovals
+        removals = KeyRemovalCounters(info)
         keys = info.databases.values.reduce(0) { $0.plus($1) }
         hasKeysOutsideDatabase0 = info.databases.keys.contains { $0 != 0 }
         used = (info.integer("used_memory") ?? 0).minus(info.integer("mem_not_counted_for_evict") ?? 0)
@@ -71,7 +72,24 @@ package struct ServerState: Sendable {
         slots = own.isMaster ? own.slots : SlotSet()
         self.view = view
         importing = SlotSet(own.openSlots.filter { $0.direction == .importing }.map { $0.slot...$0.slot })
+        migrating = SlotSet(own.openSlots.filter { $0.direction != .importing }.map { $0.slot...$0.slot })
     }
+
+    /// Whether clients may have deleted keys on this node of which `holder` has copies in these slots.
+    func mayHaveDeletedKeys(in moved: SlotSet, heldBy holder: ServerState) -> Bool {
+        // While a slot is migrating, clients are redirected to the keys that the node lacks.
+        if moved.subtracting(migrating).isEmpty { return false }
+        let startTolerance = 10
+        let hasRestarted = uptime.plus(startTolerance) < holder.uptime
+        return removals.hasRemovals || removals.hasFlushes || removals.expired > 0 || hasRestarted
+    }
+
+    /// The slots that are not known to be empty.
+    func occupiedSlots(among candidates: SlotSet) -> SlotSet {
+        hiddenKeys > 0 ? candidates : SlotSet(slots: candidates.filter { counts[$0] != 0 })
+    }
+
+    private var uptime: Int { info.integer("uptime_in_seconds") ?? 0 }
 
     /// A cluster replica serves only the slots of its master; for all others it returns MOVED, even for DUMP.
     var servesNoKeys: Bool {

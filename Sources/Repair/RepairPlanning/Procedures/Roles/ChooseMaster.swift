@@ -36,7 +36,7 @@ struct ChooseMaster: Procedure {
         let running = shard.filter { $0.place == .memory }
         let masters = (watched + running).filter { $0.process?.isMaster == true }
         let current = watched.filter { one in
-            running.allSatisfy { $0.node == one.node || one.containment(of: $0) >= .presumed }
+            running.allSatisfy { $0.node == one.node || one.containment(of: $0) >= .superseded }
         }
         guard let best = (masters + current + copies.successors(among: running.map(\.node))).first,
             let master = examination.member(best.node)

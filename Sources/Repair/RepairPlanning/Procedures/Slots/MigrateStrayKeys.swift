@@ -43,9 +43,6 @@ struct MigrateStrayKeys: Procedure {
                 title: "move the keys to the master that owns their slots, then clear the migration state",
                 move: move
             )
-            step.impact.warning = finding.rule.language.localized(
-                "moving these keys will bring back any that clients have deleted on the master that owns the slot"
-            )
             // Hidden keys are looked for in all slots; the rescan shows whether any are left.
             if shared.count <= RebalanceSlots.stepSize {
                 step.verification.checks.append(Condition(node.name, kind: .keysInSlot(shared, 0)))

@@ -1,0 +1,141 @@
+import ClusterModel
+import Derivations
+package import Examination
+package import Facts
+import Foundation
+import Localization
+package import Nodes
+import Platform
+import RepairPlanning
+
+/// Compares the contents of the datasets that replication IDs don't relate, and keeps the results of one run.
+///
+/// Only two results prove that a dataset contains another: its AOF continues the other AOF, or both have equal keys.
+/// Different keys never show which dataset is newer, because the older one has more keys after deletions.
+package actor DatasetComparer {
+    /// Receives what the comparison is doing.
+    package typealias Progress = @Sendable (String) -> Void
+
+    /// The bytes that are read at the end of each AOF; more only if those show nothing.
+    private static let searchedBytes = [1 << 20, 32 << 20]
+
+    /// The facts for the later scans of the run.
+    package private(set) var results: [DatasetComparisonFact] = []
+
+    package init() {}
+
+    /// Compares the datasets that the examination leaves open, and returns whether there are new results.
+    package func compare(in examination: Examination, access: ClusterAccess, progress: @escaping Progress) async -> Bool
+    {
+        let pairs = examination.copies.uncomparedPairs
+        // A sync that the servers have agreed on does not wait, so its backup comes first.
+        guard !pairs.isEmpty, !examination.needsUrgentBackup else { return false }
+        let connections = RepairConnections(access: access, examination: examination)
+        let earlierCount = results.count
+        for shard in pairs.grouped(by: \.copy.master) {
+            var reader = DatasetReader(connections: connections, hosts: examination.hosts, progress: progress)
+            for pair in shard where !Task.isCancelled {
+                progress(Language.current.localized("comparing the data of \(pair.source.node) and \(pair.copy.node)"))
+                let facts = await Self.compare(pair, in: examination, with: &reader)
+                if !Task.isCancelled { results += facts }
+            }
+        }
+        await connections.close()
+        return results.count > earlierCount
+    }
+
+    /// - Returns: one fact for each direction.
+    private static func compare(_ pair: DatasetPair, in examination: Examination, with reader: inout DatasetReader)
+        async
+        -> [DatasetComparisonFact]
+    {
+        let relation = await relation(of: pair, with: reader)
+        if case .continued(let continuation) = relation, continuation.isProof { return facts(pair, by: continuation) }
+
+        var forward = pair.fact(unprovedContainment(of: pair, in: examination))
+        var backward = pair.reversed.fact(.unknown)
+        do {
+            let sourceKeys = try await reader.keys(of: pair.source)
+            let copyKeys = try await reader.keys(of: pair.copy)
+            let difference = copyKeys.difference(from: sourceKeys, at: ServerClock.localTime)
+            if difference.isEmpty { return [pair.fact(.contained), pair.reversed.fact(.contained)] }
+            if pair.isSuperseded, isUnexplained(difference.onlyInFirst, in: pair, of: examination) {
+                forward = pair.fact(.lacking)
+            }
+            forward.add(difference)
+            backward.add(difference.reversed)
+            if case .continued(let continuation) = relation {
+                // Few commands may agree by chance, unless the datasets were equal at that point too.
+                let longer = continuation.isInFirst ? pair.source : pair.copy
+                let earlierKeys = try? await reader.keys(inAOFOf: longer, upTo: continuation.position)
+                let shorterKeys = continuation.isInFirst ? copyKeys : sourceKeys
+                if earlierKeys?.difference(from: shorterKeys, at: ServerClock.localTime).isEmpty == true {
+                    return facts(pair, by: continuation)
+                }
+            }
+        } catch {
+            forward.problem = error is CocoaError || error is POSIXError ? SystemReason.of(error) : "\(error)"
+            backward.problem = forward.problem
+        }
+        if case .forked(let onlyInSource, let onlyInCopy) = relation {
+            forward.add(missingWrites: onlyInCopy)
+            backward.add(missingWrites: onlyInSource)
+        }
+        return [forward, backward]
+    }
+
+    /// The relation of the source's AOF to that of the copy.
+    private static func relation(of pair: DatasetPair, with reader: DatasetReader) async -> AOFCommands.Relation {
+        for limit in searchedBytes {
+            guard let copy = await reader.log(of: pair.copy, bytes: limit),
+                let source = await reader.log(of: pair.source, bytes: limit)
+            else { break }
+            let relation = AOFCommands.relation(of: source.commands, to: copy.commands)
+            if case .continued(let continuation) = relation {
+                // A dataset is contained only if its AOF has all of its writes.
+                let isCopyContained = continuation.isInFirst
+                let isSourceContained = !continuation.isInFirst || continuation.laterCommands == 0
+                let isCurrent = (copy.isCurrent || !isCopyContained) && (source.isCurrent || !isSourceContained)
+                return isCurrent ? relation : .unrelated
+            }
+            if relation != .unrelated || !(copy.isPartial || source.isPartial) { return relation }
+        }
+        return .unrelated
+    }
+
+    private static func facts(_ pair: DatasetPair, by continuation: AOFCommands.Continuation) -> [DatasetComparisonFact]
+    {
+        let underLonger = continuation.isInFirst ? pair : pair.reversed
+        var underShorter = underLonger.reversed.fact(.contained)
+        underShorter.add(missingWrites: continuation.laterCommands)
+        return [underLonger.fact(.contained), underShorter]
+    }
+
+    /// What holds for datasets that differ: a promotion by an earlier repair does not settle what that repair left open.
+    private static func unprovedContainment(of pair: DatasetPair, in examination: Examination) -> Containment {
+        let wasLeftOpen = examination.backups.contains { $0.node == pair.copy.node && $0.original == .intact }
+        return pair.isSuperseded && !wasLeftOpen ? .superseded : .unknown
+    }
+
+    /// Whether the source lacks more keys than it can have removed itself, and so has never received them.
+    private static func isUnexplained(_ missingKeys: Int, in pair: DatasetPair, of examination: Examination) -> Bool {
+        guard pair.hasUnbrokenCounters, let counters = examination.keyRemovals(on: pair.source.node) else {
+            return false
+        }
+        return !counters.explains(missingKeys)
+    }
+}
+
+extension DatasetComparisonFact {
+    fileprivate mutating func add(_ difference: KeyFingerprints.Difference) {
+        missingKeys = difference.onlyInFirst
+        extraKeys = difference.onlyInSecond
+        differentKeys = difference.changed
+    }
+
+    fileprivate mutating func add(missingWrites count: Int) {
+        guard count > 0 else { return }
+        containment = Containment.lacking.rawValue
+        missingWrites = count
+    }
+}

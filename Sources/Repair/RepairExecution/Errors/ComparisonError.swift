@@ -1,0 +1,16 @@
+/// Why the keys of a dataset can't be read for a comparison.
+enum ComparisonError: Error {
+    case tooManyKeys(limit: Int)
+    case filesNotFound
+    case inContainer
+}
+
+extension ComparisonError: CustomStringConvertible {
+    var description: String {
+        switch self {
+        case .tooManyKeys(let limit): "the free memory of this host is enough for only \(limit) keys"
+        case .filesNotFound: "the data files could not be located"
+        case .inContainer: "rcdoctor starts no temporary server in a container"
+        }
+    }
+}
