@@ -80,6 +80,11 @@ package struct Examination: Sendable {
         return copies
     }
 
+    /// The datasets between which only the comparison of a repair can decide; empty once a repair has compared them.
+    package var undecidedPairs: [DatasetPair] {
+        hasComparedDatasets ? [] : copies.uncomparedPairs.filter(\.isUndecided)
+    }
+
     /// The rows of `absent_member`, sorted by host; empty, with a warning, if the store can't be read.
     package var absentMembers: [AbsentMemberFact] {
         cache.absentMembers.withLock { cached in

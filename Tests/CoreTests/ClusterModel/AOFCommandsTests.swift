@@ -30,7 +30,7 @@ import Testing
 
     @Test("the longer AOF continues the shorter one, whichever comes first, and even if it only deletes")
     func continued() throws {
-        let shorter = writes(0..<300)
+        let shorter = writes(0..<1300)
         let longer = shorter + (0..<200).map { ["DEL", "key\($0)"] }
         let forward = try #require(continuation(relation(longer, shorter)))
         #expect(forward.isInFirst)
@@ -40,18 +40,21 @@ import Testing
         #expect(continuation(relation(shorter, longer))?.isInFirst == false)
     }
 
-    @Test("a few common commands are not a proof yet")
+    @Test("a few common commands are not a proof yet, however large they are")
     func shortMatch() {
         #expect(continuation(relation(writes(0..<20), writes(15..<18)))?.isProof == false)
+        let page = ["SET", "page", String(repeating: "x", count: 50_000)]
+        #expect(continuation(relation(writes(0..<20) + [page], [page]))?.isProof == false)
+        #expect(continuation(relation(writes(0..<20) + [page], [["DEL", "a"], page])) == nil)
     }
 
-    @Test("commands that repeat prove nothing")
-    func repeated() {
-        let increment = ["INCR", "counter"]
-        #expect(
-            relation(Array(repeating: increment, count: 900), Array(repeating: increment, count: 800)) == .unrelated
-        )
-        let cycle = writes(0..<200)
+    @Test("commands that repeat prove nothing, and only suggest that both AOFs began together")
+    func repeated() throws {
+        let increments = Array(repeating: ["INCR", "counter"], count: 1800)
+        let aligned = try #require(continuation(relation(increments, Array(increments.dropLast(100)))))
+        #expect(!aligned.isProof)
+        #expect(aligned.laterCommands == 100)
+        let cycle = writes(0..<1200)
         #expect(relation(cycle + [["DEL", "a"]], [["DEL", "b"]] + cycle + [["DEL", "a"]] + cycle) == .unrelated)
     }
 
@@ -76,7 +79,7 @@ import Testing
     @Test("before 7.0, the expiration times of a master and its replica differ")
     func expirationTimes() {
         func log(at time: String) -> AOFCommands {
-            let commands = writes(0..<200) + [["PEXPIREAT", "key1", time], ["SET", "a", "1", "PXAT", time]]
+            let commands = writes(0..<1200) + [["PEXPIREAT", "key1", time], ["SET", "a", "1", "PXAT", time]]
             return self.log(encoded(commands), ignoringExpirationTimes: true)
         }
         #expect(continuation(AOFCommands.relation(of: log(at: "1000"), to: log(at: "1001")))?.isProof == true)

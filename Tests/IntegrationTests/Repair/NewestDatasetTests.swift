@@ -54,7 +54,7 @@ extension RealClusters {
         @Test(
             "after a power loss, the longer AOF wins with a plain yes, although the other is newer and has more keys",
             arguments: ServerExecutable.sample,
-            [5, 300]
+            [5, 1300]
         )
         func powerLoss(server: ServerExecutable, earlierWrites: Int) async throws {
             try await withPair(on: server.realPath) { group in
@@ -92,12 +92,19 @@ extension RealClusters {
         func equalKeys(server: ServerExecutable) async throws {
             try await withPair(on: server.realPath, replicaHasAOF: false) { group in
                 try group[0].write(allTypes)
+                // Only newer servers have fields with a TTL.
+                let fields = (0..<600).map(String.init)
+                try group[0].write([
+                    ["HSET", "{b}fields"] + fields + fields.map { "x" + $0 }, ["HSET", "{b}few", "2", "x"],
+                ])
+                try group[0].askAll(["{b}fields", "{b}few"].map { ["HEXPIRE", $0, "9000", "FIELDS", "1", "2"] })
+                try group[0].write([["DEL", "nothing"]])
                 try group[0].ask("BGREWRITEAOF")
                 try await group[0].waitForAOF()
                 group[0].kill()
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 #expect(fix.exit == 0, "\(fix.text)")
-                #expect(try group[0].keyCount() == 6)
+                #expect(try group[0].keyCount() == 8)
             }
         }
 
@@ -116,6 +123,48 @@ extension RealClusters {
                 #expect(fix.nextStep.contains("--allow destructive"), "\(fix.text)")
                 #expect(!group[0].isRunning)
                 #expect(try group[1].keyCount() == (hasDeleted ? 43 : 57))
+
+                let consent = ["--allow", "destructive", "--confirm", group.names[0]]
+                let forced = try await group.doctor(["fix", "--apply"] + consent + group.names)
+                #expect(try group[0].info("role") == "master", "\(forced.text)")
+                #expect(try group[0].keyCount() == (hasDeleted ? 50 : 57), "\(forced.text)")
+            }
+        }
+
+        @Test(
+            "a repeated write, or a queue that was drained, does not make the older AOF win",
+            arguments: [false, true]
+        )
+        func lookalikes(isDrained: Bool) async throws {
+            try await withPair { group in
+                let page = ["SET", "page", String(repeating: "x", count: 5000)]
+                try group[0].write([["RPUSH", "jobs", "first"], page])
+                let syncedBytes = try group[0].aofBytes()
+                try group[0].write([["DEL", "jobs"]])
+                if !isDrained {
+                    try group[1].ask("BGREWRITEAOF")
+                    try await group[1].waitForAOF()
+                }
+                try group[0].write([isDrained ? ["DEL", "page"] : page])
+                group[0].kill()
+                try group[0].truncateAOF(to: syncedBytes)
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                #expect(try group[1].ask("EXISTS", "jobs").integer == 0, "\(fix.text)")
+            }
+        }
+
+        @Test("a replica wins against an RDB file from before its first sync, and the result names the backup")
+        func snapshotBeforeSync() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .unconnected) { group in
+                try group[0].askAll(sets(10, prefix: "old") + [["SAVE"]])
+                let savedAt = ContinuousClock.now
+                try group[1].execute("REPLICAOF", "127.0.0.1", "\(group.ports[0])")
+                try await wait(for: "the file to be clearly older") { ContinuousClock.now > savedAt + .seconds(5) }
+                try group[0].write(sets(10, prefix: "new"))
+                group[0].kill()
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                #expect((try? group[0].keyCount()) == 20, "\(fix.text)")
+                #expect(fix.output.contains(/Backups:\s+\S+rcdoctor-copy-/), "\(fix.text)")
             }
         }
 

@@ -112,7 +112,8 @@ extension BackupReview {
         let text = language.localized(
             """
             rcdoctor can't prove that the master has all the data that \(nodes) had. Restore a backup only if you find \
-            that data is missing, because a restore also brings back deleted keys. Backups:
+            that data is missing, because a restore also brings back deleted keys. fix --restore counts the keys that \
+            differ before it asks for confirmation. Backups:
             """
         )
         let locations = undecided.map { backup in "\n  \(backup.location)" }

@@ -12,7 +12,11 @@ extension Report {
     init(_ examination: Examination) throws {
         let snapshot = examination.snapshot
         // A capture has nothing to repair; each of its findings carries its advice.
-        let plan = snapshot?.fixes == nil && examination.kind != .capture ? RepairPlanner.plan(examination) : nil
+        var plan = snapshot?.fixes == nil && examination.kind != .capture ? RepairPlanner.plan(examination) : nil
+        // Such steps and their risk are only known after the comparison, which the next step recommends.
+        if plan?.risk == .destructive, examination.kind == .live, !examination.undecidedPairs.isEmpty {
+            plan = plan?.withoutDestructive(examination)
+        }
         var fixes =
             snapshot?.fixes
             ?? (plan?.summaries(of: examination.diagnosis.findings.filter { !$0.isAdvisory }) ?? [:]).filter {

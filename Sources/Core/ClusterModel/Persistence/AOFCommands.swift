@@ -13,7 +13,6 @@ package struct AOFCommands: Sendable {
 
     struct Command: Sendable {
         let hash: Int
-        let bytes: Int
         /// For a command in a transaction, the end of the transaction.
         var end: Position
     }
@@ -57,7 +56,7 @@ package struct AOFCommands: Sendable {
                 transactionStart = nil
             case let name:
                 let hash = hash(of: arguments, in: bytes, named: name)
-                commands.append(Command(hash: hash, bytes: position - start, end: end))
+                commands.append(Command(hash: hash, end: end))
             }
         }
         if let transactionStart { commands.removeSubrange(transactionStart...) }
@@ -114,13 +113,15 @@ extension AOFCommands {
         package let position: Position
         /// The number of commands after that place.
         package let laterCommands: Int
-        /// Whether enough bytes agree; otherwise, the datasets at that place still have to be compared.
+        /// Whether enough commands agree; otherwise, the datasets at that place still have to be compared.
         package let isProof: Bool
     }
 
-    /// How many bytes of commands must agree to prove a common history.
-    private static let proofBytes = 4096
-    /// How many commands must agree to show a fork, if fewer bytes do because an AOF has no earlier commands.
+    /// How many commands must agree to prove a common history, half of them different from each other.
+    ///
+    /// An application may repeat a few commands at any time, however large they are.
+    private static let proofCommands = 1000
+    /// How many commands must agree to show a fork, if an AOF has no earlier ones.
     private static let minCommandsBeforeFork = 8
 
     package static func relation(of first: AOFCommands, to second: AOFCommands) -> Relation {
@@ -134,7 +135,14 @@ extension AOFCommands {
         where inFirst[0].index == first.commands.count - 1 && inSecond[0].index == second.commands.count - 1:
             return .continued(first.continuation(after: inFirst[0], isInFirst: true))
         case (0, 0): return first.fork(from: second)
-        default: return .unrelated
+        default:
+            // If both AOFs began with the same dataset, the shorter one is the beginning of the longer one.
+            let isInFirst = first.commands.count >= second.commands.count
+            let (longer, shorter) = isInFirst ? (first, second) : (second, first)
+            guard longer.commands.starts(with: shorter.commands, by: { $0.hash == $1.hash }) else { return .unrelated }
+            return .continued(
+                longer.continuation(after: Match(index: shorter.commands.count - 1), isInFirst: isInFirst)
+            )
         }
     }
 
@@ -142,26 +150,25 @@ extension AOFCommands {
     private struct Match {
         let index: Int
         var commands = 0
-        var bytes = 0
     }
 
     private func continuation(after match: Match, isInFirst: Bool) -> Continuation {
-        Continuation(
+        let distinct = Set(commands[...match.index].suffix(match.commands).map(\.hash))
+        return Continuation(
             isInFirst: isInFirst,
             position: commands[match.index].end,
             laterCommands: commands.count - 1 - match.index,
-            isProof: match.bytes >= Self.proofBytes
+            isProof: match.commands == Self.proofCommands && distinct.count * 2 >= match.commands
         )
     }
 
-    /// Nil if the commands differ before `proofBytes` agree, or either AOF has no earlier command.
+    /// Nil unless `proofCommands` agree, or all commands back to the beginning of either AOF.
     private func match(endingAt index: Int, with other: AOFCommands, at otherIndex: Int) -> Match? {
         var match = Match(index: index)
-        while match.bytes < Self.proofBytes, match.commands <= min(index, otherIndex) {
-            let command = commands[index - match.commands]
-            guard command.hash == other.commands[otherIndex - match.commands].hash else { return nil }
+        while match.commands < Self.proofCommands, match.commands <= min(index, otherIndex) {
+            let isEqual = commands[index - match.commands].hash == other.commands[otherIndex - match.commands].hash
+            guard isEqual else { return nil }
             match.commands += 1
-            match.bytes += command.bytes
         }
         return match
     }
@@ -185,9 +192,7 @@ extension AOFCommands {
                 let match = match(endingAt: index, with: other, at: otherIndex)
             else { continue }
             let beginAlike = index == otherIndex && match.commands > index
-            guard match.bytes >= Self.proofBytes || match.commands >= Self.minCommandsBeforeFork || beginAlike else {
-                continue
-            }
+            guard match.commands >= Self.minCommandsBeforeFork || beginAlike else { continue }
             let rest = commands[index...]
             let otherRest = other.commands[otherIndex...]
             let common = zip(rest, otherRest).prefix { $0.hash == $1.hash }.count

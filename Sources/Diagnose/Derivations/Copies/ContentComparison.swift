@@ -11,6 +11,9 @@ package struct DatasetPair: Sendable {
     /// Whether the source has taken over from the copy, so that a difference alone is not a loss.
     package var isSuperseded: Bool { Succession(own: source, other: copy).hasTakenOver }
 
+    /// Whether a repair can't choose between the two datasets without a comparison.
+    package var isUndecided: Bool { !isSuperseded && !reversed.isSuperseded }
+
     /// Whether the counters of the running source cover all changes since the copy left off.
     package var hasUnbrokenCounters: Bool { Succession(own: source, other: copy).hasRunWithoutBreak }
 
@@ -63,6 +66,12 @@ extension DataCopy {
     /// What a comparison has shown about this dataset as the replacement of `other`; nil if none applies any more.
     package func comparison(with other: DataCopy) -> DatasetComparisonFact? {
         other.comparisons.last { $0.source == node && $0.version == other.version && continues($0.sourceVersion) }
+    }
+
+    /// Whether a comparison has shown that both datasets have the same keys.
+    package func hasEqualKeys(as other: DataCopy) -> Bool {
+        guard let compared = comparison(with: other) else { return false }
+        return [compared.missingKeys, compared.extraKeys, compared.differentKeys] == [0, 0, 0]
     }
 
     /// Changes whenever the dataset may have changed.

@@ -103,7 +103,7 @@ package struct DataCopy: Sendable {
     /// When a running master last wrote its RDB file, or else started; nil if a save or a sync may have written it since.
     private var savedAt: Int?
     /// When a replica whose link is up last received anything from its master.
-    private var lastContactAt: Int?
+    private(set) var lastContactAt: Int?
     /// `repl-backlog-ttl`, seconds: a master without replicas changes its replication ID after that long.
     var backlogTTL = 3600
     /// When a stopped master logged the loss of each replica that did not connect again, by the replica's address.
@@ -120,7 +120,8 @@ package struct DataCopy: Sendable {
         self.node = node
         self.files = files
         place = files.place
-        if place == .rdb, let rdb = files.rdb {
+        // An RDB file without keys has a position too, which shows whether its keys were deleted.
+        if place == .rdb || place == .none && !files.readsAOF, let rdb = files.rdb {
             if let id = rdb.replid, let offset = rdb.offset {
                 position = Position(id: id, offset: offset)
                 hasReplicated = true
@@ -244,6 +245,12 @@ extension DataCopy {
 
     /// Whether the server loaded an AOF that may have held keys, even if the dataset is empty now.
     var mayHaveLoadedKeysFromAOF: Bool { process?.loaded == .aof && startedEmptyAt == nil }
+
+    /// Whether the dataset may be empty because its keys were deleted, in its own AOF or by its master.
+    func mayHaveBeenEmptied(beside other: DataCopy) -> Bool {
+        let hasReceivedWrites = process.map { $0.hasSynced && $0.writes > 0 } == true && master == other.node
+        return mayHaveLoadedKeysFromAOF || hasReceivedWrites
+    }
 
     /// A file with data that a running master did not load, and that its next save or AOF rewrite replaces.
     package var unloadedFile: Place? {

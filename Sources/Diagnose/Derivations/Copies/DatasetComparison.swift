@@ -49,7 +49,7 @@ struct DatasetComparison {
         let succession = Succession(own: own, other: other)
         if succession.hasTakenOver { return nil }
         if succession.hasStartedWithoutOthersData || succession.isRolledBack { return .lacking }
-        if own.isEmpty, !own.mayHaveLoadedKeysFromAOF { return .lacking }
+        if own.isEmpty, !own.mayHaveBeenEmptied(beside: other) { return .lacking }
         return nil
     }
 
@@ -60,7 +60,8 @@ struct DatasetComparison {
         if own.isEmpty || own.place == .unknown { return .contained }
         let isOtherAhead = other.covers(own) && !own.covers(other)
         if isOtherAhead { return .lacking }
-        return other.mayHaveLoadedKeysFromAOF ? nil : .contained
+        if own.covers(other) || isStreamingToOther { return .contained }
+        return other.mayHaveBeenEmptied(beside: own) ? nil : .contained
     }
 
     /// Whether `own` is running, and `other` is a connected replica of it.

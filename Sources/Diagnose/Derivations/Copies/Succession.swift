@@ -1,4 +1,5 @@
 import ClusterModel
+import Facts
 
 /// How the server of the dataset `own` came to stand in for `other`, if the two have no replication ID in common.
 ///
@@ -8,11 +9,10 @@ struct Succession {
     let own: DataCopy
     let other: DataCopy
 
-    /// Whether `own` is the master of `other`, and has served their clients since `other` left off.
+    /// Whether `own` has continued from where `other` left off.
     var hasTakenOver: Bool {
-        guard other.master == own.node, !other.isEmpty, !hasOtherWrittenAsMaster, !hasMissedLastWrites else {
-            return false
-        }
+        if hasSyncedAfterSnapshot { return true }
+        guard other.master == own.node, !hasOtherWrittenAsMaster, !hasMissedLastWrites else { return false }
         // The successor may have restarted since its promotion, and only an AOF keeps all of its data.
         let hasKeptItsAOF = own.place == .aof || own.mayHaveLoadedKeysFromAOF
         return hasRunWithoutBreak || other.wasReplaced && hasKeptItsAOF && !hasStartedWithoutOthersData
@@ -59,6 +59,19 @@ struct Succession {
         let saved = own.runsFromUnchangedRDB ? own.previousPosition : own.place == .rdb ? own.position : nil
         guard let saved, let received = other.position else { return false }
         return saved.offset < received.offset
+    }
+
+    /// Whether `other` is the RDB file of a stopped master, from which the running replica `own` has had a later full sync.
+    ///
+    /// A replica that was connected during the save shares the file's replication ID. One that has another ID, and heard
+    /// from the master after the time in the file's header, has connected since.
+    private var hasSyncedAfterSnapshot: Bool {
+        guard other.place == .rdb, own.master == other.node, let replica = own.process, !replica.isMaster,
+            replica.hasSynced, !own.isEmpty, other.files.rdb?.createdSeconds != nil, let savedAt = other.changedAt,
+            let contactAt = own.changedAt ?? own.lastContactAt
+        else { return false }
+        let isSnapshotAhead = other.files.rdbKeepsOffset && other.position?.offset ?? 0 > own.position?.offset ?? 0
+        return contactAt > savedAt.plus(DataCopy.timeTolerance) && !isSnapshotAhead
     }
 
     /// When `other` last changed; if that is unknown, a server without writes counts as unchanged since its start.

@@ -68,6 +68,16 @@ package enum DumpPayload {
         case 16: return listpack(try string(&input)).map(hash)
         case 17: return listpack(try string(&input)).flatMap(sortedSet)
         case 20: return listpack(try string(&input)).map { .set(Set($0)) }
+        case 22, 24: return try hashWithTTLs(&input, hasEarliestTime: payload.first == 24, isValkey: isValkey(payload))
+        case 25:
+            try input.skip(8)
+            guard let entries = listpack(try string(&input)) else { return nil }
+            return hash(
+                stride(from: 2, to: entries.count, by: 3).flatMap { index in
+                    let expiry = Int(String(decoding: entries[index], as: UTF8.self)) ?? 0
+                    return [entries[index - 2], fieldValue(entries[index - 1], expiry: expiry)]
+                }
+            )
         case 15: return try stream(payload, from: &input, version: 1)
         case 19: return try stream(payload, from: &input, version: 2)
         case 21: return try stream(payload, from: &input, version: 3)
@@ -134,6 +144,31 @@ package enum DumpPayload {
 
     private static func hash(_ strings: [[UInt8]]) -> Contents {
         .hash(Dictionary(stride(from: 1, to: strings.count, by: 2).map { (strings[$0 - 1], strings[$0]) }) { $1 })
+    }
+
+    private static func isValkey(_ payload: [UInt8]) -> Bool {
+        let firstValkeyVersion: UInt8 = 80
+        return payload.suffix(10).first.map { $0 >= firstValkeyVersion } ?? false
+    }
+
+    private static func hashWithTTLs(_ input: inout RDBInput, hasEarliestTime: Bool, isValkey: Bool) throws(RDBError)
+        -> Contents
+    {
+        // The times are relative to the earliest one, plus 1, because 0 stands for none.
+        let base = hasEarliestTime ? try input.int64() &- 1 : 0
+        var strings: [[UInt8]] = []
+        for _ in 0..<(try input.count()) {
+            let time = isValkey ? 0 : Int(truncatingIfNeeded: try input.number())
+            let (field, value) = (try string(&input), try string(&input))
+            let expiry = isValkey ? max(0, try input.int64()) : time == 0 ? 0 : base &+ time
+            strings += [field, fieldValue(value, expiry: expiry)]
+        }
+        return hash(strings)
+    }
+
+    /// The value of a hash field together with its expiration time, which is 0 for none.
+    private static func fieldValue(_ value: [UInt8], expiry: Int) -> [UInt8] {
+        expiry == 0 ? value : value + Array("\0expires \(expiry)".utf8)
     }
 
     private static func sortedSet(_ strings: [[UInt8]]) -> Contents? {

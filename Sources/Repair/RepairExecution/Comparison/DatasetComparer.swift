@@ -16,9 +16,6 @@ package actor DatasetComparer {
     /// Receives what the comparison is doing.
     package typealias Progress = @Sendable (String) -> Void
 
-    /// The bytes that are read at the end of each AOF; more only if those show nothing.
-    private static let searchedBytes = [1 << 20, 32 << 20]
-
     /// The facts for the later scans of the run.
     package private(set) var results: [DatasetComparisonFact] = []
 
@@ -53,17 +50,19 @@ package actor DatasetComparer {
         if case .continued(let continuation) = relation, continuation.isProof { return facts(pair, by: continuation) }
 
         var forward = pair.fact(unprovedContainment(of: pair, in: examination))
-        var backward = pair.reversed.fact(.unknown)
+        var backward = pair.reversed.fact(unprovedContainment(of: pair.reversed, in: examination))
         do {
             let sourceKeys = try await reader.keys(of: pair.source)
             let copyKeys = try await reader.keys(of: pair.copy)
             let difference = copyKeys.difference(from: sourceKeys, at: ServerClock.localTime)
-            if difference.isEmpty { return [pair.fact(.contained), pair.reversed.fact(.contained)] }
-            if pair.isSuperseded, isUnexplained(difference.onlyInFirst, in: pair, of: examination) {
+            if difference.isEmpty {
+                (forward, backward) = (pair.fact(.contained), pair.reversed.fact(.contained))
+            } else if pair.isSuperseded, isUnexplained(difference.onlyInFirst, in: pair, of: examination) {
                 forward = pair.fact(.lacking)
             }
             forward.add(difference)
             backward.add(difference.reversed)
+            if difference.isEmpty { return [forward, backward] }
             if case .continued(let continuation) = relation {
                 // Few commands may agree by chance, unless the datasets were equal at that point too.
                 let longer = continuation.isInFirst ? pair.source : pair.copy
@@ -86,21 +85,16 @@ package actor DatasetComparer {
 
     /// The relation of the source's AOF to that of the copy.
     private static func relation(of pair: DatasetPair, with reader: DatasetReader) async -> AOFCommands.Relation {
-        for limit in searchedBytes {
-            guard let copy = await reader.log(of: pair.copy, bytes: limit),
-                let source = await reader.log(of: pair.source, bytes: limit)
-            else { break }
-            let relation = AOFCommands.relation(of: source.commands, to: copy.commands)
-            if case .continued(let continuation) = relation {
-                // A dataset is contained only if its AOF has all of its writes.
-                let isCopyContained = continuation.isInFirst
-                let isSourceContained = !continuation.isInFirst || continuation.laterCommands == 0
-                let isCurrent = (copy.isCurrent || !isCopyContained) && (source.isCurrent || !isSourceContained)
-                return isCurrent ? relation : .unrelated
-            }
-            if relation != .unrelated || !(copy.isPartial || source.isPartial) { return relation }
+        guard let copy = await reader.log(of: pair.copy), let source = await reader.log(of: pair.source) else {
+            return .unrelated
         }
-        return .unrelated
+        let relation = AOFCommands.relation(of: source.commands, to: copy.commands)
+        guard case .continued(let continuation) = relation else { return relation }
+        // A dataset is contained only if its AOF has all of its writes.
+        let isCopyContained = continuation.isInFirst
+        let isSourceContained = !continuation.isInFirst || continuation.laterCommands == 0
+        let isCurrent = (copy.isCurrent || !isCopyContained) && (source.isCurrent || !isSourceContained)
+        return isCurrent ? relation : .unrelated
     }
 
     private static func facts(_ pair: DatasetPair, by continuation: AOFCommands.Continuation) -> [DatasetComparisonFact]

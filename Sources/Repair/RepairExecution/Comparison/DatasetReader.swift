@@ -14,11 +14,12 @@ struct DatasetReader {
     /// The end of an AOF.
     struct Log {
         var commands: AOFCommands
-        /// Whether earlier commands were left unread.
-        var isPartial = false
         /// Whether the dataset has no write beyond these commands.
         var isCurrent = true
     }
+
+    /// How much is read at the end of an AOF.
+    private static let logBytes = 32 << 20
 
     private let connections: RepairConnections
     private let hosts: HostSample
@@ -33,12 +34,12 @@ struct DatasetReader {
 
     // MARK: - Commands
 
-    /// About this many bytes at the end of the AOF; nil unless the dataset has a readable AOF that records its history.
-    func log(of copy: DataCopy, bytes limit: Int) async -> Log? {
+    /// Nil unless the dataset has a readable AOF that records its history.
+    func log(of copy: DataCopy) async -> Log? {
         guard copy.place == .aof || copy.process?.writesAOF == true, hosts.canAccessHost(of: copy.node),
             let files = DataFileSet(aofIn: copy.files)
         else { return nil }
-        var left = limit
+        var left = Self.logBytes
         let queries: [ShellCommand] = files.parts.reversed().map { part in
             let isRDB = part.kind == "aof-base" && part.rdbVersion != nil
             let count = isRDB ? 0 : left
@@ -47,7 +48,7 @@ struct DatasetReader {
         }
         guard let replies = try? await connections.shell(at: copy.node).call(queries.reversed()) else { return nil }
 
-        var log = Log(commands: AOFCommands(ignoringExpirationTimes: files.manifest == nil), isPartial: left == 0)
+        var log = Log(commands: AOFCommands(ignoringExpirationTimes: files.manifest == nil))
         var totalBytes = 0
         for (index, reply) in replies.enumerated() {
             let sizeLine = reply.bytes.prefix { $0 != UInt8(ascii: "\n") }

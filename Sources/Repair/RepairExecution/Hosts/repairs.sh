@@ -254,7 +254,9 @@ r_version() {
 # Starts a server in the background that only pretends to load an AOF. With a `key-load-delay` of 100 microseconds it
 # reaches the invalid last line after 20 s or more, and exits even if this shell was killed.
 r_start_stand_in() {
-    stand_in_dir=$(mktemp -d) && stand_in_log=$(mktemp) || return
+    # The server's user may have no access to the TMPDIR of root.
+    stand_in_dir=$(if [ -n "$1" ] && [ "$1" != "$(id -un)" ]; then TMPDIR=/tmp mktemp -d; else mktemp -d; fi) &&
+        stand_in_log=$(mktemp) || return
     awk 'BEGIN { for (i = 0; i < 200000; i++) printf "*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n"; print "end" }' \
         >"$stand_in_dir/appendonly.aof" && r_give "$1" "$stand_in_dir"
     (user=$1 && cd "$2" && shift 2 && r_exec "$user" "$@" --dir "$stand_in_dir") >"$stand_in_log" 2>&1 &

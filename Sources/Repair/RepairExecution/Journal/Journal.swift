@@ -90,8 +90,9 @@ package struct Journal: Sendable {
 
     /// The entry that says what the journal is about; nil if it can't be read.
     var firstEntry: JournalEntry? {
-        guard let data = FileManager.default.contents(atPath: path) else { return nil }
-        return try? JSONDecoder().decode(JournalEntry.self, from: data.prefix { $0 != UInt8(ascii: "\n") })
+        // Enough for the IDs of the largest cluster.
+        guard let start = try? FileTree().read(path, part: .start(256 << 10)) else { return nil }
+        return try? JSONDecoder().decode(JournalEntry.self, from: Data(start.prefix { $0 != UInt8(ascii: "\n") }))
     }
 
     /// Whether the file ends within an entry, after a crash or because it was truncated.

@@ -16,8 +16,10 @@ extension Effects.Overwrite {
         let new = source.summary(language, isBrief: containment == .superseded)
         let differences = source.comparison(with: copy)?.sentences(in: language) ?? []
         if isDeferred {
-            let lead = language.localized("The data on \(name) (\(own)) may have writes that \(sourceName) lacks.")
-            let effect = language.localized("It is not overwritten while \(name) stays stopped.")
+            let lead = language.localized(
+                "rcdoctor can't prove that \(sourceName) has all the data of \(name) (\(own))."
+            )
+            let effect = language.localized("\(name) keeps its data while it stays stopped.")
             return language.sentences([lead] + differences + [effect])
         }
         let lead = language.localized(
@@ -29,6 +31,18 @@ extension Effects.Overwrite {
         return language.sentences([lead] + evidence + [danger(from: sourceName, in: language), unsaved])
     }
 
+    /// How a comparison has proved that the source contains the dataset; nil if replication IDs show that.
+    func proof(in language: Language) -> String? {
+        guard source.comparison(with: copy)?.containment == Containment.contained.rawValue else { return nil }
+        if source.hasEqualKeys(as: copy) {
+            return language.localized("\(copy.node) and \(source.node) have equal keys.")
+        }
+        guard let later = copy.comparison(with: source)?.missingWrites else {
+            return language.localized("The AOF of \(source.node) has all writes of \(copy.node).")
+        }
+        return language.localized("The AOF of \(source.node) has all writes of \(copy.node), and \(later) more.")
+    }
+
     private func danger(from sourceName: String, in language: Language) -> String {
         let lacksWrites = containment == .lacking && source.lacksWrites(of: copy)
         let wasFlushed = source.hasMoreFlushes(than: copy) && !lacksWrites
@@ -37,7 +51,7 @@ extension Effects.Overwrite {
             language.localized("Keys may be lost, because \(sourceName) has been flushed.")
         case .lacking: language.localized("\(sourceName) is missing some writes, which would be lost.")
         case .superseded:
-            language.localized("\(sourceName) has served the clients since, but may not have received every write.")
+            language.localized("\(sourceName) has continued from that dataset, but may not have received every write.")
         case .unknown, .contained: language.localized("Any writes that are missing on \(sourceName) would be lost.")
         }
     }

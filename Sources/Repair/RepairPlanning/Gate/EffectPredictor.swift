@@ -324,7 +324,9 @@ struct EffectPredictor {
 
         // A flush keeps the replication ID like any other write, and files don't show how many keys they hold.
         let running = followers.filter { $0.place == .memory }
-        if runningMaster == nil { effects.unverified = running.filter { $0.position != stored.position } }
+        if runningMaster == nil {
+            effects.unverified = running.filter { $0.position != stored.position && !stored.hasEqualKeys(as: $0) }
+        }
         // A replica that has synced shows what the master had, and is judged as an overwrite.
         let isDataKnown = running.contains { $0.process?.hasNeverSynced == false }
         effects.startsWithoutDataFiles =

@@ -161,7 +161,7 @@ extension RepairPlan {
         var listedReasons: Set<String> = []
         var listedBackups: Set<NodeName> = []
         for (index, verdict) in verdicts.enumerated() {
-            let newReasons = verdict.reasons.filter { listedReasons.insert($0).inserted }
+            let newReasons = (verdict.proofs + verdict.reasons).filter { listedReasons.insert($0).inserted }
             let newBackups = verdict.datasetsToBackUp.map(\.node).filter { listedBackups.insert($0).inserted }
             var step = steps[index]
             step.risk = max(step.risk, verdict.risk)

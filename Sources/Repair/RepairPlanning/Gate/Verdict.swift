@@ -43,6 +43,8 @@ extension Gate {
         package var risk = Risk.safe
         /// Why data may be lost, with one entry for each dataset or other cause.
         package var reasons: [String] = []
+        /// How comparisons have shown that overwritten datasets lose nothing.
+        var proofs: [String] = []
         /// The other effects on clients or on the data, each as a phrase in lower case.
         package var warnings: [String] = []
         /// The protections that the action gives up.

@@ -56,6 +56,8 @@ struct SentinelHandoverPlanner {
             notes: notes(on: handover, replicas: replicas, hasUnverifiedSentinels: !unverifiedSentinels.isEmpty)
         )
         failover.parameters.handover = handover
+        // Only the pause would protect the writes, and it expires if rcdoctor is killed.
+        if handover.fence == nil { failover.risk = .destructive }
         failover.guards = [Condition(master.name, kind: .isMaster)]
         failover.verification.checks = checks(unverifiedSentinels: unverifiedSentinels)
         if let requiredSuccessor {

@@ -177,11 +177,9 @@ struct NextStepChooser {
     private var comparison: NextStep? {
         let mayAvertElection = recovery.elections.contains(where: \.leavesTimeToStart)
         let isUndecided = plan.risk == .destructive || !recovery.unrestored.isEmpty
-        guard !examination.hasComparedDatasets, recovery.elections.isEmpty ? isUndecided : mayAvertElection else {
-            return nil
-        }
-        let pairs = examination.copies.uncomparedPairs.filter { !$0.isSuperseded }
-        guard !pairs.isEmpty else { return nil }
+        guard recovery.elections.isEmpty ? isUndecided : mayAvertElection, case let pairs = examination.undecidedPairs,
+            !pairs.isEmpty
+        else { return nil }
         let nodes = language.names(pairs.flatMap { [$0.source.node, $0.copy.node] }.withoutDuplicates)
         let text = language.localized(
             """

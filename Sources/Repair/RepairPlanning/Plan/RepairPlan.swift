@@ -170,7 +170,9 @@ extension RepairPlan {
         plan.steps.removeAll { $0.risk == .destructive && $0.ordering.isFallback }
         while case let risky = plan.steps.filter({ $0.risk == .destructive && isCandidate($0) }), !risky.isEmpty {
             plan.steps.removeAll { step in
-                risky.contains(where: step.isDropped) && (step.action != .saveCopy || step.origin.isRequest)
+                // A recovery may share a step with another repair, but does not depend on that repair.
+                let causes = risky.filter { $0.ordering.isPartOfRecovery || !step.ordering.isPartOfRecovery }
+                return causes.contains(where: step.isDropped) && (step.action != .saveCopy || step.origin.isRequest)
             }
             plan.assessRisks(with: Gate(examination))
         }

@@ -109,7 +109,7 @@ struct ClusterRecovery {
     private func promote(_ replica: Member, over master: Member) -> [RepairStep] {
         guard let id = replica.line?.id, let masterID = master.line?.id else { return [] }
         let newerData = newerData(of: master, missingOn: replica)
-        let isNewest = newerData == nil && !recovery.chosen.contains(replica.name)
+        let isNewest = newerData == nil && recovery.isNewest(replica.name, after: master.name)
         var step = Recovery.step(
             on: replica.name,
             title: "promote this replica of \(master.name)" + (isNewest ? ", because it has the most recent data" : ""),

@@ -136,6 +136,11 @@ struct Recovery {
         }
     }
 
+    /// Whether a replica is promoted for its data, and not by the operator's choice or beside files that may be newer.
+    func isNewest(_ replica: NodeName, after master: NodeName) -> Bool {
+        !chosen.contains(replica) && !copies.awaitsDecision(on: copies[master], against: copies[replica])
+    }
+
     /// The findings that leave a member to the recovery, the most specific one first.
     func findings(about member: Member) -> [Finding] {
         let own = findings.filter { $0.isAbout(member) }
@@ -229,17 +234,18 @@ struct Recovery {
 
     /// The remedy if no dataset of the shard contains all others; nil if the replica can't be promoted.
     ///
-    /// Service comes back in a way that overwrites nothing, if there is one. Otherwise the operator has to consent, and
-    /// is offered the dataset that keeps more keys.
+    /// Service comes back in a way that overwrites nothing, if there is one. Otherwise the operator has to consent.
+    /// Either way, the dataset that keeps more keys is preferred.
     private func remedy(forDiverged master: Member, from successor: DataCopy) -> Remedy? {
         let files = copies[master.name]
         let running = copies.attachedReplicas(of: master.name).filter { $0.place == .memory }
         let startOverwritesNothing = running.allSatisfy { copies.survival(of: $0, under: files) >= .superseded }
-        if startOverwritesNothing, successor.containment(of: files) < .superseded { return .startMaster }
+        let difference = files.comparison(with: successor)
+        // Clients would fork the history by writing to a master that lacks keys of its replica.
+        let hasMoreKeys = (difference?.missingKeys ?? 0) > (difference?.extraKeys ?? 0)
+        if startOverwritesNothing, !hasMoreKeys, successor.containment(of: files) < .superseded { return .startMaster }
         // Without Sentinels or a cluster, clients reach only the master, which has to sync from the replica first.
         let staysMaster = isCluster || copies.sentinels.contains { $0.master == master.name }
-        let difference = files.comparison(with: successor)
-        let hasMoreKeys = (difference?.missingKeys ?? 0) > (difference?.extraKeys ?? 0)
         guard staysMaster || hasMoreKeys, case .promote = promotion(of: successor.node, over: master) else {
             return nil
         }

@@ -200,7 +200,7 @@ struct ReplicationRecovery {
         var step = Recovery.step(
             on: best.name,
             title: "promote this replica of \(master)"
-                + (chosen.contains(best.name) ? "" : ", because it has the most recent data"),
+                + (recovery.isNewest(best.name, after: master) ? ", because it has the most recent data" : ""),
             action: .promote
         )
         step.guards = replicas.compactMap { copies[$0.name].unchangedReplica }

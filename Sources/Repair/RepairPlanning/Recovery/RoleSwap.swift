@@ -68,7 +68,9 @@ struct RoleSwap {
         guard let address = used ?? examination.peerAddress(ofMaster: master, for: replica.name) else {
             return ProcedureResult()
         }
-        var promote = step(on: replica.name, title: "promote the replica with the most recent data", action: .promote)
+        let isNewest = copies[replica.name].containment(of: copies[master]) >= .superseded
+        let title = isNewest ? "promote the replica with the most recent data" : "promote this replica"
+        var promote = step(on: replica.name, title: title, action: .promote)
         promote.guards = [copies[replica.name].unchangedReplica].compactMap(\.self)
         // The replica is promoted last, so that it remains a replica if the master fails to start.
         let reversal = (startup.isEmpty ? demotion : startup) + [promote]

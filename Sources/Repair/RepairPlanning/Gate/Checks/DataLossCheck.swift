@@ -41,6 +41,7 @@ struct DataLossCheck: SafetyCheck {
         let copy = overwrite.copy
         let other = overwrite.source
         let containment = overwrite.containment
+        if containment == .contained, let proof = overwrite.proof(in: language) { verdict.proofs.append(proof) }
         guard containment != .contained, !verdict.endangered.contains(where: { $0.node == copy.node }) else { return }
         verdict.endangered.append(copy)
         if containment == .lacking, other.lacksWrites(of: copy) { verdict.nodesWithUniqueWrites.insert(copy.node) }

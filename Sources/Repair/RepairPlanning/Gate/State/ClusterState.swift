@@ -136,6 +136,7 @@ package struct ClusterState: Sendable {
             runningMasters.remove(node)
         case .onHost(.start):
             if copies.contains(node), copies[node].master == nil { runningMasters.insert(node) }
+            if let master = copies[node].master, copies[master].place == .memory { superseded.insert(node) }
         case .onHost(.edit):
             guard let address = action.address else { break }
             let master = copies.node(at: address)
@@ -150,11 +151,13 @@ package struct ClusterState: Sendable {
             if move.kind == .slots { nodes[move.target.node]?.slots.formUnion(move.slots) }
         case .addSlots(let slots): nodes[node]?.slots.formUnion(slots)
         case .addSlotRange(let slots): nodes[node]?.slots.formUnion(SlotSet(range: slots))
+        case .openSlots(let slots, let isImporting, _):
+            if !isImporting { nodes[node]?.migrating.formUnion(slots) }
         case .flushSlots: nodes[node]?.giveUp(.all)
         // A server that is stopped may be restarted at once, so it keeps its role.
         case .shutDown: break
         case .rewriteConfig, .setUser, .deleteUser, .saveUsers, .sentinelSet, .sentinelReset, .sentinelRemove,
-            .sentinelMonitor, .meet, .forget, .reset, .deleteSlots, .assignSlot, .openSlots, .closeSlots, .setEpoch,
+            .sentinelMonitor, .meet, .forget, .reset, .deleteSlots, .assignSlot, .closeSlots, .setEpoch,
             .bumpEpoch, .saveNodesConf, .unpause, .killScript, .flushScripts, .loadLibrary, .deleteLibrary,
             .onHost(.restore), .onHost(.putBackEdits), .saveCopy, .unknown:
             break

@@ -19,7 +19,7 @@ package struct ServerState: Sendable {
     private(set) var hasBeenMember = false
     private var view: ClusterNodes?
     private var importing = SlotSet()
-    private var migrating = SlotSet()
+    var migrating = SlotSet()
     private(set) var keys = 0
     private(set) var hasKeysOutsideDatabase0 = false
     /// Bytes that count towards `maxmemory`, and bytes of keys.
