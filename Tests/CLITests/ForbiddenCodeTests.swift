@@ -19,7 +19,8 @@ import Testing
         "Collect/HostAccess/Containers/Tunnel.swift", "Collect/HostAccess/Containers/FileWriter.swift",
         "Collect/HostAccess/Containers/ContainerStart.swift",
         "Repair/RepairPlanning/Advice/CommandRenderer.swift", "Repair/RepairExecution/Files/PendingEdits.swift",
-        "Repair/RepairExecution/Files/FileModes.swift",
+        "Repair/RepairExecution/Files/FileModes.swift", "Repair/RepairExecution/Hosts/ReplicaSearch.swift",
+        "Repair/RepairExecution/Comparison/DatasetReader.swift",
     ]
 
     /// Code that drives real servers, blocks a thread, or measures this process itself.

@@ -99,7 +99,7 @@ extension RealClusters {
                 let run = try await answer("--restore \(file) --replace --allow destructive", in: group) {
                     try group[0].askAll([["MSET", "key0", "new", "key1", "new", "key3", "new"], ["DEL", "key4"]])
                 }
-                #expect(run.exit == 1 && run.output.contains("26 missing, 3 equal, 2 different"), "\(run.text)")
+                #expect(run.exit == 1 && run.output.contains("26 missing, 3 equal, 3 different"), "\(run.text)")
                 let values = try group[0].ask("MGET", "key0", "key1", "key2", "key3", "key4", "key5").array?.map(
                     \.string
                 )

@@ -140,7 +140,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a shard that is down starts from its newest dataset, and the older files can be restored")
+        @Test("an RDB file that differs from an AOF is overwritten only with consent, and can be restored")
         func newestCopy() async throws {
             try await TestCluster.withDaemons(
                 nodes: 2,
@@ -155,7 +155,17 @@ extension RealClusters {
                 _ = try await group.doctorOnAll("scan")
                 group[1].kill()
                 group[0].kill()
-                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                let first = try await group.doctorOnAll("fix", "--apply", "--yes")
+                #expect(first.output.contains("Keys only on \(group.names[0]): 1;"), "\(first.text)")
+                #expect((try? group[0].keyCount()) == nil, "\(first.text)")
+                let fix = try await group.doctorOnAll(
+                    "fix",
+                    "--apply",
+                    "--allow",
+                    "destructive",
+                    "--confirm",
+                    group.names[0]
+                )
                 try #require([try? group[0].keyCount(), try? group[1].keyCount()] == [49, 49], "\(fix.text)")
                 #expect(try group[0].info("role") == "master", "\(fix.text)")
                 let back = try await group.shell(try command("-\(group.ports[0])-", in: fix.output) + " --yes")
@@ -353,7 +363,9 @@ extension RealClusters {
                         return view.split(separator: "\n").contains { $0.hasPrefix(ids[side]) && $0.contains("slave") }
                     }
                 }
-                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                // The owner's successor has replayed the DEL of each moved key, which looks like a client's.
+                let consent = side == 0 ? ["--allow", "destructive", "--confirm", group.names[1]] : []
+                let fix = try await group.doctor(["fix", "--apply", "--yes"] + consent + group.names)
                 let reads = try group.ports.indices.map {
                     try group[$0].askAll((0..<20).map { ["GET", "\(tag)\($0)"] })
                 }
