@@ -548,12 +548,12 @@ if isFuzzing {
             name: "IntegrationTests",
             dependencies: [
                 "ClusterModel", "CommandSupport", "ConfigFiles", "DevTool", "Diagnosis", "Examination", "Facts",
-                "History", "HostAccess", "Hosts", "Lab", "Localization", "Nodes", "Platform", "RESP", "RepairPlanning",
-                "Reports", "RuleFormat", "RuleLoading", "Rules", "SampleCluster", "ServerConnection", "TestSupport",
-                "Watch",
+                "History", "HostAccess", "Hosts", "Lab", "Localization", "Nodes", "Platform", "RESP", "RepairExecution",
+                "RepairPlanning", "Reports", "RuleFormat", "RuleLoading", "Rules", "SampleCluster", "ServerConnection",
+                "TestSupport", "Watch",
                 .product(name: "GRDB", package: "GRDB.swift"),
                 // Indirect
-                "Capture", "ClusterBus", "Commands", "Derivations", "Keyspace", "RepairExecution", "Replication",
+                "Capture", "ClusterBus", "Commands", "Derivations", "Keyspace", "Replication",
             ],
             swiftSettings: settings
         ),

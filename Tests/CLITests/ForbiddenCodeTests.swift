@@ -20,7 +20,7 @@ import Testing
         "Collect/HostAccess/Containers/ContainerStart.swift",
         "Repair/RepairPlanning/Advice/CommandRenderer.swift", "Repair/RepairExecution/Files/PendingEdits.swift",
         "Repair/RepairExecution/Files/FileModes.swift", "Repair/RepairExecution/Hosts/ReplicaSearch.swift",
-        "Repair/RepairExecution/Comparison/DatasetReader.swift",
+        "Repair/RepairExecution/Comparison/DatasetReader.swift", "Repair/RepairExecution/Files/EntryWriter.swift",
     ]
 
     /// Code that drives real servers, blocks a thread, or measures this process itself.

@@ -106,7 +106,7 @@ extension AdviceGate {
 
     @Test("advice does not persist appendonly while the first AOF is being written")
     func firstAOF() throws {
-        let advice = try render("[{ text: t, set: appendonly yes }]")
+        let advice = try render("[{ text: t, set: appendonly yes }]") { $0.rewritesUnreadFiles = true }
         #expect(advice.flatMap(\.commands) == ["\(client) CONFIG SET appendonly yes"])
         #expect(advice.text.contains("Run CONFIG REWRITE only after"))
     }
@@ -123,10 +123,14 @@ extension AdviceGate {
 
     @Test("settings are followed by one CONFIG REWRITE, and no part of a sequence runs without its variables")
     func settings() throws {
-        let steps = try render(#"[{ text: A, set: 'save "60 1"' }, { set: "requirepass {NEW_PASSWORD}" }]"#)
+        let yaml = #"[{ text: A, set: 'notify-keyspace-events ""' }, { set: "requirepass {NEW_PASSWORD}" }]"#
+        let unread = try render(yaml)
+        #expect(!unread.text.contains("CONFIG REWRITE"))
+        #expect(unread.text.contains("A restart undoes this change"))
+        let steps = try render(yaml) { $0.rewritesUnreadFiles = true }
         #expect(
             steps.flatMap(\.commands) == [
-                #": "${NEW_PASSWORD:?}" && \#(client) CONFIG SET save '60 1'"#,
+                #": "${NEW_PASSWORD:?}" && \#(client) CONFIG SET notify-keyspace-events ''"#,
                 #"\#(client) CONFIG SET requirepass "${NEW_PASSWORD:?}""#,
                 #"REDISCLI_AUTH="${NEW_PASSWORD:?}" \#(client) CONFIG REWRITE"#,
             ]

@@ -90,7 +90,7 @@ import Testing
     @Test("a step is judged by what the steps before it leave")
     func order() {
         let steps = [
-            ("h:2", "CLUSTER FAILOVER FORCE"), ("h:2", "CONFIG SET masterauth x"), ("h:1", "CONFIG SET appendonly yes"),
+            ("h:2", "CLUSTER FAILOVER FORCE"), ("h:2", "CONFIG SET masterauth x"), ("h:1", "CONFIG SET masterauth x"),
         ]
         #expect(plan(steps, through: gate()).steps.map(\.risk) == [.disruptive, .safe, .safe])
     }

@@ -83,7 +83,10 @@ struct SimulatedRepair {
     {
         let examination = try examine()
         let events = Mutex(Outcome())
-        var run = RepairRun(connections: connections(for: examination), examination: examination, journal: journal) {
+        var options = RepairOptions()
+        options.rewritesUnreadFiles = true
+        let connections = connections(for: examination)
+        var run = RepairRun(connections: connections, examination: examination, journal: journal, options: options) {
             _ in try examine()
         }
         let isComplete = try await work(&run) { event in

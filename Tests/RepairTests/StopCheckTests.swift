@@ -15,7 +15,7 @@ import Testing
             cluster[port].failure = "fail"
         }
         let examination = try Examining(cluster).examination
-        return try StopCheck(NodeSelection(node: "127.0.0.1:9006"), willRestart: false, in: examination).notes
+        return try StopCheck(NodeSelection(nodes: ["127.0.0.1:9006"]), willRestart: false, in: examination).notes
     }
 
     @Test("another host that is down is mentioned")

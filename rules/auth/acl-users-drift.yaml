@@ -95,8 +95,8 @@ fix:
           the user's permissions and passwords on those nodes."
         if: not how = extra
         shell: >-
-          {holder.cli} ACL LIST | awk -v u={user} '$2 == u' | cut -d ' ' -f 3- | tr ' \n' '\0\0' | xargs -0 -r
-          {other.cli} ACL SETUSER {user} reset
+          {holder.cli} ACL LIST | awk -v u={user} '$2 == u' | cut -d ' ' -f 3- | (set -f; read -r rules &&
+          {other.cli} ACL SETUSER {user} reset $rules)
         where: local
         optional: true
       - on: other

@@ -8,6 +8,8 @@ confirm: 2s
 sql: |
   SELECT m.node AS node, m.id AS id, m.fail_votes AS fail_votes, m.observers AS observers,
     n.uptime_seconds AS uptime_seconds, n.host AS host, n.port AS port,
+    -- From 7.2 on, gossip spreads a CLUSTER FORGET to all nodes.
+    n.version_num >= 70200 AS spreads_forget,
     (SELECT MIN(b.observer) FROM blind_spot AS b WHERE b.node = m.node AND b.health = 'fail') AS observer
   FROM member AS m
   JOIN node AS n ON n.node = m.node AND n.id = m.id AND n.state = 'answered'
@@ -45,9 +47,11 @@ fix:
     procedure: meet-again
   - advice:
       - text: Make {observer} remove the node that is wrongly marked as failed, then add that node again.
+        if: not spreads_forget
         on: observer
         run: CLUSTER FORGET {id}
-      - on: observer
+      - if: not spreads_forget
+        on: observer
         run: CLUSTER MEET {host} {port} {node.bus_port}
       - text: Scan again after 70 seconds. If some nodes still show the FAIL flag, restart them one at a time. Fail over
           each master before its restart.

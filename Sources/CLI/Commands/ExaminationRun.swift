@@ -26,6 +26,14 @@ struct ExaminationRun {
     let memory = ScanMemory.persistent()
     /// Set for a command that plans repairs, and therefore compares the datasets that replication IDs don't relate.
     var comparer: DatasetComparer?
+    /// Whether the examinations include the leases of drained nodes.
+    var readsLeases = false
+
+    /// Makes the examinations include what a plan needs besides the findings.
+    mutating func prepareForPlanning() {
+        comparer = DatasetComparer()
+        readsLeases = true
+    }
 
     /// Examines a running cluster.
     ///
@@ -61,6 +69,10 @@ struct ExaminationRun {
             var examination = try await scan(sources)
             examination.lost = lost
             examination.hasComparedDatasets = comparer != nil
+            guard readsLeases else { return examination }
+            let leases = await Leases(in: examination, access: access).asScanned()
+            examination.leasedNodes = leases.leased
+            examination.nodesWithUnknownLease = leases.unknown
             return examination
         }
         let examination = try await scanWithResults()

@@ -23,7 +23,16 @@ struct CommandError: Error, CustomStringConvertible {
     let status: ExitStatus
     let message: String
 
+    /// Whether the cause is another rcdoctor, so that `--wait` may try again.
+    private(set) var isTemporary = false
+
     var description: String { message }
+
+    var temporary: CommandError {
+        var error = self
+        error.isTemporary = true
+        return error
+    }
 
     init(_ status: ExitStatus, _ message: String) {
         self.status = status

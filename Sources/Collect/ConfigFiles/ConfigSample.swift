@@ -170,6 +170,12 @@ package struct ConfigSample: Sendable {
     /// The bind address that identifies its host.
     var boundHost: String? { boundAddresses.first { HostKind($0) == .network } }
 
+    /// Whether `bind` names some of these addresses, and besides them only loopback addresses.
+    package func isBoundOnly(to hosts: Set<String>) -> Bool {
+        let addresses = boundAddresses.filter { HostKind($0) != .loopback }
+        return !addresses.isEmpty && hosts.isSuperset(of: addresses)
+    }
+
     /// Whether the server is reachable only from its own host.
     package var isOnlyLocal: Bool { bind.isOnlyLoopback }
 

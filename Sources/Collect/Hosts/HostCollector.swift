@@ -176,8 +176,11 @@ package struct HostSample: Sendable {
 
     /// Whether the host of a node shows its process, or a process that listens on its port.
     package func showsProcess(of node: NodeName) -> Bool {
-        system.processes.contains { $0.node == node } || remoteNodes.contains(node) && stoppedServer(named: node) == nil
+        process(of: node) != nil || remoteNodes.contains(node) && stoppedServer(named: node) == nil
     }
+
+    /// The process of a running node on an accessible host.
+    package func process(of node: NodeName) -> HostProcessFact? { system.processes.first { $0.node == node } }
 
     /// What is known of a stopped node on an accessible host.
     package func stoppedServer(named node: NodeName) -> StoppedServerFact? {

@@ -38,6 +38,15 @@ package struct ConnectionArguments: Sendable {
     package var shell = HostAccess(.ssh(user: nil, config: nil))
     /// Whether `--ssh` or `--via` was given.
     package var hasRemoteShell: Bool { hostOptions.contains { $0.hasPrefix("--ssh") || $0 == "--via" } }
+    /// Whether `--rewrite-unread-files` was given.
+    package var rewritesUnreadFiles = false
+
+    /// The option with which rcdoctor may be able to read more files of the servers; nil if there is none left.
+    package var optionForMoreFiles: String? {
+        if selectsContainers || hostOptions.contains("--sudo") { return nil }
+        return hasRemoteShell ? "--sudo" : "--ssh"
+    }
+
     /// The options that select rules, findings and hosts; a suggested repair needs them to plan the same steps.
     package var scopeOptions: [String] = []
     /// The environment variable that held the password, if one did.

@@ -10,6 +10,10 @@ package enum SHA256 {
         SHA256_Init(&context)
         SHA256_Update(&context, message, message.count)
         SHA256_Final(&digest, &context)
-        return digest.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
+        return digest.hexDigits
     }
+}
+
+extension [UInt8] {
+    var hexDigits: String { map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined() }
 }

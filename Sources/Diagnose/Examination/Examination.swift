@@ -47,6 +47,10 @@ package struct Examination: Sendable {
     package var unfinishedChange: NextStep?
     /// The backups that repairs on this host have made of writes which the masters lacked, the oldest first.
     package var backups: [KnownBackup] = []
+    /// The nodes that a drain has cleared, and that may be stopped at any moment; a plain scan does not read them.
+    package var leasedNodes: Set<NodeName> = []
+    /// The servers whose leases could not be read.
+    package var nodesWithUnknownLease: Set<NodeName> = []
     /// Whether the datasets that replication IDs don't relate were compared; a plain scan does not compare them.
     package var hasComparedDatasets = false
     private let cache = Cache()

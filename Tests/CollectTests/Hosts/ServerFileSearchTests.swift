@@ -1,4 +1,5 @@
 import ClusterModel
+import ConfigFiles
 import Facts
 import Foundation
 import Nodes
@@ -42,6 +43,22 @@ import Testing
         let server = try stoppedServer(["a": 9001, "b": 9001], given: "/srv/b/redis.conf")
         #expect(server.configFile == "/srv/b/redis.conf")
         #expect(server.startDirectory == "/")
+    }
+
+    @Test("on a shared disk, a file that is bound to the address of another node's host is not this server's")
+    func sharedDisk() throws {
+        let root = try TemporaryDirectory("search")
+        defer { root.remove() }
+        try FileManager.default.createDirectory(atPath: root.file("srv/b"), withIntermediateDirectories: true)
+        try root.write("port 6379\nbind 192.0.2.2 127.0.0.1\ndir /srv/b\n", to: "srv/b/redis.conf")
+        var peer = NodeSample(endpoint: Endpoint(host: "192.0.2.2", port: 6379), seed: true, state: .answered)
+        peer.info = InfoText("config_file:/srv/b/redis.conf\n")
+        func match(for host: String) -> ServerFileSearch.Match? {
+            let node = NodeSample(endpoint: Endpoint(host: host, port: 6379), seed: false, state: .refused)
+            return ServerFileSearch(for: node, in: FileTree(root.path), peers: [peer]).match(units: [])
+        }
+        #expect(match(for: "192.0.2.1")?.config.file == nil)
+        #expect(match(for: "192.0.2.2")?.config.file == "/srv/b/redis.conf")
     }
 
     @Test(

@@ -153,7 +153,7 @@ struct Stage: Sendable {
     func fix(_ view: View, arguments: [String]) async throws -> ProcessRun {
         let (targets, password) = try await targets(view)
         var argv = arguments
-        if case .remote = view.query { argv.append("--no-host") }
+        if case .remote = view.query { argv += ["--no-host", "--rewrite-unread-files"] }
         return try await doctor(["fix"] + targets + argv, password: password, within: .seconds(240))
     }
 

@@ -35,12 +35,16 @@ struct ApplyRun {
     private var journal: Journal?
     /// See `Examination.manualBackup`.
     private var manualBackup: NextStep?
+    /// The nodes whose files were not rewritten, for lack of consent.
+    private var unsavedNodes: Set<NodeName> = []
+    private var hasAskedAboutRewrites = false
 
     init(examining: ExaminationRun, flags: ReportFlags, confirmation: ConfirmationPolicy) {
         self.scanner = examining
         self.flags = flags
         self.confirmation = confirmation
         options.allowsDestructive = confirmation.allowsDestructive
+        options.rewritesUnreadFiles = examining.access.commandLine.rewritesUnreadFiles
     }
 
     var continuesJournal: Bool { journal != nil }
@@ -92,7 +96,11 @@ struct ApplyRun {
             Output.result(printer.text(of: plan, in: examination, for: .apply).text)
         }
         if plan.steps.isEmpty {
-            try RepairSession.mappingErrors { try recordRequest(ofEmptyPlan: plan, in: examination) }
+            if LeaseChange(of: plan, in: examination, access: scanner.access).isNeeded {
+                _ = try await run(plan, from: examination, seeds: seeds)
+            } else {
+                try RepairSession.mappingErrors { try recordRequest(ofEmptyPlan: plan, in: examination) }
+            }
             try await reachGoal(of: plan, from: examination, seeds: seeds)
         } else {
             try await apply(plan, in: examination, seeds: seeds)
@@ -121,6 +129,7 @@ struct ApplyRun {
             if plan.steps.isEmpty { return try await finish(plan, seeds: seeds, offersFurtherRound: true) }
         }
 
+        try await decideOnUnreadFiles(of: plan, in: examination)
         let scanAfterPrompt: Examination?
         do {
             scanAfterPrompt = try await confirm(plan, in: examination, seeds: seeds)
@@ -157,6 +166,36 @@ struct ApplyRun {
             )
         )
         return permitted
+    }
+
+    /// Asks whether files may be rewritten unchecked; throws if they may not, and the plan is unsafe without that.
+    private mutating func decideOnUnreadFiles(of plan: RepairPlan, in examination: Examination) async throws {
+        guard !options.rewritesUnreadFiles, !confirmation.forbids(plan.risk) else { return }
+        let mustSave = plan.steps.contains(where: \.isUnsafeUnlessSaved)
+        let mayAsk = !confirmation.skipsPrompt && !hasAskedAboutRewrites && Prompt.isPossible
+        guard mustSave || mayAsk else { return }
+        let nodes = await plan.nodesWithUnguardedRewrite(in: examination, access: scanner.access)
+        guard !nodes.isEmpty else { return }
+        let files = UnreadFiles(of: nodes, in: examination)
+        if mayAsk {
+            hasAskedAboutRewrites = true
+            let word = ConfirmationPolicy.rewriteWord
+            let request =
+                mustSave
+                ? printer.language.localized("Type \(word) to continue, or no to stop:")
+                : printer.language.localized("Type \(word) to continue with that risk, or no to skip the rewrites:")
+            options.rewritesUnreadFiles = Prompt.receives(word, to: files.question, request: request)
+        }
+        guard mustSave, !options.rewritesUnreadFiles else { return }
+        let next = files.repeating { option in
+            guard let journal, plan.maintenance?.isUndo == true else {
+                return examination.command(applying: plan, adding: [option])
+            }
+            let connection = scanner.access.commandLine
+            return plan.request.command("--undo", journal: journal.path, connection: connection, options: [option])
+        }
+        printer.show(next, labels: examination.diagnosis.labels)
+        throw RepairSession.refusal(because: printer.language.localized("the change can't be saved."))
     }
 
     /// Throws unless the options or the operator confirm the plan.
@@ -196,6 +235,7 @@ struct ApplyRun {
         )
         let result = try await runner.run(plan, from: examination, continuing: journal)
         journal = result.journal
+        unsavedNodes.formUnion(result.unsavedNodes)
         if result.unlistedReplicas.isEmpty { confirmedSteps += plan.steps }
         return result.unlistedReplicas
     }
@@ -272,6 +312,7 @@ struct ApplyRun {
             plan: plan,
             unmetGoal: currentRequest(of: plan).unmetGoal(in: examination),
             confirmedSteps: confirmedSteps,
+            unsavedNodes: unsavedNodes.sorted(),
             journal: journal,
             manualBackup: manualBackup,
             scope: scope,

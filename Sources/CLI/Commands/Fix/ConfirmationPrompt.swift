@@ -51,23 +51,33 @@ extension ConfirmationPolicy.Decision {
         return true
     }
 
-    /// Allows three tries, in case of typos.
-    ///
     /// - Parameter hint: how to confirm without a terminal.
     private func prompt(_ question: String, word: String, hint: String) throws {
-        guard isatty(STDIN_FILENO) == 1 else {
+        guard Prompt.isPossible else {
             throw CommandError(
                 .fixFailed,
                 localized: "confirmation is required, but there is no terminal. \(hint) Nothing was changed."
             )
         }
+        let request = Language.current.localized("Type \(word) to continue, or no to stop:")
+        if Prompt.receives(word, to: question, request: request) { return }
+        throw CommandError(.fixFailed, localized: "not confirmed. Nothing was changed.")
+    }
+}
+
+/// A question on the terminal.
+enum Prompt {
+    static var isPossible: Bool { isatty(STDIN_FILENO) == 1 }
+
+    /// Whether the operator types the word; allows three tries, in case of typos.
+    static func receives(_ word: String, to question: String, request: String) -> Bool {
         Output.error(question)
         for _ in 1...3 {
-            Output.error(Language.current.localized("Type \(word) to continue, or no to stop:"))
-            guard let answer = readLine()?.trimmingCharacters(in: .whitespaces) else { break }
-            if answer.lowercased() == word.lowercased() { return }
-            if ["n", "no", "q", "quit"].contains(answer.lowercased()) { break }
+            Output.error(request)
+            guard let answer = readLine()?.trimmingCharacters(in: .whitespaces).lowercased() else { break }
+            if answer == word.lowercased() { return true }
+            if ["n", "no", "q", "quit"].contains(answer) { break }
         }
-        throw CommandError(.fixFailed, localized: "not confirmed. Nothing was changed.")
+        return false
     }
 }

@@ -20,6 +20,8 @@ struct FinalReport {
     let unmetGoal: UnmetGoal?
     /// The steps of all plans that have run.
     let confirmedSteps: [RepairStep]
+    /// The nodes whose files were not rewritten, for lack of consent.
+    let unsavedNodes: [NodeName]
     let journal: Journal?
     /// See `Examination.manualBackup`.
     let manualBackup: NextStep?
@@ -33,7 +35,7 @@ struct FinalReport {
     /// Records a reached goal in the journal, and prints the report; throws any exit status other than 0.
     func write(_ examination: Examination) async throws {
         var examination = examination
-        if unmetGoal == nil, let journal {
+        if unmetGoal == nil, unsavedNodes.isEmpty, let journal {
             try RepairSession.mappingErrors(journal.markAsAchieved)
             RepairHistory().add(to: &examination)
         }
@@ -44,26 +46,50 @@ struct FinalReport {
         }
     }
 
+    /// The unmet goal, unless that is only a rewrite which ``savingStep(in:)`` explains.
+    private var otherUnmetGoal: UnmetGoal? {
+        guard case .stepLeft(let step) = unmetGoal, step.action.rewritesFile, unsavedNodes.contains(step.node) else {
+            return unmetGoal
+        }
+        return nil
+    }
+
+    /// How to save the changes that are only in effect on the running servers; nil if there are none.
+    private func savingStep(in examination: Examination) -> NextStep? {
+        guard !unsavedNodes.isEmpty, let journal else { return nil }
+        return UnreadFiles(of: unsavedNodes, in: examination).saving { option in
+            plan.request.command("--resume", journal: journal.path, connection: access.commandLine, options: [option])
+        }
+    }
+
     /// Prints the result of a command such as `drain` or `set`; throws if it has not reached its goal.
     ///
     /// Other problems of the cluster must not stop a rolling restart, so they are left to `ok-to-stop`.
     private func writeResult(of maintenance: Maintenance, in examination: Examination) async throws {
-        if let unmetGoal {
+        if let unmetGoal = otherUnmetGoal {
             let reason = examination.diagnosis.labels.applied(to: unmetGoal.description)
             throw CommandError(
                 .fixFailed,
                 localized: "the change is incomplete. \(reason) To finish it, run the command again."
             )
         }
-        let result = maintenance.result(in: examination, style: printer.style, hasChanged: !confirmedSteps.isEmpty)
+        let saving = savingStep(in: examination)
+        let labels = examination.diagnosis.labels
+        let result =
+            maintenance.result(in: examination, style: printer.style, hasChanged: !confirmedSteps.isEmpty, next: saving)
         var writer = ReportWriter(flags: printer.flags)
-        if isForTerminal { writer.customOutput = { _ in Data(result.utf8) } }
+        if isForTerminal {
+            writer.customOutput = { _ in Data(result.utf8) }
+        } else if let saving {
+            printer.remind(of: saving, labels: labels)
+        }
         try await writer.write(examination, with: printer.book)
+        if saving != nil { throw ExitCode(ExitStatus.findings.rawValue) }
     }
 
     /// Records ineffective steps, and prints what remains to be done and the report; throws any exit status but 0.
     private func writeResultOfRepair(in examination: Examination) async throws {
-        if let unmetGoal { Output.error(unmetGoal.description) }
+        if let unmetGoal = otherUnmetGoal { Output.error(unmetGoal.description) }
         var examination = examination
         examination.record(examination.ineffectiveSteps(among: confirmedSteps), in: journal)
         let labels = examination.diagnosis.labels
@@ -72,7 +98,12 @@ struct FinalReport {
         let restoreStep = examination.restoreStep
         if let notice = backupReview.undecidedNotice(in: language) { printer.remind(of: notice, labels: labels) }
 
-        let followUp = RepairFollowUp(manualBackup: manualBackup, scope: scope, in: examination)
+        let saving = savingStep(in: examination)
+        let followUp = RepairFollowUp(
+            pending: [manualBackup, saving].compactMap(\.self),
+            scope: scope,
+            in: examination
+        )
         if let withheld = followUp.withheld { showWithheldSteps(withheld, in: examination) }
         for reminder in followUp.reminders { printer.remind(of: reminder, labels: labels) }
 
@@ -90,7 +121,7 @@ struct FinalReport {
         // A second run would refuse the withheld destructive steps, so this run exits with the status of that refusal.
         if followUp.withheld?.risk == .destructive { throw ExitCode(ExitStatus.fixFailed.rawValue) }
         let backupNeedsAttention = restoreStep != nil || manualBackup != nil
-        if backupNeedsAttention || unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
+        if backupNeedsAttention || unmetGoal != nil || saving != nil { throw ExitCode(ExitStatus.findings.rawValue) }
         try writer.exit(examination.diagnosis)
         // A repair of all findings must also leave all members running and all slots served.
         let repairsAllFindings = plan.selection == nil

@@ -283,7 +283,7 @@ struct FixCommand: RepairCommand {
         let cluster = try ClusterOptions(targets, flags: self)
         let saved = try plan.map { try savedPlan(at: $0, for: cluster) }
         var examining = try await ExaminationRun(cluster, book: book, rules: ruleFlags)
-        examining.comparer = DatasetComparer()
+        examining.prepareForPlanning()
         var run = ApplyRun(examining: examining, flags: flags, confirmation: confirmation)
         run.options.keepsDuplicates = keepBoth
         let seeds = try saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(of: cluster, run: examining)
@@ -316,7 +316,7 @@ struct FixCommand: RepairCommand {
         let arguments = try JournalArguments(targets, resumes: resume, flags: self, policy: confirmation)
         let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
         var scanner = try await ExaminationRun(arguments.cluster, book: book, rules: ruleFlags)
-        scanner.comparer = DatasetComparer()
+        scanner.prepareForPlanning()
         var applying = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)
         applying.options.keepsDuplicates = keepBoth
         var run = JournalRun(applying, wait: wait)

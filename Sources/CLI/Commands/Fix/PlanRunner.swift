@@ -24,28 +24,40 @@ struct PlanRunner {
     let mayReplan: Bool
     let printer: RepairPrinter
 
+    struct Result {
+        let journal: Journal?
+        /// The replicas that a start has found waiting.
+        var unlistedReplicas: [Endpoint] = []
+        /// The nodes whose files were not rewritten, for lack of consent.
+        var unsavedNodes: Set<NodeName> = []
+    }
+
     private var language: Language { printer.language }
 
     /// Runs the steps; throws the exit status unless all succeed, or the plan has to be made again with more replicas.
     ///
     /// - Parameter earlierJournal: the journal to append to; nil to create one.
-    /// - Returns: the journal, and the replicas that a start has found waiting.
     func run(_ plan: RepairPlan, from examination: Examination, continuing earlierJournal: Journal?) async throws
-        -> (journal: Journal?, unlistedReplicas: [Endpoint])
+        -> Result
     {
         let directory = try RepairSession.stateDirectory().appending(path: "journals")
         let labels = examination.diagnosis.labels
         let record = RunRecord()
+        let leases = LeaseChange(of: plan, in: examination, access: scanner.access)
         let isComplete: Bool
         do {
             isComplete = try await RepairSession(access: scanner.access).withLocks(for: examination) {
+                try await leases.requireNoNewLease()
                 // The journal is created under the locks, so that a refused run leaves none.
                 let journal = try RepairSession.mappingErrors {
                     try RepairHistory().supersede(by: plan.request, except: earlierJournal, in: examination)
                     return try earlierJournal ?? makeJournal(for: plan, of: examination, in: directory)
                 }
                 record.journal = journal
-                return try await runRounds(of: plan, from: examination, journal: journal, record: record)
+                try await leases.apply()
+                let isComplete = try await runRounds(of: plan, from: examination, journal: journal, record: record)
+                if !isComplete { await leases.abandon() }
+                return isComplete
             }
         } catch {
             // Show the journal after any error, so that completed steps can be undone.
@@ -55,14 +67,14 @@ struct PlanRunner {
         }
 
         if mayReplan, !record.unlistedReplicas.isEmpty, !InterruptHandler.wasInterrupted {
-            return (record.journal, record.unlistedReplicas)
+            return Result(journal: record.journal, unlistedReplicas: record.unlistedReplicas)
         }
         let resume = showJournal(record.journal, in: examination)
         if InterruptHandler.wasInterrupted {
             if let resume { printer.show(resume, labels: labels) }
             throw ExitCode(ExitStatus.interrupted.rawValue)
         }
-        if isComplete { return (record.journal, []) }
+        if isComplete { return Result(journal: record.journal, unsavedNodes: record.unsavedNodes) }
         if let option = record.neededOption {
             // The usual advice for an open slot would fail at the same keys.
             showHowToFinish(with: option, resume: resume, in: examination)
@@ -215,6 +227,7 @@ private final class RunRecord: Sendable {
         var journal: Journal?
         var failures: [Failure] = []
         var neededOption: RepairOptions.Name?
+        var unsavedNodes: Set<NodeName> = []
     }
 
     private let state = Mutex(State())
@@ -239,9 +252,12 @@ private final class RunRecord: Sendable {
     /// The command-line option that lets a failed step finish.
     var neededOption: RepairOptions.Name? { state.withLock { $0.neededOption } }
 
+    var unsavedNodes: Set<NodeName> { state.withLock { $0.unsavedNodes } }
+
     func add(_ event: RepairExecutor.Event) {
         state.withLock { state in
             switch event {
+            case .notSaved(_, let step): state.unsavedNodes.insert(step.node)
             case .needsOption(let option): state.neededOption = option
             case .failed(_, let step, let reason, _): state.failures.append(Failure(step: step, reason: reason))
             default: break

@@ -29,12 +29,14 @@ struct PlanText {
     private let rules: [String: Rule]
     /// The arguments with which `scan` examines the same targets.
     private let scanArguments: [String]
+    private let rewritesUnreadFiles: Bool
 
     /// The rules are in the reader's language.
     init(_ plan: RepairPlan, of examination: Examination, style: TerminalStyle, for purpose: Purpose, rules: [Rule]) {
         scanArguments = examination.arguments(of: "scan") + examination.sample.commandLine.scopeOptions
         self.rules = Dictionary(rules.map { ($0.id, $0) }) { first, _ in first }
         self.purpose = purpose
+        rewritesUnreadFiles = examination.sample.commandLine.rewritesUnreadFiles
         diagnosis = examination.diagnosis
         selectionText = SelectionText(plan, for: examination.diagnosis, style: style)
         var plan = plan
@@ -164,7 +166,15 @@ struct PlanText {
             lines.append((style.localized("why"), labels.applied(to: step.title)))
         }
         for note in group.notes { lines.append((style.localized("note\(hint: "label")"), labels.applied(to: note))) }
-        if step.impact.mayChangeFileMode {
+        if step.impact.mayChangeFileMode, step.action.rewritesFile, !rewritesUnreadFiles {
+            let note = style.localized(
+                """
+                the file may become readable by other users, so this step needs your separate consent \
+                (--rewrite-unread-files)
+                """
+            )
+            lines.append((style.localized("note\(hint: "label")"), note))
+        } else if step.impact.mayChangeFileMode {
             let note = style.localized("the mode of the rewritten file may change, and make it readable by other users")
             lines.append((style.localized("note\(hint: "label")"), note))
         }

@@ -61,7 +61,12 @@ extension RepairCommand {
         }
         if let maintenance = plan.maintenance, plan.isEmpty {
             return Output.result(
-                maintenance.result(in: examination, style: ReportWriter(flags: flags).style, hasChanged: false)
+                maintenance.result(
+                    in: examination,
+                    style: ReportWriter(flags: flags).style,
+                    hasChanged: false,
+                    isDryRun: true
+                )
             )
         }
         let style = ReportWriter(flags: flags).style

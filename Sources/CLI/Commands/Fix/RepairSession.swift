@@ -54,7 +54,9 @@ struct RepairSession {
         do {
             locks = try await RepairLocks.acquire(for: examination, access: access, stateDirectory: directory)
         } catch {
-            throw CommandError(.fixFailed, "\(error)")
+            let failure = CommandError(.fixFailed, "\(error)")
+            if case RepairError.lock(let reason) = error, reason.isHeldByAnotherRun { throw failure.temporary }
+            throw failure
         }
         let task = locks.start(work)
         let interrupt = InterruptHandler { task.cancel() }

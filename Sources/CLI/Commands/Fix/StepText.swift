@@ -75,6 +75,10 @@ enum StepText {
                 head(number, mark: "- ", step: step) + "   "
                     + language.localized("skipped: the plan has changed\n")
             )
+        case .notSaved(let number, let step):
+            return TerminalText.clean(
+                head(number, mark: "- ", step: step) + "   " + language.localized("skipped: not saved\n")
+            )
         case .saved(let number, let copy):
             let size =
                 (copy.keys.map { language.localized("\($0, "key")") + ", " } ?? "")

@@ -15,6 +15,9 @@ struct DrainCommand: MaintenanceCommand {
             lost. If one of the masters can't fail over, nothing is changed. Run
             rcdoctor ok-to-stop before you stop a node. To go back, use rcdoctor fix --undo.
 
+            The drained nodes get a lease: until they restart, or for 15 to 20 minutes,
+            other commands count them as stopped, and promote none of them.
+
             \(exitStatusHelp)
             """
     )
@@ -30,6 +33,9 @@ struct DrainCommand: MaintenanceCommand {
     @Flag(help: "Permit replicas of a newer version, because the masters are upgraded next.")
     var forUpgrade = false
 
+    @Flag(help: "End the lease of drained nodes that will not be stopped, and change no role.")
+    var release = false
+
     @Argument(
         help: ArgumentHelp(
             "Any node (omit if an option selects the cluster), followed by what to drain, separated by commas.",
@@ -40,6 +46,7 @@ struct DrainCommand: MaintenanceCommand {
 
     func maintenance(for operands: [String], in examination: Examination) async throws -> Maintenance {
         let selection = try await NodeSelection(arguments: operands, in: examination)
+        if release { return .release(selection) }
         return forUpgrade ? .drainForUpgrade(selection) : .drain(selection)
     }
 }

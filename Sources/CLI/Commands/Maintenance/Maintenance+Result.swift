@@ -10,7 +10,21 @@ import Rules
 
 extension Maintenance {
     /// What is printed once everything is as requested.
-    func result(in examination: Examination, style: TerminalStyle, hasChanged: Bool = true) -> String {
+    ///
+    /// - Parameter next: what has to be done first; it replaces the usual next step.
+    func result(
+        in examination: Examination,
+        style: TerminalStyle,
+        hasChanged: Bool = true,
+        isDryRun: Bool = false,
+        next: NextStep? = nil
+    )
+        -> String
+    {
+        if let next {
+            let state = isHandover ? "" : result(in: examination, style: style)
+            return state + next.text(style, labels: examination.diagnosis.labels)
+        }
         switch self {
         case .password(let request): return request.result(in: examination, style: style)
         case .set(let request):
@@ -20,6 +34,13 @@ extension Maintenance {
                 indent: 0,
                 width: style.width
             )
+        case .release(let selection):
+            guard selection.nodes.contains(where: examination.leasedNodes.contains) else {
+                return TerminalText.clean(
+                    style.localized("There is no lease on \(style.language.names(selection.names)).\n")
+                )
+            }
+            return isDryRun ? style.localized("To end the lease, add --apply.\n") : ""
         case .undo(let request): return request.result(in: examination, style: style)
         case .drain, .drainForUpgrade, .spread, .failover, .failback:
             let unread = hasChanged ? [] : serversWithUnreadRoles(in: examination)
@@ -59,6 +80,16 @@ extension Maintenance {
 
     /// The result of `spread`, with the remaining findings whose advice recommends that command.
     private func placement(in examination: Examination, style: TerminalStyle) -> String {
+        let leases = examination.leaseNotes(in: style.language).map {
+            TerminalText.paragraph(examination.diagnosis.labels.applied(to: $0), indent: 0, width: style.width)
+        }
+        guard examination.leasedNodes.isEmpty else {
+            return style.localized("The masters are spread over the nodes that have no lease.\n") + leases.joined()
+        }
+        return leases.joined() + fullPlacement(in: examination, style: style)
+    }
+
+    private func fullPlacement(in examination: Examination, style: TerminalStyle) -> String {
         let remaining = examination.diagnosis.unmutedFindings.filter { finding in
             finding.rule.advice.contains { $0.kind == .rcdoctor && $0.arguments.first == "spread" }
         }

@@ -50,16 +50,22 @@ extension MaintenanceCommand {
         let book = try RuleBook(ruleFlags, language: options.planOut == nil ? flags.languageFlags.language : .english)
         let cluster = try ClusterOptions(targets, flags: self)
         var scanner = try await ExaminationRun(cluster, book: book, rules: ruleFlags)
-        scanner.comparer = DatasetComparer()
+        scanner.prepareForPlanning()
         let seeds = scanner.seeds(of: cluster)
         if Self.needsEveryMember { scanner.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
-        var run = ApplyRun(examining: scanner, flags: flags, confirmation: options.confirmation)
         var poll = Poll(limit: options.wait)
-        let (plan, examination) = try await poll.plan(seeds, with: scanner) {
-            let request = RepairRequest(maintenance: try await maintenance(for: operands, in: $0))
-            return run.begin(request, in: $0, isDryRun: !apply)
+        while true {
+            var run = ApplyRun(examining: scanner, flags: flags, confirmation: options.confirmation)
+            let (plan, examination) = try await poll.plan(seeds, with: scanner) {
+                let request = RepairRequest(maintenance: try await maintenance(for: operands, in: $0))
+                return run.begin(request, in: $0, isDryRun: !apply)
+            }
+            do {
+                return try await offer(plan, of: examination, to: run, savingTo: options.planOut)
+            } catch let error as CommandError where error.isTemporary {
+                guard await poll.waits(because: error.message) else { throw error }
+            }
         }
-        try await offer(plan, of: examination, to: run, savingTo: options.planOut)
     }
 
     /// Separates the targets from the operands, and throws a usage error if either is missing.

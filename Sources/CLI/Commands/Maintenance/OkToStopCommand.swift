@@ -25,7 +25,8 @@ struct OkToStopCommand: ResultCommand, ClusterFlags {
             Sentinel quorum and min-replicas-to-write still hold, no data exists only
             on these nodes, and nothing is known to prevent their restart. If
             rcdoctor can't tell, the answer is no. The check is read-only. To move the
-            master roles away first, use rcdoctor drain.
+            master roles away first, use rcdoctor drain. Other nodes that a drain has
+            cleared count as stopped.
 
             Exit status: 0 yes, 1 no, 64 a name matches no node,
             69 no target reachable, 77 wrong password.
@@ -76,7 +77,8 @@ struct OkToStopCommand: ResultCommand, ClusterFlags {
         }
         let cluster = try ClusterOptions(hasTarget ? first : [], flags: self)
         let book = try RuleBook(ruleFlags, language: languageFlags.language)
-        let scanner = try await ExaminationRun(cluster, book: book, rules: ruleFlags)
+        var scanner = try await ExaminationRun(cluster, book: book, rules: ruleFlags)
+        scanner.readsLeases = true
         let seeds = scanner.access.containers?.seeds ?? cluster.namedNodes
         var poll = Poll(limit: wait)
         while true {

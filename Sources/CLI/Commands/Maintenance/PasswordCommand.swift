@@ -151,7 +151,7 @@ struct PasswordCommand: RepairCommand {
         }
         let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
         var scanner = try await ExaminationRun(cluster, book: book, rules: ruleFlags)
-        scanner.comparer = DatasetComparer()
+        scanner.prepareForPlanning()
         scanner.access.addPasswords(new: new, old: old, of: request.user)
         return scanner
     }

@@ -54,6 +54,7 @@ struct ClusterKey {
             value("via", \.hosts.via),
             flag("sudo", \.hosts.sudo),
             list("server-config", \.hosts.serverConfig),
+            flag("rewrite-unread-files", \.hosts.rewriteUnreadFiles),
             flag("no-host", \.hosts.skipsLocalHost),
         ]
     }

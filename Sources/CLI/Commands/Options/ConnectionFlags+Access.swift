@@ -14,8 +14,9 @@ extension ConnectionFlags {
     /// The node of `-s`, else that of `-h` and `-p`, else that of `-u`.
     func node() throws -> Endpoint? {
         if let socket { return Routes.socket(URL(fileURLWithPath: socket).standardizedFileURL.path) }
-        if host != nil || port != nil { return Endpoint(host: host ?? "127.0.0.1", port: port ?? Target.defaultPort) }
-        return try uri.map { try ServerURI($0).endpoint }
+        let named = try uri.map { try ServerURI($0).endpoint }
+        guard host != nil || port != nil else { return named }
+        return Endpoint(host: host ?? named?.host ?? "127.0.0.1", port: port ?? named?.port ?? Target.defaultPort)
     }
 
     var hasTypedPassword: Bool { askpass || password != nil }

@@ -40,6 +40,14 @@ struct HostFlags: ParsableArguments {
     var serverConfig: [String] = []
 
     @Flag(
+        help: """
+            Let a change rewrite config and ACL files that rcdoctor has not read. This erases edits that a server has \
+            not loaded, and can make a file readable by all users. Prefer --ssh.
+            """
+    )
+    var rewriteUnreadFiles = false
+
+    @Flag(
         inversion: .prefixedNo,
         help: """
             The local host is examined if nodes run on it; --no-host skips it. With --host, a scan also checks the \
@@ -73,6 +81,10 @@ struct HostFlags: ParsableArguments {
             }
             for node in nodes { access.serverConfigs[node.description] = String(parts[1]) }
             access.commandLine.hostOptions += ["--server-config", ShellWord.quoted(entry)]
+        }
+        if rewriteUnreadFiles {
+            access.commandLine.rewritesUnreadFiles = true
+            access.commandLine.hostOptions.append("--rewrite-unread-files")
         }
         // A longer node timeout also applies to hosts.
         if let usual = access.hosts?.timeout { access.hosts?.timeout = max(usual, access.timeout) }

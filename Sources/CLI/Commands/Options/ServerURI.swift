@@ -10,8 +10,11 @@ struct ServerURI {
 
     init(_ text: String) throws {
         // The text may hold a password, so no message repeats it.
-        guard let parts = URLComponents(string: text), let scheme = parts.scheme,
-            ["redis", "rediss", "valkey", "valkeys"].contains(scheme), let host = parts.host, !host.isEmpty
+        // As in redis-cli, the password may have characters that would end this part of a URL, such as a slash.
+        let match = text.wholeMatch(of: /(?s)([a-zA-Z]+):\/\/(?:(.*)@)?([^@]*)/)
+        guard let match, case let scheme = match.1.lowercased(),
+            ["redis", "rediss", "valkey", "valkeys"].contains(scheme),
+            let parts = URLComponents(string: "redis://\(match.3)"), let host = parts.host, !host.isEmpty
         else {
             throw CommandError(
                 .usage,
@@ -21,8 +24,10 @@ struct ServerURI {
         let bare = host.hasPrefix("[") ? String(host.dropFirst().dropLast()) : host
         endpoint = Endpoint(host: bare, port: parts.port ?? Target.defaultPort)
         isTLS = scheme.hasSuffix("s") && scheme != "redis"
-        user = parts.user.flatMap { $0.isEmpty ? nil : $0 }
-        password = parts.password.map { Secret($0) }
+        let credentials = (match.2 ?? "").split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
+            .map { $0.removingPercentEncoding ?? String($0) }
+        user = credentials[0].isEmpty ? nil : credentials[0]
+        password = credentials.dropFirst().first.map { Secret($0) }
     }
 
     /// Returns the user name and password to authenticate with.

@@ -58,7 +58,8 @@ final class ProcessReader: Sendable {
             cpuLimit: group.quota?.percent,
             throttledPercent: throttledPercent(of: group, server: pid),
             waitsIn: files.line(directory + "/wchan"),
-            cpus: cpus(directory)
+            cpus: cpus(directory),
+            argumentBytes: stat.argumentBytes
         )
     }
 
@@ -115,15 +116,22 @@ final class ProcessReader: Sendable {
 
     /// Fields of `stat`, counted after the executable's name, which is in parentheses and may hold anything.
     ///
-    /// - Returns: fields 3 and 22 of proc_pid_stat(5), and the CPU time with that of exited children (14 to 17).
-    private func stat(_ directory: String) -> (state: String?, started: Double?, cpuSeconds: Double?) {
+    /// - Returns: fields 3 and 22 of proc_pid_stat(5), the CPU time with that of exited children (14 to 17), and the
+    ///   size of the command line (48 and 49, which are 0 for another user's process).
+    private func stat(_ directory: String) -> (
+        state: String?, started: Double?, cpuSeconds: Double?, argumentBytes: Int?
+    ) {
         guard let text = files.line(directory + "/stat"), let end = text.utf8.lastIndex(of: UInt8(ascii: ")")) else {
-            return (nil, nil, nil)
+            return (nil, nil, nil, nil)
         }
-        let fields = text[end...].utf8.dropFirst().split(separator: UInt8(ascii: " "), maxSplits: 20)
+        let fields = text[end...].utf8.dropFirst().split(separator: UInt8(ascii: " "))
         let started = fields.count > 19 ? Double(Substring(fields[19])) : nil
         let times = fields.dropFirst(11).prefix(4).compactMap { Int(Substring($0)) }.map { Double($0) / 100 }
-        return (fields.first.map { String(Substring($0)) }, started, times.isEmpty ? nil : times.reduce(0, +))
+        let bounds = fields.dropFirst(45).prefix(2).compactMap { Int(Substring($0)) }.filter { $0 > 0 }
+        return (
+            fields.first.map { String(Substring($0)) }, started, times.isEmpty ? nil : times.reduce(0, +),
+            bounds.count == 2 ? bounds[1] - bounds[0] : nil
+        )
     }
 
     /// Seconds since a start time given in clock ticks (a hundred per second) since boot.

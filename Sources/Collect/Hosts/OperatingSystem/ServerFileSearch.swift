@@ -62,19 +62,56 @@ struct ServerFileSearch {
         ]
         var fallback: ConfigSample?
         var best: (match: Match, lastUse: Int)?
+        var suspected: [ConfigSample] = []
         var seen: Set<String> = []
         for source in sources {
             let configs = source().filter { seen.insert(files.identity($0)).inserted }
                 .map { ConfigSample($0, files: files) }.filter { $0.isReadable && $0.listens(on: node.endpoint.port) }
+                .filter { !belongsToAnotherHost($0) }
             fallback = fallback ?? configs.first
-            let fitting = configs.filter(fits)
+            var fitting = configs.filter(fits)
             if !entries.isEmpty, let first = fitting.first { return Match(config: first, isGuess: fitting.count > 1) }
+            suspected += fitting.filter(mayBeInUse)
+            fitting.removeAll(where: mayBeInUse)
             let bestLastUse = best?.lastUse ?? -1
             guard let latest = fitting.map(lastUse).max(), latest > bestLastUse else { continue }
             let newest = fitting.filter { lastUse(of: $0) == latest }
             best = (Match(config: newest[0], isGuess: newest.count > 1), latest)
         }
+        if let first = suspected.first {
+            // If another file has been used too, nothing shows which of them is this server's.
+            guard let best, best.lastUse > 0 else { return Match(config: first, isGuess: suspected.count > 1) }
+            return Match(config: best.match.config, isGuess: true)
+        }
         return best?.match ?? fallback.map { Match(config: $0, isGuess: true) }
+    }
+
+    /// Whether the file is that of a server on another host, which shares this disk.
+    private func belongsToAnotherHost(_ config: ConfigSample) -> Bool {
+        let others = peers.filter { $0.endpoint.host != node.endpoint.host }
+        if config.isBoundOnly(to: Set(others.map(\.endpoint.host)).subtracting(files.ownAddresses.map(String.init))) {
+            return true
+        }
+        return others.contains { peer in
+            guard peer.info?["config_file"].map(FilePath.removingDotComponents) == config.file else { return false }
+            return peer.nodes?.myself.map { NodesConfSample(config)?.myID == $0.id.text } ?? false
+        }
+    }
+
+    /// Whether a server on another host reports this path, and has the process ID in the file's pid file or log.
+    ///
+    /// Hosts that are installed alike can agree in both by chance.
+    private func mayBeInUse(_ config: ConfigSample) -> Bool {
+        peers.contains { peer in
+            guard peer.info?["config_file"].map(FilePath.removingDotComponents) == config.file,
+                let pid = peer.info?.integer("process_id")
+            else { return false }
+            func path(_ setting: String) -> String? {
+                config.text(setting).flatMap { $0.isEmpty ? nil : FilePath.absolute($0, in: config.dataDirectory) }
+            }
+            return path("pidfile").flatMap(files.integer) == pid
+                || path("logfile").flatMap { LogSample(node: node.name, file: $0, files: files).processID } == pid
+        }
     }
 
     private func fits(_ config: ConfigSample) -> Bool {

@@ -239,10 +239,13 @@ extension NodeSample {
         details?.isForwarded == true && endpoint.isOnlyLocal && nodes?.myself?.endpoint != endpoint
     }
 
+    /// The server's own end of the connection from rcdoctor, which is behind any NAT; nil without CLIENT LIST.
+    package var localAddress: Endpoint? { details?.ownConnection?.server }
+
     /// Addresses under which other servers may reach it, the likeliest first.
     package var internalEndpoints: [Endpoint] {
         let advertised = nodes?.myself?.endpoint
-        return (isBehindTunnel ? [advertised, details?.ownConnection?.server] : [endpoint, advertised]).compactMap(
+        return (isBehindTunnel ? [advertised, localAddress] : [endpoint, advertised]).compactMap(
             \.self
         )
     }

@@ -129,13 +129,24 @@ extension Copies {
         """
 
     /// Source: `sentinelSelectSlave` in `sentinel.c`.
+    /// SENTINEL REPLICAS omits a replica with `replica-announced no` (6.2 and later), but the Sentinel promotes it.
     private static let candidates = """
+        WITH known AS (
+            SELECT node, name, replica, down, priority, offset, link_down_ms FROM sentinel_replica
+            UNION ALL
+            SELECT m.node, m.name, l.node, 0, CAST(p.value AS INTEGER), CAST(o.value AS INTEGER), 0
+            FROM sentinel_master AS m JOIN replica_link AS l ON l.master = m.master
+            JOIN info AS a ON a.node = l.node AND a.field = 'replica_announced' AND a.value = '0'
+            JOIN info AS p ON p.node = l.node AND p.field = 'slave_priority'
+            LEFT JOIN info AS o ON o.node = l.node AND o.field = 'slave_repl_offset'
+            WHERE (m.node, m.name, l.node) NOT IN (SELECT node, name, replica FROM sentinel_replica)
+        )
         SELECT m.node, m.name, m.master, m.down_after_ms, (
-            SELECT r.replica FROM sentinel_replica AS r LEFT JOIN node AS n ON n.node = r.replica
+            SELECT r.replica FROM known AS r LEFT JOIN node AS n ON n.node = r.replica
             WHERE r.node = m.node AND r.name = m.name AND NOT r.down AND r.priority > 0
                 AND coalesce(r.link_down_ms, 0) <= m.down_after_ms * 10 + coalesce(m.down_ms, 0)
             ORDER BY r.priority, r.offset DESC, n.id LIMIT 1) AS candidate,
-            (SELECT group_concat(r.replica, ' ') FROM sentinel_replica AS r WHERE r.node = m.node AND r.name = m.name) AS replicas
+            (SELECT group_concat(r.replica, ' ') FROM known AS r WHERE r.node = m.node AND r.name = m.name) AS replicas
         FROM sentinel_master AS m ORDER BY m.node
         """
 

@@ -22,12 +22,11 @@ package struct RuntimeChanges {
     var mayIncludePasswords: Bool { mayIncludeSettings || mayIncludeUsers || hasRun(["acl|load"]) }
     package var mayIncludeRole: Bool { hasRun(["config|resetstat", "replicaof", "slaveof", "failover"]) }
 
-    package var hasNeverSavedSettings: Bool { hasRun(["config|set"]) && !hasRun(["config|rewrite"]) }
+    /// Whether CONFIG SET has certainly run; the counters don't show whether a CONFIG REWRITE came before or after it.
+    package var includesSettings: Bool { hasRun(["config|set"]) }
 
-    /// - Parameter hasACLFile: whether ACL SAVE saves the users of this server, instead of CONFIG REWRITE.
-    package func hasNeverSavedUsers(hasACLFile: Bool) -> Bool {
-        hasRun(Self.userCommands) && !hasRun([hasACLFile ? "acl|save" : "config|rewrite"])
-    }
+    /// Whether ACL SETUSER or ACL DELUSER has certainly run.
+    package var includesUsers: Bool { hasRun(Self.userCommands) }
 
     private var isIncomplete: Bool { commands.isEmpty || hasRun(["config|resetstat"]) }
 

@@ -22,6 +22,8 @@ extension DuplicateKeyError: CustomStringConvertible {
         switch self {
         case .notMerged(let source, let target, let reply):
             "\(source) could not merge a key with its identical copy on \(target): \(reply)"
+        case .notRenamed(let node, "NOPERM"):
+            "\(node) could not rename a duplicate key. Grant the user +set +rename, then run the command again"
         case .notRenamed(let node, let errorCode):
             "\(node) could not rename a duplicate key: \(errorCode ?? "the name is taken")"
         case .valueTooLarge:

@@ -10,6 +10,7 @@ package enum MigrationError: Error {
     case keysNotListed(source: NodeName, reply: RESPValue)
     case keysNotMeasured(source: NodeName, cause: RepairError)
     case keyRejected(source: NodeName, target: NodeName, bytes: Int, reply: RESPServerError)
+    case keyTooLarge(source: NodeName, bytes: Int, neededNodeTimeout: Duration)
     case interrupted(doneSlots: Int, totalSlots: Int, openSlots: Int)
     case ownerChanged(slots: SlotSet, source: NodeName, target: NodeName)
     case slotNotEmpty(slot: Int, source: NodeName, keys: Int)
@@ -41,6 +42,10 @@ extension MigrationError: CustomStringConvertible {
             "\(source) could not move a key to \(target): \(reply). "
                 + Self.sizeHint(bytes: bytes, target: target, reply: reply)
                 + "To finish the migration, run rcdoctor fix again or use --resume"
+        case .keyTooLarge(let source, let bytes, let timeout):
+            "\(source) has a key of about \(bytes >> 20) MiB, and could be failed over while MIGRATE blocks it. Raise "
+                + "cluster-node-timeout to \((timeout.components.seconds + 1) * 1000) with rcdoctor set, then run "
+                + "rcdoctor fix again"
         case .interrupted(let doneSlots, let totalSlots, let openSlots):
             "interrupted: \(doneSlots) of \(totalSlots) slots are done, and " + Self.state(ofOpenSlots: openSlots)
         case .ownerChanged(let slots, let source, let target):

@@ -53,7 +53,7 @@ enum FileEditor {
     }
 
     /// Comments out the unrestricted default user that CONFIG REWRITE writes, because it overrides requirepass.
-    private static func withoutOpenDefaultUser(_ old: Data) -> Data {
+    static func withoutOpenDefaultUser(_ old: Data) -> Data {
         let lines = old.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).map { line in
             let tokens = String(decoding: line, as: UTF8.self).split(separator: " ")
                 .filter { !["sanitize-payload", "alldbs", "&*"].contains($0) }

@@ -1,11 +1,12 @@
-import ClusterModel
+package import ClusterModel
+package import Examination
+package import Nodes
 import Platform
-import RepairPlanning
+package import RepairPlanning
 
 /// The modes of config and ACL files before their servers rewrite them.
 ///
 /// A server gives the new file mode 644, less its umask, so a private file with passwords would become readable.
-/// Failures are only warnings, because an unsaved role or password would do more harm.
 struct FileModes: Sendable {
     private struct File {
         let node: NodeName
@@ -14,19 +15,30 @@ struct FileModes: Sendable {
         let mode: String
     }
 
+    /// False if a file was not read, or its mode can't be restored.
+    private(set) var isComplete: Bool
     private var files: [File] = []
+    private var failures: [(file: Gate.RewrittenFile, error: RepairError)] = []
     private let connections: RepairConnections
 
-    init(of rewrittenFiles: [Gate.RewrittenFile], connections: RepairConnections) async {
+    /// Reads the modes of the files that the action of a verdict replaces.
+    init(for verdict: Gate.Verdict, connections: RepairConnections) async {
         self.connections = connections
-        for file in rewrittenFiles {
+        isComplete = !verdict.mayChangeFileMode
+        for file in verdict.rewrittenFiles {
             do {
                 let mode = try await connections.shell(at: file.node).run(.mode(of: file.path))
                 files.append(File(node: file.node, path: file.path, mode: mode))
             } catch {
-                Self.warn(about: file.path, on: file.node, error: error)
+                isComplete = false
+                failures.append((file, error))
             }
         }
+    }
+
+    /// Names the files that were read, and whose modes can't be restored.
+    func warnOfFailures() {
+        for (file, error) in failures { Self.warn(about: file.path, on: file.node, error: error) }
     }
 
     /// Gives the files their former modes, even after an interruption.
@@ -50,5 +62,21 @@ struct FileModes: Sendable {
             "\(path) of \(node) may become readable by other users. Set its mode with chmod, which rcdoctor can't do",
             error: error
         )
+    }
+}
+
+extension RepairPlan {
+    /// The nodes whose files the plan rewrites although rcdoctor can't check their edits or keep their modes.
+    package func nodesWithUnguardedRewrite(in examination: Examination, access: ClusterAccess) async -> [NodeName] {
+        let rewrites = steps.filter(\.action.rewritesFile).grouped { [CommandWord.text($0.node.text)] + $0.command }
+        guard !rewrites.isEmpty else { return [] }
+        let gate = Gate(examination)
+        let connections = RepairConnections(access: access, examination: examination)
+        var nodes: [NodeName] = []
+        for step in rewrites.compactMap(\.first) {
+            let modes = await FileModes(for: gate.evaluate(step), connections: connections)
+            if !modes.isComplete { nodes.append(step.node) }
+        }
+        return nodes.withoutDuplicates.sorted()
     }
 }

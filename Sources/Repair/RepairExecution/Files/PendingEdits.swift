@@ -87,25 +87,13 @@ struct PendingEdits: Sendable {
     static func putBack(_ file: File, over connections: RepairConnections) async throws(RepairError) {
         let shell = try await connections.shell(at: file.node)
         guard let edited = try await shell.contents(ofOptional: file.backup) else { return }
-        let wanted = FileEditor.settingRole(in: edited, master: try await master(of: file.node, over: connections))
+        let wanted = FileEditor.settingRole(in: edited, master: try await connections.master(of: file.node))
         let current = try await shell.contents(of: file.path)
         if current != wanted {
             // The replaced file is kept, because someone may have edited it since the failover.
             try await shell.run(.replace(file.path, from: current, to: wanted, backup: file.replaced))
         }
         try await shell.run(.discard(backup: file.backup))
-    }
-
-    /// Nil if the node is a master.
-    private static func master(of node: NodeName, over connections: RepairConnections) async throws(RepairError)
-        -> Endpoint?
-    {
-        let info = InfoText(try await connections.send(RESPCommand("INFO", "replication"), to: node).string ?? "")
-        if info.role == .master { return nil }
-        guard let host = info["master_host"], let port = info.integer("master_port") else {
-            throw .node(.roleNotReported(node))
-        }
-        return Endpoint(host: host, port: port)
     }
 
     private func advice(for file: File) -> RepairError { .edits(.leftInBackup(file.node, path: file.backup)) }

@@ -31,7 +31,7 @@ struct ShellCommand: ShellCall {
     /// Replaces a file with its backup.
     static func restore(_ file: String, from backup: String) -> ShellCommand { ShellCommand("r_restore", file, backup) }
 
-    /// Prints the user ID of a file's owner and its octal mode, as `UID:MODE`.
+    /// Prints the user ID of a file's owner and its octal mode, as `UID:MODE`; fails if it could not be restored.
     static func mode(of file: String) -> ShellCommand { ShellCommand("r_mode", file) }
 
     /// Restores what `mode(of:)` has printed; if the file has another owner now, permissions are only removed.

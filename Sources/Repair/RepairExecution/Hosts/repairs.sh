@@ -197,9 +197,15 @@ r_restore() (
 )
 
 # r_mode PATH
-# Prints the owner and the octal mode of a file, as UID:MODE.
+# Prints the owner and the octal mode of a file, as UID:MODE. Fails for a private file whose mode this user can't set.
 r_mode() (
-    r_open "$1" && stat -L -c %u:%a /proc/self/fd/3
+    r_open "$1"
+    now=$(stat -L -c %u:%a /proc/self/fd/3) || exit
+    case $(id -u) in
+        0 | "${now%:*}") ;;
+        *) [ $((0${now#*:} & 044)) = $((044)) ] || r_fail "only its owner and root can set the mode of $1" ;;
+    esac
+    echo "$now"
 )
 
 # r_chmod PATH UID:MODE

@@ -46,7 +46,7 @@ package struct JournalState: Sendable {
     package var canBeUndone: Bool {
         switch inverse.maintenance {
         case .undo(let undo): !isUndoing && request.lost == nil && undo.hasReversibleChanges
-        case .failback(let masters): !isUndoing && !masters.isEmpty
+        case .failback(let masters): !isUndoing && !(masters + inverse.goal.drainedNodes).isEmpty
         default: false
         }
     }

@@ -7,6 +7,7 @@ import Localization
 import Nodes
 import Platform
 package import RepairPlanning
+import RuleFormat
 
 /// The journals of earlier repairs on this host.
 package struct RepairHistory {
@@ -167,7 +168,10 @@ extension JournalState {
             if current.maintenance?.passwordRequest != nil { return true }
             guard current.unmetGoal(in: examination) != nil else { return false }
         }
-        return (try? current.plan(in: examination))?.steps.isEmpty == false
+        guard let steps = (try? current.plan(in: examination))?.steps, !steps.isEmpty else { return false }
+        // Saving a file can wait for the repair of an error.
+        let hasError = examination.diagnosis.unmutedFindings.contains { $0.severity >= .error }
+        return !hasError || !steps.allSatisfy(\.action.rewritesFile)
     }
 
     /// The recommendation to resume the request; nil if that would not help.
@@ -180,7 +184,7 @@ extension JournalState {
         }
         sentences.append(language.localized("Resolve any error that it reported, then resume it:"))
         let line = examination.sample.commandLine
-        let needsShell = !line.hasRemoteShell && current.goal.needsRemoteShell(in: examination)
+        let needsShell = line.optionForMoreFiles == "--ssh" && current.goal.needsRemoteShell(in: examination)
         return NextStep(
             language.sentences(sentences),
             command: current.command(

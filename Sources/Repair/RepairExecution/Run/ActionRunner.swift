@@ -27,10 +27,22 @@ struct ActionRunner: Sendable {
     func run(_ step: RepairStep, number: Int, report: @escaping RepairRun.Report) async throws
         -> Result<Effect, RepairError>
     {
-        switch step.action {
+        if let entries = step.parameters.fileRewrite?.entriesToWrite {
+            return try await runOnHost(step, number: number) { () throws(RepairError) in
+                let writer = EntryWriter(node: step.node, connections: connections)
+                try await writer.save(entries, backupSuffix: journal.backupSuffix(step: number))
+            }
+        }
+        return switch step.action {
         case .saveCopy: try await confirmBackup(step, number: number)
         case .move(let move): try await migrate(move, of: step, number: number, report: report)
-        case .onHost(let operation): try await runOnHost(operation, of: step, number: number)
+        case .onHost(let planned):
+            try await runOnHost(step, number: number) { () throws(RepairError) in
+                try await connections.execute(
+                    planned.withBackup(suffix: journal.backupSuffix(step: number)),
+                    at: step.node
+                )
+            }
         default: try await runCommands(of: step, number: number)
         }
     }
@@ -80,13 +92,12 @@ struct ActionRunner: Sendable {
         return .success(Effect(mergedKeys: mergedKeys))
     }
 
-    private func runOnHost(_ planned: HostOperation, of step: RepairStep, number: Int) async throws
+    private func runOnHost(_ step: RepairStep, number: Int, work: () async throws(RepairError) -> Void) async throws
         -> Result<Effect, RepairError>
     {
-        let operation = planned.withBackup(suffix: journal.backupSuffix(step: number))
         try journal.append(.begin, for: step, number: number)
         do throws(RepairError) {
-            try await connections.execute(operation, at: step.node)
+            try await work()
         } catch {
             if !error.mayHaveSideEffects { try journal.append(.failed, for: step, number: number) }
             return .failure(error)
@@ -160,13 +171,15 @@ struct ActionRunner: Sendable {
         return reply
     }
 
-    /// Sends the commands as one transaction; a handover by a Sentinel sends its own commands instead.
+    /// Sends the commands, as one transaction where the servers allow that; a handover by a Sentinel sends its own commands instead.
     private func send(_ commands: [RESPCommand], of step: RepairStep) async throws(RepairError) -> RESPValue {
         if let plan = step.parameters.handover, case .sentinelFailover(let group) = step.action {
             let handover = SentinelHandover(plan: plan, sentinel: step.node, group: group, connections: connections)
             return try await handover.run()
         }
-        return try await connections.sendTransaction(commands, to: step.node)
+        guard step.action.isSetSlot else { return try await connections.sendTransaction(commands, to: step.node) }
+        let replies = try await connections.setSlots(commands, on: step.node)
+        return replies.first { $0.error != nil } ?? replies.last ?? .null
     }
 }
 

@@ -32,7 +32,7 @@ actor LiveGate {
 
     /// Reads the modes of the files that an action is about to replace.
     func fileModes(before action: Action, on node: NodeName) async -> FileModes {
-        await FileModes(of: gate.evaluate(action, on: node).rewrittenFiles, connections: connections)
+        await FileModes(for: gate.evaluate(action, on: node), connections: connections)
     }
 
     /// Queries the nodes that a step affects, counts the keys in its slots, and returns the gate's new verdict.

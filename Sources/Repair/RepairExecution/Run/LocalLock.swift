@@ -8,7 +8,7 @@ package struct LocalLock: ~Copyable {
     /// Takes the lock without waiting; it is held for the lifetime of the value.
     ///
     /// - Parameter cluster: the IDs of the members, in any order.
-    /// - Throws: `JournalError` if another process holds the lock, or the lock file can't be written.
+    /// - Throws: `RepairError` if another process holds the lock, and `JournalError` if the lock file can't be written.
     package static func acquire(cluster: [String], in directory: URL) throws -> LocalLock {
         try StateDirectory.create(directory)
         let name = cluster.min().map { String($0.prefix(16)) } ?? "none"
@@ -18,9 +18,6 @@ package struct LocalLock: ~Copyable {
         } catch {
             throw JournalError("cannot write the lock \(path): \(error). Nothing was changed.")
         }
-        throw JournalError(
-            "another rcdoctor is changing this cluster (lock \(path)). Try again when it has finished. "
-                + "Nothing was changed."
-        )
+        throw RepairError.lock(.heldOnThisHost(path: path))
     }
 }

@@ -50,6 +50,12 @@ actor RepairConnections {
     let endpoints: [NodeName: Endpoint]
     /// Nodes whose files and processes are on this host.
     let nodesOnThisHost: Set<NodeName>
+    /// The versions of the nodes that have responded to the scan.
+    let versions: [NodeName: ServerVersion]
+    /// The shortest cluster-node-timeout; a master that is blocked for that long may be failed over.
+    let nodeTimeout: Duration
+    /// How long a replica keeps trying after CLUSTER FAILOVER: 5 s, or cluster-manual-failover-timeout in Valkey 8.1.
+    let manualFailoverTimeout: Duration
     private let connect: Connector
     private var credentials: RepairCredentials
     /// Connections that are open or still connecting.
@@ -69,6 +75,11 @@ actor RepairConnections {
         self.endpoints = endpoints
         self.connect = connect
         nodesOnThisHost = examination.hosts.localNodes
+        let nodes = examination.sample.nodes
+        func numbers(_ setting: String) -> [Int] { nodes.compactMap { $0.config?[setting]?.text.flatMap { Int($0) } } }
+        versions = nodes.reduce(into: [:]) { $0[$1.name] = $1.info.flatMap(ServerVersion.init(info:)) }
+        nodeTimeout = .milliseconds(numbers("cluster-node-timeout").min() ?? 15_000)
+        manualFailoverTimeout = .milliseconds(numbers("cluster-manual-failover-timeout").max() ?? 5_000)
         credentials = RepairCredentials(access: access, examination: examination, endpoints: endpoints)
     }
 
@@ -126,9 +137,17 @@ actor RepairConnections {
     }
 
     /// Sends commands as a transaction and returns the last reply, or the first error.
+    ///
+    /// Above maxmemory, Redis 6.2 and 7.2 refuse to queue any command, even one that needs no memory (`processCommand`).
+    /// The commands then go out in one write, which a server runs without serving other clients in between, unless the
+    /// commands exceed its read buffer of 16 kB.
     func sendTransaction(_ commands: [RESPCommand], to node: NodeName) async throws(RepairError) -> RESPValue {
         guard commands.count > 1 else { return try await send(commands[0], to: node) }
         let replies = try await sendAll([RESPCommand("MULTI")] + commands + [RESPCommand("EXEC")], to: node)
+        if replies.contains(where: { $0.error?.code == "OOM" }), replies.last?.array == nil {
+            let results = try await sendAll(commands, to: node)
+            return results.first { $0.error != nil } ?? results.last ?? .null
+        }
         guard let results = replies.last?.array, let lastResult = results.last else {
             // EXEC only reports that a command was rejected; that command's own reply has the reason.
             return replies.first { $0.error != nil } ?? .null
@@ -311,6 +330,16 @@ actor RepairConnections {
     func replication(of node: NodeName) async -> ReplicationInfo? {
         guard let info = try? await info("replication", of: node) else { return nil }
         return ReplicationInfo(info)
+    }
+
+    /// The address that a node replicates from; nil if the node is a master.
+    func master(of node: NodeName) async throws(RepairError) -> Endpoint? {
+        let info = try await info("replication", of: node)
+        if info.role == .master { return nil }
+        guard let host = info["master_host"], let port = info.integer("master_port") else {
+            throw .node(.roleNotReported(node))
+        }
+        return Endpoint(host: host, port: port)
     }
 
     /// The CLUSTER NODES of a node.

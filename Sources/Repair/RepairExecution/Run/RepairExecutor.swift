@@ -19,6 +19,8 @@ package struct RepairExecutor: Sendable {
         case dropped(number: Int, RepairStep)
         /// The step is skipped because the plan for its finding has changed; the next round has the new one.
         case replanned(number: Int, RepairStep)
+        /// The step is skipped because the operator has not consented to the rewrite of an unread file.
+        case notSaved(number: Int, RepairStep)
         case saved(number: Int, SavedBackup)
         /// The step has stopped, and can be finished with this command-line option.
         case needsOption(RepairOptions.Name)
@@ -46,6 +48,7 @@ package struct RepairExecutor: Sendable {
 
     private let connections: RepairConnections
     private let journal: Journal
+    private let options: RepairOptions
     private let gate: LiveGate
     private let backups: StepBackups
     private let preconditions: StepPreconditions
@@ -58,6 +61,7 @@ package struct RepairExecutor: Sendable {
     init(connections: RepairConnections, examination: Examination, journal: Journal, options: RepairOptions) {
         self.connections = connections
         self.journal = journal
+        self.options = options
         vitalSigns = VitalSignsMonitor(connections: connections, examination: examination)
         gate = LiveGate(connections: connections, examination: examination)
         backups = StepBackups(connections: connections, examination: examination, journal: journal)
@@ -128,6 +132,12 @@ package struct RepairExecutor: Sendable {
 
         // A server that rewrites a file may change its mode, so the modes are restored after the action.
         let fileModes = await gate.fileModes(before: step.action, on: step.node)
+        if step.action.rewritesFile, !fileModes.isComplete, !options.rewritesUnreadFiles {
+            // The journal keeps the step as not run, so that `--resume` plans it again.
+            report(.notSaved(number: number, step))
+            return .done
+        }
+        fileModes.warnOfFailures()
         let effect: ActionRunner.Effect
         switch try await reachGoal(
             of: step,
@@ -148,8 +158,8 @@ package struct RepairExecutor: Sendable {
 
         let failure = try await verify(step, number: number, effect: effect)
         await backups.records.forgetPromoted(by: step, connections: connections)
-        // A Sentinel makes the other replicas rewrite their files while the checks wait.
-        if case .sentinelFailover = step.action { await fileModes.restore() }
+        // While the checks wait, Sentinels save their files again, and make the other replicas rewrite theirs.
+        if !step.action.rewritesFile { await fileModes.restore() }
         if let failure {
             report(.failed(number: number, step, reason: failure, wasRun: true))
             return Outcome(after: failure)

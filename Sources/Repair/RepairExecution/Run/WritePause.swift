@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 import Platform
 import RESP
 import RepairPlanning
@@ -17,7 +18,7 @@ actor WritePause {
     private let preparationEnd: ContinuousClock.Instant
     /// The earliest time at which the server may resume writes.
     private var expiry: ContinuousClock.Instant
-    private var changesAtStart: Int?
+    private var writesAtStart: Int?
 
     private init(_ pause: Gate.Pause, connections: RepairConnections) {
         let now = connections.clock.now
@@ -58,22 +59,24 @@ actor WritePause {
 
     /// Renews the pause for the step's command, and throws if the data has changed: any client can send CLIENT UNPAUSE.
     func confirm() async throws(RepairError) {
-        let changes = try await changeCount()
+        let writes = try await writeCount()
         try await renew()
-        guard changes == changesAtStart else {
+        guard writes == writesAtStart else {
             throw .handover(.pauseEndedEarly(node))
         }
     }
 
     /// Waits until the master has given up its role, and returns an error if the pause has expired by then.
     func awaitDemotion() async -> RepairError? {
-        // A server abandons a manual failover after five seconds (CLUSTER_MF_TIMEOUT).
-        let deadline = connections.clock.now + .seconds(5)
+        let deadline = connections.clock.now + connections.manualFailoverTimeout
         while (try? await connections.conditions.holds(Condition(node, kind: .isMaster))) == true {
             guard connections.clock.now < deadline else {
                 Warnings.report("\(node) is still a master, and accepts writes again. A failover would lose them.")
                 break
             }
+            let now = connections.clock.now
+            // If the extension fails, the pause expires, which is reported below.
+            if now < expiry, expiry < min(end, now + Self.lease / 2) { try? await extend() }
             // Ctrl-C must not end the pause during the election.
             await connections.clock.waitUninterruptibly(for: .milliseconds(100))
         }
@@ -91,12 +94,14 @@ actor WritePause {
 
     private func start() async throws(RepairError) {
         try await extend()
-        changesAtStart = try await changeCount()
+        writesAtStart = try await writeCount()
     }
 
-    private func changeCount() async throws(RepairError) -> Int? {
-        let reply = try await connections.send(RESPCommand("INFO", "persistence"), to: node)
-        return InfoText(reply.string ?? "").integer("rdb_changes_since_last_save")
+    /// The write commands since the server's start; rdb_changes_since_last_save would also change when a save ends.
+    private func writeCount() async throws(RepairError) -> Int? {
+        let queries = [RESPCommand("INFO"), RESPCommand("INFO", "commandstats")]
+        let text = try await connections.sendAll(queries, to: node).compactMap(\.string).joined(separator: "\n")
+        return DataCopy(node: node, info: InfoText(text)).process?.writes
     }
 
     private func extend() async throws(RepairError) {

@@ -8,7 +8,15 @@ struct KeyBatch {
     var waits = 0
 
     /// The MIGRATE timeout: five seconds plus about one per 2 MB, doubled with each retry.
-    var timeout: Duration { (.seconds(5) + .milliseconds(bytes / 2048)) * (1 << attempts) }
+    ///
+    /// A silent target blocks the source for that long. So the timeout stays below half of the node timeout, or a
+    /// quarter for a small batch, whose first attempt may have another one queued behind it.
+    func timeout(below nodeTimeout: Duration) -> Duration {
+        let wanted = (.seconds(5) + .milliseconds(bytes / 2048)) * (1 << attempts)
+        return min(wanted, nodeTimeout / (isSentAlone ? 2 : 4) * 0.9)
+    }
+
+    var isSentAlone: Bool { attempts > 0 || bytes > KeyMigrator.maxBatchBytes }
 
     /// Splits a slot's keys into batches within the limits; a big key gets its own.
     static func split(_ keys: [[UInt8]], sizes: [Int?]) -> [KeyBatch] {
@@ -30,7 +38,7 @@ struct KeyBatch {
         return batches
     }
 
-    /// Groups a few small batches to save round trips, without blocking clients for too long.
+    /// Groups a few small batches, for which the target's free memory is checked together.
     static func groups(_ batches: [KeyBatch]) -> [[KeyBatch]] {
         var groups: [[KeyBatch]] = []
         var keys = 0

@@ -6,7 +6,8 @@ import RepairPlanning
 
 /// Moves the keys of open slots with MIGRATE, in batches bounded by count and bytes; a big key goes alone.
 ///
-/// MIGRATE blocks the source while it runs, so the bounds limit how long a client may have to wait. Like MIGRATE, each
+/// MIGRATE blocks the source while it runs, so the bounds limit how long a client may have to wait. A server
+/// runs a pipeline without serving the cluster bus in between, so at most two MIGRATE commands are in flight. Like MIGRATE, each
 /// migrator works on one database. Names of keys are user data and never appear in messages.
 struct KeyMigrator {
     /// The maximum number of keys to list per slot in one request.
@@ -14,6 +15,8 @@ struct KeyMigrator {
     static let maxBatchKeys = 400
     static let maxBatchBytes = 256 << 10
     static let maxGroupBytes = 1 << 20
+    /// A low estimate of how fast a key is serialized, sent and restored, in bytes of memory per second.
+    private static let transferRate = 32.0 * 1024 * 1024
     /// How many quarter-second waits are allowed for a slot to be served.
     private static let maxWaits = 40
     /// A part of the name of every duplicate that is kept.
@@ -55,6 +58,7 @@ struct KeyMigrator {
                 open.append(slot)
                 batches += KeyBatch.split(fresh.map(\.0), sizes: fresh.map(\.1))
             }
+            try requireShortTransfer(of: batches.map(\.bytes).max() ?? 0)
             try await connections.requireRoom(for: batches.reduce(0) { $0.plus($1.bytes) }, at: target)
             if try await connections.evicts(target) {
                 // Check before each group: the target's clients keep writing, and keys may take more memory there.
@@ -63,7 +67,7 @@ struct KeyMigrator {
                     migrated += try await send(group, login: login)
                 }
             } else {
-                migrated += try await send(KeyBatch.groups(batches), login: login)
+                migrated += try await send(batches, login: login)
             }
             // No MIGRATE is in flight now, so a comparison may lose its connection to an oversized reply.
             while let batch = migrated.duplicates.popLast() {
@@ -73,6 +77,13 @@ struct KeyMigrator {
             if !isEarly { left = open }
         }
         return migrated
+    }
+
+    /// Throws if a key of this size may block the source and the target for more than half of the node timeout.
+    func requireShortTransfer(of bytes: Int) throws(RepairError) {
+        let needed = Duration.seconds(Double(bytes) / Self.transferRate) * 2
+        guard needed > connections.nodeTimeout else { return }
+        throw .migration(.keyTooLarge(source: source, bytes: bytes, neededNodeTimeout: needed))
     }
 
     /// Lists up to ``maxListedKeys`` keys of each slot, with their sizes.
@@ -145,57 +156,31 @@ struct KeyMigrator {
 
     // MARK: - MIGRATE and its errors
 
-    /// Queues the next group at the source while one is in transit, so that it is never idle.
-    private func send(
-        _ groups: [[KeyBatch]],
-        login: [RESPCommand.Argument]
-    ) async throws(RepairError) -> MigratedKeys {
+    /// Sends the batches in order; after an error, nothing more is sent until that error is handled.
+    private func send(_ batches: [KeyBatch], login: [RESPCommand.Argument]) async throws(RepairError) -> MigratedKeys {
         var migrated = MigratedKeys()
-        var inFlight: Task<Result<MigratedKeys, RepairError>, Never>?
-        for (index, group) in groups.enumerated() {
-            let before = index > 0 ? groups[index - 1] : []
-            let next = Task { () -> Result<MigratedKeys, RepairError> in
-                do throws(RepairError) {
-                    return .success(try await send(group, login: login, behind: before))
-                } catch {
-                    return .failure(error)
-                }
+        var remaining = batches[...]
+        while !remaining.isEmpty {
+            let count = remaining.prefix(2).contains(where: \.isSentAlone) ? 1 : 2
+            let pair = Array(remaining.prefix(count))
+            remaining = remaining.dropFirst(count)
+            let replies = try await connections.sendAll(
+                pair.map { migrateCommand(for: $0, login: login) },
+                to: source,
+                database: database,
+                within: replyTimeout(for: pair)
+            )
+            for (batch, reply) in zip(pair, replies) {
+                guard let error = reply.error else { continue }
+                migrated += try await handleRejection(batch, error: error, login: login)
             }
-            let result = await inFlight?.value
-            inFlight = next
-            // Always wait for what was sent, whatever happened to the previous group.
-            if case .failure? = result { _ = await next.value }
-            if let result { migrated += try result.get() }
         }
-        if let last = await inFlight?.value { migrated += try last.get() }
         return migrated
     }
 
-    private func send(
-        _ batches: [KeyBatch],
-        login: [RESPCommand.Argument],
-        behind others: [KeyBatch] = []
-    ) async throws(RepairError) -> MigratedKeys {
-        let wait = (others + batches).reduce(Duration.seconds(10)) { $0 + $1.timeout }
-        let replies = try await connections.sendAll(
-            batches.map { migrateCommand(for: $0, login: login) },
-            to: source,
-            database: database,
-            within: wait
-        )
-        var migrated = MigratedKeys()
-        for (batch, reply) in zip(batches, replies) {
-            guard let error = reply.error else { continue }
-            if batch.keys.count == 1 {
-                migrated += try await handleRejection(batch, error: error, login: login)
-                continue
-            }
-            // Some keys have moved; retry one by one to find the one that failed.
-            for key in batch.keys {
-                migrated += try await send([KeyBatch(keys: [key], bytes: batch.bytes)], login: login)
-            }
-        }
-        return migrated
+    /// The timeout of MIGRATE applies to each read and write, so a transfer that makes progress can take longer.
+    private func replyTimeout(for batches: [KeyBatch]) -> Duration {
+        connections.nodeTimeout + .seconds(10) + .milliseconds(batches.reduce(0) { $0 + $1.bytes / 2048 })
     }
 
     private func migrateCommand(for batch: KeyBatch, login: [RESPCommand.Argument], replace: Bool = false)
@@ -203,13 +188,13 @@ struct KeyMigrator {
     {
         var arguments: [RESPCommand.Argument] = [
             .text(move.target.address.host), .number(move.target.address.port), "", .number(database),
-            .number(Int(batch.timeout.milliseconds)),
+            .number(Int(batch.timeout(below: connections.nodeTimeout).milliseconds)),
         ]
         if replace { arguments.append("REPLACE") }
         return RESPCommand("MIGRATE", arguments: arguments + login + ["KEYS"] + batch.keys.map { .bytes($0) })
     }
 
-    /// Handles a rejected key: retries it, or records that the target has it too.
+    /// Handles a rejected batch: retries it, or records that the target has its key too.
     private func handleRejection(
         _ batch: KeyBatch,
         error: RESPServerError,
@@ -218,6 +203,8 @@ struct KeyMigrator {
         if error.kind == .transferFailed, batch.attempts < 3 {
             var again = batch
             again.attempts += 1
+            // The source has been blocked, and has to answer its peers first.
+            await connections.clock.waitUninterruptibly(for: min(.seconds(1), connections.nodeTimeout / 4))
             return try await send([again], login: login)
         }
         // The owner has just got the slot, and does not serve it yet.
@@ -226,6 +213,10 @@ struct KeyMigrator {
             again.waits += 1
             await connections.clock.wait(for: .milliseconds(250))
             return try await send([again], login: login)
+        }
+        if batch.keys.count > 1, error.kind != .transferFailed {
+            // Some keys have moved; retry one by one to find those that failed.
+            return try await send(batch.keys.map { KeyBatch(keys: [$0], bytes: batch.bytes) }, login: login)
         }
         if error.kind == .keyExists { return MigratedKeys(duplicates: [batch]) }
         throw .migration(.keyRejected(source: source, target: target, bytes: batch.bytes, reply: error))
@@ -261,7 +252,7 @@ struct KeyMigrator {
                 [migrateCommand(for: batch, login: login, replace: true)],
                 to: source,
                 database: database,
-                within: batch.timeout + .seconds(10)
+                within: replyTimeout(for: [batch])
             ) : try await connections.sendAsking([RESPCommand("DEL", .bytes(key))], to: source, database: database)
         if let error = replies.first?.error {
             throw .duplicates(.notMerged(source: source, target: target, reply: error))

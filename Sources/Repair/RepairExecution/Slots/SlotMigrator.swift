@@ -90,6 +90,8 @@ struct SlotMigrator {
                 if let known { known } else {
                     try await KeyMigrator(connections: connections, move: move).survey(slots)
                 }
+            let largest = known.sizes.joined().compactMap(\.self).max() ?? 0
+            try KeyMigrator(connections: connections, move: move).requireShortTransfer(of: largest)
             try await connections.requireRoom(for: known.sizes.joined().reduce(0) { $0.plus($1 ?? 0) }, at: target)
             try await setSlots(slots, node: target, state: "IMPORTING", id: move.source.id)
             try await setSlots(slots, node: source, state: "MIGRATING", id: move.target.id)
@@ -235,7 +237,7 @@ struct SlotMigrator {
         if slots.isEmpty { return }
         let arguments: [RESPCommand.Argument] = [.text(state)] + (id.map { [.text($0.text)] } ?? [])
         let commands = slots.map { RESPCommand("CLUSTER", arguments: ["SETSLOT", .number($0)] + arguments) }
-        let replies = try await connections.sendAll(commands, to: node, lane: lane, within: .seconds(20))
+        let replies = try await connections.setSlots(commands, on: node, lane: lane)
         for (slot, reply) in zip(slots, replies) {
             guard let error = reply.error else { continue }
             if error.kind == ignoringError { continue }

@@ -175,6 +175,12 @@ struct AdviceGate {
         if rewrite == .rewriteConfig, facts[node, "config_file"] == "" {
             return .noConfigFile
         }
+        let examination = facts.examination
+        let isUnread = examination.kind == .live && !files.hasReadFile(of: node, for: rewrite)
+        if isUnread, !examination.sample.commandLine.rewritesUnreadFiles { return .unreadFile }
+        if rewrite == .rewriteConfig, !examination.commandLinePasswords(of: node).isEmpty {
+            return .commandLinePassword
+        }
         // Without other changes, replacing the file's values is the purpose of the step.
         if entries.isEmpty { return nil }
         return files.objection(

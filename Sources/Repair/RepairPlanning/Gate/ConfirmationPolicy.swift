@@ -45,6 +45,8 @@ package struct ConfirmationPolicy: Sendable {
 
     /// The answer that confirms a change that loses no data.
     package static let plainWord = "yes"
+    /// The answer that permits the rewrite of unread files, which `--yes` and `--confirm` do not.
+    package static let rewriteWord = "rewrite"
 
     /// `--yes`.
     package let assumesYes: Bool

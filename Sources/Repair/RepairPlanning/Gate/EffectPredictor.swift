@@ -40,11 +40,11 @@ struct EffectPredictor {
 
         case .sentinelSet(_, let name, let value):
             effects.exposesSecret = value.isSecret && name.lowercased() != "auth-pass"
-            reconnect(node)
-        case .sentinelReset: reconnect(node)
+            changeSentinel()
+        case .sentinelReset: changeSentinel()
         case .sentinelRemove, .sentinelMonitor:
             effects.disruptsClients = true
-            reconnect(node)
+            changeSentinel()
         case .sentinelFailover(let group): failOverBySentinel(group: group)
 
         case .failover(let kind): failOverInCluster(kind)
@@ -52,6 +52,7 @@ struct EffectPredictor {
         case .switchOver(let address): switchOver(to: address)
         case .replicaOf(let address):
             if copies[node].master == nil { effects.groupWithNewMaster = node }
+            if state.runningMasters.contains(node) { effects.demotedMaster = node }
             follow(copies.node(at: address))
         case .replicate(let id): follow(state.name(of: id) ?? NodeName(id.short))
 
@@ -121,6 +122,11 @@ struct EffectPredictor {
             if isMasterDown { replaceMaster(by: Effects.Promotion(replica: node, kind: .elected)) }
             if name != "replica-priority" { reconnect(node) }
         }
+    }
+
+    private mutating func changeSentinel() {
+        effects.rewrites = [(node, .rewriteConfig)]
+        reconnect(node)
     }
 
     private var isMasterDown: Bool { copies[node].master.map { copies[$0].place != .memory } == true }
@@ -210,7 +216,8 @@ struct EffectPredictor {
     private mutating func failOverBySentinel(group: String) {
         effects.disruptsClients = true
         guard let sentinel = state.sentinel(node, of: group) else { return }
-        effects.rewrites = sentinel.members.withoutDuplicates.map { ($0, .rewriteConfig) }
+        let peers = copies.sentinels.filter { $0.group == group }.map(\.node)
+        effects.rewrites = (sentinel.members + peers).withoutDuplicates.map { ($0, .rewriteConfig) }
         // A working master has the newest data, and the Sentinel informs its peers.
         let isConnected = sentinel.candidate.map(state.isConnected) == true
         if !isConnected { effects.groupWithNewMaster = sentinel.master }

@@ -101,6 +101,8 @@ struct Effects {
     var writer: Writer?
     /// A running master that is replaced, and that rcdoctor pauses meanwhile.
     var replacedMaster: NodeName?
+    /// A running master that REPLICAOF turns into a replica, while its clients stay connected.
+    var demotedMaster: NodeName?
     /// Whether a master's role or slots go to another node.
     var replacesMaster = false
     /// Whether the config file of a server that should be stopped gets a `replicaof` line.
@@ -126,5 +128,7 @@ struct Effects {
     /// Whether a password is sent anywhere but to a setting for credentials.
     var exposesSecret = false
     /// The CONFIG REWRITE and ACL SAVE commands that servers run, including those that a Sentinel sends.
+    ///
+    /// A Sentinel saves its own file after each change, which has the same effects.
     var rewrites: [(node: NodeName, command: Action)] = []
 }

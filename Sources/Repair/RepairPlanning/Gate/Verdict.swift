@@ -64,8 +64,8 @@ extension Gate {
 
         /// The files whose modes the executor restores after the action.
         package var rewrittenFiles: [RewrittenFile] = []
-        /// Whether a server replaces a file whose mode rcdoctor can't restore.
-        var mayChangeFileMode = false
+        /// Whether a server replaces a file that rcdoctor has not read, and whose mode it therefore can't restore.
+        package internal(set) var mayChangeFileMode = false
 
         package init() {}
 

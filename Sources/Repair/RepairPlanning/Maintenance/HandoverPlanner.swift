@@ -174,7 +174,9 @@ struct HandoverPlanner {
 
     /// Returns nil if no Sentinel monitors the master.
     private func sentinelPlanner(for master: NodeSample) -> SentinelHandoverPlanner? {
-        guard let sentinel = state.sentinels(monitoring: master.name).first else { return nil }
+        let sentinels = state.sentinels(monitoring: master.name)
+        let unleased = sentinels.first { !examination.leasedNodes.contains($0.node) }
+        guard let sentinel = unleased ?? sentinels.first else { return nil }
         return SentinelHandoverPlanner(master: master, sentinel: sentinel, handoverSteps: handoverSteps, files: files)
     }
 }

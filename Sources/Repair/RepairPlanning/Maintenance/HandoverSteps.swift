@@ -62,7 +62,18 @@ struct HandoverSteps {
 
         let otherReplicas = state.replicas(of: master).filter { $0 != successor.name }
         let redirections = redirect(otherReplicas, to: successor)
-        return [failover, saveRole(of: successor.name), saveRole(of: master.name)] + redirections
+        return rejectingWrites(on: master) + [failover, saveRole(of: successor.name), saveRole(of: master.name)]
+            + redirections
+    }
+
+    /// The step that makes a master read-only once it is a replica; empty if it will be anyway.
+    ///
+    /// Outside a cluster, its clients would otherwise keep writing to it, and the new master would never get the writes.
+    func rejectingWrites(on master: NodeSample) -> [RepairStep] {
+        guard master.config?["replica-read-only"]?.text == "no" else { return [] }
+        let note = language.localized("\(master.name) keeps this setting, also after an undo.")
+        let action = Action.set("replica-read-only", .text("yes"))
+        return [step(on: master.name, title: RoleSwap.readOnlyTitle, action: action, notes: [note])]
     }
 
     /// The steps that point the connected replicas of a former master at its successor.

@@ -11,6 +11,8 @@ package enum Maintenance: Sendable, Hashable, Codable {
     case drain(NodeSelection)
     /// A drain of masters that are upgraded next, and so need not be able to sync from their successors.
     case drainForUpgrade(NodeSelection)
+    /// Ends the leases of drained nodes.
+    case release(NodeSelection)
     /// Distributes the masters of a cluster evenly over its hosts and zones.
     case spread
     /// Promotes these replicas in place of their masters.
@@ -28,7 +30,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
     package var isHandover: Bool {
         switch self {
         case .drain, .drainForUpgrade, .spread, .failover, .failback: true
-        case .password, .set, .undo: false
+        case .release, .password, .set, .undo: false
         }
     }
 
@@ -36,7 +38,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
     package var isUndo: Bool {
         switch self {
         case .failback, .undo: true
-        case .drain, .drainForUpgrade, .spread, .failover, .password, .set: false
+        case .drain, .drainForUpgrade, .release, .spread, .failover, .password, .set: false
         }
     }
 
@@ -60,7 +62,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
     /// The subcommand of rcdoctor that requests the change.
     var subcommand: String {
         switch self {
-        case .drain, .drainForUpgrade: "drain"
+        case .drain, .drainForUpgrade, .release: "drain"
         case .spread: "spread"
         case .failover, .failback: "failover"
         case .password: "password"
@@ -72,7 +74,9 @@ package enum Maintenance: Sendable, Hashable, Codable {
     /// The nodes to drain or to promote; a subcommand with such a list takes only one target.
     package var namedNodes: [NodeName]? {
         switch self {
-        case .drain(let selection), .drainForUpgrade(let selection), .failover(let selection): selection.nodes
+        case .drain(let selection), .drainForUpgrade(let selection), .failover(let selection),
+            .release(let selection):
+            selection.nodes
         case .failback(let nodes): nodes
         default: nil
         }
@@ -83,6 +87,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
         switch self {
         case .drain(let selection), .failover(let selection): [selection.names.joined(separator: ",")]
         case .drainForUpgrade(let selection): Self.drain(selection).arguments + ["--for-upgrade"]
+        case .release(let selection): Self.drain(selection).arguments + ["--release"]
         case .spread: []
         case .failback(let nodes): [nodes.joined(separator: ",")]
         case .password(let request): request.arguments
@@ -95,8 +100,11 @@ package enum Maintenance: Sendable, Hashable, Codable {
     ///
     /// - Throws: if the change is not safe now; the description has one obstacle on each line.
     package func plan(in examination: Examination) throws(PlanningError) -> RepairPlan {
+        var examination = examination
+        examination.leasedNodes.subtract(namedNodes ?? [])
         let plan: RepairPlan
         switch self {
+        case .release: return RepairPlan(maintenance: self)
         case .drain, .drainForUpgrade, .spread, .failover, .failback: plan = try handovers(in: examination)
         case .password(let request): plan = try PasswordPlanner(request, in: examination).plan()
         case .set(let request): plan = try SettingPlanner(request, in: examination).plan()
@@ -131,6 +139,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
         try PlanningError.requireNone(of: state.obstacles)
         if let selection = drainedNodes {
             plan.steps = try planner.drain(selection.nodes)
+            try PlanningError.requireNone(of: state.obstacles(toLeasing: selection.nodes))
         } else if case .failover(let selection) = self {
             plan.steps = try planner.promote(selection.servers(in: examination))
         } else if case .failback(let nodes) = self {
@@ -138,7 +147,8 @@ package enum Maintenance: Sendable, Hashable, Codable {
         } else {
             // A node that is still starting would get no master role.
             let muted = Set(examination.diagnosis.findings.filter(\.isMuted).flatMap(\.nodes))
-            let nodes = examination.sample.nodes.map(\.name).filter { !muted.contains($0) }
+            let ignored = muted.union(examination.leasedNodes)
+            let nodes = examination.sample.nodes.map(\.name).filter { !ignored.contains($0) }
             try PlanningError.requireNone(
                 of: nodes.compactMap { state.copies[$0].master == nil ? state.failure(of: $0) : state.delay(of: $0) }
             )

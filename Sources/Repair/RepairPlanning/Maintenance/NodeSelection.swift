@@ -52,9 +52,9 @@ package struct NodeSelection: Sendable, Hashable, Codable {
         nodes = selected.sorted()
     }
 
-    init(node: NodeName) {
-        names = [node.text]
-        nodes = [node]
+    init(nodes: [NodeName]) {
+        names = nodes.map(\.text)
+        self.nodes = nodes
     }
 
     /// The selected nodes without Sentinels; throws unless there is one for each name.

@@ -39,6 +39,7 @@ struct PromotionCheck {
     func obstacle(toPromoting replica: NodeName, over master: NodeSample) -> PromotionObstacle? {
         if let service = master.service { return .managed(service: service) }
         guard state.isCluster || hasFailoverCommand(master) else { return .noFailoverCommand }
+        if examination.leasedNodes.contains(replica) { return .service(examination.lease(of: [replica])) }
         if let delay = state.delay(of: replica) { return .service(delay) }
         if let setting = state.copies[replica].noFailoverSetting {
             return .forbiddenBySetting(replica, setting: setting)
@@ -53,8 +54,9 @@ struct PromotionCheck {
         if verdict.mayLoseData { return .mayLoseData(verdict) }
 
         // The new master must have enough replicas for its own min-replicas-to-write.
+        let replicas = state.onlineReplicas(of: master).filter { !examination.leasedNodes.contains($0) }
         guard let successor = examination.member(replica),
-            let obstacle = state.writeObstacle(of: successor, replicas: state.onlineReplicas(of: master))
+            let obstacle = state.writeObstacle(of: successor, replicas: replicas)
         else { return nil }
         return .service(obstacle)
     }

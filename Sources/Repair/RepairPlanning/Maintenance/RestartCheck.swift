@@ -31,6 +31,8 @@ struct RestartCheck {
     private(set) var notes: [String] = []
     /// Whether the running credentials are among the reasons, which a repair may correct.
     private(set) var hasRefusedLink = false
+    /// Whether a reason could be ruled out by reading a file.
+    private(set) var hasUnverifiedFile = false
 
     private let examination: Examination
     private let files: ConfigEdits
@@ -56,7 +58,7 @@ struct RestartCheck {
             if changes.mayIncludeRole, withoutRole.contains(server.name) { checkUnsavedRole(of: server) }
             checkUsers(of: server, changes: changes)
             if !files.hasReadFile(of: server.name, for: .rewriteConfig) {
-                try checkUnreadFile(of: server, hasUnsavedChanges: changes.hasNeverSavedSettings)
+                try checkUnreadFile(of: server, mayHaveUnsavedChanges: changes.includesSettings)
             } else if files.mayHaveEditedConfig(server.name) || changes.mayIncludeSettings || changes.mayIncludeRole {
                 // Any other difference comes from the server's command line, which a restart repeats.
                 let unsaved = changes.mayIncludeSettings ? try checkProtectiveSettings(of: server.name) : []
@@ -109,7 +111,7 @@ struct RestartCheck {
         }
     }
 
-    private mutating func checkUnreadFile(of server: NodeSample, hasUnsavedChanges: Bool) throws {
+    private mutating func checkUnreadFile(of server: NodeSample, mayHaveUnsavedChanges: Bool) throws {
         let node = server.name
         // A start script may pass any setting.
         let getsPassword = examination.hosts.containers[node].map {
@@ -117,14 +119,17 @@ struct RestartCheck {
         }
         if examination.startsFromFile(node), examination.sample.commandLine.hasRemoteShell {
             reasons.append(ServiceObstacle.unreadConfigFile(node))
-        } else if hasUnsavedChanges, examination.hosts.containers[node] == nil, try !matchesUnchangedPeer(server) {
+        } else if mayHaveUnsavedChanges, examination.hosts.containers[node] == nil, try !matchesUnchangedPeer(server) {
             refuseUnread(.unsavedSettings(node), on: node, savingBy: .rewriteConfig)
-        } else if hasUnsavedChanges, getsPassword != true, examination.vault[node, "masterauth"]?.isEmpty == false {
+        } else if mayHaveUnsavedChanges, getsPassword != true, examination.vault[node, "masterauth"]?.isEmpty == false {
             refuseUnread(.unsavedMasterauth(node), on: node, savingBy: .rewriteConfig)
         } else if examination.startsFromFile(node) {
             notes.append(
                 language.localized(
-                    "The config file of \(node) was not checked for unsaved settings. Add --ssh to check it."
+                    """
+                    The files of \(node) were not checked for errors, edits, or unsaved settings and users. Add --ssh \
+                    to check them.
+                    """
                 )
             )
         }
@@ -164,8 +169,8 @@ struct RestartCheck {
         let node = server.name
         let save = server.saveUsersAction
         guard files.hasReadFile(of: node, for: save) else {
-            guard changes.hasNeverSavedUsers(hasACLFile: save == .saveUsers) else { return }
-            return refuseUnread(.unsavedUsers(node), on: node, savingBy: save)
+            if changes.includesUsers { refuseUnread(.unsavedUsers(node), on: node, savingBy: save) }
+            return
         }
         let entries = files.differingEntries(of: node, for: save).filter(\.isUser)
         let users = Set(entries.compactMap(\.userName))
@@ -190,21 +195,19 @@ struct RestartCheck {
             && files.objection(to: action, on: node, permitting: rewrite) == nil
     }
 
+    /// Saving an unread file would not change the answer, so the operator is asked for access to it instead.
     private mutating func refuseUnread(_ change: RestartChange, on node: NodeName, savingBy action: Action) {
-        refuse(change, on: node, savingBy: action, isFileUnread: examination.startsFromFile(node))
+        guard examination.canSave(by: action, on: node) else { return refuse(change, on: node, savingBy: action) }
+        reasons.append(RestartObstacle.unverified(change))
+        hasUnverifiedFile = true
     }
 
     /// Adds a reason with the command that saves the running configuration, or with why there is no such command.
-    private mutating func refuse(
-        _ change: RestartChange,
-        on node: NodeName,
-        savingBy action: Action,
-        isFileUnread: Bool = false
-    ) {
+    private mutating func refuse(_ change: RestartChange, on node: NodeName, savingBy action: Action) {
         var gate = AdviceGate(AdviceFacts(examination))
         let save = Instruction.Action(.run, arguments: action.argv.map(\.shown), on: [node])
         let advice = gate.render([Instruction("", actions: [save])], for: nil)
-        reasons.append(RestartObstacle.needsSaving(change, isFileUnread: isFileUnread, advice: advice))
+        reasons.append(RestartObstacle.needsSaving(change, advice: advice))
     }
 
     /// Most differences are only noted, because a restart is how an edit of the file takes effect.

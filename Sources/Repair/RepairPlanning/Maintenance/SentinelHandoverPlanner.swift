@@ -16,7 +16,8 @@ struct SentinelHandoverPlanner {
     /// A replica that the Sentinel considers to be up, and that will therefore rewrite its config file.
     private struct ListedReplica {
         let name: NodeName
-        let entry: SentinelEntry
+        /// Nil if `replica-announced no` hides the replica from SENTINEL REPLICAS.
+        let entry: SentinelEntry?
     }
 
     /// The default of replica-priority.
@@ -67,8 +68,8 @@ struct SentinelHandoverPlanner {
         }
 
         // The failover itself saves the new role in each file whose pending edits it keeps.
-        if editedFiles[master.name] != nil { return [failover] }
-        return [failover, handoverSteps.saveRole(of: master.name)]
+        let steps = handoverSteps.rejectingWrites(on: master) + [failover]
+        return editedFiles[master.name] != nil ? steps : steps + [handoverSteps.saveRole(of: master.name)]
     }
 
     /// The parameters of the failover step: the replicas that may be promoted, and how writes are paused.
@@ -76,7 +77,8 @@ struct SentinelHandoverPlanner {
         var successors: [NodeName: PeerAddress] = [:]
         for replica in replicas where isCandidate(replica) {
             // A Sentinel learns the addresses of the replicas from their master.
-            guard let endpoint = replica.entry.endpoint else { continue }
+            let listed = replica.entry?.endpoint ?? state.links[replica.name]?.address
+            guard let endpoint = listed ?? examination.member(replica.name)?.addressAsReplica else { continue }
             successors[replica.name] = examination.peerAddress(endpoint, usedBy: master, for: master.name)
         }
         // The pause must be much shorter than down-after-milliseconds, or the master would appear to be down.
@@ -147,7 +149,8 @@ struct SentinelHandoverPlanner {
 
     private var listedReplicas: [ListedReplica] {
         sentinel.members.compactMap { node in
-            guard node != master.name, let entry = state.entry(for: node, at: sentinel) else { return nil }
+            let entry = state.entry(for: node, at: sentinel)
+            guard node != master.name, entry != nil || state.isUnannounced(node) else { return nil }
             return ListedReplica(name: node, entry: entry)
         }
     }
@@ -156,7 +159,7 @@ struct SentinelHandoverPlanner {
     ///
     /// The Sentinel's view may be outdated, so a priority of 0 counts only if the replica reports it too.
     private func isCandidate(_ replica: ListedReplica) -> Bool {
-        let isEligibleForSentinel = replica.entry.integer("slave-priority") != 0
+        let isEligibleForSentinel = replica.entry.map { $0.integer("slave-priority") != 0 } ?? false
         let isEligibleByOwnSetting = state.copies[replica.name].noFailoverSetting == nil
         return isEligibleForSentinel || isEligibleByOwnSetting
     }

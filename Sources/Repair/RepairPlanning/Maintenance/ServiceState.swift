@@ -187,11 +187,17 @@ struct ServiceState {
     private func sentinel(unawareOf replica: NodeName) -> Copies.Sentinel? {
         guard let master = copies[replica].master else { return nil }
         return sentinels(monitoring: master).first { sentinel in
-            guard let entry = entry(for: replica, at: sentinel) else { return true }
+            guard let entry = entry(for: replica, at: sentinel) else {
+                let knowsAll = examination.entry(of: sentinel)?.integer("num-slaves") ?? 0 >= sentinel.members.count - 1
+                return !(isUnannounced(replica) && knowsAll)
+            }
             // A Sentinel that still lists the replica as a master would demote it right after its promotion.
             return Role(reported: entry.text("role-reported")) == .master
         }
     }
+
+    /// Whether Sentinels omit the replica from SENTINEL REPLICAS; they still count it, and may promote it.
+    func isUnannounced(_ replica: NodeName) -> Bool { examination.member(replica)?.info?["replica_announced"] == "0" }
 
     func sentinels(monitoring master: NodeName) -> [Copies.Sentinel] { copies.sentinels.filter { $0.master == master } }
 

@@ -21,6 +21,9 @@ package struct StopCheck {
     private var examination: Examination { state.examination }
     private var language: Language { state.language }
 
+    /// The selected nodes, and those that other drains have cleared.
+    private var stoppedNodes: Set<NodeName> { examination.leasedNodes.union(selection.nodes) }
+
     package var isSafe: Bool { reasons.isEmpty }
 
     /// - Parameter willRestart: whether the nodes must also be able to start again from their files.
@@ -32,19 +35,23 @@ package struct StopCheck {
         var hasRefusedLink = false
         if reasons.isEmpty {
             for node in selection.nodes where !state.masters.contains(node) { checkData(of: node) }
-            for master in state.masters.compactMap(examination.member) { checkReplicas(of: master) }
-            for group in Set(state.copies.sentinels.map(\.group)).sorted() { checkQuorum(of: group) }
+            let redundancy = RedundancyCheck(stopping: stoppedNodes, in: state)
+            reasons += redundancy.reasons
+            notes += redundancy.notes
+            checkLeasedMasters()
             if willRestart {
                 let restart = try RestartCheck(selection.nodes, in: examination, authentication: state.authentication)
                 reasons += restart.reasons
                 notes += restart.notes
                 hasRefusedLink = restart.hasRefusedLink
+                if restart.hasUnverifiedFile { next = checkWithFiles }
             }
             checkNodesConfFiles()
             checkMasters()
         }
         noteOtherAbsentNodes()
         noteOverriddenFindings()
+        notes += examination.leaseNotes(besides: selection.nodes, in: language)
         let needsRepair = examination.diagnosis.unmutedFindings.contains {
             $0.ownSeverity >= .error || hasReason($0.obstacle)
         }
@@ -53,6 +60,17 @@ package struct StopCheck {
             let text = language.localized("Repair the credentials, then run ok-to-stop again:")
             next = NextStep(text, command: examination.command(adding: []))
         }
+    }
+
+    /// The same check with access to the files; nil if no option gives that access.
+    private var checkWithFiles: NextStep? {
+        let line = examination.sample.commandLine
+        guard let option = line.optionForMoreFiles else { return nil }
+        let arguments = (examination.targets.prefix(1) + selection.names).map(ShellWord.quoted)
+        return NextStep(
+            language.localized("Let rcdoctor compare the servers with their files:"),
+            command: line.command("ok-to-stop", arguments: arguments, trailing: [option])
+        )
     }
 
     /// Whether the obstacle is among the reasons; several checks may find the same one.
@@ -96,6 +114,14 @@ package struct StopCheck {
         }
     }
 
+    /// A drained node that has become a master again may be stopped at any moment, and then needs its replicas.
+    private mutating func checkLeasedMasters() {
+        for master in state.masters where stoppedNodes.contains(master) && !selection.nodes.contains(master) {
+            let replicas = state.copies.attachedReplicas(of: master).map(\.node)
+            reasons += replicas.filter(selection.nodes.contains).map { StopObstacle.leasedMaster(master, replica: $0) }
+        }
+    }
+
     /// Refusing to stop any master with slots also preserves the majority of masters.
     private mutating func checkMasters() {
         let masters = state.masters.filter(selection.nodes.contains)
@@ -130,70 +156,10 @@ package struct StopCheck {
         let copy = state.copies[node]
         // A selected master is refused separately.
         let others = state.copies.shard(of: node).filter {
-            $0.place == .memory && ($0.node == copy.master || !selection.nodes.contains($0.node))
+            $0.place == .memory && ($0.node == copy.master || !stoppedNodes.contains($0.node))
         }
         if !copy.isEmpty, !others.contains(where: { $0.containment(of: copy) == .contained }) {
             reasons.append(StopObstacle.uniqueData(node))
-        }
-    }
-
-    private mutating func checkReplicas(of master: NodeSample) {
-        let replicas = state.copies.attachedReplicas(of: master.name).map(\.node)
-        let remaining = replicas.filter { !selection.nodes.contains($0) }
-        // A drain turns one of the replicas into the master.
-        let isSelected = selection.nodes.contains(master.name)
-        let connected = remaining.filter { state.links[$0] != nil }.dropFirst(isSelected ? 1 : 0)
-        if let obstacle = state.writeObstacle(of: master, replicas: connected) { reasons.append(obstacle) }
-        guard !isSelected else { return }
-        for replica in state.copies.descendants(of: master.name) where !selection.nodes.contains(replica.node) {
-            guard let upstream = replica.master, selection.nodes.contains(upstream) else { continue }
-            notes.append(
-                language.localized(
-                    "\(replica.node) replicates from \(upstream), so reads from that replica would be stale or fail."
-                )
-            )
-        }
-        guard remaining.count < replicas.count else { return }
-        let synced = remaining.count { state.syncObstacle(of: $0) == nil }
-        if synced > 0 {
-            notes.append(language.localized("The master \(master.name) would have \(synced, "synced replica") left."))
-        } else if !state.isVolatile(master.name) {
-            notes.append(language.localized("The master \(master.name) would have no synced replica left."))
-        } else {
-            notes.append(
-                language.localized(
-                    "The master \(master.name) would have no synced replica left, and has no persistence. A crash would lose its data."
-                )
-            )
-        }
-    }
-
-    /// A failover needs both the quorum and the votes of most known Sentinels (`sentinelGetLeader` in `sentinel.c`).
-    private mutating func checkQuorum(of group: String) {
-        func remains(_ node: NodeName) -> Bool { examination.member(node) != nil && !selection.nodes.contains(node) }
-        let sentinels = state.copies.sentinels.filter { $0.group == group }.compactMap { examination.member($0.node) }
-        var denials: [AuthenticationRefusal] = []
-        let counts = sentinels.compactMap { sentinel -> (votes: Int, needed: Int)? in
-            guard let view = sentinel.sentinel?.masters.first(where: { $0.line.text("name") == group }) else {
-                return nil
-            }
-            let peers = view.sentinels.filter { !$0.hasFlag("s_down") }.compactMap(\.endpoint).map {
-                state.copies.node(at: $0.advertised(by: sentinel.endpoint))
-            }
-            let answers = peers.map { state.authentication.check(.sentinelPeer, from: sentinel.name, to: $0) }
-            denials += answers.filter(\.preventsFailover).compactMap(\.refusal)
-            let voters = answers.filter { !$0.preventsFailover }.map(\.target)
-            let votes = remains(sentinel.name) ? Set(voters + [sentinel.name]).count(where: remains) : 0
-            return (votes, max(view.line.integer("quorum") ?? 0, (view.sentinels.count + 1) / 2 + 1))
-        }
-        guard let best = counts.max(by: { $0.votes - $0.needed < $1.votes - $1.needed }) else { return }
-        let quorum = SentinelQuorum(group: group, votes: best.votes, needed: best.needed)
-        if best.votes < best.needed, let denial = denials.first {
-            reasons.append(denial)
-        } else if best.votes < best.needed {
-            reasons.append(StopObstacle.noQuorum(quorum))
-        } else if sentinels.contains(where: { !remains($0.name) }) {
-            notes.append(quorum.text(in: language))
         }
     }
 }

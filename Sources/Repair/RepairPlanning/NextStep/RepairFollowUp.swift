@@ -11,14 +11,11 @@ package struct RepairFollowUp {
     /// What has to be done later.
     package private(set) var reminders: [NextStep] = []
 
-    /// - Parameter manualBackup: see `Examination.manualBackup`.
-    package init(manualBackup: NextStep?, scope: RepairScope, in examination: Examination) {
+    /// - Parameter pending: what no scan shows, such as a backup or a save; the most urgent comes first.
+    package init(pending: [NextStep], scope: RepairScope, in examination: Examination) {
         withheld = scope.withheldSteps(in: examination)
-        guard let manualBackup else { return }
-        if RepairPlanner.plan(examination).next != nil {
-            reminders.append(manualBackup)
-        } else {
-            next = manualBackup
-        }
+        guard !pending.isEmpty else { return }
+        reminders = pending
+        if RepairPlanner.plan(examination).next == nil { next = reminders.removeFirst() }
     }
 }

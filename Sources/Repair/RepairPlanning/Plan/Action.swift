@@ -124,7 +124,15 @@ package enum Action: Sendable, Hashable {
         }
     }
 
-    /// The commands to send in one transaction: usually one, but one per slot for CLUSTER SETSLOT.
+    /// Whether the action is CLUSTER SETSLOT, for one slot or for several.
+    package var isSetSlot: Bool {
+        switch self {
+        case .assignSlot, .openSlots, .closeSlots: true
+        default: false
+        }
+    }
+
+    /// The commands to send: usually one, but one per slot for CLUSTER SETSLOT.
     package var commands: [[CommandWord]] {
         switch self {
         case .openSlots(let slots, _, _), .closeSlots(let slots):

@@ -89,6 +89,7 @@ extension Examination {
 
     /// The best address of `node` for `receiver`, with the kind of port that this scan uses.
     func knownAddress(of node: NodeSample, for receiver: NodeName, purpose: PeerAddress.Purpose) -> Endpoint {
+        if purpose != .replication, let hidden = hiddenAddress(of: node) { return hidden }
         var candidates = node.internalEndpoints
         switch purpose {
         case .membership:
@@ -101,6 +102,32 @@ extension Examination {
             candidates += sample.aliases.filter { $0.node == node.name }.map(\.address)
         }
         return candidates.first { !$0.isOnlyLocal } ?? candidates.first ?? node.endpoint
+    }
+
+    /// The address that other members use for a node which shows its clients another one; nil for any other node.
+    ///
+    /// With cluster-announce-client-ipv4 or -ipv6 (Valkey 8.0) and -port (9.0), no reply to a client has that address,
+    /// not even CLUSTER NODES. The settings and the connections of the node show it.
+    private func hiddenAddress(of node: NodeSample) -> Endpoint? {
+        func setting(_ name: String) -> String? {
+            node.config?[name]?.text.flatMap { ["", "0"].contains($0) ? nil : $0 }
+        }
+        let hidesHost = ["ipv4", "ipv6"].contains { setting("cluster-announce-client-\($0)") != nil }
+        let hidesPort = ["port", "tls-port"].contains { setting("cluster-announce-client-\($0)") != nil }
+        guard hidesHost || hidesPort else { return nil }
+        var hosts = [setting("cluster-announce-ip")]
+        if hidesHost {
+            let replicas = clusterMembers.filter { $0.nodes?.myself?.masterID == node.id }
+            hosts += replicas.map(\.masterAddress?.host) + [node.localAddress?.host]
+        } else {
+            hosts.append(node.announcedHost)
+        }
+        let portName = node.ports.usesTLS[.cluster] == true ? "tls-port" : "port"
+        guard let port = (setting("cluster-announce-\(portName)") ?? setting(portName)).flatMap({ Int($0) }) else {
+            return nil
+        }
+        let candidates = hosts.compactMap(\.self).map { Endpoint(host: $0, port: port) }
+        return candidates.first { !$0.isOnlyLocal } ?? candidates.first
     }
 
     /// The address at which another member has a working link to the node.

@@ -85,6 +85,22 @@ package struct RepairStep: Sendable, Hashable {
         }
     }
 
+    /// Whether the step replaces a working master with one of its replicas.
+    package var isHandover: Bool {
+        if case .switchOver = action { return true }
+        return action == .failover(.coordinated) || parameters.handover != nil
+    }
+
+    /// Whether a restart would lose writes or lock members out, if the step ran and the files kept their old contents.
+    ///
+    /// A promotion in an outage has that risk too, but the outage is worse.
+    package var isUnsafeUnlessSaved: Bool {
+        if parameters.handover != nil || ordering.passwordStage != nil { return true }
+        if case .switchOver = action { return origin.isRequest }
+        // The next start would load the outdated AOF.
+        return action == .set("appendonly", .text("no"))
+    }
+
     /// Whether the step sends CLUSTER MEET.
     package var isMeet: Bool { if case .meet = action { true } else { false } }
 

@@ -17,6 +17,7 @@ package enum GateRefusal: Refusal {
     case exposedSecret
     case refusedCommand(NodeName, name: String)
     case secondMaster(NodeName, master: NodeName)
+    case writableAfterDemotion(NodeName)
     case unpausedMaster(NodeName, replica: NodeName)
     case listedTwice(NodeName, sentinel: NodeName, group: String)
     case ambiguousReplicaAddress(Endpoint, master: NodeName)
@@ -91,6 +92,13 @@ package enum GateRefusal: Refusal {
                 """
                 \(node) would accept writes as a second master beside \(master). Move the clients to one of these \
                 servers, then back up the other server and make it a replica.
+                """
+            )
+        case .writableAfterDemotion(let node):
+            language.localized(
+                """
+                As a replica, \(node) would keep acknowledging writes that its master never gets. Set \
+                replica-read-only to yes on that server first.
                 """
             )
         case .unpausedMaster(let master, let replica):

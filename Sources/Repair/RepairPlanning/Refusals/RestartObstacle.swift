@@ -11,7 +11,8 @@ enum RestartObstacle: Refusal {
     case needsManualUsers(RestartChange)
     case mayNotRejoin(RestartChange)
     /// `advice` has the commands that save the configuration, or notes on why there are none.
-    case needsSaving(RestartChange, isFileUnread: Bool, advice: [Instruction])
+    case needsSaving(RestartChange, advice: [Instruction])
+    case unverified(RestartChange)
 
     func text(in language: Language) -> String {
         switch self {
@@ -40,17 +41,15 @@ enum RestartObstacle: Refusal {
         case .mayNotRejoin(let change):
             let consequence = language.localized("The node might then fail to start or to rejoin.")
             return language.sentences([change.text(in: language), consequence])
-        case .needsSaving(let change, let isFileUnread, let advice):
-            let hint = language.localized(
-                """
-                Saving would erase any edits in the config file that the server has not loaded. Add --ssh to check for \
-                such edits.
-                """
+        case .unverified(let change):
+            let doubt = language.localized(
+                "rcdoctor has not read the files, and can't tell whether they have the changes."
             )
+            return language.sentences([change.text(in: language), doubt])
+        case .needsSaving(let change, let advice):
             let commands = advice.flatMap(\.commands)
             let lead = commands.isEmpty ? [] : [language.localized("If the running values are correct, save them:")]
-            let reason = [change.text(in: language), isFileUnread ? hint : ""]
-            let text = language.sentences(reason + advice.flatMap(\.notes) + lead)
+            let text = language.sentences([change.text(in: language)] + advice.flatMap(\.notes) + lead)
             return ([text] + commands).joined(separator: "\n  ")
         }
     }
@@ -69,15 +68,15 @@ enum RestartChange: Refusal, Equatable {
         switch self {
         case .unsavedSettings(let node):
             return language.localized(
-                "\(node) has run CONFIG SET, but no CONFIG REWRITE, so a restart may revert settings such as maxmemory."
+                "\(node) has run CONFIG SET, so a restart may revert settings such as maxmemory."
             )
         case .unsavedMasterauth(let node):
             return language.localized(
-                "The masterauth of \(node) may not be saved: the server has run CONFIG SET, but no CONFIG REWRITE."
+                "The masterauth of \(node) may not be saved, because the server has run CONFIG SET."
             )
         case .unsavedUsers(let node):
             return language.localized(
-                "The ACL users of \(node) were changed at runtime and never saved, so a restart may lock clients out."
+                "The ACL users of \(node) were changed at runtime, so a restart may lock clients out."
             )
         case .protectiveSettings(let node, let names):
             return language.localized(

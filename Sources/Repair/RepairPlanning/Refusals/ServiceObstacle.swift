@@ -15,6 +15,7 @@ enum ServiceObstacle: Refusal, Equatable {
     case suspectedMaster(NodeName)
     case unsettledSentinel(NodeName, group: String)
     case stopped(NodeName)
+    case leased([NodeName], releaseCommand: String)
     case unexamined(NodeName, state: NodeState)
     case notSynced(NodeName)
     case lagging(NodeName, bytes: Int, lag: Duration)
@@ -55,6 +56,13 @@ enum ServiceObstacle: Refusal, Equatable {
             )
         case .stopped(let node):
             language.localized("\(node) is not running.")
+        case .leased(let nodes, let command):
+            language.localized(
+                """
+                A drain has cleared \(language.names(nodes)) for a restart.\nOnly if no restart is planned, end that \
+                lease now:\n  \(command)\nOtherwise it ends with the restart, or within 20 minutes.
+                """
+            )
         case .unexamined(let node, let state):
             language.localized("rcdoctor could not examine \(node) (\(state.rawValue.replacing("_", with: " "))).")
         case .notSynced(let replica):

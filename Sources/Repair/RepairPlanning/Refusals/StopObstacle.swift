@@ -7,6 +7,7 @@ enum StopObstacle: Refusal, Equatable {
     case noMajority(stoppedMasters: Int)
     case redirectTarget(NodeName, observer: NodeName)
     case uniqueData(NodeName)
+    case leasedMaster(NodeName, replica: NodeName)
     case noQuorum(SentinelQuorum)
 
     func text(in language: Language) -> String {
@@ -21,6 +22,8 @@ enum StopObstacle: Refusal, Equatable {
             language.localized("\(observer) still redirects clients to \(node).")
         case .uniqueData(let node):
             language.localized("\(node) may have data that no other running node has.")
+        case .leasedMaster(let master, let replica):
+            language.localized("\(master), the master of \(replica), may be stopped at any moment.")
         case .noQuorum(let quorum):
             language.sentences([
                 quorum.text(in: language), language.localized("Stop fewer Sentinels, or start another one first."),

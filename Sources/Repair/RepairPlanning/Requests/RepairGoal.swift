@@ -18,6 +18,9 @@ package struct RepairGoal: Sendable, Hashable {
     /// The steps of all earlier runs, in order.
     private let recorded: [RecordedStep]
 
+    /// For the undo of a drain: all nodes that the drain has leased.
+    package internal(set) var drainedNodes: [NodeName] = []
+
     package init(after recorded: [RecordedStep] = []) { self.recorded = recorded }
 
     /// Whether an earlier run may have changed a running server.
@@ -39,10 +42,12 @@ package struct RepairGoal: Sendable, Hashable {
         Set(handovers.flatMap { [$0.step.node, $0.former] + $0.successors })
     }
 
-    /// Whether an earlier run has read or changed a file on a host that this examination can't access.
+    /// Whether the request reads or changes a file on a host that this examination can't access.
     package func needsRemoteShell(in examination: Examination) -> Bool {
-        recorded.map(\.step).contains { step in
-            let usesFiles = step.hostOperation != nil || step.parameters.fileRewrite?.wasRead == true
+        let needsConsent = !examination.sample.commandLine.rewritesUnreadFiles
+        return recorded.map(\.step).contains { step in
+            let usesFiles =
+                step.hostOperation != nil || step.parameters.fileRewrite.map { $0.wasRead || needsConsent } == true
             return usesFiles && !examination.hosts.canAccessHost(of: step.node)
         }
     }

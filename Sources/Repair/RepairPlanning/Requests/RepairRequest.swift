@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import Diagnosis
 package import Examination
 package import Nodes
@@ -24,10 +24,18 @@ package struct RepairRequest: Sendable, Hashable {
         self.lost = lost
     }
 
+    /// The nodes whose leases the request ends.
+    package var releasedNodes: [NodeName] {
+        guard let maintenance, maintenance.drainedNodes == nil else { return [] }
+        return ((maintenance.namedNodes ?? []) + goal.drainedNodes).withoutDuplicates
+    }
+
     /// Plans the steps that are left; they have passed the gate.
     ///
     /// - Throws: if the request is not safe now; the description has one obstacle on each line.
     package func plan(in examination: Examination) throws(PlanningError) -> RepairPlan {
+        var examination = examination
+        examination.leasedNodes.subtract(releasedNodes)
         if maintenance?.isHandover == true, let rivals = goal.twoMasters(in: examination) {
             throw PlanningError(rivals)
         }
@@ -93,6 +101,7 @@ package struct RepairRequest: Sendable, Hashable {
                 && request.newPasswordFile == other.newPasswordFile
         case (let change?, let other?) where change.namedNodes != nil:
             return change.subcommand == other.subcommand && change.namedNodes == other.namedNodes
+                && change.isHandover == other.isHandover
         default: return maintenance == earlier.maintenance
         }
     }

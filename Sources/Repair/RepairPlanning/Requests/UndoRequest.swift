@@ -54,9 +54,10 @@ extension RepairRequest {
         case .drain, .spread, .failover:
             let formerMasters = changes.filter(\.mayHaveRun).compactMap(\.step.demotedMaster)
             inverse.maintenance = .failback(formerMasters.withoutDuplicates)
+            inverse.goal.drainedNodes = maintenance?.drainedNodes?.nodes ?? []
         // Repeating an undo completes it, and never reverses it.
         case .failback: inverse.maintenance = maintenance
-        case .drainForUpgrade, .password, .set, .undo, nil:
+        case .drainForUpgrade, .release, .password, .set, .undo, nil:
             let password = maintenance?.passwordRequest
             inverse.maintenance = .undo(UndoRequest(password: password, changes: changes, reversals: reversals))
         }

@@ -172,6 +172,12 @@ struct SettingChange {
 
     // MARK: - Consequences
 
+    /// Whether the server may begin to write an AOF or an RDB file, which replaces any file of that name.
+    var startsPersistence: Bool {
+        if setting == .appendonly { return isNeeded && new == "yes" }
+        return setting == .save && !new.isEmpty && old?.isEmpty != false
+    }
+
     /// Whether a restart after the change may start the server empty, or with data of any age.
     ///
     /// A server hides its command line, so `--appendonly yes` there can't be ruled out.

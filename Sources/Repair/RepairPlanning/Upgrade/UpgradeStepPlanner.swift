@@ -171,7 +171,7 @@ struct UpgradeStepPlanner {
     private func isNeededForQuorum(_ sentinel: NodeName) throws(PlanningError) -> Bool {
         let check: StopCheck
         do {
-            check = try StopCheck(NodeSelection(node: sentinel), willRestart: false, in: examination)
+            check = try StopCheck(NodeSelection(nodes: [sentinel]), willRestart: false, in: examination)
         } catch {
             throw PlanningError(RequestObstacle.unreadableScan(error))
         }

@@ -35,7 +35,11 @@ extension TestCluster {
         if let password { environment["REDISCLI_AUTH"] = password }
         environment.merge(more) { $1 }
         let leavesOutHost = !examinesHost && ["scan", "fix", "why"].contains(arguments.first)
-        return try directory.startDoctor(arguments + (leavesOutHost ? ["--no-host"] : []), environment: environment)
+        var arguments = arguments + (leavesOutHost ? ["--no-host"] : [])
+        let makesChanges = arguments.contains(where: ["--apply", "--resume", "--undo"].contains)
+        // `directory.doctor` runs a command without this consent.
+        if makesChanges, arguments.contains("--no-host") { arguments.append("--rewrite-unread-files") }
+        return try directory.startDoctor(arguments, environment: environment)
     }
 
     /// Runs `redis-cli` to completion, as an independent check.

@@ -68,4 +68,6 @@ package struct HostProcessFact: Fact {
     package var waitsIn: PublicText?
     /// CPUs that it may run on.
     package var cpus: Int?
+    /// Size of its original command line, bytes; a server overwrites the text itself.
+    package var argumentBytes: Int?
 }

@@ -11,9 +11,8 @@ struct ConfigFileCheck: SafetyCheck {
     func judge(_ effects: Effects, into verdict: inout Gate.Verdict) {
         for (node, command) in effects.rewrites {
             guard let path = path(writtenBy: command, on: node) else { continue }
-            // rcdoctor reads files inside containers, but never changes them.
-            let hasAccess = state.facts.files?.hasReadFile(of: node, for: command) == true
-            if hasAccess, !state.facts.isInContainer(node) {
+            let wasStopped = state.facts.configFile(ofStopped: node) != nil
+            if wasStopped || state.facts.files?.hasReadFile(of: node, for: command) == true {
                 verdict.rewrittenFiles.append(Gate.RewrittenFile(node: node, path: path))
             } else {
                 verdict.mayChangeFileMode = true
@@ -33,9 +32,9 @@ struct ConfigFileCheck: SafetyCheck {
         }
     }
 
-    /// Nil if the server is not running, or has no such file.
+    /// Nil if the server has no such file.
     private func path(writtenBy command: Action, on node: NodeName) -> String? {
-        guard let server = nodes[node] else { return nil }
+        guard let server = nodes[node] else { return state.facts.configFile(ofStopped: node) }
         let name = command == .saveUsers ? server.value(of: "aclfile") : server.info["config_file"]
         guard let name, !name.isEmpty else { return nil }
         return server.value(of: "dir").map { FilePath.absolute(name, in: $0) } ?? name

@@ -25,6 +25,16 @@ struct SettingCheck: SafetyCheck {
         let marker = nodes[change.node]?.value(of: WriteFence.markerSetting)
         if WriteFence(marker: marker)?.removal.contains(.set(change.name, .text(change.new))) == true { return }
         verdict.refuse(change.obstacle(in: state).map(GateRefusal.setting))
+        if change.startsPersistence, copies[change.node].files.facts.isEmpty {
+            verdict.markDestructive(
+                because: language.localized(
+                    """
+                    rcdoctor has not read the data directory of \(change.node). The server may overwrite an AOF or RDB \
+                    file there that it has not loaded. With --ssh, rcdoctor checks the directory.
+                    """
+                )
+            )
+        }
         if let warning = change.warning(in: language) { verdict.warn(warning) }
         if let relaxation = change.relaxation {
             verdict.relaxations.insert(relaxation)

@@ -8,6 +8,12 @@ struct SingleWriterCheck: SafetyCheck {
     let state: ClusterState
 
     func judge(_ effects: Effects, into verdict: inout Gate.Verdict) {
+        // A replica of a cluster redirects all writes.
+        if let demoted = effects.demotedMaster, !state.facts.isCluster,
+            nodes[demoted]?.value(of: "replica-read-only") == "no"
+        {
+            verdict.refuse(.writableAfterDemotion(demoted))
+        }
         guard let writer = effects.writer else { return }
         let others = state.runningMasters.filter { $0 != writer.node && $0 != writer.predecessor }
         let rival = others.sorted().first { other in

@@ -219,10 +219,21 @@ package struct FileRewrite: Sendable, Hashable, Codable {
     package var changes: [ConfigEntry] = []
     /// The entries that the running server had and the file lacked when the plan was made.
     var adds: [ConfigEntry] = []
-    /// Whether the file was readable during planning; if not, the plan warns that pending edits will be lost.
+    /// Whether the file was readable during planning; if not, the step needs a consent of its own.
     package var wasRead = false
     /// True if the file was older than its server during planning; otherwise nil.
     package var wasUnedited: Bool?
+
+    /// The passwords that must stay out of the file, so that rcdoctor writes the other entries itself.
+    ///
+    /// It is empty if the operator has chosen to save them, and nil if the server has no such password.
+    package var omits: [ConfigEntry]?
+
+    /// The entries that rcdoctor writes in place of CONFIG REWRITE; nil if the server may rewrite the file.
+    package var entriesToWrite: [ConfigEntry]? {
+        guard let omits, !omits.isEmpty else { return nil }
+        return changes.filter { !omits.contains($0.line) }
+    }
 
     /// Permits no change.
     package static let nothing = FileRewrite()

@@ -8,14 +8,14 @@ package enum ConfigEntry: Sendable, Hashable {
     case user(String, aspect: String? = nil)
 
     /// The setting that makes a server start as a replica.
-    static let role = setting("replicaof")
+    package static let role = setting("replicaof")
 
     var settingName: String? { if case .setting(let name) = self { name } else { nil } }
     var userName: String? { if case .user(let name, _) = self { name } else { nil } }
     var isUser: Bool { userName != nil }
 
     /// The entry for the complete line of the file, which has all aspects of a user.
-    var line: ConfigEntry { userName.map { .user($0) } ?? self }
+    package var line: ConfigEntry { userName.map { .user($0) } ?? self }
 }
 
 extension ConfigEntry: LosslessStringConvertible, Comparable {

@@ -105,6 +105,9 @@ final class ScanFacts: Sendable {
 
     func isInContainer(_ node: NodeName) -> Bool { examination?.hosts.containers[node] != nil }
 
+    /// The config file of a server that was stopped during the scan.
+    func configFile(ofStopped node: NodeName) -> String? { examination?.hosts.stoppedServer(named: node)?.configFile }
+
     /// The version that a stopped server last ran, according to its log.
     func lastVersion(of node: NodeName) -> ServerVersion? {
         guard let examination, let server = examination.hosts.stoppedServer(named: node), let text = server.version

@@ -2,6 +2,7 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Facts
+import Localization
 import Nodes
 import RuleFormat
 import Rules
@@ -19,6 +20,17 @@ struct MeetAgain: Procedure {
         let observers = examination.clusterMembers.filter { observer in
             observer.nodes?[id]?.flags.contains(.fail) == true && observer.nodes?.myself?.masterID != id
         }
+        guard !observers.contains(where: \.spreadsForget) else {
+            let names = finding.rule.language.names(observers.map(\.name))
+            return ProcedureResult(advice: [
+                finding.rule.language.localized(
+                    """
+                    If the flag is still set after a minute, restart \(names), one at a time, each after rcdoctor drain \
+                    and ok-to-stop. Don't use CLUSTER FORGET, which would remove \(node.name) from all nodes.
+                    """
+                )
+            ])
+        }
         var result = ProcedureResult()
         for observer in observers {
             var forget = RepairStep(finding, on: observer.name, title: "clear the stale FAIL flag", action: .forget(id))
@@ -35,4 +47,11 @@ struct MeetAgain: Procedure {
         }
         return result
     }
+}
+
+extension NodeSample {
+    /// Whether the node tells all members of a CLUSTER FORGET, so that they drop the forgotten node for a minute too.
+    ///
+    /// Redis has done so since 7.2 (`CLUSTERMSG_EXT_TYPE_FORGOTTEN_NODE`), and so does Valkey.
+    fileprivate var spreadsForget: Bool { versionNumber >= 70_200 }
 }

@@ -27,6 +27,13 @@ struct PersistRuntimeConfig: Procedure {
         var step = RepairStep(finding, on: node.name, title: "persist the running settings", action: .rewriteConfig)
         step.verification.resolutionTimeout = .seconds(10)
         let language = finding.rule.language
+        if let name = finding.row["name"]?.text, examination.commandLinePasswords(of: node.name).contains(name) {
+            step.parameters.fileRewrite = FileRewrite(omits: [])
+            let title = language.localized(
+                "write \(name) to the config file of \(node.name), unless the server's command line has that password"
+            )
+            return ProcedureResult(options: [RepairOption(title: title, steps: [step])])
+        }
         let files = ConfigEdits(examination.store, language: language)
         if let choice = FileOrRunningChoice(saving: step, files: files, for: finding, in: examination) {
             return ProcedureResult(options: choice.options)

@@ -1,0 +1,73 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Localization
+import Nodes
+import RepairExecution
+import RepairPlanning
+import Rules
+
+/// Takes and ends the leases of a request, under its locks and before its first step.
+///
+/// A lease that followed the steps would let another drain move the masters back in between.
+struct LeaseChange: Sendable {
+    private let leases: Leases
+    private let taken: [NodeName]
+    private let released: [NodeName]
+    private let dependsOnLeases: Bool
+    private let examination: Examination
+
+    private var language: Language { .current }
+
+    init(of plan: RepairPlan, in examination: Examination, access: ClusterAccess) {
+        leases = Leases(in: examination, access: access)
+        taken = plan.maintenance?.drainedNodes?.nodes ?? []
+        released = plan.request.releasedNodes.filter(examination.leasedNodes.contains)
+        dependsOnLeases = !taken.isEmpty || plan.steps.contains(where: \.isHandover)
+        self.examination = examination
+    }
+
+    /// Whether there is something to do even for a plan without steps.
+    var isNeeded: Bool { !taken.isEmpty || !released.isEmpty }
+
+    /// Throws if another drain has come between the scan and the locks, so that the plan is outdated.
+    func requireNoNewLease() async throws {
+        guard dependsOnLeases else { return }
+        let others = await leases.takenSinceScan().subtracting(taken)
+        guard !others.isEmpty else { return }
+        let names = names(others.sorted())
+        throw CommandError(
+            .fixFailed,
+            localized: "\(names) has just been drained by another rcdoctor. Run the command again. Nothing was changed."
+        ).temporary
+    }
+
+    /// Changes the leases; throws if one can't be ended, and warns if one can't be taken.
+    func apply() async throws {
+        if let (node, error) = await leases.setLeased(false, nodes: released).min(by: { $0.key < $1.key }) {
+            throw CommandError(
+                .fixFailed,
+                localized: "the lease of \(names([node])) can't be ended: \(error.description)"
+            )
+        }
+        if !released.isEmpty { Output.error(language.localized("The lease of \(names(released)) has ended.")) }
+        let failures = await leases.setLeased(true, nodes: taken).sorted { $0.key < $1.key }
+        guard let reason = failures.first?.value else { return }
+        Output.error(
+            language.localized(
+                """
+                Warning: \(names(failures.map(\.key))) got no lease, so run no other drain, spread or failover until \
+                the restart. A lease needs the permissions +script|load +script|exists +time. \(reason.description)
+                """
+            )
+        )
+    }
+
+    /// Ends the new leases of a drain that has failed.
+    func abandon() async {
+        // A lease that remains expires by itself.
+        _ = await leases.setLeased(false, nodes: taken.filter { !examination.leasedNodes.contains($0) })
+    }
+
+    private func names(_ nodes: [NodeName]) -> String { language.names(examination.diagnosis.labels[nodes]) }
+}

@@ -1,0 +1,96 @@
+package import ClusterModel
+import Derivations
+package import Examination
+package import Nodes
+import Platform
+import RepairPlanning
+
+/// Reads and changes the leases by which a drain tells other commands that some nodes may be stopped at any moment.
+package struct Leases: Sendable {
+    package struct Reading: Sendable {
+        package var leased: Set<NodeName> = []
+        /// The servers that have refused the query, or have not replied.
+        package var unknown: Set<NodeName> = []
+    }
+
+    private let examination: Examination
+    private let access: ClusterAccess
+    private let marks: [LeaseMarks]
+
+    package init(in examination: Examination, access: ClusterAccess) {
+        self.examination = examination
+        self.access = access
+        let nodes = examination.sample.nodes.filter { $0.state == .answered && $0.service == nil }
+        let sentinels = nodes.filter(\.isSentinel)
+        marks = nodes.filter { !$0.isSentinel }.flatMap { store in
+            ([store] + sentinels).compactMap { node in
+                guard let runID = node.info?["run_id"], let storeRunID = store.info?["run_id"] else { return nil }
+                return LeaseMarks(node: node.name, runID: runID, store: store.name, storeRunID: storeRunID)
+            }
+        }
+    }
+
+    /// The leases at the time of the scan; a server whose script cache was empty is not queried.
+    package func asScanned() async -> Reading {
+        let stores = examination.sample.nodes.filter { $0.info?.integer("number_of_cached_scripts") ?? 0 > 0 }
+        let names = Set(stores.map(\.name))
+        return await read(marks.filter { names.contains($0.store) })
+    }
+
+    /// The leases that other drains have taken since the scan; call it under the `ClusterLock`.
+    package func takenSinceScan() async -> Set<NodeName> {
+        await read(marks).leased.subtracting(examination.leasedNodes)
+    }
+
+    /// Leases or releases the running ones among these nodes; call it under the `ClusterLock`.
+    ///
+    /// - Returns: for each node that could not be changed, the reason.
+    package func setLeased(_ isLeased: Bool, nodes: [NodeName]) async -> [NodeName: RepairError] {
+        let results = await onEachStore(marks.filter { nodes.contains($0.node) }) {
+            marks,
+            connections throws(RepairError) in
+            try await marks.setLeased(isLeased, over: connections)
+            return true
+        }
+        var failures: [NodeName: RepairError] = [:]
+        for (marks, result) in results {
+            if case .failure(let error) = result { failures[marks.node] = error }
+        }
+        return failures
+    }
+
+    private func read(_ marks: [LeaseMarks]) async -> Reading {
+        var reading = Reading()
+        let results = await onEachStore(marks) { marks, connections throws(RepairError) in
+            try await marks.isLeased(over: connections)
+        }
+        for (marks, result) in results {
+            switch result {
+            case .success(true): reading.leased.insert(marks.node)
+            case .success(false): break
+            case .failure: reading.unknown.insert(marks.store)
+            }
+        }
+        return reading
+    }
+
+    private func onEachStore(
+        _ marks: [LeaseMarks],
+        work: @escaping @Sendable (LeaseMarks, RepairConnections) async throws(RepairError) -> Bool
+    ) async -> [(LeaseMarks, Result<Bool, RepairError>)] {
+        guard !marks.isEmpty else { return [] }
+        let connections = RepairConnections(access: access, examination: examination)
+        var results: [(LeaseMarks, Result<Bool, RepairError>)] = []
+        for start in stride(from: 0, to: marks.count, by: access.maxConnections) {
+            results += await Array(marks.dropFirst(start).prefix(access.maxConnections)).concurrentMap { marks in
+                do throws(RepairError) {
+                    return (marks, .success(try await work(marks, connections)))
+                } catch {
+                    return (marks, .failure(error))
+                }
+            }
+            await connections.close()
+        }
+        return results
+    }
+}

@@ -1,0 +1,125 @@
+import ClusterModel
+import ConfigFiles
+import Derivations
+import Examination
+import Facts
+import HostAccess
+import Hosts
+import Localization
+import Nodes
+import Platform
+
+extension RepairPlan {
+    /// Keeps the passwords of each server's command line out of its config file; a part of ``PlanReview``.
+    ///
+    /// A rewrite that would save such a password under another name is replaced with advice.
+    mutating func omitCommandLinePasswords(in examination: Examination, files: ConfigEdits) {
+        var kept: [RepairStep] = []
+        for var step in steps {
+            let isChosen = step.parameters.fileRewrite?.omits?.isEmpty == true
+            guard step.action == .rewriteConfig, !isChosen,
+                case let omitted = passwordsToOmit(from: step, after: kept, in: examination), !omitted.isEmpty
+            else {
+                kept.append(step)
+                continue
+            }
+            var rewrite = step.parameters.fileRewrite ?? .nothing
+            rewrite.omits = omitted.map(ConfigEntry.setting)
+            if omitted.contains("requirepass"), !changesDefaultUser(on: step.node) {
+                rewrite.omits?.append(.user("default"))
+            }
+            // A repair that names no entry is meant to save all running settings.
+            if rewrite.changes.isEmpty, !step.origin.isRequest {
+                rewrite.changes = files.differingEntries(of: step.node, for: step.action).filter { !$0.isUser }.sorted()
+            }
+            let secrets = omitted.compactMap { examination.vault[step.node, $0] }
+            let copy = rewrite.entriesToWrite?.compactMap(\.settingName).first { name in
+                examination.password(name, on: step.node, after: kept).map(secrets.contains) == true
+            }
+            step.parameters.fileRewrite = rewrite
+            guard let copy else {
+                kept.append(step)
+                continue
+            }
+            let text = examination.language.localized(
+                """
+                \(step.node) probably has its password on the command line, so rcdoctor does not write it to the \
+                config file. Add --\(copy) to that command line, or a restart will undo this change.
+                """
+            )
+            advice.append(Advice(about: step, text: text))
+        }
+        steps = kept
+    }
+
+    private func changesDefaultUser(on node: NodeName) -> Bool {
+        let changed = steps.filter { $0.node == node }.flatMap(\.actions).flatMap(\.changedEntries)
+        return maintenance?.passwordRequest?.user == "default" || changed.contains(.user("default"))
+    }
+
+    /// The passwords of the command line that the server still has at a rewrite.
+    private func passwordsToOmit(from rewrite: RepairStep, after earlier: [RepairStep], in examination: Examination)
+        -> [String]
+    {
+        let node = rewrite.node
+        let newPassword = maintenance?.passwordRequest.flatMap { examination.vault[$0.newWord] }
+        return examination.commandLinePasswords(of: node).filter { name in
+            let password = examination.password(name, on: node, after: earlier)
+            guard password == examination.vault[node, name] else { return false }
+            // An earlier run of the request may have set the password.
+            if let newPassword { return password != newPassword }
+            return rewrite.origin != .request(.resume) && rewrite.origin != .request(.undo)
+                || rewrite.parameters.fileRewrite?.changes.contains(.setting(name)) != true
+        }
+    }
+}
+
+extension Examination {
+    /// The value of a password setting once these steps have run.
+    fileprivate func password(_ name: String, on node: NodeName, after steps: [RepairStep]) -> Secret? {
+        for case .set(name, let word) in steps.filter({ $0.node == node }).flatMap(\.actions).reversed() {
+            return vault[word]
+        }
+        return vault[node, name]
+    }
+
+    private static let passwordSettings = [
+        "masterauth", "requirepass", "tls-client-key-file-pass", "tls-key-file-pass",
+    ]
+
+    /// The password settings that a server's config file lacks, and that its command line has or may have.
+    ///
+    /// CONFIG REWRITE would copy such a password into the file. There it also overrides the next password on the
+    /// command line, because the rewrite adds a line for the default user.
+    func commandLinePasswords(of node: NodeName) -> [String] {
+        guard let saved = hosts.savedCredentials(of: node) else { return [] }
+        return Self.passwordSettings.filter { name in
+            guard let running = vault[node, name], !running.isEmpty, running != saved.password(name) else {
+                return false
+            }
+            if let arguments = hosts.containers[node]?.start.settingNames { return arguments.contains(name) }
+            let option = "--\(name) \(running.reveal()) "
+            if let spare = spareArgumentBytes(of: node), spare >= option.utf8.count { return true }
+            // A password that is in the file may have been edited since the start.
+            return saved.password(name).isEmpty && hasRunNoConfigSet(node)
+        }
+    }
+
+    /// By how much the command line is at least longer than the binary and the config file need.
+    private func spareArgumentBytes(of node: NodeName) -> Int? {
+        guard let size = hosts.process(of: node)?.argumentBytes,
+            let server = member(node), let executable = server.info?["executable"],
+            let file = server.info?["config_file"]
+        else { return nil }
+        // The systemd units of the packages pass these options.
+        let supervision = server.config?["supervised"]?.text == "systemd" ? "--supervised systemd --daemonize no " : ""
+        return size - "\(executable) \(file) \(supervision)".utf8.count
+    }
+
+    private func hasRunNoConfigSet(_ node: NodeName) -> Bool {
+        let changes = withWarningOnFailure("the command counters of \(node) can't be read") {
+            try store.read { try RuntimeChanges(of: node, in: $0) }
+        }
+        return changes?.mayIncludeSettings == false
+    }
+}
