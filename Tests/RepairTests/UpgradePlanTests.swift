@@ -27,8 +27,11 @@ import Testing
         executable: String? = nil,
         servers: [Server],
         connection: ConnectionArguments = ConnectionArguments(),
+        rewritesUnreadFiles: Bool = true,
         adding: (FactStore) throws -> Void = { _ in }
     ) throws -> UpgradePlan {
+        var connection = connection
+        connection.rewritesUnreadFiles = rewritesUnreadFiles
         let store = try FactStore()
         try adding(store)
         try store.add(
@@ -121,6 +124,13 @@ import Testing
 
     private func movesRDBFile(_ step: UpgradeStep) -> Bool {
         step.instructions.text.contains("if present: /data/dump.rdb")
+    }
+
+    @Test("the plan ends before the rewrite of an unread file")
+    func unreadFile() throws {
+        let plan = try plan("valkey-9.1", servers: [Server(node: "h:1", cluster: false)], rewritesUnreadFiles: false)
+        #expect(plan.isBlocked)
+        #expect(plan.steps.isEmpty)
     }
 
     @Test("a binary that INFO reports outside a bin directory may have come from the PATH")

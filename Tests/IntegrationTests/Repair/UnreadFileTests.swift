@@ -149,6 +149,10 @@ extension RealClusters {
                 let unchanged = try await blind(question + " --wait 20s", in: group)
                 #expect(unchanged.exit == 0, "\(unchanged.text)")
                 #expect(unchanged.output.contains(/not\s+checked/), "\(unchanged.text)")
+                let change = "set \(group.names[0]) maxmemory 2gb --apply --yes --rewrite-unread-files"
+                try #require(try await blind(change, in: group).exit == 0)
+                let saved = try await blind(question + " --wait 20s", in: group)
+                #expect(saved.exit == 0, "\(saved.text)")
                 for server in group.members { try server.askAll([command]) }
                 let changed = try await blind(question, in: group)
                 #expect(changed.exit == 1, "\(changed.text)")

@@ -7,6 +7,7 @@ import Foundation
 import HostAccess
 import Localization
 import Nodes
+import RepairExecution
 import RepairPlanning
 import Reports
 import RuleLoading
@@ -84,7 +85,8 @@ struct OkToStopCommand: ResultCommand, ClusterFlags {
         while true {
             let examination = try await poll.examine(seeds, with: scanner)
             let selection = try await NodeSelection(arguments: Array(names), in: examination)
-            let check = try StopCheck(selection, willRestart: restartCheck, in: examination)
+            let saved = await SaveMarks.savedParts(of: selection.nodes, in: examination, access: scanner.access)
+            let check = try StopCheck(selection, willRestart: restartCheck, saved: saved, in: examination)
             if let reason = check.reasons.first,
                 await poll.waits(
                     because: examination.diagnosis.labels.applied(to: reason.text(in: languageFlags.language))

@@ -32,8 +32,7 @@ package struct Leases: Sendable {
 
     /// The leases at the time of the scan; a server whose script cache was empty is not queried.
     package func asScanned() async -> Reading {
-        let stores = examination.sample.nodes.filter { $0.info?.integer("number_of_cached_scripts") ?? 0 > 0 }
-        let names = Set(stores.map(\.name))
+        let names = Set(examination.sample.nodes.filter(\.hasCachedScripts).map(\.name))
         return await read(marks.filter { names.contains($0.store) })
     }
 

@@ -138,6 +138,8 @@ package struct RepairExecutor: Sendable {
             return .done
         }
         fileModes.warnOfFailures()
+        let savesUnreadFile = step.action.rewritesFile && !fileModes.isComplete
+        let saveMarks = savesUnreadFile ? await SaveMarks(of: step.node, connections: connections) : nil
         let effect: ActionRunner.Effect
         switch try await reachGoal(
             of: step,
@@ -148,6 +150,7 @@ package struct RepairExecutor: Sendable {
         ) {
         case .success(let result):
             effect = result
+            await saveMarks?.record(step.action)
         case .failure(let failure):
             if let edits = pendingEdits(of: step, number: number) {
                 await edits.abandon(mayHaveFailedOver: failure.mayHaveSideEffects)

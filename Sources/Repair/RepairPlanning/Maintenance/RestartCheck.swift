@@ -39,7 +39,12 @@ struct RestartCheck {
     private var language: Language { examination.language }
 
     /// - Throws: a database error if the facts can't be read.
-    init(_ nodes: [NodeName], in examination: Examination, authentication: AuthenticationModel) throws {
+    init(
+        _ nodes: [NodeName],
+        saved: [NodeName: Set<SavedPart>],
+        in examination: Examination,
+        authentication: AuthenticationModel
+    ) throws {
         func select(_ sql: String) throws -> [NodeName] {
             try examination.store.read { try NodeName.fetchAll($0, sql: sql) }
         }
@@ -56,9 +61,13 @@ struct RestartCheck {
         for server in running where !server.isSentinel {
             let changes = try examination.store.read { try RuntimeChanges(of: server.name, in: $0) }
             if changes.mayIncludeRole, withoutRole.contains(server.name) { checkUnsavedRole(of: server) }
-            checkUsers(of: server, changes: changes)
+            let savedParts = saved[server.name, default: []]
+            checkUsers(of: server, changes: changes, areSaved: savedParts.contains(.users))
             if !files.hasReadFile(of: server.name, for: .rewriteConfig) {
-                try checkUnreadFile(of: server, mayHaveUnsavedChanges: changes.includesSettings)
+                try checkUnreadFile(
+                    of: server,
+                    mayHaveUnsavedChanges: changes.includesSettings && !savedParts.contains(.settings)
+                )
             } else if files.mayHaveEditedConfig(server.name) || changes.mayIncludeSettings || changes.mayIncludeRole {
                 // Any other difference comes from the server's command line, which a restart repeats.
                 let unsaved = changes.mayIncludeSettings ? try checkProtectiveSettings(of: server.name) : []
@@ -165,11 +174,11 @@ struct RestartCheck {
         return names
     }
 
-    private mutating func checkUsers(of server: NodeSample, changes: RuntimeChanges) {
+    private mutating func checkUsers(of server: NodeSample, changes: RuntimeChanges, areSaved: Bool) {
         let node = server.name
         let save = server.saveUsersAction
         guard files.hasReadFile(of: node, for: save) else {
-            if changes.includesUsers { refuseUnread(.unsavedUsers(node), on: node, savingBy: save) }
+            if changes.includesUsers, !areSaved { refuseUnread(.unsavedUsers(node), on: node, savingBy: save) }
             return
         }
         let entries = files.differingEntries(of: node, for: save).filter(\.isUser)

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import Derivations
 package import Diagnosis
 package import Examination
@@ -26,9 +26,16 @@ package struct StopCheck {
 
     package var isSafe: Bool { reasons.isEmpty }
 
-    /// - Parameter willRestart: whether the nodes must also be able to start again from their files.
+    /// - Parameters:
+    ///   - willRestart: whether the nodes must also be able to start again from their files.
+    ///   - saved: what is known to be saved without reading the files.
     /// - Throws: a database error if the facts can't be read.
-    package init(_ selection: NodeSelection, willRestart: Bool, in examination: Examination) throws {
+    package init(
+        _ selection: NodeSelection,
+        willRestart: Bool,
+        saved: [NodeName: Set<SavedPart>] = [:],
+        in examination: Examination
+    ) throws {
         self.selection = selection
         state = try ServiceState(examination)
         reasons = state.obstacles
@@ -40,7 +47,12 @@ package struct StopCheck {
             notes += redundancy.notes
             checkLeasedMasters()
             if willRestart {
-                let restart = try RestartCheck(selection.nodes, in: examination, authentication: state.authentication)
+                let restart = try RestartCheck(
+                    selection.nodes,
+                    saved: saved,
+                    in: examination,
+                    authentication: state.authentication
+                )
                 reasons += restart.reasons
                 notes += restart.notes
                 hasRefusedLink = restart.hasRefusedLink

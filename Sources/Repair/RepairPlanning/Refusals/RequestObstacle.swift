@@ -9,6 +9,7 @@ enum RequestObstacle: Refusal {
     case valkeyFunctions(NodeName, libraries: [String], target: UpgradeTarget)
     case mayLoseData(Gate.Verdict)
     case unreadableScan(any Error)
+    case unreadFile
 
     func text(in language: Language) -> String {
         switch self {
@@ -21,6 +22,13 @@ enum RequestObstacle: Refusal {
                 """
                 The plan ends before \(action.argv.shown) on \(node), because that step is unsafe. \
                 \(reason.text(in: language)) Once that is resolved, run rcdoctor upgrade again.
+                """
+            )
+        case .unreadFile:
+            language.localized(
+                """
+                rcdoctor has not read the config file. A rewrite may erase edits, and can make the file readable by all \
+                users. Add --ssh, or --rewrite-unread-files if you accept that risk.
                 """
             )
         case .unsupportedACLRules(let node, let target):

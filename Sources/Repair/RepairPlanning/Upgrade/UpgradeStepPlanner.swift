@@ -81,9 +81,12 @@ struct UpgradeStepPlanner {
         gate.apply(action, on: node)
     }
 
-    /// Why the action is unsafe: it would erase pending edits of a file, or may lose data.
+    /// Why the action is unsafe: it may erase pending edits of a file, or may lose data.
     private func objection(to action: Action, on node: NodeName) -> (any Refusal)? {
         if action.rewritesFile {
+            let mayRewrite =
+                files.hasReadFile(of: node, for: action) || examination.sample.commandLine.rewritesUnreadFiles
+            guard mayRewrite || !examination.canSave(by: action, on: node) else { return RequestObstacle.unreadFile }
             let rewrite = files.rewrite(by: action, on: node, changing: [.role])
             guard let pending = files.objection(to: action, on: node, permitting: rewrite) else { return nil }
             // The refusal asks the operator to correct the edited entries, after which the step can save the role.
