@@ -72,7 +72,7 @@ struct ExaminationRun {
             guard readsLeases else { return examination }
             let leases = await Leases(in: examination, access: access).asScanned()
             examination.leasedNodes = leases.leased
-            examination.nodesWithUnknownLease = leases.unknown
+            examination.nodesWithUnknownLease = leases.refusing.union(leases.silent)
             return examination
         }
         let examination = try await scanWithResults()

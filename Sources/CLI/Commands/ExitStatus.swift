@@ -23,7 +23,7 @@ struct CommandError: Error, CustomStringConvertible {
     let status: ExitStatus
     let message: String
 
-    /// Whether the cause is another rcdoctor, so that `--wait` may try again.
+    /// Whether the cause may end by itself, as another repair does, so that `--wait` may try again.
     private(set) var isTemporary = false
 
     var description: String { message }

@@ -51,7 +51,7 @@ extension RealClusters {
         func otherCluster() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 let change = try await cluster.applyMaintenance("set", "maxmemory", "1gb")
-                let journal = String(try #require(change.output.firstMatch(of: /--undo (\S+)\n/)).1)
+                let journal = String(try #require(change.output.firstMatch(of: /--undo (\S+)/)).1)
                 let arguments = ["fix", "--yes", "--undo", journal]
                 for settings in [["cluster-enabled yes"], []] {
                     try await TestServer.with(settings: settings) { other in

@@ -12,7 +12,8 @@ extension RealClusters {
         private func answer(_ options: String, in group: TestCluster, meanwhile: () async throws -> Void) async throws
             -> ProcessRun
         {
-            let command = "rcdoctor fix \(group.names.joined(separator: " ")) --no-host \(options)"
+            let command =
+                "rcdoctor fix \(group.names.joined(separator: " ")) --no-host --rewrite-unread-files \(options)"
             let (shown, word) = (group.directory.file("shown"), group.directory.file("word"))
             async let run = group.shell(
                 "timeout 90 sh -c 'until [ -s \(word) ]; do sleep 0.1; done; cat \(word)' | script -qfec '\(command)' \(shown)"

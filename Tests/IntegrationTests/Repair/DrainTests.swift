@@ -26,7 +26,7 @@ extension RealClusters {
                 try #require(spread.exit == 0, "\(spread.text)")
                 #expect(try writer.lost() == [] && writer.acknowledged.withLock(\.count) > 0)
                 let again = try await group.applyMaintenance("drain", group[0].name)
-                #expect(again.exit == 0 && again.output.hasPrefix("The drain of"), "\(again.text)")
+                #expect(again.exit == 0 && !again.output.contains("Plan for"), "\(again.text)")
             }
         }
 
@@ -141,6 +141,7 @@ extension RealClusters {
                 for node in [master, replicas[0], master] {
                     let run = try await cluster.applyMaintenance("drain", node.name, "--wait", "1m")
                     #expect(try run.exit == 0 && node.info("role") == "slave", "\(run.text)")
+                    _ = try await cluster.applyMaintenance("drain", node.name, "--release")
                 }
             }
         }

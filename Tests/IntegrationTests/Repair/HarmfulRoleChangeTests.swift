@@ -148,6 +148,7 @@ extension RealClusters {
                     try sentinel.ask("SENTINEL", "REPLICAS", "main").array?.count == 2
                 }
 
+                _ = try await group.doctor("drain", sentinel.name, group.names[0], "--release", "--apply")
                 let second = try await group.doctor("drain", sentinel.name, group.names[1], "--apply", "--yes")
                 #expect(second.exit == 3, "\(second.text)")
                 #expect(second.text.contains("replica-announce-ip"))

@@ -101,7 +101,7 @@ extension RealClusters {
                 let path = group[0].configFile
                 try #require(chmod(path, 0o600) == 0)
                 let blind = try await group.doctor("set", group.names[0], "maxmemory", "100mb", "--no-host")
-                #expect(blind.text.contains("the mode of the rewritten file"), "\(blind.text)")
+                #expect(blind.text.contains("may become readable"), "\(blind.text)")
                 for command in ["set \(group.names[0]) maxmemory 100mb --apply", "fix --undo"] {
                     let run = try await group.shell("rcdoctor \(command) --yes")
                     #expect(run.exit == 0, "\(run.text)")

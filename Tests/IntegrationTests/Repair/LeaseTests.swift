@@ -80,6 +80,16 @@ extension RealClusters {
             }
         }
 
+        @Test("after a repeated drain and the end of its lease, a bare undo still moves the master back")
+        func undoAfterRelease() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                for _ in 1...2 { try #require(try await drain(group[0], in: group).exit == 0) }
+                try #require(try await group.applyMaintenance("drain", group.names[0], "--release").exit == 0)
+                let undo = try await group.doctor("fix", "--undo", "--yes")
+                #expect(try group[0].info("role") == "master", "\(undo.text)")
+            }
+        }
+
         @Test("leased replicas don't count for min-replicas-to-write, and ok-to-stop alone leases nothing")
         func requiredReplicas() async throws {
             try await TestCluster.withDaemons(nodes: 3, settings: { _ in ["min-replicas-to-write 1"] }) { group in

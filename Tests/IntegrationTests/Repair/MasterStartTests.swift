@@ -13,6 +13,7 @@ extension RealClusters {
             try group[1].execute("REPLICAOF", "127.0.0.1", "\(group.ports[0])")
             try await wait(for: "the sync") { try group.linkStatus(of: group[1]) == "up" }
             try group[0].writeKeys(count: 10, prefix: "saved", replicas: 1)
+            try await wait(for: "the fork of the sync to end") { try group[0].info("rdb_bgsave_in_progress") == "0" }
             try group[0].execute("SAVE")
             try group[0].writeKeys(count: 20, prefix: "later", replicas: 1)
             group[0].kill()

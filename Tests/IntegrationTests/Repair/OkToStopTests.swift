@@ -163,7 +163,7 @@ extension RealClusters {
         }
 
         @Test(
-            "without access to the file, a CONFIG SET that was never saved prevents a yes",
+            "without access to the file, a CONFIG SET prevents a yes",
             .requires(.server(.redis72))
         )
         func unreadFile() async throws {
@@ -173,7 +173,8 @@ extension RealClusters {
                 #expect(try await group.doctor(command).exit == 1)
                 #expect(try await group.doctor(command + ["--no-restart-check"]).exit == 0)
                 try group[1].execute("CONFIG", "REWRITE")
-                #expect(try await group.doctor(command).exit == 0)
+                #expect(try await group.doctor(command).exit == 1)
+                #expect(try await group.doctor(Array(command.dropLast())).exit == 0)
             }
         }
 
@@ -214,12 +215,11 @@ extension RealClusters {
         @Test(
             "an unsaved setting or user prevents a yes until the printed command has saved it",
             .requires(.server(.redis72)),
-            arguments: [["CONFIG", "SET", "maxmemory", "1gb"], ["ACL", "SETUSER", "app", "on"]],
-            ["--host", "--no-host"]
+            arguments: [["CONFIG", "SET", "maxmemory", "1gb"], ["ACL", "SETUSER", "app", "on"]]
         )
-        func unsavedChange(change: [String], option: String) async throws {
+        func unsavedChange(change: [String]) async throws {
             try await TestCluster.withDaemons(nodes: 2, executables: [ServerExecutable.redis72.path]) { group in
-                let command = ["ok-to-stop", group[0].name, group[1].name, option]
+                let command = ["ok-to-stop", group[0].name, group[1].name]
                 try group[1].askAll([change])
                 let refused = try await group.doctor(command)
                 #expect(refused.exit == 1)

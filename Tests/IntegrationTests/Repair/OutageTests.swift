@@ -70,7 +70,9 @@ extension RealClusters {
                 for sentinel in group.sentinels.dropFirst() { sentinel.kill() }
                 group[0].kill()
                 let targets = group.names.dropFirst() + group.sentinels.prefix(1).map(\.name)
-                let fix = try await group.shell(try await printedCommand(group, from: Array(targets)) + " --yes")
+                let fix = try await group.shell(
+                    try await printedCommand(group, from: Array(targets)) + " --yes --rewrite-unread-files"
+                )
                 // Once both replicas have the most recent data, Sentinel may pick either.
                 let port =
                     try count == 0

@@ -205,7 +205,11 @@ extension RealClusters {
                     atPath: group[0].configFile,
                     withDestinationPath: "redis.conf"
                 )
-                try await group.expectRefusal(of: "timeout", to: "600", saying: "Rewriting config file")
+                let change = ["set", group.names[0], "timeout", "600", "--apply", "--yes", "--rewrite-unread-files"]
+                let unwritable = try await group.doctor(change)
+                #expect(unwritable.exit == 3)
+                #expect(unwritable.text.contains("Rewriting config file"), "\(unwritable.text)")
+                #expect(try group.settings("timeout") == ["0", "0"])
 
                 group[1].kill()
                 let refused = try await group.applySetting("timeout", to: "600", expecting: 3)
@@ -236,7 +240,7 @@ extension RealClusters {
                 try cluster.set("cluster-node-timeout", to: "600000")
                 let command = try #require(try await commands().first)
                 try #require(command.hasPrefix("rcdoctor set \(cluster[0].name) cluster-node-timeout 15000 --apply"))
-                let run = try await cluster.shell(command + " --yes")
+                let run = try await cluster.shell(command + " --yes --rewrite-unread-files")
                 #expect(run.exit == 0, "\(run.text)")
                 #expect(try Set(cluster.settings("cluster-node-timeout")) == ["15000"])
 

@@ -82,11 +82,11 @@ extension RealClusters {
             "a change that is unsafe unless it is saved does not begin",
             arguments: [
                 "drain TARGET TARGET", "password TARGET --new-password-file FILE",
-                "set TARGET appendonly no --allow destructive",
+                "set TARGET appendonly no --allow destructive", "set TARGET save ''",
             ]
         )
         func refused(command: String) async throws {
-            try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["appendonly yes"] }) { group in
+            try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["appendonly yes", "save 900 1"] }) { group in
                 try group.directory.write("another-pass\n", to: "new")
                 chmod(group.directory.file("new"), 0o600)
                 let arguments = command.replacing("TARGET", with: group.names[0])
@@ -184,9 +184,10 @@ extension RealClusters {
                 let others = lines.filter { !$0.contains(TestCluster.daemonPassword) }
                 try server.directory.write(others.joined(separator: "\n") + "\n", to: "redis.conf")
                 _ = try await group.shell(
-                    "\(executable.path) \(server.configFile) --requirepass \(TestCluster.daemonPassword)"
+                    "cd \(server.path) && \(executable.path) redis.conf --requirepass \(TestCluster.daemonPassword)"
                 )
                 try await wait(for: "the server") { server.isRunning }
+                try server.execute("CONFIG", "SET", "maxmemory-policy", "allkeys-lru")
                 let requests = [["set", server.name, "maxmemory", "1gb"], ["set", server.name, "save", "900 1 60 5"]]
                 for request in requests {
                     let run = try await group.doctor(request + ["--apply", "--yes"])
@@ -200,6 +201,7 @@ extension RealClusters {
                 server.kill()
                 try await server.start()
                 #expect(try setting("maxmemory", of: server) == "1073741824")
+                #expect(try setting("maxmemory-policy", of: server) == "allkeys-lru")
                 #expect(try setting("save", of: server) == "900 1 60 5")
             }
         }

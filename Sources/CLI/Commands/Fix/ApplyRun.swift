@@ -57,6 +57,8 @@ struct ApplyRun {
     ///
     /// A request that repeats an unfinished one continues with the goal and the journal of that request.
     mutating func begin(_ request: RepairRequest, in examination: Examination, isDryRun: Bool) -> RepairRequest {
+        // After the end of a lease, a bare `--undo` still refers to the drain.
+        if case .release = request.maintenance { return request }
         let history = RepairHistory()
         guard let earlier = history.continued(by: request, in: examination) else {
             if !isDryRun { history.recordAsLast(request, in: examination) }
@@ -96,15 +98,28 @@ struct ApplyRun {
             Output.result(printer.text(of: plan, in: examination, for: .apply).text)
         }
         if plan.steps.isEmpty {
-            if LeaseChange(of: plan, in: examination, access: scanner.access).isNeeded {
-                _ = try await run(plan, from: examination, seeds: seeds)
-            } else {
-                try RepairSession.mappingErrors { try recordRequest(ofEmptyPlan: plan, in: examination) }
-            }
+            try await applyEmpty(plan, in: examination, seeds: seeds)
             try await reachGoal(of: plan, from: examination, seeds: seeds)
         } else {
             try await apply(plan, in: examination, seeds: seeds)
         }
+    }
+
+    /// Changes the leases of a request that needs no step; only a new lease gets a journal, for `--undo`.
+    private mutating func applyEmpty(_ plan: RepairPlan, in examination: Examination, seeds: [Endpoint]) async throws {
+        let leases = LeaseChange(of: plan, in: examination, access: scanner.access)
+        if leases.leasesNewNode {
+            _ = try await run(plan, from: examination, seeds: seeds)
+            return
+        }
+        if leases.isNeeded {
+            _ = try await RepairSession(access: scanner.access).withLocks(for: examination) {
+                try await leases.requireNoNewLease()
+                try await leases.apply()
+                return true
+            }
+        }
+        try RepairSession.mappingErrors { try recordRequest(ofEmptyPlan: plan, in: examination) }
     }
 
     /// Marks the earlier requests that a request replaces, even though it needs no step.

@@ -14,7 +14,7 @@ struct LeaseChange: Sendable {
     private let leases: Leases
     private let taken: [NodeName]
     private let released: [NodeName]
-    private let dependsOnLeases: Bool
+    private let hasHandover: Bool
     private let examination: Examination
 
     private var language: Language { .current }
@@ -23,17 +23,30 @@ struct LeaseChange: Sendable {
         leases = Leases(in: examination, access: access)
         taken = plan.maintenance?.drainedNodes?.nodes ?? []
         released = plan.request.releasedNodes.filter(examination.leasedNodes.contains)
-        dependsOnLeases = !taken.isEmpty || plan.steps.contains(where: \.isHandover)
+        hasHandover = plan.steps.contains(where: \.isHandover)
         self.examination = examination
     }
 
     /// Whether there is something to do even for a plan without steps.
     var isNeeded: Bool { !taken.isEmpty || !released.isEmpty }
 
+    /// Whether a node gets a lease that it did not have, which an undo would end.
+    var leasesNewNode: Bool {
+        let unleased = Set(taken).subtracting(examination.leasedNodes)
+        return examination.sample.nodes.contains { $0.state == .answered && unleased.contains($0.name) }
+    }
+
     /// Throws if another drain has come between the scan and the locks, so that the plan is outdated.
     func requireNoNewLease() async throws {
-        guard dependsOnLeases else { return }
-        let others = await leases.takenSinceScan().subtracting(taken)
+        guard hasHandover || !taken.isEmpty else { return }
+        let current = await leases.current()
+        if hasHandover, !current.silent.isEmpty {
+            throw CommandError(
+                .fixFailed,
+                localized: "the lease of \(names(current.silent.sorted())) can't be read in time. Nothing was changed."
+            ).temporary
+        }
+        let others = current.leased.subtracting(examination.leasedNodes).subtracting(taken)
         guard !others.isEmpty else { return }
         let names = names(others.sorted())
         throw CommandError(

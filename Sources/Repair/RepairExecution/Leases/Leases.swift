@@ -9,8 +9,10 @@ import RepairPlanning
 package struct Leases: Sendable {
     package struct Reading: Sendable {
         package var leased: Set<NodeName> = []
-        /// The servers that have refused the query, or have not replied.
-        package var unknown: Set<NodeName> = []
+        /// The servers that have refused the query.
+        package var refusing: Set<NodeName> = []
+        /// The servers that have not replied.
+        package var silent: Set<NodeName> = []
     }
 
     private let examination: Examination
@@ -36,10 +38,8 @@ package struct Leases: Sendable {
         return await read(marks.filter { names.contains($0.store) })
     }
 
-    /// The leases that other drains have taken since the scan; call it under the `ClusterLock`.
-    package func takenSinceScan() async -> Set<NodeName> {
-        await read(marks).leased.subtracting(examination.leasedNodes)
-    }
+    /// The current leases; call it under the `ClusterLock`.
+    package func current() async -> Reading { await read(marks) }
 
     /// Leases or releases the running ones among these nodes; call it under the `ClusterLock`.
     ///
@@ -67,7 +67,8 @@ package struct Leases: Sendable {
             switch result {
             case .success(true): reading.leased.insert(marks.node)
             case .success(false): break
-            case .failure: reading.unknown.insert(marks.store)
+            case .failure(.node(.queryFailed)): reading.refusing.insert(marks.store)
+            case .failure: reading.silent.insert(marks.store)
             }
         }
         return reading

@@ -27,7 +27,7 @@ struct ActionRunner: Sendable {
     func run(_ step: RepairStep, number: Int, report: @escaping RepairRun.Report) async throws
         -> Result<Effect, RepairError>
     {
-        if let entries = step.parameters.fileRewrite?.entriesToWrite {
+        if let entries = step.parameters.fileRewrite?.writes {
             return try await runOnHost(step, number: number) { () throws(RepairError) in
                 let writer = EntryWriter(node: step.node, connections: connections)
                 try await writer.save(entries, backupSuffix: journal.backupSuffix(step: number))

@@ -16,24 +16,24 @@ extension RepairPlan {
     mutating func omitCommandLinePasswords(in examination: Examination, files: ConfigEdits) {
         var kept: [RepairStep] = []
         for var step in steps {
-            let isChosen = step.parameters.fileRewrite?.omits?.isEmpty == true
+            let isChosen = step.parameters.fileRewrite?.savesPasswords == true
             guard step.action == .rewriteConfig, !isChosen,
                 case let omitted = passwordsToOmit(from: step, after: kept, in: examination), !omitted.isEmpty
             else {
                 kept.append(step)
                 continue
             }
-            var rewrite = step.parameters.fileRewrite ?? .nothing
-            rewrite.omits = omitted.map(ConfigEntry.setting)
+            var unchanged = omitted.map(ConfigEntry.setting)
             if omitted.contains("requirepass"), !changesDefaultUser(on: step.node) {
-                rewrite.omits?.append(.user("default"))
+                unchanged.append(.user("default"))
             }
-            // A repair that names no entry is meant to save all running settings.
-            if rewrite.changes.isEmpty, !step.origin.isRequest {
-                rewrite.changes = files.differingEntries(of: step.node, for: step.action).filter { !$0.isUser }.sorted()
-            }
+            // The other steps rely on a file that has all running values, as after CONFIG REWRITE.
+            var rewrite = step.parameters.fileRewrite ?? .nothing
+            rewrite.writes = files.differingEntries(of: step.node, for: step.action).union(rewrite.changes)
+                .filter { !unchanged.contains($0.line) }.sorted()
+            step.impact.warning = files.note(on: step.action, at: step.node, except: unchanged)
             let secrets = omitted.compactMap { examination.vault[step.node, $0] }
-            let copy = rewrite.entriesToWrite?.compactMap(\.settingName).first { name in
+            let copy = rewrite.writes?.compactMap(\.settingName).first { name in
                 examination.password(name, on: step.node, after: kept).map(secrets.contains) == true
             }
             step.parameters.fileRewrite = rewrite
@@ -98,22 +98,28 @@ extension Examination {
                 return false
             }
             if let arguments = hosts.containers[node]?.start.settingNames { return arguments.contains(name) }
-            let option = "--\(name) \(running.reveal()) "
-            if let spare = spareArgumentBytes(of: node), spare >= option.utf8.count { return true }
             // A password that is in the file may have been edited since the start.
-            return saved.password(name).isEmpty && hasRunNoConfigSet(node)
+            if saved.password(name).isEmpty, hasRunNoConfigSet(node) { return true }
+            guard let size = hosts.process(of: node)?.argumentBytes else { return saved.password(name).isEmpty }
+            let plainSizes = plainCommandLines(of: node).map(\.utf8.count)
+            let shortest = plainSizes.min() ?? 0
+            return !plainSizes.contains(size) && size >= shortest + "--\(name) \(running.reveal()) ".utf8.count
         }
     }
 
-    /// By how much the command line is at least longer than the binary and the config file need.
-    private func spareArgumentBytes(of node: NodeName) -> Int? {
-        guard let size = hosts.process(of: node)?.argumentBytes,
-            let server = member(node), let executable = server.info?["executable"],
-            let file = server.info?["config_file"]
-        else { return nil }
+    /// The usual ways to start a server with only its config file; a space stands for the end of each argument.
+    ///
+    /// INFO has both paths in absolute form. A binary from the PATH appears in the directory of the start.
+    private func plainCommandLines(of node: NodeName) -> [String] {
+        guard let server = member(node), let binary = server.info?["executable"], let file = server.info?["config_file"]
+        else { return [] }
+        let files = [file, String(file.trimmingPrefix(FilePath.directory(of: binary) + "/")), FilePath.name(of: file)]
         // The systemd units of the packages pass these options.
-        let supervision = server.config?["supervised"]?.text == "systemd" ? "--supervised systemd --daemonize no " : ""
-        return size - "\(executable) \(file) \(supervision)".utf8.count
+        let isSupervised = server.config?["supervised"]?.text == "systemd"
+        let options = isSupervised ? ["", "--supervised systemd ", "--supervised systemd --daemonize no "] : [""]
+        return [binary, FilePath.name(of: binary)].flatMap { binary in
+            files.flatMap { file in options.map { "\(binary) \(file) \($0)" } }
+        }
     }
 
     private func hasRunNoConfigSet(_ node: NodeName) -> Bool {

@@ -103,7 +103,7 @@ struct RewriteReview {
         var permitted = permitted
         // If an earlier run could check the file, the step must not run without that check.
         if let earlier = rewrite.parameters.fileRewrite, earlier.wasRead { permitted.wasRead = true }
-        permitted.omits = rewrite.parameters.fileRewrite?.omits
+        permitted.savesPasswords = rewrite.parameters.fileRewrite?.savesPasswords
         var step = rewrite
         step.parameters.fileRewrite = permitted
         if !permitted.wasRead {

@@ -97,8 +97,8 @@ package struct RepairStep: Sendable, Hashable {
     package var isUnsafeUnlessSaved: Bool {
         if parameters.handover != nil || ordering.passwordStage != nil { return true }
         if case .switchOver = action { return origin.isRequest }
-        // The next start would load the outdated AOF.
-        return action == .set("appendonly", .text("no"))
+        // The next start would load a file that the server no longer updates.
+        return [.set("appendonly", .text("no")), .set("save", .text(""))].contains(action)
     }
 
     /// Whether the step sends CLUSTER MEET.

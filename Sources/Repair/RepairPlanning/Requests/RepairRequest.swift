@@ -1,6 +1,7 @@
 package import ClusterModel
 import Diagnosis
 package import Examination
+import Localization
 package import Nodes
 import RuleFormat
 
@@ -35,12 +36,21 @@ package struct RepairRequest: Sendable, Hashable {
     /// - Throws: if the request is not safe now; the description has one obstacle on each line.
     package func plan(in examination: Examination) throws(PlanningError) -> RepairPlan {
         var examination = examination
-        examination.leasedNodes.subtract(releasedNodes)
+        let released = releasedNodes.filter(examination.leasedNodes.contains)
+        examination.leasedNodes.subtract(released)
         if maintenance?.isHandover == true, let rivals = goal.twoMasters(in: examination) {
             throw PlanningError(rivals)
         }
         var plan = if let maintenance { try maintenance.plan(in: examination) } else { try repairs(in: examination) }
         if maintenance == nil || maintenance?.isHandover == true { goal.complete(&plan, in: examination) }
+        if !released.isEmpty, !plan.steps.isEmpty {
+            let language = examination.language
+            plan.steps[0].impact.add(
+                warning: language.localized(
+                    "this ends the lease of \(language.names(released)), so make sure that no restart is planned there"
+                )
+            )
+        }
         plan.goal = goal
         return plan
     }
@@ -101,7 +111,6 @@ package struct RepairRequest: Sendable, Hashable {
                 && request.newPasswordFile == other.newPasswordFile
         case (let change?, let other?) where change.namedNodes != nil:
             return change.subcommand == other.subcommand && change.namedNodes == other.namedNodes
-                && change.isHandover == other.isHandover
         default: return maintenance == earlier.maintenance
         }
     }

@@ -150,8 +150,8 @@ package struct ConfigEdits: Sendable {
     }
 
     /// Describes the differences that a permitted action overwrites; nil if none of them can be a manual edit.
-    func note(on action: Action, at node: NodeName) -> String? {
-        let edits = possibleEdits(of: node, for: action)
+    func note(on action: Action, at node: NodeName, except kept: [ConfigEntry] = []) -> String? {
+        let edits = possibleEdits(of: node, for: action).filter { !kept.contains($0.entry.line) }
         return edits.first.map {
             language.localized(
                 "these entries in \($0.path) will be set to their running values: \(edits.list(in: language))"
@@ -224,16 +224,10 @@ package struct FileRewrite: Sendable, Hashable, Codable {
     /// True if the file was older than its server during planning; otherwise nil.
     package var wasUnedited: Bool?
 
-    /// The passwords that must stay out of the file, so that rcdoctor writes the other entries itself.
-    ///
-    /// It is empty if the operator has chosen to save them, and nil if the server has no such password.
-    package var omits: [ConfigEntry]?
-
-    /// The entries that rcdoctor writes in place of CONFIG REWRITE; nil if the server may rewrite the file.
-    package var entriesToWrite: [ConfigEntry]? {
-        guard let omits, !omits.isEmpty else { return nil }
-        return changes.filter { !omits.contains($0.line) }
-    }
+    /// The entries that rcdoctor writes itself, because CONFIG REWRITE would also save a password of the command line.
+    package var writes: [ConfigEntry]?
+    /// True if the operator has chosen to save such a password; otherwise nil.
+    package var savesPasswords: Bool?
 
     /// Permits no change.
     package static let nothing = FileRewrite()

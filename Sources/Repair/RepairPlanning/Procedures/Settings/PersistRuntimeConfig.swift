@@ -28,7 +28,7 @@ struct PersistRuntimeConfig: Procedure {
         step.verification.resolutionTimeout = .seconds(10)
         let language = finding.rule.language
         if let name = finding.row["name"]?.text, examination.commandLinePasswords(of: node.name).contains(name) {
-            step.parameters.fileRewrite = FileRewrite(omits: [])
+            step.parameters.fileRewrite = FileRewrite(savesPasswords: true)
             let title = language.localized(
                 "write \(name) to the config file of \(node.name), unless the server's command line has that password"
             )
