@@ -96,7 +96,7 @@ fix:
         if: not how = extra
         shell: >-
           {holder.cli} ACL LIST | awk -v u={user} '$2 == u' | cut -d ' ' -f 3- | (set -f; read -r rules &&
-          {other.cli} ACL SETUSER {user} reset $rules)
+          {other.cli} ACL SETUSER {user} reset $(printf %s "$rules"))
         where: local
         optional: true
       - on: other

@@ -24,7 +24,9 @@ enum TestKill {
 
     static func answered(_ commands: [RESPCommand]) {
         #if DEBUG
-            if batchLimit != nil, commands.contains(where: { !Permission.observe.allows($0) }) {
+            // The marks of leases go to several servers at once, so their order is not repeatable.
+            let changes = commands.filter { $0.name != "SCRIPT" || $0.keyword(at: 1) != "LOAD" }
+            if batchLimit != nil, changes.contains(where: { !Permission.observe.allows($0) }) {
                 count(batches, limit: batchLimit)
             }
         #endif

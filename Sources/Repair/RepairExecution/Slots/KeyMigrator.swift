@@ -6,9 +6,10 @@ import RepairPlanning
 
 /// Moves the keys of open slots with MIGRATE, in batches bounded by count and bytes; a big key goes alone.
 ///
-/// MIGRATE blocks the source while it runs, so the bounds limit how long a client may have to wait. A server
-/// runs a pipeline without serving the cluster bus in between, so at most two MIGRATE commands are in flight. Like MIGRATE, each
-/// migrator works on one database. Names of keys are user data and never appear in messages.
+/// MIGRATE blocks the source while it runs, so the bounds limit how long a client may have to wait. A server runs a
+/// pipeline without serving the cluster bus in between, so at most two MIGRATE commands are in flight.
+///
+/// Like MIGRATE, each migrator works on one database. Names of keys are user data and never appear in messages.
 struct KeyMigrator {
     /// The maximum number of keys to list per slot in one request.
     static let maxListedKeys = 1_000
