@@ -129,6 +129,7 @@ extension Copies {
         """
 
     /// Source: `sentinelSelectSlave` in `sentinel.c`.
+    ///
     /// SENTINEL REPLICAS omits a replica with `replica-announced no` (6.2 and later), but the Sentinel promotes it.
     private static let candidates = """
         WITH known AS (

@@ -16,7 +16,9 @@ package struct SaveMarks: Sendable {
     private let connections: RepairConnections
     private var marks: [SavedPart: String] = [:]
 
-    /// Counts the changes; call it before the rewrite. Nil if the counters can't be read, or have been reset.
+    /// Counts the changes; call it before the rewrite.
+    ///
+    /// Nil if the counters can't be read, or have been reset.
     init?(of node: NodeName, connections: RepairConnections) async {
         guard let runID = try? await connections.info("server", of: node)["run_id"],
             let counters = try? await connections.info("commandstats", of: node),
