@@ -4,7 +4,7 @@ SWIFT_PATHS = Package.swift Plugins Sources Tests Benchmarks
 PROGRAM = $(CURDIR)/.build/debug/rcdoctor
 DEV_TOOL = $(CURDIR)/.build/debug/rcdoctor-dev
 PREFIX = /usr/local
-SLOW = variants clients applications containers deployments captures scale faults repairs watched histories chaos procedures hosts fuzz sanitizers try-deb
+SLOW = variants clients applications containers deployments captures scale faults repairs watched histories chaos procedures hosts fuzz sanitizers try-swiftpm try-deb
 
 .PHONY: build build-tests build-all dev-tool tools help demo test integration test-rule golden format lint clean test-full $(SLOW) bench \
 	reference dist install release image
@@ -57,11 +57,10 @@ golden: build-tests ## update fixtures/golden and fixtures/cases; then read git 
 format: ## format the code
 	swift format --in-place --parallel --recursive $(SWIFT_PATHS)
 
-lint: ## check the format, the wording, the links, Package.swift and the embedded shell scripts
+lint: ## check the format, the links and the shell scripts
 	.ci/install
-	.ci/manifest
 	.ci/texts
-	find Sources -name '*.sh' -exec shellcheck --norc {} +
+	find Sources -name '*.sh' -exec shellcheck --norc scripts/test-installation {} +
 	swift format lint --strict --parallel --recursive $(SWIFT_PATHS)
 
 clean: ## remove build products
@@ -158,6 +157,10 @@ fuzz: ## every parser under libFuzzer, for FUZZ_SECONDS each
 sanitizers: ## the modules' tests under the address and thread sanitizers
 	scripts/test-with-sanitizer address
 	scripts/test-with-sanitizer thread
+
+try-swiftpm: ## the last commit as a dependency of another package, and through `swift package experimental-install`
+	.ci/install --minimal
+	scripts/test-installation dependency $(if $(SHORT),,install)
 
 try-deb: dist ## the package on a bare Debian 12 and Ubuntu 24.04; needs root
 	.ci/install debootstrap

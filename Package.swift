@@ -1,27 +1,14 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-let languageSettings: [SwiftSetting] = [
-    .enableUpcomingFeature("ExistentialAny"),
-    .enableUpcomingFeature("MemberImportVisibility"),
-    .enableUpcomingFeature("InternalImportsByDefault"),
-]
-
 /// SwiftPM builds all test targets together, so those that `make test` does not run are declared only on request.
 ///
 /// `all` adds the integration tests and the development tools. `fuzz` adds the fuzzer, and instruments this package's
-/// modules, but not its dependencies and build tools.
+/// modules, but not its dependencies and plugins.
 let extraTargets = Context.environment["RCDOCTOR_BUILD"]
-let isFuzzing = extraTargets == "fuzz"
 let sanitizers = ["-sanitize=fuzzer,address"]
 
-let settings = languageSettings + (isFuzzing ? [.unsafeFlags(sanitizers)] : [])
-
-/// Debug builds optimize the modules that work byte by byte, because most tests depend on their speed.
-let parserSettings = settings + [.unsafeFlags(["-Osize", "-assert-config", "Debug"], .when(configuration: .debug))]
-
-// A target lists the modules that it imports, and after "Indirect" the modules that those import: SwiftPM 6.3 recompiles
-// a target only when a listed module changes. `make lint` checks the lists; docs/internals/architecture.md describes the modules.
+// Each module lists what it imports, and follows those modules. docs/internals/architecture.md describes them.
 let package = Package(
     name: "rcdoctor",
     products: [.executable(name: "rcdoctor", targets: ["rcdoctor"])],
@@ -32,532 +19,222 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-nio-ssl", exact: "2.37.6"),
         .package(url: "https://github.com/apple/swift-system", exact: "1.8.1"),
         .package(url: "https://github.com/groue/GRDB.swift", exact: "7.10.0"),
-        .package(url: "https://github.com/jpsim/Yams", exact: "6.2.2"),
         .package(url: "https://github.com/swiftlang/swift-subprocess", exact: "1.0.2", traits: []),
     ],
     targets: [
-        // MARK: Core
-
+        .systemLibrary(name: "CArchive", path: "Sources/Core/CArchive", providers: [.apt(["libarchive-dev"])]),
+        .systemLibrary(name: "CCrypto", path: "Sources/Core/CCrypto", providers: [.apt(["libssl-dev"])]),
+        .systemLibrary(name: "CMalloc", path: "Sources/Core/CMalloc"),
+        .systemLibrary(name: "CPcap", path: "Sources/Collect/CPcap", providers: [.apt(["libpcap-dev"])]),
+        .systemLibrary(name: "CSQLite", path: "Sources/Core/CSQLite", providers: [.apt(["libsqlite3-dev"])]),
+        .systemLibrary(name: "CYAML", path: "Sources/Core/CYAML", providers: [.apt(["libyaml-dev"])]),
         .target(
             name: "CBuild",
             path: "Sources/Core/CBuild",
             cSettings: [.define("RCDOCTOR_COMMIT", to: "\"\(Context.environment["RCDOCTOR_COMMIT"] ?? "")\"")]
         ),
-        .systemLibrary(name: "CCrypto", path: "Sources/Core/CCrypto", providers: [.apt(["libssl-dev"])]),
-        .systemLibrary(name: "CMalloc", path: "Sources/Core/CMalloc"),
-        .systemLibrary(name: "CSQLite", path: "Sources/Core/CSQLite", providers: [.apt(["libsqlite3-dev"])]),
-        .target(
-            name: "ClusterModel",
-            dependencies: ["CCrypto"],
-            path: "Sources/Core/ClusterModel",
-            swiftSettings: parserSettings
-        ),
-        .target(
-            name: "Platform",
-            dependencies: [
-                "CMalloc", "ClusterModel",
-                .product(name: "Subprocess", package: "swift-subprocess"),
-                .product(name: "SystemPackage", package: "swift-system"),
-            ],
-            path: "Sources/Core/Platform",
-            swiftSettings: settings
-        ),
-        .target(
-            name: "Localization",
-            path: "Sources/Core/Localization",
-            swiftSettings: settings,
-            plugins: ["EmbedFiles"]
-        ),
-        .target(
-            name: "Facts",
-            dependencies: [
-                "ClusterModel",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                .product(name: "GRDBSQLite", package: "GRDB.swift"),
-            ],
-            path: "Sources/Core/Facts",
-            swiftSettings: settings,
-            plugins: ["GenerateFacts"]
+        module("Sources/Core/UserText", imports: "CYAML"),
+        module("Sources/Core/ClusterModel", imports: "CCrypto UserText", isParser: true),
+        module("Sources/Core/Platform", imports: "CArchive CMalloc ClusterModel Subprocess SystemPackage UserText"),
+        module("Sources/Core/Localization", plugin: "EmbedFiles"),
+        module("Sources/Core/Facts", imports: "ClusterModel GRDB GRDBSQLite", plugin: "GenerateFacts"),
+
+        module("Sources/Protocols/RESP", isParser: true),
+        module("Sources/Protocols/ClusterBus", imports: "ClusterModel", isParser: true),
+        module("Sources/Protocols/Keyspace", imports: "ClusterModel RESP", isParser: true),
+        module("Sources/Protocols/Replication", imports: "Keyspace RESP", isParser: true),
+        module(
+            "Sources/Protocols/ServerConnection",
+            imports: "ClusterModel Logging NIOCore NIOPosix NIOSSL NIOTLS Platform RESP"
         ),
 
-        // MARK: Protocols
-
-        .target(name: "RESP", path: "Sources/Protocols/RESP", swiftSettings: parserSettings),
-        .target(
-            name: "ClusterBus",
-            dependencies: ["ClusterModel"],
-            path: "Sources/Protocols/ClusterBus",
-            swiftSettings: parserSettings
+        module("Sources/Collect/Samples", imports: "ClusterModel Facts Keyspace RESP"),
+        module(
+            "Sources/Collect/HostAccess",
+            imports: "ClusterModel Facts Platform RESP ServerConnection",
+            plugin: "EmbedFiles"
         ),
-        .target(
-            name: "Keyspace",
-            dependencies: ["ClusterModel", "RESP"],
-            path: "Sources/Protocols/Keyspace",
-            swiftSettings: parserSettings
+        module(
+            "Sources/Collect/Nodes",
+            imports: "ClusterModel Facts GRDB HostAccess Keyspace Platform RESP Samples ServerConnection"
         ),
-        .target(
-            name: "Replication",
-            dependencies: [
-                "Keyspace",
-                // Indirect
-                "ClusterModel", "RESP",
-            ],
-            path: "Sources/Protocols/Replication",
-            swiftSettings: parserSettings
+        module(
+            "Sources/Collect/ConfigFiles",
+            imports: "ClusterModel Facts HostAccess Keyspace Nodes Platform RESP Samples ServerConnection UserText"
         ),
-        .target(
-            name: "ServerConnection",
-            dependencies: [
-                "ClusterModel", "Platform", "RESP",
-                .product(name: "Logging", package: "swift-log"),
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "NIOSSL", package: "swift-nio-ssl"),
-                .product(name: "NIOTLS", package: "swift-nio"),
-            ],
-            path: "Sources/Protocols/ServerConnection",
-            swiftSettings: settings
+        module("Sources/Collect/Hosts", imports: "ClusterModel ConfigFiles Facts HostAccess Nodes Platform Samples"),
+        module(
+            "Sources/Collect/Capture",
+            imports: "CPcap ClusterBus ClusterModel Facts Keyspace Platform RESP Replication SystemPackage"
         ),
 
-        // MARK: Collect
-
-        .systemLibrary(name: "CPcap", path: "Sources/Collect/CPcap", providers: [.apt(["libpcap-dev"])]),
-        .target(
-            name: "HostAccess",
-            dependencies: ["ClusterModel", "Facts", "Platform", "RESP", "ServerConnection"],
-            path: "Sources/Collect/HostAccess",
-            swiftSettings: settings,
-            plugins: ["EmbedFiles"]
+        module("Sources/Diagnose/Derivations", imports: "ClusterModel Facts GRDB Samples"),
+        module("Sources/Diagnose/RuleFormat", imports: "UserText"),
+        module(
+            "Sources/Diagnose/Rules",
+            imports: "ClusterModel Facts GRDB GRDBSQLite Localization Platform RuleFormat UserText"
         ),
-        .target(
-            name: "Nodes",
-            dependencies: [
-                "ClusterModel", "Facts", "HostAccess", "Keyspace", "Platform", "RESP", "ServerConnection",
-                .product(name: "GRDB", package: "GRDB.swift"),
-            ],
-            path: "Sources/Collect/Nodes",
-            swiftSettings: settings
+        module(
+            "Sources/Diagnose/Diagnosis",
+            imports: "ClusterModel Derivations Facts GRDB Localization RuleFormat Rules Samples UserText"
         ),
-        .target(
-            name: "ConfigFiles",
-            dependencies: [
-                "ClusterModel", "Facts", "HostAccess", "Keyspace", "Nodes", "Platform", "RESP", "ServerConnection",
-                .product(name: "Yams", package: "Yams"),
-            ],
-            path: "Sources/Collect/ConfigFiles",
-            swiftSettings: settings
+        module(
+            "Sources/Diagnose/Examination",
+            imports: """
+                Capture ClusterModel ConfigFiles Derivations Diagnosis Facts HostAccess Hosts Nodes Platform RuleFormat
+                Rules Samples
+                """
         ),
-        .target(
-            name: "Hosts",
-            dependencies: [
-                "ClusterModel", "ConfigFiles", "Facts", "HostAccess", "Nodes", "Platform",
-                // Indirect
-                "Keyspace", "RESP", "ServerConnection",
-            ],
-            path: "Sources/Collect/Hosts",
-            swiftSettings: settings
-        ),
-        .target(
-            name: "Capture",
-            dependencies: [
-                "CPcap", "ClusterBus", "ClusterModel", "Facts", "Keyspace", "Platform", "RESP", "Replication",
-                .product(name: "SystemPackage", package: "swift-system"),
-            ],
-            path: "Sources/Collect/Capture",
-            swiftSettings: settings
+        module(
+            "Sources/Diagnose/RuleLoading",
+            imports: "Diagnosis Examination Facts Localization Platform RuleFormat Rules UserText",
+            plugin: "EmbedRules"
         ),
 
-        // MARK: Diagnose
-
-        .target(
-            name: "Derivations",
-            dependencies: [
-                "ClusterModel", "Facts", "Nodes",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                // Indirect
-                "HostAccess", "Keyspace", "Platform", "RESP", "ServerConnection",
-            ],
-            path: "Sources/Diagnose/Derivations",
-            swiftSettings: settings
+        module(
+            "Sources/Repair/RepairPlanning",
+            imports: """
+                ClusterModel ConfigFiles Derivations Diagnosis Examination Facts GRDB HostAccess Hosts Localization
+                Nodes Platform RESP RuleFormat Rules Samples ServerConnection UserText
+                """
         ),
-        .target(
-            name: "RuleFormat",
-            dependencies: ["Localization", .product(name: "Yams", package: "Yams")],
-            path: "Sources/Diagnose/RuleFormat",
-            swiftSettings: settings
-        ),
-        .target(
-            name: "Rules",
-            dependencies: [
-                "ClusterModel", "Facts", "Localization", "Platform", "RuleFormat",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                .product(name: "GRDBSQLite", package: "GRDB.swift"),
-            ],
-            path: "Sources/Diagnose/Rules",
-            swiftSettings: settings
-        ),
-        .target(
-            name: "Diagnosis",
-            dependencies: [
-                "ClusterModel", "Derivations", "Facts", "Localization", "Nodes", "RuleFormat", "Rules",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                // Indirect
-                "HostAccess", "Keyspace", "Platform", "RESP", "ServerConnection",
-            ],
-            path: "Sources/Diagnose/Diagnosis",
-            swiftSettings: settings
-        ),
-        .target(
-            name: "Examination",
-            dependencies: [
-                "Capture", "ClusterModel", "ConfigFiles", "Derivations", "Diagnosis", "Facts", "HostAccess", "Hosts",
-                "Nodes", "Platform", "RuleFormat", "Rules",
-                // Indirect
-                "ClusterBus", "Keyspace", "Localization", "RESP", "Replication", "ServerConnection",
-            ],
-            path: "Sources/Diagnose/Examination",
-            swiftSettings: settings
-        ),
-        .target(
-            name: "RuleLoading",
-            dependencies: [
-                "Diagnosis", "Examination", "Facts", "Localization", "Platform", "RuleFormat", "Rules",
-                // Indirect
-                "Capture", "ClusterBus", "ClusterModel", "ConfigFiles", "Derivations", "HostAccess", "Hosts",
-                "Keyspace", "Nodes", "RESP", "Replication", "ServerConnection",
-                // Run by the plugin
-                .target(name: "RuleEmbedder"),
-            ],
-            path: "Sources/Diagnose/RuleLoading",
-            swiftSettings: settings,
-            plugins: ["EmbedRules"]
+        module(
+            "Sources/Repair/RepairExecution",
+            imports: """
+                ClusterModel Derivations Diagnosis Examination Facts HostAccess Hosts Keyspace Localization Nodes
+                Platform RESP RepairPlanning RuleFormat Rules Samples ServerConnection
+                """,
+            plugin: "EmbedFiles"
         ),
 
-        // MARK: Repair
-
-        .target(
-            name: "RepairPlanning",
-            dependencies: [
-                "ClusterModel", "ConfigFiles", "Derivations", "Diagnosis", "Examination", "Facts", "HostAccess",
-                "Hosts", "Localization", "Nodes", "Platform", "RESP", "RuleFormat", "Rules", "ServerConnection",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                // Indirect
-                "Capture", "ClusterBus", "Keyspace", "Replication",
-            ],
-            path: "Sources/Repair/RepairPlanning",
-            swiftSettings: settings
+        module(
+            "Sources/Present/Reports",
+            imports: """
+                ClusterModel Derivations Diagnosis Facts GRDB Keyspace Localization Platform RuleFormat Rules Samples
+                """,
+            plugin: "EmbedFiles"
         ),
-        .target(
-            name: "RepairExecution",
-            dependencies: [
-                "ClusterModel", "Derivations", "Diagnosis", "Examination", "Facts", "HostAccess", "Hosts", "Keyspace",
-                "Localization", "Nodes", "Platform", "RESP", "RepairPlanning", "RuleFormat", "Rules",
-                "ServerConnection",
-                // Indirect
-                "Capture", "ClusterBus", "ConfigFiles", "Replication",
-            ],
-            path: "Sources/Repair/RepairExecution",
-            swiftSettings: settings,
-            plugins: ["EmbedFiles"]
+        module("Sources/Present/History", imports: "ClusterModel Facts GRDB Platform RuleFormat"),
+        module(
+            "Sources/Present/Watch",
+            imports: """
+                Capture ClusterModel Derivations Diagnosis Examination Facts GRDB History Localization NIOCore NIOHTTP1
+                NIOPosix NIOSSL Nodes Platform Reports RuleFormat Rules Samples ServerConnection
+                """,
+            plugin: "EmbedFiles"
         ),
 
-        // MARK: Present
-
-        .target(
-            name: "Reports",
-            dependencies: [
-                "ClusterModel", "Derivations", "Diagnosis", "Facts", "Keyspace", "Localization", "Nodes", "Platform",
-                "RuleFormat", "Rules",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                // Indirect
-                "HostAccess", "RESP", "ServerConnection",
-            ],
-            path: "Sources/Present/Reports",
-            swiftSettings: settings,
-            plugins: ["EmbedFiles"]
+        module("Sources/Lab", imports: "ClusterModel Platform RESP ServerConnection", plugin: "EmbedFiles"),
+        module(
+            "Sources/CLI/Commands",
+            imports: """
+                ArgumentParser CBuild CSQLite Capture ClusterModel ConfigFiles Derivations Diagnosis Examination Facts
+                History HostAccess Hosts Keyspace Lab Localization Logging Nodes Platform RepairExecution RepairPlanning
+                Reports RuleFormat RuleLoading Rules Samples ServerConnection UserText Watch
+                """
         ),
-        .target(
-            name: "History",
-            dependencies: [
-                "ClusterModel", "Facts", "Platform", "RuleFormat",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                // Indirect
-                "Localization",
-            ],
-            path: "Sources/Present/History",
-            swiftSettings: settings
-        ),
-        .target(
-            name: "Watch",
-            dependencies: [
-                "Capture", "ClusterModel", "Derivations", "Diagnosis", "Examination", "Facts", "History",
-                "Localization", "Nodes", "Platform", "Reports", "RuleFormat", "Rules", "ServerConnection",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOHTTP1", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "NIOSSL", package: "swift-nio-ssl"),
-                // Indirect
-                "ClusterBus", "ConfigFiles", "HostAccess", "Hosts", "Keyspace", "RESP", "Replication",
-            ],
-            path: "Sources/Present/Watch",
-            swiftSettings: settings,
-            plugins: ["EmbedFiles"]
-        ),
+        executable("Sources/CLI/rcdoctor", imports: "Commands"),
 
-        // MARK: Lab
-
-        .target(
-            name: "Lab",
-            dependencies: ["ClusterModel", "Platform", "RESP", "ServerConnection"],
-            swiftSettings: settings,
-            plugins: ["EmbedFiles"]
-        ),
-
-        // MARK: CLI
-
-        .target(
-            name: "Commands",
-            dependencies: [
-                "CBuild", "CSQLite", "Capture", "ClusterModel", "ConfigFiles", "Derivations", "Diagnosis",
-                "Examination", "Facts", "History", "HostAccess", "Hosts", "Keyspace", "Lab", "Localization", "Nodes",
-                "Platform", "RepairExecution", "RepairPlanning", "Reports", "RuleFormat", "RuleLoading", "Rules",
-                "ServerConnection", "Watch",
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
-                .product(name: "Logging", package: "swift-log"),
-                .product(name: "Yams", package: "Yams"),
-                // Indirect
-                "ClusterBus", "RESP", "Replication",
-            ],
-            path: "Sources/CLI/Commands",
-            swiftSettings: settings
-        ),
-        .executableTarget(
-            name: "rcdoctor",
-            dependencies: [
-                "Commands",
-                // Indirect
-                "Capture", "ClusterBus", "ClusterModel", "ConfigFiles", "Derivations", "Diagnosis", "Examination",
-                "Facts", "History", "HostAccess", "Hosts", "Keyspace", "Lab", "Localization", "Nodes", "Platform",
-                "RESP", "RepairExecution", "RepairPlanning", "Replication", "Reports", "RuleFormat", "RuleLoading",
-                "Rules", "ServerConnection", "Watch",
-            ],
-            path: "Sources/CLI/rcdoctor",
-            swiftSettings: settings
-        ),
-
-        // MARK: Plugins
-
-        .executableTarget(name: "FactGenerator", path: "Plugins/FactGenerator", swiftSettings: languageSettings),
-        .executableTarget(name: "FileEmbedder", path: "Plugins/FileEmbedder", swiftSettings: languageSettings),
-        .executableTarget(
-            name: "RuleEmbedder",
-            dependencies: [
-                "RuleFormat",
-                // Indirect
-                "Localization",
-            ],
-            path: "Plugins/RuleEmbedder",
-            swiftSettings: languageSettings
-        ),
+        executable("Plugins/FactGenerator"),
+        executable("Plugins/FileEmbedder"),
+        executable("Plugins/RuleEmbedder", imports: "RuleFormat"),
         .plugin(name: "GenerateFacts", capability: .buildTool(), dependencies: ["FactGenerator"]),
         .plugin(name: "EmbedFiles", capability: .buildTool(), dependencies: ["FileEmbedder"]),
         // SwiftPM notices added and removed files only below a target, so this one has a symbolic link to `rules`.
-        .plugin(name: "EmbedRules", capability: .buildTool(), dependencies: ["FileEmbedder"], exclude: ["rules"]),
+        .plugin(name: "EmbedRules", capability: .buildTool(), dependencies: ["RuleEmbedder"], exclude: ["rules"]),
 
-        // MARK: Tests
-
+        // Tests and tools import most modules, so they list only those that they don't get indirectly.
         .target(name: "CTestSetup", path: "Tests/Support/CTestSetup", publicHeadersPath: "."),
-        .target(
-            name: "TestSupport",
-            dependencies: [
-                "ClusterModel", "Platform", "RESP",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "SystemPackage", package: "swift-system"),
-            ],
-            path: "Tests/Support/TestSupport",
-            swiftSettings: settings
-        ),
-        .target(
-            name: "SampleCluster",
-            dependencies: [
-                "ClusterModel", "Facts", "Nodes", "RuleFormat",
-                // Indirect
-                "HostAccess", "Keyspace", "Localization", "Platform", "RESP", "ServerConnection",
-            ],
-            path: "Tests/Support/SampleCluster",
-            swiftSettings: settings
-        ),
-        .target(
-            name: "CommandSupport",
-            dependencies: [
-                "Commands", "Platform", "TestSupport",
-                // Indirect
-                "Capture", "ClusterBus", "ClusterModel", "ConfigFiles", "Derivations", "Diagnosis", "Examination",
-                "Facts", "History", "HostAccess", "Hosts", "Keyspace", "Lab", "Localization", "Nodes", "RESP",
-                "RepairExecution", "RepairPlanning", "Replication", "Reports", "RuleFormat", "RuleLoading", "Rules",
-                "ServerConnection", "Watch",
-            ],
-            path: "Tests/Support/CommandSupport",
-            swiftSettings: settings
-        ),
-        .testTarget(
-            name: "CoreTests",
-            dependencies: [
-                "ClusterModel", "Facts", "Hosts", "Localization", "Platform", "TestSupport",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                .product(name: "SystemPackage", package: "swift-system"),
-                // Indirect
-                "ConfigFiles", "HostAccess", "Keyspace", "Nodes", "RESP", "ServerConnection",
-            ],
-            swiftSettings: settings
-        ),
-        .testTarget(
-            name: "ProtocolsTests",
-            dependencies: [
-                "ClusterBus", "ClusterModel", "Keyspace", "RESP", "Replication", "ServerConnection", "TestSupport",
-                // Indirect
-                "Platform",
-            ],
-            swiftSettings: settings
-        ),
-        .testTarget(
-            name: "CollectTests",
-            dependencies: [
-                "Capture", "ClusterModel", "ConfigFiles", "Facts", "HostAccess", "Hosts", "Keyspace", "Nodes",
-                "Platform", "RESP", "SampleCluster", "ServerConnection", "TestSupport",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                // Indirect
-                "ClusterBus", "Localization", "Replication", "RuleFormat",
-            ],
-            swiftSettings: settings
-        ),
-        .testTarget(
-            name: "DiagnoseTests",
-            dependencies: [
-                "Capture", "ClusterModel", "Derivations", "Diagnosis", "Examination", "Facts", "HostAccess", "Hosts",
-                "Keyspace", "Localization", "Nodes", "RepairPlanning", "Reports", "RuleFormat", "RuleLoading", "Rules",
-                "SampleCluster", "TestSupport",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                .product(name: "GRDBSQLite", package: "GRDB.swift"),
-                // Indirect
-                "ClusterBus", "ConfigFiles", "Platform", "RESP", "Replication", "ServerConnection",
-            ],
-            swiftSettings: settings
-        ),
-        .testTarget(
-            name: "RepairTests",
-            dependencies: [
-                "ClusterModel", "Derivations", "Diagnosis", "Examination", "Facts", "HostAccess", "Hosts",
-                "Localization", "Nodes", "Platform", "RESP", "RepairExecution", "RepairPlanning", "RuleFormat",
-                "RuleLoading", "Rules", "SampleCluster", "ServerConnection", "TestSupport",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                .product(name: "SystemPackage", package: "swift-system"),
-                // Indirect
-                "Capture", "ClusterBus", "ConfigFiles", "Keyspace", "Replication",
-            ],
-            swiftSettings: settings
-        ),
-        .testTarget(
-            name: "PresentTests",
-            dependencies: [
-                "ClusterModel", "Derivations", "Diagnosis", "Facts", "History", "Localization", "Nodes", "Platform",
-                "Reports", "RuleFormat", "Rules", "SampleCluster", "TestSupport", "Watch",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                // Indirect
-                "Capture", "ClusterBus", "ConfigFiles", "Examination", "HostAccess", "Hosts", "Keyspace", "RESP",
-                "Replication", "ServerConnection",
-            ],
-            swiftSettings: settings
-        ),
-        .testTarget(
-            name: "CLITests",
-            dependencies: [
-                "ClusterModel", "CommandSupport", "Commands", "History", "TestSupport", "Watch",
-                // Indirect
-                "Capture", "ClusterBus", "ConfigFiles", "Derivations", "Diagnosis", "Examination", "Facts",
-                "HostAccess", "Hosts", "Keyspace", "Lab", "Localization", "Nodes", "Platform", "RESP",
-                "RepairExecution", "RepairPlanning", "Replication", "Reports", "RuleFormat", "RuleLoading", "Rules",
-                "ServerConnection",
-            ],
-            swiftSettings: settings
-        ),
-        .testTarget(name: "PluginsTests", dependencies: ["FactGenerator"], swiftSettings: settings),
-        .testTarget(
-            name: "ServerTests",
-            dependencies: [
-                "RESP", "TestSupport",
-                // Indirect
-                "ClusterModel", "Platform",
-                // Only linked
-                .target(name: "CTestSetup"),
-            ],
-            swiftSettings: settings
-        ),
+        module("Tests/Support/TestSupport", imports: "NIOCore NIOPosix Platform RESP SystemPackage"),
+        module("Tests/Support/SampleCluster", imports: "Nodes RuleFormat"),
+        module("Tests/Support/CommandSupport", imports: "Commands TestSupport"),
+        tests("CoreTests", imports: "GRDB Hosts Localization SystemPackage TestSupport"),
+        tests("ProtocolsTests", imports: "ClusterBus Replication ServerConnection TestSupport"),
+        tests("CollectTests", imports: "Capture GRDB Hosts SampleCluster TestSupport"),
+        tests("DiagnoseTests", imports: "GRDB GRDBSQLite RepairPlanning Reports RuleLoading SampleCluster TestSupport"),
+        tests("RepairTests", imports: "GRDB RepairExecution RuleLoading SampleCluster SystemPackage TestSupport"),
+        tests("PresentTests", imports: "GRDB SampleCluster TestSupport Watch"),
+        tests("CLITests", imports: "CommandSupport GRDB"),
+        tests("PluginsTests", imports: "FactGenerator"),
+        tests("ServerTests", imports: "CTestSetup TestSupport"),
     ]
 )
 
-let fuzzedModules: [Target.Dependency] = [
-    "Capture", "ClusterBus", "ClusterModel", "ConfigFiles", "Diagnosis", "Examination", "Facts", "Keyspace", "RESP",
-    "RepairExecution", "RepairPlanning", "Replication", "Reports", "RuleFormat", "Rules",
-    .product(name: "GRDB", package: "GRDB.swift"),
-    // Indirect
-    "Derivations", "HostAccess", "Hosts", "Localization", "Nodes", "Platform", "ServerConnection",
-]
+let fuzzedModules = "GRDB RepairExecution Reports"
 
-if isFuzzing {
-    package.targets += [
-        .target(name: "Fuzzing", dependencies: fuzzedModules, path: "Tests/Fuzzing", swiftSettings: settings),
+if extraTargets == "fuzz" {
+    package.targets.append(module("Tests/Fuzzing", imports: fuzzedModules))
+    for target in package.targets where target.type == .regular || target.name == "rcdoctor" {
+        target.swiftSettings?.append(.unsafeFlags(sanitizers))
+    }
+    package.targets.append(
         .executableTarget(
             name: "Fuzzer",
-            dependencies: [],
+            dependencies: ["Fuzzing"],
             path: "Tests/Support/Fuzzer",
             linkerSettings: [.unsafeFlags(sanitizers)]
-        ),
-    ]
+        )
+    )
 } else if extraTargets == "all" {
-    package.products += [.executable(name: "rcdoctor-dev", targets: ["DevTool"])]
+    package.products.append(.executable(name: "rcdoctor-dev", targets: ["DevTool"]))
     package.targets += [
-        .executableTarget(
-            name: "DevTool",
-            dependencies: [
-                "Capture", "ClusterModel", "Facts", "Lab", "Platform", "RESP", "RuleFormat", "RuleLoading", "Rules",
-                "TestSupport",
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
-                .product(name: "GRDB", package: "GRDB.swift"),
-                // Indirect
-                "ClusterBus", "ConfigFiles", "Derivations", "Diagnosis", "Examination", "HostAccess", "Hosts",
-                "Keyspace", "Localization", "Nodes", "Replication", "ServerConnection",
-            ],
-            path: "Tests/DevTool",
-            swiftSettings: settings
-        ),
-        .executableTarget(
-            name: "Simulator",
-            dependencies: [
-                "Facts", "History", "Platform", "RESP", "RuleFormat", "TestSupport",
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
-                // Indirect
-                "ClusterModel", "Localization",
-            ],
-            path: "Benchmarks/Simulator",
-            swiftSettings: settings
-        ),
-        .testTarget(
-            name: "IntegrationTests",
-            dependencies: [
-                "ClusterModel", "CommandSupport", "ConfigFiles", "DevTool", "Diagnosis", "Examination", "Facts",
-                "History", "HostAccess", "Hosts", "Lab", "Localization", "Nodes", "Platform", "RESP", "RepairExecution",
-                "RepairPlanning", "Reports", "RuleFormat", "RuleLoading", "Rules", "SampleCluster", "ServerConnection",
-                "TestSupport", "Watch",
-                .product(name: "GRDB", package: "GRDB.swift"),
-                // Indirect
-                "Capture", "ClusterBus", "Commands", "Derivations", "Keyspace", "Replication",
-            ],
-            swiftSettings: settings
-        ),
+        executable("Tests/DevTool", imports: "ArgumentParser GRDB Lab RuleLoading TestSupport"),
+        executable("Benchmarks/Simulator", imports: "ArgumentParser History TestSupport"),
+        tests("IntegrationTests", imports: "CommandSupport DevTool GRDB SampleCluster"),
         // Without libFuzzer, the fuzz targets are only compiled.
-        .testTarget(name: "Fuzzing", dependencies: fuzzedModules, swiftSettings: settings),
+        tests("Fuzzing", imports: fuzzedModules),
     ]
+}
+
+// SwiftPM 6.3 recompiles a target only when one of its own dependencies changes. Without the indirect ones, a target
+// would keep the old memory layout of a struct that has gained a field.
+var reachableModules: [String: Set<String>] = [:]
+for target in package.targets where target.swiftSettings != nil {
+    let direct = target.dependencies.compactMap { if case .byNameItem(let name, _) = $0 { name } else { nil } }
+    let indirect = Set(direct.flatMap { reachableModules[$0] ?? [] })
+    reachableModules[target.name] = indirect.union([target.name])
+    target.dependencies += indirect.subtracting(direct).sorted().map { .target(name: $0) }
+}
+
+/// - Parameter isParser: whether debug builds optimize the module, because most tests depend on its speed.
+func module(_ path: String, imports: String = "", plugin: String? = nil, isParser: Bool = false) -> Target {
+    let optimization = SwiftSetting.unsafeFlags(["-Osize", "-assert-config", "Debug"], .when(configuration: .debug))
+    return .target(
+        name: name(of: path),
+        dependencies: dependencies(imports),
+        path: path,
+        swiftSettings: languageSettings() + (isParser ? [optimization] : []),
+        plugins: plugin.map { [.plugin(name: $0)] }
+    )
+}
+
+func executable(_ path: String, imports: String = "") -> Target {
+    .executableTarget(
+        name: name(of: path),
+        dependencies: dependencies(imports),
+        path: path,
+        swiftSettings: languageSettings()
+    )
+}
+
+func tests(_ name: String, imports: String) -> Target {
+    .testTarget(name: name, dependencies: dependencies(imports), swiftSettings: languageSettings())
+}
+
+func name(of path: String) -> String { String(path.split(separator: "/").last ?? "") }
+
+func languageSettings() -> [SwiftSetting] {
+    ["ExistentialAny", "MemberImportVisibility", "InternalImportsByDefault"].map { .enableUpcomingFeature($0) }
+}
+
+func dependencies(_ imports: String) -> [Target.Dependency] {
+    let packages = [
+        "ArgumentParser": "swift-argument-parser", "GRDB": "GRDB.swift", "GRDBSQLite": "GRDB.swift",
+        "Logging": "swift-log", "NIOCore": "swift-nio", "NIOHTTP1": "swift-nio", "NIOPosix": "swift-nio",
+        "NIOSSL": "swift-nio-ssl", "NIOTLS": "swift-nio", "Subprocess": "swift-subprocess",
+        "SystemPackage": "swift-system",
+    ]
+    return imports.split(whereSeparator: \.isWhitespace).map(String.init).map { name in
+        packages[name].map { .product(name: name, package: $0) } ?? .byName(name: name)
+    }
 }

@@ -57,7 +57,7 @@ import Testing
         let calls = #"O_CREAT|\b(fopen|creat|createFile|copyItem|moveItem)\(|forWriting|write\((toFile|to: URL)"#
         let places = [
             "Core/Platform/Files/SafeFile.swift", "Core/Platform/Files/ScratchDirectory.swift",
-            "Core/Facts/SnapshotWriter.swift",
+            "Core/Platform/Files/Archive+Extraction.swift", "Core/Facts/SnapshotWriter.swift",
         ]
         try await expectMatches(of: #"^(?!.*(SafeFile\.|shm_open)).*(\#(calls))"#, onlyIn: places)
     }

@@ -46,12 +46,8 @@ import Testing
         (["fix", "--only", "masterauth-mising"], "Did you mean 'replication/masterauth-missing'?"),
         (["facts", "nodes"], "there is no fact table 'nodes'. Did you mean 'node'?"),
         (["history", "--since", "1h", "--until", "2h"], "--since is later than --until"),
-        (["fix", "127.0.0.1:1", "--drain", "db1", "--apply"], "has been removed. Use: rcdoctor drain"),
-        (["fix", "--drain=db1"], "has been removed. Use: rcdoctor drain"),
-        (["fix", "--spread"], "has been removed. Use: rcdoctor spread"),
-        (["lab", "up", "--hosts", "6"], "rcdoctor-dev hosts up"),
-        (["rules", "mutate"], "rcdoctor-dev mutate"),
-        (["rules", "check", "--nodes", "0"], "Omit the option"),
+        (["fix", "127.0.0.1:1", "--aply"], "Did you mean '--apply'?"),
+        (["rules", "chek"], "Did you mean 'rules check'?"),
     ]
 
     @Test("a usage error exits with 64 and suggests a correction", arguments: Sweep.of(wrongCalls))
@@ -79,17 +75,6 @@ import Testing
         let run = try await run(arguments)
         #expect(run.exit == 66, "\(run.text)")
         #expect(run.errors.hasPrefix("rcdoctor: "))
-    }
-
-    @Test("a journal or plan of release 1.2 gets one error", arguments: ["--undo", "--resume", "--plan"])
-    func unsupportedRelease(option: String) async throws {
-        let directory = try TemporaryDirectory("usage")
-        defer { directory.remove() }
-        let header = #"{"at":"2027-01-01T20:28:38Z","event":"started","targets":["127.0.0.1:1"],"tool":"1.2.0"}"#
-        try directory.write(header + "\n", to: "old")
-        let run = try await directory.run(["fix", option, directory.file("old")])
-        #expect(run.exit == 66, "\(run.text)")
-        #expect(run.errors.ranges(of: "1.2.0").count == 1, "\(run.text)")
     }
 
     private func run(_ arguments: [String]) async throws -> ProcessRun {

@@ -8,6 +8,7 @@ import Nodes
 import RuleFormat
 import Rules
 import SampleCluster
+import Samples
 import TestSupport
 import Testing
 
@@ -48,12 +49,15 @@ extension AdviceGate {
         node: String = "127.0.0.1:9001",
         cells: [String: FactValue] = [:],
         after sql: String = "",
+        shell: HostAccess? = nil,
         connection: (inout ConnectionArguments) -> Void = { _ in }
     ) throws -> [Instruction] {
         try base.examination.store.database.write { try $0.execute(sql: sql) }
         var sample = base.examination.sample
         connection(&sample.commandLine)
-        var gate = AdviceGate(AdviceFacts(base.with(sample)))
+        var examination = base.with(sample)
+        if let shell { examination.suggestedShell = shell }
+        var gate = AdviceGate(AdviceFacts(examination))
         return try gate.render(yaml: yaml, node: node, cells: cells)
     }
 
@@ -191,9 +195,8 @@ extension AdviceGate {
     @Test("commands get the connection options that they take")
     func options() throws {
         let yaml = "[{ text: A, rcdoctor: why slow --ssh }, { rcdoctor: keys }, { run: PING }, { shell: ls / }]"
-        let steps = try render(yaml, node: "db:1") {
+        let steps = try render(yaml, node: "db:1", shell: HostAccess(.ssh(user: "ops", config: nil))) {
             ($0.options, $0.hostOptions, $0.passwordVariable) = (["--tls"], ["--ssh-user", "ops"], "PASS")
-            $0.shell = HostAccess(.ssh(user: "ops", config: nil))
         }
         #expect(
             steps.flatMap(\.commands) == [
@@ -209,9 +212,7 @@ extension AdviceGate {
     )
     func quoting(value: String) async throws {
         let yaml = #"[{ text: A, shell: "printf '[%s]' {path} {NEW_NAME}" }]"#
-        let steps = try render(yaml, node: "db:1", cells: ["path": .text(value)]) {
-            $0.shell = HostAccess(.command(["env"]))
-        }
+        let steps = try render(yaml, node: "db:1", cells: ["path": .text(value)], shell: HostAccess(.command(["env"])))
         let command = try #require(steps.first?.commands.first)
         for (prefix, output) in [("NEW_NAME='x $y'; ", "[\(value)][x $y]"), ("", "")] {
             #expect(try await ProcessRun.start("/bin/sh", arguments: ["-c", prefix + command]).end().output == output)

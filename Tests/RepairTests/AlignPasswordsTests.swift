@@ -7,6 +7,7 @@ import Testing
 
 @testable import Nodes
 @testable import RepairPlanning
+@testable import Samples
 
 @Suite struct AlignPasswordsTests {
     /// Masters with a password, replicas with nothing: the usual fault.

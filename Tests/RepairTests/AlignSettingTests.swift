@@ -8,6 +8,7 @@ import Testing
 
 @testable import Nodes
 @testable import RepairPlanning
+@testable import Samples
 
 @Suite struct AlignSettingTests {
     private let fix = RuleFix.procedure(name: "align-setting", title: "t", risk: .disruptive)

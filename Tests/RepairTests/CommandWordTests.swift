@@ -3,6 +3,7 @@ import Foundation
 import Nodes
 import RESP
 import RepairPlanning
+import Samples
 import TestSupport
 import Testing
 

@@ -7,6 +7,7 @@ import Testing
 
 @testable import Nodes
 @testable import RepairPlanning
+@testable import Samples
 
 @Suite struct ConditionTests {
     private var vault: SecretVault {

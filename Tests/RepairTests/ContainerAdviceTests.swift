@@ -5,6 +5,7 @@ import RuleFormat
 import RuleLoading
 import Rules
 import SampleCluster
+import Samples
 import TestSupport
 import Testing
 

@@ -9,6 +9,7 @@ import SampleCluster
 @testable import Examination
 @testable import Nodes
 @testable import RepairPlanning
+@testable import Samples
 
 /// Examinations of made-up clusters, with one finding.
 struct Examining {

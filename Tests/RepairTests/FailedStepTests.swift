@@ -7,6 +7,7 @@ import Foundation
 import RuleFormat
 import Rules
 import SampleCluster
+import Samples
 import Testing
 
 @testable import Nodes

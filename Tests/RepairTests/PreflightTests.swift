@@ -4,6 +4,7 @@ import Foundation
 import Nodes
 import RuleFormat
 import SampleCluster
+import Samples
 import TestSupport
 import Testing
 

@@ -3,6 +3,7 @@ import Examination
 import Facts
 import RuleFormat
 import SampleCluster
+import Samples
 import TestSupport
 import Testing
 

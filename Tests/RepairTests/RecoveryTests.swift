@@ -11,6 +11,7 @@ import Testing
 
 @testable import Nodes
 @testable import RepairPlanning
+@testable import Samples
 
 @Suite struct RecoveryTests {
     /// Neither kind of node responds, but the peers mark the `silent` nodes as failed and still reach the `heard` ones.

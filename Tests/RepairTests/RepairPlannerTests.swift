@@ -9,6 +9,7 @@ import Testing
 
 @testable import Nodes
 @testable import RepairPlanning
+@testable import Samples
 
 @Suite struct RepairPlannerTests {
     private func plan(_ fixes: [RuleFix], in cluster: SampleCluster? = nil) throws -> (RepairPlan, Examining) {

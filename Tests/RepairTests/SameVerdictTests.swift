@@ -12,6 +12,7 @@ import Testing
 @testable import Examination
 @testable import Nodes
 @testable import RepairPlanning
+@testable import Samples
 
 /// Proposes the same commands from every origin and under every policy, and compares what becomes of them.
 @Suite struct SameVerdictTests {

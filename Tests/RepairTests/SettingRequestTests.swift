@@ -2,6 +2,7 @@ import ClusterModel
 import Examination
 import Facts
 import SampleCluster
+import Samples
 import Testing
 
 @testable import Nodes

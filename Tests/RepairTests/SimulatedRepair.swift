@@ -11,6 +11,7 @@ import TestSupport
 @testable import Nodes
 @testable import RepairExecution
 @testable import RepairPlanning
+@testable import Samples
 
 /// Applies, resumes and undoes a plan on `SimulatedServers`, with the real executor and journal.
 struct SimulatedRepair {

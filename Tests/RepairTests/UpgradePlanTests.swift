@@ -4,6 +4,7 @@ import Diagnosis
 import Facts
 import GRDB
 import Nodes
+import Samples
 import TestSupport
 import Testing
 

@@ -1,7 +1,6 @@
 title: Clients keep failing the TLS handshake
 severity: warning
 client_effect: connections_fail
-replaces: [traffic/tls-refused, traffic/plain-to-tls, traffic/tls-to-plain]
 key: [node]
 subjects: [node]
 tables:

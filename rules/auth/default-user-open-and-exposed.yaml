@@ -1,7 +1,6 @@
 title: Anyone on the network can run commands without a password
 severity: warning
 harm: later
-replaces: [auth/protected-mode-off-no-auth]
 proved_by_files: true
 key: [node]
 subjects: [node]

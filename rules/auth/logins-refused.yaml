@@ -2,7 +2,6 @@ title: A client or replica has wrong or missing credentials
 severity: error
 client_effect: logins_fail
 blocks: [promotion]
-replaces: [auth/auth-failure-burst, traffic/wrong-password, traffic/noauth]
 key: [node, why]
 subjects: [node]
 confirm: 2s

@@ -3,7 +3,6 @@ severity: error
 client_effect: connections_fail
 blocks: [promotion]
 applies: ">=3.2"
-replaces: [traffic/protected-mode]
 key: [node]
 subjects: [node]
 sql: |

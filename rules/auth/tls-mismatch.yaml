@@ -3,7 +3,6 @@ severity: warning
 blocks: [promotion]
 proved_by_files: true
 applies: ">=6.0"
-replaces: [traffic/bus-tls-mismatch]
 key: [node, name]
 subjects: [node]
 optional: [replica_link]

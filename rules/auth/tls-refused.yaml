@@ -44,7 +44,6 @@ explain: |
   Open connections stay up, so the node loses its cluster links gradually.
   To check manually: openssl s_client -connect HOST:PORT -CAfile CA shows the certificate and what is wrong with it.
 breaks: [connections]
-replaces: [network/bus-tls-refused]
 evidence: [{ source: "{source}", text: "{text}" }]
 falsepositives: ["If no node accepts the connection, check the options of the scan (--cacert, --cert, --key)."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]

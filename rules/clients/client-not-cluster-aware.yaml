@@ -2,7 +2,6 @@ title: A client keeps sending requests to the wrong node
 severity: error
 applies: ">=6.2"
 for: cluster
-replaces: [traffic/moved-no-refresh, traffic/wrong-node]
 key: [node]
 subjects: [node]
 confirm: 2s

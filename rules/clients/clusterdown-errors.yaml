@@ -3,7 +3,6 @@ severity: critical
 client_effect: cluster_down
 applies: ">=6.2"
 for: cluster
-replaces: [traffic/clusterdown]
 key: []
 subjects: []
 sql: |

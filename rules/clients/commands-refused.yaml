@@ -3,7 +3,6 @@ severity: error
 client_effect: requests_fail
 blocks: [promotion]
 applies: ">=6.2"
-replaces: [traffic/commands-fail, traffic/wrongtype, traffic/unknown-command]
 key: [node, error]
 subjects: [node]
 topics: ["{error}"]

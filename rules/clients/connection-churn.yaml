@@ -1,6 +1,5 @@
 title: Clients open new connections at a high rate
 severity: warning
-replaces: [traffic/connection-churn]
 key: [node]
 subjects: [node]
 confirm: 2s

@@ -1,7 +1,6 @@
 title: A consumer group is not processing its stream correctly
 severity: warning
 data_loss: true
-replaces: [clients/stream-never-acknowledged]
 key: [node, slot, kind]
 subjects: [node]
 parameters:

@@ -3,7 +3,6 @@ severity: warning
 client_effect: requests_fail
 applies: ">=6.2"
 for: cluster
-replaces: [traffic/crossslot]
 key: [node]
 subjects: [node]
 topics: [CROSSSLOT, EXECABORT]

@@ -1,6 +1,5 @@
 title: A command blocked a node for a long time
 severity: error
-replaces: [traffic/blocked-by-command]
 key: [node]
 subjects: [node]
 tables:

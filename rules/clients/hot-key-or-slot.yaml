@@ -2,7 +2,6 @@ title: One key or slot receives a large share of the load
 severity: warning
 applies: ">=8.0"
 confirm: 2s
-replaces: [traffic/hot-slot]
 key: [node, slot]
 subjects: [node]
 parameters:

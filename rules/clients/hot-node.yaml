@@ -1,7 +1,6 @@
 title: One node receives a disproportionate share of the requests
 severity: warning
 for: cluster
-replaces: [traffic/hot-node]
 key: [node]
 subjects: [node]
 confirm: 2s

@@ -2,7 +2,6 @@ title: A node has reached maxclients and rejects new connections
 severity: critical
 client_effect: connections_fail
 blocks: [promotion]
-replaces: [traffic/too-many-clients, traffic/connections-held]
 key: [node]
 subjects: [node]
 sql: |

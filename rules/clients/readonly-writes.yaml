@@ -2,7 +2,6 @@ title: Clients write to a replica
 severity: warning
 client_effect: writes_fail
 applies: ">=6.2"
-replaces: [clients/writes-to-replica, traffic/readonly-writes]
 key: [node]
 subjects: [node]
 impact: "The writes fail until the clients connect to the current master."

@@ -3,7 +3,6 @@ severity: error
 client_effect: requests_fail
 blocks: [promotion]
 applies: ">=6.0"
-replaces: [traffic/acl-denied]
 key: [node, user, reason]
 subjects: [node]
 topics: [NOPERM, EXECABORT, ERR]

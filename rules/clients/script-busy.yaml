@@ -3,7 +3,6 @@ severity: critical
 data_loss: true
 fix_kind: repair
 client_effect: requests_fail
-replaces: [traffic/busy-script, clients/script-unkillable]
 key: [node]
 subjects: [node]
 sql: |

@@ -3,7 +3,6 @@ severity: error
 client_effect: requests_fail
 blocks: [promotion]
 applies: ">=6.2"
-replaces: [traffic/noscript]
 key: [node]
 subjects: [node]
 confirm: 2s

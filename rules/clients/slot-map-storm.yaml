@@ -3,7 +3,6 @@ severity: warning
 applies: ">=7.0"
 confirm: 2s
 for: cluster
-replaces: [traffic/map-asked-always]
 key: [node]
 subjects: [node]
 parameters:

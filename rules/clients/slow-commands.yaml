@@ -1,6 +1,5 @@
 title: A command is slow
 severity: warning
-replaces: [traffic/slow-command]
 key: [node, command]
 subjects: [node]
 parameters:

@@ -2,7 +2,6 @@ title: Clients are disconnected for reading too slowly
 severity: error
 client_effect: disconnected
 blocks: [promotion]
-replaces: [traffic/output-buffer-limit]
 key: [node]
 subjects: [node]
 optional: [log_event]

@@ -1,7 +1,6 @@
 title: Clients use WAIT with more replicas than are in sync
 severity: error
 client_effect: requests_hang
-replaces: [traffic/wait-times-out]
 key: [node]
 subjects: [node]
 confirm: 2s

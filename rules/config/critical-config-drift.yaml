@@ -3,7 +3,6 @@ severity: warning
 fix_kind: choice
 harm: later
 proved_by_files: true
-replaces: [config/node-timeout-drift, config/coverage-or-reads-when-down-drift]
 key: [node, name]
 subjects: [node]
 topics: ["{name}"]

@@ -2,7 +2,6 @@ title: A config file has a line that the server rejects
 severity: error
 fix_kind: repair
 blocks: [promotion, start, restart]
-replaces: [config/unknown-directive, config/directive-newer-than-server]
 key: [node, origin, file, line]
 subjects: [node]
 tables:

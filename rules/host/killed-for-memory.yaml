@@ -3,7 +3,6 @@ severity: critical
 data_loss: true
 fix_kind: repair
 blocks: [promotion]
-replaces: [host/oom-killed-or-silent-restart]
 key: [node]
 subjects: [node]
 sql: |

@@ -56,7 +56,6 @@ explain: |
 symptom_of: [startup]
 breaks: [process]
 explains: [host/server-not-started, topology/failover-stuck]
-replaces: [network/bus-port-out-of-range]
 evidence:
   - { source: "{machine} {file}", text: "{text}" }
 falsepositives:

@@ -1,7 +1,6 @@
 title: The total maxmemory of the servers on a host exceeds its RAM
 severity: warning
 harm: later
-replaces: [host/container-limit-below-maxmemory, memory/limit-below-maxmemory]
 key: [machine]
 subjects: [node]
 sql: |

@@ -2,7 +2,6 @@ title: A node has reached maxmemory and rejects writes
 severity: critical
 client_effect: writes_fail
 blocks: [promotion]
-replaces: [traffic/out-of-memory, traffic/memory-filled]
 key: [node]
 subjects: [node]
 topics: [OOM, EXECABORT, ERR]

@@ -43,7 +43,6 @@ explain: |
   To check manually: CLUSTER MYID at the announced address fails or returns a different node ID.
 breaks: [address, saved_settings]
 explains: [topology/machine-unreachable, traffic/bus-port-refused]
-replaces: [network/announce-port-wrong, network/hostname-leads-elsewhere, traffic/announced-address-wrong]
 evidence:
   - { node: node, config: "{setting}" }
   - { source: "CLUSTER MYID at {claimed}", text: "{result}, {answers_id}" }

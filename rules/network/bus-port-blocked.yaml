@@ -99,7 +99,6 @@ explain: |
 symptom_of: [connections]
 breaks: [replication, bus, election]
 explains: [slots/slot-uncovered, topology/isolated-node]
-replaces: [traffic/bus-port-blocked]
 evidence:
   - { source: "connections from the hosts of other nodes", text: "{tried} fail" }
   - { source: "probe of port {bus_port} on {host} from here", text: "{probe}" }

@@ -23,7 +23,6 @@ explain: |
   votes. A link whose queue exceeds cluster-link-sendbuf-limit (7.0+) is closed, and the queued messages are lost.
   To check manually: see how fast cluster_stats_messages_publish_sent in CLUSTER INFO increases. CLUSTER LINKS shows the
   queue of each link.
-replaces: [traffic/bus-pubsub-flood, network/bus-link-buffer-overflow]
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "{publish_sent} of {messages_sent} messages sent" }
 falsepositives:

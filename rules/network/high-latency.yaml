@@ -36,7 +36,6 @@ explain: |
 symptom_of: [network]
 breaks: [speed, bus]
 explains: [network/packet-loss, replication/link-flapping]
-replaces: [network/way-slow, traffic/network-slow]
 evidence:
   - { source: "ss -ti on the hosts", text: "{ms} ms" }
   - { source: "queueing discipline of {device}", text: "{queue}, which can be configured to delay packets" }

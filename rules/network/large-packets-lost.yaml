@@ -43,7 +43,6 @@ explain: |
   To check manually: ping -M do -s 1472 fails where ping -s 100 works.
 breaks: [network]
 explains: [replication/replica-sync-frozen, replication/full-sync-loop, traffic/server-not-reading]
-replaces: [traffic/large-packets-lost]
 evidence:
   - { source: "{source}", text: "small packets get a reply, but a 9,000-byte packet does not" }
   - { source: "{node:node} {device}", text: "MTU {mtu}" }

@@ -19,7 +19,6 @@ explain: |
   In a capture, a client receives such redirections but does not connect to another node.
   To check manually: request a key that another node owns and read the reply.
 breaks: [routing, saved_settings]
-replaces: [traffic/moved-empty-host]
 evidence:
   - { node: node, config: cluster-preferred-endpoint-type }
 falsepositives:

@@ -31,7 +31,6 @@ explain: |
   To check manually: CLUSTER SLOTS on this node shows "?" for other nodes.
 breaks: [saved_settings]
 explains: [network/hostname-unresolvable]
-replaces: [network/nameless-node]
 evidence:
   - { node: node, config: cluster-preferred-endpoint-type }
   - { node: other, config: cluster-announce-hostname }

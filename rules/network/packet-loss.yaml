@@ -49,7 +49,6 @@ explain: |
 symptom_of: [network]
 breaks: [connections]
 explains: [topology/node-slow]
-replaces: [traffic/retransmissions]
 evidence:
   - { source: "connect to {node:address}", text: "{detail}" }
   - { source: "connections with other nodes", text: "{resent} of {sent:plural(packet)} retransmitted" }

@@ -32,7 +32,6 @@ explain: |
 symptom_of: [connections]
 breaks: [bus, election]
 explains: [network/bus-port-blocked, topology/node-down, topology/machine-unreachable, traffic/keys-missing]
-replaces: [traffic/split-brain]
 evidence:
   - { source: "CLUSTER NODES of all nodes", text: "cut off from {main} and its partition: {nodes}" }
   - { source: "masters with slots in the main partition", text: "{owners} (majority: {has_majority}; 1 = yes, 0 = no)" }

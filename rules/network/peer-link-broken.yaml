@@ -46,7 +46,6 @@ explain: |
   (MTU): a ping is larger than 2,000 bytes.
   To check manually: the fifth field of CLUSTER NODES on the first node is the time of the unanswered ping.
 symptom_of: [bus]
-replaces: [network/half-open-bus-connection, traffic/half-open-link]
 evidence:
   - { source: "{source}", text: "{text}" }
 falsepositives:

@@ -56,7 +56,6 @@ explain: |
 symptom_of: [connections]
 breaks: [replication, saved_settings, sessions]
 explains: [traffic/connect-refused, traffic/connect-unanswered]
-replaces: [network/moved-to-unreachable-internal-address, traffic/moved-to-unreachable]
 evidence:
   - { source: "{source}", text: "{result}" }
   - { source: "probe of its bus port from here", text: "{bus}" }

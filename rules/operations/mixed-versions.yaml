@@ -1,6 +1,5 @@
 title: The nodes have been running different versions for more than a day
 severity: warning
-replaces: [traffic/bus-mixed-versions]
 key: []
 subjects: [old_node, new_node]
 sql: |

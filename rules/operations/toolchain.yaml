@@ -1,6 +1,5 @@
 title: A tool that is needed to manage the cluster is missing or does not work
 severity: notice
-replaces: [operations/tool-too-old]
 key: [machine, problem]
 subjects: []
 optional: [node]

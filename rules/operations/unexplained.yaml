@@ -1,6 +1,5 @@
 title: A node reports an abnormal status that no other finding explains
 severity: notice
-replaces: [traffic/unexplained]
 proved_by_files: true
 key: [node, name]
 subjects: [node]

@@ -2,7 +2,6 @@ title: A master has lost its data
 severity: error
 data_loss: true
 client_effect: keys_missing
-replaces: [persistence/restarted-empty, traffic/empty-copy]
 key: [node]
 subjects: [node]
 confirm: 2s

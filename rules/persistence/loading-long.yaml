@@ -1,6 +1,5 @@
 title: A node is still loading its data
 severity: warning
-replaces: [traffic/loading]
 key: [node]
 subjects: [node]
 confirm: 2s

@@ -2,7 +2,6 @@ title: A node cannot save its RDB file
 severity: warning
 data_loss: true
 blocks: [promotion]
-replaces: [traffic/misconf]
 key: [node]
 subjects: [node]
 topics: [MISCONF, EXECABORT, ERR]

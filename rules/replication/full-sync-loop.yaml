@@ -1,7 +1,6 @@
 title: A replica keeps restarting its full sync
 severity: critical
 fix_kind: repair
-replaces: [traffic/full-resync-loop, replication/sync-breaks-off, traffic/transfer-cut]
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s

@@ -1,6 +1,5 @@
 title: Replicas keep disconnecting and reconnecting
 severity: warning
-replaces: [traffic/partial-resync-loop]
 key: [node]
 subjects: [node]
 sql: |

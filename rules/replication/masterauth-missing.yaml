@@ -1,7 +1,6 @@
 title: A replica cannot sync because masterauth is not set
 severity: critical
 fix_kind: repair
-replaces: [traffic/masterauth-missing]
 proved_by_files: true
 key: [replica]
 subjects: { replica: from, master: to }

@@ -1,7 +1,6 @@
 title: A master rejects its replica's password
 severity: critical
 fix_kind: repair
-replaces: [traffic/masterauth-wrong]
 proved_by_files: true
 key: [replica]
 subjects: { replica: from, master: to }

@@ -2,7 +2,6 @@ title: A master rejects writes because too few replicas are in sync
 severity: critical
 fix_kind: choice
 client_effect: writes_fail
-replaces: [traffic/noreplicas]
 predicts_startup: true
 key: [node]
 subjects: { node: shard }

@@ -2,7 +2,6 @@ title: The replication backlog is too small for a short interruption
 severity: warning
 fix_kind: choice
 harm: later
-replaces: [traffic/backlog-too-small]
 key: [node]
 subjects: [node]
 topics: [repl-backlog-size]

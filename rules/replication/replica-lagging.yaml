@@ -1,7 +1,6 @@
 title: A replica is lagging behind its master
 severity: warning
 data_loss: true
-replaces: [traffic/replica-silent, traffic/replica-lag]
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s

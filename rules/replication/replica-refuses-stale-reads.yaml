@@ -1,7 +1,6 @@
 title: A replica rejects reads while its replication link is down
 severity: warning
 client_effect: requests_fail
-replaces: [traffic/masterdown]
 key: [replica]
 subjects: { replica: from, master: to }
 topics: [MASTERDOWN, replica-serve-stale-data]

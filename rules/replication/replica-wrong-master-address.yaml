@@ -2,7 +2,6 @@ title: A replica uses the wrong address for its master
 severity: error
 fix_kind: repair
 for: cluster
-replaces: [traffic/replica-of-wrong-master]
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s

@@ -2,7 +2,6 @@ title: The replication user is missing, is disabled or lacks permissions
 severity: critical
 fix_kind: choice
 applies: ">=6.0"
-replaces: [traffic/replica-no-permission]
 proved_by_files: true
 key: [replica]
 subjects: { replica: from, master: to }

@@ -3,7 +3,6 @@ severity: error
 harm: loss
 blocks: [maintenance]
 for: replication
-replaces: [traffic/two-masters]
 key: [master, other]
 subjects: { master: shard, other: node }
 confirm: 2s

@@ -1,6 +1,5 @@
 title: The Sentinels cannot complete a failover
 severity: error
-replaces: [traffic/sentinel-no-failover]
 key: [name]
 subjects: { master: shard }
 confirm: 2s

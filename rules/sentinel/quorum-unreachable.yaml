@@ -1,6 +1,5 @@
 title: Too few Sentinels are reachable for a failover
 severity: error
-replaces: [sentinel/quorum-too-high]
 key: [name]
 subjects: { master: shard }
 confirm: 2s
@@ -10,7 +9,8 @@ sql: |
     SELECT p.node AS node, p.name AS name, p.peer AS peer,
       -- A Sentinel whose ACL denies only PING is flagged s_down but still votes, so it counts toward the quorum.
       p.down = 1 AND a.target IS NULL AS is_down, p.down = 1 AND a.target IS NOT NULL AS is_miscounted,
-      -- SENTINEL CKQUORUM also counts a Sentinel that no longer monitors this master (Redis 7.2.11 and 8.8.0).
+      -- SENTINEL CKQUORUM also counts a Sentinel that no longer monitors this master (Redis 7.2.11 and 8.8.0,
+      -- Valkey 9.1.0).
       p.down = 0 AND p.hello_age_ms > 6000 AND p.peer IN (SELECT s.node FROM sentinel AS s)
         AND (p.peer, p.name) NOT IN (SELECT o.node, o.name FROM sentinel_master AS o) AS has_left
     FROM sentinel_peer AS p

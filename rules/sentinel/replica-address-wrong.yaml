@@ -1,6 +1,5 @@
 title: A replica announces an unreachable address
 severity: error
-replaces: [replication/replicas-share-address]
 key: [address]
 subjects: { address: node, master: shard }
 confirm: 2s

@@ -1,6 +1,5 @@
 title: Several Sentinels have the same ID
 severity: error
-replaces: [traffic/same-sentinel-id]
 key: [id]
 subjects: { node: node, master: shard }
 sql: |

@@ -1,7 +1,6 @@
 title: Sentinels list the master of one group as a replica of another
 severity: critical
 data_loss: true
-replaces: [sentinel/replica-in-two-groups]
 key: [server]
 subjects: { server: node, master: shard, old_master: shard }
 confirm: 2s

@@ -27,7 +27,6 @@ explain: |
   can be migrated, but it can't be split.
   To check manually: run DBSIZE on each master, and use CLUSTER COUNTKEYSINSLOT to find the largest slot.
 breaks: [memory]
-replaces: [slots/one-slot-holds-most, traffic/hash-tag]
 evidence:
   - { source: "{node:node} DBSIZE", text: "{keys} of {total} keys" }
   - { source: "{node:node} CLUSTER COUNTKEYSINSLOT {slot}", text: "{slot_keys:number}, the largest slot" }

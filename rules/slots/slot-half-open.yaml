@@ -40,7 +40,6 @@ explain: |
   leaves it behind. For example, redis-trib.rb with a recent Ruby gem aborts at the first slot that holds a key.
   To check manually: CLUSTER NODES shows [42->-ID] or [42-<-ID] at the end of the node's own line. Open slots appear
   only on that line, so query every node. CLUSTER COUNTKEYSINSLOT on both nodes shows where the keys are.
-replaces: [slots/slot-open-importing-only, slots/slot-open-migrating-only]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "{direction} {slot}, other side {peer_id}" }
   - { source: "{peer:node} CLUSTER NODES", text: "no migration state for slot {slot}" }

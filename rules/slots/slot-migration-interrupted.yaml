@@ -71,8 +71,6 @@ explain: |
   To check manually: run INFO commandstats twice on the source, and compare the calls of cmdstat_migrate. INFO
   errorstats on the target shows its errors.
 symptom_of: [migration]
-replaces: [slots/target-refuses-keys, slots/migrate-auth, slots/migrate-busykey, traffic/migration-fails,
-  clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}->-{peer_id}]" }
   - { source: "CLUSTER COUNTKEYSINSLOT {slots:slots}", text: "{keys_here} on {node}, {keys_there} on {peer}" }

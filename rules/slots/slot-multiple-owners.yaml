@@ -26,7 +26,6 @@ explain: |
   To check manually: run CLUSTER NODES on both masters, and compare the lines marked myself.
 symptom_of: [agreement]
 explains: [slots/slot-view-disagreement, slots/keys-in-unowned-slot, traffic/moved-loop]
-replaces: [traffic/slot-claimed-twice]
 evidence:
   - { source: "{node:node}, own line", text: "{slots}, config epoch {epoch}, {keys} keys" }
   - { source: "{other:node}, own line", text: "{slots}, config epoch {other_epoch}, {other_keys} keys" }

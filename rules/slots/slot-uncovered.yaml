@@ -33,7 +33,6 @@ symptom: true
 symptom_of: [slot_owners]
 breaks: [service]
 explains: [slots/keys-in-unowned-slot]
-replaces: [traffic/slots-uncovered, traffic/slot-not-served]
 evidence:
   - { source: "CLUSTER NODES of all nodes", text: "slots {slots:slots}: not assigned to any node" }
   - { source: "most likely owner ({owner_reason})", text: "{owner}" }

@@ -26,7 +26,6 @@ breaks: [address]
 explains: [replication/rogue-replica, network/address-lost, topology/node-identity-lost, topology/cluster-not-formed,
   topology/config-epoch-collision, network/announce-ip-wrong, network/announce-bus-port-wrong, topology/node-down,
   topology/replica-node-down]
-replaces: [traffic/same-node-id]
 evidence:
   - { source: "CLUSTER MYID of both", text: "{id}" }
   - { node: node, info: run_id }

@@ -66,7 +66,6 @@ explain: |
 breaks: [agreement, slot_owners]
 explains: [slots/keys-in-unowned-slot, topology/empty-master, topology/replica-follows-dead-or-replica,
   topology/config-epoch-collision, operations/mixed-versions, auth/password-differs-between-nodes, traffic/moved-loop]
-replaces: [traffic/clusters-joined]
 evidence:
   - { source: "INFO commandstats",
       text: "ADDSLOTS ran on both a master and its replica in {doubled} of {shards} shards" }

@@ -22,7 +22,6 @@ explain: |
   as long as the masters claim different slots.
 symptom_of: [bus]
 breaks: [agreement]
-replaces: [traffic/epoch-collision]
 evidence:
   - { source: "CLUSTER NODES of {node}, own line", text: "config epoch {epoch}" }
   - { source: "CLUSTER NODES of {other}, own line", text: "config epoch {epoch}" }

@@ -83,7 +83,6 @@ symptom_of: [election]
 breaks: [slot_owners]
 explains: [topology/node-down, replication/replication-link-down, topology/machine-unreachable,
   topology/node-unresponsive, topology/failover-disabled, topology/too-few-masters]
-replaces: [topology/failover-blocked-few-voters, topology/votes-denied, traffic/no-candidate, traffic/election-failed]
 evidence:
   - { source: "the responding nodes", text: "{master} owns {slots} and is down" }
   - { source: "simulated failover", text: "{obstacles}" }

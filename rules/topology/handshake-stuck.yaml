@@ -21,7 +21,6 @@ explain: |
   To check manually: CLUSTER NODES shows the flag handshake for this address, each time with a different ID.
 symptom: true
 symptom_of: [bus]
-replaces: [traffic/handshake-stuck, traffic/meet-unanswered]
 evidence:
   - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{address} handshake" }
 falsepositives:

@@ -53,7 +53,6 @@ explain: |
 symptom_of: [startup, process, connections]
 breaks: [replication, service, migration]
 explains: [traffic/node-failed, topology/replica-follows-dead-or-replica]
-replaces: [traffic/host-unreachable]
 evidence:
   - { source: "{source}", text: "{result}; its bus port: {bus}" }
   - { source: "CLUSTER NODES of the other nodes", text: "{votes} of {observers} cannot reach it, {seeing} still can" }

@@ -42,7 +42,6 @@ explain: |
   INFO shows a large cluster_slots_pfail.
 breaks: [responses, election]
 explains: [topology/machine-unreachable, topology/shard-down]
-replaces: [traffic/majority-lost]
 evidence:
   - { source: "CLUSTER NODES of the responding nodes", text: "masters with slots that are down: {nodes}" }
 falsepositives:

@@ -26,7 +26,6 @@ explain: |
   With cluster-replica-validity-factor 0, Redis 7.2.11 and 8.8.0 and Valkey 9.1.0 promote even a replica that has never
   synced.
 symptom_of: [failover]
-replaces: [topology/replica-too-stale-to-fail-over]
 evidence:
   - { source: "simulated failover", text: "{obstacles}" }
 falsepositives:

@@ -55,7 +55,6 @@ explain: |
 symptom_of: [bus]
 breaks: [replication, agreement, service]
 explains: [topology/node-slow, topology/node-unresponsive, traffic/pfail, traffic/node-failed]
-replaces: [traffic/flapping]
 evidence:
   - { source: "{observer:node} CLUSTER LINKS or log",
       text: "{node} was unreachable within the last {seconds:duration}, its uptime is {uptime_seconds:duration}" }

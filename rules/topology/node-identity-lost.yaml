@@ -66,7 +66,6 @@ explain: |
 breaks: [replication, election, slot_owners, migration]
 explains: [network/address-lost, topology/failover-disabled, topology/replica-follows-dead-or-replica,
   topology/isolated-node, slots/slot-already-busy]
-replaces: [traffic/came-back-as-another, traffic/slots-of-lost-id]
 evidence:
   - { source: "{address} CLUSTER INFO", text: "cluster_known_nodes:{known_nodes}" }
   - { source: "CLUSTER NODES of the other

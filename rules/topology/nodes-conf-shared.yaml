@@ -25,7 +25,6 @@ explain: |
   are started in the same directory, have the same dir setting, or reach it through a symbolic link. Their AOF and RDB
   files then collide as well, and these are not locked.
 breaks: [startup]
-replaces: [config/data-folder-shared]
 explains: [topology/cloned-node, persistence/persistence-files-shared]
 evidence:
   - { source: "{origin}", text: "{file}" }

@@ -27,7 +27,6 @@ explain: |
   To check manually: the fourth field of the replica's line in CLUSTER NODES is the ID of a node that is marked as
   failed or slave, or that has no line.
 breaks: [replication]
-replaces: [topology/replica-of-unknown-master]
 evidence:
   - { source: "CLUSTER NODES",
       text: "{node} replicates from {master}, {master_role}; responds: {master_answered}; its own master: {upstream}" }

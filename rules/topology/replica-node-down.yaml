@@ -44,7 +44,6 @@ explain: |
 symptom_of: [startup, process]
 breaks: [responses]
 explains: [topology/machine-unreachable]
-replaces: [replication/replica-down]
 evidence:
   - { source: "connect to {node:address}", text: "{state}" }
   - { source: "connect to {node:address}", text: "{detail}" }

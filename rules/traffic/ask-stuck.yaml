@@ -24,7 +24,6 @@ explain: |
   During a slot migration, the source node serves the keys that it still has and returns ASK for the rest. Keys are
   transferred with RESTORE-ASKING. A capture on a client's host does not include that transfer, so it can't tell a
   slow migration from one whose tool has exited.
-replaces: [traffic/tryagain]
 symptom_of: [migration]
 explains: [traffic/ask-ignored]
 evidence:

@@ -1,7 +1,6 @@
 title: Connection attempts get no response
 severity: error
 client_effect: connections_fail
-replaces: [traffic/accept-queue-full]
 key: [server]
 subjects: { server: node, client: about }
 optional: [slow_request]

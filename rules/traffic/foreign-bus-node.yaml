@@ -13,7 +13,6 @@ impact: The node logs "Bad message length or signature" and closes each connecti
 explain: |
   The bus port accepts only messages from cluster nodes. Monitoring agents and port scanners that try every port, and
   clients that use port + 10000 by mistake, get disconnected. The bus has no password, so restrict access to the nodes.
-replaces: [traffic/bus-stranger]
 evidence:
   - { source: "{client} to {port}",
       text: "data that is not a bus message ({kind}): frame {first_frame}, tcp.stream eq {stream}" }

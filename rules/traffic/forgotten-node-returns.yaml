@@ -21,7 +21,6 @@ explain: |
   removed node is still running, it keeps pinging the other nodes, and gossip adds it again when the ban expires. In
   Valkey 8.1 the node can rejoin by itself. To remove a node permanently, stop it or run CLUSTER RESET on it, and then
   run CLUSTER FORGET on all other nodes.
-replaces: [topology/forgotten-node-returns]
 falsepositives:
   - "The node was added again on purpose."
 references:

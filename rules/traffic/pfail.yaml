@@ -18,7 +18,6 @@ explain: |
   clears quickly indicates a node that stalled for a moment, or a network that loses packets.
 symptom_of: [bus]
 explains: [traffic/bus-slow]
-replaces: [traffic/lonely-suspicion]
 evidence:
   - { source: "{reporter:node}", text: "gossip about {subject}: fail?, first in frame {first_frame}" }
 falsepositives:

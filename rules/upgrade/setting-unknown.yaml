@@ -1,7 +1,6 @@
 title: A config file has a setting that the target version does not support
 severity: error
 blocks: [upgrade]
-replaces: [upgrade/setting-perhaps-unknown]
 key: [file, line]
 subjects: [node]
 sql: |

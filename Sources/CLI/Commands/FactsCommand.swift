@@ -2,6 +2,7 @@ import ArgumentParser
 import Facts
 import Reports
 import RuleFormat
+import UserText
 
 struct FactsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(

@@ -5,6 +5,7 @@ import Localization
 import Nodes
 import RepairPlanning
 import Reports
+import Samples
 
 /// The nodes of a scan that could examine none of them, and the error that explains what to do.
 struct FailedTargets {

@@ -5,6 +5,8 @@ import Nodes
 import Reports
 import RuleFormat
 import Rules
+import Samples
+import UserText
 
 struct GetCommand: ResultCommand, ClusterFlags {
     static let configuration = CommandConfiguration(
@@ -40,7 +42,7 @@ struct GetCommand: ResultCommand, ClusterFlags {
     func run() async throws {
         let (targets, patterns) = try splitArguments()
         let (seeds, access) = try await ClusterOptions(targets, flags: self).connect()
-        let sample = try await ExaminationRun.sample(seeds, access: access) { await $0.survey($1) }
+        let sample = try await NodeSurvey.sample(seeds, access: access) { await $0.survey($1) }
         let labels = NodeLabels(pods: access.containerNames(in: sample))
         let settings = SettingComparison(sample.nodes, matching: patterns, labels: labels)
         if let pattern = settings.unmatchedPatterns.first {

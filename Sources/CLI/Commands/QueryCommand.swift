@@ -6,6 +6,7 @@ import Foundation
 import Reports
 import RuleFormat
 import Rules
+import UserText
 
 struct QueryCommand: ResultCommand {
     enum Format: String, OutputFormat {

@@ -6,6 +6,7 @@ import Localization
 import Nodes
 import RuleFormat
 import RuleLoading
+import Samples
 
 struct ScanCommand: ReportCommand, SourceFlags {
     static let configuration = CommandConfiguration(

@@ -6,6 +6,7 @@ import Hosts
 import Nodes
 import Reports
 import Rules
+import Samples
 
 struct StatusCommand: ResultCommand, ClusterFlags {
     static let configuration = CommandConfiguration(
@@ -53,7 +54,7 @@ struct StatusCommand: ResultCommand, ClusterFlags {
 
     /// Queries the nodes; throws `CommandError` if no node responds.
     static func table(seeds: [Endpoint], access: ClusterAccess) async throws -> NodeTable {
-        let sample = try await ExaminationRun.sample(seeds, access: access) { await $0.overview($1) }
+        let sample = try await NodeSurvey.sample(seeds, access: access) { await $0.overview($1) }
         return NodeTable(sample, labels: NodeLabels(pods: access.containerNames(in: sample)))
     }
 }

@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import Nodes
 import Platform
+import Samples
 
 extension ConfigSample {
     var fact: ConfigFileFact {

@@ -1,7 +1,8 @@
 package import ClusterModel
 package import Facts
-package import Nodes
+import Nodes
 package import Platform
+package import Samples
 
 /// A node running on the examined host, so that its files can be read in place.
 package struct LocalNode: Sendable {

@@ -1,7 +1,8 @@
 import ClusterModel
 import Facts
-package import Nodes
+import Nodes
 import Platform
+package import Samples
 import ServerConnection
 
 /// One cluster or replication group that config files describe, with the settings, users and roles that it starts with.

@@ -3,8 +3,9 @@ import ConfigFiles
 import Facts
 import Foundation
 package import HostAccess
-package import Nodes
+import Nodes
 import Platform
+package import Samples
 
 /// What Kubernetes or Docker knows about the containers of nodes: their state, their last exit, and their output.
 struct ContainerCollector {

@@ -1,7 +1,8 @@
-import ClusterModel
+package import ClusterModel
 import Glibc
 package import HostAccess
-package import Nodes
+import Nodes
+package import Samples
 
 /// Captures traffic on the hosts of all nodes simultaneously.
 package struct HostCapture: Sendable {

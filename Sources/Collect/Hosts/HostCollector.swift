@@ -4,6 +4,7 @@ package import Facts
 package import HostAccess
 package import Nodes
 import Platform
+package import Samples
 
 /// Examines a cluster's hosts: the local one, and any others that are accessible.
 ///

@@ -3,6 +3,7 @@ import Facts
 import HostAccess
 import Nodes
 import Platform
+import Samples
 
 /// Examines one remote host for the nodes on it.
 struct RemoteHostScan: Sendable {

@@ -3,6 +3,7 @@ import ConfigFiles
 import Facts
 import Nodes
 import Platform
+import Samples
 
 /// Matches running nodes to the config files that they were started with.
 struct RunningFiles: Sendable {

@@ -1,5 +1,6 @@
 import ClusterModel
 import HostAccess
+import Samples
 
 /// Containers whose servers belong together, with what these servers have replied.
 ///

@@ -1,6 +1,7 @@
 import ClusterModel
 package import HostAccess
 import Platform
+import Samples
 import ServerConnection
 
 /// Asks the servers of a platform which of its containers belong together, and makes these the members of the set.

@@ -2,6 +2,7 @@ package import ClusterModel
 import Facts
 import HostAccess
 import Platform
+package import Samples
 import ServerConnection
 
 /// Finds every node of a cluster from any of its nodes and queries them concurrently.

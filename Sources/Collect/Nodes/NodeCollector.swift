@@ -4,6 +4,7 @@ import Foundation
 import HostAccess
 import Platform
 import RESP
+import Samples
 import ServerConnection
 
 /// Sends one pipelined batch of queries to a node and interprets the replies.

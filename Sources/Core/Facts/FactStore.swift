@@ -166,11 +166,19 @@ extension FactStore {
         )
     }
 
-    /// The ids of the original scan's findings and rules; both are empty if the snapshot has no results.
-    package static func results(inSnapshot file: URL) throws -> (findings: Set<String>, rules: Set<String>) {
+    /// The original scan's findings, and the IDs of its rules; both are empty if the snapshot has no results.
+    package static func results(inSnapshot file: URL) throws -> (findings: [FindingFact], rules: Set<String>) {
         try SnapshotFile(file).read { db in
             guard try SnapshotFile.tables(db).isSuperset(of: ["finding", "rule_result"]) else { return ([], []) }
-            let findings = try String.fetchSet(db, sql: "SELECT id FROM finding WHERE typeof(id) = 'text'")
+            let findings = try Row.fetchAll(db, sql: "SELECT * FROM finding WHERE typeof(id) = 'text'").map { row in
+                FindingFact(
+                    id: row["id"],
+                    rule: row.untrustedText("rule") ?? "",
+                    severity: row.untrustedText("severity") ?? "",
+                    message: row.untrustedText("message") ?? "",
+                    nodes: row.untrustedText("nodes") ?? ""
+                )
+            }
             let rules = try String.fetchSet(db, sql: "SELECT rule FROM rule_result WHERE typeof(rule) = 'text'")
             return (findings, rules)
         }

@@ -1,6 +1,6 @@
 package import Facts
 package import GRDB
-package import Nodes
+package import Samples
 
 /// Computes one derived table from facts that are already in the store.
 package protocol Derivation: Sendable {

@@ -7,12 +7,11 @@ enum Causes {
     static func link(_ findings: inout [Finding], rules: [Rule], members: ShardMembers) {
         guard findings.count > 1 else { return }
         // Thousands of findings are of a few kinds, so decide once for each pair of kinds.
-        let names = RuleNames(rules)
         let lists = rules.map {
             ($0.id, $0.explains + $0.cases.flatMap { $0.isSuspect == true ? [] : $0.explains ?? [] })
         }
         let listed = Dictionary(lists) { first, _ in first }
-        let kinds = Dictionary(grouping: findings.indices) { Kind(findings[$0].rule, listed: listed, names: names) }
+        let kinds = Dictionary(grouping: findings.indices) { Kind(findings[$0].rule, listed: listed) }
         let places = Dictionary(findings.enumerated().map { ($1.id, $0) }) { first, _ in first }
         var candidates: [Int: [Int]] = [:]
         for (kind, own) in kinds {
@@ -64,13 +63,12 @@ enum Causes {
         /// A longer chain needs findings in between: without them it would link almost anything.
         let explains: Set<String>
 
-        init(_ rule: Rule, listed: [String: [String]], names: RuleNames) {
+        init(_ rule: Rule, listed: [String: [String]]) {
             id = rule.id
             breaks = Set(rule.breaks)
             symptomOf = rule.symptomOf
             isSuspect = rule.isSuspect
-            let direct = rule.explains.map(names.current)
-            explains = Set(direct + (isSuspect ? [] : direct.flatMap { listed[$0] ?? [] }.map(names.current)))
+            explains = Set(rule.explains + (isSuspect ? [] : rule.explains.flatMap { listed[$0] ?? [] }))
         }
 
         var breadth: Int { breaks.count + explains.count }

@@ -2,8 +2,8 @@ import ClusterModel
 package import Derivations
 package import Facts
 import GRDB
-import Nodes
 package import RuleFormat
+import Samples
 
 /// The state and size of the cluster, as shown in a report's summary line.
 package struct ClusterSummary: Sendable, Hashable {

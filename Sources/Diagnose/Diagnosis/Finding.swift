@@ -95,11 +95,6 @@ package struct Finding: Sendable {
         return finding
     }
 
-    /// Matches its current id, or its id under a rule that this one replaced.
-    func isKnown(in baseline: Set<String>) -> Bool {
-        baseline.contains(id) || rule.replaces.contains { baseline.contains(Fingerprint.of(rule, row: row, as: $0)) }
-    }
-
     func matches(_ mute: RuleMute) -> Bool {
         rule.id == mute.rule && mute.key.allSatisfy { row[$0.key]?.description == $0.value }
     }

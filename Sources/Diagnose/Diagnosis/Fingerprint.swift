@@ -14,10 +14,9 @@ package enum Fingerprint {
         ResultRow(columns: row.columns + [groupColumn], values: row.values + [.integer(Int64(group))])
     }
 
-    /// - Parameter name: an id to use instead of the rule's own.
-    package static func of(_ rule: Rule, row: ResultRow, as name: String? = nil) -> String {
+    package static func of(_ rule: Rule, row: ResultRow) -> String {
         let key = rule.applying(row).key + (row[groupColumn] == nil ? [] : [groupColumn])
-        let parts = [name ?? rule.id] + key.flatMap { [$0, (row[$0] ?? .null).description] }
+        let parts = [rule.id] + key.flatMap { [$0, (row[$0] ?? .null).description] }
         let hash = FNV1a.hash(parts.joined(separator: "\u{1F}"))
         let hex = String(hash, radix: 16)
         return String(repeating: "0", count: 16 - hex.count) + hex

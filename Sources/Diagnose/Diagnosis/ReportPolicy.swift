@@ -54,7 +54,7 @@ package struct ReportPolicy: Sendable {
     func apply(to findings: inout [Finding]) -> [String] {
         var notes: [String] = []
         if let baseline {
-            for index in findings.indices where findings[index].isKnown(in: baseline.findings) {
+            for index in findings.indices where baseline.findings.contains(findings[index].id) {
                 findings[index].muteReason = "already in the baseline \(baseline.file)"
             }
         }

@@ -3,9 +3,11 @@ import ConfigFiles
 package import Derivations
 package import Diagnosis
 package import Facts
+package import HostAccess
 package import Hosts
-package import Nodes
+import Nodes
 import Platform
+package import Samples
 import Synchronization
 
 /// The result of an examination: the facts, the diagnosis, and the passwords seen during it (in memory only).
@@ -53,6 +55,8 @@ package struct Examination: Sendable {
     package var nodesWithUnknownLease: Set<NodeName> = []
     /// Whether the datasets that replication IDs don't relate were compared; a plain scan does not compare them.
     package var hasComparedDatasets = false
+    /// How suggested commands reach the host of a node.
+    package var suggestedShell = HostAccess(.ssh(user: nil, config: nil))
     private let cache = Cache()
 
     private final class Cache: Sendable {
@@ -141,6 +145,7 @@ package struct Examination: Sendable {
             seconds: (sources.access.clock.now - sources.startInstant) / .seconds(1),
             snapshot: sources.snapshot
         )
+        if let hosts = sources.access.hosts, hosts.containers == nil { suggestedShell = hosts }
         if let inputs = sources.inputs { temporaryInputs = Set(inputs.copies.values) }
     }
 }

@@ -4,6 +4,7 @@ import Facts
 import Nodes
 package import RuleFormat
 package import Rules
+import Samples
 
 /// Examines a cluster from whatever is available: running nodes, hosts, config files, captures, or a snapshot.
 package struct Examiner: Sendable {

@@ -1,9 +1,10 @@
 package import Diagnosis
 package import Facts
 package import Foundation
-package import Nodes
+import Nodes
 import RuleFormat
 import Rules
+package import Samples
 
 /// A saved examination: its facts, findings and fixes.
 ///
@@ -27,7 +28,7 @@ package struct Snapshot: Sendable {
     /// - Throws: `SnapshotError` if the file is damaged or is not a snapshot.
     package init(_ file: URL, forRepair: Bool = false) throws {
         let (findings, rules) = try FactStore.results(inSnapshot: file)
-        self.init(store: try FactStore(snapshot: file), findings: findings, rules: rules)
+        self.init(store: try FactStore(snapshot: file), findings: Set(findings.map(\.id)), rules: rules)
         self.file = file
         fixes = FixSummary.from(try FactStore.fixes(inSnapshot: file))
         if forRepair { sample = try SavedSample.read(store) }

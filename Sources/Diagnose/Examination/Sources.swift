@@ -7,6 +7,7 @@ import HostAccess
 package import Hosts
 package import Nodes
 import Platform
+import Samples
 
 /// Describes the inputs of an examination, alone or combined; `ScanCollector` reads them.
 package struct Sources: Sendable {

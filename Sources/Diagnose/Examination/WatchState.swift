@@ -6,6 +6,7 @@ package import Nodes
 package import Platform
 import RuleFormat
 package import Rules
+import Samples
 import Synchronization
 
 /// The state that a watch carries from one scan to the next.

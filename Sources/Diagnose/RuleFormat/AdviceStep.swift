@@ -1,4 +1,4 @@
-import Yams
+import UserText
 
 /// A step of advice as written in its file, with placeholders; docs/internals/writing-advice.md describes the format.
 package struct AdviceStep: Sendable, Hashable {
@@ -94,7 +94,7 @@ extension RuleReader {
         return [step]
     }
 
-    private static func adviceStep(_ node: Node, path: String, in context: YAMLContext) -> AdviceStep? {
+    private static func adviceStep(_ node: YAMLNode, path: String, in context: YAMLContext) -> AdviceStep? {
         let known =
             ["text", "zh", "if", "on", "where", "read_only", "optional"] + AdviceStep.Kind.allCases.map(\.rawValue)
         guard let map = YAMLMapping(node, context: context, path: path, known: known) else { return nil }
@@ -104,7 +104,7 @@ extension RuleReader {
         var step = AdviceStep(map.optionalString("text") ?? "", kind: kinds.first)
         step.text.chinese = map.optionalString("zh")
         step.nodes = map.optionalString("on")
-        let conditions = map.node("if").map { $0.sequence.map(Array.init) ?? [$0] } ?? []
+        let conditions = map.node("if").map { $0.sequence ?? [$0] } ?? []
         step.conditions = conditions.compactMap { condition($0, in: context) }
         step.isReadOnly = map.flag("read_only") ?? false
         step.isOptional = map.flag("optional") ?? false
@@ -122,7 +122,7 @@ extension RuleReader {
         return step
     }
 
-    private static func condition(_ node: Node, in context: YAMLContext) -> AdviceStep.Condition? {
+    private static func condition(_ node: YAMLNode, in context: YAMLContext) -> AdviceStep.Condition? {
         let text = context.string(node, key: "if")
         let all = arguments(in: text)
         let words = Array(all.dropFirst(all.first == "not" ? 1 : 0))

@@ -1,4 +1,4 @@
-import Yams
+import UserText
 
 /// The functions of a deployment and the dependencies between them, from `rules/dependencies.yaml`.
 package struct Dependencies: Sendable, Hashable {
@@ -17,7 +17,7 @@ package struct Dependencies: Sendable, Hashable {
     package init(_ text: String, file: String) throws(InvalidRulesError) {
         let context = YAMLContext(file: file, text: text)
         var needs: [String: [String]] = [:]
-        for (key, value) in RuleReader.compose(text, in: context)?.mapping ?? [:] {
+        for (key, value) in RuleReader.compose(text, in: context)?.mapping ?? [] {
             let name = context.string(key, key: "name")
             guard let map = YAMLMapping(value, context: context, path: name, known: ["meaning", "needs"]) else {
                 continue

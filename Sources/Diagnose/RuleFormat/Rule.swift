@@ -1,5 +1,3 @@
-package import Localization
-
 /// How the servers of a deployment are organized.
 package enum Topology: String, Sendable, Hashable, CaseIterable {
     /// Redis Cluster or Valkey Cluster.
@@ -63,8 +61,6 @@ package struct Rule: Sendable, Hashable {
     package var predictsStartup = false
     /// Ids of rules whose findings on the same subject are consequences of this one, whatever `breaks` says.
     package var explains: [String] = []
-    /// Ids of former rules that this one replaced: settings, mutes and baselines may still name them.
-    package var replaces: [String] = []
     /// Templates for the settings or error codes that a finding concerns; a cause and its consequence must share one.
     package var topics: [String] = []
     /// An operator has set the severity, so a `severity` column does not change it.
@@ -84,7 +80,7 @@ package struct Rule: Sendable, Hashable {
     /// The path of the file that a custom rule was read from; nil for a stock rule.
     package var customFile: String?
     /// The language of its texts.
-    package var language = Language.english
+    package var languageCode = "en"
     /// For a column that holds codes, the template that a placeholder prints for each code.
     package var words: [String: [String: String]] = [:]
 

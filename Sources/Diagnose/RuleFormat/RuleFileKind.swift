@@ -1,5 +1,3 @@
-package import Localization
-
 /// The kind of a YAML file in a rule directory, determined by its path.
 package enum RuleFileKind: Sendable, Hashable {
     /// `<area>/<name>.yaml`
@@ -7,7 +5,7 @@ package enum RuleFileKind: Sendable, Hashable {
     /// `<area>/<name>.tests.yaml`: the tests of the rule of the same name.
     case tests
     /// `<area>/texts.<language>.yaml`: translations for all rules of the area.
-    case texts(Language)
+    case texts(languageCode: String)
     /// `dependencies.yaml`: what depends on what.
     case dependencies
     /// Below `why`: symptoms, candidates, libraries or events.
@@ -20,8 +18,8 @@ package enum RuleFileKind: Sendable, Hashable {
             self = .tests
         } else if path.split(separator: "/").last?.elementsEqual(Dependencies.fileName) == true {
             self = .dependencies
-        } else if let language = Language.allCases.first(where: { path.hasSuffix(".\($0.rawValue).yaml") }) {
-            self = .texts(language)
+        } else if let code = ["en", "zh"].first(where: { path.hasSuffix(".\($0).yaml") }) {
+            self = .texts(languageCode: code)
         } else {
             self = .rule
         }

@@ -3,10 +3,7 @@ package struct RuleGraph: Sendable {
     package var explains: [String: [String]]
 
     package init(_ rules: [Rule]) {
-        let names = RuleNames(rules)
-        explains = Dictionary(rules.map { ($0.id, $0.explains.map(names.current)) }) { $1 }
-        // A rule that explains a former rule explains its successor.
-        for rule in rules { for old in rule.replaces where explains[old] == nil { explains[old] = [] } }
+        explains = Dictionary(rules.map { ($0.id, $0.explains) }) { $1 }
     }
 
     package var ids: [String] { explains.keys.sorted() }

@@ -1,4 +1,4 @@
-import Yams
+import UserText
 
 extension RuleReader {
     /// Reads the keys that a rule and its cases share.
@@ -66,7 +66,7 @@ extension RuleReader {
             for column in columns { map.requireName(column, at: map.node("columns") ?? value) }
             if Set(columns).count < columns.count { context.report("a column of '\(name)' appears twice", at: value) }
             let rows = map.items("rows").map { row in
-                let cells = row.sequence.map(Array.init) ?? []
+                let cells = row.sequence ?? []
                 if cells.count != columns.count {
                     context.report("a row of '\(name)' must be a list of \(columns.count) cells", at: row)
                 }
@@ -84,7 +84,7 @@ extension RuleReader {
         var words: [String: [String: String]] = [:]
         for (column, codes) in top.named("words") {
             if codes.mapping == nil { top.context.report("'\(column)' must be a mapping of codes to texts", at: codes) }
-            for (key, value) in codes.mapping ?? [:] {
+            for (key, value) in codes.mapping ?? [] {
                 let code = top.context.string(key, key: "words")
                 top.context.recordPosition(top.path("words.\(column).\(code)"), for: value)
                 words[column, default: [:]][code] = top.context.string(value, key: code)

@@ -1,7 +1,7 @@
-import Yams
+import UserText
 
 extension RuleReader {
-    static func test(_ node: Node, path: String, in context: YAMLContext) -> RuleTest? {
+    static func test(_ node: YAMLNode, path: String, in context: YAMLContext) -> RuleTest? {
         guard
             let map = YAMLMapping(node, context: context, path: path, known: ["name", "given", "expect", "parameters"])
         else {
@@ -17,7 +17,7 @@ extension RuleReader {
             }
         }
         var parameters: [String: RuleScalar] = [:]
-        for (name, value) in map.node("parameters")?.mapping ?? [:] {
+        for (name, value) in map.node("parameters")?.mapping ?? [] {
             let word = context.string(name, key: "parameters")
             context.recordPosition("\(map.path("parameters")).\(word)", for: name)
             parameters[word] = scalar(value, in: context)
@@ -27,11 +27,11 @@ extension RuleReader {
             given: given,
             expect: map.required("expect").map { cells($0, path: map.path("expect"), in: context) } ?? [],
             parameters: parameters,
-            line: node.mark?.line ?? 0
+            line: node.line
         )
     }
 
-    private static func cells(_ node: Node, path: String, in context: YAMLContext) -> [[String: RuleScalar]] {
+    private static func cells(_ node: YAMLNode, path: String, in context: YAMLContext) -> [[String: RuleScalar]] {
         guard let rows = node.sequence else {
             context.report("expected a list of rows", at: node)
             return []
@@ -52,13 +52,12 @@ extension RuleReader {
         }
     }
 
-    /// YAML 1.1 by Yams' own resolver, so that a quoted "1" stays a text.
-    static func scalar(_ node: Node, in context: YAMLContext) -> RuleScalar {
+    static func scalar(_ node: YAMLNode, in context: YAMLContext) -> RuleScalar {
         guard node.scalar != nil else {
             context.report("a cell must be a number, a string or null", at: node)
             return .null
         }
-        if node.null != nil { return .null }
+        if node.isNull { return .null }
         if let number = node.int { return .integer(Int64(number)) }
         if let flag = node.bool { return .integer(flag ? 1 : 0) }
         if let number = node.float { return .real(number) }

@@ -1,4 +1,4 @@
-import Yams
+import UserText
 
 /// Reads a rule file.
 ///
@@ -12,10 +12,8 @@ package enum RuleReader {
     ]
     private static let keys =
         caseKeys + [
-            "applies", "tables", "words", "cases", "explain", "replaces", "fallback", "stops_repairs", "blocks_restart",
-            "data_loss",
-            "proved_by_files", "predicts_startup", "falsepositives",
-            "references", "tests",
+            "applies", "tables", "words", "cases", "explain", "fallback", "data_loss", "proved_by_files",
+            "predicts_startup", "falsepositives", "references", "tests",
         ]
 
     /// - Parameters:
@@ -39,12 +37,6 @@ package enum RuleReader {
         rule.warnsOfDataLoss = top.flag("data_loss") ?? false
         rule.isProvedByFiles = top.flag("proved_by_files")
         rule.predictsStartup = top.flag("predicts_startup") ?? false
-        // Custom rules that were written for version 1.3 must keep their refusals.
-        if top.flag("stops_repairs") == true { rule.blocks.append(.repairs) }
-        if let scope = top.optionalString("blocks_restart") {
-            rule.blocks.append(scope == "node" ? .restart : .anyRestart)
-        }
-        rule.replaces = top.strings("replaces")
         for key in ["title", "severity"] + (rule.cases.isEmpty ? ["message", "impact"] : []) { _ = top.required(key) }
         if rule.cases.allSatisfy({ $0.sql == nil }) { _ = top.required("sql") }
         _ = top.required("key")
@@ -76,29 +68,18 @@ package enum RuleReader {
     static func each<Item>(
         _ key: String,
         in top: YAMLMapping,
-        read: (Node, String, YAMLContext) -> Item?
+        read: (YAMLNode, String, YAMLContext) -> Item?
     ) -> [Item] {
         top.items(key).enumerated().compactMap { read($0.element, top.path("\(key).\($0.offset)"), top.context) }
     }
 
-    static func compose(_ text: String, in context: YAMLContext) -> Node? {
+    static func compose(_ text: String, in context: YAMLContext) -> YAMLNode? {
         do {
-            // The readers know the type of each value. The default resolver would match every key against its patterns.
-            if let node = try Yams.compose(yaml: text, .basic) { return node }
+            if let node = try YAMLLoader.document(text) { return node }
             context.report("the file is empty", line: 1, column: 1)
-        } catch let error as YamlError {
-            switch error {
-            case .scanner(_, let problem, let mark, _), .parser(_, let problem, let mark, _),
-                .composer(_, let problem, let mark, _):
-                context.report(problem, line: mark.line, column: mark.column)
-            case .duplicatedKeysInMapping(let keys, let place):
-                for key in keys.sorted() {
-                    context.report(duplicateKey: key, line: place.mark.line, column: place.mark.column)
-                }
-            default: context.report("invalid YAML: \(error)", line: 1, column: 1)
-            }
         } catch {
-            context.report("invalid YAML: \(error)", line: 1, column: 1)
+            let message = error.duplicateKey.map { "the key '\($0)' appears twice" } ?? error.problem
+            context.report(message, line: error.line, column: error.column)
         }
         return nil
     }
@@ -172,7 +153,7 @@ extension RuleReader {
 // MARK: - Evidence and fixes
 
 extension RuleReader {
-    static func evidence(_ node: Node, path: String, in context: YAMLContext) -> RuleEvidence? {
+    static func evidence(_ node: YAMLNode, path: String, in context: YAMLContext) -> RuleEvidence? {
         let known = ["node", "info", "config", "source", "text"]
         guard let map = YAMLMapping(node, context: context, path: path, known: known) else { return nil }
         if let field = map.optionalString("info") { return .info(node: map.string("node"), field: field) }
@@ -180,7 +161,7 @@ extension RuleReader {
         return .text(source: map.string("source"), text: map.string("text"))
     }
 
-    static func fix(_ node: Node, path: String, in context: YAMLContext) -> RuleFix? {
+    static func fix(_ node: YAMLNode, path: String, in context: YAMLContext) -> RuleFix? {
         let known = ["title", "risk", "on", "run", "undo", "check", "loses", "procedure", "advice"]
         guard let map = YAMLMapping(node, context: context, path: path, known: known) else { return nil }
         if let steps = advice("advice", in: map) { return .advice(steps) }

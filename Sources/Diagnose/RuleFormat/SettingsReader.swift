@@ -1,4 +1,4 @@
-import Yams
+import UserText
 
 /// Reads `.rcdoctor.yaml`; every mistake is reported with line, column and caret, all of them at once.
 package enum SettingsReader {
@@ -27,11 +27,11 @@ package enum SettingsReader {
         return settings
     }
 
-    private static func mute(_ node: Node, path: String, in context: YAMLContext) -> RuleMute? {
+    private static func mute(_ node: YAMLNode, path: String, in context: YAMLContext) -> RuleMute? {
         let known = ["rule", "key", "reason", "until", "count"]
         guard let map = YAMLMapping(node, context: context, path: path, known: known) else { return nil }
         var key: [String: String] = [:]
-        for (name, value) in map.node("key")?.mapping ?? [:] {
+        for (name, value) in map.node("key")?.mapping ?? [] {
             key[context.string(name, key: "key")] = context.string(value, key: "key")
         }
         let until = map.optionalString("until")

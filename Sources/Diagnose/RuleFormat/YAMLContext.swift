@@ -1,4 +1,4 @@
-import Yams
+import UserText
 
 /// The state of parsing one file: the positions of its parts, and the problems found so far.
 final class YAMLContext {
@@ -10,36 +10,27 @@ final class YAMLContext {
         source = RuleSource(file: file, lines: lines.map(String.init))
     }
 
-    func report(_ message: String, at node: Node) {
-        report(message, line: node.mark?.line ?? 0, column: node.mark?.column ?? 0)
+    func report(_ message: String, at node: YAMLNode) {
+        report(message, line: node.line, column: node.column)
     }
 
     func report(_ message: String, line: Int, column: Int) {
         problems.append(source.problem(line: line, column: column, message: message))
     }
 
-    /// Reports a key that appears twice in the mapping that begins here, at its second line if known.
-    func report(duplicateKey key: String, line: Int, column: Int) {
-        let places = source.lines.indices.filter {
-            $0 >= line - 1 && source.lines[$0].dropFirst(column - 1).hasPrefix("\(key):")
-        }
-        report("the key '\(key)' appears twice", line: (places.dropFirst().first ?? line - 1) + 1, column: column)
-    }
-
     /// Records the position of a part of the rule.
-    func recordPosition(_ path: String, for node: Node) {
-        guard let mark = node.mark else { return }
+    func recordPosition(_ path: String, for node: YAMLNode) {
         let style: RuleSource.Style =
             switch node.scalar?.style {
-            case .doubleQuoted, .singleQuoted: .quoted
+            case .quoted: .quoted
             case .literal: .block
             case .folded, nil: .other
-            default: .plain
+            case .plain: .plain
             }
-        source.positions[path] = RuleSource.Position(line: mark.line, column: mark.column, style: style)
+        source.positions[path] = RuleSource.Position(line: node.line, column: node.column, style: style)
     }
 
-    func string(_ node: Node, key: String) -> String {
+    func string(_ node: YAMLNode, key: String) -> String {
         if let scalar = node.scalar { return scalar.string }
         report("'\(key)' must be a string", at: node)
         return ""

@@ -1,24 +1,21 @@
-import Yams
+import UserText
 
 /// A YAML mapping that is read key by key and reports every mistake with its place, without stopping at the first.
 struct YAMLMapping {
-    private let node: Node
-    private let pairs: Node.Mapping
+    private let node: YAMLNode
     let context: YAMLContext
     /// The dotted path of this mapping; empty at the top level.
     private let path: String
 
-    init?(_ node: Node, context: YAMLContext, path: String = "", known: [String]) {
+    init?(_ node: YAMLNode, context: YAMLContext, path: String = "", known: [String]) {
         guard let pairs = node.mapping else {
             context.report("expected a mapping with the keys \(known.joined(separator: ", "))", at: node)
             return nil
         }
         self.node = node
-        self.pairs = pairs
         self.context = context
         self.path = path
         if !path.isEmpty, !context.source.has(path) { context.recordPosition(path, for: node) }
-        var seen: Set<String> = []
         for (key, value) in pairs {
             // `on:` is a boolean in YAML 1.1 and is read by its text here.
             let name = key.scalar?.string ?? ""
@@ -27,17 +24,14 @@ struct YAMLMapping {
                 let hint = didYouMean(name, among: known).map { ", did you mean '\($0)'?" } ?? ""
                 context.report("unknown key '\(name)'\(hint)", at: key)
             }
-            if !seen.insert(name).inserted { context.report("the key '\(name)' appears twice", at: key) }
         }
     }
 
     func path(_ key: String) -> String { path.isEmpty ? key : "\(path).\(key)" }
 
-    func node(_ key: String) -> Node? {
-        pairs.first { $0.key.scalar?.string == key }?.value
-    }
+    func node(_ key: String) -> YAMLNode? { node[key] }
 
-    func required(_ key: String) -> Node? {
+    func required(_ key: String) -> YAMLNode? {
         if let value = node(key) { return value }
         context.report("the required field '\(key)' is missing", at: node)
         return nil
@@ -64,13 +58,13 @@ struct YAMLMapping {
         }
     }
 
-    func items(_ key: String) -> [Node] {
+    func items(_ key: String) -> [YAMLNode] {
         guard let value = node(key) else { return [] }
         guard let items = value.sequence else {
             context.report("'\(key)' must be a list", at: value)
             return []
         }
-        return Array(items)
+        return items
     }
 
     func flag(_ key: String) -> Bool? {
@@ -80,10 +74,10 @@ struct YAMLMapping {
     }
 
     /// The entries of a mapping whose keys are names that the author chose.
-    func named(_ key: String) -> [(name: String, value: Node)] {
+    func named(_ key: String) -> [(name: String, value: YAMLNode)] {
         guard let value = node(key) else { return [] }
         if value.mapping == nil { context.report("'\(key)' must be a mapping", at: value) }
-        return (value.mapping ?? [:]).map { entry, value in
+        return (value.mapping ?? []).map { entry, value in
             let name = context.string(entry, key: key)
             requireName(name, at: entry)
             context.recordPosition(path("\(key).\(name)"), for: entry)
@@ -91,7 +85,7 @@ struct YAMLMapping {
         }
     }
 
-    func requireName(_ name: String, at node: Node) {
+    func requireName(_ name: String, at node: YAMLNode) {
         if name.wholeMatch(of: #/[a-z][a-z0-9_]*/#) == nil {
             context.report("'\(name)' is not a valid name; write lower_case", at: node)
         }
@@ -103,7 +97,7 @@ struct YAMLMapping {
     }
 
     /// Reads one of the cases of a type; an error message calls the value a `noun`.
-    func choice<Choice: RawRepresentable<String> & CaseIterable>(at value: Node, noun: String) -> Choice? {
+    func choice<Choice: RawRepresentable<String> & CaseIterable>(at value: YAMLNode, noun: String) -> Choice? {
         let text = context.string(value, key: noun)
         if let choice = Choice(rawValue: text) { return choice }
         let names = Choice.allCases.map(\.rawValue)

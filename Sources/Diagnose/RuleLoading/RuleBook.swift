@@ -6,6 +6,7 @@ package import Localization
 import Platform
 package import RuleFormat
 import Rules
+import UserText
 
 /// The rules of one run: built-in and custom, with the settings applied.
 package struct RuleBook {
@@ -60,7 +61,6 @@ package struct RuleBook {
             policy.overriddenRules.insert(rule.id)
         }
         if !settings.referencedRuleIDs.isEmpty {
-            settings = RuleNames(rules).current(settings)
             setParameters(from: settings)
             warn(settings.referencedRuleIDs, ignored: ignoring)
             policy.ignoredRules = Set(settings.ignored)
@@ -70,7 +70,7 @@ package struct RuleBook {
         }
         policy.mutes = settings.mutes
         if !policy.mutes.isEmpty { policy.today = String(Date.now.formatted(.iso8601).prefix(10)) }
-        if let baseline { policy.baseline = (baseline, try Self.findings(in: baseline)) }
+        if let baseline { policy.baseline = (baseline, try findings(in: baseline)) }
     }
 
     /// An examiner that uses these rules.
@@ -81,15 +81,12 @@ package struct RuleBook {
         return examiner
     }
 
-    /// Looks up rules by current or former id, with or without the area; returns several if the name is ambiguous.
+    /// Looks up rules by ID, with or without the area; returns several if the name is ambiguous.
     ///
     /// Ignored rules are included, so that their names are not taken for mistakes.
     package func rules(named name: String) -> [Rule] {
         let rules = rules + (unfilteredRules ?? []).filter { policy.ignoredRules.contains($0.id) }
-        let id = RuleNames(rules).current(name)
-        let named = rules.filter { $0.id == id || $0.id.hasSuffix("/" + id) }
-        guard named.isEmpty else { return named }
-        return Array(rules.filter { $0.replaces.contains { $0.hasSuffix("/" + id) } }.prefix(1))
+        return rules.filter { $0.id == name || $0.id.hasSuffix("/" + name) }
     }
 
     /// An example finding of the rule, built from its tests.
@@ -120,7 +117,7 @@ package struct RuleBook {
             }
         }
         rules.sort { $0.id < $1.id }
-        for file in try RuleDirectory(directory).texts() where file.kind == .texts(language) {
+        for file in try RuleDirectory(directory).texts() where file.kind == .texts(languageCode: language.rawValue) {
             do {
                 let area = file.id.prefix { $0 != "/" }
                 let texts = try TextsReader.read(file.text(), file: file.path).texts
@@ -136,7 +133,7 @@ package struct RuleBook {
         guard language != .english else { return }
         for index in rules.indices {
             if let translation = texts[rules[index].id] {
-                rules[index] = rules[index].translated(by: translation, into: language)
+                rules[index] = rules[index].translated(by: translation, languageCode: language.rawValue)
             }
         }
     }
@@ -200,18 +197,20 @@ package struct RuleBook {
         }
     }
 
-    private static func findings(in path: String) throws -> Set<String> {
+    private func findings(in path: String) throws -> Set<String> {
         guard FileManager.default.fileExists(atPath: path) else {
             throw InputError("--baseline: there is no file \(path)")
         }
         do {
-            let results = try FactStore.results(inSnapshot: URL(fileURLWithPath: path))
-            guard !results.rules.isEmpty else {
+            let baseline = try Baseline(URL(fileURLWithPath: path))
+            guard baseline.hasResults else {
                 throw InputError("--baseline: \(path) contains no findings. Create a baseline with scan --save.")
             }
-            return results.findings
+            return try baseline.knownFindings(under: rules)
         } catch let error as InputError {
             throw error
+        } catch let error as SnapshotError {
+            throw InputError("--baseline: \(error)")
         } catch {
             throw InputError("--baseline: \(path) is not a snapshot: \(error)")
         }

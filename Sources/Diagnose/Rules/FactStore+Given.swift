@@ -1,6 +1,7 @@
 package import Facts
 import GRDB
 package import RuleFormat
+import UserText
 
 extension FactStore {
     /// Adds the rows that a rule's test gives; columns left out are NULL.

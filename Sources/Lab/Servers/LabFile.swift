@@ -4,6 +4,9 @@ import Platform
 
 /// Files of the lab, with errors that name them.
 package enum LabFile {
+    /// `lab.json` has the version of all files of a lab.
+    static let format = StoredFormat(version: 1)
+
     package static func makeDirectory(_ path: String) throws(LabError) {
         do {
             try SafeFile.createDirectory(path, mode: 0o700)
@@ -40,7 +43,9 @@ package enum LabFile {
     ) throws(LabError) -> Value? {
         guard FileManager.default.fileExists(atPath: path) else { return nil }
         do {
-            return try decoder.decode(type, from: Data(contentsOf: URL(fileURLWithPath: path)))
+            return try format.decode(type, from: Data(contentsOf: URL(fileURLWithPath: path)), in: path, using: decoder)
+        } catch is NewerFormatError {
+            throw LabError.unreadableRecord(path: path, detail: "it was written by a newer rcdoctor")
         } catch {
             throw LabError.unreadableRecord(
                 path: path,

@@ -1,4 +1,5 @@
 package import Foundation
+import Platform
 
 /// The contents of `lab.json`: which servers belong to the lab.
 package struct LabRecord: Sendable, Codable, Equatable {
@@ -8,6 +9,7 @@ package struct LabRecord: Sendable, Codable, Equatable {
         package var pid: Int32?
     }
 
+    var schema: Int? = LabFile.format.version
     package var server: String
     /// Nil for a cluster.
     package var kind: LabKind?

@@ -1,8 +1,8 @@
 import Diagnosis
 import Localization
-import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 extension Report {
     /// The recommendation for running nodes, or else the step that would complete an incomplete result.

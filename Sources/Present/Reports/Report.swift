@@ -2,10 +2,10 @@ import ClusterModel
 package import Diagnosis
 package import Facts
 package import Localization
-package import Nodes
 import Platform
 import RuleFormat
 package import Rules
+package import Samples
 
 /// Everything that a report is made from.
 ///

@@ -2,8 +2,8 @@ import ClusterModel
 import Facts
 import Foundation
 import Localization
-package import Nodes
 package import Rules
+package import Samples
 
 /// The settings of running servers, with the nodes that have each value.
 package struct SettingComparison {

@@ -7,6 +7,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// The nodes that are running, but deny the watch access.
 ///

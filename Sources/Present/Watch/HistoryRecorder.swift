@@ -8,6 +8,7 @@ import Localization
 import Nodes
 import Reports
 import RuleFormat
+import Samples
 
 /// Saves the rounds of a watch in the history of the cluster.
 ///

@@ -10,6 +10,7 @@ import Platform
 import Reports
 import RuleFormat
 import Rules
+import Samples
 import Synchronization
 
 /// Decides when a watch measures which nodes, and for how long a result holds.

@@ -5,6 +5,7 @@ import Foundation
 import History
 import Nodes
 import Rules
+import Samples
 
 /// Reads the metrics of the nodes in each round.
 ///

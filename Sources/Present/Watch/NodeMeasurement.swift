@@ -10,6 +10,7 @@ import Nodes
 import Reports
 import RuleFormat
 import Rules
+import Samples
 
 /// The measurement of `why` on one node, with the causes that it confirms.
 struct NodeMeasurement: Sendable {

@@ -9,6 +9,7 @@ import Nodes
 import Reports
 import RuleFormat
 import Rules
+import Samples
 
 /// Describes the findings of one scan for the ``ProblemTracker``.
 struct ProblemDetector {

@@ -1,6 +1,7 @@
 import ClusterModel
 import Facts
 import Nodes
+import Samples
 import ServerConnection
 
 /// The passwords and certificates of a watch, which are read again while a node denies access.

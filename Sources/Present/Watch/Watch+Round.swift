@@ -3,6 +3,7 @@ package import Foundation
 package import History
 import Nodes
 package import Reports
+import Samples
 
 extension Watch {
     /// The result of one scan.

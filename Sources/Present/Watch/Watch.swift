@@ -11,6 +11,7 @@ import Platform
 import Reports
 import RuleFormat
 import Rules
+import Samples
 
 /// Repeated examinations, with history.
 ///

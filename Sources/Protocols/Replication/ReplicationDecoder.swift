@@ -7,7 +7,7 @@ import Keyspace
 ///     decoder.feedFromMaster(bytes) { event in … }
 ///
 /// Hand it a connection from its first REPLCONF, PSYNC, SYNC or CLUSTER SYNCSLOTS, that command
-/// included. Values are skipped, not stored: its memory is a few hundred bytes, whatever is replicated.
+/// included. Values are skipped, not stored: its memory is a few kilobytes, whatever is replicated.
 ///
 /// Source: `syncWithMaster` and `syncCommand` in `replication.c`. Offsets count bytes of the replication stream.
 /// Nothing throws.
@@ -23,7 +23,7 @@ package struct ReplicationDecoder: Sendable {
     }
 
     var masterState: MasterState
-    var replicaScanner = CommandScanner()
+    var replicaCommands = CommandStream()
     var isReplicaOutOfSync = false
     /// The line that is being read from the master; truncated if too long.
     var line: [UInt8] = []
@@ -85,7 +85,7 @@ package struct ReplicationDecoder: Sendable {
     /// Skips bytes that are missing from the capture.
     package mutating func hole(from side: Side, count: Int) {
         guard side == .master else {
-            replicaScanner.reset()
+            replicaCommands = CommandStream()
             isReplicaOutOfSync = true
             return
         }
@@ -236,28 +236,16 @@ extension ReplicationDecoder {
 extension ReplicationDecoder {
     /// Decodes the replica's next bytes and calls `body` for each event.
     package mutating func feedFromReplica(_ bytes: UnsafeRawBufferPointer, body: (ReplicationEvent) -> Void) {
-        var index = 0
-        if isReplicaOutOfSync {
-            guard let start = CommandSearch.start(in: bytes, from: 0) else { return }
-            isReplicaOutOfSync = false
-            index = start
+        guard let start = isReplicaOutOfSync ? CommandSearch.start(in: bytes, from: 0) : 0 else { return }
+        var commands = replicaCommands
+        let isValid = commands.feed(UnsafeRawBufferPointer(rebasing: bytes[start...])) { words in
+            handle(ReplicationRequest(words), body: body)
         }
-        while index < bytes.count {
-            switch replicaScanner.consume(bytes, from: &index) {
-            case .more: return
-            case .keepAlive: break
-            case .command: handleRequest(body)
-            case .broken:
-                replicaScanner.reset()
-                isReplicaOutOfSync = true
-                return
-            }
-        }
+        replicaCommands = commands
+        isReplicaOutOfSync = !isValid
     }
 
-    /// A command from the replica is complete.
-    private mutating func handleRequest(_ body: (ReplicationEvent) -> Void) {
-        let request = ReplicationRequest(replicaScanner)
+    private mutating func handle(_ request: ReplicationRequest, body: (ReplicationEvent) -> Void) {
         switch request {
         case .ack(let offset):
             acknowledged = max(acknowledged ?? 0, offset)

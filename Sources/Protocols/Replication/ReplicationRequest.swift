@@ -35,34 +35,24 @@ package enum ReplicationRequest: Sendable, Hashable {
         }
     }
 
-    /// The command that the scanner has just completed.
-    init(_ scanner: borrowing CommandScanner) {
-        if scanner.isArgument(0, name: "REPLCONF") {
-            self = Self.replconf(scanner)
-        } else if scanner.isArgument(0, name: "PSYNC") {
-            let id = scanner.text(1)
-            self = .psync(id: id == "?" || id.isEmpty ? nil : id, offset: StreamOffset.read(scanner.text(2)))
-        } else if scanner.isArgument(0, name: "SYNC") {
-            self = .sync
-        } else if scanner.isArgument(0, name: "PING") {
-            self = .ping
-        } else if scanner.isArgument(0, name: "AUTH") {
-            self = .auth
-        } else if scanner.isArgument(0, name: "CLUSTER"), scanner.isArgument(1, name: "SYNCSLOTS") {
-            self = .syncSlots((2..<max(2, scanner.argumentCount)).map { scanner.text($0) })
-        } else {
-            self = .other(scanner.text(0).uppercased())
-        }
+    init(_ words: CommandWords) {
+        let name = words[0].uppercased()
+        self =
+            switch name {
+            case "REPLCONF": Self.replconf(words)
+            case "PSYNC":
+                .psync(id: ["?", ""].contains(words[1]) ? nil : words[1], offset: StreamOffset.read(words[2]))
+            case "SYNC": .sync
+            case "PING": .ping
+            case "AUTH": .auth
+            case "CLUSTER" where words[1].uppercased() == "SYNCSLOTS": .syncSlots((2..<words.count).map { words[$0] })
+            default: .other(name)
+            }
     }
 
-    private static func replconf(_ scanner: borrowing CommandScanner) -> ReplicationRequest {
-        if scanner.isArgument(1, name: "ACK"), let offset = StreamOffset.read(scanner.text(2)) {
-            return .ack(offset)
-        }
-        return .replconf(
-            stride(from: 1, to: scanner.argumentCount, by: 2).map { index in
-                Option(scanner.text(index).lowercased(), value: scanner.text(index + 1))
-            }
-        )
+    private static func replconf(_ words: CommandWords) -> ReplicationRequest {
+        if words[1].uppercased() == "ACK", let offset = StreamOffset.read(words[2]) { return .ack(offset) }
+        let starts = stride(from: 1, to: words.count, by: 2)
+        return .replconf(starts.map { Option(words[$0].lowercased(), value: words[$0 + 1]) })
     }
 }

@@ -5,6 +5,7 @@ import Foundation
 import Nodes
 import Platform
 import SampleCluster
+import Samples
 import TestSupport
 import Testing
 

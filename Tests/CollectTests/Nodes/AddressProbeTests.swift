@@ -3,6 +3,7 @@ import SampleCluster
 import Testing
 
 @testable import Nodes
+@testable import Samples
 
 @Suite struct AddressProbeTests {
     @Test("a host name is tried only if its own node announces it; an IP address always")

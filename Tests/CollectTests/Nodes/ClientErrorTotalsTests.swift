@@ -3,6 +3,7 @@ import Facts
 import Testing
 
 @testable import Nodes
+@testable import Samples
 
 @Suite struct ClientErrorTotalsTests {
     private static let handshakes = """

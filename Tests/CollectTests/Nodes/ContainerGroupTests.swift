@@ -3,6 +3,7 @@ import Testing
 
 @testable import HostAccess
 @testable import Nodes
+@testable import Samples
 
 @Suite struct ContainerGroupTests {
     /// One pod at 10.0.0.NUMBER with a password of its own; it is down without `info`.

@@ -6,6 +6,7 @@ import TestSupport
 import Testing
 
 @testable import Nodes
+@testable import Samples
 
 /// The second batch, read from real replies of every version.
 @Suite struct DetailSamplesTests {

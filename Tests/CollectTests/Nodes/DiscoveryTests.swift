@@ -5,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import Nodes
+@testable import Samples
 
 @Suite struct DiscoveryTests {
     private let seed = Endpoint(host: "127.0.0.1", port: 9001)

@@ -3,6 +3,7 @@ import Facts
 import Testing
 
 @testable import Nodes
+@testable import Samples
 
 @Suite struct LoadDetectorTests {
     private let start = ContinuousClock.now

@@ -3,6 +3,7 @@ import SampleCluster
 import Testing
 
 @testable import Nodes
+@testable import Samples
 
 @Suite struct LostNodesTests {
     private let seed = Endpoint(host: "127.0.0.1", port: 9001)

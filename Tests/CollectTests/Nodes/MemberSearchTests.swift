@@ -3,6 +3,7 @@ import Facts
 import Testing
 
 @testable import Nodes
+@testable import Samples
 
 @Suite struct MemberSearchTests {
     private static func endpoint(_ port: Int) -> Endpoint { Endpoint(host: "127.0.0.1", port: port) }

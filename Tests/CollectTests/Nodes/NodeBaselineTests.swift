@@ -1,6 +1,7 @@
 import ClusterModel
 import Facts
 import SampleCluster
+import Samples
 import TestSupport
 import Testing
 

@@ -1,9 +1,11 @@
+import ClusterModel
 import Facts
 import RESP
 import ServerConnection
 import Testing
 
 @testable import Nodes
+@testable import Samples
 
 @Suite struct NodeStateTests {
     /// Real replies of all server versions.

@@ -5,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import Nodes
+@testable import Samples
 
 @Suite struct NodeViewTableTests {
     /// A sample of nodes with these views; the observer is the view's own node.

@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import Nodes
+@testable import Samples
 
 @Suite struct PausedSampleTests {
     @Test("a silent node is blamed only if rcdoctor ran while it waited", arguments: [(500, true), (3500, false)])

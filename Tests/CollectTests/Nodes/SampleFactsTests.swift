@@ -7,6 +7,7 @@ import TestSupport
 import Testing
 
 @testable import Nodes
+@testable import Samples
 
 @Suite struct SampleFactsTests {
     private func count(_ store: FactStore, sql: String) throws -> Int? {

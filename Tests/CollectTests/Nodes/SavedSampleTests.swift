@@ -5,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import Nodes
+@testable import Samples
 
 @Suite struct SavedSampleTests {
     @Test("replies can be restored from facts, except for passwords")

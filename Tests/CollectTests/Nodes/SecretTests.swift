@@ -7,6 +7,7 @@ import TestSupport
 import Testing
 
 @testable import Nodes
+@testable import Samples
 
 @Suite struct SecretTests {
     @Test("equal passwords get equal numbers, different ones different numbers, and a missing one no number")

@@ -4,6 +4,7 @@ import SampleCluster
 import Testing
 
 @testable import Nodes
+@testable import Samples
 
 @Suite struct UnawareTests {
     /// The members that are missing from each node's view, by port.

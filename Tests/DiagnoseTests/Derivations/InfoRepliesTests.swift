@@ -1,6 +1,7 @@
 import ClusterModel
 import Facts
 import Nodes
+import Samples
 import Testing
 
 @testable import Derivations

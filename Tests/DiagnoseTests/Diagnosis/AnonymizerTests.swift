@@ -11,6 +11,7 @@ import TestSupport
 import Testing
 
 @testable import Nodes
+@testable import Samples
 
 @Suite struct AnonymizerTests {
     private let path = "/srv/payments-prod"
@@ -109,7 +110,8 @@ import Testing
         try hidden.store.save(to: file)
         let saved = try FactStore.results(inSnapshot: file)
         #expect(saved.rules == ["own/port", "changed/port"])
-        #expect(saved.findings == Set(hidden.diagnosis.findings.map(\.id)) && saved.findings.count == 6)
+        #expect(Set(saved.findings.map(\.id)) == Set(hidden.diagnosis.findings.map(\.id)))
+        #expect(saved.findings.count == 6)
     }
 
     @Test("the same name has the same pseudonym in a later snapshot too")

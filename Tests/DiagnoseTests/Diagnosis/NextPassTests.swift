@@ -6,6 +6,7 @@ import Platform
 import RuleFormat
 import Rules
 import SampleCluster
+import Samples
 import TestSupport
 import Testing
 

@@ -41,25 +41,3 @@ import Testing
         #expect(known.findings.map(\.rule.id) == ["a/known"])
     }
 }
-
-@Suite struct RuleNamesTests {
-    @Test("a custom rule can't reuse an id that a stock rule has or has replaced")
-    func taken() {
-        var (custom, stock) = (SampleRule.rule("a/custom"), SampleRule.rule("b/stock"))
-        (custom.customFile, custom.replaces, stock.replaces) = ("a/b.yaml", ["b/stock", "b/old"], ["b/old"])
-        #expect(["b/stock", "b/old"].map(RuleNames([custom, stock]).current) == ["b/stock", "b/stock"])
-    }
-
-    @Test("a former rule id refers to its successor, and the current id takes precedence")
-    func names() {
-        var rule = SampleRule.rule("a/new")
-        rule.replaces = ["a/old"]
-        var settings = DoctorSettings()
-        settings.mutes = [RuleMute(rule: "a/old", reason: "known")]
-        settings.ignored = ["a/old", "b/other"]
-        settings.severities = ["a/old": .notice, "a/new": .warning]
-        let current = RuleNames([rule]).current(settings)
-        #expect(current.mutes.map(\.rule) == ["a/new"] && current.ignored == ["a/new", "b/other"])
-        #expect(current.severities == ["a/new": .warning])
-    }
-}

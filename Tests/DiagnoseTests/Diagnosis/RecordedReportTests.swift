@@ -14,7 +14,7 @@ import Testing
 @Suite struct RecordedReportTests {
     private static let chinese = Dictionary(
         uniqueKeysWithValues: StockRules.all.compactMap { rule in
-            texts[rule.id].map { (rule.id, rule.translated(by: $0, into: .chinese)) }
+            texts[rule.id].map { (rule.id, rule.translated(by: $0, languageCode: "zh")) }
         }
     )
     private static let texts = StockTexts.all(in: .chinese)

@@ -5,6 +5,7 @@ import Nodes
 import RuleFormat
 import Rules
 import SampleCluster
+import Samples
 import Testing
 
 @testable import Examination

@@ -14,7 +14,7 @@ import Testing
     private static let ids = paths.filter { RuleFileKind($0) == .rule }.map { String($0.dropLast(5)) }
 
     /// Files of their texts in other languages.
-    private static let texts = paths.filter { RuleFileKind($0) == .texts(.chinese) }
+    private static let texts = paths.filter { RuleFileKind($0) == .texts(languageCode: "zh") }
 
     private static let paths = (try? ProjectDirectory.files(below: "rules", ending: ".yaml")) ?? []
 
@@ -64,7 +64,7 @@ import Testing
         let texts = try TextsReader.read(ProjectDirectory.text("rules/\(path)"), file: path)
         #expect(TextsCheck.problems(texts, rules: named).map(\.description) == [])
         for (name, words) in texts.texts {
-            #expect(StockTexts.all(in: texts.language)["\(area)/\(name)"] == words)
+            #expect(StockTexts.all(in: .chinese)["\(area)/\(name)"] == words)
             #expect((words.title ?? "").unicodeScalars.contains { (0x4E00...0x9FFF).contains($0.value) }, "\(name)")
         }
     }

@@ -57,7 +57,7 @@ import Testing
         #expect(problems(Self.good) == [])
         let file = try TextsReader.read(Self.good, file: "texts.zh.yaml")
         let words = try #require(file.texts["lost"])
-        let rule = Self.rule.translated(by: words, into: file.language)
+        let rule = Self.rule.translated(by: words, languageCode: file.languageCode)
         #expect(rule.language == .chinese && rule.title == "丢失了槽" && rule.sql == Self.rule.sql)
         #expect(
             rule.advice.map(\.text.chinese) == ["查看。", nil, "等待。"] && rule.advice[1].arguments == ["PING"]
@@ -98,7 +98,7 @@ import Testing
     func unreadable() throws {
         let file = try TextsReader.read(Self.good, file: "texts.zh.yaml")
         #expect(TextsCheck.problems(file, rules: [:], unreadable: ["lost"]).isEmpty)
-        #expect(RuleFileKind("slots/texts.zh.yaml") == .texts(.chinese))
+        #expect(RuleFileKind("slots/texts.zh.yaml") == .texts(languageCode: "zh"))
         #expect(RuleFileKind("slots/slot-uncovered.yaml") == .rule)
         #expect(RuleFileKind("slots/slot-uncovered.tests.yaml") == .tests)
     }

@@ -3,6 +3,7 @@ import Diagnosis
 import Localization
 import RuleFormat
 import RuleLoading
+import Rules
 import TestSupport
 import Testing
 

@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import Nodes
+@testable import Samples
 
 @Suite(.scheduled) struct LiveCollectorTests {
     @Test("a node that is found after the timeout is still given time to respond")

@@ -4,6 +4,7 @@ import Foundation
 import GRDB
 import RESP
 import SampleCluster
+import Samples
 import ServerConnection
 import TestSupport
 import Testing

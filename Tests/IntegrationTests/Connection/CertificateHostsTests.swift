@@ -1,3 +1,4 @@
+import ClusterModel
 import ServerConnection
 import TestSupport
 import Testing

@@ -245,7 +245,7 @@ extension RealClusters {
                 #expect(try group[0].info("role") == "slave", "\(drain.text)")
                 let spread = try await group.doctor("spread", group[0].name, "--wait", "1m")
                 #expect(spread.exit == 0, "\(spread.text)")
-                let undo = try await group.doctor("fix", "--undo", "--confirm", "yes")
+                let undo = try await group.doctor("fix", "--undo", "--confirm", group[0].name)
                 #expect(try group[0].info("role") == "master", "\(undo.text)")
             }
         }

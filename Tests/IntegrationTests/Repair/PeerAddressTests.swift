@@ -4,6 +4,7 @@ import HostAccess
 import Nodes
 import RESP
 import RuleFormat
+import Samples
 import TestSupport
 import Testing
 

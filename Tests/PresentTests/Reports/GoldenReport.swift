@@ -52,7 +52,7 @@ enum GoldenReport {
         SampleReport.rules.map { rule in
             guard language == .chinese, rule.id == "auth/password-missing" else { return rule }
             var rule = rule
-            rule.language = language
+            rule.languageCode = language.rawValue
             rule.message = "{replica:node} 无法同步：{master:node} 要求密码，而从节点没有设置 masterauth"
             rule.impact = "它的副本已落后 {down_seconds:duration}，并且还在变旧；它不能安全地接管主节点，也就不能保证这些槽在主节点失效以后继续有人服务"
             return rule

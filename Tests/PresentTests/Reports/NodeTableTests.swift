@@ -3,6 +3,7 @@ import Localization
 import Nodes
 import Rules
 import SampleCluster
+import Samples
 import Testing
 
 @testable import Derivations

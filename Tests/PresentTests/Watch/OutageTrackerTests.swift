@@ -6,6 +6,7 @@ import Localization
 import Nodes
 import Rules
 import SampleCluster
+import Samples
 import Testing
 
 @testable import Watch

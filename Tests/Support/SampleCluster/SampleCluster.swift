@@ -1,5 +1,6 @@
 package import ClusterModel
-package import Nodes
+import Nodes
+package import Samples
 
 /// A made-up cluster in memory: three masters at ports 9001 to 9003, their replicas at 9004 to 9006, all healthy.
 ///

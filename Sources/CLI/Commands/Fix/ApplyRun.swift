@@ -12,6 +12,7 @@ import Reports
 import RuleFormat
 import RuleLoading
 import Rules
+import Samples
 
 /// Carries out a request: confirms its plan, runs it, and plans again until the goal is reached.
 ///

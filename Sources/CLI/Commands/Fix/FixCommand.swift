@@ -1,18 +1,10 @@
 import ArgumentParser
 import ClusterModel
-import Diagnosis
 import Examination
-import Facts
 import Foundation
-import HostAccess
-import Localization
-import Nodes
 import RepairExecution
 import RepairPlanning
-import Reports
 import RuleFormat
-import RuleLoading
-import Rules
 
 struct FixCommand: RepairCommand {
     static let configuration = CommandConfiguration(
@@ -151,239 +143,72 @@ struct FixCommand: RepairCommand {
     )
     var plan: String?
 
-    /// The modes of the command; each accepts only some of the options.
-    private enum Mode: String {
-        case show = "a dry run"
-        case apply = "--apply"
-        case write = "--plan-out"
-        case saved = "--plan"
-        case undo = "--undo"
-        case resume = "--resume"
-        case restore = "--restore"
-
-        static let goals = ["--only", "--gone"]
-
-        var options: [String] {
-            let confirming = ["--apply", "--yes", "--allow", "--confirm"]
-            return switch self {
-            // A dry run ignores the confirming options, so that any command can be tried without --apply.
-            case .show, .apply: confirming + Self.goals + ["--keep-both"]
-            case .write: confirming.dropFirst() + Self.goals + ["--keep-both"]
-            case .saved, .resume: confirming + ["--keep-both"]
-            case .undo: ["--yes", "--allow", "--confirm", "--keep-both"]
-            case .restore: confirming + ["--server", "--slots", "--replace", "--prefix"]
+    /// The options that only some modes accept, in the order in which a conflict is reported.
+    private var givenOptions: [FixOption] {
+        FixOption.allCases.filter { option in
+            switch option {
+            case .undo: undo
+            case .resume: resume
+            case .restore: !restore.isEmpty
+            case .planOut: planOut != nil
+            case .plan: plan != nil
+            case .apply: apply
+            case .yes: yes
+            case .allow: allow != nil
+            case .confirm: confirm != nil
+            case .only: only != nil
+            case .gone: gone != nil
+            case .keepBoth: keepBoth
+            case .server: server != nil
+            case .slots: slots != nil
+            case .replace: replace
+            case .prefix: prefix != nil
             }
         }
     }
 
-    private var mode: Mode {
-        let given: [(Mode, Bool)] = [
-            (.undo, undo), (.resume, resume), (.restore, !restore.isEmpty), (.write, planOut != nil),
-            (.saved, plan != nil), (.apply, apply),
-        ]
-        return given.first(where: \.1)?.0 ?? .show
+    private var mode: any FixMode {
+        if undo { return UndoMode(command: self) }
+        if resume { return ResumeMode(command: self) }
+        if !restore.isEmpty { return RestoreMode(command: self) }
+        if let planOut { return PlanOutMode(command: self, path: planOut) }
+        if let plan { return SavedPlanMode(command: self, path: plan) }
+        return apply ? ApplyMode(command: self) : DryRunMode(command: self)
     }
 
-    var isPlainDryRun: Bool { mode == .show }
+    var isPlainDryRun: Bool { mode is DryRunMode }
 
-    private var confirmation: ConfirmationPolicy {
-        // Scripts confirm an undo with this word whatever its risk, unless data may be lost.
-        let confirmsUndo = undo && confirm == ConfirmationPolicy.plainWord
-        return ConfirmationPolicy(
-            assumesYes: yes || confirmsUndo,
-            allowsDestructive: allow == .destructive,
-            givenWord: confirmsUndo ? nil : confirm
-        )
+    var confirmation: ConfirmationPolicy {
+        ConfirmationPolicy(assumesYes: yes, allowsDestructive: allow == .destructive, givenWord: confirm)
     }
 
-    private var lostNodes: [String]? { gone?.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) } }
+    var lostNodes: [String]? { gone?.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) } }
 
     func validate() throws {
         guard allow == nil || allow == .destructive else { throw ValidationError("--allow takes only 'destructive'") }
+        let mode = mode
         // With -o, the steps would not be on the screen when they are confirmed.
-        if dryRun || outputFile != nil, apply || [.undo, .resume, .restore].contains(mode) {
-            let change = apply ? "--apply" : mode.rawValue
+        if dryRun || outputFile != nil, let change = apply ? .apply : mode.option, change.makesChanges {
             throw ValidationError("\(dryRun ? "--dry-run" : "-o") and \(change) can't be combined")
         }
-        let given = [
-            ("--resume", resume), ("--restore", !restore.isEmpty), ("--plan-out", planOut != nil),
-            ("--plan", plan != nil),
-            ("--apply", apply), ("--yes", yes), ("--allow", allow != nil), ("--confirm", confirm != nil),
-            ("--only", only != nil), ("--gone", gone != nil), ("--keep-both", keepBoth),
-            ("--server", server != nil), ("--slots", slots != nil), ("--replace", replace), ("--prefix", prefix != nil),
-        ]
-        for (option, isGiven) in given where isGiven && option != mode.rawValue && !mode.options.contains(option) {
+        if let other = givenOptions.first(where: { $0 != mode.option && !mode.acceptedOptions.contains($0) }) {
+            // A dry run rejects only the options of a restore.
             throw ValidationError(
-                mode == .show ? "\(option) needs --restore" : "\(option) and \(mode.rawValue) can't be combined"
+                mode.option.map { "\(other) and \($0) can't be combined" } ?? "\(other) needs --restore"
             )
         }
-        if mode == .show, try flags.save != nil || !flags.files().isEmpty {
-            throw ValidationError("--save and --report need --apply. For the current state, use rcdoctor scan")
-        }
+        try mode.validate()
         if promote != nil, gone == nil { throw ValidationError("--promote needs --gone") }
-        let goals = given.filter { $1 && Mode.goals.contains($0) }.map(\.0).sorted()
-        if goals.count > 1 { throw ValidationError("\(goals[0]) and \(goals[1]) can't be combined") }
+        if gone != nil, only != nil { throw ValidationError("--gone and --only can't be combined") }
         if wait != nil, !undo, !resume {
             throw ValidationError("--wait needs --undo or --resume, or a command such as drain")
         }
         if lostNodes?.isEmpty == true {
             throw ValidationError("--gone needs addresses, node IDs, hosts or pods, separated by commas")
         }
-        if replace, prefix != nil { throw ValidationError("--replace and --prefix can't be combined") }
-        if prefix?.isEmpty == true { throw ValidationError("--prefix needs a value, such as restored:") }
     }
 
-    func run() async throws {
-        if undo || resume { return try await continueJournal() }
-        if mode == .restore { return try await restoreBackups() }
-        // A saved plan is later compared verbatim with a fresh one.
-        let language = plan == nil && planOut == nil ? flags.languageFlags.language : .english
-        let book = try RuleBook(ruleFlags, language: language)
-        let only = try only.map { try Selection(parsing: $0) { try book.rule($0).id } }
-        if plan == nil, let files = try fileTargets() {
-            guard files.nodes.isEmpty else {
-                throw CommandError(
-                    .usage,
-                    localized:
-                        """
-                        fix can't repair config files and a running cluster in one run. Run it once for \
-                        \((files.directories + files.files).joined(separator: " ")) and once for \
-                        \(files.nodes.joined(separator: " ")). Nothing was changed.
-                        """
-                )
-            }
-            guard planOut == nil, gone == nil else {
-                throw CommandError(
-                    .usage,
-                    localized: "--plan-out and --gone are for running nodes, not for config files."
-                )
-            }
-            let run = FileFixRun(flags: flags, book: book, targets: files)
-            return try await run.run(apply: apply, only: only, confirmation: confirmation)
-        }
-        if plan == nil, !targets.contains(where: isClusterName),
-            let snapshot = try SavedScan.load(from: targets, forRepair: true)
-        {
-            guard !apply, planOut == nil else {
-                throw CommandError(
-                    .usage,
-                    localized:
-                        """
-                        \(targets[0]) is a snapshot. Only a running cluster can be \
-                        repaired: rcdoctor fix HOST:PORT --apply. Nothing was changed.
-                        """
-                )
-            }
-            let examination = try await ExaminationRun.examine(Sources(snapshot), with: book)
-            let request = try await self.request(only: only, in: examination)
-            let plan = try RepairSession.refusing { try request.plan(in: examination) }
-            try show(plan, of: examination, for: .snapshot, rules: book.rules)
-            return try exit(leaving: plan, of: examination)
-        }
-        let cluster = try ClusterOptions(targets, flags: self)
-        let saved = try plan.map { try savedPlan(at: $0, for: cluster) }
-        var examining = try await ExaminationRun(cluster, book: book, rules: ruleFlags)
-        examining.prepareForPlanning()
-        var run = ApplyRun(examining: examining, flags: flags, confirmation: confirmation)
-        run.options.keepsDuplicates = keepBoth
-        let seeds = try saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(of: cluster, run: examining)
-        var examination = try await examining.examine(seeds)
-        if mode == .apply, only == nil, gone == nil, RepairLoop.shouldAwaitElection(in: examination) {
-            Output.error(Language.current.localized("Waiting for the automatic failover."))
-            examination = try await RepairLoop.awaitElections(after: examination, clock: examining.access.clock) {
-                if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
-                return try await examining.examine(seeds)
-            }
-        }
-        let requested = try await self.request(only: only, in: examination)
-        let request = run.begin(saved?.plan.request ?? requested, in: examination, isDryRun: !apply)
-        let fresh = try RepairSession.refusing { try request.plan(in: examination) }
-        if let saved, let plan { try saved.requireMatch(with: fresh, in: examination, path: plan) }
-        run.isReviewed = saved != nil
-        try await offer(fresh, of: examination, to: run, savingTo: planOut)
-    }
-
-    private func savedPlan(at path: String, for cluster: ClusterOptions) throws -> SavedPlan {
-        guard targets.allSatisfy({ $0 == cluster.entry?.name }) else {
-            throw CommandError(.usage, "--plan reads the node addresses from a file. Do not specify nodes.")
-        }
-        let saved = try JournalFinder.reading { try SavedPlan(path: path) }
-        try cluster.requireEntry(toInclude: saved.targets, from: path)
-        return saved
-    }
-
-    private func continueJournal() async throws {
-        let arguments = try JournalArguments(targets, resumes: resume, flags: self, policy: confirmation)
-        let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
-        var scanner = try await ExaminationRun(arguments.cluster, book: book, rules: ruleFlags)
-        scanner.prepareForPlanning()
-        var applying = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)
-        applying.options.keepsDuplicates = keepBoth
-        var run = JournalRun(applying, wait: wait)
-        if resume { return try await run.resume(arguments.journal) }
-        try await run.undo(arguments.journal, on: arguments.cluster.addresses)
-    }
-
-    private func restoreBackups() async throws {
-        let cluster = try ClusterOptions(targets, flags: self)
-        let run = RestoreRun(
-            conflict: replace ? .replace : prefix.map { .prefixed(prefix: $0) } ?? .keep,
-            slots: slots,
-            executable: server,
-            examining: try await ExaminationRun(cluster, book: RuleBook(), rules: ruleFlags),
-            confirmation: confirmation
-        )
-        try await run.run(restore, to: cluster.namedNodes, style: ReportWriter(flags: flags).style)
-    }
-
-    private func request(only selection: Selection?, in examination: Examination) async throws -> RepairRequest {
-        guard let lostNodes else { return RepairRequest(selection: selection) }
-        let lost = try await RepairPlan.DeclaredLoss(
-            resolving: lostNodes,
-            promoting: promote?.split(separator: ",").map(String.init),
-            in: examination
-        )
-        return RepairRequest(selection: selection, lost: lost)
-    }
-
-    /// Announces that the last scan supplies the targets; throws if the operator may have meant another cluster.
-    private func adoptTargets(of scan: EarlierScan) throws {
-        let cluster = ClusterIdentity(targets: scan.title.targets, members: scan.title.nodes)
-        let argument = cluster.targets.map(ShellWord.quoted).joined(separator: " ")
-        if apply { try RecentClusters.requireNoOther(than: cluster, selectedBy: argument, for: confirmation) }
-        Output.progress(Language.current.localized("scanning again: ") + argument)
-    }
-
-    /// Config files, if the targets or the last scan refer to them.
-    private func fileTargets() throws -> FileTargets? {
-        if let files = FileTargets(targets, isClusterName: isClusterName) { return files }
-        guard targets.isEmpty, !selectsCluster, let last = try ScanStore.newest(), last.isFileScan
-        else {
-            return nil
-        }
-        try adoptTargets(of: last)
-        return try FileTargets(last)
-    }
-
-    private func seeds(of cluster: ClusterOptions, run: ExaminationRun) throws -> [Endpoint] {
-        if cluster.hasTarget { return run.seeds(of: cluster) }
-        let scan = try ScanStore.newest()
-        if let scan, !scan.isLive {
-            throw CommandError(
-                .usage,
-                localized: "the last scan read pasted text. Specify a running node: rcdoctor fix HOST:PORT"
-            )
-        }
-        let last = try scan?.title.targets.map { try Target($0).endpoint } ?? []
-        guard let scan, !last.isEmpty else {
-            throw CommandError(
-                .usage,
-                localized: "there is no previous scan. Specify a node: rcdoctor fix 127.0.0.1:9001"
-            )
-        }
-        try adoptTargets(of: scan)
-        return last
-    }
+    func run() async throws { try await mode.run() }
 }
 
 extension Risk: ExpressibleByArgument {}

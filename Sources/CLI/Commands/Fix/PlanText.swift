@@ -7,6 +7,7 @@ import RepairPlanning
 import Reports
 import RuleFormat
 import Rules
+import Samples
 
 /// Formats a repair plan for the terminal: each step's command, node, reason, risk and undo.
 struct PlanText {

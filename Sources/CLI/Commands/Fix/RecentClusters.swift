@@ -5,6 +5,7 @@ import Localization
 import Nodes
 import Platform
 import RepairPlanning
+import Samples
 
 /// The clusters that the operator has examined recently, any of which a command without a target could mean.
 ///
@@ -20,6 +21,7 @@ enum RecentClusters {
         let hasFailed: Bool
     }
 
+    private static let format = StoredFormat(version: 1)
     private static let windowHours = 24
     private static var directory: URL? { StateDirectory.url()?.appending(path: "recent") }
 
@@ -34,7 +36,7 @@ enum RecentClusters {
         let file = (name.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "").suffix(200)
         // Without a writable state directory, no journal can be written either, so no change will run.
         guard (try? StateDirectory.create(directory)) != nil else { return }
-        try? SafeFile.write(JSONEncoder().encode(visit), to: directory.path + "/\(file).json", mode: 0o600)
+        try? SafeFile.write(format.encode(visit), to: directory.path + "/\(file).json", mode: 0o600)
     }
 
     /// Throws a usage error if a change would run without a prompt, and another cluster was examined recently.
@@ -52,7 +54,7 @@ enum RecentClusters {
         // Without a terminal, the advice to add --yes would only lead here.
         guard policy.skipsPrompt || isatty(STDIN_FILENO) != 1 else { return }
         var own = Set(assumed.targets + assumed.members)
-        let all = visits()
+        let all = try visits()
         // A later command is taken to correct a failed one.
         var others = all.filter { visit in !visit.hasFailed || !all.contains { $0.time > visit.time } }
         while let index = others.firstIndex(where: { !$0.identifiers.isDisjoint(with: own) }) {
@@ -71,14 +73,22 @@ enum RecentClusters {
     }
 
     /// Reads the recent visits, and deletes the older ones.
-    private static func visits() -> [Visit] {
+    ///
+    /// - Throws: `CommandError` if a later release has recorded a recent visit, which may be to any cluster.
+    private static func visits() throws -> [Visit] {
         guard let directory else { return [] }
-        return StateDirectory.stems(in: directory, suffix: ".json").compactMap { stem in
+        let oldest = Date.now - Double(windowHours * 3600)
+        return try StateDirectory.stems(in: directory, suffix: ".json").compactMap { stem in
             let path = directory.path + "/\(stem).json"
-            let visit = withWarningOnFailure("\(path) is ignored") {
-                try JSONDecoder().decode(Visit.self, from: Data(contentsOf: URL(fileURLWithPath: path)))
+            do {
+                let visit = try format.read(Visit.self, from: path)
+                if visit.time > oldest { return visit }
+            } catch let error as NewerFormatError {
+                let isRecent = Double(FileTree().modificationTime(of: path) ?? 0) > oldest.timeIntervalSince1970
+                if isRecent { throw CommandError(.usage, "\(error) Or specify the target. Nothing was changed.") }
+            } catch {
+                Warnings.report("\(path) is ignored: \(SystemReason.of(error))")
             }
-            if let visit, Date.now.timeIntervalSince(visit.time) < Double(windowHours * 3600) { return visit }
             _ = unlink(path)
             return nil
         }

@@ -13,6 +13,7 @@ import Reports
 import RuleFormat
 import RuleLoading
 import Rules
+import Samples
 
 /// A command that shows a plan, and runs it with `--apply`.
 protocol RepairCommand: ReportCommand, ClusterFlags {

@@ -10,6 +10,7 @@ import RepairPlanning
 import Reports
 import RuleFormat
 import Rules
+import Samples
 
 /// `fix --restore`: compares a backup with the cluster, asks for confirmation, and restores the missing keys.
 struct RestoreRun {

@@ -6,6 +6,7 @@ import Nodes
 import RepairExecution
 import RepairPlanning
 import Rules
+import Samples
 
 /// What the operator is told about servers whose files rcdoctor can neither check nor keep private.
 struct UnreadFiles {

@@ -8,6 +8,7 @@ import Platform
 import Reports
 import RuleFormat
 import Rules
+import Samples
 import Synchronization
 
 struct KeysCommand: ResultCommand, ClusterFlags {
@@ -51,7 +52,6 @@ struct KeysCommand: ResultCommand, ClusterFlags {
     var hot = false
 
     @Option(
-        name: [.long, .customLong("for")],
         help: ArgumentHelp("With --hot, track the keys for this time. Default: 5s.", valueName: "duration")
     )
     var duration: TimeSpan?
@@ -164,7 +164,7 @@ struct KeysCommand: ResultCommand, ClusterFlags {
 
     private func findHotKeys() async throws -> HotKeyReport {
         let (seeds, access) = try await servers()
-        let sample = try await ExaminationRun.sample(seeds, access: access) { await $0.survey($1) }
+        let sample = try await NodeSurvey.sample(seeds, access: access) { await $0.survey($1) }
         let time = Duration.seconds(duration?.seconds ?? Self.defaultTrackingSeconds)
         let collector = HotKeyCollector(access: access, options: keyOptions, duration: time)
         let line = ProgressLine()

@@ -7,6 +7,7 @@ import Hosts
 import Keyspace
 import Nodes
 import Platform
+import Samples
 
 /// Reads the keys of running servers or of files; it prints nothing.
 enum KeysRun {
@@ -22,7 +23,7 @@ enum KeysRun {
         let files = seeds.isEmpty ? targets.filter(isFile) : []
         var report: KeyReport
         if files.isEmpty {
-            let sample = try await ExaminationRun.sample(seeds, access: access) { await $0.survey($1) }
+            let sample = try await NodeSurvey.sample(seeds, access: access) { await $0.survey($1) }
             report = await KeyspaceCollector(access: access, options: options).collect(sample)
             report.pods = access.containerNames(in: sample)
             // A target may be a URI with a password, so the command names a seed that has responded.

@@ -3,6 +3,7 @@ import Foundation
 import Lab
 import Reports
 import RuleFormat
+import UserText
 
 /// Output of the lab's subcommands: results on standard output, progress and errors on standard error.
 enum LabConsole {
@@ -21,10 +22,7 @@ enum LabConsole {
     private static func message(of error: LabError) -> String {
         guard case .unknownFault(let name, let known) = error else { return "\(error)" }
         let hint = didYouMean(name, among: known).map { " Did you mean '\($0)'?" } ?? ""
-        return """
-            \(error).\(hint) To see all \(known.count) faults, run: rcdoctor lab list
-            The other faults of version 1 are now in rcdoctor-dev; run 'make dev-tool' in rcdoctor's source directory.
-            """
+        return "\(error).\(hint) To see all \(known.count) faults, run: rcdoctor lab list"
     }
 
     /// What to type next; the lab's password is not a secret.

@@ -85,7 +85,7 @@ final class MCPTargets: Sendable {
         sources.client = client
         let examination = try await book.examiner.examine(sources)
         try Task.checkCancellation()
-        if client == nil, !sources.seeds.isEmpty { try ExaminationRun.requireAnswer(examination) }
+        if client == nil, !sources.seeds.isEmpty { try AnswerCheck.require(in: examination) }
         latest.withLock { $0[target.name] = examination }
         return examination
     }

@@ -6,6 +6,7 @@ import Nodes
 import RepairExecution
 import RepairPlanning
 import Rules
+import Samples
 
 /// Takes and ends the leases of a request, under its locks and before its first step.
 ///

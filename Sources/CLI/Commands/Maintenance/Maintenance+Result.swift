@@ -7,6 +7,7 @@ import RepairPlanning
 import Reports
 import RuleFormat
 import Rules
+import Samples
 
 extension Maintenance {
     /// What is printed once everything is as requested.

@@ -2,6 +2,7 @@ import ArgumentParser
 import ClusterModel
 import Foundation
 import Platform
+import UserText
 
 /// An option that an entry of clusters.yaml can hold; the key is the option's name.
 struct ClusterKey {
@@ -65,12 +66,12 @@ struct ClusterKey {
     ///
     /// - Parameter directory: where relative paths are looked up first.
     /// - Returns: nil if the value has the wrong type.
-    func values(ofYAML value: Any, directory: String) -> [String]? {
-        if kind == .flag { return (value as? Bool).map { $0 ? ["true"] : [] } }
+    func values(ofYAML value: YAMLNode, directory: String) -> [String]? {
+        if kind == .flag { return value.bool.map { $0 ? ["true"] : [] } }
         // Like the option, the key needs no project.
-        if name == "docker", let isSet = value as? Bool { return isSet ? [""] : [] }
-        let items = (isRepeatable ? value as? [Any] : nil) ?? [value]
-        let texts = items.filter { $0 is String || $0 is Int || $0 is Double }.map { "\($0)" }.filter(accepts)
+        if name == "docker", let isSet = value.bool { return isSet ? [""] : [] }
+        let items = (isRepeatable ? value.sequence : nil) ?? [value]
+        let texts = items.filter { !$0.isNull && $0.bool == nil }.compactMap(\.string).filter(accepts)
         guard texts.count == items.count else { return nil }
         return texts.map { withAbsolutePath($0, preferring: directory) }
     }

@@ -5,6 +5,7 @@ import Lab
 import Localization
 import Nodes
 import Platform
+import Samples
 
 /// The options of a command that connects to servers.
 ///

@@ -5,6 +5,7 @@ import Localization
 import Nodes
 import Platform
 import RuleFormat
+import Samples
 import ServerConnection
 
 extension ConnectionFlags {

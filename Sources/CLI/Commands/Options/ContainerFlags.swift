@@ -3,6 +3,7 @@ import ClusterModel
 import HostAccess
 import Localization
 import Nodes
+import Samples
 import ServerConnection
 
 /// Options that find and reach the servers through Kubernetes or Docker.

@@ -2,6 +2,7 @@ import ArgumentParser
 import ClusterModel
 import HostAccess
 import Nodes
+import Samples
 
 /// Options for access to the nodes' hosts.
 struct HostFlags: ParsableArguments {
@@ -71,7 +72,6 @@ struct HostFlags: ParsableArguments {
                 throw CommandError(.usage, "use only one of --kubernetes, --docker, --ssh and --via")
             }
             access.hosts = hosts
-            access.commandLine.shell = hosts
             access.commandLine.hostOptions = arguments
         }
         for entry in serverConfig {

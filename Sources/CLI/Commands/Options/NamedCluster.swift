@@ -3,7 +3,7 @@ import Foundation
 import Platform
 import RuleFormat
 import RuleLoading
-import Yams
+import UserText
 
 /// An entry of clusters.yaml.
 struct NamedCluster {
@@ -62,7 +62,7 @@ struct NamedCluster {
     static func read(_ file: String) throws -> [NamedCluster] {
         let text = try String(textFile: file, option: "--clusters")
         do {
-            let entries = (try Yams.load(yaml: text) as? [String: Any])?["clusters"] as? [[String: Any]] ?? []
+            let entries = try YAMLLoader.document(text)?["clusters"]?.sequence ?? []
             let directory = URL(fileURLWithPath: file).deletingLastPathComponent().path
             let clusters = try entries.map { try NamedCluster($0, directory: directory) }
             guard !clusters.isEmpty else {
@@ -73,16 +73,18 @@ struct NamedCluster {
             }
             return clusters
         } catch {
-            // The further lines of a syntax error quote the file, which may hold a password.
-            throw CommandError(.unreadableInput, "\(file): " + "\(error)".prefix { $0 != "\n" })
+            throw CommandError(.unreadableInput, "\(file): \(error)")
         }
     }
 
-    private init(_ entry: [String: Any], directory: String) throws {
-        guard let name = entry["name"] as? String else { throw InputError("each cluster needs a unique name") }
+    private init(_ entry: YAMLNode, directory: String) throws {
+        guard let name = entry["name"]?.string, !name.isEmpty else {
+            throw InputError("each cluster needs a unique name")
+        }
         let keys = ClusterKey.all
         var values: [String: [String]] = [:]
-        for (keyName, value) in entry where keyName != "name" && keyName != "nodes" {
+        let options = (entry.mapping ?? []).map { ($0.key.string ?? "", $0.value) }
+        for (keyName, value) in options where keyName != "name" && keyName != "nodes" {
             guard let key = keys.first(where: { $0.name == keyName }) else {
                 let hint = didYouMean(keyName, among: ["name", "nodes"] + keys.map(\.name)).map {
                     "Did you mean '\($0)'?"
@@ -95,7 +97,7 @@ struct NamedCluster {
             }
             if !texts.isEmpty { values[keyName] = texts }
         }
-        let nodes = try Target.parse((entry["nodes"] as? [Any] ?? []).map { "\($0)" })
+        let nodes = try Target.parse((entry["nodes"]?.sequence ?? []).map { $0.string ?? "" })
         guard !nodes.isEmpty || values["kubernetes"] != nil || values["docker"] != nil else {
             throw InputError("\(name) needs `nodes`, a list of HOST:PORT, or else `kubernetes` or `docker`")
         }

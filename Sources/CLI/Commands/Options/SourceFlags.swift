@@ -74,7 +74,7 @@ extension SourceFlags {
         sources.access = access
         sources.examinesHost = cluster.examinesHost
         sources.awaitedRates = .errorsAndCommands
-        sources.history = ExaminationRun.savedHistory(examinesHost: sources.examinesHost)
+        sources.history = EarlierRuns.serverHistory(examinesHost: sources.examinesHost)
         sources.tools = hostFlags.host == true ? ToolCollector() : nil
         return sources
     }

@@ -3,6 +3,7 @@ import Capture
 import ClusterModel
 import Hosts
 import Nodes
+import Samples
 
 /// Options that add captured traffic to an examination.
 struct TrafficFlags: ParsableArguments {

@@ -6,6 +6,7 @@ import Nodes
 import RepairPlanning
 import Reports
 import RuleFormat
+import Samples
 
 extension Report {
     /// The report of an examination, with what can be done about each finding.

@@ -8,6 +8,7 @@ import Platform
 import Reports
 import RuleFormat
 import RuleLoading
+import Samples
 
 /// Prints a report and writes the files that were asked for.
 struct ReportWriter {

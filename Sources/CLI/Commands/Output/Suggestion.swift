@@ -1,5 +1,6 @@
 import ArgumentParser
 import RuleFormat
+import UserText
 
 /// "Did you mean" for a misspelt subcommand, which the argument parser itself does not offer.
 enum Suggestion {
@@ -34,7 +35,6 @@ enum Suggestion {
         // Try the subcommand alone first: building the whole tree is slow, and only error messages need it.
         let meant = RCDoctor.configuration.subcommands.first { $0.configuration.commandName == arguments.first }
         if let meant, let command = try? meant.parseAsRoot(Array(arguments.dropFirst())) { return command }
-        try RemovedArgument.requireNone(in: arguments)
         // Command names may also follow `help`.
         try check(arguments.first == "help" ? Array(arguments.dropFirst()) : arguments)
         return try RCDoctor.parseAsRoot(arguments)

@@ -39,7 +39,6 @@ struct PcapCommand: ReportCommand {
     var interface: String?
 
     @Option(
-        name: [.long, .customLong("for")],
         help: ArgumentHelp("Stop after this time: 30s, 2m. Default: until Ctrl-C.", valueName: "duration")
     )
     var duration: TimeSpan?

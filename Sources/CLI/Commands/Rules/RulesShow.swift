@@ -4,6 +4,7 @@ import Reports
 import RuleFormat
 import RuleLoading
 import Rules
+import UserText
 
 struct RulesShow: ParsableCommand {
     static let configuration = CommandConfiguration(

@@ -9,6 +9,7 @@ import RepairPlanning
 import Reports
 import RuleFormat
 import RuleLoading
+import Samples
 
 struct UpgradeCommand: ResultCommand, ClusterFlags {
     static let configuration = CommandConfiguration(

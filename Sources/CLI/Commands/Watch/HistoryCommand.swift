@@ -10,6 +10,7 @@ import Platform
 import Reports
 import RuleFormat
 import RuleLoading
+import Samples
 import Watch
 
 struct HistoryCommand: ReportCommand {

@@ -220,7 +220,7 @@ struct WatchCommand: AsyncParsableCommand, ClusterFlags {
         if cluster.options.connection.requestedTimeout == nil, access.containers == nil {
             access.timeout = min(access.timeout, max(.seconds(1), every))
         }
-        ExaminationRun.prepareSQLite(for: book)
+        ProcessTuning.prepareSQLite(for: book)
         let run = ExaminationRun(access: access, book: book, examinesHost: cluster.options.examinesHost)
         var plan = Watch.Plan(
             sources: { run.sources(cluster.seeds) },

@@ -38,7 +38,7 @@ struct WhyCommand: ReportCommand, SourceFlags {
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
 
     @Option(
-        name: [.customLong("for"), .customLong("duration")],
+        name: .customLong("for"),
         help: ArgumentHelp("How long to measure the load. Default: 5s.", valueName: "duration")
     )
     var window: TimeSpan?

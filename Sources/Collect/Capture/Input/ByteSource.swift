@@ -1,4 +1,5 @@
 import Glibc
+import Platform
 
 /// A buffered reader for a file descriptor.
 ///
@@ -6,6 +7,8 @@ import Glibc
 struct ByteSource: ~Copyable {
     /// Read size: small enough that the data is still in the CPU cache when it is parsed.
     private static let readSize = 128 << 10
+    /// libarchive's block size; a read that meets damage loses the blocks that it has already copied.
+    private static let archiveReadSize = 64 << 10
 
     private let descriptor: Int32
     private let closes: Bool
@@ -15,11 +18,14 @@ struct ByteSource: ~Copyable {
     private var start = 0
     private var end = 0
     private(set) var isAtEnd = false
-    private var isClosed = false
     /// Bytes read from the descriptor so far.
     private(set) var total = 0
     /// The `errno` of a failed read; 0 if none failed.
     private(set) var failure: Int32 = 0
+
+    /// Set for a compressed file, which is then read in place of the descriptor.
+    var archive: Archive?
+    private(set) var isArchiveDamaged = false
 
     /// Called every 200 ms while a pipe has no data.
     var whenIdle: (() -> Void)?
@@ -35,14 +41,7 @@ struct ByteSource: ~Copyable {
 
     deinit {
         memory.deallocate()
-        if closes, !isClosed { close(descriptor) }
-    }
-
-    /// Closes the descriptor early; nothing is read any more.
-    mutating func closeEarly() {
-        if closes, !isClosed { close(descriptor) }
-        isClosed = true
-        isAtEnd = true
+        if closes { close(descriptor) }
     }
 
     var bytes: UnsafeRawPointer {
@@ -81,7 +80,7 @@ struct ByteSource: ~Copyable {
                 if Task.isCancelled { isAtEnd = true }
                 if isAtEnd { return available >= count }
             }
-            let got = read(descriptor, memory + end, min(capacity - end, max(Self.readSize, count - available)))
+            let got = read(min(capacity - end, max(Self.readSize, count - available)))
             if got > 0 {
                 self.copy?.append(memory + end, count: got)
                 end += got
@@ -92,5 +91,13 @@ struct ByteSource: ~Copyable {
             }
         }
         return available >= count
+    }
+
+    /// Reads into the free part of the buffer, and returns what `read(2)` would.
+    private mutating func read(_ count: Int) -> Int {
+        guard let archive else { return Glibc.read(descriptor, memory + end, count) }
+        let got = try? archive.read(into: memory + end, count: min(count, Self.archiveReadSize))
+        isArchiveDamaged = got == nil
+        return got ?? 0
     }
 }

@@ -1,7 +1,7 @@
 /// Why a capture can't be read, in whole or in part.
 package struct CaptureError: Error, Sendable, Hashable, CustomStringConvertible {
     package enum Kind: Sendable, Hashable {
-        case unopenable, empty, noCapture, cut, damaged, unsupported, filter, decompression
+        case unopenable, empty, noCapture, cut, damaged, unsupported, filter
     }
 
     package let kind: Kind

@@ -5,7 +5,6 @@ import SystemPackage
 /// A validated capture file, or standard input.
 struct CaptureInput: ~Copyable {
     var reader: CaptureReader
-    let decompressor: Decompressor?
 
     var progress: CaptureRun.Progress {
         CaptureRun.Progress(file: reader.name, frames: reader.frame, bytes: reader.source.total)
@@ -36,32 +35,35 @@ struct CaptureInput: ~Copyable {
                 )
             }
             let source = ByteSource(descriptor: 0, closes: false, copy: copy)
-            return CaptureInput(reader: try CaptureReader(name: name, source: source), decompressor: nil)
+            return CaptureInput(reader: try CaptureReader(name: name, source: source))
         }
-        var descriptor = Glibc.open(path, O_RDONLY | O_CLOEXEC)
+        let descriptor = Glibc.open(path, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else {
             throw CaptureError(.unopenable, description: "\(name) can't be opened: \(Errno(rawValue: errno))")
         }
-        var head: [UInt8] = [0, 0, 0, 0]
-        let count = pread(descriptor, &head, 4, 0)
-        var decompressor: Decompressor?
-        if count == 4, let executable = Decompressor.executable(for: head) {
-            let (started, output) = try Decompressor.start(executable, file: descriptor, name: name)
-            decompressor = started
-            descriptor = output
-        }
         posix_fadvise(descriptor, 0, 0, POSIX_FADV_SEQUENTIAL)
-        do throws(CaptureError) {
-            let source = ByteSource(descriptor: descriptor, closes: true, copy: copy)
-            return CaptureInput(reader: try CaptureReader(name: name, source: source), decompressor: decompressor)
-        } catch {
-            _ = decompressor?.finish(name, readToEnd: false)
-            throw error
-        }
+        var source = ByteSource(descriptor: descriptor, closes: true, copy: copy)
+        var head = [UInt8](repeating: 0, count: 512)
+        let count = pread(descriptor, &head, head.count, 0)
+        if count > 0, Archive.recognizes(Array(head[..<count])) { source.archive = try compressed(path, name: name) }
+        return CaptureInput(reader: try CaptureReader(name: name, source: source))
     }
 
-    /// Closes the input and returns its statistics, with the error that ended it early, if any.
-    mutating func finish(readToEnd: Bool) -> CaptureFile {
+    private static func compressed(_ path: String, name: String) throws(CaptureError) -> Archive {
+        let archive: Archive
+        do {
+            archive = try Archive(path: path)
+        } catch {
+            throw CaptureError(.damaged, description: "\(name) can't be read: \(error.reason).")
+        }
+        guard archive.isSingleFile || archive.entry == nil else {
+            throw CaptureError(.noCapture, description: "\(name) is an archive. Read it with: rcdoctor scan FILE")
+        }
+        return archive
+    }
+
+    /// Returns the statistics of the input, with the error that ended it early, if any.
+    func finish(readToEnd: Bool) -> CaptureFile {
         var file = CaptureFile(
             name: reader.name,
             frames: reader.frame,
@@ -73,11 +75,9 @@ struct CaptureInput: ~Copyable {
             failure: reader.failure
         )
         let name = reader.name
-        let decompressor = decompressor
-        // Close before waiting, or a process that is still writing never exits.
-        reader.source.closeEarly()
-        let failed = decompressor?.finish(name, readToEnd: readToEnd)
-        if let failed { file.failure = failed }
+        if reader.source.isArchiveDamaged {
+            file.failure = CaptureError(.cut, description: "\(name) is truncated or damaged. The intact part was read.")
+        }
         if readToEnd, file.frames == 0, file.failure == nil {
             file.failure = CaptureError(.empty, description: "\(name) contains no packets. Check the tcpdump filter.")
         }

@@ -96,7 +96,7 @@ struct CaptureMerge: ~Copyable {
     }
 
     private mutating func retire(_ index: Int, readToEnd: Bool) {
-        var source = (active + index).move()
+        let source = (active + index).move()
         activeCount -= 1
         if index < activeCount { (active + index).moveInitialize(from: active + activeCount, count: 1) }
         let file = source.track.file

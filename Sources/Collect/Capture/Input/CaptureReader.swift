@@ -35,6 +35,9 @@ struct CaptureReader: ~Copyable {
         self.name = name
         self.source = source
         guard self.source.require(4) else {
+            if self.source.isArchiveDamaged {
+                throw CaptureError(.cut, description: "\(name) is truncated or damaged.")
+            }
             if self.source.failure != 0 {
                 throw CaptureError(
                     .unopenable,
@@ -54,7 +57,8 @@ struct CaptureReader: ~Copyable {
             return
         }
         guard let format = ClassicFormat(magic: magic) else {
-            throw CaptureError(.noCapture, description: Self.wrongFormat(name, magic: UInt32(littleEndian: magic)))
+            let head = Array(UnsafeRawBufferPointer(start: self.source.bytes, count: self.source.available))
+            throw CaptureError(.noCapture, description: Self.wrongFormat(name, head: head))
         }
         guard self.source.require(24) else {
             throw CaptureError(.cut, description: "\(name) is truncated inside its file header.")
@@ -86,14 +90,11 @@ struct CaptureReader: ~Copyable {
     }
 
     /// The error for a file that is not a capture.
-    private static func wrongFormat(_ name: String, magic: UInt32) -> String {
-        switch magic & 0xFFFF {
-        case 0x8B1F: return "\(name) is compressed. Decompress it: gzip -dc FILE | rcdoctor pcap -"
-        case 0xB528 where magic == 0xFD2F_B528:
-            return "\(name) is compressed. Decompress it: zstd -dc FILE | rcdoctor pcap -"
-        default: break
+    private static func wrongFormat(_ name: String, head: [UInt8]) -> String {
+        if Archive.recognizes(head) { return "\(name) is compressed, or an archive. Read it with: rcdoctor scan -" }
+        if head.starts(with: "SQLite".utf8) {
+            return "\(name) is a snapshot, not a capture. Read it with: rcdoctor scan FILE"
         }
-        if magic == 0x694C_5153 { return "\(name) is a snapshot, not a capture. Read it with: rcdoctor scan FILE" }
         return "\(name) is not a capture in pcap or pcapng format. Create one with: tcpdump -w FILE"
     }
 

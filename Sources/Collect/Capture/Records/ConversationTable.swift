@@ -19,7 +19,7 @@ struct Conversation {
         let counts = session.counts
         commands += counts.commands
         if wasReset { resets += 1 }
-        let hasSeenAllCommands = counts.desyncs == 0 && !session.mayHaveHiddenRequests
+        let hasSeenAllCommands = counts.desyncs == 0 && !session.requests.mayHaveHiddenRequests
         let isShortLived = !endedOpen && counts.commands <= Self.maxShortLivedCommands
         if hasSeenAllCommands, isShortLived { shortLived += 1 }
     }

@@ -85,7 +85,7 @@ struct FlowRecords {
             kind = .resp
         case .tls: kind = .tls
         case .unknown:
-            let text = flow.pointee.client.bufferedText
+            let text = flow.pointee.client.requests.bufferedText
             kind = text.baseAddress.map { StreamStart.isHTTP($0, count: text.count) } == true ? .http : .text
         case .other: kind = .other
         }

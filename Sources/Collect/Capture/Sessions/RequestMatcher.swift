@@ -177,7 +177,7 @@ struct RequestMatcher {
         guard let oldest = queue.first else { return consumeUnsolicited(reply, at: moment, into: &records.clients) }
 
         // The server can't have replied to a request that it had not acknowledged. Sequence numbers wrap around.
-        let wasReceived = Int32(bitPattern: moment.acknowledged &- oldest.pointee.end) >= 0
+        let wasReceived = !moment.acknowledged.isBefore(oldest.pointee.end)
         guard wasReceived else {
             guard reply.isPushed else { return false }
             counts.unsolicited += 1

@@ -29,7 +29,7 @@ struct DuplicateFilter {
         func isAfter(_ other: Transmission) -> Bool {
             let isNumbered = identification != 0 && other.identification != 0
             if timestamp != 0, other.timestamp != 0 {
-                guard timestamp == other.timestamp else { return Int32(bitPattern: timestamp &- other.timestamp) > 0 }
+                guard timestamp == other.timestamp else { return timestamp.isAfter(other.timestamp) }
                 guard isNumbered else { return length == 0 && window != other.window }
                 // With segmentation offload, a large packet stands for several with consecutive numbers.
                 return Int(Int16(bitPattern: identification &- other.identification)) > Int(other.length) / 1200
@@ -109,7 +109,7 @@ struct DuplicateFilter {
         }
         if segment.capturePoint != current.newest.capturePoint { switchView(to: segment.capturePoint) }
         let isLater = current.position.isKnown && packet.isAfter(current.newest)
-        let overlaps = Int32(bitPattern: segment.sequence &- current.position.end) < 0
+        let overlaps = segment.sequence.isBefore(current.position.end)
         let isFurtherHere = current.position.advance(segment)
         let isFurther = position.advance(segment)
         if isLater || isFurtherHere { current.newest = packet }

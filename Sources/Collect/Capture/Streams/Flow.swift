@@ -283,7 +283,7 @@ extension UnsafeMutablePointer<Flow> {
     ) {
         let replicationStart: ReplicationStart?
         if isClient(direction) {
-            let needsResync = !pointee.client.matcher.sync.isInSync || pointee.client.mayHaveHiddenRequests
+            let needsResync = !pointee.client.matcher.sync.isInSync || pointee.client.requests.mayHaveHiddenRequests
             if needsResync {
                 let isAtRest = wasAtRest(before: count, direction: direction, at: moment)
                 pointee.client.resync(bytes, count: count, at: moment, isAtRest: isAtRest, records: &records)

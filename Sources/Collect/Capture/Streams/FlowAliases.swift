@@ -71,7 +71,7 @@ struct FlowAliases: ~Copyable {
     ) -> Match? {
         guard segment.flags & Segment.ack != 0 else { return nil }
         let flow = flows.first(tagged: key.tag) { flow in
-            let distance = Int32(bitPattern: segment.acknowledged &- flow.directions[direction ^ 1].next)
+            let distance = segment.acknowledged.offset(from: flow.directions[direction ^ 1].next)
             return FlowKey.haveSameEnds(flow.pointee.key, key) && !flow.directions[direction].isSeen
                 && distance.magnitude < 1 << 20
         }

@@ -18,7 +18,7 @@ struct ProtocolDetector {
 
     @inline(never)
     func detect(_ records: inout TrafficRecords) {
-        let followsBufferedText = flow.isClient(direction) && !flow.pointee.client.bufferedText.isEmpty
+        let followsBufferedText = flow.isClient(direction) && !flow.pointee.client.requests.bufferedText.isEmpty
         if followsBufferedText { return continueBufferedText(&records) }
         if StreamStart.isOwn(bytes, count: count) { flow.pointee.client.markAsOwn() }
 
@@ -110,7 +110,7 @@ struct ProtocolDetector {
             deliver(&records)
         } else if count <= PartialValue.maxBufferedBytes, StreamStart.isText(bytes, count: count) {
             // The text counts as an inline command only once the server responds in RESP.
-            flow.pointee.client.buffer(text: bytes, count: count, at: moment)
+            flow.pointee.client.requests.buffer(text: bytes, count: count, at: moment)
         } else {
             flow.pointee.becomeOtherProtocol()
         }
@@ -118,10 +118,10 @@ struct ProtocolDetector {
 
     /// Appends the bytes to the client's earlier ones, with which they may form the start of a request.
     private func continueBufferedText(_ records: inout TrafficRecords) {
-        guard flow.pointee.client.bufferedText.count + count <= PartialValue.maxBufferedBytes else {
+        guard flow.pointee.client.requests.bufferedText.count + count <= PartialValue.maxBufferedBytes else {
             return flow.pointee.becomeOtherProtocol()
         }
-        let (text, length) = flow.pointee.client.takeBufferedText(
+        let (text, length) = flow.pointee.client.requests.takeBufferedText(
             appending: bytes,
             count: count,
             reader: &records.clients.reader
@@ -130,7 +130,7 @@ struct ProtocolDetector {
             flow.pointee.becomeRESP(clientDirection: direction, records: &records)
             flow.receive(direction, bytes: text, count: length, at: moment, into: &records)
         } else {
-            flow.pointee.client.buffer(text: text, count: length, at: moment)
+            flow.pointee.client.requests.buffer(text: text, count: length, at: moment)
         }
     }
 
@@ -158,7 +158,7 @@ struct ProtocolDetector {
         let length = count - emptyLines
         guard StreamStart.isReply(reply, count: length) else { return flow.pointee.becomeOtherProtocol() }
 
-        if !flow.pointee.client.bufferedText.isEmpty {
+        if !flow.pointee.client.requests.bufferedText.isEmpty {
             acceptInlineCommands(&records)
         } else if refusesNewConnection(reply, count: length) || isFromServer(reply, count: length) {
             flow.pointee.becomeRESP(clientDirection: oppositeDirection, records: &records)
@@ -170,7 +170,7 @@ struct ProtocolDetector {
 
     /// Parses the client's buffered text as requests, which were sent before the server had sent anything.
     private func acceptInlineCommands(_ records: inout TrafficRecords) {
-        var sent = flow.pointee.client.momentOfBufferedText(moment)
+        var sent = flow.pointee.client.requests.momentOfBufferedText(moment)
         sent.end = flow.directions[oppositeDirection].next
         // The client had received only the server's SYN, which takes one sequence number.
         sent.acknowledged = flow.directions[direction].first &+ 1

@@ -56,7 +56,7 @@ struct Reassembly {
         guard half.pointee.isSeen, segment.sequence == half.pointee.next, flow.pointee.held.count == 0,
             segment.captured == length, segment.window != 0, half.pointee.zeroWindowSince == 0,
             segment.flags & Segment.fin == 0,
-            Int32(bitPattern: segment.acknowledged &- other.pointee.next) <= 0, other.pointee.isSeen
+            !segment.acknowledged.isAfter(other.pointee.next), other.pointee.isSeen
         else {
             consumeSlowPath(segment, flow: flow, direction: direction, at: time, frame: frame, records: &records)
             return Self.isFinished(flow)
@@ -96,7 +96,7 @@ struct Reassembly {
             other.pointee.first = segment.acknowledged &- 1
             other.pointee.isKnown = true
         }
-        let ahead = Int(Int32(bitPattern: segment.sequence &- half.pointee.next))
+        let ahead = segment.sequence.offset(from: half.pointee.next)
         if abs(ahead) > Self.maxSequenceJump {
             return handleSequenceJump(segment, flow: flow, half: half, records: &records)
         }
@@ -123,7 +123,7 @@ struct Reassembly {
                 half.pointee.hasAcknowledged = true
                 half.pointee.acknowledgedArrived = segment.acknowledged
                 half.pointee.acknowledged = segment.acknowledged
-            } else if Int32(bitPattern: segment.acknowledged &- half.pointee.acknowledgedArrived) > 0 {
+            } else if segment.acknowledged.isAfter(half.pointee.acknowledgedArrived) {
                 half.pointee.acknowledgedArrived = segment.acknowledged
             }
         }
@@ -164,7 +164,7 @@ struct Reassembly {
         guard let oldest = flow.pointee.held.first?.pointee else { return }
         let sender = flow.directions + oldest.direction
         let receiver = flow.directions[oldest.direction ^ 1]
-        let missing = Int(Int32(bitPattern: oldest.sequence &- sender.pointee.next))
+        let missing = oldest.sequence.offset(from: sender.pointee.next)
         guard missing > 0, receiver.hasAcknowledged, receiver.acknowledgedArrived == sender.pointee.next,
             receiver.lastTime >= oldest.time, end > oldest.time &+ Self.minUndeliveredTime
         else { return }
@@ -179,10 +179,10 @@ struct Reassembly {
     static func lacks(_ segment: Segment, flow: UnsafeMutablePointer<Flow>, direction: Int) -> Bool {
         let start = segment.sequence
         let end = segment.end
-        guard start != end, Int32(bitPattern: end &- flow.directions[direction].next) > 0 else { return false }
+        guard start != end, end.isAfter(flow.directions[direction].next) else { return false }
         let fin = segment.flags & Segment.fin
         return !flow.pointee.held.contains { held in
-            let offset = Int(Int32(bitPattern: start &- held.sequence))
+            let offset = start.offset(from: held.sequence)
             return held.direction == direction && offset >= 0 && offset + segment.captured <= held.captured
                 && held.flags & fin == fin
         }
@@ -203,8 +203,8 @@ struct Reassembly {
     private func isReady(_ flow: UnsafeMutablePointer<Flow>, held: HeldSegment) -> Bool {
         let half = flow.directions + held.direction
         let other = flow.directions + (held.direction ^ 1)
-        guard Int32(bitPattern: held.sequence &- half.pointee.next) <= 0 else { return false }
-        return !other.pointee.isSeen || Int32(bitPattern: held.acknowledged &- other.pointee.next) <= 0
+        guard !held.sequence.isAfter(half.pointee.next) else { return false }
+        return !other.pointee.isSeen || !held.acknowledged.isAfter(other.pointee.next)
     }
 
     /// Detects and counts a segment with no new bytes.
@@ -216,9 +216,9 @@ struct Reassembly {
         if isEmpty {
             // A bare acknowledgement, maybe a keep-alive, which starts one byte before the next.
             if new.sequence == half.pointee.next &- 1 { noteProbe(flow, direction: new.direction) }
-            return Int32(bitPattern: new.sequence &- half.pointee.next) < 0
+            return new.sequence.isBefore(half.pointee.next)
         }
-        guard Int32(bitPattern: end &- half.pointee.next) <= 0 else { return false }
+        guard !end.isAfter(half.pointee.next) else { return false }
         if new.length <= 1, fin == 0, new.sequence == half.pointee.next &- 1 {
             noteProbe(flow, direction: new.direction)
             return true
@@ -258,25 +258,25 @@ struct Reassembly {
         guard late else { return false }
         let half = flow.directions + oldest.direction
         let other = flow.directions + (oldest.direction ^ 1)
-        guard Int32(bitPattern: oldest.sequence &- half.pointee.next) > 0 else { return true }
+        guard oldest.sequence.isAfter(half.pointee.next) else { return true }
         // Earlier bytes are missing: if the receiver has them, the capture lost them.
         return !other.pointee.isSeen
-            || Int32(bitPattern: other.pointee.acknowledgedArrived &- oldest.sequence) >= 0
+            || !other.pointee.acknowledgedArrived.isBefore(oldest.sequence)
     }
 
     /// Declares a hole before the oldest waiting segment, in its direction or in the one that it acknowledges.
     private func declareHole(_ flow: UnsafeMutablePointer<Flow>, records: inout TrafficRecords) {
         guard let oldest = flow.pointee.held.first?.pointee else { return }
-        let isEarly = Int32(bitPattern: oldest.sequence &- flow.directions[oldest.direction].next) > 0
+        let isEarly = oldest.sequence.isAfter(flow.directions[oldest.direction].next)
         let direction = isEarly ? oldest.direction : oldest.direction ^ 1
         let next = flow.directions[direction].next
         // The lowest held segment in that direction is next; an earlier one is only waiting for the other direction.
         var edge = isEarly ? oldest.sequence : oldest.acknowledged
         flow.pointee.held.forEach { held in
-            guard held.direction == direction, Int32(bitPattern: held.sequence &- next) > 0 else { return }
-            if Int32(bitPattern: held.sequence &- edge) < 0 { edge = held.sequence }
+            guard held.direction == direction, held.sequence.isAfter(next) else { return }
+            if held.sequence.isBefore(edge) { edge = held.sequence }
         }
-        let count = Int(Int32(bitPattern: edge &- next))
+        let count = edge.offset(from: next)
         // Never backwards.
         if count > 0 { skipHole(flow, direction: direction, count: count, into: &records) }
     }
@@ -304,11 +304,11 @@ struct Reassembly {
         records: inout TrafficRecords
     ) {
         let half = flow.directions + held.direction
-        if Int32(bitPattern: held.acknowledged &- half.pointee.acknowledged) > 0 {
+        if held.acknowledged.isAfter(half.pointee.acknowledged) {
             half.pointee.acknowledged = held.acknowledged
         }
         half.pointee.lastTime = held.time
-        let known = Int(Int32(bitPattern: half.pointee.next &- held.sequence))
+        let known = half.pointee.next.offset(from: held.sequence)
         if known < held.length {
             let fresh = max(0, held.captured - known)
             let lost = held.length - max(known, held.captured)

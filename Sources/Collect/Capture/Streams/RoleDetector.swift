@@ -47,16 +47,16 @@ struct RoleDetector {
         at moment: Moment,
         records: inout TrafficRecords
     ) {
-        let bufferedCount = flow.pointee.client.bufferedText.count
+        let bufferedCount = flow.pointee.client.requests.bufferedText.count
         // The buffer must begin with the start of a request.
         guard bufferedCount > 0 || StreamStart.isRequest(bytes, count: count) else { return }
         if bufferedCount + count <= PartialValue.maxBufferedBytes {
-            let (text, length) = flow.pointee.client.takeBufferedText(
+            let (text, length) = flow.pointee.client.requests.takeBufferedText(
                 appending: bytes,
                 count: count,
                 reader: &records.clients.reader
             )
-            flow.pointee.client.buffer(text: text, count: length, at: moment)
+            flow.pointee.client.requests.buffer(text: text, count: length, at: moment)
         } else if flow.pointee.hasHigherPort(direction) {
             assumeClient(direction, unreadBytes: count, at: moment, records: &records)
             flow.receive(direction, bytes: bytes, count: count, at: moment, into: &records)
@@ -69,11 +69,11 @@ struct RoleDetector {
     ///
     /// - Parameter unreadBytes: the number of bytes that the client has sent after the buffered ones.
     private func assumeClient(_ direction: Int, unreadBytes: Int, at moment: Moment, records: inout TrafficRecords) {
-        var sent = flow.pointee.client.momentOfBufferedText(moment)
+        var sent = flow.pointee.client.requests.momentOfBufferedText(moment)
         sent.end = flow.directions[direction].next &- UInt32(truncatingIfNeeded: unreadBytes)
         sent.acknowledged = flow.directions[direction].acknowledged
         // Nothing is appended, so any pointer serves.
-        let (text, length) = flow.pointee.client.takeBufferedText(
+        let (text, length) = flow.pointee.client.requests.takeBufferedText(
             appending: flow,
             count: 0,
             reader: &records.clients.reader

@@ -25,12 +25,7 @@ enum StreamStart {
 
     /// The first request on a connection of rcdoctor.
     static func isOwn(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
-        if OwnConnectionMark.isPresent(in: UnsafeRawBufferPointer(start: bytes, count: count)) { return true }
-        // Up to 1.2.0 there was no mark, and the first pipeline of a scan ended like this.
-        let pipeline: StaticString =
-            "INFO\r\n*1\r\n$4\r\nINFO\r\n*3\r\n$6\r\nCONFIG\r\n$3\r\nGET\r\n$1\r\n*\r\n*1\r\n$4\r\nTIME\r\n"
-        let length = pipeline.utf8CodeUnitCount
-        return count > length && starts(bytes + (count - length), count: length, text: pipeline)
+        OwnConnectionMark.isPresent(in: UnsafeRawBufferPointer(start: bytes, count: count))
     }
 
     /// Whether the bytes start like a reply; checks two bytes, since other protocols use the same type characters.

@@ -1,4 +1,5 @@
 package import Platform
+import UserText
 
 /// A directory or file that a container sees at a path.
 package struct Mount: Sendable {
@@ -151,6 +152,13 @@ extension FileTree {
         guard let bytes = try? read(path, part: .start(limit + 1)), bytes.count <= limit else { return nil }
         let text = String(decoding: bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? bytes[3...] : bytes[...], as: UTF8.self)
         return bytes.prefix(1024).contains(0) ? nil : text
+    }
+
+    /// A compose file or manifest, which its tools also accept in UTF-16; nil if it is unreadable or too large.
+    func yamlText(_ path: String) -> String? {
+        let limit = FileKind.maxYAMLBytes
+        guard let bytes = try? read(path, part: .start(limit + 1)), bytes.count <= limit else { return nil }
+        return String(savedText: bytes)
     }
 }
 

@@ -1,6 +1,7 @@
 import ClusterModel
 import Facts
 package import Platform
+import UserText
 
 /// The state shared while the compose files, manifests and scripts of a directory are interpreted.
 ///
@@ -68,7 +69,7 @@ package final class Project {
     /// Returns the YAML documents of a file, cached; empty if the file is unreadable or invalid.
     package func documents(_ path: String) -> [YAMLValue] {
         if let known = parsed[path] { return known }
-        guard files.onDisk(path) != nil, let text = files.disk.smallText(path, limit: FileKind.maxYAMLBytes) else {
+        guard files.onDisk(path) != nil, let text = files.disk.yamlText(path) else {
             return []
         }
         do {

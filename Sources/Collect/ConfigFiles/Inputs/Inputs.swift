@@ -3,6 +3,8 @@ package import Facts
 import Foundation
 package import Nodes
 import Platform
+package import Samples
+import UserText
 
 /// The user's inputs: files, directories, archives and standard input, each recognized by its content.
 ///
@@ -178,27 +180,9 @@ package struct Inputs: Sendable {
         case .snapshot: snapshots.append(try file("snapshot.rcd"))
         case .capture: addCapture(try file("capture.pcap"), name: name)
         case .serverFile(let usual): addFile(try file(usual), name: name, isCopy: path == nil || depth > 0)
-        case .tar, .zip:
-            guard depth < 2 else {
-                throw UnreadableInputError("nested archives are not supported. Extract the inner archive first")
-            }
-            let unpacked = try directory(inMemory: path == nil).extract(try file("archive"), isZip: format == .zip)
-            directories.append(unpacked)
-            copies[unpacked] = name
-            note(name, kind: "archive")
-        case .compressed(let executable):
-            guard depth < 2 else {
-                throw UnreadableInputError("the file is compressed more than once. Decompress it first")
-            }
-            try addCompressed(
-                try file("compressed"),
-                executable: executable,
-                name: name,
-                inMemory: path == nil,
-                depth: depth
-            )
+        case .archive: try addArchive(try file("archive"), name: name, inMemory: path == nil, depth: depth)
         case .text, .binary:
-            let text = format == .text ? InputFormat.text(try Self.tail(handle, head: head, isFile: path != nil)) : ""
+            let text = format == .text ? try Self.tail(handle, head: head, isFile: path != nil) : ""
             let paste = Paste(text)
             if isNamed, paste.isEmpty, !text.contains("```"), let path {
                 return addFile(path, name: name, isCopy: false)
@@ -222,21 +206,21 @@ package struct Inputs: Sendable {
         }
     }
 
-    private mutating func addCompressed(
-        _ file: String,
-        executable: String,
-        name: String,
-        inMemory: Bool,
-        depth: Int
-    ) throws {
-        let directory = try directory(inMemory: inMemory)
+    private mutating func addArchive(_ file: String, name: String, inMemory: Bool, depth: Int) throws {
+        let archive = try Archive(path: file)
+        guard depth == 0 || depth == 1 && archive.isSingleFile else {
+            throw UnreadableInputError("nested archives are not supported. Extract the inner archive first")
+        }
         // Captures are decompressed while they are read, as they may have any size.
-        if InputFormat(head: try directory.head(of: file, with: executable)) == .capture,
-            ["gzip", "zstd"].contains(executable)
-        {
+        if archive.isSingleFile, InputFormat(head: try Archive(path: file).read(upTo: 4)) == .capture {
             return addCapture(file, name: name)
         }
-        add(try directory.decompress(file, with: executable), as: name, depth: depth + 1)
+        let isSingleFile = archive.isSingleFile
+        let unpacked = try archive.extract(to: directory(inMemory: inMemory))
+        if isSingleFile { return add(unpacked, as: name, depth: depth + 1) }
+        directories.append(unpacked)
+        copies[unpacked] = name
+        note(name, kind: "archive")
     }
 
     private mutating func addCapture(_ path: String, name: String) {
@@ -285,7 +269,7 @@ package struct Inputs: Sendable {
     }
 
     /// Reads the last `maxTextBytes` of a text, given the head that was already read.
-    private static func tail(_ handle: FileHandle, head: [UInt8], isFile: Bool) throws -> [UInt8] {
+    private static func tail(_ handle: FileHandle, head: [UInt8], isFile: Bool) throws -> String {
         var bytes = head
         var total = head.count
         if isFile {
@@ -306,9 +290,12 @@ package struct Inputs: Sendable {
             total += more.count
             if bytes.count > 2 * maxTextBytes { bytes.removeFirst(maxTextBytes) }
         }
-        guard total > maxTextBytes else { return bytes }
+        let isCut = total > maxTextBytes
+        guard let text = String(savedText: isCut ? head.utf16ByteOrderMark + bytes.suffix(maxTextBytes) : bytes) else {
+            throw UnreadableInputError("the text is not valid UTF-16. Save it as UTF-8")
+        }
         // Drop the partial first line.
-        return Array(bytes.suffix(maxTextBytes).drop { $0 != 0x0A })
+        return isCut ? String(Substring(text.utf8.drop { $0 != 0x0A })) : text
     }
 
     private mutating func directory(inMemory: Bool) throws -> ScratchDirectory {

@@ -3,6 +3,7 @@ import Facts
 import HostAccess
 import Nodes
 import Platform
+import Samples
 
 /// The parsed contents of pasted replies and logs, before conversion to facts.
 ///

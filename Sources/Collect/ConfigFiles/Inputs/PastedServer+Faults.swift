@@ -1,6 +1,7 @@
 import ClusterModel
 import Facts
 import Nodes
+import Samples
 
 extension PastedServer {
     /// Returns the faults that its replies report about slots and about servers without replies of their own.

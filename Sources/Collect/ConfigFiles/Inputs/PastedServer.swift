@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import Nodes
 import RESP
+import Samples
 
 /// The pasted replies of one server.
 struct PastedServer: Sendable {

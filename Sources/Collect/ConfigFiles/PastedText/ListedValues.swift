@@ -223,7 +223,7 @@ struct ListedValues {
             }
         }
         var owned = nodes.reduce(SlotSet()) { $0.union($1.slots) }
-        // A shard whose master has failed may be listed without its slots (findings/shards-omit-failed-slots.sh).
+        // Redis 7.2.11 and 8.8.0 list the shard of a failed master without its slots; Valkey 9.1.0 lists them.
         let failed = nodes.indices.filter {
             nodes[$0].isMaster && nodes[$0].flags.contains(.fail) && nodes[$0].slots.isEmpty
         }

@@ -40,7 +40,7 @@ struct FileGroup {
 extension FileTree {
     /// Whether a text file contains the name of a server or of Sentinel.
     func mentionsServer(in path: String) -> Bool {
-        guard let text = smallText(path, limit: FileKind.maxYAMLBytes) else { return false }
+        guard let text = yamlText(path) else { return false }
         return ["redis", "valkey", "Redis", "REDIS", "sentinel"].contains(where: text.mentions)
     }
 }

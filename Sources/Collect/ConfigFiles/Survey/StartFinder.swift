@@ -66,7 +66,7 @@ struct StartFinder {
     /// Adds the documents of a file to `composeFiles` or `manifests`; a Helm template is only listed.
     private mutating func readYAML(_ path: String) {
         let mayBeRelevant = disk.mentionsServer(in: path) || FilePath.name(of: path).contains("compose")
-        guard mayBeRelevant, let text = disk.smallText(path, limit: FileKind.maxYAMLBytes) else { return }
+        guard mayBeRelevant, let text = disk.yamlText(path) else { return }
         if Self.isHelmTemplate(text) {
             let reason = "render the template first: helm template … | rcdoctor scan -"
             if text.mentions("containers:") { inventory.skip(path, kind: .template, reason: reason, remedy: .render) }

@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import Nodes
 import Platform
+import Samples
 
 /// Who is connected to a port of this host, from `/proc/net/tcp` and `tcp6`.
 struct ConnectionReader {

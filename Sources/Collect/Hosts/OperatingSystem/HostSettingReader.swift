@@ -1,6 +1,7 @@
 import Facts
 import Nodes
 import Platform
+import Samples
 
 /// Lists the host settings that can break a server and are normally the same on all hosts.
 ///

@@ -1,6 +1,7 @@
 import ClusterModel
 import Nodes
 import Platform
+import Samples
 
 /// A node's process on the examined host.
 ///

@@ -3,6 +3,7 @@ import Facts
 import HostAccess
 import Nodes
 import Platform
+import Samples
 
 /// The network paths from a host to remote nodes: interfaces, routes, and TCP statistics.
 struct NetworkReader {

@@ -3,6 +3,7 @@ import Facts
 import HostAccess
 import Nodes
 import Platform
+import Samples
 
 /// Tests from a node's host whether it reaches the ports of the others, and whether large packets get there, too.
 struct PeerProbe {

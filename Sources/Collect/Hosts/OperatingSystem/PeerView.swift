@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import Nodes
 import Platform
+import Samples
 
 /// The other nodes, as seen from one host.
 struct PeerView {

@@ -3,6 +3,7 @@ import ConfigFiles
 import Facts
 import Nodes
 import Platform
+import Samples
 
 /// A server binary that someone other than root and the server's user can replace.
 package struct ReplaceableBinary: Sendable, Equatable {

@@ -4,6 +4,7 @@ import Facts
 import HostAccess
 import Nodes
 import Platform
+import Samples
 
 /// Finds the config files, logs, data and systemd units of stopped servers.
 struct StoppedServers {

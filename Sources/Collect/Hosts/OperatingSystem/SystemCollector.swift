@@ -1,7 +1,8 @@
 import ClusterModel
 package import Facts
-package import Nodes
+import Nodes
 package import Platform
+package import Samples
 
 /// Examines a host for the nodes that run, or should run, on it.
 package struct SystemCollector: Sendable {

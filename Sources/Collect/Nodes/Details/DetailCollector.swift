@@ -3,6 +3,7 @@ import Facts
 import HostAccess
 import Platform
 import RESP
+import Samples
 import ServerConnection
 
 /// Sends the second batch of queries to a node that has replied to the first.

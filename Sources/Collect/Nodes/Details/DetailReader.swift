@@ -1,6 +1,7 @@
 import ClusterModel
 import Facts
 import RESP
+import Samples
 
 /// Turns the replies of the second batch into facts.
 ///
@@ -53,6 +54,7 @@ struct DetailReader {
                 .mapValues { max(1, $0.count / 2) }
             recordOmission("client name", count: lines.count { $0["name"]?.isEmpty == false }, details: &details)
         case .slowlog: details.slowEntries += items(reply).compactMap { slowEntry($0, kind: "slow") }
+        // Valkey 9.1.0 does not log a large request within MULTI, so an empty log proves nothing.
         case .largeRequests: details.slowEntries += items(reply).compactMap { slowEntry($0, kind: "large-request") }
         case .largeReplies: details.slowEntries += largeReplies(reply, commandStats: details.commandStats)
         case .latencyLatest: details.latencyEvents = items(reply).compactMap(latencyEvent)

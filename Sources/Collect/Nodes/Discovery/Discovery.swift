@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import Samples
 
 /// The result of a step of discovery, or the expiry of its timer.
 enum DiscoveryEvent: Sendable {

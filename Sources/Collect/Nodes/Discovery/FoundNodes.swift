@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import Samples
 
 /// The first samples of the nodes that discovery has accepted, with one sample for each node ID.
 struct FoundNodes {

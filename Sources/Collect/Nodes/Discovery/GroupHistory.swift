@@ -1,5 +1,6 @@
 package import ClusterModel
 package import Facts
+package import Samples
 
 /// What earlier scans know of the servers and Sentinels in a sample.
 ///

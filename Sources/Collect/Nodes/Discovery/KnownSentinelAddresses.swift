@@ -1,4 +1,5 @@
 import ClusterModel
+import Samples
 
 /// The message that a Sentinel publishes every two seconds on each server that it monitors.
 struct SentinelHello: Sendable {

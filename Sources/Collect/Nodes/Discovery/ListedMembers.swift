@@ -1,4 +1,5 @@
 import ClusterModel
+import Samples
 
 /// The members that the queried nodes list in `CLUSTER NODES`.
 struct ListedMembers {

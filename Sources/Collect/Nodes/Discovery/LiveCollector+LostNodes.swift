@@ -1,4 +1,5 @@
 package import ClusterModel
+import Samples
 
 extension LiveCollector {
     /// A lost host usually drops packets, and must not slow a scan down.

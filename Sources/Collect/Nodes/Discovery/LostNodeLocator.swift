@@ -2,6 +2,7 @@ package import ClusterModel
 import Facts
 import Foundation
 import Platform
+import Samples
 
 /// Where to look for nodes whose address the cluster has lost, and for Sentinels that every server rejects.
 ///

@@ -1,6 +1,7 @@
 package import ClusterModel
 import Facts
 import HostAccess
+package import Samples
 
 /// Decides whether the collection needs another attempt from more addresses, because discovery may have missed members.
 ///

@@ -3,6 +3,7 @@ import Facts
 import HostAccess
 import Platform
 import RESP
+import Samples
 import ServerConnection
 
 /// Runs the steps of one `Discovery`, and keeps the connections for the follow-up queries.

@@ -1,6 +1,7 @@
 import ClusterModel
 import Keyspace
 import Platform
+package import Samples
 import ServerConnection
 
 /// Finds the hot keys of all masters and replicas: with HOTKEYS where a node allows it, or else by LFU counters.

@@ -3,6 +3,7 @@ import Foundation
 import Keyspace
 import Platform
 import RESP
+import Samples
 import ServerConnection
 
 /// Starts and ends the HOTKEYS tracking of one node, without disturbing the tracking of another client.

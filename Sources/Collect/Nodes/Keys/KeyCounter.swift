@@ -1,6 +1,7 @@
 import ClusterModel
 import Facts
 import Platform
+import Samples
 
 /// Counts keys on a cluster's masters, and records where that failed.
 struct KeyCounter {

@@ -3,6 +3,7 @@ import Foundation
 import Keyspace
 import Platform
 import RESP
+import Samples
 import ServerConnection
 
 /// Lists and measures the keys of one server, page by page, within a share of the server's time.

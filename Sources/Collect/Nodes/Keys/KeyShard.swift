@@ -1,5 +1,6 @@
 import ClusterModel
 import Keyspace
+import Samples
 
 /// A master and its replicas, limited to those that responded.
 struct KeyShard: Sendable {

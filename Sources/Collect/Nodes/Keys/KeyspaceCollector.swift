@@ -1,6 +1,7 @@
 import ClusterModel
 package import Keyspace
 import Platform
+package import Samples
 import Synchronization
 
 /// What `rcdoctor keys` reads, and how fast.

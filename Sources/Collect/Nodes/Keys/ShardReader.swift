@@ -2,6 +2,7 @@ import ClusterModel
 import Keyspace
 import Platform
 import RESP
+import Samples
 import ServerConnection
 import Synchronization
 

@@ -1,6 +1,7 @@
 import ClusterModel
 import Keyspace
 import RESP
+import Samples
 
 /// The slot statistics of one master, checked against the totals in its INFO.
 ///

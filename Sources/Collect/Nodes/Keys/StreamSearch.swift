@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import Platform
 import RESP
+import Samples
 import ServerConnection
 
 /// Reads the state of consumer groups, on masters whose command statistics show that they have any.

@@ -1,5 +1,6 @@
 import ClusterModel
 import Keyspace
+import Samples
 import ServerConnection
 
 /// The patterns of key names that take the most memory, in a sample of a node's keys.

@@ -1,6 +1,7 @@
 package import ClusterModel
 package import Facts
 import Platform
+package import Samples
 
 /// Finds stalls, busy main threads and fast growth by comparing the samples of a watch; it sends no commands.
 package struct LoadDetector: Sendable {

@@ -3,6 +3,7 @@ import Facts
 import HostAccess
 import Platform
 import RESP
+import Samples
 import ServerConnection
 
 /// Measures nodes for some seconds: their stalls, where their load goes, and who causes it.
@@ -15,14 +16,6 @@ package struct LoadProbe: Sendable {
         case memory
         /// Also lists and streams.
         case queues
-    }
-
-    struct Sample: Sendable {
-        var pings: [PingSeriesFact] = []
-        var shares: [LoadShareFact] = []
-        var growth: [GrowthFact] = []
-        var gaps: [MeasurementGapFact] = []
-        var queues: [QueueFact] = []
     }
 
     private typealias Span = Range<ContinuousClock.Instant>
@@ -59,7 +52,7 @@ package struct LoadProbe: Sendable {
     /// Never throws: what could not be measured is listed in `gaps`.
     ///
     /// - Parameter note: called with a progress message before the measurement starts.
-    func run(_ nodes: [NodeSample], access: ClusterAccess, note: (String) -> Void = { _ in }) async -> Sample {
+    func run(_ nodes: [NodeSample], access: ClusterAccess, note: (String) -> Void = { _ in }) async -> LoadSample {
         var answered = nodes.filter { $0.state == .answered }
         // Each node takes two connections.
         let width = max(1, access.maxConnections / 2)
@@ -72,7 +65,7 @@ package struct LoadProbe: Sendable {
         readings += nodes.filter { $0.state != .answered }.map { Reading(node: $0, gap: .noAnswer) }
         watch.cancel()
         let ownStalls = await watch.value
-        var sample = Sample()
+        var sample = LoadSample()
         for reading in readings.sorted(by: { $0.node.name < $1.node.name }) {
             sample.queues += reading.queues
             if let gap = reading.gap { sample.gaps.append(MeasurementGapFact(node: reading.node.name, reason: gap)) }

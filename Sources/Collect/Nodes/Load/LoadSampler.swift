@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import Platform
 import RESP
+import Samples
 import ServerConnection
 
 /// Polls one node's INFO, clients and logs for a `LoadWindow`, and counts what that costs the node.

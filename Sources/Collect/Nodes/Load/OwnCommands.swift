@@ -1,5 +1,6 @@
 package import ClusterModel
 import Facts
+package import Samples
 
 /// The commands that scans and measurements send, named as in CLIENT LIST and INFO commandstats.
 enum OwnCommands {

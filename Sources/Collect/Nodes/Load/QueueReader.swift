@@ -1,6 +1,7 @@
 import ClusterModel
 import Facts
 import RESP
+import Samples
 import ServerConnection
 
 /// Sends the queries of a ``QueueSearch``, and notes those that the server refuses.

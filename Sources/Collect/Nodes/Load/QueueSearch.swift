@@ -3,6 +3,7 @@ import Facts
 import Keyspace
 import Platform
 import RESP
+import Samples
 import ServerConnection
 
 /// Samples a master's lists and streams before and after a measurement, to find those that are stuck (6.0+).

@@ -1,5 +1,6 @@
 package import ClusterModel
 package import Facts
+package import Samples
 
 /// Readings of one amount over time, and whether it grows steadily.
 struct Trend: Sendable {

@@ -1,5 +1,6 @@
 package import ClusterModel
 import Facts
+package import Samples
 
 /// Polls the nodes for changes since a full scan, at a fraction of the scan's cost.
 ///

@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import Samples
 
 /// A node's state at the last full scan, prepared for comparison with many polls.
 struct NodeBaseline: Sendable {

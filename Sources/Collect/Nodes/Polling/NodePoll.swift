@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import Platform
 import RESP
+import Samples
 import ServerConnection
 
 /// One node's replies to a poll.

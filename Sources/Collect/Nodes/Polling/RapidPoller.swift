@@ -2,6 +2,7 @@ package import ClusterModel
 import Facts
 import Platform
 import RESP
+package import Samples
 
 /// Polls the nodes several times a second during an outage; a node that hangs does not delay the others.
 package struct RapidPoller: Sendable {

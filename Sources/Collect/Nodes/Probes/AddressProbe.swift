@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import Platform
 import RESP
+import Samples
 import ServerConnection
 
 /// Tries an address that is announced for a node but is not the one at which it was reached.

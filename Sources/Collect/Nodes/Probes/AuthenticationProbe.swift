@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import Platform
 import RESP
+import Samples
 import ServerConnection
 
 /// Reproduces how a replica with a broken link authenticates to its master, using the replica's password.

@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import Platform
 import RESP
+import Samples
 import ServerConnection
 
 /// Connects again to a target that is not a cluster node, to see whether its address always leads to the same server.

@@ -1,5 +1,6 @@
 package import ClusterModel
 import Facts
+import Samples
 
 /// What has gone wrong for the clients of one node since its start; only a rate shows whether it still does.
 package struct ClientErrorTotals: Sendable, Codable {
@@ -39,8 +40,8 @@ package struct ClientErrorTotals: Sendable, Codable {
             "evicted_keys", "evicted_clients", "client_output_buffer_limit_disconnections",
             "client_query_buffer_limit_disconnections", "rejected_connections", "aof_delayed_fsync",
         ]
-        let totals = Counters.eventTotals(in: info, commandStats: commandStats)
-        let costly = Self.sum(of: [Counters.slotMapField, Counters.publishField].compactMap { totals[$0] })
+        let totals = EventCounters.totals(in: info, commandStats: commandStats)
+        let costly = Self.sum(of: [EventCounters.slotMapField, EventCounters.publishField].compactMap { totals[$0] })
         // Sentinels publish a message every two seconds.
         let hasManyCostlyRequests = costly >= 1_000 && info["cluster_enabled"] == "1"
         let commands = info.integer("total_commands_processed") ?? 0

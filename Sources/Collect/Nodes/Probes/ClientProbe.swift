@@ -2,18 +2,11 @@ import ClusterModel
 import Facts
 import Platform
 import RESP
+package import Samples
 import ServerConnection
 
 /// Checks the nodes on behalf of one application: the permissions of its ACL user, and stalls and load.
 package struct ClientProbe: Sendable {
-    /// The nodes' replies.
-    package struct Sample: Sendable {
-        var permissions: [UserPermissionFact] = []
-        var load = LoadProbe.Sample()
-
-        package init() {}
-    }
-
     /// The ACL user of the application.
     package var user: String?
     /// The name of its library, if known.
@@ -30,10 +23,10 @@ package struct ClientProbe: Sendable {
     /// Checks permissions with ACL DRYRUN (7.0+), then measures the load; nodes that do not respond yield no rows.
     ///
     /// - Parameter note: called with a progress message before the measurement starts.
-    package func run(_ nodes: [NodeSample], access: ClusterAccess, note: (String) -> Void) async -> Sample {
+    package func run(_ nodes: [NodeSample], access: ClusterAccess, note: (String) -> Void) async -> ClientSample {
         let pool = ConnectionPool(access)
         let answered = nodes.filter { $0.state == .answered && !$0.isSentinel }
-        var sample = Sample()
+        var sample = ClientSample()
         if let user {
             let facts = await answered.concurrentMap {
                 await permissions(of: user, at: $0, pool: pool, timeout: access.timeout)

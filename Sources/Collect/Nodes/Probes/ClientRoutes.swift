@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import Samples
 import ServerConnection
 
 /// Simulates a cluster client's startup: the seed as typed, its slot map, and each host exactly as the map gives it.

@@ -1,15 +1,10 @@
-package import ClusterModel
+import ClusterModel
 import Facts
 import Platform
+import Samples
 
 /// The counters of one node at one moment; two of them give rates.
 package struct Counters: Sendable {
-    /// The fields of INFO that count events, besides those of errors.
-    private static let eventFields = [
-        "total_connections_received", "total_commands_processed", "rejected_connections", "evicted_keys",
-        "evicted_clients", "sync_full", "rdb_saves", "aof_delayed_fsync", "client_output_buffer_limit_disconnections",
-        "client_query_buffer_limit_disconnections",
-    ]
     /// Other fields whose current rate matters.
     private static let loadFields = [
         "expired_keys", "keyspace_hits", "keyspace_misses", "sync_partial_err", "total_error_replies",
@@ -17,21 +12,10 @@ package struct Counters: Sendable {
         "used_cpu_user_main_thread", "eventloop_duration_sum", "eventloop_duration_cmd_sum",
         "expire_cycle_cpu_milliseconds", "current_save_keys_processed", "master_repl_offset",
     ]
-    /// The counters of events that are calls of a command, by the command.
-    private static let commandEvents = [
-        "cluster|slots": slotMapField, "cluster|shards": slotMapField, "cluster|nodes": slotMapField,
-        "publish": publishField,
-    ]
-    static let slotMapField = "slot_map_requests"
-    static let publishField = "publish_calls"
-    /// Full and partial syncs.
-    package static let syncsField = "syncs"
     /// With the number of a slot, the name of the rate of its CPU time.
     static let slotTimePrefix = "slot_cpu_"
     /// In a shorter window, a single event dominates the rate.
     static let minWindow: Duration = .milliseconds(5)
-    /// The rate with this name counts only the commands of applications, and so requires INFO commandstats.
-    package static let commandsField = "total_commands_processed"
 
     let time: ContinuousClock.Instant
     /// When INFO commandstats was read, which a scan does after the other sections.
@@ -59,23 +43,8 @@ package struct Counters: Sendable {
     private var isLoading: Bool { info["loading"] == "1" || info["async_loading"] == "1" }
     private var hasCommandStats: Bool { !commandStats.isEmpty }
 
-    /// Returns the counters of events in one reading, by their names in the tables `rate` and `counter`.
-    package static func eventTotals(in info: InfoText, commandStats: [InfoText.Entry]) -> [String: Int] {
-        var totals: [String: Int] = [:]
-        for field in eventFields { totals[field] = info.integer(field) }
-        totals[syncsField] = totals["sync_full"]?.plus(info.integer("sync_partial_ok") ?? 0)
-        for entry in info.entries(withPrefix: "errorstat_") {
-            totals[entry.field] = InfoPairs(entry.value).integer("count")
-        }
-        for entry in commandStats {
-            guard let name = commandEvents[entry.command] else { continue }
-            totals[name] = totals[name, default: 0].plus(InfoPairs(entry.value).integer("calls") ?? 0)
-        }
-        return totals
-    }
-
     /// The counters of events in this reading.
-    package var eventTotals: [String: Int] { Self.eventTotals(in: info, commandStats: commandStats) }
+    package var eventTotals: [String: Int] { EventCounters.totals(in: info, commandStats: commandStats) }
 
     /// Parsed on demand, because each poll of a watch needs only the command statistics.
     private func parseValues() -> [String: Double] {
@@ -133,7 +102,7 @@ package struct Counters: Sendable {
             guard let before = earlierValues[name] ?? earlier.valueIfMissing(name), now >= before else { return nil }
             var rise = now - before
             var window = time - earlier.time
-            if name == Self.commandsField {
+            if name == EventCounters.commandsField {
                 guard let commands = commands(since: earlier) else { return nil }
                 rise = commands.count
                 window = commands.window

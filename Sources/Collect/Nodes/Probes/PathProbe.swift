@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import Platform
 import RESP
+import Samples
 import ServerConnection
 
 /// Whether packets are lost on the path to a node that was slow to respond, or did not respond at all.

@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import Platform
 import RESP
+import Samples
 import ServerConnection
 
 /// Whether the writes of a master are paused, for versions that don't report it.

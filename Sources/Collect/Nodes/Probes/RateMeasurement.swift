@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import Platform
 import RESP
+import Samples
 
 /// How long a scan waits before it reads the counters of the nodes again.
 package enum RateMeasurement: Sendable {
@@ -26,7 +27,7 @@ package enum RateMeasurement: Sendable {
         if self == .commands, !sample.nodes.contains(where: \.mayServeApplications) {
             let rates = await Self.immediate.rates(since: sample, pool: pool, deadline: deadline)
             // A client that connects for each request is rarely listed.
-            guard rates.contains(where: { $0.name == Counters.commandsField && $0.difference > 0 }) else {
+            guard rates.contains(where: { $0.name == EventCounters.commandsField && $0.difference > 0 }) else {
                 return rates
             }
         }

@@ -342,7 +342,9 @@ enum LogPatterns {
         "missing implement of connection type", "redis does not require authentication…any local client",
         "warning supervised by systemd", "supervised by ", "systemd supervision ", "not listening to ipv6",
         "could not create server tcp listening socket ::", "creating server tcp listening socket ::",
-        "failed to write pid file", "<lua> unable to determine 'lua-enable-insecure-api'", "there is a …killing it!",
+        "failed to write pid file", "there is a …killing it!",
+        // A Sentinel of Valkey 9.1.0 logs this at each start, with "unknown command 'CONFIG'".
+        "<lua> unable to determine 'lua-enable-insecure-api'",
         "background …terminated by signal 10", "lagging replica ", "unable to …auto failover on shutdown",
         "aof was enabled ", "rdb file was saved with checksum disabled", "configepoch set to", "configepoch updated",
         "new configepoch set", "discarding update message", "start of election delayed", "replica rank updated",

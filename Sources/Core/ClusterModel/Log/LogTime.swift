@@ -17,7 +17,10 @@ package struct LogTime: Sendable, Hashable {
     ///
     /// Without a year they count within one leap year, so that 29 February is valid.
     package var clock: Int {
-        LogTime.days(year ?? 2000, month: month, day: day) * 86_400 + hour * 3600 + minute * 60 + second
+        var parts = tm()
+        (parts.tm_year, parts.tm_mon, parts.tm_mday) = (Int32((year ?? 2000) - 1900), Int32(month - 1), Int32(day))
+        (parts.tm_hour, parts.tm_min, parts.tm_sec) = (Int32(hour), Int32(minute), Int32(second))
+        return timegm(&parts)
     }
 
     /// Unix time; nil without a year or without a zone.
@@ -42,15 +45,6 @@ package struct LogTime: Sendable, Hashable {
         let time =
             "\(padded(hour, to: 2)):\(padded(minute, to: 2)):\(padded(second, to: 2)).\(padded(millisecond, to: 3))"
         return "\(date)T\(time)\(zone ?? "")"
-    }
-
-    /// Days since 1 January 1970 in the Gregorian calendar.
-    static func days(_ year: Int, month: Int, day: Int) -> Int {
-        let shifted = month > 2 ? year : year - 1
-        let era = shifted / 400
-        let ofEra = shifted - era * 400
-        let ofYear = (153 * (month > 2 ? month - 3 : month + 9) + 2) / 5 + day - 1
-        return era * 146_097 + ofEra * 365 + ofEra / 4 - ofEra / 100 + ofYear - 719_468
     }
 }
 

@@ -1,3 +1,5 @@
+import UserText
+
 /// Finds the first rule of a user that no server accepts.
 ///
 /// Source: `ACLSetUser` in `acl.c`.
@@ -76,7 +78,7 @@ package struct ACLSyntax {
         let first = String(name.prefix { $0 != "|" })
         let name = ServerCommand.containers[first.uppercased()] == nil ? first : name
         guard !known.contains(name), !name.contains("."), name.count <= 64 else { return nil }
-        return known.filter { EditDistance.between(Array(name.utf8), Array($0.utf8)) <= 1 }.min()
+        return didYouMean(name, among: known, limit: 1)
             .map { "a misspelt \(isCategory ? "category" : "command"); did you mean \($0)?" }
     }
 

@@ -11,7 +11,8 @@ package struct RequiredPermissions: Sendable {
     /// What a replica needs on its master.
     ///
     /// PING is not needed: the replica sends it before AUTH, and tolerates an error. Without REPLCONF, the link comes up,
-    /// but the master gets no acknowledgements (Redis 6.2.6 to 8.8.0, Valkey 9.1.0).
+    /// but the master gets no acknowledgements (Redis 6.2.6 to 8.8.0, Valkey 9.1.0). The same holds without PSYNC if
+    /// the user may run SYNC, so that WAIT never counts the replica (Valkey 9.1.0).
     ///
     /// - Parameter usesDualChannel: whether both servers enable dual-channel replication, in which case the replica
     ///   requests a full sync with SYNC (Valkey 9.1.0).
@@ -34,7 +35,7 @@ package struct RequiredPermissions: Sendable {
     /// What a Sentinel needs on another Sentinel.
     ///
     /// Without `is-master-down-by-addr`, every Sentinel reports a dead master as sdown, and none as odown (Redis 6.2
-    /// and 8.6).
+    /// and 8.6). Valkey 9.1.0 also sends this name, which `+sentinel|is-primary-down-by-addr` does not permit.
     package static let voting = Self(commands: ["ping", "sentinel|is-master-down-by-addr"])
 
     /// What the source of CLUSTER MIGRATESLOTS needs on the target (Valkey 9.1.0).

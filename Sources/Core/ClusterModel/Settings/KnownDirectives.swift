@@ -1,3 +1,5 @@
+import UserText
+
 /// The directives that any server from Redis 3.0 to 8.8 or Valkey 7.2 to 9.1 takes in its config file; December 2026.
 ///
 /// From `CONFIG GET *` of these versions, file-only directives (`include`, `loadmodule`, `rename-command`, …), and what
@@ -7,12 +9,7 @@ package enum KnownDirectives {
 
     /// The closest known directive, if one is close enough to be what was meant.
     package static func nearest(to name: String) -> String? {
-        let word = Array(name.lowercased().utf8.prefix(64))
-        let limit = Swift.max(2, word.count / 4)
-        return names.map { ($0, EditDistance.between(word, Array($0.utf8))) }
-            .filter { $0.1 <= limit }
-            .min { ($0.1, $0.0) < ($1.1, $1.0) }?
-            .0
+        didYouMean(name.lowercased(), among: names, limit: Swift.max(2, name.utf8.count / 4))
     }
 
     /// Includes old and new spellings, so that slave-priorty is corrected to slave-priority, which 4.0 accepts.

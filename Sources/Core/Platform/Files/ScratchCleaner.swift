@@ -24,8 +24,7 @@ package struct ScratchCleaner: Sendable {
         // Tells the parent that the cleaner is ready.
         shutdown(STDIN_FILENO, Int32(SHUT_WR))
         waitForEOF(on: STDIN_FILENO)
-        // tar or unzip may outlive the scan, and add files until their directory is removed.
-        for _ in 1...100 where !ScratchDirectory.remove(arguments[1]) { usleep(50_000) }
+        _ = ScratchDirectory.remove(arguments[1])
         exit(0)
     }
 

@@ -1,9 +1,10 @@
 import Foundation
+import UserText
 
 extension String {
-    /// Reads a UTF-8 file or pipe that the user has named.
+    /// Reads a text file or pipe that the user has named.
     ///
-    /// - Throws: `InputError` if the file can't be read, exceeds 64 MiB, or is not UTF-8.
+    /// - Throws: `InputError` if the file can't be read, exceeds 64 MiB, or is neither UTF-8 nor UTF-16.
     package init(textFile path: String) throws(InputError) {
         let descriptor = open(path, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else { throw InputError(FileError.system(path, code: errno).description) }
@@ -17,8 +18,8 @@ extension String {
                 throw InputError("cannot read \(path): the file is larger than 64 MB")
             }
         }
-        let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
-        guard let text = String(validating: bytes.trimmingPrefix(byteOrderMark), as: UTF8.self) else {
+        // A replacement character in a password or a path would only fail later.
+        guard let text = String(savedText: bytes), !text.unicodeScalars.contains("\u{FFFD}") else {
             throw InputError("cannot read \(path) as text: it is not UTF-8")
         }
         self = text

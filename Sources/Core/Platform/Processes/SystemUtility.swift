@@ -21,25 +21,18 @@ package struct SystemUtility {
     /// - Throws: if the utility can't be started.
     package func run() throws(Errno) -> (text: String, status: Int32?) {
         var output: [UInt8] = []
-        let status = try run(includesErrors: true) { bytes in
-            output += bytes
-            return output.count < Self.maxTextBytes
-        }
+        let status = try run(appendingTo: &output)
         return (String(decoding: output, as: UTF8.self), status)
     }
 
-    /// Passes output of any length to `sink`, which returns false to kill the utility.
-    ///
-    /// - Returns: the exit status; nil if the utility was killed.
-    /// - Throws: if the utility can't be started.
-    package func run(includesErrors: Bool, sink: (ArraySlice<UInt8>) -> Bool) throws(Errno) -> Int32? {
+    private func run(appendingTo text: inout [UInt8]) throws(Errno) -> Int32? {
         let pipe = try ChildProcess.pipe()
         defer { close(pipe.read) }
-        let process = try start(output: pipe.write, includesErrors: includesErrors)
+        let process = try start(output: pipe.write)
         let deadline = ContinuousClock.now + timeout
         var output = pollfd(fd: pipe.read, events: Int16(POLLIN), revents: 0)
         var chunk = [UInt8](repeating: 0, count: 64 << 10)
-        while ContinuousClock.now < deadline {
+        while ContinuousClock.now < deadline, text.count < Self.maxTextBytes {
             let hasEnded = process.termination != nil
             guard poll(&output, 1, hasEnded ? 0 : 2) > 0 else {
                 if hasEnded { return process.wait() }
@@ -48,20 +41,20 @@ package struct SystemUtility {
             let count = read(pipe.read, &chunk, chunk.count)
             // `poll` ignores a negative descriptor, and then only waits.
             if count == 0 { output.fd = -1 }
-            if count > 0, !sink(chunk[..<count]) { break }
+            if count > 0 { text += chunk[..<count] }
         }
         process.send(signal: SIGKILL)
         return nil
     }
 
     /// Closes `output`, even on failure.
-    private func start(output: Int32, includesErrors: Bool) throws(Errno) -> ChildProcess {
+    private func start(output: Int32) throws(Errno) -> ChildProcess {
         defer { close(output) }
         return try ChildProcess(
             command,
             environment: ["PATH": "/usr/bin:/bin", "LANG": "C"],
             output: output,
-            errors: includesErrors ? output : nil,
+            errors: output,
             signals: .ownGroup
         )
     }

@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 package import GRDB
-package import Nodes
+package import Samples
 
 extension Copies {
     /// Reads the datasets from a store whose `member` and `shard` tables are already derived.

@@ -1,6 +1,6 @@
 package import Facts
 package import GRDB
-package import Nodes
+package import Samples
 
 /// Derives the datasets of each shard, and which dataset contains which.
 package enum CopyDerivation {

@@ -1,7 +1,7 @@
 import ClusterModel
 package import Facts
 package import GRDB
-package import Nodes
+package import Samples
 
 /// Stores the `ClientImpact` of the examined nodes, for rules and for the diagnosis.
 package enum ClientImpactDerivation {

@@ -1,6 +1,6 @@
 import ClusterModel
 import Facts
-import Nodes
+import Samples
 
 extension NodeStatus {
     /// The settings that `service` and `mayBePromoted` read.

@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 package import GRDB
-package import Nodes
+package import Samples
 
 extension NodeStatus {
     /// The nodes in the facts of an examination, with all that `service` needs.
@@ -99,7 +99,7 @@ extension NodeStatus {
     /// The commands per second of applications, by address.
     private static func commandRates(in db: Database) throws -> [String: Int] {
         let sql = "SELECT node, cast(round(per_second) AS INTEGER) FROM rate WHERE name = ?"
-        return try Row.fetchAll(db, sql: sql, arguments: [Counters.commandsField])
+        return try Row.fetchAll(db, sql: sql, arguments: [EventCounters.commandsField])
             .reduce(into: [:]) { $0[$1[0]] = $1[1] as Int? }
     }
 
@@ -116,7 +116,10 @@ extension NodeStatus {
         let members = members(in: sample)
         let addresses = Set(members.map(\.address))
         let others = servers(sample.nodes.filter { !addresses.contains($0.name.text) }, names: NodeNames(sample))
-        let rates = Dictionary(grouping: sample.rates.filter { $0.name == Counters.commandsField }, by: \.node.text)
+        let rates = Dictionary(
+            grouping: sample.rates.filter { $0.name == EventCounters.commandsField },
+            by: \.node.text
+        )
         let paused = Set(sample.probes.filter { $0.kind == .pause }.map(\.node))
         return (members + others).map { node in
             var node = node

@@ -1,5 +1,5 @@
 package import ClusterModel
-package import Nodes
+package import Samples
 
 /// The state of one node, for `ClientImpact` and the node table; a figure is nil if the node did not report it.
 package struct NodeStatus: Sendable {
@@ -34,6 +34,8 @@ package struct NodeStatus: Sendable {
         let group: String
         let flags: String
         /// Nil if peers reject PING: SENTINEL CKQUORUM does not count them, although they may vote.
+        ///
+        /// Seen with Redis 6.2.6 and 8.6.2, and Valkey 9.1.0.
         let hasQuorum: Bool?
     }
 

@@ -1,6 +1,6 @@
 import ClusterModel
 package import GRDB
-package import Nodes
+package import Samples
 
 /// What each node reports in INFO replication.
 package struct ReplicationReports {

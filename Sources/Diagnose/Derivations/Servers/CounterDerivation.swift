@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 import GRDB
-import Nodes
+import Samples
 
 /// Decides for each counter whether its events still occur, from the scan's two readings, a watch, the log and the uptime.
 struct CounterDerivation {
@@ -15,7 +15,7 @@ struct CounterDerivation {
 
     /// The counters that the server also logs, by the kind of the line.
     private static let loggedCounters: [LogEventKind: String] = [
-        .syncRequested: Counters.syncsField, .fullSyncRequested: "sync_full", .partialSyncRefused: "sync_full",
+        .syncRequested: EventCounters.syncsField, .fullSyncRequested: "sync_full", .partialSyncRefused: "sync_full",
         .backlogTooShort: "sync_full", .saveStarted: "rdb_saves", .aofFsyncSlow: "aof_delayed_fsync",
         .busLinkOverflow: "bus_link_overflows", .slowScript: "errorstat_UNKILLABLE",
     ]
@@ -28,7 +28,7 @@ struct CounterDerivation {
     static func derive(from db: Database, replies: InfoReplies) throws -> [CounterFact] {
         let derivation = try CounterDerivation(db)
         let ofInfo = replies.all.flatMap { reply in
-            Counters.eventTotals(in: reply.info, commandStats: reply.commandStats).sorted { $0.key < $1.key }
+            EventCounters.totals(in: reply.info, commandStats: reply.commandStats).sorted { $0.key < $1.key }
                 .compactMap { derivation.counter(Key(node: reply.node, name: $0.key), total: $0.value) }
         }
         let ofBus = try db.rows(busTotals).compactMap { row in

@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 import GRDB
-import Nodes
+import Samples
 
 /// The contents of the table `info`, by node.
 ///

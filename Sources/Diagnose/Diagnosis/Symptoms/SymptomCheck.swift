@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 package import RuleFormat
 import Rules
+import UserText
 
 /// Validates the files below `rules/why` for `rules check`.
 package struct SymptomCheck {

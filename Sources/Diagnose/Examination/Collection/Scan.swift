@@ -5,6 +5,7 @@ import Facts
 import Hosts
 import Nodes
 import Platform
+import Samples
 
 /// The samples of one pass, and the store for their facts.
 struct Scan: Sendable {

@@ -7,6 +7,7 @@ import HostAccess
 import Hosts
 import Nodes
 import Platform
+import Samples
 
 /// Runs the collectors for the inputs that `Sources` describes.
 package struct ScanCollector: Sendable {

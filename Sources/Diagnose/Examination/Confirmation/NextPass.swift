@@ -5,6 +5,7 @@ import Facts
 import Nodes
 import Platform
 import RuleFormat
+import Samples
 
 /// A further pass of an examination: why it is needed, which nodes it queries, and when.
 ///

@@ -3,23 +3,25 @@ import Diagnosis
 import Foundation
 import Nodes
 import Platform
+import Samples
 import Synchronization
 
 /// What the scans of the last half minute have established, so that the next scan need not wait for it again.
 ///
-/// It only saves waits: each scan still reads all its facts from the servers. A file that is missing, damaged or
-/// can't be written is therefore ignored.
+/// It only saves waits: each scan still reads all its facts from the servers. A file that is missing, damaged,
+/// newer or can't be written is therefore ignored.
 package final class ScanMemory: Sendable {
+    private static let format = StoredFormat(version: 1)
     /// Long enough to read a report and type the command that it recommends.
     private static let lifetime: Duration = .seconds(30)
 
-    private struct ErrorReading: Codable {
+    struct ErrorReading: Codable {
         let time: ContinuousClock.Instant
         let totals: [NodeName: ClientErrorTotals]
     }
 
     /// All processes of a host share the clock, which counts from the boot.
-    private struct Record: Codable {
+    struct Record: Codable {
         var time: ContinuousClock.Instant
         var revisions: [NodeName: NodeRevision]
         var knowledge = Confirmation.Knowledge()
@@ -97,10 +99,10 @@ package final class ScanMemory: Sendable {
         guard let path, let record,
             (try? StateDirectory.create(URL(fileURLWithPath: path).deletingLastPathComponent())) != nil
         else { return }
-        try? SafeFile.writeCache(JSONEncoder().encode(record), to: path)
+        try? SafeFile.writeCache(Self.format.encode(record), to: path)
     }
 
     private func load() -> Record? {
-        path.flatMap { try? JSONDecoder().decode(Record.self, from: Data(contentsOf: URL(fileURLWithPath: $0))) }
+        path.flatMap { try? Self.format.read(Record.self, from: $0) }
     }
 }

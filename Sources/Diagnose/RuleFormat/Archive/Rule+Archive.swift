@@ -9,7 +9,7 @@ extension Rule: Archivable {
         archive.transfer(&self, fields: \.cause, \.isSymptom, \.isProvedByFiles, \.predictsStartup)
         archive.transfer(&self, fields: \.evidence, \.fixes, \.applies, \.tables, \.cases, \.explain, \.isFallback)
         archive.transfer(&self, fields: \.blocks, \.warnsOfDataLoss)
-        archive.transfer(&self, fields: \.replaces, \.falsePositives, \.references, \.words, \.fixKind)
+        archive.transfer(&self, fields: \.falsePositives, \.references, \.words, \.fixKind)
     }
 }
 

@@ -1,11 +1,8 @@
-package import Localization
-
 /// A text in English, and in Chinese if it has been translated.
 package struct Wording: Sendable, Hashable {
     package var english = ""
     package var chinese: String?
 
-    package func text(in language: Language) -> String { language == .chinese ? chinese ?? english : english }
 }
 
 /// An application error or a user's complaint: one file in `rules/why/symptoms`.

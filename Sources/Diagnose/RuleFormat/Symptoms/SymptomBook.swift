@@ -1,4 +1,4 @@
-import Yams
+import UserText
 
 /// Symptoms, candidates, libraries and notes, each by its name: the files below `rules/why`.
 package struct SymptomBook: Sendable {
@@ -54,13 +54,13 @@ package struct SymptomBook: Sendable {
         self = book
     }
 
-    private static func entries(_ node: Node?, in context: YAMLContext) -> [(name: String, value: Node)] {
+    private static func entries(_ node: YAMLNode?, in context: YAMLContext) -> [(name: String, value: YAMLNode)] {
         guard let node else { return [] }
         if node.mapping == nil { context.report("expected a mapping of names", at: node) }
-        return (node.mapping ?? [:]).map { (context.string($0.key, key: "name"), $0.value) }
+        return (node.mapping ?? []).map { (context.string($0.key, key: "name"), $0.value) }
     }
 
-    private static func symptom(_ name: String, node: Node, in context: YAMLContext) -> Symptom? {
+    private static func symptom(_ name: String, node: YAMLNode, in context: YAMLContext) -> Symptom? {
         let known = [
             "title", "kind", "error", "texts", "words", "tells", "candidates", "proves", "settings", "ping", "measure",
             "examples", "symptom_of",
@@ -86,7 +86,7 @@ package struct SymptomBook: Sendable {
         )
     }
 
-    private static func candidate(_ name: String, node: Node, in context: YAMLContext) -> Candidate? {
+    private static func candidate(_ name: String, node: YAMLNode, in context: YAMLContext) -> Candidate? {
         let known = [
             "title", "confirmed_by", "suggested_by", "ruled_out_by", "about_address", "about_role", "check", "fix",
             "summary", "options", "for", "remaining_check", "measured", "unlikely_if",
@@ -113,7 +113,7 @@ package struct SymptomBook: Sendable {
         )
     }
 
-    private static func proof(_ node: Node, path: String, in context: YAMLContext) -> Candidate.Proof? {
+    private static func proof(_ node: YAMLNode, path: String, in context: YAMLContext) -> Candidate.Proof? {
         if let scalar = node.scalar {
             context.recordPosition(path, for: node)
             return .finding(scalar.string)
@@ -124,7 +124,7 @@ package struct SymptomBook: Sendable {
         return .query(sql: map.string("sql"), source: map.string("source"), text: map.string("text"))
     }
 
-    private static func library(_ name: String, node: Node, in context: YAMLContext) -> ClientLibrary? {
+    private static func library(_ name: String, node: YAMLNode, in context: YAMLContext) -> ClientLibrary? {
         let known = ["title", "tested", "signs", "messages", "tells", "starts_with", "options"]
         guard let map = YAMLMapping(node, context: context, known: known) else { return nil }
         let symptoms = entries(map.node("messages"), in: context).map { $0.name }
@@ -145,7 +145,7 @@ package struct SymptomBook: Sendable {
         )
     }
 
-    private static func note(_ name: String, part: Part, node: Node, in context: YAMLContext) -> NoteQuery? {
+    private static func note(_ name: String, part: Part, node: YAMLNode, in context: YAMLContext) -> NoteQuery? {
         guard let map = YAMLMapping(node, context: context, path: name, known: ["sql", "text", "suggests"]) else {
             return nil
         }
@@ -160,7 +160,7 @@ package struct SymptomBook: Sendable {
     }
 
     /// A string, or a mapping with `en` and `zh`.
-    static func wording(_ node: Node?, path: String, in context: YAMLContext) -> Wording? {
+    static func wording(_ node: YAMLNode?, path: String, in context: YAMLContext) -> Wording? {
         guard let node else { return nil }
         if let scalar = node.scalar { return Wording(english: scalar.string) }
         guard let map = YAMLMapping(node, context: context, path: path, known: ["en", "zh"]) else { return nil }

@@ -1,5 +1,3 @@
-package import Localization
-
 /// The translated texts of one rule or case, nil where it has none; query results and commands are not translated.
 package struct RuleTexts: Sendable, Hashable {
     package var title: String?
@@ -25,7 +23,7 @@ package struct RuleTexts: Sendable, Hashable {
 
 /// A file of texts as read: `rules/<area>/texts.zh.yaml` holds those of all rules of its area.
 package struct RuleTextsFile: Sendable {
-    package let language: Language
+    package let languageCode: String
     /// By the rule's name, without its area.
     package let texts: [String: RuleTexts]
     package let source: RuleSource
@@ -33,9 +31,9 @@ package struct RuleTextsFile: Sendable {
 
 extension Rule {
     /// Returns the rule with translated texts; those without a translation are kept.
-    package func translated(by texts: RuleTexts, into language: Language) -> Rule {
+    package func translated(by texts: RuleTexts, languageCode: String) -> Rule {
         var rule = self
-        rule.language = language
+        rule.languageCode = languageCode
         rule.title = texts.title ?? title
         rule.message = texts.message ?? message
         rule.cause = texts.cause ?? cause

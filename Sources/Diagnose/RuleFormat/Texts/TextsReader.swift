@@ -1,4 +1,4 @@
-import Yams
+import UserText
 
 /// Reads a file of texts: a mapping of rule names to title, message, impact, explain and fix.
 package enum TextsReader {
@@ -12,7 +12,7 @@ package enum TextsReader {
         guard let root = RuleReader.compose(text, in: context) else {
             throw InvalidRulesError(problems: context.problems)
         }
-        guard let pairs = root.mapping, case .texts(let language) = RuleFileKind(file) else {
+        guard let pairs = root.mapping, case .texts(let code) = RuleFileKind(file) else {
             context.report("expected a mapping of rule names to texts", at: root)
             throw InvalidRulesError(problems: context.problems)
         }
@@ -25,7 +25,7 @@ package enum TextsReader {
             texts[name] = self.texts(map)
         }
         guard context.problems.isEmpty else { throw InvalidRulesError(problems: context.problems) }
-        return RuleTextsFile(language: language, texts: texts, source: context.source)
+        return RuleTextsFile(languageCode: code, texts: texts, source: context.source)
     }
 
     private static func texts(_ map: YAMLMapping) -> RuleTexts {

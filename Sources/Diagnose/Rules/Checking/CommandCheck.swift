@@ -1,5 +1,6 @@
 import ClusterModel
 import RuleFormat
+import UserText
 
 /// Checks that the commands and procedures under `fix` exist, and have the right arity.
 enum CommandCheck {

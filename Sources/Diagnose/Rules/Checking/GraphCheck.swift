@@ -1,4 +1,5 @@
 import RuleFormat
+import UserText
 
 /// `explains`, `breaks` and `symptom_of`: names that exist, each once, and no rule that explains itself.
 enum GraphCheck {

@@ -1,5 +1,6 @@
 import Facts
 package import RuleFormat
+import UserText
 
 /// The query itself: one statement, plain joins, named columns, declared parameters.
 package enum QueryCheck {

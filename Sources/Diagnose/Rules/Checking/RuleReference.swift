@@ -38,7 +38,6 @@ package enum RuleReference {
         }
         let lists = [
             ("Cases", rule.cases.map(\.name)), ("Breaks", rule.breaks), ("Symptom of", rule.symptomOf),
-            ("Replaces", rule.replaces),
         ]
         for (label, names) in lists where !names.isEmpty { text += "\n\(label): \(names.joined(separator: ", "))\n" }
         if !rule.explains.isEmpty {

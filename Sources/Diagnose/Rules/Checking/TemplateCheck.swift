@@ -1,5 +1,6 @@
 import Facts
 import RuleFormat
+import UserText
 
 /// Checks that every column that a rule refers to exists, and that each formatter suits its column's type.
 struct TemplateCheck {

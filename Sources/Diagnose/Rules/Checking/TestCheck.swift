@@ -1,5 +1,6 @@
 import Facts
 package import RuleFormat
+import UserText
 
 /// Checks that a rule has a positive and a negative test, that they use existing facts, and that they pass.
 enum TestCheck {

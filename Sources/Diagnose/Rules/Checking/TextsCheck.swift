@@ -1,4 +1,5 @@
 package import RuleFormat
+import UserText
 
 /// Checks a translation file against its rules for missing texts, unknown texts and mismatched placeholders.
 package struct TextsCheck {

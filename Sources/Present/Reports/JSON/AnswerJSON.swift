@@ -2,6 +2,7 @@ import ClusterModel
 package import Diagnosis
 package import Foundation
 import RuleFormat
+import Rules
 
 extension JSONReport {
     /// The JSON of `why`: that of the scan, if there was one, with the keys that docs/reference/why.md lists.

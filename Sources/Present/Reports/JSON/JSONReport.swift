@@ -55,7 +55,7 @@ package enum JSONReport {
 
     package static func cluster(_ summary: ClusterSummary) -> JSONValue {
         [
-            "state": .string(summary.reportedState),
+            "state": .string(summary.state),
             "nodes": .integer(summary.nodes),
             "reachable": .integer(summary.reachable),
             "masters": .integer(summary.masters),

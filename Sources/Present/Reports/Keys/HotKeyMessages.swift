@@ -1,7 +1,7 @@
 import ClusterModel
 import Localization
-import Nodes
 import RuleFormat
+import Samples
 
 /// The sentences that say how the nodes of a ``HotKeyReport`` were measured.
 struct HotKeyMessages {

@@ -2,7 +2,7 @@ import ClusterModel
 package import Foundation
 import Keyspace
 import Localization
-package import Nodes
+package import Samples
 
 /// A ``HotKeyReport`` as JSON, schema 1; see docs/reference/keys.md.
 package enum HotKeysJSON {

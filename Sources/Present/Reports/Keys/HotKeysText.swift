@@ -1,9 +1,9 @@
 import ClusterModel
 import Keyspace
 import Localization
-package import Nodes
 import RuleFormat
 import Rules
+package import Samples
 
 /// A ``HotKeyReport`` for the terminal.
 package struct HotKeysText {

@@ -1,9 +1,9 @@
 import ClusterModel
 import Diagnosis
 import Localization
-import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// The report as Markdown for a ticket or a chat, readable even when it is not rendered.
 package struct MarkdownReport {

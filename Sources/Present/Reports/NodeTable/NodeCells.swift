@@ -2,8 +2,8 @@ import ClusterModel
 import Derivations
 import Facts
 import Localization
-import Nodes
 import Rules
+import Samples
 
 /// The node table in words, for the terminal and HTML; the texts are not yet escaped.
 struct NodeCells {

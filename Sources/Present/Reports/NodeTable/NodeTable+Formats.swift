@@ -1,9 +1,9 @@
 import ClusterModel
 import Derivations
 package import Localization
-import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 // MARK: - Terminal
 

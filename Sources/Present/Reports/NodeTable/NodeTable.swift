@@ -2,8 +2,8 @@ import ClusterModel
 import Derivations
 package import Facts
 import GRDB
-package import Nodes
 package import Rules
+package import Samples
 
 /// The nodes of a cluster or a replication group with their key figures, for `status`, reports and the watch.
 package struct NodeTable: Sendable {

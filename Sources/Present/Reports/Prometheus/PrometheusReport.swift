@@ -58,7 +58,7 @@ package struct PrometheusReport {
         page.addGauge(
             "rcdoctor_cluster_ok",
             help: "1 if every node that responded reports cluster_state:ok.",
-            samples: [([], cluster.reportedState == "ok" ? 1 : 0)]
+            samples: [([], cluster.state == "ok" || cluster.isOutageUnnoticed ? 1 : 0)]
         )
         page.addGauge(
             "rcdoctor_problems",

@@ -2,9 +2,9 @@ import ClusterModel
 package import Diagnosis
 import Facts
 import Localization
-import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Formats one problem for a terminal: its findings and evidence, impact, remedy and consequences.
 package struct ProblemBlock {

@@ -2,10 +2,10 @@ import ClusterModel
 package import Diagnosis
 import Facts
 import Localization
-import Nodes
 import Platform
 import RuleFormat
 package import Rules
+import Samples
 
 /// The report for a terminal: the root causes with their consequences, then the verdict and the next step.
 package struct TerminalReport {

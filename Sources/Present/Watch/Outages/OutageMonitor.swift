@@ -3,6 +3,7 @@ import Foundation
 import History
 import Nodes
 import Platform
+import Samples
 import Synchronization
 
 /// Follows outages in the background, because a round of the watch waits for the timeout of each node that hangs.

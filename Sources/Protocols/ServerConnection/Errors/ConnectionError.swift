@@ -1,3 +1,4 @@
+package import ClusterModel
 package import RESP
 
 /// Why a server could not be queried, precisely enough to tell dead, frozen, busy and unreachable apart.

@@ -1,4 +1,5 @@
-import Glibc
+import ClusterModel
+import Foundation
 import NIOSSL
 
 extension TLSError {
@@ -45,11 +46,7 @@ extension TLSError {
 
     /// The day in UTC as 2026-01-31.
     static func day(_ seconds: time_t) -> String {
-        var seconds = seconds
-        var parts = tm()
-        gmtime_r(&seconds, &parts)
-        func two(_ number: Int32) -> String { number < 10 ? "0\(number)" : "\(number)" }
-        return "\(parts.tm_year + 1900)-\(two(parts.tm_mon + 1))-\(two(parts.tm_mday))"
+        Date(timeIntervalSince1970: Double(seconds)).formatted(.iso8601.year().month().day())
     }
 
     /// The last part of `error:1000:SSL routines:OPENSSL_internal:REASON at file:line`.

@@ -6,7 +6,7 @@ package import RepairPlanning
 
 /// A backup: commands in RESP, so that a server can also load it as an AOF.
 ///
-///     ECHO "rcdoctor-copy {node and cluster, as JSON}"
+///     ECHO "rcdoctor-copy {version, node and cluster, as JSON}"
 ///     FUNCTION LOAD code                      for each library
 ///     SELECT number                           for each database, followed by
 ///     RESTORE key expiry payload ABSTTL       for each key
@@ -48,11 +48,12 @@ package struct BackupFile: Sendable {
     /// How many bytes are read or written at a time, unless a key is larger.
     static let batchBytes = 1 << 20
 
+    private static let format = StoredFormat(version: 1)
     private static let startMark = "rcdoctor-copy "
     private static let endMark = "rcdoctor-copy-end "
 
     static func start(_ origin: Origin) throws -> RESPCommand {
-        RESPCommand("ECHO", .text(startMark + String(decoding: try JSONEncoder().encode(origin), as: UTF8.self)))
+        RESPCommand("ECHO", .text(startMark + String(decoding: try format.encode(origin), as: UTF8.self)))
     }
 
     static func load(library code: [UInt8]) -> RESPCommand { RESPCommand("FUNCTION", "LOAD", .bytes(code)) }
@@ -82,8 +83,12 @@ package struct BackupFile: Sendable {
             case .library(let code): libraries.append(code)
             case .mark(let text) where text.hasPrefix(Self.endMark): declared = Int(text.dropFirst(Self.endMark.count))
             case .mark(let text):
-                origin = try? JSONDecoder().decode(Origin.self, from: Data(text.dropFirst(Self.startMark.count).utf8))
-                if origin == nil { throw reader.corruptionError }
+                let json = Data(text.dropFirst(Self.startMark.count).utf8)
+                do {
+                    origin = try Self.format.decode(Origin.self, from: json, in: path)
+                } catch {
+                    throw error is NewerFormatError ? JournalError("\(error)") : reader.corruptionError
+                }
             }
         }
         guard origin == nil ? count > 0 : declared == count else { throw reader.corruptionError }

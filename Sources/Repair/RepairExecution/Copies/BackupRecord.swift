@@ -5,6 +5,7 @@ import Foundation
 import Nodes
 import Platform
 import RepairPlanning
+import Samples
 
 /// What is known about a backup of writes that the masters lacked, or of a dataset that awaits a decision; see ``BackupRecords``.
 struct BackupRecord: Codable, Sendable {

@@ -7,12 +7,14 @@ package import Nodes
 import Platform
 import RESP
 import RepairPlanning
+import Samples
 
 /// Remembers the backups of writes that the masters lacked, so that later commands can recommend their restore.
 ///
 /// Each such backup has a JSON file in the directory of the backups. A scan reads only these files, and no keys.
 package struct BackupRecords: Sendable {
     private static let suffix = ".json"
+    private static let format = StoredFormat(version: 1)
 
     private let directory: URL?
 
@@ -113,7 +115,7 @@ package struct BackupRecords: Sendable {
         let records = StateDirectory.stems(in: directory, suffix: Self.suffix).compactMap { stem in
             let path = directory.appending(path: stem + Self.suffix).path
             return withWarningOnFailure("the record of a backup, \(path), can't be read") {
-                (path, try JSONDecoder().decode(BackupRecord.self, from: Data(contentsOf: URL(fileURLWithPath: path))))
+                (path, try Self.format.read(BackupRecord.self, from: path))
             }
         }
         return records.sorted { $0.1.savedAt < $1.1.savedAt }
@@ -124,7 +126,7 @@ package struct BackupRecords: Sendable {
     private func write(_ record: BackupRecord, to path: String) -> Bool {
         let isWritten = withWarningOnFailure("the state of the backup \(record.backup.location) can't be saved") {
             try StateDirectory.create(URL(fileURLWithPath: path).deletingLastPathComponent())
-            try SafeFile.write(try JSONEncoder().encode(record), to: path, mode: 0o600)
+            try SafeFile.write(try Self.format.encode(record), to: path, mode: 0o600)
             return true
         }
         return isWritten ?? false

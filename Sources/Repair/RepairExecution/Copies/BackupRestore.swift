@@ -6,6 +6,7 @@ package import Nodes
 import RESP
 package import RepairPlanning
 import RuleFormat
+import Samples
 
 /// Compares a backup with the masters that serve its keys now, and restores the missing keys.
 package struct BackupRestore: Sendable {

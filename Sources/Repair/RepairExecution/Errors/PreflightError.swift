@@ -1,8 +1,9 @@
 import ClusterModel
 import Examination
 import Localization
-package import Nodes
+import Nodes
 package import RepairPlanning
+package import Samples
 
 /// Why a repair, an undo or a restore is refused before its first step.
 package enum PreflightError: Error {

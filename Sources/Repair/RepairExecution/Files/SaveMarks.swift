@@ -4,6 +4,7 @@ package import Nodes
 import Platform
 import RESP
 package import RepairPlanning
+import Samples
 
 /// Shows, without access to a server's files, that rcdoctor has saved the last change of its settings or users.
 ///

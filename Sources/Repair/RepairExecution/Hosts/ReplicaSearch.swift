@@ -6,6 +6,7 @@ import Nodes
 import Platform
 import RESP
 import RepairPlanning
+import Samples
 
 /// Finds the replicas that wait for a stopped master, which nothing lists without a cluster or Sentinel.
 ///

@@ -12,6 +12,8 @@ import Synchronization
 /// The format is JSON Lines, one ``JournalEntry`` each. A file that can't be created, written or parsed throws
 /// ``JournalError``.
 package struct Journal: Sendable {
+    /// Its version is in the first line.
+    private static let format = StoredFormat(version: 1)
     /// The last large journal that was decoded, by its content: a repair reads its journal several times at the end.
     private static let lastDecoded = Mutex<(data: Data, entries: [JournalEntry])?>(nil)
     /// Smaller journals take only milliseconds to decode.
@@ -103,12 +105,6 @@ package struct Journal: Sendable {
         return (try? JSONDecoder().decode(JournalEntry.self, from: lastLine)) == nil
     }
 
-    /// Whether the journal is too old to be read.
-    var isFromUnsupportedRelease: Bool {
-        guard let data = FileManager.default.contents(atPath: path) else { return false }
-        return UnsupportedRelease(json: data.prefix { $0 != UInt8(ascii: "\n") }) != nil
-    }
-
     /// Uniquely identifies this repair.
     var name: String { URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent }
 
@@ -172,7 +168,8 @@ package struct Journal: Sendable {
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         let handle = FileHandle(fileDescriptor: try SafeFile.open(path, flags: O_RDWR), closeOnDealloc: true)
         try Self.seekPastLastLine(handle)
-        try handle.write(contentsOf: try encoder.encode(entry) + Data("\n".utf8))
+        let line = try entry.event == .started ? Self.format.encode(entry, using: encoder) : encoder.encode(entry)
+        try handle.write(contentsOf: line + Data("\n".utf8))
         try handle.synchronize()
         TestKill.journalWritten()
     }
@@ -214,11 +211,10 @@ package struct Journal: Sendable {
 
     private func decode(_ data: Data) throws -> [JournalEntry] {
         let lines = data.split(separator: UInt8(ascii: "\n"))
-        if let release = lines.first.flatMap(UnsupportedRelease.init) {
-            throw JournalError(
-                "the journal \(path) was written by rcdoctor \(release.version), and this version can't resume or undo it. "
-                    + "Use that release, or run rcdoctor fix HOST:PORT for a new plan. Nothing was changed."
-            )
+        do {
+            try Self.format.requireKnownVersion(of: lines.first ?? Data(), in: path)
+        } catch {
+            throw JournalError("\(error) Nothing was changed.")
         }
         let entries: [JournalEntry] = try lines.enumerated().compactMap { index, line in
             do {

@@ -1,8 +1,9 @@
 import ClusterModel
 package import Examination
 import Localization
-package import Nodes
+import Nodes
 package import RepairPlanning
+package import Samples
 
 /// A request and its progress, read from its journal.
 package struct JournalState: Sendable {

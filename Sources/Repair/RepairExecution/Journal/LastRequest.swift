@@ -6,6 +6,8 @@ import Platform
 /// The newest journal doesn't show that: a repeated request continues an older journal, and a request that has nothing
 /// to do, or is refused, has none.
 package struct LastRequest: Codable {
+    private static let format = StoredFormat(version: 1)
+
     /// The path of its journal; nil if the request has changed nothing.
     package let journal: String?
     /// The subcommand and its arguments.
@@ -18,15 +20,21 @@ package struct LastRequest: Codable {
 
     /// Nil if no request is recorded in the state directory.
     static func read(in state: URL) -> LastRequest? {
-        guard let data = FileManager.default.contents(atPath: path(in: state)) else { return nil }
-        return (try? JSONDecoder().decode(LastRequest.self, from: data)) ?? LastRequest(journal: nil, arguments: nil)
+        let path = path(in: state)
+        guard FileManager.default.fileExists(atPath: path) else { return nil }
+        do {
+            return try format.read(LastRequest.self, from: path)
+        } catch {
+            if error is NewerFormatError { Warnings.report("\(error)") }
+            return LastRequest(journal: nil, arguments: nil)
+        }
     }
 
     func write(in state: URL) {
         let path = Self.path(in: state)
         let isWritten = withWarningOnFailure("a later --undo needs the path of the journal") {
             try StateDirectory.create(state)
-            try SafeFile.write(JSONEncoder().encode(self), to: path, mode: 0o600)
+            try SafeFile.write(Self.format.encode(self), to: path, mode: 0o600)
             return true
         }
         // The earlier request must not pass for the last one. Emptying the file works even on a full disk.

@@ -8,6 +8,7 @@ import Nodes
 import Platform
 package import RepairPlanning
 import RuleFormat
+import Samples
 
 /// The journals of earlier repairs on this host.
 package struct RepairHistory {
@@ -24,8 +25,7 @@ package struct RepairHistory {
 
     private let state: URL?
     private let newestFirst: [Journal]
-    /// Without the journals of unsupported releases, which would cause a warning in every scan.
-    private var recent: [Journal] { newestFirst.prefix(Self.searchLimit).filter { !$0.isFromUnsupportedRelease } }
+    private var recent: [Journal] { Array(newestFirst.prefix(Self.searchLimit)) }
 
     /// - Parameter state: the state directory; without one, the history is empty.
     package init(in state: URL? = StateDirectory.url()) {

@@ -8,6 +8,8 @@ package import RepairPlanning
 ///
 /// JSON; passwords are named, never written.
 package struct SavedPlan: Codable, Sendable {
+    private static let format = StoredFormat(version: 2)
+
     package let schema: Int
     package let tool: String
     /// RFC 3339, UTC.
@@ -18,7 +20,7 @@ package struct SavedPlan: Codable, Sendable {
     package let plan: RepairPlan
 
     package init(plan: RepairPlan, cluster: ClusterIdentity, tool: String) {
-        schema = 2
+        schema = Self.format.version
         made = Date.now.formatted(.iso8601)
         self.tool = tool
         targets = cluster.targets
@@ -31,19 +33,18 @@ package struct SavedPlan: Codable, Sendable {
         guard let data = FileManager.default.contents(atPath: path) else {
             throw JournalError("cannot read the plan \(path). Specify a file written by --plan-out.")
         }
-        if let release = UnsupportedRelease(json: data) { throw Self.otherVersion(release.version, path: path) }
         do {
-            self = try JSONDecoder().decode(SavedPlan.self, from: data)
+            self = try Self.format.decode(SavedPlan.self, from: data, in: path)
+        } catch let error as NewerFormatError {
+            throw JournalError("\(error) Nothing was changed.")
         } catch {
             throw JournalError(
                 "\(path) is not a plan from this version of rcdoctor fix --plan-out. Nothing was changed."
             )
         }
-        guard schema == 2 else { throw Self.otherVersion(tool, path: path) }
-    }
-
-    private static func otherVersion(_ version: String, path: String) -> JournalError {
-        JournalError("\(path) was written by another version (\(version)). Recreate the plan with --plan-out.")
+        guard schema == Self.format.version else {
+            throw JournalError("\(path) was written by another version (\(tool)). Recreate the plan with --plan-out.")
+        }
     }
 
     package var cluster: ClusterIdentity { ClusterIdentity(targets: targets, members: members) }

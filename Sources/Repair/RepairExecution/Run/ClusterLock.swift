@@ -4,6 +4,7 @@ import Foundation
 package import Nodes
 import Platform
 import RESP
+import Samples
 
 /// Keeps two rcdoctor processes, on any hosts, from operating on one cluster at the same time.
 ///

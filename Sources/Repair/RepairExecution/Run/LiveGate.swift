@@ -8,6 +8,7 @@ import Platform
 import RESP
 import RepairPlanning
 import RuleFormat
+import Samples
 
 /// Evaluates the gate right before a step, with fresh replies from the nodes that the step affects.
 actor LiveGate {

@@ -6,6 +6,7 @@ import Nodes
 import Platform
 import RESP
 import RepairPlanning
+import Samples
 import ServerConnection
 
 /// What a repair needs of a `ServerConnection`; tests replace it with a simulated server.

@@ -5,6 +5,7 @@ import Nodes
 import Platform
 import RESP
 import RepairPlanning
+import Samples
 
 /// The users and passwords with which a repair authenticates, while its own steps may change the passwords.
 struct RepairCredentials: Sendable {

@@ -2,6 +2,7 @@ import ClusterModel
 package import Examination
 package import Foundation
 package import Nodes
+import Samples
 
 /// The two locks under which running servers are changed: a `LocalLock` and a `ClusterLock`.
 package struct RepairLocks: ~Copyable {

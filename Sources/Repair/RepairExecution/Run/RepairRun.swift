@@ -6,6 +6,7 @@ import Nodes
 import Platform
 import RepairPlanning
 import RuleFormat
+import Samples
 
 /// One round of a repair: one finding at a time, with a rescan in between.
 ///

@@ -4,6 +4,7 @@ import Examination
 import Facts
 import Nodes
 import Platform
+import Samples
 
 /// Examines the cluster between the steps of a repair.
 struct Rescanner: Sendable {

@@ -3,6 +3,7 @@ import Nodes
 import Platform
 import RESP
 import RepairPlanning
+import Samples
 
 /// Runs SENTINEL FAILOVER without losing an acknowledged write.
 ///

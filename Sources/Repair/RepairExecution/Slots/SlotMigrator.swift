@@ -254,7 +254,8 @@ struct SlotMigrator {
         let strays = slots.filter { !claimed.contains($0) }
         let disputed = slots.filter { claimed.contains($0) }
         if !disputed.isEmpty, view[move.target.id] == nil { return try await releaseDisputed(disputed) }
-        // An importing node ignores gossip about the slot's owner, and MIGRATE requires the slot to have an owner.
+        // An importing node ignores gossip about the slot's owner, even after a failover (Redis 7.2.11 and 8.8.0), and
+        // MIGRATE requires the slot to have an owner.
         let unowned = strays.filter { slot in !view.nodes.contains { $0.slots.contains(slot) } }
         try await setSlots(unowned, node: source, state: "NODE", id: move.target.id)
         try await setSlots(strays, node: source, state: "IMPORTING", id: move.target.id)

@@ -9,6 +9,7 @@ import Localization
 import Nodes
 import RESP
 import RuleFormat
+import Samples
 import ServerConnection
 
 /// Checks the actions of advice with the gate, and renders them.

@@ -6,6 +6,7 @@ import Hosts
 import Localization
 import Nodes
 import RuleFormat
+import Samples
 import ServerConnection
 
 /// Writes the actions of one instruction as shell commands for the operator's platform, server and connection.
@@ -402,7 +403,12 @@ struct CommandRenderer {
                 || node.map(hosts.localNodes.contains) == true && !connection.hostOptions.contains("--via")
                 || endpoint?.isOnlyLocal == true && !connection.hasRemoteShell
             let remote = endpoint.flatMap {
-                connection.shell.commandLine(line, on: $0, routes: connection.routes, joining: ShellLine.joining)
+                facts.examination.suggestedShell.commandLine(
+                    line,
+                    on: $0,
+                    routes: connection.routes,
+                    joining: ShellLine.joining
+                )
             }
             if !isHere, remote == nil { notes.append(language.localized("Run this on the server's host.")) }
             commands.append(isHere ? line : remote ?? line)

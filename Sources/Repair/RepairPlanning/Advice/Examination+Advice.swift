@@ -6,6 +6,7 @@ package import Localization
 import Nodes
 package import RuleFormat
 package import Rules
+import Samples
 
 extension Examination {
     /// The language that the rules were loaded in, which is also used for the messages of a plan.

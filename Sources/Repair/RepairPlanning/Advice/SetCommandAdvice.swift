@@ -3,6 +3,7 @@ import Diagnosis
 import Examination
 import Nodes
 import RuleFormat
+import Samples
 
 /// Finds the advice that `rcdoctor set` can carry out, in place of redis-cli commands for each node.
 struct SetCommandAdvice {

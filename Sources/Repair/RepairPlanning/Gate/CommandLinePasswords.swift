@@ -8,6 +8,7 @@ import Hosts
 import Localization
 import Nodes
 import Platform
+import Samples
 
 extension RepairPlan {
     /// Keeps the passwords of each server's command line out of its config file; a part of ``PlanReview``.

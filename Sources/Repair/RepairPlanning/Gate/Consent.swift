@@ -4,6 +4,7 @@ import Diagnosis
 package import Examination
 import Nodes
 import RuleFormat
+import Samples
 
 /// The actions that the operator has confirmed, and the state of the cluster at that time.
 package struct Consent {

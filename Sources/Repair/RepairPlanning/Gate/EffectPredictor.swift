@@ -391,6 +391,8 @@ struct EffectPredictor {
     }
 
     /// A replica deletes its keys in a slot on learning that its master has lost the slot, even with its link down.
+    ///
+    /// Redis 8.8.0 does so; 7.2.11 leaves the deletion to the replication stream.
     private mutating func claim(_ slots: SlotSet, for owner: NodeName) {
         for (name, master) in state.masters where name != owner && !master.slots.intersection(slots).isEmpty {
             for replica in state.disconnectedDatasets(near: name) { sync(replica, from: copies[name]) }

@@ -5,6 +5,7 @@ import Examination
 import Hosts
 import Localization
 import RuleFormat
+import Rules
 
 /// Decides which of the repairs for a finding run by default, which the operator must select, and which are withheld.
 ///

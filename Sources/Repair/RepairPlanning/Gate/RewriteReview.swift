@@ -8,6 +8,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Replaces CONFIG REWRITE and ACL SAVE with advice where they would be useless or harmful; a part of ``PlanReview``.
 struct RewriteReview {

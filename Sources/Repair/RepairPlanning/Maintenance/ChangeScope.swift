@@ -6,6 +6,7 @@ import Facts
 import GRDB
 import Hosts
 import Nodes
+import Samples
 
 /// The members whose passwords and settings change together: a cluster, or one replication group with its Sentinels.
 struct ChangeScope {

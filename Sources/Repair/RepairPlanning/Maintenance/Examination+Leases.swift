@@ -2,6 +2,7 @@ package import ClusterModel
 package import Examination
 package import Localization
 import Nodes
+import Samples
 
 extension Examination {
     /// The leases of these nodes as an obstacle, with the command that ends them.

@@ -3,6 +3,7 @@ import Derivations
 import Examination
 import Facts
 import Nodes
+import Samples
 
 /// Plans coordinated failovers to fully synced replicas, which lose no acknowledged write.
 ///

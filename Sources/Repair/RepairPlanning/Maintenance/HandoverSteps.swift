@@ -5,6 +5,7 @@ import Facts
 import Localization
 import Nodes
 import RuleFormat
+import Samples
 
 /// Writes the steps of a handover without Sentinel, and the parts that all handovers share.
 struct HandoverSteps {

@@ -4,6 +4,7 @@ import Diagnosis
 package import Examination
 import Nodes
 import RuleFormat
+import Samples
 
 /// A change that the operator requests on a working cluster.
 package enum Maintenance: Sendable, Hashable, Codable {

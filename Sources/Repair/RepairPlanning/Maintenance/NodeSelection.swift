@@ -9,6 +9,7 @@ import Localization
 import Nodes
 import Platform
 import Rules
+import Samples
 import ServerConnection
 
 /// The servers and Sentinels that the operator has named by address, node ID, host or pod.

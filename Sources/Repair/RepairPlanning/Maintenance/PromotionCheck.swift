@@ -4,6 +4,7 @@ import Examination
 import Facts
 import Localization
 import Nodes
+import Samples
 
 /// Decides whether a replica can replace its running master without losing writes or locking out clients.
 struct PromotionCheck {

@@ -4,6 +4,7 @@ import Examination
 import Facts
 import Localization
 import Nodes
+import Samples
 
 /// Whether enough replicas and Sentinels remain without some nodes, once these are drained.
 struct RedundancyCheck {

@@ -9,6 +9,7 @@ import Hosts
 import Localization
 import Nodes
 import RuleFormat
+import Samples
 
 /// Whether running nodes would start again from their files as intended, and rejoin the other nodes.
 struct RestartCheck {

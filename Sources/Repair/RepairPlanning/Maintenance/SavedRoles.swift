@@ -5,6 +5,7 @@ import Facts
 import GRDB
 import Nodes
 import Platform
+import Samples
 
 /// Whether the servers outside a cluster would keep their roles after a restart.
 struct SavedRoles {

@@ -1,5 +1,6 @@
 package import ClusterModel
-package import Nodes
+import Nodes
+package import Samples
 
 /// The replica that a Sentinel must promote, although SENTINEL FAILOVER takes no replica.
 ///

@@ -8,6 +8,7 @@ import Hosts
 import Localization
 import Nodes
 import RuleFormat
+import Samples
 
 /// Plans the handover of one master that a Sentinel monitors.
 ///

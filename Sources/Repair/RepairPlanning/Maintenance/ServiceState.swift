@@ -8,6 +8,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Which masters serve clients, and which replicas keep up with them.
 ///

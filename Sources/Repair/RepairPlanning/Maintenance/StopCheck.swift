@@ -6,6 +6,7 @@ import Facts
 import Localization
 import Nodes
 import RuleFormat
+import Samples
 
 /// Whether some nodes can be stopped together now, without a failover, a loss of service or a loss of data.
 package struct StopCheck {

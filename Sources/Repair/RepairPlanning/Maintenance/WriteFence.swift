@@ -6,6 +6,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Temporary settings that make a master reject writes as soon as one of its replicas is promoted.
 ///

@@ -4,6 +4,7 @@ package import Diagnosis
 package import Examination
 import Localization
 import Nodes
+import Samples
 
 extension Examination {
     /// Whether some writes are known to exist only in a backup.

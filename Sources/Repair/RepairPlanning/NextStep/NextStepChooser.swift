@@ -8,6 +8,7 @@ package import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Derives the one recommendation for running nodes from the diagnosis.
 ///

@@ -7,6 +7,7 @@ import Hosts
 import Localization
 import Nodes
 import RuleFormat
+import Samples
 
 /// What the operator has to do for the absent members that the plan does not bring back.
 struct OperatorRequests {

@@ -1,6 +1,7 @@
 package import ClusterModel
 package import Examination
 package import Nodes
+import Samples
 
 /// Keeps rcdoctor able to authenticate while a plan changes passwords.
 extension ClusterAccess {

@@ -1,5 +1,6 @@
 package import ClusterModel
-package import Nodes
+import Nodes
+import Samples
 
 extension NodeSample {
     /// Whether the server has ACL users, which can have several passwords (6.0 and later).

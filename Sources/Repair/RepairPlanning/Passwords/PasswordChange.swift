@@ -5,6 +5,7 @@ import Examination
 import Localization
 import Nodes
 import RuleFormat
+import Samples
 
 /// The steps that move servers, replicas and Sentinels to one password of one user.
 ///

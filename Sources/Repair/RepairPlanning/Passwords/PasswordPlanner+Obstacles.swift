@@ -9,6 +9,7 @@ import Localization
 import Nodes
 import Platform
 import RuleFormat
+import Samples
 
 /// The reasons to refuse a password change.
 extension PasswordPlanner {

@@ -6,6 +6,7 @@ import Hosts
 import Localization
 import Nodes
 import RuleFormat
+import Samples
 
 /// Plans `rcdoctor password` from the running and the saved state, so that a repeated run does only what is left.
 ///

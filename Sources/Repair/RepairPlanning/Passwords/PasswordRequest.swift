@@ -2,6 +2,7 @@ package import ClusterModel
 package import Examination
 import Nodes
 import RuleFormat
+import Samples
 
 /// What `rcdoctor password` was asked to do; the passwords themselves are only in the vault.
 package struct PasswordRequest: Sendable, Hashable, Codable {

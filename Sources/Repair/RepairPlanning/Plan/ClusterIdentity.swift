@@ -1,7 +1,8 @@
 package import ClusterModel
 import Derivations
 package import Examination
-package import Nodes
+import Nodes
+package import Samples
 
 /// The nodes that a plan, a journal or a backup was made for: others may have the same addresses later.
 package struct ClusterIdentity: Sendable, Hashable, Codable {

@@ -1,6 +1,7 @@
 package import ClusterModel
-package import Nodes
+import Nodes
 package import RESP
+package import Samples
 
 /// One word of a repair command: plain, or the name of a password that is looked up in memory when the step runs.
 package enum CommandWord: Sendable, Hashable, Codable {

@@ -1,7 +1,8 @@
 package import ClusterModel
 import Localization
-package import Nodes
+import Nodes
 package import RESP
+package import Samples
 
 /// Something that must hold at a node: before a step (guard) or after it (check).
 ///

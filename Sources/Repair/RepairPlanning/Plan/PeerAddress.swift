@@ -3,6 +3,7 @@ package import Derivations
 import Examination
 import Facts
 import Nodes
+import Samples
 
 /// The address of a server as another server, the receiver, must be given it.
 ///

@@ -2,8 +2,9 @@ package import ClusterModel
 import Derivations
 package import Diagnosis
 package import Examination
-package import Nodes
+import Nodes
 package import RuleFormat
+package import Samples
 
 /// Everything that can be done about a diagnosis, in order, and what is left for a person.
 package struct RepairPlan: Sendable, Hashable, Codable {

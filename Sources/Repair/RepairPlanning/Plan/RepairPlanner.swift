@@ -9,6 +9,7 @@ import Nodes
 import Platform
 import RuleFormat
 import Rules
+import Samples
 
 /// Turns the findings of an examination into a plan.
 ///

@@ -2,6 +2,7 @@ package import ClusterModel
 import Diagnosis
 import Nodes
 package import RuleFormat
+import Samples
 
 /// One command on one node, or one slot migration, with its guards, checks and undo.
 package struct RepairStep: Sendable, Hashable {

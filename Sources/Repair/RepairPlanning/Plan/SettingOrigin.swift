@@ -6,6 +6,7 @@ import Hosts
 import Localization
 import Nodes
 import RuleFormat
+import Samples
 
 /// Where a server in a container reads its settings at startup; a change persists only if it is made there.
 struct SettingOrigin {

@@ -6,8 +6,9 @@ import Examination
 import Facts
 import HostAccess
 import Hosts
-package import Nodes
+import Nodes
 import RuleFormat
+package import Samples
 
 /// Membership queries for procedures.
 extension Examination {

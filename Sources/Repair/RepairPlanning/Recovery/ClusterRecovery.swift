@@ -4,6 +4,7 @@ import Examination
 import Localization
 import Nodes
 import RuleFormat
+import Samples
 
 /// The commands of a ``Recovery`` in a cluster.
 ///

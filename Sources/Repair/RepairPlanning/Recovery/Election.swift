@@ -6,6 +6,7 @@ import Facts
 import Nodes
 import Platform
 import RuleFormat
+import Samples
 
 /// An automatic failover that is under way, and that can succeed.
 struct Election {

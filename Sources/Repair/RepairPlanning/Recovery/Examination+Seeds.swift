@@ -1,6 +1,7 @@
 package import ClusterModel
 package import Examination
 import Nodes
+import Samples
 
 extension Examination {
     /// The seeds for the scans during a repair.

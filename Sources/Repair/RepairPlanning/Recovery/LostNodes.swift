@@ -6,6 +6,7 @@ import Hosts
 import Localization
 import Nodes
 import RuleFormat
+import Samples
 
 /// Checks the operator's declaration that nodes are permanently lost, and plans the recovery without them.
 ///

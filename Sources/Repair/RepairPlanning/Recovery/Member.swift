@@ -3,6 +3,7 @@ import Derivations
 import Examination
 import Facts
 import Nodes
+import Samples
 
 /// A server known to the reachable nodes, with the reason why it does not respond.
 struct Member: Equatable {

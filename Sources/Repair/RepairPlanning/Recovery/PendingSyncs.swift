@@ -4,6 +4,7 @@ import Diagnosis
 import Examination
 import Nodes
 import RuleFormat
+import Samples
 
 /// The running replicas whose data the servers may overwrite by themselves, whatever the rest of the plan does.
 struct PendingSyncs {

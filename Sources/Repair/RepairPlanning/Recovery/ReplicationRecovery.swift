@@ -9,6 +9,7 @@ import Localization
 import Nodes
 import Platform
 import RuleFormat
+import Samples
 
 /// The commands of a ``Recovery`` outside of a cluster, with or without Sentinels.
 struct ReplicationRecovery {

@@ -8,6 +8,8 @@ import Hosts
 import Localization
 import Nodes
 import RuleFormat
+import Rules
+import Samples
 
 /// Syncs a master from its replica, then restores the roles, because clients know only the master's address.
 ///

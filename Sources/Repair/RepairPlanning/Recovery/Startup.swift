@@ -7,6 +7,7 @@ import Facts
 import Hosts
 import Nodes
 import RuleFormat
+import Samples
 
 /// Whether rcdoctor can start a stopped server.
 ///

@@ -2,6 +2,7 @@ import ClusterModel
 import Localization
 import Nodes
 import Rules
+import Samples
 
 /// Why the servers are not healthy enough for planned work, or are not known to be.
 enum ServiceObstacle: Refusal, Equatable {

@@ -7,6 +7,7 @@ import Hosts
 import Localization
 import Nodes
 import RuleFormat
+import Samples
 
 /// The part of a request's goal that no finding shows once the request has begun.
 ///

@@ -2,8 +2,9 @@ package import ClusterModel
 import Diagnosis
 package import Examination
 import Localization
-package import Nodes
+import Nodes
 import RuleFormat
+package import Samples
 
 /// What the operator has asked for, independent of the steps that achieve it.
 ///

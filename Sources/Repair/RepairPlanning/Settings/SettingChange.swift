@@ -3,6 +3,7 @@ import Derivations
 import Examination
 import Localization
 import Nodes
+import Samples
 
 /// A new value of one setting on one server, with its place in the order, its checks and its consequences.
 ///

@@ -8,6 +8,7 @@ import Hosts
 import Localization
 import Nodes
 import RuleFormat
+import Samples
 
 /// Plans `rcdoctor set` from the running and the saved values, so that a repeated run does only what is left.
 struct SettingPlanner {

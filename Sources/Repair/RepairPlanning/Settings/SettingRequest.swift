@@ -1,5 +1,6 @@
 import ClusterModel
 import RuleFormat
+import UserText
 
 /// What `rcdoctor set` was asked to do.
 package struct SettingRequest: Sendable, Hashable, Codable {

@@ -6,6 +6,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Writes the commands of an upgrade with the operator's connection options.
 struct UpgradeCommands {

@@ -5,6 +5,7 @@ import Facts
 import Localization
 import Nodes
 import RuleFormat
+import Samples
 
 /// Plans an upgrade as actions that pass the gate, and writes them down as instructions for the operator.
 ///
@@ -149,7 +150,7 @@ package struct UpgradePlanner {
     }
 
     private mutating func addNotesOnFiles() {
-        // An AOF holds no replication ID or offset (Redis 7.2.11, 8.8.0, Valkey 9.1.0).
+        // An AOF holds no replication ID (Redis 7.2.11, 8.8.0, Valkey 9.1.0), although 8.8.0 restores the offset.
         if scope.remainingServers.contains(where: { $0.role == .replica && $0.usesAOF }) {
             plan.notes.append(
                 language.localized("Each replica with appendonly yes needs a full sync after its restart.")

@@ -4,6 +4,7 @@ import Examination
 import Facts
 import Localization
 import Nodes
+import Samples
 
 /// Plans the restarts and failovers of an upgrade in their order.
 ///

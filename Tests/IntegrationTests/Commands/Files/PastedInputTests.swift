@@ -55,8 +55,9 @@ import Testing
         arguments: [
             ("echo my cluster is broken | rcdoctor scan -", "contains no Redis or Valkey command output"),
             ("rcdoctor scan - < /dev/null", "is empty"),
-            ("rcdoctor scan /dev/zero", "binary"), ("rcdoctor scan gone.txt", "No such file"),
-            ("printf '\\037\\213broken' > a.gz; rcdoctor scan a.gz", "damaged"),
+            ("rcdoctor scan /dev/zero", "contains no Redis"), ("rcdoctor scan /bin/sh", "binary"),
+            ("rcdoctor scan gone.txt", "No such file"),
+            ("seq 1000 | gzip | head -c 100 > a.gz; rcdoctor scan a.gz", "damaged"),
         ]
     )
     func notUnderstood(_ command: String, reason: String) async throws {

@@ -6,6 +6,7 @@ import Facts
 import Localization
 import Nodes
 import RuleFormat
+import Samples
 
 /// Everything that the gate knows about a deployment, as it is or as earlier actions will leave it.
 package struct ClusterState: Sendable {

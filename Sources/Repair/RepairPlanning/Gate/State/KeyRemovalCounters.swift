@@ -1,6 +1,7 @@
 package import ClusterModel
 package import Examination
 import Nodes
+import Samples
 
 /// A server's counters of legitimately removed keys.
 package struct KeyRemovalCounters: Sendable {

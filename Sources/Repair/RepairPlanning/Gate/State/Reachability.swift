@@ -3,6 +3,7 @@ import Derivations
 import Examination
 import Hosts
 import Nodes
+import Samples
 
 /// The addresses that lead to a server only from where rcdoctor runs, and so must not be given to some receivers.
 struct Reachability: Sendable {

@@ -4,6 +4,7 @@ import Facts
 import GRDB
 import Nodes
 import Platform
+import Samples
 
 /// The commands that servers are known to refuse, because they lack them or have rejected them during the scan.
 struct RefusedCommands {

@@ -7,6 +7,7 @@ import GRDB
 import Hosts
 import Nodes
 import Platform
+import Samples
 import Synchronization
 
 /// The part of ``ClusterState`` that no action changes.

@@ -3,6 +3,7 @@ import Diagnosis
 import Examination
 import Facts
 import Nodes
+import Samples
 
 /// Makes nodes announce the bus port on which they still listen after CONFIG SET tls-cluster.
 ///

@@ -6,6 +6,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Clears leftover slots from a node that belongs to no cluster, so that it can be added.
 ///

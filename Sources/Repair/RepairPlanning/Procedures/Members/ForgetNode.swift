@@ -8,6 +8,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Makes every node forget an ID in one burst, so that gossip does not bring it back.
 ///

@@ -3,6 +3,7 @@ import Diagnosis
 import Examination
 import Nodes
 import RuleFormat
+import Samples
 
 /// Forms a cluster from empty nodes: masters and replicas spread over the hosts, every step verified from every node.
 ///

@@ -6,6 +6,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Clears a stale FAIL flag with CLUSTER FORGET and CLUSTER MEET on the nodes that report the flag.
 struct MeetAgain: Procedure {

@@ -5,6 +5,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Introduces a node that has lost its node ID, has never joined the cluster, or is unknown to some members.
 ///

@@ -4,6 +4,7 @@ import Diagnosis
 import Examination
 import Nodes
 import RuleFormat
+import Samples
 
 /// Brings back masters that have lost their nodes.conf and kept their data, where no replica can be promoted.
 ///

@@ -5,6 +5,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Resolves a duplicate announced address by resetting it on the node that is actually at another address.
 struct ResetAnnouncedAddress: Procedure {

@@ -3,6 +3,7 @@ import Diagnosis
 import Examination
 import Nodes
 import RuleFormat
+import Samples
 
 /// Gives new IDs to servers that were all started from one copy of nodes.conf, so that they can form a cluster.
 ///

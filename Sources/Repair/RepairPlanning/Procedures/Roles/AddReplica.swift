@@ -7,6 +7,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Gives a master a replica from a shard that can spare one.
 struct AddReplica: Procedure {

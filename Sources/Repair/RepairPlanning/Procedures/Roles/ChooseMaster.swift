@@ -7,6 +7,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Resolves a replication loop by choosing one master: the shard's existing one, or else the newest dataset.
 struct ChooseMaster: Procedure {

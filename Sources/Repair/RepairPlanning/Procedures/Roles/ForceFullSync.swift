@@ -6,6 +6,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Forces a full sync on a replica that has dropped keys on its own.
 ///

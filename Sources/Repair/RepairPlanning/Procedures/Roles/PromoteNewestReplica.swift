@@ -7,6 +7,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Promotes a replica that has more data than its master, before a sync can overwrite that data.
 struct PromoteNewestReplica: Procedure {

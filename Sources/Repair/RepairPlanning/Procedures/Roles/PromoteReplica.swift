@@ -4,6 +4,8 @@ import Examination
 import Localization
 import Nodes
 import RuleFormat
+import Rules
+import Samples
 
 /// The forced failover from a master whose process is running: one that is busy, has lost data, or has a new ID.
 ///

@@ -5,6 +5,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Attaches a replica to a master with slots if its current master is unknown, lost, or itself a replica.
 struct ReattachReplica: Procedure {

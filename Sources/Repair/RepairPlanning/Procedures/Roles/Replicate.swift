@@ -4,6 +4,7 @@ import Diagnosis
 import Examination
 import Nodes
 import RuleFormat
+import Samples
 
 /// The step that makes a node the replica of a master.
 struct Replicate {

@@ -6,6 +6,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Spreads the masters evenly over the hosts, so that no host has the majority.
 struct SpreadMasters: Procedure {

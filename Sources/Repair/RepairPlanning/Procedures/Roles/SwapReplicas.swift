@@ -5,6 +5,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Exchanges the replicas of two shards, so that neither shares the host of its master.
 struct SwapReplicas: Procedure {

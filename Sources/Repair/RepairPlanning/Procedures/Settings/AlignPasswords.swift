@@ -7,6 +7,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Gives all nodes one password, in an order that breaks nothing.
 ///

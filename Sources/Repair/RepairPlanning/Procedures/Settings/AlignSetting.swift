@@ -6,6 +6,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Changes a node's setting to the majority value, or applies this node's value to the other nodes.
 struct AlignSetting: Procedure {

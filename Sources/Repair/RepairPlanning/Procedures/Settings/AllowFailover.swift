@@ -5,6 +5,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Enables failover on a replica, and on its master, which will be a replica after the next failover.
 struct AllowFailover: Procedure {

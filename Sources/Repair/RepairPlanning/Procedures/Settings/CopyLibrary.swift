@@ -5,6 +5,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Copies a function library to the masters that lack it, without replacing a different library of the same name.
 struct CopyLibrary: Procedure {

@@ -5,6 +5,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Enables persistence on a shard that has none, matching the other shards, or on a master, matching its replica.
 struct EnablePersistence: Procedure {

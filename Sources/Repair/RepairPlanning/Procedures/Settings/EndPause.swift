@@ -5,6 +5,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Ends CLIENT PAUSE on a node that still responds.
 ///

@@ -5,6 +5,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Enlarges the replication backlog, or the output buffer limit for replicas, on a master and all its peers.
 ///

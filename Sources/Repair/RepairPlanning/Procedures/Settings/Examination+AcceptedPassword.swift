@@ -1,6 +1,7 @@
 import ClusterModel
 package import Examination
-package import Nodes
+import Nodes
+package import Samples
 
 extension Examination {
     /// Returns a reference to a known password that all of the nodes accept for a user.

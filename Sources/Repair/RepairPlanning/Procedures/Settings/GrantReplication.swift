@@ -5,6 +5,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Grants the replication user its permissions on every node, since any may become the master.
 ///

@@ -7,6 +7,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Persists runtime settings that were never in the file.
 ///

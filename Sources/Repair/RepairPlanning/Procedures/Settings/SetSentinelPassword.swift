@@ -6,6 +6,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Gives Sentinels the password of the master that rejects them.
 ///

@@ -6,6 +6,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Kills the script that blocks a node; if it has written and can't be killed, fails over to a replica.
 struct StopScript: Procedure {

@@ -7,6 +7,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Assigns unowned slots to the master that the evidence points to.
 ///

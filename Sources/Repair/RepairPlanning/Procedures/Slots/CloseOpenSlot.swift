@@ -5,6 +5,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Closes slots that are open on one side only if no key has moved; otherwise finishes their migration.
 struct CloseOpenSlot: Procedure {

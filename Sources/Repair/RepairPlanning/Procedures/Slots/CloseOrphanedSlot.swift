@@ -6,6 +6,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Resolves an open slot whose migration peer is lost.
 ///

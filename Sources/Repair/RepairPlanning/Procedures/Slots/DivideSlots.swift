@@ -5,6 +5,8 @@ import Facts
 import Localization
 import Nodes
 import RuleFormat
+import Rules
+import Samples
 
 /// Assigns slots to nodes that know each other but own no slots.
 ///

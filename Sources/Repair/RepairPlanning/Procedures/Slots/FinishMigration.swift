@@ -5,6 +5,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Finishes an interrupted slot migration: sets the missing IMPORTING or MIGRATING state, migrates the remaining keys,
 /// and assigns the slot to the target.

@@ -6,6 +6,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Moves keys from a node that doesn't own their slot to the owner.
 ///

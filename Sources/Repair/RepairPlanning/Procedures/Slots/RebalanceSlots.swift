@@ -6,6 +6,7 @@ import Localization
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Assigns every master an equal share of the slots, empty masters included, with the fewest migrations.
 struct RebalanceSlots: Procedure {

@@ -5,6 +5,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Makes an owner reclaim slots that it dropped while all other nodes still assign them to it.
 ///

@@ -5,6 +5,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Settles who owns slots that two masters claim, or that some nodes assign to another node.
 ///

@@ -5,6 +5,7 @@ import Facts
 import Nodes
 import RuleFormat
 import Rules
+import Samples
 
 /// Puts a master without slots to use: as replica of a master that has none, else with a share of the slots.
 struct UseEmptyMaster: Procedure {

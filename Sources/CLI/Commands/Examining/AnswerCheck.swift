@@ -1,0 +1,31 @@
+import Examination
+import Localization
+import Nodes
+import Samples
+
+/// Ends a command whose targets have given nothing to report.
+enum AnswerCheck {
+    /// Exits with 69 or 77 if no node could be examined at all, with 130 if interrupted first.
+    static func require(in examination: Examination) throws {
+        try require(
+            from: examination.sample.nodes,
+            hasResult: examination.hasResult,
+            arguments: examination.sample.commandLine
+        )
+    }
+
+    /// Throws if there is nothing to report, or if the seeds belong to two complete clusters with no member in common.
+    static func require(from nodes: [NodeSample], hasResult: Bool, arguments: ConnectionArguments) throws {
+        if let (first, other) = nodes.seedsOfSeparateClusters {
+            throw CommandError(
+                .usage,
+                localized:
+                    """
+                    \(first.name) and \(other.name) belong to different clusters. Specify the nodes of one cluster at \
+                    a time.
+                    """
+            )
+        }
+        if !hasResult { throw FailedTargets(nodes: nodes, arguments: arguments).error }
+    }
+}

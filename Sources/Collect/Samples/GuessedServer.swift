@@ -1,0 +1,32 @@
+package import ClusterModel
+package import Facts
+
+/// A server at an address that neither the operator, a member, a member's files nor the last scan named.
+///
+/// Where passwords are in use, such a server never becomes a node of the sample. Probes, polls, repairs and later scans
+/// take their addresses from those nodes, so none of them can send a password to it, or to an address that it names.
+package struct GuessedServer: Sendable {
+    /// What rcdoctor was looking for; see `GuessedAddressFact.sought`.
+    package enum Sought: String, Sendable {
+        case lostMember = "lost_member"
+        case movedMember = "moved_member"
+        case sentinel
+        case otherPort = "other_port"
+    }
+
+    package let sought: Sought
+    /// The replies on a connection that was not authenticated.
+    package let sample: NodeSample
+
+    package var address: Endpoint { sample.requestedEndpoint }
+    package var requiresPassword: Bool { sample.state == .noPassword || sample.state == .noPermission }
+
+    package var fact: GuessedAddressFact {
+        GuessedAddressFact(address: address.description, sought: sought.rawValue, requiresPassword: requiresPassword)
+    }
+
+    package init(sought: Sought, sample: NodeSample) {
+        self.sought = sought
+        self.sample = sample
+    }
+}

@@ -1,0 +1,74 @@
+import Foundation
+import SystemPackage
+
+extension Archive {
+    /// What an entry counts towards the limit besides its data, so that the number of files is limited too.
+    private static let bytesPerEntry = 4096
+
+    /// Extracts the regular files, readable by their owner alone; a single file is named `data`.
+    ///
+    /// No symbolic link is created, so no entry can lead out of the directory.
+    ///
+    /// - Returns: the path of the single file, or else of the directory with the files.
+    package func extract(to scratch: ScratchDirectory) throws(UnreadableInputError) -> String {
+        let root = scratch.path + "/files"
+        let result = isSingleFile ? root + "/data" : root
+        mkdir(root, 0o700)
+        // The sizes that an archive declares may be wrong, so the limit applies to the actual output.
+        var size = 0
+        while let entry {
+            size += Self.bytesPerEntry
+            do {
+                try extract(entry, below: root, size: &size)
+            } catch let error as UnreadableInputError {
+                throw error
+            } catch {
+                let place = FilePath.directory(of: scratch.path)
+                throw UnreadableInputError(
+                    "\(entry.path) can't be extracted to \(place): \(SystemReason.of(error)). Set TMPDIR, or extract "
+                        + "the file manually"
+                )
+            }
+            try advance()
+        }
+        return result
+    }
+
+    private func extract(_ entry: Entry, below root: String, size: inout Int) throws {
+        try Self.requireWithinLimit(size)
+        guard entry.isRegularFile || entry.linkTarget != nil else { return }
+        let path = try Self.path(of: entry.path, below: root)
+        try FileManager.default.createDirectory(atPath: FilePath.directory(of: path), withIntermediateDirectories: true)
+        // A later entry replaces an earlier one of the same name.
+        unlink(path)
+        if let target = entry.linkTarget {
+            // This fails only if the target was left out.
+            link(try Self.path(of: target, below: root), path)
+            return
+        }
+        let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
+        guard descriptor >= 0 else { throw Errno(rawValue: errno) }
+        let file = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
+        while case let bytes = try read(upTo: 1 << 20), !bytes.isEmpty {
+            size += bytes.count
+            try Self.requireWithinLimit(size)
+            try file.write(contentsOf: bytes)
+        }
+        // Rules compare the times of a server's files.
+        let time = timespec(tv_sec: entry.modificationTime, tv_nsec: 0)
+        if entry.modificationTime > 0 { futimens(file.fileDescriptor, [time, time]) }
+    }
+
+    private static func path(of name: String, below root: String) throws(UnreadableInputError) -> String {
+        let parts = name.unicodeScalars.split(separator: "/").map { String($0) }.filter { $0 != "." }
+        guard !parts.isEmpty, !parts.contains("..") else {
+            throw UnreadableInputError("the archive has an entry outside its directory. Extract it manually")
+        }
+        return ([root] + parts).joined(separator: "/")
+    }
+
+    private static func requireWithinLimit(_ size: Int) throws(UnreadableInputError) {
+        guard size > ScratchDirectory.maxBytes else { return }
+        throw UnreadableInputError("the contents are larger than 1 GiB. Extract the file manually")
+    }
+}

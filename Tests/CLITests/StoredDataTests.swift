@@ -1,0 +1,190 @@
+import ClusterModel
+import CommandSupport
+import Facts
+import Foundation
+import GRDB
+import Lab
+import Platform
+import TestSupport
+import Testing
+
+@testable import Examination
+@testable import RepairExecution
+
+/// The files in fixtures/stored, which a release has written, and the same files with a newer version.
+@Suite struct StoredDataTests {
+    private let home: StoredFiles
+
+    init() throws { home = try StoredFiles() }
+
+    @Test("a snapshot keeps all its rows and its findings")
+    func snapshot() async throws {
+        let path = try home.install("snapshot.rcd.xz", as: "old.rcd")
+        let saved = try DatabaseQueue(path: path)
+        let store = try FactStore(snapshot: URL(filePath: path))
+        let tables = try saved.inDatabase { try String.fetchAll($0, sql: "SELECT name FROM sqlite_master") }
+        for table in FactCatalogue.collected.map(\.name) where tables.contains(table) {
+            let count = { (db: Database) in try Int.fetchOne(db, sql: "SELECT count(*) FROM \(table)") }
+            #expect(try store.read(count) == saved.inDatabase(count), "\(table)")
+        }
+        let report = try ScanReport(await home.directory.run(["scan", path, "--json"]))
+        #expect(report.serious.contains("replication/replication-user-noperm"))
+    }
+
+    @Test("a history keeps its events")
+    func history() async throws {
+        try home.install("8977be68d7eb.history.xz", inState: "history/8977be68d7eb.history")
+        let run = try await home.directory.run(["history", "--since", "2027-01-01 00:00"])
+        #expect(run.output.contains("replication/only-copy"), "\(run.text)")
+        #expect(run.output.contains("masteruser"), "\(run.text)")
+        #expect(run.errors.isEmpty)
+    }
+
+    @Test("a journal loses no value", arguments: ["repair.journal", "set.journal", "files.journal"])
+    func journal(name: String) throws {
+        let entries = try Journal(path: StoredFiles.fixture(name)).entries()
+        let lines = try Data(contentsOf: URL(filePath: StoredFiles.fixture(name))).split(separator: 0x0A)
+        #expect(entries.count == lines.count)
+        for (entry, line) in zip(entries, lines) { try expectValues(of: line, in: entry) }
+    }
+
+    @Test("a plan and the state files lose no value")
+    func json() throws {
+        func check(_ value: some Encodable, _ name: String) throws {
+            try expectValues(of: Data(contentsOf: URL(filePath: StoredFiles.fixture(name))), in: value)
+        }
+        func check<Value: Codable>(_ type: Value.Type, _ name: String) throws {
+            try check(StoredFormat(version: 1).read(type, from: StoredFiles.fixture(name)), name)
+        }
+        try check(SavedPlan(path: StoredFiles.fixture("plan.json")), "plan.json")
+        try check(BackupRecord.self, "backup.aof.json")
+        try check(LastRequest.self, "last-request.json")
+        try check(Pseudonyms.self, "pseudonyms.json")
+        try check(ScanMemory.Record.self, "last-scan.json")
+
+        try home.install("lab.json", as: "lab.json")
+        #expect(try LabRecord.read(LabDirectory(home.directory.path)).nodes.map(\.port) == Array(9301...9306))
+    }
+
+    @Test("a backup keeps its origin and its keys")
+    func backup() throws {
+        let path = try StoredFiles.fixture("backup.aof")
+        #expect(try BackupFile(path: path).origin?.node.text == "127.0.0.1:7004")
+        var reader = try BackupFile.Reader(path: path)
+        #expect(try reader.nextKeys().map { String(decoding: $0.name, as: UTF8.self) } == ["a", "own"])
+    }
+
+    @Test("a recent visit to another cluster stops a repair that has no target", arguments: [1, 2])
+    func recentVisit(version: Int) async throws {
+        let now = Date.now.timeIntervalSinceReferenceDate
+        try home.install("recent.json", inState: "recent/other.json") {
+            $0.replace(/"time":[0-9.]+/, with: (version > 1 ? #""schema":2,"# : "") + #""time":\#(now)"#)
+        }
+        try home.directory.write("port 9001\napendonly yes\n", to: "redis.conf")
+        _ = try await home.directory.run(["scan", home.directory.file("redis.conf")])
+        let run = try await home.directory.run(["fix", "--apply", "--yes"])
+        #expect(run.exit == 64, "\(run.text)")
+        #expect(run.errors.contains(version > 1 ? "newer rcdoctor" : "127.0.0.1:7003"), "\(run.text)")
+    }
+
+    @Test(
+        "a file with a newer version is refused, and left as it is",
+        arguments: [
+            ("plan.json", "file", ["fix", "--plan", "FILE"]),
+            ("set.journal", "file", ["fix", "--yes", "--undo", "FILE"]),
+            ("set.journal", "file", ["fix", "--yes", "--resume", "FILE"]),
+            ("last-request.json", "last-request.json", ["fix", "--undo", "--yes"]),
+            ("pseudonyms.json", "pseudonyms.json", ["scan", "SNAPSHOT", "--anonymize", "--save", "COPY"]),
+            ("lab.json", "lab/lab.json", ["lab", "down"]),
+        ]
+    )
+    func newerJSON(fixture: String, name: String, command: [String]) async throws {
+        let path = try home.install(fixture, inState: name) { text in
+            text.replace(/"schema" : 2,/, with: "")
+            // A newer format may also lack keys that this version requires.
+            text.replace(/"(plan|event|numbers|nodes)"/, with: #""renamed""#)
+            text.replace("{", with: #"{"schema":3,"#, maxReplacements: 1)
+        }
+        let snapshot = try home.install("snapshot.rcd.xz", as: "old.rcd")
+        let paths = ["FILE": path, "SNAPSHOT": snapshot, "COPY": home.directory.file("copy.rcd")]
+        try await expectRefusal(of: path, by: command.map { paths[$0] ?? $0 })
+    }
+
+    @Test("a backup with a newer version is refused")
+    func newerBackup() async throws {
+        let mark = #"rcdoctor-copy {"schema":2}"#
+        let path = try home.directory.write(
+            bytes: Array("*2\r\n$4\r\nECHO\r\n$\(mark.utf8.count)\r\n\(mark)\r\n*1\r\n$3\r\nNEW\r\n".utf8),
+            to: "backup.aof"
+        )
+        try await expectRefusal(of: path, by: ["fix", "--restore", path, "--yes"])
+    }
+
+    @Test("a snapshot and a history with a newer version are refused")
+    func newerDatabases() async throws {
+        let snapshot = try home.install("snapshot.rcd.xz", as: "new.rcd")
+        let history = try home.install("8977be68d7eb.history.xz", inState: "history/8977be68d7eb.history")
+        for path in [snapshot, history] {
+            try DatabaseQueue(path: path).inDatabase { try $0.execute(sql: "PRAGMA user_version = 99") }
+        }
+        try await expectRefusal(of: snapshot, by: ["scan", snapshot])
+        try await expectRefusal(of: snapshot, by: ["scan", home.directory.path, "--baseline", snapshot])
+        try await expectRefusal(of: history, by: ["history"])
+    }
+
+    private func expectRefusal(of path: String, by command: [String]) async throws {
+        let before = try Data(contentsOf: URL(filePath: path))
+        let run = try await home.directory.run(command)
+        #expect(![0, 1, 2, 70].contains(run.exit), "\(run.text)")
+        #expect(run.errors.contains("written by a newer rcdoctor"), "\(run.text)")
+        #expect(try Data(contentsOf: URL(filePath: path)) == before)
+    }
+
+    /// Expects that a decoded value, when it is encoded again, has all keys and values of the stored JSON.
+    private func expectValues(of stored: Data, in value: some Encodable) throws {
+        func leaves(_ json: Any, at path: String = "") -> [String] {
+            if let object = json as? [String: Any] { return object.flatMap { leaves($1, at: "\(path).\($0)") } }
+            // The order of an array that holds a set differs between runs.
+            if let array = json as? [Any] { return array.flatMap { leaves($0, at: path + "[]") } }
+            return ["\(path) = \(json)"]
+        }
+        let encoded = leaves(try JSONSerialization.jsonObject(with: JSONEncoder().encode(value)))
+        #expect(Set(leaves(try JSONSerialization.jsonObject(with: stored))).subtracting(encoded) == [])
+    }
+}
+
+/// A home directory into which stored files are copied.
+private final class StoredFiles: Sendable {
+    let directory: TemporaryDirectory
+
+    init() throws { directory = try TemporaryDirectory("stored") }
+
+    deinit { directory.remove() }
+
+    static func fixture(_ name: String) throws -> String {
+        try ProjectDirectory.url().appending(path: "fixtures/stored/2.0.0/\(name)").path
+    }
+
+    @discardableResult
+    func install(_ fixture: String, as name: String) throws -> String {
+        try directory.write(bytes: Self.contents(of: fixture), to: name)
+    }
+
+    @discardableResult
+    func install(_ fixture: String, inState name: String, edit: ((inout String) -> Void)? = nil) throws -> String {
+        let file = try #require(StateDirectory.url(directory.environment)).appending(path: name)
+        try StateDirectory.create(file.deletingLastPathComponent())
+        var bytes = try Self.contents(of: fixture)
+        if let edit {
+            var text = String(decoding: bytes, as: UTF8.self)
+            edit(&text)
+            bytes = Array(text.utf8)
+        }
+        try Data(bytes).write(to: file)
+        return file.path
+    }
+
+    private static func contents(of name: String) throws -> [UInt8] {
+        try Archive(path: fixture(name)).read(upTo: 4 << 20)
+    }
+}
