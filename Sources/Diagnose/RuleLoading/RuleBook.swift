@@ -54,7 +54,7 @@ package struct RuleBook {
             return named.count == 1 ? named[0].id : name
         }
         for name in overriding {
-            let named = rules(named: name)
+            let named = rules(named: name) + unreadable.map(\.rule).filter { $0.id == name }
             guard named.count == 1, let rule = named.first else {
                 throw InputError("--override: '\(name)' is not the ID of a rule. Use the ID that the refusal names.")
             }
@@ -72,6 +72,9 @@ package struct RuleBook {
         if !policy.mutes.isEmpty { policy.today = String(Date.now.formatted(.iso8601).prefix(10)) }
         if let baseline { policy.baseline = (baseline, try findings(in: baseline)) }
     }
+
+    /// The rules that can't be read, and so can't refuse the work that they may be meant to; without overridden ones.
+    package var unknownBlockers: [String] { unreadable.map(\.rule.id).filter { !policy.overriddenRules.contains($0) } }
 
     /// An examiner that uses these rules.
     package func examiner(toolVersion: String) -> Examiner {

@@ -157,6 +157,7 @@ struct ExaminationRun {
 extension ExaminationRun {
     /// Connects to a cluster; the commands that an examination prints will select the same rules and hosts.
     init(_ cluster: ClusterOptions, book: RuleBook, rules: RuleFlags) async throws {
+        try book.requireAllBlockers()
         var access = try await cluster.connect().access
         access.commandLine.scopeOptions.insert(contentsOf: rules.arguments, at: 0)
         self.init(access: access, book: book, examinesHost: cluster.examinesHost)

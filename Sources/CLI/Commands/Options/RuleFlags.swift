@@ -71,6 +71,15 @@ extension RuleBook {
         warnings.forEach(Output.error)
     }
 
+    /// Throws if a rule can't be read, for the commands whose work a rule may block.
+    func requireAllBlockers() throws(CommandError) {
+        guard let id = unknownBlockers.first else { return }
+        throw CommandError(
+            .unreadableInput,
+            localized: "the rule \(id) can't be read, and may block this work. Correct it, or add --override \(id)"
+        )
+    }
+
     var examiner: Examiner { examiner(toolVersion: Version.text) }
 }
 

@@ -62,10 +62,9 @@ struct UpgradeCommand: ResultCommand, ClusterFlags {
         }
         var sources = try await sources()
         sources.upgrade = target
-        let examination = try await ExaminationRun.examine(
-            sources,
-            with: RuleBook(ruleFlags, language: languageFlags.language)
-        )
+        let book = try RuleBook(ruleFlags, language: languageFlags.language)
+        try book.requireAllBlockers()
+        let examination = try await ExaminationRun.examine(sources, with: book)
         var report = try Report(examination)
         report.language = languageFlags.language
         let plan = try UpgradePlanner.plan(to: target, executable: executable, in: examination)
