@@ -164,7 +164,10 @@ let fuzzedModules = "GRDB RepairExecution Reports"
 
 if extraTargets == "fuzz" {
     package.targets.append(module("Tests/Fuzzing", imports: fuzzedModules))
-    for target in package.targets where target.type == .regular || target.name == "rcdoctor" {
+    // The fuzzer needs no built-in rules, and their build tool can't link instrumented modules.
+    package.targets.removeAll { $0.name == "EmbedRules" }
+    package.targets.first { $0.name == "RuleLoading" }?.plugins = nil
+    for target in package.targets where target.type == .regular {
         target.swiftSettings?.append(.unsafeFlags(sanitizers))
     }
     package.targets.append(

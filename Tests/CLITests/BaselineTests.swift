@@ -34,6 +34,14 @@ import Testing
         #expect(reported == ["ours/new 9001", "ours/new 9007", "ours/old 9007"])
     }
 
+    @Test("a rule that is ignored has no successor")
+    func ignored() async throws {
+        let rules = ["old": Self.rule(), "new": Self.rule()]
+        #expect(
+            try await reportedFindings(under: rules, adding: "--ignore", "old") == ["ours/new 9001", "ours/new 9007"]
+        )
+    }
+
     @Test("a finding that is worse than the one it replaces is reported")
     func worse() async throws {
         let reported = try await reportedFindings(under: ["renamed": Self.rule(severity: "error")])
@@ -41,7 +49,7 @@ import Testing
     }
 
     /// Saves a baseline, adds the node 9007, and scans with the given rules.
-    private func reportedFindings(under rules: [String: String]) async throws -> [String] {
+    private func reportedFindings(under rules: [String: String], adding more: String...) async throws -> [String] {
         try await FileClusterDirectory.with { cluster in
             func options(for rules: [String: String], in name: String) throws -> [String] {
                 let directory = cluster.directory.file(name)
@@ -52,7 +60,7 @@ import Testing
             let baseline = cluster.directory.file("baseline.rcd")
             _ = try await cluster.doctor(options(for: ["old": Self.rule()], in: "before") + ["--save", baseline])
             try cluster.add(9007)
-            let run = try await cluster.doctor(options(for: rules, in: "after") + ["--baseline", baseline])
+            let run = try await cluster.doctor(options(for: rules, in: "after") + ["--baseline", baseline] + more)
             let reported = try ScanReport(run).findings.filter { $0.rule.hasPrefix("ours/") && $0.muted != true }
             return reported.map { "\($0.rule) \($0.message.suffix(4))" }.sorted()
         }

@@ -38,8 +38,10 @@ import Testing
         "a packed config file is examined",
         arguments: [
             "write(gzip.compress(config))", "write(bz2.compress(config, 1))", "write(lzma.compress(config))",
+            "with gzip.GzipFile('redis.conf', 'wb', fileobj=open(path, 'wb', 0)) as named: named.write(config)",
             "write(gzip.compress(lzma.compress(config)))", "tar('w:bz2', file('/etc/redis/redis.conf'))",
             "tar('w', ('a', tarfile.DIRTYPE, ''), file('a/x'), ('a/redis.conf', tarfile.LNKTYPE, 'a/x'))",
+            "tar('w', file('redis.conf'), ('redis.conf', tarfile.LNKTYPE, './redis.conf'))",
             "tar('w:gz', ('up', tarfile.SYMTYPE, '../..'), file('up/escaped.conf'), file('redis.conf'))",
         ]
     )
@@ -65,7 +67,7 @@ import Testing
         arguments: [
             ("tar('w', file('../../escaped.conf'))", "outside its directory"),
             ("write(gzip.compress(config * 1000)[:-20])", "truncated"),
-            ("write(lzma.compress(config)[:30])", "truncated"),
+            ("write(gzip.compress(b''))", "is empty"), ("write(lzma.compress(config)[:30])", "truncated"),
         ]
     )
     func refused(script: String, reason: String) async throws {

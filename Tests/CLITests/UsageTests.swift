@@ -77,18 +77,21 @@ import Testing
         #expect(run.errors.hasPrefix("rcdoctor: "))
     }
 
-    @Test("a rule that can't be read stops the work that it may block", arguments: ["fix", "ok-to-stop"])
-    func unreadableRule(command: String) async throws {
+    @Test(
+        "a rule that can't be read stops the work that it may block",
+        arguments: [["fix"], ["ok-to-stop", "127.0.0.1:1"]]
+    )
+    func unreadableRule(command: [String]) async throws {
         let directory = try TemporaryDirectory("usage")
         defer { directory.remove() }
         try FileManager.default.createDirectory(atPath: directory.file("ours"), withIntermediateDirectories: true)
         try directory.write("title: A backup runs\nblock: [repairs]\n", to: "ours/backup.yaml")
-        let arguments = [command, "127.0.0.1:1", "--rules", directory.path]
+        let arguments = command + ["127.0.0.1:1", "--rules", directory.path]
         let refused = try await directory.run(arguments)
         #expect(refused.exit == 66, "\(refused.text)")
         #expect(refused.errors.contains("--override ours/backup"), "\(refused.text)")
         let overridden = try await directory.run(arguments + ["--override", "ours/backup"])
-        #expect(overridden.errors.contains("refused"), "\(overridden.text)")
+        #expect(overridden.exit == 69, "\(overridden.text)")
     }
 
     private func run(_ arguments: [String]) async throws -> ProcessRun {

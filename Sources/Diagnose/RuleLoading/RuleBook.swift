@@ -209,7 +209,7 @@ package struct RuleBook {
             guard baseline.hasResults else {
                 throw InputError("--baseline: \(path) contains no findings. Create a baseline with scan --save.")
             }
-            return try baseline.knownFindings(under: rules)
+            return try baseline.knownFindings(under: unfilteredRules ?? rules)
         } catch let error as InputError {
             throw error
         } catch let error as SnapshotError {

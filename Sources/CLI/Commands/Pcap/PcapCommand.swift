@@ -18,7 +18,7 @@ struct PcapCommand: ReportCommand {
               sudo rcdoctor pcap --interface eth0 --duration 30s --filter 'port 7000'
               ssh node tcpdump -i any -U -w - 'port 7000' | rcdoctor pcap -
 
-            Reads pcap and pcapng files, optionally compressed with gzip or zstd, and
+            Reads pcap and pcapng files, optionally compressed (gzip, zstd, xz), and
             decodes VXLAN, Geneve, GRE and IP-in-IP tunnels. Protocols are recognized by
             content, not by port. Frame numbers match Wireshark's. Multiple captures are
             first merged by time. Values and passwords are never shown.

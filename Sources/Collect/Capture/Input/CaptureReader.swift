@@ -91,7 +91,7 @@ struct CaptureReader: ~Copyable {
 
     /// The error for a file that is not a capture.
     private static func wrongFormat(_ name: String, head: [UInt8]) -> String {
-        if Archive.recognizes(head) { return "\(name) is compressed, or an archive. Read it with: rcdoctor scan -" }
+        if Archive.recognizes(head) { return "\(name) is compressed. Pass it as a file, or decompress it first." }
         if head.starts(with: "SQLite".utf8) {
             return "\(name) is a snapshot, not a capture. Read it with: rcdoctor scan FILE"
         }

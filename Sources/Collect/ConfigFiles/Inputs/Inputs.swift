@@ -208,6 +208,7 @@ package struct Inputs: Sendable {
 
     private mutating func addArchive(_ file: String, name: String, inMemory: Bool, depth: Int) throws {
         let archive = try Archive(path: file)
+        guard archive.entry != nil else { throw UnreadableInputError("the input is empty") }
         guard depth == 0 || depth == 1 && archive.isSingleFile else {
             throw UnreadableInputError("nested archives are not supported. Extract the inner archive first")
         }

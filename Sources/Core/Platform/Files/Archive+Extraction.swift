@@ -5,14 +5,14 @@ extension Archive {
     /// What an entry counts towards the limit besides its data, so that the number of files is limited too.
     private static let bytesPerEntry = 4096
 
-    /// Extracts the regular files, readable by their owner alone; a single file is named `data`.
+    /// Extracts the regular files, readable by their owner alone.
     ///
     /// No symbolic link is created, so no entry can lead out of the directory.
     ///
     /// - Returns: the path of the single file, or else of the directory with the files.
     package func extract(to scratch: ScratchDirectory) throws(UnreadableInputError) -> String {
         let root = scratch.path + "/files"
-        let result = isSingleFile ? root + "/data" : root
+        let result = isSingleFile ? "\(root)/\(Self.singleFileName)" : root
         mkdir(root, 0o700)
         // The sizes that an archive declares may be wrong, so the limit applies to the actual output.
         var size = 0
@@ -39,11 +39,14 @@ extension Archive {
         guard entry.isRegularFile || entry.linkTarget != nil else { return }
         let path = try Self.path(of: entry.path, below: root)
         try FileManager.default.createDirectory(atPath: FilePath.directory(of: path), withIntermediateDirectories: true)
+        let target = try entry.linkTarget.map { try Self.path(of: $0, below: root) }
+        // GNU tar stores a file that is listed twice as a link to itself.
+        guard target != path else { return }
         // A later entry replaces an earlier one of the same name.
         unlink(path)
-        if let target = entry.linkTarget {
+        if let target {
             // This fails only if the target was left out.
-            link(try Self.path(of: target, below: root), path)
+            link(target, path)
             return
         }
         let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)

@@ -14,6 +14,8 @@ package final class Archive {
         let modificationTime: Int
     }
 
+    static let singleFileName = "data"
+
     /// libarchive converts names to the encoding of the locale, and has none for a name that does not fit.
     private nonisolated(unsafe) static let utf8Locale = newlocale(LC_CTYPE_MASK, "C.UTF-8", nil)
 
@@ -69,8 +71,10 @@ package final class Archive {
         case ARCHIVE_EOF:
             entry = nil
         case ARCHIVE_OK, ARCHIVE_WARN:
+            // The name in a gzip header may be any path.
+            let name = isSingleFile ? Self.singleFileName : archive_entry_pathname(header).map { String(cString: $0) }
             entry = Entry(
-                path: archive_entry_pathname(header).map { String(cString: $0) } ?? "",
+                path: name ?? "unnamed-\(archive_file_count(handle))",
                 linkTarget: archive_entry_hardlink(header).map { String(cString: $0) },
                 isRegularFile: archive_entry_filetype(header) == S_IFREG,
                 modificationTime: archive_entry_mtime(header)

@@ -70,7 +70,7 @@ extension RealClusters {
                 let obstacle = cluster.members[5].configFile
                 try FileManager.default.moveItem(atPath: obstacle, toPath: obstacle + ".aside")
                 try FileManager.default.createDirectory(atPath: obstacle, withIntermediateDirectories: false)
-                let failed = try await cluster.apply(password: password)
+                let failed = try await cluster.apply("--rewrite-unread-files", password: password)
                 #expect(failed.exit == 3, "\(failed.text)")
                 #expect(failed.output.contains("CONFIG REWRITE"))
                 said.append(failed.text)

@@ -30,6 +30,7 @@ struct FixPlanning {
 
     func repair(_ files: FileTargets) async throws {
         guard command.gone == nil else { throw FixSubject.filesError }
+        try book.requireAllBlockers()
         let run = FileFixRun(flags: command.flags, book: book, targets: files)
         try await run.run(apply: command.apply, only: selection, confirmation: command.confirmation)
     }

@@ -38,7 +38,7 @@ package struct ClientFact: Fact {
     package var subscriptions: Int?
     /// Unparsed bytes in its query buffer.
     package var queryBytes: Int?
-    /// Bytes in its output buffer (omem). Redis 8.6.2 and Valkey 9.0.3 leave out large values, which they don't copy.
+    /// Bytes in its output buffer (omem), which in Redis 8.6.2 and Valkey 9.0.3 excludes large values.
     package var outputBytes: Int?
     /// Total memory used by the connection (tot-mem, 6.2+).
     package var memoryBytes: Int?
