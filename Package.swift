@@ -60,7 +60,7 @@ let package = Package(
         ),
         module(
             "Sources/Collect/ConfigFiles",
-            imports: "ClusterModel Facts HostAccess Keyspace Nodes Platform RESP Samples ServerConnection UserText"
+            imports: "ClusterModel Facts Keyspace Nodes Platform RESP Samples ServerConnection UserText"
         ),
         module("Sources/Collect/Hosts", imports: "ClusterModel ConfigFiles Facts HostAccess Nodes Platform Samples"),
         module(

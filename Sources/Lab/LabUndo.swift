@@ -1,4 +1,3 @@
-import ClusterModel
 import Foundation
 import RESP
 

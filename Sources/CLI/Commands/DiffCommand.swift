@@ -3,7 +3,6 @@ import Diagnosis
 import Examination
 import Facts
 import Foundation
-import Nodes
 import Reports
 import RuleLoading
 

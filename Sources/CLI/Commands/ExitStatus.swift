@@ -1,6 +1,5 @@
 import Localization
 import Platform
-import RuleFormat
 
 /// The exit codes, which scripts rely on; the manual page documents them.
 enum ExitStatus: Int32 {

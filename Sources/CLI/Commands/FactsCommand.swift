@@ -1,7 +1,6 @@
 import ArgumentParser
 import Facts
 import Reports
-import RuleFormat
 import UserText
 
 struct FactsCommand: ParsableCommand {

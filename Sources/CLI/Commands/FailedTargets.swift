@@ -1,9 +1,5 @@
 import ClusterModel
-import Diagnosis
-import Facts
 import Localization
-import Nodes
-import RepairPlanning
 import Reports
 import Samples
 

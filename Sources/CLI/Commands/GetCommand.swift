@@ -3,7 +3,6 @@ import ClusterModel
 import Localization
 import Nodes
 import Reports
-import RuleFormat
 import Rules
 import Samples
 import UserText

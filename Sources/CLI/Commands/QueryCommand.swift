@@ -4,7 +4,6 @@ import Examination
 import Facts
 import Foundation
 import Reports
-import RuleFormat
 import Rules
 import UserText
 

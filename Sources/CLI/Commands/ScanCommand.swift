@@ -4,7 +4,6 @@ import ConfigFiles
 import Examination
 import Localization
 import Nodes
-import RuleFormat
 import RuleLoading
 import Samples
 

@@ -1,8 +1,5 @@
 import ArgumentParser
 import ClusterModel
-import Examination
-import HostAccess
-import Hosts
 import Nodes
 import Reports
 import Rules

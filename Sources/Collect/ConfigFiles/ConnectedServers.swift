@@ -1,6 +1,5 @@
 import ClusterModel
 import Facts
-import Platform
 
 /// Splits neighboring config files into the sets that belong together, because a common directory proves nothing.
 ///

@@ -1,6 +1,5 @@
 import ClusterModel
 import Facts
-import Nodes
 import Samples
 
 /// Predicts the replies of Sentinels to SENTINEL MASTERS, REPLICAS and SENTINELS from their config files.

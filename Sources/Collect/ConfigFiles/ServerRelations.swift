@@ -1,6 +1,5 @@
 import ClusterModel
 package import Facts
-import Platform
 
 /// Finds the relations that the files of one deployment state: by a launch command, an address or a nodes.conf entry.
 ///

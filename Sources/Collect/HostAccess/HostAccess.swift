@@ -1,6 +1,5 @@
 package import ClusterModel
 import Platform
-import ServerConnection
 
 /// How a shell on the host of a node is reached.
 package struct HostAccess: Sendable {

@@ -1,5 +1,4 @@
 import ClusterModel
-import Glibc
 import Platform
 import Synchronization
 

@@ -3,7 +3,6 @@ import ConfigFiles
 import Facts
 import Foundation
 package import HostAccess
-import Nodes
 import Platform
 package import Samples
 

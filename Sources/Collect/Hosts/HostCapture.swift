@@ -1,7 +1,6 @@
 package import ClusterModel
 import Glibc
 package import HostAccess
-import Nodes
 package import Samples
 
 /// Captures traffic on the hosts of all nodes simultaneously.

@@ -1,4 +1,3 @@
-import ClusterModel
 package import HostAccess
 import Platform
 import Samples

@@ -3,7 +3,6 @@ import Facts
 import HostAccess
 import Platform
 package import Samples
-import ServerConnection
 
 /// Finds every node of a cluster from any of its nodes and queries them concurrently.
 ///

@@ -1,7 +1,6 @@
 import ClusterModel
 import Facts
 import Foundation
-import HostAccess
 import Platform
 import RESP
 import Samples

@@ -1,4 +1,3 @@
-import ClusterModel
 import RESP
 import Samples
 import ServerConnection

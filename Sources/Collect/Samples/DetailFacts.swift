@@ -1,6 +1,5 @@
 package import ClusterModel
 package import Facts
-import RESP
 
 /// A node's parsed replies to the second batch.
 ///

@@ -1,5 +1,4 @@
 package import ClusterModel
-import Facts
 
 /// Names of nodes by each address that is known to lead to them.
 package struct NodeNames {

@@ -1,4 +1,3 @@
-import Facts
 import RuleFormat
 
 /// Links causes to their consequences where their subjects overlap; see docs/internals/causes.md.

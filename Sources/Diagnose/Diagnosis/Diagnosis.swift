@@ -1,6 +1,5 @@
 import ClusterModel
 package import Facts
-import Localization
 package import RuleFormat
 package import Rules
 

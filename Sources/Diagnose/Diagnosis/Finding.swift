@@ -1,6 +1,5 @@
 package import ClusterModel
 package import Facts
-import Foundation
 import Localization
 package import RuleFormat
 package import Rules

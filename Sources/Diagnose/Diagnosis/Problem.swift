@@ -1,4 +1,3 @@
-import ClusterModel
 package import Derivations
 import Facts
 package import RuleFormat

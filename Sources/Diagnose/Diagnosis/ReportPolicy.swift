@@ -1,4 +1,3 @@
-import Facts
 package import RuleFormat
 import Rules
 

@@ -3,10 +3,8 @@ package import ClusterModel
 package import ConfigFiles
 package import Facts
 import Foundation
-import HostAccess
 package import Hosts
 package import Nodes
-import Platform
 import Samples
 
 /// Describes the inputs of an examination, alone or combined; `ScanCollector` reads them.

@@ -2,7 +2,6 @@ import ClusterModel
 package import Facts
 import Foundation
 package import Localization
-import RuleFormat
 
 /// Formats a cell of a finding as text.
 package enum Formatter: Sendable, Hashable {

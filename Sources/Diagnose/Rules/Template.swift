@@ -1,6 +1,5 @@
 import Facts
 package import Localization
-import RuleFormat
 
 /// Text with placeholders: `{column}`, `{column:formatter}`, and in commands `{secret:column.name}`.
 ///

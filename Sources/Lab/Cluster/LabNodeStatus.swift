@@ -1,5 +1,4 @@
 package import ClusterModel
-import RESP
 
 /// One line of `lab status`.
 package struct LabNodeStatus: Sendable, Equatable {

@@ -1,4 +1,3 @@
-import ClusterModel
 package import Foundation
 import Platform
 

@@ -1,5 +1,3 @@
-import ClusterModel
-
 /// The ports of a lab, usually six.
 package struct LabPorts: Sendable, Hashable {
     /// The bus listens this far above the client port.

@@ -1,4 +1,3 @@
-import Foundation
 import Platform
 
 /// Finds the process that listens on a port, as far as this user may see.

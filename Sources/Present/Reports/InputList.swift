@@ -1,7 +1,6 @@
 import Diagnosis
 import Facts
 import Localization
-import RuleFormat
 
 /// Describes each input and its detected kind for human-readable reports.
 struct InputList {

@@ -1,7 +1,6 @@
 package import Diagnosis
 import Localization
 package import RuleFormat
-import Rules
 
 /// Messages shared by several reports; all others are defined where they are used.
 extension Language {

@@ -1,7 +1,6 @@
 import ClusterModel
 package import Diagnosis
 package import Localization
-import RuleFormat
 import Rules
 
 extension Problem {

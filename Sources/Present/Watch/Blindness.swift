@@ -1,10 +1,7 @@
 import ClusterModel
-import Diagnosis
-import Facts
 import Foundation
 import History
 import Localization
-import Nodes
 import RuleFormat
 import Rules
 import Samples

@@ -1,4 +1,3 @@
-import Foundation
 package import History
 import Platform
 import Reports

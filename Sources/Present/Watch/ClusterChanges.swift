@@ -4,7 +4,6 @@ import Foundation
 import History
 import Localization
 import Reports
-import RuleFormat
 import Rules
 
 /// What changed between two scans, as an operator would describe it: a failover is one event, not five facts.

@@ -1,6 +1,5 @@
 import ClusterModel
 import Foundation
-import Nodes
 import Samples
 
 /// When the config files of the nodes were last modified, for the files on this host.

@@ -2,7 +2,6 @@ package import Foundation
 package import History
 import Localization
 package import Reports
-import RuleFormat
 import Rules
 
 extension Event {

@@ -5,7 +5,6 @@ import Facts
 import Foundation
 import History
 import Localization
-import Nodes
 import Reports
 import RuleFormat
 import Samples

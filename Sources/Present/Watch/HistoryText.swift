@@ -2,8 +2,6 @@ package import Foundation
 package import History
 package import Localization
 package import Reports
-import RuleFormat
-import Rules
 
 extension History {
     /// The events of a period, day by day, with the times that were not watched between them.

@@ -1,7 +1,6 @@
 import Diagnosis
 import Examination
 import Foundation
-import Nodes
 import Samples
 
 /// Keeps what a watch has read from hosts, logs, config files and keys, which costs more than querying the nodes.

@@ -4,7 +4,6 @@ import Examination
 import Foundation
 import History
 import Localization
-import Nodes
 import RuleFormat
 import Rules
 import Samples

@@ -2,9 +2,7 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Facts
-import Foundation
 import History
-import Localization
 import Nodes
 import Platform
 import Reports

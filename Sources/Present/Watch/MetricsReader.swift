@@ -1,7 +1,6 @@
 import ClusterModel
 import Diagnosis
 import Examination
-import Foundation
 import History
 import Nodes
 import Rules

@@ -3,7 +3,6 @@ package import Diagnosis
 package import Foundation
 package import History
 package import Localization
-import RuleFormat
 
 /// What a history has recorded about one second, and which of its snapshots may stand for that second.
 ///

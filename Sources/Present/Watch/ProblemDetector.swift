@@ -1,7 +1,6 @@
 import ClusterModel
 import Diagnosis
 import Examination
-import Facts
 import Foundation
 import History
 import Localization

@@ -1,4 +1,3 @@
-import Diagnosis
 package import Foundation
 package import History
 import RuleFormat

@@ -1,7 +1,6 @@
 import Diagnosis
 package import Foundation
 package import History
-import Nodes
 package import Reports
 import Samples
 

@@ -2,12 +2,9 @@ import Capture
 import ClusterModel
 import Diagnosis
 import Examination
-import Facts
 package import Foundation
 package import History
-import Localization
 import Nodes
-import Platform
 import Reports
 import RuleFormat
 import Rules

@@ -2,7 +2,6 @@ package import ClusterModel
 package import NIOCore
 import NIOPosix
 import NIOSSL
-import Platform
 
 extension ServerConnection {
     /// Connects to a server and completes the TLS handshake, if any, before the deadline.

@@ -2,7 +2,6 @@ package import ClusterModel
 import Glibc
 import NIOCore
 import NIOPosix
-import Platform
 
 /// Checks whether a port is open, without sending data.
 package enum Sockets {

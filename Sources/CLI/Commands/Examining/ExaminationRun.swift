@@ -1,16 +1,10 @@
 import ArgumentParser
 import ClusterModel
-import Diagnosis
 import Examination
-import Facts
-import Foundation
 import HostAccess
-import Hosts
-import Localization
 import Nodes
 import Platform
 import RepairExecution
-import RuleFormat
 import RuleLoading
 import Samples
 

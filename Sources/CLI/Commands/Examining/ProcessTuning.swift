@@ -1,5 +1,4 @@
 import CSQLite
-import Platform
 import RuleFormat
 import RuleLoading
 

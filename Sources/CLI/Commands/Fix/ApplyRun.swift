@@ -1,17 +1,11 @@
-import ArgumentParser
 import ClusterModel
 import Diagnosis
 import Examination
-import Foundation
 import Localization
 import Nodes
-import Platform
 import RepairExecution
 import RepairPlanning
-import Reports
 import RuleFormat
-import RuleLoading
-import Rules
 import Samples
 
 /// Carries out a request: confirms its plan, runs it, and plans again until the goal is reached.

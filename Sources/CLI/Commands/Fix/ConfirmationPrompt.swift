@@ -1,8 +1,6 @@
 import Foundation
 import Localization
 import RepairPlanning
-import Reports
-import RuleFormat
 import Rules
 
 extension [RepairStep] {

@@ -5,7 +5,6 @@ import Examination
 import Foundation
 import Localization
 import Nodes
-import Platform
 import RepairExecution
 import RepairPlanning
 import Reports

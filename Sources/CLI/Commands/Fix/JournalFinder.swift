@@ -1,8 +1,6 @@
 import ClusterModel
-import Examination
 import Foundation
 import Localization
-import Nodes
 import Platform
 import RepairExecution
 import RepairPlanning

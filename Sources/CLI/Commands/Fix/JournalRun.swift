@@ -1,15 +1,10 @@
 import ArgumentParser
 import ClusterModel
-import Diagnosis
 import Examination
-import Foundation
 import Localization
 import Nodes
 import RepairExecution
 import RepairPlanning
-import Reports
-import RuleFormat
-import Rules
 
 /// `--resume` and `--undo`: plans the request of a journal, or its inverse, from a new scan.
 struct JournalRun {

@@ -9,7 +9,6 @@ import Platform
 import RepairExecution
 import RepairPlanning
 import Reports
-import RuleFormat
 import Rules
 import Synchronization
 

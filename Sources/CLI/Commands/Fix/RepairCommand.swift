@@ -3,16 +3,11 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Facts
-import Foundation
-import HostAccess
 import Localization
-import Nodes
 import RepairExecution
 import RepairPlanning
-import Reports
 import RuleFormat
 import RuleLoading
-import Rules
 import Samples
 
 /// A command that shows a plan, and runs it with `--apply`.

@@ -1,11 +1,8 @@
-import ClusterModel
 import Diagnosis
 import Examination
 import Localization
-import Platform
 import RepairPlanning
 import Reports
-import RuleFormat
 import RuleLoading
 import Rules
 

@@ -1,5 +1,4 @@
 import ArgumentParser
-import ClusterModel
 import Examination
 import Foundation
 import Localization

@@ -8,8 +8,6 @@ import Nodes
 import RepairExecution
 import RepairPlanning
 import Reports
-import RuleFormat
-import Rules
 import Samples
 
 /// `fix --restore`: compares a backup with the cluster, asks for confirmation, and restores the missing keys.

@@ -1,6 +1,5 @@
 import ClusterModel
 import RepairPlanning
-import RuleFormat
 
 /// Consecutive steps shown as one plan entry: the same command on several nodes, or the parts of one migration.
 struct StepGroup {

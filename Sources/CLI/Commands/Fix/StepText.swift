@@ -5,7 +5,6 @@ import Platform
 import RepairExecution
 import RepairPlanning
 import Reports
-import RuleFormat
 import Rules
 
 /// Formats repair steps and their progress for the terminal.

@@ -2,9 +2,7 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Localization
-import Nodes
 import RepairExecution
-import RepairPlanning
 import Rules
 import Samples
 

@@ -4,9 +4,7 @@ import Foundation
 import Keyspace
 import Localization
 import Nodes
-import Platform
 import Reports
-import RuleFormat
 import Rules
 import Samples
 import Synchronization

@@ -1,9 +1,6 @@
 import ClusterModel
 import ConfigFiles
-import Examination
 import Foundation
-import HostAccess
-import Hosts
 import Keyspace
 import Nodes
 import Platform

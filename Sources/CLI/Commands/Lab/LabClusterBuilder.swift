@@ -1,5 +1,4 @@
 import ClusterModel
-import Diagnosis
 import Examination
 import Foundation
 import Nodes

@@ -1,8 +1,6 @@
 import ClusterModel
-import Foundation
 import Lab
 import Reports
-import RuleFormat
 import UserText
 
 /// Output of the lab's subcommands: results on standard output, progress and errors on standard error.

@@ -1,5 +1,5 @@
-import ArgumentParser
 import ClusterModel
+import ArgumentParser
 import Lab
 
 /// `rcdoctor lab status`.

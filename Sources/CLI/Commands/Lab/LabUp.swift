@@ -1,5 +1,4 @@
 import ArgumentParser
-import ClusterModel
 import Lab
 
 /// `rcdoctor lab up`.

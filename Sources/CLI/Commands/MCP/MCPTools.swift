@@ -3,7 +3,6 @@ import Diagnosis
 import Examination
 import Facts
 import Foundation
-import History
 import Keyspace
 import Localization
 import Nodes

@@ -2,7 +2,6 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Localization
-import Nodes
 import RepairPlanning
 import Reports
 import RuleFormat

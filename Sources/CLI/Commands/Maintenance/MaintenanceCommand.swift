@@ -1,14 +1,10 @@
 import ArgumentParser
 import ClusterModel
-import Diagnosis
 import Examination
 import Localization
-import Nodes
-import RepairExecution
 import RepairPlanning
 import RuleFormat
 import RuleLoading
-import Rules
 
 /// A command for routine work, which plans one requested change and runs it with `--apply`.
 protocol MaintenanceCommand: RepairCommand {

@@ -1,6 +1,5 @@
 import ArgumentParser
 import ClusterModel
-import Derivations
 import Diagnosis
 import Examination
 import Foundation

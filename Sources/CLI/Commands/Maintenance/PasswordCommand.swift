@@ -2,13 +2,9 @@ import ArgumentParser
 import ClusterModel
 import Examination
 import Foundation
-import HostAccess
-import Localization
-import Nodes
 import RepairExecution
 import RepairPlanning
 import RuleLoading
-import Rules
 
 struct PasswordCommand: RepairCommand {
     static let configuration = CommandConfiguration(

@@ -1,7 +1,6 @@
 import ArgumentParser
 import ClusterModel
 import Foundation
-import Platform
 import UserText
 
 /// An option that an entry of clusters.yaml can hold; the key is the option's name.

@@ -4,7 +4,6 @@ import Foundation
 import Lab
 import Localization
 import Nodes
-import Platform
 import Samples
 
 /// The options of a command that connects to servers.

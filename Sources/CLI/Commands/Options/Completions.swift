@@ -1,7 +1,6 @@
 import ArgumentParser
 import Facts
 import Lab
-import RuleFormat
 import RuleLoading
 
 /// Shell completions for rule ids, table names and the like.

@@ -1,10 +1,8 @@
 import ClusterModel
 import Foundation
-import HostAccess
 import Localization
 import Nodes
 import Platform
-import RuleFormat
 import Samples
 import ServerConnection
 

@@ -1,9 +1,6 @@
 import ArgumentParser
-import ClusterModel
-import Foundation
 import Logging
 import Platform
-import ServerConnection
 
 /// The connection options of redis-cli, under the same names.
 struct ConnectionFlags: ParsableArguments {

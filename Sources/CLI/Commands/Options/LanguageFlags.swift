@@ -1,9 +1,7 @@
 import ArgumentParser
-import Foundation
 import Localization
 import Platform
 import Reports
-import RuleFormat
 
 /// The language of results, prompts and errors; help and the argument parser's messages are always in English.
 struct LanguageFlags: ParsableArguments {

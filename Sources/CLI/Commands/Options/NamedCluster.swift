@@ -1,7 +1,6 @@
 import ClusterModel
 import Foundation
 import Platform
-import RuleFormat
 import RuleLoading
 import UserText
 

@@ -1,5 +1,4 @@
 import ArgumentParser
-import Foundation
 import RuleFormat
 
 /// How results are shown and when they fail the command.

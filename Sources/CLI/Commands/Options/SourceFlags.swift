@@ -4,11 +4,9 @@ import ConfigFiles
 import Examination
 import Facts
 import Foundation
-import HostAccess
 import Hosts
 import Localization
 import Nodes
-import RuleFormat
 
 /// What is examined on this host.
 struct LocalFlags: ParsableArguments {

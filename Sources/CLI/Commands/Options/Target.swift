@@ -1,6 +1,5 @@
 import ClusterModel
 import Foundation
-import HostAccess
 import Localization
 
 /// A server argument: `localhost`, `db1:7000`, `db1:7000-7005`, `:7000`, `[::1]`, a URI, or the path of a socket.

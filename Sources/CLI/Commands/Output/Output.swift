@@ -1,4 +1,3 @@
-import ClusterModel
 import Foundation
 import Reports
 import Synchronization

@@ -2,7 +2,6 @@ import Diagnosis
 import Examination
 import Foundation
 import Hosts
-import Nodes
 import RepairPlanning
 import Reports
 import RuleFormat

@@ -1,10 +1,7 @@
 import ArgumentParser
-import ClusterModel
 import Diagnosis
 import Examination
 import Foundation
-import Nodes
-import Platform
 import Reports
 import RuleFormat
 import RuleLoading

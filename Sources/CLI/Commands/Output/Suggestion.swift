@@ -1,5 +1,4 @@
 import ArgumentParser
-import RuleFormat
 import UserText
 
 /// "Did you mean" for a misspelt subcommand, which the argument parser itself does not offer.

@@ -1,6 +1,5 @@
 import ArgumentParser
 import Diagnosis
-import Foundation
 import RepairPlanning
 import RuleFormat
 import RuleLoading

@@ -2,7 +2,6 @@ import ArgumentParser
 import ClusterModel
 import Diagnosis
 import Examination
-import Foundation
 import Hosts
 import Nodes
 import RepairPlanning

@@ -5,10 +5,8 @@ import Examination
 import Foundation
 import History
 import Localization
-import Nodes
 import Platform
 import Reports
-import RuleFormat
 import RuleLoading
 import Samples
 import Watch

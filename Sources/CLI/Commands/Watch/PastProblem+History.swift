@@ -1,4 +1,3 @@
-import Diagnosis
 import Examination
 import Foundation
 import History

@@ -4,7 +4,6 @@ import History
 import Localization
 import Platform
 import Reports
-import RuleFormat
 import Watch
 
 /// What a watch shows: a line for each event, and on a terminal the node table and a status line.

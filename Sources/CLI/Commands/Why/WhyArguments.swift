@@ -1,4 +1,3 @@
-import ClusterModel
 import Diagnosis
 import Foundation
 import RuleFormat

@@ -1,5 +1,4 @@
 import ArgumentParser
-import ClusterModel
 import Foundation
 import Platform
 import RuleFormat

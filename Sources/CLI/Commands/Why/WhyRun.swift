@@ -3,10 +3,8 @@ import ClusterModel
 import ConfigFiles
 import Diagnosis
 import Examination
-import Facts
 import Foundation
 import History
-import Hosts
 import Nodes
 import RepairPlanning
 import Reports

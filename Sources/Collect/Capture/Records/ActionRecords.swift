@@ -1,5 +1,4 @@
 import ClusterModel
-import Facts
 
 /// Administrative commands sent to servers, in chronological order.
 struct ActionRecords {

@@ -1,5 +1,3 @@
-import RESP
-
 // What can still be learned from a connection whose replies can't be matched to its requests.
 
 extension RequestMatcher {

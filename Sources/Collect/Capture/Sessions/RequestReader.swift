@@ -1,5 +1,3 @@
-import RESP
-
 /// Divides the bytes that a client sends into requests, and passes them to a ``RequestMatcher``.
 ///
 /// A request may span several packets. A short one is buffered until it is complete. Of a long one, only the start is

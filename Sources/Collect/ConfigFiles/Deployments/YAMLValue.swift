@@ -1,4 +1,3 @@
-import Platform
 import UserText
 
 /// A YAML document with the line of each value; aliases and merge keys are resolved.

@@ -1,6 +1,5 @@
 import ClusterModel
 import Facts
-import HostAccess
 import Nodes
 import Platform
 import Samples

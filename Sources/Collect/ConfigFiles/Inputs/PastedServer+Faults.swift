@@ -1,6 +1,5 @@
 import ClusterModel
 import Facts
-import Nodes
 import Samples
 
 extension PastedServer {

@@ -1,5 +1,4 @@
 import ClusterModel
-import Foundation
 
 /// A password or a file that a container is given; it stays in memory.
 struct ContainerValue: Sendable {

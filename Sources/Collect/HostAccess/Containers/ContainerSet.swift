@@ -1,5 +1,4 @@
 package import ClusterModel
-import Foundation
 package import Platform
 package import ServerConnection
 import Synchronization

@@ -1,6 +1,5 @@
 import ClusterModel
 import Foundation
-import Platform
 import RESP
 import ServerConnection
 

@@ -1,5 +1,4 @@
 import Facts
-import Nodes
 import Platform
 import Samples
 

@@ -1,4 +1,3 @@
-import Facts
 import Platform
 
 /// The largest file on a nearly full disk, which is rarely one of the server's.

@@ -1,5 +1,4 @@
 import ClusterModel
-import Nodes
 import Platform
 import Samples
 

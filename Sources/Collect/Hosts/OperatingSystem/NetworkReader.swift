@@ -1,7 +1,6 @@
 import ClusterModel
 import Facts
 import HostAccess
-import Nodes
 import Platform
 import Samples
 

@@ -1,4 +1,3 @@
-import ClusterModel
 import Platform
 
 /// The process that occupies a port needed by a stopped server.

@@ -1,6 +1,5 @@
 import ClusterModel
 import Facts
-import Foundation
 import Platform
 import Synchronization
 

@@ -2,7 +2,6 @@ import ClusterModel
 import ConfigFiles
 import Facts
 import HostAccess
-import Nodes
 import Platform
 import Samples
 

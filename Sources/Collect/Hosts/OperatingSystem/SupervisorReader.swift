@@ -1,4 +1,3 @@
-import ClusterModel
 import Facts
 import Glibc
 import Platform

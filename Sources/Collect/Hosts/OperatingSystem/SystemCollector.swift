@@ -1,6 +1,5 @@
 import ClusterModel
 package import Facts
-import Nodes
 package import Platform
 package import Samples
 

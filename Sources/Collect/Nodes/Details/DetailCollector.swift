@@ -1,7 +1,4 @@
 import ClusterModel
-import Facts
-import HostAccess
-import Platform
 import RESP
 import Samples
 import ServerConnection

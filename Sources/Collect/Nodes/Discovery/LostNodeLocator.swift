@@ -1,6 +1,4 @@
 package import ClusterModel
-import Facts
-import Foundation
 import Platform
 import Samples
 

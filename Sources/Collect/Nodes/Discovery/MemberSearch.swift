@@ -1,5 +1,4 @@
 package import ClusterModel
-import Facts
 import HostAccess
 package import Samples
 

@@ -1,5 +1,4 @@
 import ClusterModel
-import Facts
 package import Samples
 
 extension LiveSample {

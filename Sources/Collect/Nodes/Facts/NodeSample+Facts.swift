@@ -2,7 +2,6 @@ import ClusterModel
 package import Facts
 import Foundation
 import Samples
-import ServerConnection
 
 extension NodeSample {
     var fact: NodeFact {

@@ -3,7 +3,6 @@ import Facts
 import Keyspace
 import Platform
 import Samples
-import ServerConnection
 
 /// The first keys of a master that is nearly full, or has a lot of data in few keys.
 struct MasterSample: Sendable {

@@ -1,7 +1,6 @@
 import ClusterModel
 import Facts
 import Samples
-import ServerConnection
 
 /// Replaces the command for each slot in a ``KeyCensus`` by one SCAN, on masters without CLUSTER SLOT-STATS.
 ///

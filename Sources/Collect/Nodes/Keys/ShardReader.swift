@@ -1,6 +1,5 @@
 import ClusterModel
 import Keyspace
-import Platform
 import RESP
 import Samples
 import ServerConnection

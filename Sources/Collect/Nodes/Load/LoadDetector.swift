@@ -1,6 +1,5 @@
 package import ClusterModel
 package import Facts
-import Platform
 package import Samples
 
 /// Finds stalls, busy main threads and fast growth by comparing the samples of a watch; it sends no commands.

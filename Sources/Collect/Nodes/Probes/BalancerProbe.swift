@@ -1,6 +1,5 @@
 import ClusterModel
 import Facts
-import Platform
 import RESP
 import Samples
 import ServerConnection

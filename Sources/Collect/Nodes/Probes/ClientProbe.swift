@@ -3,7 +3,6 @@ import Facts
 import Platform
 import RESP
 package import Samples
-import ServerConnection
 
 /// Checks the nodes on behalf of one application: the permissions of its ACL user, and stalls and load.
 package struct ClientProbe: Sendable {

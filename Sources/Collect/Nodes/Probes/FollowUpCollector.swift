@@ -3,7 +3,6 @@ import Facts
 import Platform
 import RESP
 import Samples
-import ServerConnection
 
 /// Queries that only some clusters need: keys in open or unowned slots, and whether a master accepts its replica's
 /// password.

@@ -1,4 +1,3 @@
-import ClusterModel
 package import Foundation
 
 /// A private temporary directory for unpacked or piped inputs, removed on deinitialization or at process exit.

@@ -1,4 +1,3 @@
-import ClusterModel
 package import Facts
 
 /// Two datasets of a shard whose relation only their contents can show.

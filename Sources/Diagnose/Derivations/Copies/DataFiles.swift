@@ -1,4 +1,3 @@
-import ClusterModel
 package import Facts
 
 /// The persistence files of one node, described by their headers, sizes and timestamps.

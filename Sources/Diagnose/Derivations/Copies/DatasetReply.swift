@@ -1,5 +1,4 @@
 import ClusterModel
-import Facts
 
 /// What the INFO of a running server shows about its dataset, together with its data files.
 ///

@@ -1,5 +1,4 @@
 package import ClusterModel
-import Facts
 package import GRDB
 
 /// The replicas that were promoted in place of masters that are still down.

@@ -1,4 +1,3 @@
-import ClusterModel
 package import Facts
 package import GRDB
 

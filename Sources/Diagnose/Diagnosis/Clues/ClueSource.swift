@@ -1,6 +1,5 @@
 import GRDB
 import Localization
-import Rules
 
 /// A query for one kind of clue, and the wording of its rows.
 ///

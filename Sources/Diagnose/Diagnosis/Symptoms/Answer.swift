@@ -1,5 +1,4 @@
 package import Localization
-import RuleFormat
 package import Rules
 
 /// The result of `rcdoctor why`: the status of each possible cause, and recent events.

@@ -1,9 +1,7 @@
 import ClusterModel
 import Derivations
 import Diagnosis
-import Facts
 import Nodes
-import Platform
 import RuleFormat
 import Samples
 

@@ -1,6 +1,5 @@
 import ClusterModel
 import Localization
-import Rules
 
 /// The events of a capture as a table: failovers, outages, syncs and admin commands.
 struct CaptureEvents {

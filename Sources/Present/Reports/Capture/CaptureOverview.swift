@@ -3,7 +3,6 @@ package import Facts
 import Foundation
 import GRDB
 import Localization
-import RuleFormat
 
 /// A summary of captured traffic, read from the facts so that snapshots can show it too.
 package struct CaptureOverview: Sendable {

@@ -1,7 +1,6 @@
 import ClusterModel
 import Foundation
 import Localization
-import RuleFormat
 import Rules
 
 /// A table about a capture, as both the terminal and the page show it.

@@ -1,8 +1,5 @@
-import ClusterModel
 import Foundation
 import Localization
-import RuleFormat
-import Rules
 
 /// The capture's part of the terminal report: its quality, and the profile of its traffic.
 struct CaptureText {

@@ -1,7 +1,6 @@
 import ClusterModel
 import Diagnosis
 import Facts
-import Foundation
 import Localization
 import RuleFormat
 import Rules

@@ -1,7 +1,5 @@
 import Diagnosis
 import Localization
-import RuleFormat
-import Rules
 
 /// A capture: its quality, a chart over time, and the tables of the terminal report.
 struct CaptureSection {

@@ -1,5 +1,3 @@
-import Foundation
-
 /// Escapes server text for HTML, so that it is never treated as markup.
 enum HTML {
     /// Escapes text for element content and double-quoted attributes, and makes control characters visible.

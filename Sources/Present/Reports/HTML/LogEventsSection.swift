@@ -1,6 +1,5 @@
 import Localization
 import Platform
-import RuleFormat
 import Rules
 
 /// Log events of the last few hours; empty if no log was read.

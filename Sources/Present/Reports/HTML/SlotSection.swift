@@ -1,6 +1,5 @@
 import Derivations
 import Localization
-import RuleFormat
 import Rules
 
 /// The 16384 slots as a bar: who owns them, and where something is wrong.

@@ -1,5 +1,4 @@
 import Localization
-import RuleFormat
 import Rules
 
 /// Each node's view of the other nodes, as a table with a label in every unhealthy cell.

@@ -1,4 +1,3 @@
-import Diagnosis
 package import Foundation
 
 /// The report as JSON lines, for pipelines that read one object at a time.

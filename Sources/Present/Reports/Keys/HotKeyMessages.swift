@@ -1,6 +1,4 @@
-import ClusterModel
 import Localization
-import RuleFormat
 import Samples
 
 /// The sentences that say how the nodes of a ``HotKeyReport`` were measured.

@@ -1,7 +1,5 @@
 import ClusterModel
-import Keyspace
 import Localization
-import RuleFormat
 import Rules
 package import Samples
 

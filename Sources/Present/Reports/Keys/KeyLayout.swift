@@ -1,6 +1,3 @@
-import Localization
-import RuleFormat
-
 /// Lays out the paragraphs and tables of `rcdoctor keys` for the terminal.
 struct KeyLayout {
     private static let barWidth = 12

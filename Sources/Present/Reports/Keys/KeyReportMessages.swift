@@ -1,7 +1,5 @@
 import Keyspace
 import Localization
-import RuleFormat
-import Rules
 
 /// The sentences of a ``KeyReport``.
 struct KeyReportMessages {

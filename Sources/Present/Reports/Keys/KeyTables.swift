@@ -1,7 +1,6 @@
 import Foundation
 import Keyspace
 import Localization
-import RuleFormat
 import Rules
 
 /// One ranking, worded for the terminal and the page.

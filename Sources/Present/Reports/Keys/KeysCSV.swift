@@ -1,6 +1,5 @@
 package import Keyspace
 import Localization
-import RuleFormat
 
 /// A ``KeyReport`` as one table (RFC 4180), whose first column names the ranking.
 package enum KeysCSV {

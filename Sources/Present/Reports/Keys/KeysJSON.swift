@@ -1,7 +1,6 @@
 package import Foundation
 package import Keyspace
 import Localization
-import RuleFormat
 
 /// A ``KeyReport`` as JSON, schema 1: keys may be added, but are never removed or changed; see docs/reference/keys.md.
 package enum KeysJSON {

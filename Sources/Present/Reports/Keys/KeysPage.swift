@@ -1,7 +1,6 @@
 import Foundation
 package import Keyspace
 package import Localization
-import RuleFormat
 
 /// A ``KeyReport`` as one page with a treemap of the prefixes; it has no script and needs no network.
 package struct KeysPage {

@@ -1,7 +1,6 @@
 import ClusterModel
 import Derivations
 package import Facts
-import GRDB
 package import Rules
 package import Samples
 

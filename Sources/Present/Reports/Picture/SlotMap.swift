@@ -1,6 +1,5 @@
 import Derivations
 import Facts
-import GRDB
 
 /// The state of all slots, without the rest of the picture.
 struct SlotMap {

@@ -1,5 +1,4 @@
 import Diagnosis
-import Facts
 package import Foundation
 import RuleFormat
 import Rules

@@ -1,7 +1,6 @@
 import Diagnosis
 import Localization
 import RuleFormat
-import Rules
 
 /// A compact, unwrapped report for grep and status bars: the counts, one line per root cause, and the verdict.
 package struct BriefReport {

@@ -1,9 +1,6 @@
-import ClusterModel
 package import Diagnosis
-import Facts
 import Localization
 import RuleFormat
-import Rules
 import Samples
 
 /// Formats one problem for a terminal: its findings and evidence, impact, remedy and consequences.

@@ -4,7 +4,6 @@ import Facts
 import Foundation
 import Localization
 import Platform
-import RuleFormat
 import Rules
 
 /// What -v adds after the problems: log events, why rules were not evaluated, and which nodes were slow.

@@ -1,9 +1,7 @@
 import ClusterModel
 import Derivations
-import Facts
 import Foundation
 import History
-import Nodes
 import Samples
 
 /// The impact on clients at one poll, with what the replies reveal about the time since the previous poll.

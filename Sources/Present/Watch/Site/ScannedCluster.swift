@@ -1,5 +1,4 @@
 import History
-import Reports
 
 /// What the site keeps of one cluster, from its first round on.
 struct ScannedCluster {

@@ -1,6 +1,5 @@
 package import ClusterModel
 import Glibc
-import NIOCore
 import NIOSSL
 
 /// Certificates and a private key in PEM that are held in memory, not in files.

@@ -4,8 +4,6 @@ import Facts
 import HostAccess
 import Hosts
 import Localization
-import Nodes
-import Platform
 import RepairPlanning
 import Rules
 

@@ -2,8 +2,6 @@ import ClusterModel
 import Derivations
 import Examination
 import Foundation
-import Nodes
-import Platform
 import RepairPlanning
 import Samples
 

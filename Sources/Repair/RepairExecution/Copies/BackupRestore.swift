@@ -1,6 +1,5 @@
 package import ClusterModel
 package import Examination
-import Foundation
 import Keyspace
 package import Nodes
 import RESP

@@ -1,12 +1,8 @@
 package import ClusterModel
-import Derivations
 import Foundation
-import Localization
-import Nodes
 import Platform
 import RESP
 package import RepairPlanning
-import Rules
 
 /// A backup that was saved before a step could overwrite the data.
 package struct SavedBackup: Sendable, Codable {

@@ -1,5 +1,4 @@
 import ClusterModel
-import Foundation
 import Nodes
 import Platform
 import RESP

@@ -1,7 +1,6 @@
 import ClusterModel
 import Examination
 import Localization
-import Nodes
 package import RepairPlanning
 package import Samples
 

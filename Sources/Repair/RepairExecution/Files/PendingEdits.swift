@@ -1,7 +1,5 @@
 import ClusterModel
-import Foundation
 import Platform
-import RESP
 import RepairPlanning
 
 /// Carries the edits that servers have not loaded through a failover, in which Sentinel sends them CONFIG REWRITE.

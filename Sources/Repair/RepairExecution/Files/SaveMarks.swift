@@ -1,7 +1,6 @@
 package import ClusterModel
 package import Examination
 package import Nodes
-import Platform
 import RESP
 package import RepairPlanning
 import Samples

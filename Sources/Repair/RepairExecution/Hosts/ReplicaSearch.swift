@@ -2,7 +2,6 @@ import ClusterModel
 import Derivations
 import Examination
 import HostAccess
-import Nodes
 import Platform
 import RESP
 import RepairPlanning

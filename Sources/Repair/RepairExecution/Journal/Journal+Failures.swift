@@ -1,7 +1,5 @@
-import ClusterModel
 package import Examination
 package import Foundation
-import Nodes
 import Platform
 import RepairPlanning
 

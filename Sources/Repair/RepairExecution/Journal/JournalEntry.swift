@@ -1,7 +1,6 @@
 package import ClusterModel
 package import Examination
 package import RepairPlanning
-import RuleFormat
 
 /// One line of a journal.
 ///

@@ -4,7 +4,6 @@ package import Examination
 package import Facts
 package import Foundation
 import Localization
-import Nodes
 import Platform
 package import RepairPlanning
 import RuleFormat

@@ -1,4 +1,3 @@
-import ClusterModel
 package import Examination
 package import Foundation
 import Platform

@@ -1,9 +1,7 @@
 package import ClusterModel
-import Derivations
 package import Examination
 package import Nodes
 import Platform
-import RepairPlanning
 import Samples
 
 /// Reads and changes the leases by which a drain tells other commands that some nodes may be stopped at any moment.

@@ -1,5 +1,4 @@
 import ClusterModel
-import Nodes
 import RESP
 import RepairPlanning
 

@@ -3,11 +3,9 @@ import Derivations
 import Examination
 import Hosts
 import Localization
-import Nodes
 import Platform
 import RESP
 import RepairPlanning
-import RuleFormat
 import Samples
 
 /// Evaluates the gate right before a step, with fresh replies from the nodes that the step affects.

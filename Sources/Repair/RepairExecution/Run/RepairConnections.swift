@@ -1,6 +1,5 @@
 import ClusterModel
 import Examination
-import HostAccess
 import Hosts
 import Nodes
 import Platform

@@ -2,7 +2,6 @@ import ClusterModel
 import Examination
 import HostAccess
 import Nodes
-import Platform
 import RESP
 import RepairPlanning
 import Samples

@@ -1,7 +1,5 @@
 package import ClusterModel
-import Derivations
 import Examination
-import Nodes
 import Platform
 package import RepairPlanning
 import RuleFormat

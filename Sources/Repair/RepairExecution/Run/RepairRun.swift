@@ -1,9 +1,6 @@
 import ClusterModel
 import Diagnosis
 package import Examination
-import Facts
-import Nodes
-import Platform
 import RepairPlanning
 import RuleFormat
 import Samples

@@ -1,4 +1,3 @@
-import ClusterModel
 import Derivations
 import Platform
 import RepairPlanning

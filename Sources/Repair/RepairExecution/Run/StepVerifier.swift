@@ -1,6 +1,5 @@
 import ClusterModel
 import Platform
-import RESP
 import RepairPlanning
 
 /// Waits for the checks of a step that has run.

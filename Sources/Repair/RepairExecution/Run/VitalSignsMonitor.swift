@@ -1,10 +1,8 @@
 import ClusterModel
 import Examination
-import Nodes
 import Platform
 import RESP
 import RepairPlanning
-import RuleFormat
 import Samples
 
 /// Watches the vital signs of a cluster while it is repaired: as they are before the first step, and after each one.

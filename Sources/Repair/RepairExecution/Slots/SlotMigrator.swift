@@ -1,5 +1,4 @@
 import ClusterModel
-import Localization
 import RESP
 import RepairPlanning
 

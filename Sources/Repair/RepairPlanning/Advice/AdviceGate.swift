@@ -4,9 +4,7 @@ import Diagnosis
 import Examination
 import Facts
 import HostAccess
-import Hosts
 import Localization
-import Nodes
 import RESP
 import RuleFormat
 import Samples

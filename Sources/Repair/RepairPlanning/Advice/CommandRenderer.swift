@@ -4,10 +4,8 @@ import Examination
 import HostAccess
 import Hosts
 import Localization
-import Nodes
 import RuleFormat
 import Samples
-import ServerConnection
 
 /// Writes the actions of one instruction as shell commands for the operator's platform, server and connection.
 struct CommandRenderer {

@@ -3,7 +3,6 @@ package import Diagnosis
 package import Examination
 import Facts
 package import Localization
-import Nodes
 package import RuleFormat
 package import Rules
 import Samples

@@ -6,7 +6,6 @@ import Facts
 import HostAccess
 import Hosts
 import Localization
-import Nodes
 import Platform
 import Samples
 

@@ -1,8 +1,6 @@
-import ClusterModel
 import Derivations
 import Diagnosis
 package import Examination
-import Nodes
 import RuleFormat
 import Samples
 

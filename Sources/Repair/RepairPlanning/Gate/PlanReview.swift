@@ -2,10 +2,6 @@ import ClusterModel
 import Derivations
 import Diagnosis
 import Examination
-import Facts
-import Localization
-import Nodes
-import RuleFormat
 
 /// Replaces the steps of a plan that must not run with advice, and records the risk of the other steps.
 ///

@@ -1,12 +1,9 @@
 import ClusterModel
-import Derivations
 import Diagnosis
 import Examination
 import Facts
 import Hosts
 import Localization
-import Nodes
-import RuleFormat
 import Rules
 import Samples
 

@@ -5,7 +5,6 @@ import Examination
 import Facts
 import GRDB
 import Hosts
-import Nodes
 import Samples
 
 /// The members whose passwords and settings change together: a cluster, or one replication group with its Sentinels.

@@ -1,7 +1,6 @@
 package import ClusterModel
 package import Examination
 package import Localization
-import Nodes
 import Samples
 
 extension Examination {

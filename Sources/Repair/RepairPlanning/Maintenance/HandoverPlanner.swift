@@ -1,8 +1,6 @@
 import ClusterModel
 import Derivations
 import Examination
-import Facts
-import Nodes
 import Samples
 
 /// Plans coordinated failovers to fully synced replicas, which lose no acknowledged write.

@@ -1,9 +1,6 @@
 import ClusterModel
-import Derivations
 import Examination
-import Facts
 import Localization
-import Nodes
 import RuleFormat
 import Samples
 

@@ -2,7 +2,6 @@ package import ClusterModel
 import Derivations
 import Diagnosis
 package import Examination
-import Nodes
 import RuleFormat
 import Samples
 

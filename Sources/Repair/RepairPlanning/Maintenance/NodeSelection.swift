@@ -3,10 +3,7 @@ import Diagnosis
 package import Examination
 import Facts
 import GRDB
-import HostAccess
 import Hosts
-import Localization
-import Nodes
 import Platform
 import Rules
 import Samples

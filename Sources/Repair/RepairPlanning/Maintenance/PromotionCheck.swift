@@ -1,7 +1,6 @@
 import ClusterModel
 import Derivations
 import Examination
-import Facts
 import Localization
 import Nodes
 import Samples

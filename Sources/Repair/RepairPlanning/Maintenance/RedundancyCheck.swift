@@ -3,7 +3,6 @@ import Derivations
 import Examination
 import Facts
 import Localization
-import Nodes
 import Samples
 
 /// Whether enough replicas and Sentinels remain without some nodes, once these are drained.

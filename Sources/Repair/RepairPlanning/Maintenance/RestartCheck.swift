@@ -7,7 +7,6 @@ import GRDB
 import HostAccess
 import Hosts
 import Localization
-import Nodes
 import RuleFormat
 import Samples
 

@@ -3,7 +3,6 @@ import Derivations
 import Examination
 import Facts
 import GRDB
-import Nodes
 import Platform
 import Samples
 

@@ -1,5 +1,4 @@
 package import ClusterModel
-import Nodes
 package import Samples
 
 /// The replica that a Sentinel must promote, although SENTINEL FAILOVER takes no replica.

@@ -3,10 +3,8 @@ import Derivations
 import Diagnosis
 import Examination
 import Facts
-import HostAccess
 import Hosts
 import Localization
-import Nodes
 import RuleFormat
 import Samples
 

@@ -5,9 +5,7 @@ import Examination
 import Facts
 import GRDB
 import Localization
-import Nodes
 import RuleFormat
-import Rules
 import Samples
 
 /// Which masters serve clients, and which replicas keep up with them.

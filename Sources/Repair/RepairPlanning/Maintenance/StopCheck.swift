@@ -4,7 +4,6 @@ package import Diagnosis
 package import Examination
 import Facts
 import Localization
-import Nodes
 import RuleFormat
 import Samples
 

@@ -3,7 +3,6 @@ import Derivations
 package import Diagnosis
 package import Examination
 import Localization
-import Nodes
 import Samples
 
 extension Examination {

@@ -1,12 +1,9 @@
 import ClusterModel
-import Derivations
 package import Diagnosis
 package import Examination
-import Facts
 import Foundation
 import Localization
 import RuleFormat
-import Rules
 
 /// Keeps a failed or ineffective step from being recommended again while its cause remains.
 ///

@@ -7,7 +7,6 @@ import Hosts
 package import Localization
 import Nodes
 import RuleFormat
-import Rules
 import Samples
 
 /// Derives the one recommendation for running nodes from the diagnosis.

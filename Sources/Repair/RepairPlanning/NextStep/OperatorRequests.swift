@@ -5,7 +5,6 @@ import Examination
 import Facts
 import Hosts
 import Localization
-import Nodes
 import RuleFormat
 import Samples
 

@@ -1,6 +1,5 @@
 package import Diagnosis
 package import Examination
-import RuleFormat
 
 /// The order of what the operator still has to do after a repair.
 package struct RepairFollowUp {

@@ -1,5 +1,4 @@
 package import ClusterModel
-import Nodes
 import Samples
 
 extension NodeSample {

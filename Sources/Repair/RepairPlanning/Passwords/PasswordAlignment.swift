@@ -3,7 +3,6 @@ import Derivations
 import Diagnosis
 import Examination
 import Facts
-import Nodes
 import Samples
 
 /// Chooses the passwords and the nodes with which `fix` finishes a password change.

@@ -4,8 +4,6 @@ import Derivations
 import Examination
 import Hosts
 import Localization
-import Nodes
-import RuleFormat
 import Samples
 
 /// Plans `rcdoctor password` from the running and the saved state, so that a repeated run does only what is left.

@@ -1,6 +1,5 @@
 package import ClusterModel
 package import Examination
-import Nodes
 import RuleFormat
 import Samples
 

@@ -1,7 +1,6 @@
 package import ClusterModel
 import Derivations
 package import Examination
-import Nodes
 package import Samples
 
 /// The nodes that a plan, a journal or a backup was made for: others may have the same addresses later.

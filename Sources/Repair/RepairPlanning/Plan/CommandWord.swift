@@ -1,5 +1,4 @@
 package import ClusterModel
-import Nodes
 package import RESP
 package import Samples
 

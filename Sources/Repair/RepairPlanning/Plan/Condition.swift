@@ -1,6 +1,5 @@
 package import ClusterModel
 import Localization
-import Nodes
 package import RESP
 package import Samples
 

@@ -1,9 +1,6 @@
 import ClusterModel
-import Derivations
 import Diagnosis
 import Examination
-import Facts
-import Hosts
 import Localization
 import Nodes
 import RuleFormat

@@ -2,7 +2,6 @@ package import ClusterModel
 package import Derivations
 import Examination
 import Facts
-import Nodes
 import Samples
 
 /// The address of a server as another server, the receiver, must be given it.

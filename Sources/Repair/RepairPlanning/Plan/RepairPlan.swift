@@ -1,8 +1,6 @@
 package import ClusterModel
-import Derivations
 package import Diagnosis
 package import Examination
-import Nodes
 package import RuleFormat
 package import Samples
 

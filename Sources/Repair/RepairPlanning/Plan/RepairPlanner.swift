@@ -1,14 +1,9 @@
 import ClusterModel
-import Derivations
 import Diagnosis
 package import Examination
-import Facts
-import Hosts
 import Localization
 import Nodes
-import Platform
 import RuleFormat
-import Rules
 import Samples
 
 /// Turns the findings of an examination into a plan.

@@ -1,6 +1,5 @@
 package import ClusterModel
 import Diagnosis
-import Nodes
 package import RuleFormat
 import Samples
 

@@ -4,7 +4,6 @@ import Examination
 import HostAccess
 import Hosts
 import Localization
-import Nodes
 import RuleFormat
 import Samples
 

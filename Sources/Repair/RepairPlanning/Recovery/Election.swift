@@ -3,7 +3,6 @@ import Derivations
 import Diagnosis
 import Examination
 import Facts
-import Nodes
 import Platform
 import RuleFormat
 import Samples

@@ -4,7 +4,6 @@ import Derivations
 package import Examination
 import Facts
 import Hosts
-import Nodes
 import Platform
 
 extension Examination {

@@ -4,7 +4,6 @@ import Diagnosis
 import Examination
 import Hosts
 import Localization
-import Nodes
 import RuleFormat
 import Samples
 

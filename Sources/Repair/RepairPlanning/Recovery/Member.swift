@@ -1,8 +1,6 @@
 import ClusterModel
-import Derivations
 import Examination
 import Facts
-import Nodes
 import Samples
 
 /// A server known to the reachable nodes, with the reason why it does not respond.

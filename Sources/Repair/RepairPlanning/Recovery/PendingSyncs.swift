@@ -2,8 +2,6 @@ import ClusterModel
 import Derivations
 import Diagnosis
 import Examination
-import Nodes
-import RuleFormat
 import Samples
 
 /// The running replicas whose data the servers may overwrite by themselves, whatever the rest of the plan does.

@@ -3,11 +3,8 @@ import ConfigFiles
 import Derivations
 import Diagnosis
 import Examination
-import Facts
 import Hosts
 import Localization
-import Nodes
-import Platform
 import RuleFormat
 import Samples
 

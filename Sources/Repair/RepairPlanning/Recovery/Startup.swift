@@ -5,7 +5,6 @@ import Diagnosis
 import Examination
 import Facts
 import Hosts
-import Nodes
 import RuleFormat
 import Samples
 

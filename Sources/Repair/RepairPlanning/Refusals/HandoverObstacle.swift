@@ -1,7 +1,6 @@
 import ClusterModel
 import Diagnosis
 import Localization
-import RuleFormat
 
 /// Why a master can't hand its role over.
 enum HandoverObstacle: Refusal {

@@ -1,6 +1,5 @@
 import ClusterModel
 import Localization
-import Nodes
 import Rules
 import Samples
 

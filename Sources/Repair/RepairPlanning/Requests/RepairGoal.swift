@@ -2,11 +2,7 @@ package import ClusterModel
 import Derivations
 import Diagnosis
 package import Examination
-import Facts
 import Hosts
-import Localization
-import Nodes
-import RuleFormat
 import Samples
 
 /// The part of a request's goal that no finding shows once the request has begun.

@@ -1,9 +1,6 @@
 package import ClusterModel
-import Diagnosis
 package import Examination
 import Localization
-import Nodes
-import RuleFormat
 package import Samples
 
 /// What the operator has asked for, independent of the steps that achieve it.

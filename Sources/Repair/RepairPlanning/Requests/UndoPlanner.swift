@@ -1,9 +1,5 @@
 import ClusterModel
 import Examination
-import Facts
-import Localization
-import Nodes
-import RuleFormat
 import Samples
 
 /// Plans an ``UndoRequest`` from the original values and a new scan, so that a repeated undo does only what is left.

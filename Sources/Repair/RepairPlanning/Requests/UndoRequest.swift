@@ -1,5 +1,4 @@
 import ClusterModel
-import RuleFormat
 
 /// The inverse of a repair, of `rcdoctor set` or of `rcdoctor password`: the servers get their original values.
 package struct UndoRequest: Sendable, Hashable, Codable {

@@ -1,8 +1,6 @@
 import ClusterModel
-import Derivations
 import Examination
 import Localization
-import Nodes
 import Samples
 
 /// A new value of one setting on one server, with its place in the order, its checks and its consequences.

@@ -7,7 +7,6 @@ import HostAccess
 import Hosts
 import Localization
 import Nodes
-import RuleFormat
 import Samples
 
 /// Plans `rcdoctor set` from the running and the saved values, so that a repeated run does only what is left.

@@ -1,5 +1,4 @@
 import ClusterModel
-import RuleFormat
 import UserText
 
 /// What `rcdoctor set` was asked to do.

@@ -3,7 +3,6 @@ import Derivations
 import Diagnosis
 import Examination
 import Localization
-import Nodes
 import RuleFormat
 import Rules
 import Samples

@@ -1,9 +1,7 @@
 package import ClusterModel
 import Diagnosis
 package import Examination
-import Facts
 import Localization
-import Nodes
 import RuleFormat
 import Samples
 

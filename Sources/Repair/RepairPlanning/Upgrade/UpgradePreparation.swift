@@ -1,5 +1,4 @@
 import ClusterModel
-import Facts
 import Localization
 import Platform
 

@@ -1,9 +1,7 @@
 import ClusterModel
 import Derivations
 import Examination
-import Facts
 import Localization
-import Nodes
 import Samples
 
 /// Plans the restarts and failovers of an upgrade in their order.

@@ -1,5 +1,4 @@
 import ArgumentParser
-import Examination
 import Localization
 import Nodes
 import RepairExecution

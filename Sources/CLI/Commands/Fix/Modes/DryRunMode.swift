@@ -1,6 +1,4 @@
 import ArgumentParser
-import Examination
-import RepairPlanning
 
 /// Shows the plan for running nodes, config files or a snapshot.
 struct DryRunMode: FixMode {

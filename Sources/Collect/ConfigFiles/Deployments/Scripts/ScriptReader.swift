@@ -1,5 +1,3 @@
-import Platform
-
 /// Finds the servers that a command or a shell script starts, without running anything.
 ///
 /// Only plain commands, `cd`, constant variables and loops over literal lists are followed. Other statements are

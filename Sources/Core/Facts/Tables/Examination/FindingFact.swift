@@ -1,5 +1,3 @@
-import ClusterModel
-
 /// What the rules found, stored with the underlying facts.
 package struct FindingFact: Fact {
     /// Stable fingerprint.

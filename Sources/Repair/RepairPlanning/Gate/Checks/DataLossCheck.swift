@@ -1,9 +1,7 @@
 import ClusterModel
 import Derivations
-import Diagnosis
 import Localization
 import RuleFormat
-import Rules
 
 /// Finds the datasets that an action may lose, and refuses the action if they can't be backed up.
 struct DataLossCheck: SafetyCheck {

@@ -1,4 +1,3 @@
-import ClusterModel
 import Derivations
 import Diagnosis
 import RuleFormat

@@ -1,4 +1,3 @@
-import ClusterModel
 import Derivations
 import Localization
 import RuleFormat

@@ -1,8 +1,6 @@
 import ClusterModel
 import Derivations
 import Localization
-import RuleFormat
-import Rules
 
 /// Checks that no keys are deleted, hidden or brought back when slots or members change.
 struct SlotCheck: SafetyCheck {

@@ -1,4 +1,3 @@
-import ClusterModel
 import Derivations
 
 /// Refuses actions that rest on a view of the deployment which is incomplete, or valid only from rcdoctor's host.

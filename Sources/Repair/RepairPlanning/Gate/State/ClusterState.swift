@@ -4,8 +4,6 @@ import Diagnosis
 import Examination
 import Facts
 import Localization
-import Nodes
-import RuleFormat
 import Samples
 
 /// Everything that the gate knows about a deployment, as it is or as earlier actions will leave it.

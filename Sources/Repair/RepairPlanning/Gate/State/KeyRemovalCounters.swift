@@ -1,6 +1,5 @@
 package import ClusterModel
 package import Examination
-import Nodes
 import Samples
 
 /// A server's counters of legitimately removed keys.

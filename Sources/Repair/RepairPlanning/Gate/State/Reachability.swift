@@ -2,7 +2,6 @@ import ClusterModel
 import Derivations
 import Examination
 import Hosts
-import Nodes
 import Samples
 
 /// The addresses that lead to a server only from where rcdoctor runs, and so must not be given to some receivers.

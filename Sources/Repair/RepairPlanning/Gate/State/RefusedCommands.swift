@@ -2,7 +2,6 @@ import ClusterModel
 import Examination
 import Facts
 import GRDB
-import Nodes
 import Platform
 import Samples
 

@@ -1,11 +1,9 @@
 import ClusterModel
 import Derivations
-import Diagnosis
 import Examination
 import Facts
 import GRDB
 import Hosts
-import Nodes
 import Platform
 import Samples
 import Synchronization

@@ -1,5 +1,4 @@
 package import ClusterModel
-import Nodes
 import Samples
 
 /// What the gate knows of a running node besides its dataset: settings, memory, slots, and keys by slot.

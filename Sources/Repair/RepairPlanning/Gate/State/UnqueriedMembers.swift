@@ -3,7 +3,6 @@ import Derivations
 import Examination
 import Facts
 import Hosts
-import Nodes
 import Samples
 
 /// The servers and Sentinels outside a cluster that may be running, and that rcdoctor could not query.

@@ -3,7 +3,6 @@ package import Diagnosis
 package import Examination
 import Facts
 import Hosts
-import RuleFormat
 import Rules
 
 /// Backs up the RDB file of a running server that may have keys which the server no longer has in memory.

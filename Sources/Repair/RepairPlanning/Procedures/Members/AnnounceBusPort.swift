@@ -2,7 +2,6 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Facts
-import Nodes
 import Samples
 
 /// Makes nodes announce the bus port on which they still listen after CONFIG SET tls-cluster.

@@ -1,12 +1,10 @@
 import ClusterModel
-import Derivations
 import Diagnosis
 import Examination
 import Facts
 import Hosts
 import Localization
 import Nodes
-import RuleFormat
 import Rules
 import Samples
 

@@ -1,7 +1,6 @@
 import ClusterModel
 import Diagnosis
 import Examination
-import Nodes
 import RuleFormat
 import Samples
 

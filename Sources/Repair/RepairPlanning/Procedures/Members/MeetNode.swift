@@ -3,7 +3,6 @@ import Diagnosis
 import Examination
 import Facts
 import Nodes
-import RuleFormat
 import Rules
 import Samples
 

@@ -4,8 +4,6 @@ import Diagnosis
 import Examination
 import Facts
 import Localization
-import Nodes
-import RuleFormat
 import Rules
 import Samples
 

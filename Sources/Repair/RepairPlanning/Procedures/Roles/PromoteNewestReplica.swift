@@ -3,8 +3,6 @@ import Derivations
 import Diagnosis
 import Examination
 import Facts
-import Localization
-import Nodes
 import RuleFormat
 import Rules
 import Samples

@@ -2,7 +2,6 @@ import ClusterModel
 import Derivations
 import Diagnosis
 import Examination
-import Nodes
 import RuleFormat
 import Samples
 

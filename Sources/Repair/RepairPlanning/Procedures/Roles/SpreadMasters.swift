@@ -1,9 +1,7 @@
 import ClusterModel
-import Derivations
 import Diagnosis
 import Examination
 import Facts
-import Nodes
 import RuleFormat
 import Rules
 import Samples

@@ -1,11 +1,8 @@
 import ClusterModel
-import Derivations
 import Diagnosis
 import Examination
 import Facts
 import Localization
-import Nodes
-import RuleFormat
 import Rules
 import Samples
 

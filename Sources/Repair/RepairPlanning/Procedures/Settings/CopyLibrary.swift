@@ -2,8 +2,6 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Facts
-import Nodes
-import RuleFormat
 import Rules
 import Samples
 

@@ -1,6 +1,5 @@
 import ClusterModel
 package import Examination
-import Nodes
 package import Samples
 
 extension Examination {

@@ -1,10 +1,7 @@
-import ClusterModel
 import Derivations
 import Diagnosis
 import Examination
 import Localization
-import Nodes
-import RuleFormat
 import Samples
 
 /// The two repairs for a server that runs with less persistence, or with more users, than its file has.

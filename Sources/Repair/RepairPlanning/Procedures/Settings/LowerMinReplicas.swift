@@ -1,9 +1,6 @@
-import ClusterModel
 import Diagnosis
 import Examination
 import Facts
-import Nodes
-import RuleFormat
 import Rules
 
 /// Lowers min-replicas-to-write to the shard's replica count, if it is higher.

@@ -3,8 +3,6 @@ import Derivations
 import Diagnosis
 import Examination
 import Localization
-import Nodes
-import RuleFormat
 import Samples
 
 /// A half-done change of the password of the ACL user that replicas authenticate as.

@@ -1,9 +1,6 @@
-import ClusterModel
 import Diagnosis
 import Examination
 import Facts
-import Nodes
-import RuleFormat
 import Rules
 
 /// Sets the timeout on all nodes to more than twice the observed pause, up to half a minute.

@@ -4,7 +4,6 @@ import Examination
 import Facts
 import GRDB
 import Localization
-import Nodes
 import RuleFormat
 import Rules
 import Samples

@@ -1,10 +1,7 @@
 import ClusterModel
 import Diagnosis
 import Examination
-import Facts
 import Localization
-import Nodes
-import RuleFormat
 import Rules
 import Samples
 

@@ -2,9 +2,6 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Facts
-import Localization
-import Nodes
-import RuleFormat
 import Rules
 import Samples
 

@@ -1,11 +1,7 @@
 import ClusterModel
 import Diagnosis
 import Examination
-import Facts
 import Localization
-import Nodes
-import RuleFormat
-import Rules
 import Samples
 
 /// Assigns every master an equal share of the slots, empty masters included, with the fewest migrations.
