@@ -143,18 +143,8 @@ package struct LogSample: Sendable {
     /// Nil for a log without a year; a log without a zone is assumed to use the host's zone.
     private func age(_ time: LogTime) -> Int? {
         guard let clock else { return summary?.end.map { max(0, $0.clock - time.clock) } }
-        guard let year = time.year else { return nil }
-        let moment =
-            time.unix
-            ?? clock.unixTime(
-                year: year,
-                month: time.month,
-                day: time.day,
-                hour: time.hour,
-                minute: time.minute,
-                second: time.second
-            )
-        return clock.age(moment).plus(secondsSinceRead)
+        guard time.year != nil else { return nil }
+        return clock.age(time.unix ?? clock.unixTime(of: time)).plus(secondsSinceRead)
     }
 
     package var collection: CollectionFact { CollectionFact(node: node, collector: .serverLog, failure: failure) }

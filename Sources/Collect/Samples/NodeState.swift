@@ -1,4 +1,4 @@
-import Facts
+package import Facts
 package import RESP
 
 /// Whether a node responded, and if not, why: each reason is a separate finding.
@@ -64,4 +64,14 @@ package enum NodeState: String, Sendable {
         }
     }
 
+    /// The collection status of a node in this state.
+    package var collectionStatus: CollectionStatus {
+        switch self {
+        case .answered: .ok
+        case .noPassword, .wrongPassword, .noPermission, .protected, .maxClients: .denied
+        case .timedOut, .unresponsive: .timedOut
+        case .notCluster: .unsupported
+        default: .unreachable
+        }
+    }
 }

@@ -37,6 +37,8 @@ package struct ClusterSummary: Sendable, Hashable {
 
     /// The other slots, even if their masters reject some requests; 0 outside a cluster.
     package var slotsServed: Int { topology == .cluster && !impact.shards.isEmpty ? HashSlot.count - slotsDown : 0 }
+    /// Slots are down while the nodes report ok: with cluster-require-full-coverage no, or before the node timeout.
+    package var isOutageUnnoticed: Bool { slotsDown > 0 && slotsServed > 0 && nodesDown == 0 && nodesUp > 0 }
 
     private init(topology: Topology) { self.topology = topology }
 

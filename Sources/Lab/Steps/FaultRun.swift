@@ -54,13 +54,6 @@ package struct FaultRun: Sendable {
 
     package func members(_ place: FaultTarget) -> [LabMember] { membersByTarget[place] ?? [] }
 
-    package func first(_ place: FaultTarget) throws(LabError) -> LabMember {
-        guard let member = members(place).first else {
-            throw LabError.noCandidate(fault: fault, missing: "a \(place.rawValue)")
-        }
-        return member
-    }
-
     /// A key name that hashes to `slot`; different numbers give different keys.
     package func key(_ number: Int = 0) -> String { "\(tag):\(number)" }
 

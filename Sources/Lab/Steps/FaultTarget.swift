@@ -33,6 +33,4 @@ package enum FaultQuery: Sendable {
     case remote
     /// The lab's directory: its config files and nodes.conf, for stopped nodes.
     case files
-
-    package var isAnybody: Bool { if case .anybody = self { true } else { false } }
 }

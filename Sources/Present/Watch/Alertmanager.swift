@@ -1,7 +1,7 @@
-import RuleFormat
 import Foundation
 import History
 import Reports
+import RuleFormat
 
 /// Sends firing and resolved alerts to an Alertmanager (API v2); routing, grouping and silences are its job.
 ///

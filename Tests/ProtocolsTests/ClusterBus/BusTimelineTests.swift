@@ -75,10 +75,8 @@ import Testing
         #expect(won.seconds(since: election.firstRequest) >= 0 && won.seconds(since: election.firstRequest) < 2)
         #expect(election.votes.values.contains { $0.time <= won.time })
 
-        let transfer = try #require(timeline.ownership.transfers.first)
-        #expect(timeline.ownership.transfers.count == 1)
-        #expect(transfer.owner == election.candidate && transfer.slots == old.slots && transfer.configEpoch == 7)
-        #expect(transfer.at == won)
+        let claim = try #require(timeline.ownership[election.candidate])
+        #expect(claim.slots == old.slots && claim.configEpoch == 7)
         // Until the old master has heard of it both claim the slots: for well under a second.
         for collision in timeline.ownership.collisions {
             let until = try #require(collision.until)
@@ -118,10 +116,7 @@ import Testing
                 Self.packet(0, from: 1, slots: 5460...10921, epoch: 9),
             ]
         let ownership = Self.timeline(packets).ownership
-        #expect(
-            ownership.transfers.map(\.slots) == [SlotSet(range: 5460...5460)]
-                && ownership.transfers.first?.previous == Self.ids[0] && ownership.transfers.first?.owner == Self.ids[1]
-        )
+        #expect(Self.ids[1].flatMap { ownership[$0] }?.slots.contains(5460) == true)
         #expect(ownership.collisions.map(\.until) == [Self.moment(5)])
         #expect(ownership.collisions.map(\.kind) == [.slots(SlotSet(range: 5460...5460))])
         #expect(ownership.mastersWithSlots == 3)
@@ -132,7 +127,7 @@ import Testing
             Self.packet(0, from: 0, slots: 0...9000, epoch: 1), Self.packet(0, from: 1, slots: 8000...16383, epoch: 2),
         ]
         let ownership = Self.timeline(packets).ownership
-        #expect(ownership.transfers.isEmpty && ownership.collisions.count == 1)
+        #expect(ownership.collisions.count == 1)
         #expect(ownership.collisions.first?.kind == .slots(SlotSet(range: 8000...9000)))
         #expect(ownership.collisions.first?.until == nil)
     }
@@ -159,13 +154,14 @@ import Testing
                 Self.packet(1, from: 0, slots: 0...5460, epoch: 1, current: 6),
             ]
         let ownership = Self.timeline(packets).ownership
-        #expect(ownership.transfers.count == 1 && ownership.collisions.map(\.until) == [Self.moment(6)])
+        #expect(ownership.collisions.map(\.until) == [Self.moment(6)])
         #expect(Self.ids[3].flatMap { ownership[$0] }?.isMaster == true)
         #expect(Self.ids[0].flatMap { ownership[$0] }?.isMaster == false)
     }
 
     @Test func aReplicaNeverClaims() {
         let ownership = Self.timeline(Self.start + Self.start).ownership
-        #expect(ownership.collisions.isEmpty && ownership.transfers.isEmpty && ownership.members.count == 4)
+        #expect(ownership.collisions.isEmpty)
+        #expect(Self.ids.compactMap(\.self).count { ownership[$0] != nil } == 4)
     }
 }

@@ -7,16 +7,12 @@ import Samples
 enum AnswerCheck {
     /// Exits with 69 or 77 if no node could be examined at all, with 130 if interrupted first.
     static func require(in examination: Examination) throws {
-        try require(
-            from: examination.sample.nodes,
-            hasResult: examination.hasResult,
-            arguments: examination.sample.commandLine
-        )
+        try require(in: examination.sample, hasResult: examination.hasResult)
     }
 
     /// Throws if there is nothing to report, or if the seeds belong to two complete clusters with no member in common.
-    static func require(from nodes: [NodeSample], hasResult: Bool, arguments: ConnectionArguments) throws {
-        if let (first, other) = nodes.seedsOfSeparateClusters {
+    static func require(in sample: LiveSample, hasResult: Bool) throws {
+        if let (first, other) = sample.nodes.seedsOfSeparateClusters {
             throw CommandError(
                 .usage,
                 localized:
@@ -26,6 +22,6 @@ enum AnswerCheck {
                     """
             )
         }
-        if !hasResult { throw FailedTargets(nodes: nodes, arguments: arguments).error }
+        if !hasResult { throw FailedTargets(nodes: sample.nodes, arguments: sample.commandLine).error }
     }
 }

@@ -102,17 +102,14 @@ struct ExaminationRun {
     {
         ProcessTuning.prepareSQLite(for: book)
         Heap.configureForScan()
-        if sources.seeds.isEmpty { return try await examineWithoutNodes(sources, with: book.examiner) }
-
+        if sources.seeds.isEmpty {
+            // Reading files is quick, so Ctrl-C may simply end the command.
+            let examination = try await book.examiner.examine(sources)
+            EarlierRuns.recordFiles(of: examination)
+            return examination
+        }
         let examination = try await examineNodes(sources, with: book.examiner, keepsTargets: allowsUnreachable)
         if !allowsUnreachable { try AnswerCheck.require(in: examination) }
-        return examination
-    }
-
-    /// Examines inputs without running nodes; reading files is quick, so Ctrl-C may simply end the command.
-    private static func examineWithoutNodes(_ sources: Sources, with examiner: Examiner) async throws -> Examination {
-        let examination = try await examiner.examine(sources)
-        EarlierRuns.recordFiles(of: examination)
         return examination
     }
 

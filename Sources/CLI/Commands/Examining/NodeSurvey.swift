@@ -24,7 +24,8 @@ enum NodeSurvey {
         }
         RecentClusters.record(seeds, nodes: sample.nodes)
         let hasResult = sample.nodes.contains { $0.isExamined && $0.state != .unresponsive }
-        try AnswerCheck.require(from: sample.nodes, hasResult: hasResult, arguments: access.commandLine)
+        sample.commandLine = access.commandLine
+        try AnswerCheck.require(in: sample, hasResult: hasResult)
         return sample
     }
 }

@@ -1,5 +1,5 @@
-import ClusterModel
 import ArgumentParser
+import ClusterModel
 import Lab
 
 /// `rcdoctor lab status`.

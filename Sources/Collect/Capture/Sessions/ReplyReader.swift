@@ -24,7 +24,7 @@ struct ReplyReader {
         matcher: inout RequestMatcher,
         records: inout TrafficRecords
     ) -> ReadOutcome {
-        var start = bytes
+        var data = bytes
         var length = count
         if partial.isSkipping {
             switch partial.resume(bytes, count: count, reader: &records.clients.reader) {
@@ -32,28 +32,16 @@ struct ReplyReader {
             case .malformed: return .lostSync
             case .ended(let used):
                 guard endLongReply(at: moment, matcher: &matcher, records: &records) else { return .contradiction }
-                start += used
+                data += used
                 length -= used
             }
         } else if partial.kept > 0 {
-            (start, length) = records.clients.reader.join(&partial, bytes: bytes, count: count)
+            (data, length) = records.clients.reader.join(&partial, bytes: bytes, count: count)
         }
-        return readReplies(start, count: length, at: moment, matcher: &matcher, records: &records)
-    }
-
-    /// Reads bytes that begin with a reply.
-    @inline(__always)
-    private mutating func readReplies(
-        _ bytes: UnsafeRawPointer,
-        count: Int,
-        at moment: Moment,
-        matcher: inout RequestMatcher,
-        records: inout TrafficRecords
-    ) -> ReadOutcome {
         var position = 0
-        while position < count, matcher.sync.isInSync {
-            let start = bytes + position
-            let rest = count &- position
+        while position < length, matcher.sync.isInSync {
+            let start = data + position
+            let rest = length &- position
             let type = start.byte(0)
             // The reply to SYNC is the RDB file.
             if type == RESPMarker.bulkString, case .sync = matcher.queue.firstSpecial {

@@ -65,7 +65,7 @@ struct RequestReader {
         matcher: inout RequestMatcher,
         records: inout TrafficRecords
     ) -> ReadOutcome {
-        var start = bytes
+        var data = bytes
         var length = count
         if partial.isSkipping {
             switch partial.resume(bytes, count: count, reader: &records.clients.reader) {
@@ -74,29 +74,17 @@ struct RequestReader {
             case .ended(let used):
                 let outcome = endLongRequest(at: moment, followedBy: count - used, matcher: &matcher, records: &records)
                 guard case .inSync = outcome else { return outcome }
-                start += used
+                data += used
                 length -= used
             }
         } else if partial.kept > 0 {
             matcher.noteSplitRequest(firstBytes: partial.kept, pause: pause, at: moment, into: &records.clients)
-            (start, length) = records.clients.reader.join(&partial, bytes: bytes, count: count)
+            (data, length) = records.clients.reader.join(&partial, bytes: bytes, count: count)
         }
-        return readRequests(start, count: length, at: moment, matcher: &matcher, records: &records)
-    }
-
-    /// Reads bytes that begin with a request.
-    @inline(__always)
-    private mutating func readRequests(
-        _ bytes: UnsafeRawPointer,
-        count: Int,
-        at moment: Moment,
-        matcher: inout RequestMatcher,
-        records: inout TrafficRecords
-    ) -> ReadOutcome {
         var position = 0
-        while position < count {
-            let start = bytes + position
-            let rest = count &- position
+        while position < length {
+            let start = data + position
+            let rest = length &- position
             let size =
                 if start.byte(0) == RESPMarker.array {
                     records.clients.reader.request(start, count: rest)

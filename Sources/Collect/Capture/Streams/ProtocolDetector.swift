@@ -1,3 +1,5 @@
+import RESP
+
 /// Identifies the protocol of a connection from the next bytes of one direction; ports prove nothing.
 ///
 /// Once the protocol is known, the bytes are passed to its session.
@@ -20,7 +22,8 @@ struct ProtocolDetector {
     func detect(_ records: inout TrafficRecords) {
         let followsBufferedText = flow.isClient(direction) && !flow.pointee.client.requests.bufferedText.isEmpty
         if followsBufferedText { return continueBufferedText(&records) }
-        if StreamStart.isOwn(bytes, count: count) { flow.pointee.client.markAsOwn() }
+        let isOwn = OwnConnectionMark.isPresent(in: UnsafeRawBufferPointer(start: bytes, count: count))
+        if isOwn { flow.pointee.client.markAsOwn() }
 
         if let header = proxyHeader {
             detect(after: header, records: &records)

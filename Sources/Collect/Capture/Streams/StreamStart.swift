@@ -1,5 +1,3 @@
-import RESP
-
 /// Identifies a stream's protocol from its first bytes.
 enum StreamStart {
     /// A message of the cluster bus.
@@ -21,11 +19,6 @@ enum StreamStart {
             if bytes.byte(index + place) != byte { return false }
         }
         return true
-    }
-
-    /// The first request on a connection of rcdoctor.
-    static func isOwn(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
-        OwnConnectionMark.isPresent(in: UnsafeRawBufferPointer(start: bytes, count: count))
     }
 
     /// Whether the bytes start like a reply; checks two bytes, since other protocols use the same type characters.

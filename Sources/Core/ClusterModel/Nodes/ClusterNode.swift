@@ -72,8 +72,4 @@ package struct ClusterNode: Sendable, Hashable {
 
     package var shardID: String? { advertised.attributes.extras["shard-id"] }
 
-    /// Client port for TLS, nil if there is none or none is written.
-    package var tlsPort: Int? {
-        advertised.attributes.extras["tls-port"].flatMap { Int($0) }.flatMap { $0 == 0 ? nil : $0 }
-    }
 }

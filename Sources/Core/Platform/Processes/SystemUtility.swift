@@ -20,31 +20,27 @@ package struct SystemUtility {
     ///
     /// - Throws: if the utility can't be started.
     package func run() throws(Errno) -> (text: String, status: Int32?) {
-        var output: [UInt8] = []
-        let status = try run(appendingTo: &output)
-        return (String(decoding: output, as: UTF8.self), status)
-    }
-
-    private func run(appendingTo text: inout [UInt8]) throws(Errno) -> Int32? {
+        var bytes: [UInt8] = []
+        var text: String { String(decoding: bytes, as: UTF8.self) }
         let pipe = try ChildProcess.pipe()
         defer { close(pipe.read) }
         let process = try start(output: pipe.write)
         let deadline = ContinuousClock.now + timeout
         var output = pollfd(fd: pipe.read, events: Int16(POLLIN), revents: 0)
         var chunk = [UInt8](repeating: 0, count: 64 << 10)
-        while ContinuousClock.now < deadline, text.count < Self.maxTextBytes {
+        while ContinuousClock.now < deadline, bytes.count < Self.maxTextBytes {
             let hasEnded = process.termination != nil
             guard poll(&output, 1, hasEnded ? 0 : 2) > 0 else {
-                if hasEnded { return process.wait() }
+                if hasEnded { return (text, process.wait()) }
                 continue
             }
             let count = read(pipe.read, &chunk, chunk.count)
             // `poll` ignores a negative descriptor, and then only waits.
             if count == 0 { output.fd = -1 }
-            if count > 0 { text += chunk[..<count] }
+            if count > 0 { bytes += chunk[..<count] }
         }
         process.send(signal: SIGKILL)
-        return nil
+        return (text, nil)
     }
 
     /// Closes `output`, even on failure.

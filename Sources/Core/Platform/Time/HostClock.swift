@@ -1,3 +1,4 @@
+package import ClusterModel
 import Glibc
 
 /// The clock of a host, by which its files and logs are dated.
@@ -17,16 +18,12 @@ package struct HostClock: Sendable {
     /// Seconds since a Unix time; zero if it lies in the future.
     package func age(_ moment: Int) -> Int { max(0, now - moment) }
 
-    /// Converts the host's local time to Unix time; `month` and `day` start at 1.
-    package func unixTime(year: Int, month: Int, day: Int, hour: Int, minute: Int, second: Int) -> Int {
-        var parts = tm()
-        parts.tm_year = Int32(year - 1900)
-        parts.tm_mon = Int32(month - 1)
-        parts.tm_mday = Int32(day)
-        parts.tm_hour = Int32(hour)
-        parts.tm_min = Int32(minute)
-        parts.tm_sec = Int32(second)
+    /// Converts a time of a log, in the host's time zone, to Unix time.
+    package func unixTime(of time: LogTime) -> Int {
+        if let offset { return time.clock - offset }
+        var (seconds, parts) = (time.clock, tm())
+        gmtime_r(&seconds, &parts)
         parts.tm_isdst = -1
-        return offset.map { timegm(&parts) - $0 } ?? mktime(&parts)
+        return mktime(&parts)
     }
 }

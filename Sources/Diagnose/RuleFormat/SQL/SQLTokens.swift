@@ -16,7 +16,7 @@ package struct SQLTokens: Sendable {
         /// Whether the token is this keyword, ignoring case; pass the keyword in upper case.
         package func isWord(_ keyword: String) -> Bool { kind == .word && text.uppercased() == keyword }
 
-        func isSign(_ sign: String) -> Bool { kind == .sign && text == sign }
+        package func isSign(_ sign: String) -> Bool { kind == .sign && text == sign }
     }
 
     package let all: [Token]

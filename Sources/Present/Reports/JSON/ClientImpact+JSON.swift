@@ -1,6 +1,6 @@
-import Facts
 import ClusterModel
 import Derivations
+import Facts
 
 extension ClientImpact {
     /// The array `impact` of `fixtures/schema/report-1.schema.json`.

@@ -21,19 +21,10 @@ package enum JSONText {
     private static func escapingUnsafeScalars(in data: Data) -> Data {
         guard data.contains(where: { $0 >= 0x7F }) else { return data }
         let text = String(decoding: data, as: UTF8.self)
-        guard text.unicodeScalars.contains(where: isHarmful) else { return data }
-        var result = ""
-        for scalar in text.unicodeScalars {
-            if isHarmful(scalar) {
-                for unit in String(scalar).utf16 {
-                    let digits = String(unit, radix: 16)
-                    result += "\\u" + String(repeating: "0", count: 4 - digits.count) + digits
-                }
-            } else {
-                result.unicodeScalars.append(scalar)
-            }
+        let pieces = text.unicodeScalars.lazy.map { scalar in
+            isHarmful(scalar) ? scalar.utf16.map { String(format: "\\u%04x", $0) }.joined() : String(scalar)
         }
-        return Data(result.utf8)
+        return text.unicodeScalars.contains(where: isHarmful) ? Data(pieces.joined().utf8) : data
     }
 
     private static func isHarmful(_ scalar: Unicode.Scalar) -> Bool {

@@ -1,9 +1,9 @@
-import Samples
 import ClusterModel
 import Derivations
 package import Localization
 import RuleFormat
 import Rules
+import Samples
 
 // MARK: - Terminal
 

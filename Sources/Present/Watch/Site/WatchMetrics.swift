@@ -1,7 +1,7 @@
-import RuleFormat
 import Foundation
 import History
 import Reports
+import RuleFormat
 
 /// The Prometheus metrics of the watched clusters.
 struct WatchMetrics {

@@ -21,18 +21,6 @@ package struct BusClaim: Sendable, Hashable {
     }
 }
 
-/// Slots that changed owner.
-package struct BusTransfer: Sendable, Hashable {
-    package let at: BusMoment
-    /// Who claims them now.
-    package let owner: NodeID
-    /// Who claimed them before, nil if nobody did.
-    package let previous: NodeID?
-    package let slots: SlotSet
-    /// The config epoch of the claim.
-    package let configEpoch: UInt64
-}
-
 /// Two masters that claim the same slots, or the same config epoch, for a while.
 package struct BusCollision: Sendable, Hashable {
     package enum Kind: Sendable, Hashable {
@@ -58,8 +46,6 @@ package struct BusOwnership: Sendable {
     /// Who claims a slot, by slot.
     private var owners = [NodeID?](repeating: nil, count: HashSlot.count)
     private var epochs: [UInt64: Set<NodeID>] = [:]
-    /// Changes of owners, in order; the claims that were there when the capture began are not changes.
-    package private(set) var transfers: [BusTransfer] = []
     /// In the order in which they began.
     package internal(set) var collisions: [BusCollision] = []
     /// Events that were not kept because there are too many.
@@ -69,9 +55,6 @@ package struct BusOwnership: Sendable {
     package init() {}
 
     package subscript(_ id: NodeID) -> BusClaim? { claims[id] }
-
-    /// The IDs of all nodes whose claims were seen.
-    package var members: some Collection<NodeID> { claims.keys }
 
     /// The number of known masters that own slots, and can therefore vote.
     package var mastersWithSlots: Int { claims.values.count { !$0.slots.isEmpty } }
@@ -114,7 +97,7 @@ package struct BusOwnership: Sendable {
         claims[sender] = claim
         moveEpoch(sender, from: old, at: moment)
         let before = old?.slots ?? SlotSet()
-        let owners = gain(sender, slots: slots.subtracting(before), isNew: old == nil, epoch: epoch, at: moment)
+        let owners = gain(sender, slots: slots.subtracting(before), epoch: epoch, at: moment)
         lose(sender, slots: before.subtracting(slots), at: moment)
         news.change = BusClaimChange(old: old, new: claim, previousOwners: owners)
     }
@@ -137,13 +120,7 @@ package struct BusOwnership: Sendable {
     }
 
     /// Assigns newly claimed slots to a node and returns their previous owners.
-    private mutating func gain(
-        _ id: NodeID,
-        slots: SlotSet,
-        isNew: Bool,
-        epoch: UInt64,
-        at moment: BusMoment
-    ) -> [NodeID] {
+    private mutating func gain(_ id: NodeID, slots: SlotSet, epoch: UInt64, at moment: BusMoment) -> [NodeID] {
         var previous: [NodeID?: SlotSet] = [:]
         for range in slots.ranges {
             var start = range.lowerBound
@@ -165,9 +142,6 @@ package struct BusOwnership: Sendable {
                 let both = rival.slots.intersection(slots)
                 if !both.isEmpty { begin(id, owner, kind: .slots(both), at: moment) }
             }
-            // A member may have owned its slots long before it is first seen.
-            if isNew { continue }
-            keep(BusTransfer(at: moment, owner: id, previous: owner, slots: slots, configEpoch: epoch))
         }
         return previous.keys.compactMap { $0 }.sorted()
     }
@@ -193,10 +167,6 @@ package struct BusOwnership: Sendable {
     }
 
     private static func start(of slots: SlotSet) -> Int { slots.first { _ in true } ?? HashSlot.count }
-
-    private mutating func keep(_ transfer: BusTransfer) {
-        if transfers.count < Self.limit { transfers.append(transfer) } else { leftOut += 1 }
-    }
 }
 
 // MARK: - Collisions

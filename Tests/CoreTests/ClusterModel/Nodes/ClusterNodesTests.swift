@@ -63,7 +63,7 @@ import Testing
         let node = try #require(view.myself)
         #expect(node.host == host && node.port == port && node.busPort == bus && node.hostname == hostname)
         #expect(!node.linkConnected && node.flags.description == "myself,master,noaddr")
-        if text.contains("k=v") { #expect(node.extras == ["tls-port": "9", "k": "v=w"] && node.tlsPort == 9) }
+        if text.contains("k=v") { #expect(node.extras == ["tls-port": "9", "k": "v=w"]) }
     }
 
     @Test("an invalid line is reported, and the valid lines are kept") func badLines() throws {

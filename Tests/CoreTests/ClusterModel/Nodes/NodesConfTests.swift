@@ -14,7 +14,7 @@ import Testing
         #expect(file.currentEpoch == 6 && file.lastVoteEpoch == 0)
         let hasShards = !["redis-3", "redis-4", "redis-5", "redis-6", "redis-7.0"].contains { version.hasPrefix($0) }
         for node in file.nodes {
-            #expect((node.shardID != nil) == hasShards && node.hostname == nil && node.tlsPort == nil)
+            #expect((node.shardID != nil) == hasShards && node.hostname == nil)
             if let masterID = node.masterID {
                 #expect(file.nodes.first { $0.id == masterID }?.shardID == node.shardID)
             }
