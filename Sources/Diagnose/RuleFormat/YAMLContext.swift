@@ -10,9 +10,7 @@ final class YAMLContext {
         source = RuleSource(file: file, lines: lines.map(String.init))
     }
 
-    func report(_ message: String, at node: YAMLNode) {
-        report(message, line: node.line, column: node.column)
-    }
+    func report(_ message: String, at node: YAMLNode) { report(message, line: node.line, column: node.column) }
 
     func report(_ message: String, line: Int, column: Int) {
         problems.append(source.problem(line: line, column: column, message: message))

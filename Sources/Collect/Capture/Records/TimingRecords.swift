@@ -20,7 +20,8 @@ struct TimingRecords: ~Copyable {
         var mayBlock = false
     }
 
-    private struct ServerState {
+    /// Not private, because Swift 6.3.1 then crashes on `Slab<ServerState>` in a plain debug build.
+    struct ServerState {
         let address: NodeKey
         /// When it last sent data to a client; 0 for never.
         var lastReply: UInt64 = 0

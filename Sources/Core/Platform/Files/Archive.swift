@@ -15,7 +15,6 @@ package final class Archive {
     }
 
     static let singleFileName = "data"
-
     /// libarchive converts names to the encoding of the locale, and has none for a name that does not fit.
     private nonisolated(unsafe) static let utf8Locale = newlocale(LC_CTYPE_MASK, "C.UTF-8", nil)
 
