@@ -68,7 +68,7 @@ let package = Package(
             imports: "CPcap ClusterBus ClusterModel Facts Keyspace Platform RESP Replication SystemPackage"
         ),
 
-        module("Sources/Diagnose/Derivations", imports: "ClusterModel Facts GRDB Samples"),
+        module("Sources/Diagnose/Derivations", imports: "ClusterModel Facts GRDB Platform Samples"),
         module("Sources/Diagnose/RuleFormat", imports: "UserText"),
         module(
             "Sources/Diagnose/Rules",

@@ -3,6 +3,7 @@ severity: warning
 fix_kind: choice
 harm: later
 applies: ">=6.0"
+obstacles: [locked_out, link_refused]
 key: [node]
 subjects: [node]
 sql: |

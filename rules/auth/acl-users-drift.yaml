@@ -3,6 +3,7 @@ severity: warning
 blocks: [promotion]
 applies: ">=6.0"
 proved_by_files: true
+obstacles: [locked_out]
 key: [node, user]
 subjects: [node]
 topics: [NOPERM, EXECABORT, ERR, "{user}"]

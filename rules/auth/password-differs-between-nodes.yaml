@@ -3,6 +3,7 @@ severity: warning
 fix_kind: repair
 blocks: [promotion]
 proved_by_files: true
+obstacles: [locked_out]
 key: [node]
 subjects: [node]
 optional: [acl_password, sentinel_master, sentinel_monitor]

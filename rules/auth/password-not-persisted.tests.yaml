@@ -56,3 +56,20 @@ tests:
         - { node: b, origin: live, user: default, value_no: 1 }
         - { node: b, origin: live, user: default, value_no: 2 }
     expect: [{ node: a, name: masterauth }, { node: b, name: requirepass }]
+  - name: the password is on the command line
+    given:
+      config_difference: [{ node: "h:1", name: requirepass, secret: 1, overridden: 1 }]
+      runs_from: [{ node: "h:1", file: /r.conf, origin: /r.conf }]
+      secret:
+        - { node: "h:1", name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "h:1", name: requirepass, is_set: 0, origin: /r.conf }
+    expect: [{ case: command_line }]
+  - name: a line that CONFIG REWRITE once wrote overrides requirepass in one file
+    given:
+      secret:
+        - { node: "h:1", name: requirepass, is_set: 1, origin: /1.conf, file: /1.conf, line: 9 }
+        - { node: "h:2", name: requirepass, is_set: 1, origin: /2.conf, file: /2.conf, line: 9 }
+      acl_user:
+        - { node: "h:1", user: default, origin: /1.conf, line: 8, is_on: 1, nopass: 1 }
+        - { node: "h:2", user: default, origin: /2.conf, line: 8, is_on: 1, nopass: 0 }
+    expect: [{ case: overridden, node: "h:1", user_place: "/1.conf:8" }]

@@ -3,6 +3,7 @@ severity: warning
 fix_kind: repair
 harm: later
 blocks: [any_restart]
+obstacles: [locked_out, link_refused, protected_mode]
 key: [node, name]
 subjects: [node]
 optional: [acl_password]
@@ -11,7 +12,8 @@ sql: |
     SELECT p.node AS node, p.value_no AS value_no FROM acl_password AS p WHERE p.origin = 'live' AND p.user = 'default'
   )
   SELECT d.node AS node, d.name AS name, r.file AS file, COALESCE(d.file || ':' || d.line, r.file) AS place,
-    CASE WHEN live.is_set = 0 THEN 'only_in_file' WHEN written.is_set = 1 THEN 'different' END AS "case",
+    CASE WHEN d.overridden THEN 'command_line' WHEN live.is_set = 0 THEN 'only_in_file'
+      WHEN written.is_set = 1 THEN 'different' END AS "case",
     live.is_set = 1 AND written.is_set = 0 AS is_new
   FROM config_difference AS d
   JOIN runs_from AS r ON r.node = d.node
@@ -67,3 +69,29 @@ cases:
     evidence:
       - { source: "{node:node} CONFIG GET {name}", text: "a different password" }
       - { source: "{place}", text: "{name} set" }
+  command_line:
+    title: A server has a password on its command line
+    severity: notice
+    blocks: []
+    message: "{node:node} gets {name} from its command line, and not from its config file"
+    impact: "A restart with the same command line keeps the password. Other users of the host may be able to read it."
+    evidence: []
+    fix:
+      - advice:
+          - text: Move the password from the command line to the config file, before the next restart.
+  overridden:
+    title: A config file sets a password that has no effect
+    fix_kind: choice
+    blocks: []
+    sql: |
+      SELECT s.node AS node, s.name AS name, s.file || ':' || s.line AS place, u.origin || ':' || u.line AS user_place
+      FROM secret AS s
+      JOIN acl_user AS u ON u.node = s.node AND u.origin = s.origin AND u.user = 'default' AND u.is_on AND u.nopass
+      WHERE s.name = 'requirepass' AND s.is_set = 1
+    message: 'requirepass has no effect on {node:node}, because the line "user default … nopass" overrides it'
+    impact: "A server that starts with this file accepts commands without a password."
+    evidence: [{ source: "{place}", text: "requirepass set" }, { source: "{user_place}", text: "user default nopass" }]
+    fix:
+      - advice:
+          - text: CONFIG REWRITE adds such a line. To require the password, remove the line at {user_place}. Before the
+              next restart, give the password to all clients, and to the replicas as masterauth.

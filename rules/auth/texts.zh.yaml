@@ -162,6 +162,18 @@ password-not-persisted:
       message: "{node:node} 的 {name} 会在下次重启时改变：运行中的服务器没有密码，而文件中有"
     different:
       message: "{node:node} 的 {name} 会在下次重启时改变：运行中的服务器与文件中的密码不同"
+    command_line:
+      title: 服务器的密码在命令行上
+      message: "{node:node} 的 {name} 来自命令行，而不是配置文件"
+      impact: 用同样的命令行重启会保留该密码。主机上的其他用户可能读到它。
+      fix:
+        - 在下次重启之前，把密码从命令行移到配置文件中。
+    overridden:
+      title: 配置文件中的密码不起作用
+      message: 'requirepass 在 {node:node} 上不起作用，因为 "user default … nopass" 这一行覆盖了它'
+      impact: 用该文件启动的服务器不需要密码就接受命令。
+      fix:
+        - 这样的行是 CONFIG REWRITE 添加的。要启用密码，删除 {user_place} 这一行。在下次重启之前，把密码交给所有客户端，并设为从节点的 masterauth。
 protected-mode-denied:
   title: 某个节点因保护模式而拒绝所有外部连接
   message: "{node:node} 处于保护模式，拒绝来自其他主机的连接"

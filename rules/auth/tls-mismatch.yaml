@@ -3,6 +3,7 @@ severity: warning
 blocks: [promotion]
 proved_by_files: true
 applies: ">=6.0"
+obstacles: [cannot_sync]
 key: [node, name]
 subjects: [node]
 optional: [replica_link]

@@ -16,7 +16,7 @@ tests:
             text: maxclients has been reduced to 68 }
         - { node: "h:9002", file: "/l", kind: file-limit, count: 1, since_start: 0, text: x }
         - { node: "h:9002", file: "/l", kind: ready, count: 1, since_start: 1, text: x }
-    expect: [{ node: "h:9001", max_clients: 68, wanted_files: 65535, clients_lowered: 1 }]
+    expect: [{ node: "h:9001", max_clients: 68, wanted_files: 65535, clients_lowered: 10000 }]
   - name: nearly used up
     given:
       host_process: [{ node: "h:9001", file_limit: 10032, open_files: 9900 }]
@@ -43,3 +43,14 @@ tests:
       config: [{ node: "h:1", name: maxclients, value: "10000", origin: live }]
       log_event: [{ node: "h:1", kind: file-limit, since_start: 1 }]
     expect: []
+  - name: the server logs to its standard output, and has lowered the maxclients of its file
+    given:
+      host_process:
+        - { node: "h:1", file_limit: 1024, file_limit_hard: 1024, open_files: 10 }
+        - { node: "h:2", file_limit: 1024, file_limit_hard: 4096, open_files: 10 }
+      runs_from: [{ node: "h:1", origin: /r.conf, read: 1 }, { node: "h:2", origin: /r.conf, read: 1 }]
+      config:
+        - { node: "h:1", name: maxclients, value: "992", origin: live }
+        - { node: "h:1", name: maxclients, value: "15000", origin: /r.conf }
+        - { node: "h:2", name: maxclients, value: "992", origin: live }
+    expect: [{ node: "h:1", clients_lowered: 15000 }]

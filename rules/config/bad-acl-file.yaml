@@ -1,6 +1,7 @@
 title: An ACL file has an invalid line
 severity: error
 blocks: [start, restart]
+obstacles: [cannot_start]
 key: [node, file]
 subjects: [node]
 optional: [node, config_file, log_event]

@@ -2,6 +2,7 @@ title: A node's config file does not enable cluster mode
 severity: error
 fix_kind: repair
 blocks: [restart]
+obstacles: [role_changes]
 key: [node, file]
 subjects: [node]
 sql: |

@@ -85,3 +85,11 @@ tests:
         - { node: "h:4", name: maxmemory, value: "104857600", origin: live }
         - { node: "h:5", name: maxmemory, value: "0", origin: live }
     expect: [{ node: "h:4" }]
+  - name: a tuned node, one that only lacks the AOF, and one that does not persist at all
+    given:
+      config_drift:
+        - { node: "h:1", name: tcp-keepalive, value: "60", usual: "300", nodes_usual: 5, nodes: 6, kind: capacity }
+        - { node: "h:2", name: appendonly, value: "no", usual: "yes", nodes_usual: 4, nodes: 6, kind: persistence }
+        - { node: "h:3", name: appendonly, value: "no", usual: "yes", nodes_usual: 4, nodes: 6, kind: persistence }
+      server_status: [{ node: "h:2", persists: 1 }, { node: "h:3", persists: 0 }]
+    expect: [{ node: "h:1", severity: null }, { node: "h:2", severity: null }, { node: "h:3", severity: warning }]

@@ -1,14 +1,20 @@
 title: A node is configured differently from the others
-severity: warning
+severity: notice
 fix_kind: choice
 harm: later
 proved_by_files: true
 key: [node, name]
 subjects: [node]
 topics: ["{name}"]
+optional: [server_status]
 sql: |
   SELECT d.node AS node, d.name AS name, d.value AS value, d.usual AS usual, d.nodes_usual AS nodes_usual,
-    d.nodes AS nodes, d.kind AS kind, IIF(d.value || d.usual GLOB '*[^0-9]*', '"', '') AS quote
+    d.nodes AS nodes, d.kind AS kind, IIF(d.value || d.usual GLOB '*[^0-9]*', '"', '') AS quote,
+    -- These differences change what clients get after a failover, or during a failure. The others only tune a node.
+    IIF(d.kind = 'danger' AND d.name NOT IN ('replica-serve-stale-data', 'replica-lazy-flush', 'protected-mode',
+        'cluster-allow-reads-when-down') OR d.name IN ('maxmemory', 'maxmemory-policy', 'replica-ignore-maxmemory')
+      OR d.name IN ('appendonly', 'save') AND d.value IN ('no', '')
+        AND d.node NOT IN (SELECT s.node FROM server_status AS s WHERE s.persists), 'warning', NULL) AS severity
   FROM config_drift AS d
   LEFT JOIN member AS m ON m.node = d.node AND m.role = 'replica'
   LEFT JOIN (
@@ -39,7 +45,7 @@ sql: |
   -- Applications often enable keyspace notifications only on the current masters.
   -- The nodes without notifications are therefore the misconfigured ones, even if they are the majority.
   SELECT c.node, c.name, c.value, MAX(d.value, d.usual), CASE d.usual WHEN '' THEN COUNT(*) ELSE d.nodes_usual END,
-    d.nodes, d.kind, '"'
+    d.nodes, d.kind, '"', 'warning'
   FROM config_drift AS d
   JOIN config AS c ON c.name = d.name AND c.origin = 'live' AND c.value = ''
   WHERE d.name = 'notify-keyspace-events'

@@ -2,6 +2,7 @@ title: A config file has a line that the server rejects
 severity: error
 fix_kind: repair
 blocks: [promotion, start, restart]
+obstacles: [cannot_start]
 key: [node, origin, file, line]
 subjects: [node]
 tables:

@@ -26,6 +26,7 @@ explain: |
   values are compared after units, old names (slave-*) and the word order are normalized; a missing line stands for the
   default. Decide which value is intended before an unplanned restart occurs.
 symptom_of: [saved_settings]
+explains: [persistence/restart-loses-keys, config/restart-would-fail]
 evidence: [{ source: "{node:node} CONFIG GET", text: "{running}" }, { source: "{file}", text: "{written}" }]
 falsepositives:
   - "The server is started with options on its command line, which override the file each time."

@@ -51,3 +51,17 @@ tests:
         - { node: "j:1", name: appendonly, value: "no", origin: live }
         - { node: "j:1", name: save, value: 3600 1 300 100 60 10000, origin: live }
     expect: [{ node: "h:1", how: defaults }]
+  - name: a Sentinel has attached a replica that was started by hand
+    given:
+      node:
+        - { node: "h:1", state: answered, config_file: /r.conf, auth_required: 0, uptime_seconds: 900 }
+        - { node: "h:2", state: answered, config_file: "", auth_required: 0, uptime_seconds: 30 }
+      member: [{ node: "h:1" }, { node: "h:2", master: "h:1" }]
+      replica_link: [{ node: "h:2", status: up }]
+      command_stat: [{ node: "h:2", command: slaveof, calls: 1 }]
+      config:
+        - { node: "h:1", name: appendonly, value: "yes", origin: live }
+        - { node: "h:2", name: maxmemory, value: "0", origin: live }
+        - { node: "h:2", name: appendonly, value: "no", origin: live }
+        - { node: "h:2", name: save, value: 3600 1 300 100 60 10000, origin: live }
+    expect: [{ node: "h:2", how: defaults }]

@@ -4,7 +4,7 @@ blocks: [promotion]
 for: replication
 key: [node]
 subjects: { node: node, other: node }
-optional: [config]
+optional: [config, command_stat]
 sql: |
   SELECT n.node AS node, o.node AS other, o.config_file AS path, n.uptime_seconds AS uptime_seconds, n.keys AS keys,
     IIF(o.auth_required = 1, 'no_password', 'defaults') AS how
@@ -15,7 +15,11 @@ sql: |
   JOIN member AS r ON r.master = n.node OR r.node = m.master
   JOIN node AS o ON o.node = r.node AND o.config_file <> ''
   -- If a replica has no config file but replication works, the replica was probably set up that way on purpose.
-  WHERE NOT EXISTS (SELECT 1 FROM replica_link AS l WHERE l.node = n.node AND l.status = 'up')
+  WHERE (NOT EXISTS (SELECT 1 FROM replica_link AS l WHERE l.node = n.node AND l.status = 'up')
+      -- That does not hold if a Sentinel or an operator has attached it later, and its master has other settings.
+      OR n.node IN (SELECT t.node FROM command_stat AS t WHERE t.command IN ('replicaof', 'slaveof') AND t.calls > 0)
+        AND o.node IN (SELECT c.node FROM config AS c WHERE c.origin = 'live'
+          AND c.name IN ('maxmemory', 'appendonly') AND c.value NOT IN ('0', 'no')))
     -- Without the password as evidence, the server must have restarted, and its options must set none of these.
     AND (o.auth_required = 1 OR n.uptime_seconds < o.uptime_seconds AND 3 = (
       SELECT COUNT(*) FROM config AS c WHERE c.node = n.node AND c.origin = 'live'

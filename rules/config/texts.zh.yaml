@@ -363,3 +363,47 @@ member-not-started:
     no_slots:
       message: "{start_file} 启动了 {nodes:number} 个节点，却没有启动集群成员 {member:node}"
       impact: 除非通过其他方式启动该节点，否则它无法参与故障转移。
+restart-would-fail:
+  title: 服务器重启之后将无法工作
+  message: "{server:node} 重启之后，{why}"
+  impact: 目前还没有故障。该问题会在下次重启时出现，包括崩溃之后的重启。
+  words:
+    why:
+      no_path: '服务器将无法启动，因为 {value} 不存在（{setting}）'
+      not_readable: '服务器将无法启动，因为它的用户无权读取 {value}（{setting}）'
+      not_writable: '服务器将无法启动，因为它的用户无权写入 {value}（{setting}）'
+      not_executable: '服务器将无法启动，因为它的用户无权执行 {value}（{setting}）'
+      not_searchable: '服务器将无法启动，因为它的用户无权进入目录 {value}（{setting}）'
+      not_local: '服务器将无法启动，因为 bind 中的 {value} 不是其主机的地址'
+      databases: '服务器将无法启动，因为它的键分布在 {value} 个以上的数据库中'
+      address_changes: '{setting} 将是 "{value}"，服务器在当前地址上将无法访问'
+      role_changes: '{setting} 将是 "{value}"，服务器会失去它在节点中的位置'
+      master: '该从节点会变成独立的主节点，因为它的配置文件中没有 replicaof'
+      replica: '该服务器会按配置文件（replicaof）变成 {value} 的从节点'
+      bus: '{node:node} 所在主机无法与 {value} 的集群总线建立新连接'
+      missing: '{node:node} 上没有 ACL 用户 "{value}"，或该用户已被禁用'
+      password: '{node:node} 不会接受用户 "{value}" 的密码'
+      no_password: '{node:node} 将没有密码，因此 AUTH 会失败，而任何人都能连接'
+      permissions: 'ACL 用户 "{value}" 在 {node:node} 上的权限会变少'
+      protected_mode: 'protected-mode 会使 {node:node} 拒绝所有其他主机'
+      too_many_clients: '{node:node} 的 maxclients 将是 {value}，少于客户端的数量'
+      too_few_replicas: '作为主节点，{node:node} 的从节点数达不到 min-replicas-to-write，会拒绝所有写入'
+      out_of_memory: '{node:node} 的 maxmemory 将是 {value} 字节，数据已超过该值，写入会因 OOM 失败'
+      save_failed: '{node:node} 无法保存数据，会以 MISCONF 拒绝写入'
+      link_refused: '{peer:node} 会拒绝 {node:node} 的凭据（masterauth、masteruser 或 auth-pass）'
+      tls: '{node:node} 将无法从 {peer:node} 同步，因为它的 tls-replication 与对方的端口不匹配'
+      version: '{node:node} 将无法加载来自 {peer:node} 的全量同步，因为对方的 RDB 版本更新'
+      command: '{node:node} 将无法从 {peer:node} 同步，因为对方重命名了 PSYNC 或 REPLCONF'
+      client: '{node:node} 所在主机无法与 {value} 建立新连接，可能是防火墙所致'
+  explain: "运行中的服务器保留着已打开的文件和连接，以及 CONFIG SET 给它的设置。重启会失去这一切。rcdoctor 从服务器的文件\
+    和命令行中得出设置、用户和角色，并以服务器的用户身份检验每个路径。然后检查客户端能否连接、认证和写入，从节点和 \
+    Sentinel 能否重新连接。"
+  fix:
+    - 暂时不要重启该服务器。查看路径的哪一部分缺失或不对服务器的用户开放，并更正该部分或配置文件。
+    - 把配置文件中的 bind 行与主机的地址对比，并更正该行。
+    - 如果当前的角色是正确的，把它写入配置文件。
+    - 如果运行中的值是正确的，把该值写入配置文件。
+    - 从那台主机测试该端口，并修正中间的防火墙或路由。已建立的连接会继续工作，因此不能说明问题。
+    - 比较各服务器的用户。客户端和从节点使用的用户必须处处相同，内存中和文件中都是如此。
+    - 把 {node} 升级到 {peer} 的版本。
+    - 让所有服务器使用相同的 tls-replication、port、tls-port 和 rename-command 设置。

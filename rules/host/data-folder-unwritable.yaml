@@ -1,6 +1,7 @@
 title: A server can't access its own files
 severity: critical
 blocks: [promotion, start, restart]
+obstacles: [cannot_start]
 key: [node]
 subjects: [node]
 optional: [node, server_status, config]

@@ -4,6 +4,7 @@ fix_kind: choice
 blocks: [promotion]
 applies: ">=4.0"
 predicts_startup: true
+obstacles: [no_route]
 key: [node, setting]
 subjects: [node, claimed]
 sql: |

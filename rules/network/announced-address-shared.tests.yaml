@@ -28,3 +28,12 @@ tests:
         - { file: /c, cluster_enabled: 1, deployment: three, start_file: /p/compose.yaml }
         - { file: /d, deployment: one }
     expect: []
+  - name: a master lists two replicas under one address, and another master has an old connection
+    given:
+      node: [{ node: "h:1", cluster_enabled: 0 }, { node: "i:1", cluster_enabled: 0 }]
+      attached_replica:
+        - { node: "h:1", host: r, port: 1, state: online, lag_seconds: 0 }
+        - { node: "h:1", host: r, port: 1, state: online, lag_seconds: 1 }
+        - { node: "i:1", host: s, port: 1, state: online, lag_seconds: 0 }
+        - { node: "i:1", host: s, port: 1, state: online, lag_seconds: 40 }
+    expect: [{ case: listed, node: "h:1", count: 2 }]

@@ -29,3 +29,23 @@ references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scal
 fix:
   - advice:
       - text: Make each server announce its own address and ports.
+cases:
+  listed:
+    title: Several replicas announce the same address
+    key: [node, address]
+    subjects: [node]
+    confirm: 2s
+    optional: [sentinel_master]
+    sql: |
+      SELECT a.node AS node, a.host || ':' || a.port AS address, COUNT(*) AS count
+      FROM attached_replica AS a
+      JOIN node AS n ON n.node = a.node AND n.cluster_enabled = 0
+      -- The master may still list the old connection of a replica that has reconnected.
+      WHERE a.state = 'online' AND COALESCE(a.lag_seconds, 0) <= 3 AND a.port <> 0
+        -- See sentinel/replica-address-wrong.
+        AND a.node NOT IN (SELECT m.master FROM sentinel_master AS m)
+      GROUP BY a.node, a.host, a.port
+      HAVING COUNT(*) > 1
+    message: "{node:node} lists {count} replicas under the same address, {address}"
+    impact: "Tools that discover replicas through the master, such as Sentinel and rcdoctor, find only one of them."
+    evidence: [{ source: "{node:node} INFO replication", text: "{count} replicas at {address}" }]

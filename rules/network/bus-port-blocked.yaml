@@ -2,6 +2,7 @@ title: The cluster bus port of a node is blocked
 severity: critical
 blocks: [promotion]
 for: cluster
+obstacles: [no_connection]
 key: [node]
 subjects: { node: node, successor: shard }
 confirm: 2s

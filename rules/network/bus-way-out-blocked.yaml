@@ -1,6 +1,7 @@
 title: The outgoing cluster bus connections of a node are blocked
 severity: error
 blocks: [promotion]
+obstacles: [no_connection]
 key: [node]
 subjects: [node]
 confirm: 2s

@@ -1,6 +1,7 @@
 title: A host's firewall drops cluster or client traffic
 severity: error
 blocks: [promotion]
+obstacles: [no_connection]
 key: [node, filter]
 subjects: [node, sender]
 sql: |

@@ -3,6 +3,7 @@ severity: warning
 blocks: [promotion]
 applies: ">=7.0"
 for: cluster
+obstacles: [no_route]
 key: [node]
 subjects: [node]
 sql: |

@@ -5,6 +5,7 @@ client_effect: wrong_address
 blocks: [promotion]
 applies: ">=7.0"
 for: cluster
+obstacles: [no_route]
 key: [node]
 subjects: [node]
 sql: |

@@ -467,6 +467,17 @@ unreachable-from-here:
       internal: 很可能是节点宣告的是内部地址（容器、NAT），从外面只有转发的端口能用
       refused: 连接被拒绝，可能是节点绑定了其他地址，或者宣告了错误的地址
       no_answer: 没有数据包返回：途中有防火墙，或者缺少路由
+    sender:
+      slot_map: 槽映射给客户端的
+      sentinel: Sentinel 给客户端的
+    failure:
+      refused: 连接被拒绝
+      timed_out: 连接超时
+      unreachable: 没有到该地址的路由
+      unresolvable: 主机名无法解析
+      other_node: 那里应答的是另一个服务器
+      clone: 那里应答的是另一个服务器
+      unknown_host: 该节点没有宣告主机名
   explain: "其他节点能收到它的消息，所以它没有下线，不通的是从这里到它的路径。rcdoctor 会尝试两个端口。总线端口有应\
     答而客户端端口没有，说明客户端端口前有过滤规则。两个都没有应答，说明数据包在途中被丢弃，或者那是内部地址，例如在\
     容器中或 NAT 之后。两个都拒绝连接，说明主机在线，但服务器监听的是另一个地址（bind），或者宣告了不属于自己的地址。\
@@ -496,10 +507,20 @@ unreachable-from-here:
         - 从 {client} 扫描，判断该节点是已宕机、被防火墙拦截，还是宣告了错误的地址。
     loopback:
       title: 其他主机上的客户端被引到回环地址
-      message: "{node:node} 把 {client} 引到 {target}，那是客户端自己的主机：槽映射在第 {first_frame} 帧"
+      message: "{node:node} 把 {client} 引到 {target}，那是客户端自己的主机（第 {first_frame} 帧）"
       impact: 这些客户端无法使用那个节点的槽。
       fix:
         - 让节点宣告客户端连接它时所用的地址。在其他每个节点上，用各自的地址重复此操作。
+    route:
+      title: 本机的客户端得到的地址无法连接主节点
+      message: "{sender}主节点地址是 {address}，从本机无法连接"
+      cause: "{failure}"
+      impact: 本机的客户端无法读写该主节点的键。其他网络中的客户端可能不受影响。
+      fix:
+        - 从应用所在的主机测试该地址。如果那里能连通，请从那台主机扫描。
+        - 否则，打通到该地址的路由，或者让节点宣告客户端能访问的地址（cluster-announce-ip 或 cluster-announce-hostname）。
+        - "否则，打通到该地址的路由，或者让 Sentinel 用客户端能访问的地址监控主节点。在 NAT 之后，还要在每个服务器上设置 \
+          replica-announce-ip 和 replica-announce-port。"
 firewall-drops:
   title: 某台主机的防火墙丢弃集群或客户端的数据包
   message: "{node:node} 所在主机上的一条防火墙规则丢弃了{what}"
@@ -659,6 +680,11 @@ announced-address-shared:
     文件常常仍保留着原来的地址。
   fix:
     - 让每个服务器通告它自己的地址和端口。
+  cases:
+    listed:
+      title: 多个从节点宣告同一个地址
+      message: "{node:node} 在同一个地址 {address} 下列出了 {count} 个从节点"
+      impact: 通过主节点发现从节点的工具（例如 Sentinel 和 rcdoctor）只能找到其中一个。
 service-misses-pod:
   title: 节点宣告的 Service 并不指向它
   message: "{node:node} 宣告了 {address}，但该地址到达不了它"

@@ -156,15 +156,36 @@ tests:
         - { node: "b:1", role: master, elsewhere: 1, observers: 1 }
         - { node: "c:1", role: replica, elsewhere: 1, observers: 1 }
       node: [{ node: "a:1", forwarded: 0 }, { node: "b:1" }, { node: "c:1" }]
-      address_claim: [{ id: aa, node: "a:1", address: "a:1", answers_id: aa }]
+      outlook: [{ question: clients, node: "b:1", obstacle: no_route, mitigated: 0 }]
     expect: [{ node: "b:1", severity: null }, { node: "c:1", severity: warning, client_effect: none }]
   - name: a healthy cluster is scanned through a tunnel and a management network
     given:
       broken_connection: [{ origin: rcdoctor, target: "b:1", purpose: client, layer: packets, result: timed_out }]
       member: [{ node: "b:1", role: master, elsewhere: 1, observers: 1 }]
       node: [{ node: "127.0.0.1:1", forwarded: 1 }, { node: "m:1", forwarded: 0 }, { node: "b:1" }]
-      address_claim:
-        - { id: aa, node: "127.0.0.1:1", address: "127.0.0.1:1", answers_id: aa }
-        - { id: cc, node: "m:1", address: "m:1", answers_id: cc }
-        - { id: cc, node: "m:1", address: "c:1", result: unreachable }
+      outlook: [{ question: clients, node: "b:1", obstacle: no_route, mitigated: 1 }]
     expect: [{ node: "b:1", severity: warning }]
+  - name: a master responds to the scan, but not at its announced name; another one serves other hosts
+    given:
+      outlook:
+        - { question: clients, node: "h:1", obstacle: no_route, value: "db1:1", detail: unresolvable, mitigated: 0 }
+        - { question: clients, node: "h:2", obstacle: no_route, value: "in:2", detail: timed_out, mitigated: 1 }
+        - { question: failover, node: "h:3", obstacle: no_route, value: "in:3", detail: timed_out, mitigated: 0 }
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }, { node: "h:3", state: answered }]
+    expect:
+      - { case: route, node: "h:1", address: "db1:1", sender: slot_map, severity: null }
+      - { case: route, node: "h:2", severity: warning }
+  - name: the Sentinels hear one master that this host can't reach, and not the other
+    given:
+      outlook:
+        - { question: clients, node: "in:1", obstacle: no_route, value: "in:1", detail: unreachable, mitigated: 0 }
+        - { question: clients, node: "in:2", obstacle: no_route, value: "in:2", detail: refused, mitigated: 0 }
+      node: [{ node: "in:1", state: unreachable }, { node: "in:2", state: refused }]
+      sentinel_master:
+        - { node: "s:1", master: "in:1", down: 0, ok_reply_age_ms: 200 }
+        - { node: "s:1", master: "in:2", down: 0, ok_reply_age_ms: 9000 }
+    expect: [{ case: route, node: "in:1", sender: sentinel }]
+  - name: in a capture, MOVED sends a remote client to loopback
+    given:
+      redirect: [{ client: "10.0.0.9", node: "10.0.0.1:1", target: "127.0.0.1:2", first_frame: 5 }]
+    expect: [{ case: loopback, target: "127.0.0.1:2" }]

@@ -1,17 +1,11 @@
 title: A node looks healthy to its peers, but rcdoctor can't reach it
 severity: error
 client_effect: connections_fail
+obstacles: [no_route]
 key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
-  -- rcdoctor is in the cluster's network if it reaches some node at the address that the node announces.
-  WITH route AS (
-    SELECT COUNT(*) > 0 AS is_direct FROM (
-      SELECT 1 FROM address_claim AS a JOIN node AS n ON n.node = a.node AND n.forwarded IS NOT 1
-      GROUP BY a.node HAVING MIN(a.answers_id IS a.id)
-    )
-  )
   SELECT c.target AS node, c.layer AS layer, c.result AS result, c.source AS source, m.observers AS observers,
     b.result AS bus, s.host AS host, s.port AS port, IIF(c.layer = 'name', 'name', NULL) AS "case",
     CASE
@@ -23,16 +17,16 @@ sql: |
       WHEN c.result = 'refused' THEN 'refused'
       ELSE 'no_answer'
     END AS how,
-    -- Otherwise, and for a replica, only rcdoctor is known to be affected.
-    IIF(r.is_direct AND m.role = 'master', NULL, 'warning') AS severity,
-    IIF(r.is_direct AND m.role = 'master', NULL, 'none') AS client_effect
+    -- Unless clients on this host need the node, only rcdoctor is known to be affected.
+    IIF(o.node IS NULL, 'warning', NULL) AS severity, IIF(o.node IS NULL, 'none', NULL) AS client_effect
   FROM broken_connection AS c
-  JOIN route AS r
+  LEFT JOIN (SELECT DISTINCT w.node AS node FROM outlook AS w
+    WHERE w.question = 'clients' AND w.obstacle = 'no_route' AND NOT w.mitigated) AS o ON o.node = c.target
   JOIN member AS m ON m.node = c.target AND m.elsewhere = 1 AND m.observers > 0
   JOIN node AS s ON s.node = c.target
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = c.target
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client'
-message: "{node:node} looks healthy to {observers:plural(other node)}, but rcdoctor can't reach it"
+message: "{node:node} looks healthy to {observers:plural(other node)}, but rcdoctor can't reach it from this host"
 cause: "{how}"
 impact: "rcdoctor could not examine the node. If clients run in the same network as rcdoctor, they can't connect to the
   node either."
@@ -44,6 +38,17 @@ words:
     refused: "the connection is refused, which suggests that the node is bound to a different address or announces the
       wrong one"
     no_answer: "there is no response, which suggests a firewall or a missing route"
+  sender:
+    slot_map: The slot map gives clients
+    sentinel: The Sentinels give clients
+  failure:
+    refused: the connection is refused
+    timed_out: the connection times out
+    unreachable: there is no route to that address
+    unresolvable: the host name does not resolve
+    other_node: another server responds there
+    clone: another server responds there
+    unknown_host: the node announces no host name
 explain: |
   The other nodes receive messages from this node, so it is not down. The network path from rcdoctor to the node is
   broken. rcdoctor tries two ports. If the bus port responds and the client port does not, a filter blocks the client
@@ -96,7 +101,7 @@ fix:
 cases:
   name:
     title: A node's host name does not resolve where rcdoctor runs
-    message: "{node:node} looks healthy to the other nodes, but rcdoctor can't reach it"
+    message: "{node:node} looks healthy to the other nodes, but rcdoctor can't reach it from this host"
     cause: the host name {host} does not resolve
     impact: "Clients that use the same DNS as rcdoctor can't connect to the node by this name."
     evidence: [{ source: "{source}", text: "{result}" }]
@@ -108,6 +113,39 @@ cases:
             where: local
             read_only: true
           - text: If the name is meant for another network only, scan from there, or translate it with --map.
+  route:
+    title: Clients on this host are sent to an address at which they can't reach a master
+    client_effect: wrong_address
+    confirm: 2s
+    optional: [sentinel_master]
+    breaks: []
+    sql: |
+      SELECT o.node AS node, MIN(o.value) AS address, o.detail AS failure, o.obstacle AS outlook,
+        o.question AS question, host_of(o.value) AS host, port_of(o.value) AS port,
+        IIF(m.node IS NULL, 'slot_map', 'sentinel') AS sender,
+        IIF(o.mitigated, 'warning', NULL) AS severity, IIF(o.mitigated, 'none', NULL) AS client_effect
+      FROM outlook AS o
+      JOIN node AS n ON n.node = o.node
+      LEFT JOIN sentinel_master AS m ON m.master = o.node AND m.down = 0 AND m.ok_reply_age_ms < 3000
+      -- Without a sign of life, the master may simply be down.
+      WHERE o.question = 'clients' AND o.obstacle = 'no_route' AND (n.state = 'answered' OR m.node IS NOT NULL)
+      GROUP BY o.node
+    message: "{sender} the master {address}, which can't be reached from this host"
+    cause: "{failure}"
+    impact: "Clients on this host can't read or write the keys of that master. Clients in another network may work."
+    evidence: [{ source: "connect to {address}", text: "{failure}" }]
+    fix:
+      - advice:
+          - text: Test the address from a host of the application. If it works there, scan from that host.
+            shell: nc -vz -w 3 {host} {port}
+            where: local
+            read_only: true
+          - text: Otherwise, open the route to that address, or make the node announce an address that the clients can
+              reach (cluster-announce-ip, or cluster-announce-hostname).
+            if: sender = slot_map
+          - text: Otherwise, open the route to that address, or let the Sentinels monitor the master at an address that
+              the clients can reach. Behind NAT, also set replica-announce-ip and replica-announce-port on each server.
+            if: sender = sentinel
   capture:
     title: Clients are sent to an address that they can't reach
     subjects: { node: node, client: about }
@@ -163,22 +201,30 @@ cases:
             rcdoctor: scan {sender}
   loopback:
     title: Clients on other hosts are sent to a loopback address
+    explains: [clients/client-not-cluster-aware]
     subjects: { node: node, client: about }
     sql: |
       SELECT m.node AS node, m.client AS client, m.target AS target, MIN(m.first_frame) AS first_frame
-      FROM traffic_slot_map AS m
+      FROM (
+        SELECT t.node, t.client, t.target, t.target_host, t.first_frame, 0 AS is_redirect FROM traffic_slot_map AS t
+        UNION ALL
+        -- The case "capture" reports the attempts that the capture shows.
+        SELECT r.node, r.client, r.target, host_of(r.target), r.first_frame, 1 FROM redirect AS r
+        WHERE (r.client, r.target) NOT IN (SELECT c.client, c.server FROM connect_failure AS c)
+      ) AS m
       -- A client on another host can never reach the node at a loopback address.
       -- Report the address even if the capture shows no failed connection.
       WHERE is_loopback(m.target_host) AND NOT is_loopback(m.client)
         AND host_of(m.node) <> m.client
         -- Skip clients whose requests succeed, because some clients translate the addresses in the slot map.
-        AND m.client NOT IN (SELECT f.client_host FROM flow AS f WHERE f.served > 0)
+        AND (m.client NOT IN (SELECT f.client_host FROM flow AS f WHERE f.served > 0) OR m.is_redirect AND m.client IN (
+          SELECT f.client_host FROM flow AS f GROUP BY f.client_host HAVING COUNT(DISTINCT f.server) = 1))
       GROUP BY m.node
     message: >-
-      {node:node} directs the remote client {client} to the loopback address {target} (slot map in frame {first_frame})
+      {node:node} directs the remote client {client} to the loopback address {target} (frame {first_frame})
     impact: "The affected clients can't access the slots of that node."
     evidence:
-      - { source: "{node:node} to {client}", text: "the slot map names {target}: frame {first_frame}" }
+      - { source: "{node:node} to {client}", text: "MOVED or a slot map names {target}: frame {first_frame}" }
     fix:
       - advice:
           - text: Make the node announce the IP address at which the client reached it. Then do the same on every other

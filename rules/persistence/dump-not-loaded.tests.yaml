@@ -118,3 +118,10 @@ tests:
   - name: in a pasted log
     given: { reported_fault: [{ node: a, kind: aof-created, peer: m }, { node: b, kind: exits }] }
     expect: [{ node: a }]
+  - name: the server saved the file itself, a second after its start
+    given:
+      node: [{ node: "h:1", role: master, keys: 200, uptime_seconds: 9 }]
+      persistence: [{ node: "h:1", aof_enabled: 1, aof_base_bytes: 88 }]
+      data_file: [{ node: "h:1", kind: rdb, path: /d/dump.rdb, state: ok, bytes: 9000, age_seconds: 8, has_keys: 1 }]
+      command_stat: [{ node: "h:1", command: bgsave, calls: 1 }]
+    expect: []

@@ -3,6 +3,7 @@ severity: warning
 data_loss: true
 fix_kind: choice
 harm: later
+obstacles: [no_persistence]
 key: [master]
 subjects: [master]
 topics: [save, appendonly]
@@ -23,34 +24,34 @@ sql: |
   )
   SELECT b.master AS master, n.keys AS keys,
     COALESCE((SELECT SUM(q.expires) FROM keyspace AS q WHERE q.node = b.master), 0) AS expires,
-    (SELECT COUNT(*) FROM by_shard AS o WHERE o.keeps = 1) AS shards_that_keep
+    (SELECT COUNT(*) FROM by_shard AS o WHERE o.keeps = 1) AS shards_that_keep,
+    IIF(n.cluster_enabled = 0 AND b.replicas = 0, 'alone', NULL) AS "case",
+    -- Outside a cluster, other masters serve other applications.
+    IIF(w.detail = 'cache' OR w.detail = 'empty'
+      AND (n.cluster_enabled = 0 OR NOT EXISTS (SELECT 1 FROM by_shard AS o WHERE o.keeps = 1)), 'notice', NULL)
+      AS severity
   FROM by_shard AS b
   JOIN node AS n ON n.node = b.master
-  LEFT JOIN memory AS y ON y.node = b.master
+  LEFT JOIN (SELECT l.node AS node, l.detail AS detail FROM outlook AS l WHERE l.obstacle = 'no_persistence') AS w
+    ON w.node = b.master
   -- A node whose settings are unknown may have persistence enabled, so skip shards that contain such a node.
   WHERE b.keeps = 0 AND b.known >= b.replicas + 1
-    AND (
-      -- Outside a cluster, other masters serve other applications.
-      n.cluster_enabled IS NOT 0 AND EXISTS (SELECT 1 FROM by_shard AS o WHERE o.keeps = 1)
-      -- A cluster without any persistence is probably a cache.
-      -- However, a large shard with noeviction and few TTLs probably holds data that must not be lost.
-      OR y.policy = 'noeviction' AND n.keys >= 100000 AND 2 * expires < n.keys
-    )
+    AND (w.node IS NOT NULL OR n.cluster_enabled IS NOT 0 AND EXISTS (SELECT 1 FROM by_shard AS o WHERE o.keeps = 1))
 message: "RDB and AOF persistence are disabled on every node in the shard of {master:node} ({keys:plural(key)} in memory
   only)"
-impact: "The shard will lose its data if all its nodes stop at the same time, for example in a power outage."
+impact: "A restart of the master loses all keys of the shard, unless a failover comes first. So does a power outage."
 explain: |
-  Replicas protect against the loss of one node, not against the loss of all nodes, as in a rack power failure or a
-  rolling restart that is too fast. If the data can't be restored from elsewhere, at least one node per shard should
-  save. A cache does not need persistence. Here either other shards of the same cluster do save, or the keys look like
-  permanent data: no eviction, many keys, most of them without a TTL.
+  Replicas protect against the loss of one node, but not against a master that restarts before a failover: they then
+  copy its empty dataset. If the data can't be restored from elsewhere, the master and its replicas should save. A cache
+  does not need persistence, so this is only a notice if the server has an eviction policy, if most of its keys have a
+  TTL, or if it has no keys yet.
 breaks: [equal_settings]
 evidence:
   - { node: master, config: save }
   - { node: master, config: appendonly }
   - { source: "{master:node} INFO keyspace", text: "{keys} keys, {expires} of them with a TTL" }
 falsepositives:
-  - "A cache without persistence by design: no shard saves, and keys are evicted or expire."
+  - "The keys can be rebuilt from another source."
   - "A replica saves, which is enough for this rule (see replication/master-restart-wipes-replicas)."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
@@ -63,3 +64,8 @@ fix:
       - text: Enable the AOF on the master and its replicas. Each node needs twice its dataset size in free disk space.
         on: master.shard
         set: appendonly yes
+cases:
+  alone:
+    title: A server has persistence disabled
+    message: "RDB and AOF persistence are disabled on {master:node} ({keys:plural(key)} in memory only)"
+    impact: "The next restart loses all keys."

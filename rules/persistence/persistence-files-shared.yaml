@@ -1,6 +1,7 @@
 title: Two nodes write to the same data file
 severity: critical
 data_loss: true
+obstacles: [shared_file]
 key: [real_path]
 subjects: [node, other]
 optional: [config]

@@ -218,13 +218,18 @@ loading-long:
 no-persistence-in-shard:
   title: 一个分片中没有任何节点把数据写到磁盘
   message: "{master:node} 所在分片没有节点写 RDB 或 AOF（{keys:number} 个键只在内存中）"
-  impact: 如果分片的所有节点同时停止（断电、在所有主机上执行了错误的命令），数据就没了。
-  explain: "从节点只能防止单个节点失效造成的损失，防不住全部节点同时失效：机架断电，或者滚动重启太快。\
-    如果数据无法从别处恢复，每个分片至少应有一个节点做持久化。对于缓存，不做持久化是正确的。\
-    这里要么同一集群的其他分片做了持久化，要么这些键看起来不像缓存：没有淘汰，键很多，大多没有过期时间。"
+  impact: 除非先发生故障转移，否则主节点重启会丢失该分片的所有键。断电也是如此。
+  explain: "从节点能防止单个节点失效造成的损失，但防不住主节点在故障转移之前重启：那时它们会复制空的数据集。\
+    如果数据无法从别处恢复，主节点及其从节点都应做持久化。缓存不需要持久化，因此如果服务器设置了淘汰策略、\
+    大多数键有过期时间，或者还没有键，这就只是一条提示。"
   fix:
     - 打开持久化：沿用其他分片的设置，没有则用 AOF
     - 在主节点及其从节点上启用 AOF。每个节点都需要两倍于数据集的磁盘空间。
+  cases:
+    alone:
+      title: 服务器没有开启持久化
+      message: "{master:node} 不写 RDB 或 AOF（{keys:number} 个键只在内存中）"
+      impact: 下次重启会丢失所有键。
 persistence-files-shared:
   title: 两个节点写同一个数据文件
   message: "{node:node} 和 {other:node} 把数据写进同一个文件 {real_path}"
@@ -430,3 +435,24 @@ no-volume:
       fix:
         - 先把运行中服务器的文件复制到 {volume}，因为重建容器会删除这些文件。
         - 然后把 dir 设为 {volume}，或调整挂载位置，使该卷包含 {path}。
+restart-loses-keys:
+  title: 主节点下次重启时会丢失键
+  message: "{node:node} 重启会丢失键：{why}"
+  impact: 从节点会复制主节点的数据集，因此除非先发生故障转移，它们也会丢失同样的键。
+  words:
+    why:
+      no_persistence: 该服务器没有 AOF，停止时也不保存数据
+      aof_on: appendonly 只在配置文件中开启，服务器会加载一个它并未写入的 AOF
+      aof_off: 配置文件中 appendonly 是关闭的，服务器会加载一个它并不保存的 RDB 文件
+      other_file: '配置文件中 {setting} 为 "{value}"，服务器将找不到现有的数据'
+      missing: AOF 不存在：它已被删除，或者第一次重写尚未完成
+      shared_file: "{peer:node} 写入同一个数据文件 {value}"
+      evicts_keys: 配置文件中 maxmemory 是 {value} 字节，数据已超过该值，键会被淘汰
+  explain: "服务器启动时只加载一个文件：配置文件中有 appendonly yes 时加载 AOF，否则加载 RDB 文件。如果该文件不存在，\
+    服务器会以空数据启动，且不报错。要安全地开启 AOF，先用 CONFIG SET，等重写完成，再修改配置文件。rcdoctor 假设服务器\
+    正常关闭；崩溃还会丢失上次保存或 fsync 之后的写入。"
+  fix:
+    - 暂时不要重启该服务器。在运行时开启 AOF，并等待它写完。
+    - 暂时不要重启该服务器。如果运行中的值是正确的，把该值写入配置文件。
+    - 暂时不要重启该服务器。除非已有重写在进行，否则写一个新的 AOF。
+    - 暂时不要重启该服务器。每个服务器都需要自己的数据文件。

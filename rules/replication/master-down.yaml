@@ -3,6 +3,7 @@ severity: critical
 fix_kind: repair
 client_effect: writes_fail
 for: replication
+obstacles: [master_down]
 key: [node]
 subjects: { node: shard }
 optional: [replica_link, replication]

@@ -1,6 +1,7 @@
 title: A replica uses a master port that does not match tls-replication
 severity: error
 applies: ">=6.0"
+obstacles: [cannot_sync]
 key: [replica]
 subjects: { replica: from, master: to }
 sql: |

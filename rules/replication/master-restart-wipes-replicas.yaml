@@ -4,11 +4,15 @@ data_loss: true
 fix_kind: choice
 harm: later
 predicts_startup: true
+obstacles: [no_persistence]
 key: [master]
 subjects: { master: shard, replica: about }
 topics: [save, appendonly]
+optional: [outlook]
 sql: |
-  SELECT s.master AS master, MIN(r.node) AS replica
+  SELECT s.master AS master, MIN(r.node) AS replica,
+    IIF(s.master IN (SELECT o.node FROM outlook AS o WHERE o.obstacle = 'no_persistence' AND o.detail = 'cache'),
+      'notice', NULL) AS severity
   FROM shard AS s
   JOIN server_status AS p ON p.node = s.master AND p.persists = 0
   JOIN member AS r ON r.master = s.master

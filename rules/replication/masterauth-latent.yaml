@@ -3,6 +3,7 @@ severity: warning
 fix_kind: repair
 harm: later
 proved_by_files: true
+obstacles: [link_refused]
 key: [node]
 subjects: [node, target]
 optional: [config]

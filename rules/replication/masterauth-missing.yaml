@@ -2,6 +2,7 @@ title: A replica cannot sync because masterauth is not set
 severity: critical
 fix_kind: repair
 proved_by_files: true
+obstacles: [no_candidate, link_refused]
 key: [replica]
 subjects: { replica: from, master: to }
 sql: |

@@ -4,6 +4,7 @@ data_loss: true
 fix_kind: choice
 harm: later
 predicts_startup: true
+obstacles: [evicts_keys]
 key: [replica]
 subjects: { replica: from, master: to }
 topics: [maxmemory]
@@ -23,6 +24,7 @@ explain: |
   replica is promoted. If its limit is smaller than the data, the failover is followed by evictions, or by OOM errors.
   To check manually: compare CONFIG GET maxmemory on both servers.
 breaks: [saved_settings]
+explains: [replication/failover-would-fail]
 evidence:
   - { node: replica, config: maxmemory }
   - { node: master, config: maxmemory }

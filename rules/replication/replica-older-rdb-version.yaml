@@ -1,6 +1,7 @@
 title: A replica's version is too old to read its master's data
 severity: critical
 data_loss: true
+obstacles: [no_candidate, cannot_sync]
 key: [replica]
 subjects: [replica, master]
 sql: |

@@ -3,6 +3,7 @@ severity: critical
 fix_kind: choice
 applies: ">=6.0"
 proved_by_files: true
+obstacles: [no_candidate, link_refused]
 key: [replica]
 subjects: { replica: from, master: to }
 optional: [replica_link, server_log]

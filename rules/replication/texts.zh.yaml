@@ -711,3 +711,48 @@ unrelated-masters:
   cases:
     manifest:
       message: "工作负载“{workload}”会启动 {masters:number} 个主节点，它们之间没有复制关系"
+failover-would-fail:
+  title: 故障转移之后，客户端或从节点将得不到服务
+  message: "{master:node} 发生故障转移之后，{why}"
+  impact: 目前还没有故障。该主节点失效时，它的客户端或从节点可能无法自行恢复。
+  words:
+    why:
+      no_route: '客户端会被引到 {value}，而从本机无法连接该地址'
+      evicts_keys: '{node:node} 的 maxmemory 是 {value} 字节，数据已超过该值，键会被淘汰'
+      shared: 'Sentinel 会漏掉某个从节点，因为多个服务器宣告了同一个地址 {value}'
+      name: 'Sentinel 没有列出宣告主机名 {value} 的从节点，它们可能无法解析该名称'
+      unlisted: 'Sentinel 没有列出从节点 {value}，因此既不能提升它，也不能重新配置它'
+      missing: '{node:node} 上没有 ACL 用户 "{value}"，或该用户已被禁用'
+      password: '{node:node} 不会接受用户 "{value}" 的密码'
+      no_password: '{node:node} 将没有密码，因此 AUTH 会失败，而任何人都能连接'
+      permissions: 'ACL 用户 "{value}" 在 {node:node} 上的权限会变少'
+      protected_mode: 'protected-mode 会使 {node:node} 拒绝所有其他主机'
+      too_many_clients: '{node:node} 的 maxclients 将是 {value}，少于客户端的数量'
+      too_few_replicas: '作为主节点，{node:node} 的从节点数达不到 min-replicas-to-write，会拒绝所有写入'
+      out_of_memory: '{node:node} 的 maxmemory 将是 {value} 字节，数据已超过该值，写入会因 OOM 失败'
+      save_failed: '{node:node} 无法保存数据，会以 MISCONF 拒绝写入'
+      link_refused: '{peer:node} 会拒绝 {node:node} 的凭据（masterauth、masteruser 或 auth-pass）'
+      tls: '{node:node} 将无法从 {peer:node} 同步，因为它的 tls-replication 与对方的端口不匹配'
+      version: '{node:node} 将无法加载来自 {peer:node} 的全量同步，因为对方的 RDB 版本更新'
+      command: '{node:node} 将无法从 {peer:node} 同步，因为对方重命名了 PSYNC 或 REPLCONF'
+      client: '{node:node} 所在主机无法与 {value} 建立新连接，可能是防火墙所致'
+  explain: "被提升的从节点保留自己的设置、用户和地址，其他服务器会与它建立新的连接。rcdoctor 假设每个主节点失效，并提升\
+    集群或 Sentinel 可能选中的每个从节点；两者都没有时，则提升每个直接从节点。然后检查客户端能否连接、认证和写入，其他\
+    从节点和旧主节点能否同步。旧主节点不计入 min-replicas-to-write，因为写入必须在它恢复之前就能进行。"
+  fix:
+    - 为该分片增加一个从节点，或者在它的所有服务器上调低 min-replicas-to-write。调低之后，故障转移可能丢失更多最近的写入。
+    - 比较所有服务器上的该设置，并让从节点使用其主节点的值。
+    - 让从节点宣告客户端能访问的地址，或者打通到其地址的路由。
+    - 让每个服务器宣告自己的 IP 地址和端口（replica-announce-ip 和 replica-announce-port）。使用主机名时，每个 Sentinel 还需要 "sentinel resolve-hostnames yes"。
+    - 查看从节点为什么无法保存。
+    - 从那台主机测试该端口，并修正中间的防火墙或路由。已建立的连接会继续工作，因此不能说明问题。
+    - 比较各服务器的用户。客户端和从节点使用的用户必须处处相同，内存中和文件中都是如此。
+    - 把 {node} 升级到 {peer} 的版本。
+    - 让所有服务器使用相同的 tls-replication、port、tls-port 和 rename-command 设置。
+  cases:
+    no_replica:
+      title: 主节点没有可以接替它的从节点
+      message: "{master:node} 没有从节点，因此无法进行故障转移"
+      impact: 如果该主节点失效，在它恢复之前，它的键都不可用。
+      fix:
+        - 用一个空的服务器，在另一台主机上增加从节点。

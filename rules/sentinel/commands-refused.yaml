@@ -1,6 +1,7 @@
 title: A server rejects commands that Sentinels need
 severity: error
 for: replication
+obstacles: [sentinel_refused, link_refused]
 key: [server]
 subjects: { server: node, master: shard }
 optional: [client, error_stat, missing_command]

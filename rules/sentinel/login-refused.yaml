@@ -3,6 +3,7 @@ severity: error
 fix_kind: repair
 for: replication
 predicts_startup: true
+obstacles: [sentinel_refused, link_refused]
 key: [server]
 subjects: { server: node, master: shard }
 confirm: 2s

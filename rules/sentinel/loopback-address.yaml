@@ -25,7 +25,7 @@ explain: |
   only if all servers, Sentinels and clients share a host.
   To check manually: run SENTINEL GET-MASTER-ADDR-BY-NAME NAME.
 breaks: [sentinel_discovery]
-explains: [sentinel/masters-differ, config/master-not-in-deployment]
+explains: [sentinel/masters-differ, config/master-not-in-deployment, network/unreachable-from-here]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "ip {host}" }
   - { source: "elsewhere", text: "{other}" }

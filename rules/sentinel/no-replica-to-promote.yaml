@@ -1,6 +1,7 @@
 title: No replica can be promoted
 severity: warning
 predicts_startup: true
+obstacles: [no_replica, no_candidate]
 key: [name]
 subjects: { master: shard }
 confirm: 2s

@@ -1,5 +1,6 @@
 title: Some Sentinels cannot communicate with each other
 severity: error
+obstacles: [link_refused, no_connection]
 key: [node]
 subjects: { node: node, master: shard }
 confirm: 2s

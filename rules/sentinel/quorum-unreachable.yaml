@@ -1,5 +1,6 @@
 title: Too few Sentinels are reachable for a failover
 severity: error
+obstacles: [no_votes]
 key: [name]
 subjects: { master: shard }
 confirm: 2s

@@ -1,5 +1,6 @@
 title: A replica announces an unreachable address
 severity: error
+obstacles: [no_candidate, hidden_replica]
 key: [address]
 subjects: { address: node, master: shard }
 confirm: 2s

@@ -3,6 +3,7 @@ severity: warning
 fix_kind: choice
 applies: ">=4.0"
 predicts_startup: true
+obstacles: [no_candidate]
 key: [replica]
 subjects: { replica: from, master: to }
 sql: |

@@ -15,3 +15,33 @@ tests:
     given:
       placement: [{ node: "127.0.0.1:1", loopback: 1 }, { node: "192.168.0.2:1", loopback: 0 }]
     expect: [{ other: "192.168.0.2:1" }]
+  - name: a cluster that was created on 127.0.0.1 is scanned from another host; one node is behind NAT, one has TLS
+    given:
+      outlook: [{ question: clients, obstacle: no_route, node: "10.0.0.1:1", value: "127.0.0.1:1", mitigated: 0 }]
+      client_route:
+        - { source: CLUSTER SLOTS, node: "10.0.0.1:1", endpoint: 127.0.0.1, port: 1, result: refused }
+        - { source: CLUSTER SLOTS, node: "10.0.0.1:2", endpoint: 127.0.0.1, port: 2, result: refused }
+        - { source: CLUSTER SLOTS, node: "10.0.0.1:3", endpoint: 127.0.0.1, port: 3, result: refused, addresses: db1 }
+      node:
+        - { node: "10.0.0.1:1", host: 10.0.0.1, forwarded: 0 }
+        - { node: "10.0.0.1:2", host: 10.0.0.1, forwarded: 1 }
+        - { node: "10.0.0.1:3", host: 10.0.0.1, forwarded: 0 }
+      config:
+        - { node: "10.0.0.1:1", name: cluster-announce-ip, value: "", origin: live }
+        - { node: "10.0.0.1:2", name: cluster-announce-ip, value: "", origin: live }
+    expect:
+      - { node: "10.0.0.1:1", repaired: "10.0.0.1:1", node_ip: 10.0.0.1 }
+      - { node: "10.0.0.1:2", repaired: null }
+      - { node: "10.0.0.1:3", case: certificate }
+  - name: clients on the host of the nodes are working
+    given:
+      outlook: [{ question: clients, obstacle: no_route, node: "10.0.0.1:1", value: "127.0.0.1:1", mitigated: 1 }]
+      client_route: [{ source: CLUSTER SLOTS, node: "10.0.0.1:1", endpoint: 127.0.0.1, port: 1, result: refused }]
+      node: [{ node: "10.0.0.1:1", host: 10.0.0.1, forwarded: 0 }]
+    expect: [{ case: local_clients }]
+  - name: the scan runs on the host of the nodes, and names its network address
+    given:
+      outlook: [{ question: clients, node: "10.0.0.1:1", mitigated: 0 }]
+      client_route: [{ source: CLUSTER SLOTS, node: "10.0.0.1:1", endpoint: 127.0.0.1, port: 1, result: ok }]
+      node: [{ node: "10.0.0.1:1", host: 10.0.0.1, forwarded: 0 }]
+    expect: []

@@ -1,12 +1,16 @@
 title: A node announces a loopback address that other hosts cannot reach
 severity: warning
 for: cluster
+obstacles: [no_route]
 key: [node]
 subjects: [node]
+optional: [client_route]
 sql: |
   SELECT p.node AS node, (SELECT MIN(o.node) FROM placement AS o WHERE o.loopback = 0) AS other
   FROM placement AS p
   WHERE p.loopback = 1 AND EXISTS (SELECT 1 FROM placement AS o WHERE o.loopback = 0)
+    AND p.node NOT IN (SELECT r.node FROM client_route AS r
+      WHERE is_loopback(r.endpoint) AND NOT is_loopback(r.node) AND r.result <> 'ok')
 message: "{node:node} announces a loopback address, while other nodes such as {other:node} announce routable addresses"
 impact: "If clients or nodes run on other hosts, they connect to their own host instead of this node."
 explain: |
@@ -29,3 +33,49 @@ fix:
       - text: Set NODE_IP to the address at which other hosts reach the node, and announce that address. Before Redis
           4.0, run CLUSTER MEET with that address instead.
         set: cluster-announce-ip {NODE_IP}
+cases:
+  from_outside:
+    title: The cluster sends clients on other hosts to a loopback address
+    severity: error
+    client_effect: wrong_address
+    fix_kind: repair
+    optional: [config]
+    sql: |
+      WITH failure AS (
+        SELECT MIN(o.mitigated) AS mitigated FROM outlook AS o
+        WHERE o.question = 'clients' AND o.obstacle = 'no_route' AND is_loopback(o.value)
+      )
+      SELECT n.node AS node, r.endpoint AS address, r.port AS port, MIN(r.observer) AS observer, n.host AS node_ip,
+        c.value AS announced,
+        -- The address that worked for this scan suits the other nodes too, if the node's own host has that address.
+        IIF(n.forwarded = 0 AND NOT is_host_name(n.host) AND c.value IS NOT NULL, n.node, NULL) AS repaired,
+        -- A certificate may lack the new address, and clients that work may depend on the old one.
+        CASE WHEN f.mitigated THEN 'local_clients' WHEN r.addresses IS NOT NULL THEN 'certificate' END AS "case"
+      FROM client_route AS r
+      JOIN failure AS f ON f.mitigated IS NOT NULL
+      JOIN node AS n ON n.node = r.node AND NOT is_loopback(n.host)
+      LEFT JOIN config AS c ON c.name = 'cluster-announce-ip' AND c.node = n.node AND c.origin = 'live'
+      WHERE r.source <> 'seed' AND is_loopback(r.endpoint) AND r.result <> 'ok'
+      GROUP BY n.node
+    message: "{node:node} announces the loopback address {address}, so clients can't reach it from this host"
+    impact: "After the first redirect, a client on another host connects to its own host, and fails. Only clients on the
+      host of the nodes work."
+    evidence: [{ source: "{observer:node} CLUSTER SLOTS", text: "{address} {port}" }]
+    fix:
+      - title: "make {node} announce {node_ip}"
+        risk: disruptive
+        on: repaired
+        run: [CONFIG, SET, cluster-announce-ip, "{node_ip}"]
+        undo: [CONFIG, SET, cluster-announce-ip, "{announced}"]
+        check: { gone_within: 20s }
+      - { title: "persist the change on {node}", risk: safe, on: repaired, run: [CONFIG, REWRITE] }
+      - advice:
+          - text: Set OUTSIDE_IP to an address at which both the clients and the other nodes reach the node, and
+              announce that address. The bind setting must allow it.
+            set: cluster-announce-ip {OUTSIDE_IP}
+  local_clients:
+    severity: warning
+    client_effect: none
+    fix_kind: choice
+  certificate:
+    fix_kind: choice

@@ -2,6 +2,7 @@ title: A node's host is unreachable from rcdoctor and from the other nodes
 severity: error
 fix_kind: repair
 client_effect: connections_fail
+obstacles: [master_down, no_candidate]
 key: [node]
 subjects: { node: node, successor: shard, pod_node: node }
 sql: |

@@ -3,6 +3,7 @@ severity: critical
 fix_kind: repair
 client_effect: slots_down
 for: cluster
+obstacles: [no_votes, master_down]
 key: []
 subjects: []
 confirm: 2s

@@ -1,5 +1,6 @@
 title: A master has no replica that is eligible for failover
 severity: warning
+obstacles: [no_candidate]
 key: [master]
 subjects: { master: shard, replica: about }
 confirm: 2s

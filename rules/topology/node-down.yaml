@@ -3,6 +3,7 @@ severity: error
 fix_kind: repair
 client_effect: slots_down
 for: cluster
+obstacles: [master_down]
 key: [node]
 subjects: { node: node, successor: shard }
 confirm: 2s

@@ -1,6 +1,7 @@
 title: A node cannot write its nodes.conf
 severity: critical
 blocks: [topology, restart]
+obstacles: [cannot_start]
 key: [node]
 subjects: [node]
 sql: |

@@ -2,6 +2,7 @@ title: A master has no live replica
 severity: warning
 fix_kind: repair
 for: cluster
+obstacles: [no_replica, no_candidate]
 key: [master]
 subjects: { master: shard }
 confirm: 2s

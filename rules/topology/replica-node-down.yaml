@@ -1,6 +1,7 @@
 title: A replica is down
 severity: error
 fix_kind: repair
+obstacles: [no_candidate]
 key: [node]
 subjects: { node: node, master: about }
 confirm: 2s

@@ -3,6 +3,7 @@ severity: critical
 fix_kind: repair
 client_effect: slots_down
 for: cluster
+obstacles: [master_down]
 key: [master]
 subjects: { master: shard, slots: slots }
 confirm: 2s

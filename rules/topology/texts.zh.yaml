@@ -270,6 +270,15 @@ loopback-in-multihost:
     这个节点显示为 127.0.0.1，其他节点则是可以路由的地址。"
   fix:
     - 让该节点通告 NODE_IP，即其他主机访问它时所用的地址。Redis 4.0 之前的版本请改为用该地址重新引入节点。
+  cases:
+    from_outside:
+      title: 集群把其他主机上的客户端引到回环地址
+      message: "{node:node} 宣告的是回环地址 {address}，因此客户端从本机无法连接它"
+      impact: 第一次重定向之后，其他主机上的客户端会连接它自己的主机并失败。只有节点所在主机上的客户端能工作。
+      fix:
+        - 让 {node} 宣告 {node_ip}
+        - 在 {node} 上持久化此更改
+        - 把 OUTSIDE_IP 设为客户端和其他节点都能访问该节点的地址，并宣告该地址。bind 设置必须允许该地址。
 machine-unreachable:
   title: 从这里和从其他节点都无法到达某个节点的主机
   message: 从 rcdoctor 和另外 {votes:number} 个节点都无法到达 {node:node}（{role}）的主机{alive}

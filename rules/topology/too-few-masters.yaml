@@ -2,6 +2,7 @@ title: Automatic failover is impossible with fewer than three masters
 severity: warning
 harm: later
 for: cluster
+obstacles: [no_votes]
 key: []
 subjects: []
 sql: |

@@ -10,6 +10,7 @@ package struct FileSample: Sendable {
     var aclFiles: [ACLFileSample] = []
     package var dataFiles: [DataFileSample] = []
     package var runsFrom: [RunsFromFact] = []
+    var startupPaths: [StartupPathFact] = []
     package var inputs: [InputFact] = []
     package var containers: [ContainerFact] = []
     package var monitors: [SentinelMonitorFact] = []
@@ -27,6 +28,7 @@ package struct FileSample: Sendable {
         aclFiles += other.aclFiles
         dataFiles += other.dataFiles
         runsFrom += other.runsFrom
+        startupPaths += other.startupPaths
         inputs += other.inputs
         containers += other.containers
         monitors += other.monitors
@@ -60,6 +62,7 @@ package struct FileSample: Sendable {
         for config in configs { try writer.add(config.sentinel?.credentialFacts(of: config, numbers: &numbers) ?? []) }
         try writer.add(dataFiles.flatMap(\.facts))
         try writer.add(runsFrom)
+        try writer.add(startupPaths)
         try writer.add(inputs)
         try writer.add(containers)
         try writer.add(monitors)

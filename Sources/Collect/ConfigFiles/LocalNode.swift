@@ -9,6 +9,7 @@ package struct LocalNode: Sendable {
     let process: HostProcessFact
     /// The file system as its server sees it.
     private let tree: FileTree
+    private let host: FileTree
     private let permissions: ProcessPermissions?
     /// Where its standard output goes.
     private let output: String?
@@ -17,10 +18,9 @@ package struct LocalNode: Sendable {
         self.sample = sample
         self.process = process
         tree = host.seen(by: process.pid)
-        // The owner of a process's directory in /proc is its effective user.
-        let owner = try? host.status("/proc/\(process.pid)")
+        self.host = host
         output = host.link("/proc/\(process.pid)/fd/1")
-        permissions = owner.map { ProcessPermissions(user: $0.user, group: $0.group) }
+        permissions = host.permissions(of: process.pid)
     }
 
     var name: NodeName { sample.name }
@@ -70,11 +70,19 @@ package struct LocalNode: Sendable {
             let stray = home == data.directory ? nil : FilePath.absolute(data.rdbName, in: home)
             files.dataFiles = [DataFileSample(node: name, data: data, stray: stray, files: tree)]
         }
+        files.startupPaths = startupPaths(config)
         files.collections =
             files.configs.map(\.collection) + files.nodesConfs.map(\.collection.ignoringFailure)
             + files.logs.map(\.collection.ignoringFailure) + files.aclFiles.map(\.collection.ignoringFailure)
             + files.dataFiles.map(\.collection.ignoringFailure)
         return files
+    }
+
+    /// Empty if the server has a config file that was not read.
+    private func startupPaths(_ config: ConfigSample?) -> [StartupPathFact] {
+        guard let permissions, let directory, config != nil || sample.info?["config_file"] == "" else { return [] }
+        return StartupCheck(server: sample, config: config, files: tree, permissions: permissions, directory: directory)
+            .facts { host.addresses(of: process.pid) }
     }
 
     private func nodesConf(_ config: ConfigSample?, lines: SharedLines) -> NodesConfSample? {

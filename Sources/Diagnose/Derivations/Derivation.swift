@@ -18,12 +18,17 @@ package enum Derivations {
         MemberDerivation.self, ShardDerivation.self, MaintenanceDerivation.self, PastFailureDerivation.self,
         ServerStatusDerivation.self,
     ]
-    private static let last: [any Derivation.Type] = [
+    private static let second: [any Derivation.Type] = [
         UnknownMemberDerivation.self, GhostMemberDerivation.self, AbsentMemberDerivation.self,
         PartitionDerivation.self, TakeoverDerivation.self, ConfigDriftDerivation.self, OutputLimitDerivation.self,
         SavePointDerivation.self, SlotGapDerivation.self, OpenSlotDerivation.self, StrayKeysDerivation.self,
         AddressClaimDerivation.self,
-        ConfigDifferenceDerivation.self, AuthenticationDerivation.self, ACLDifferenceDerivation.self,
+        ConfigDifferenceDerivation.self,
+    ]
+
+    /// These follow the table `authentication`.
+    private static let last: [any Derivation.Type] = [
+        ACLDifferenceDerivation.self,
         PlacementDerivation.self, ConnectionAttemptDerivation.self, BrokenConnectionDerivation.self,
         AnomalyDerivation.self, UpgradeSettingDerivation.self,
     ]
@@ -40,13 +45,19 @@ package enum Derivations {
             try writer.add(ReplicaLinkDerivation.derive(from: db, reports: replication))
             try writer.add(AttachedReplicaDerivation.derive(from: db, reports: replication))
             try addViewDifferences(in: db, to: writer)
+            for derivation in second { try add(derivation, in: db, to: writer) }
+            let authentication = try AuthenticationModel(db)
+            try writer.add(AuthenticationDerivation.answers(of: authentication, in: db))
             for derivation in last { try add(derivation, in: db, to: writer) }
 
             try writer.add(CopyDerivation.derive(from: db, samples: samples))
             let timeline = try TimelineDerivation.derive(from: db)
             try writer.add(timeline)
             try writer.add(SequenceDerivation.derive(from: timeline))
-            try writer.add(ClientImpactDerivation.derive(from: db, samples: samples))
+            let nodes = try ClientImpactDerivation.nodes(in: db, samples: samples)
+            let impact = ClientImpact(nodes: nodes)
+            try writer.add(impact.facts)
+            try writer.add(Outlook(db, nodes: nodes, impact: impact, authentication: authentication)?.facts ?? [])
         }
     }
 

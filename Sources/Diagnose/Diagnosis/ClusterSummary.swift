@@ -106,7 +106,7 @@ package struct ClusterSummary: Sendable, Hashable {
                 "unknown"
             } else if known == 1, slotsServed == 0 {
                 "not-formed"
-            } else if row["fine"] == opinions, slotsServed >= HashSlot.count {
+            } else if nodesUp > 0, nodesDown == 0, slotsServed >= HashSlot.count {
                 "ok"
             } else {
                 "fail"

@@ -15,6 +15,8 @@ package struct Diagnosis: Sendable {
     package let problems: [Problem]
     package let outcomes: [RuleOutcome]
     package let verdict: Verdict
+    /// Whether clients are served now, after a failover and after a restart; empty unless running nodes were examined.
+    package let answers: [QuestionAnswer]
     /// Whether everything could be examined.
     package let isComplete: Bool
     package let cluster: ClusterSummary
@@ -82,6 +84,7 @@ package struct Diagnosis: Sendable {
         var seen: Set<String> = []
         findings = findings.filter { seen.insert($0.id).inserted }
         let mutes = policy.apply(to: &findings)
+        Self.drop(Answers.redundant(in: findings), findings: &findings, outcomes: &outcomes)
         Self.drop(Unexplained.redundant(in: findings), findings: &findings, outcomes: &outcomes)
         Causes.link(&findings, rules: outcomes.map(\.rule), members: members)
         Causes.raiseSeverities(of: &findings)
@@ -104,6 +107,7 @@ package struct Diagnosis: Sendable {
         // All reports use one order: each cause with its consequences, then muted findings.
         self.findings = problems.flatMap { $0.findings + $0.consequences } + findings.filter(\.isMuted)
         unfilteredFindings = if let unfiltered { unfiltered.findings } else { self.findings }
+        answers = try unfiltered?.answers ?? Answers.all(in: store, findings: self.findings)
         blockers = unfilteredFindings.filter { finding in
             !finding.rule.blocks.isEmpty && !policy.overriddenRules.contains(finding.rule.id)
         }

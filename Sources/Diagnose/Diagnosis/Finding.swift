@@ -77,6 +77,14 @@ package struct Finding: Sendable {
         return row["client_effect"]?.text.flatMap(ClientEffect.init) ?? rule.clientEffect
     }
 
+    /// The server whose clients are affected; never a client, or a node that is only mentioned.
+    package var affectedServer: String? {
+        row["node"]?.text
+            ?? nodes.map(\.text).first {
+                subjects.nodes.contains($0) || subjects.shards.contains($0) || subjects.pair?.to == $0
+            }
+    }
+
     /// How long the fault has lasted in seconds, if the rule reports that; otherwise the fault counts as new.
     package var sinceSeconds: Int64 { row["since_seconds"]?.integer ?? 0 }
     /// The frame of a capture in which the fault began.

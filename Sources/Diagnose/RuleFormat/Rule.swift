@@ -55,6 +55,8 @@ package struct Rule: Sendable, Hashable {
     package var warnsOfDataLoss = false
     /// The work that is refused while the rule has a finding.
     package var blocks: [BlockedWork] = []
+    /// The obstacles in the table `outlook` that its findings report.
+    package var obstacles: [String] = []
     /// Whether files alone prove its findings; nil if the tables that its query reads decide that.
     package var isProvedByFiles: Bool?
     /// Whether a finding about the running state also holds for stopped nodes, once they start from their files.

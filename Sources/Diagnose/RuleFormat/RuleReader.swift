@@ -13,7 +13,7 @@ package enum RuleReader {
     private static let keys =
         caseKeys + [
             "applies", "tables", "words", "cases", "explain", "fallback", "data_loss", "proved_by_files",
-            "predicts_startup", "falsepositives", "references", "tests",
+            "predicts_startup", "falsepositives", "references", "tests", "obstacles",
         ]
 
     /// - Parameters:
@@ -33,6 +33,7 @@ package enum RuleReader {
         rule.cases = cases(top)
         rule.falsePositives = top.strings("falsepositives")
         rule.references = top.strings("references")
+        rule.obstacles = top.strings("obstacles")
         rule.isFallback = top.flag("fallback") ?? false
         rule.warnsOfDataLoss = top.flag("data_loss") ?? false
         rule.isProvedByFiles = top.flag("proved_by_files")

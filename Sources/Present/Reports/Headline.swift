@@ -158,6 +158,10 @@ private struct Headline {
             return [firstProblem, promotion, state, problem.severity >= .error ? missingFailover : nil]
         }
         guard diagnosis.isComplete else { return [unsyncedReplicas, state, incomplete] }
+        // An obstacle may have no finding yet, because most rules wait for a second sample.
+        if diagnosis.answers.contains(where: { $0.value == .no && $0.finding == nil }) {
+            return [unsyncedReplicas, state]
+        }
         guard let unsyncedReplicas else { return [state, nothingFound] }
         let hasFindings = !diagnosis.findings.isEmpty
         return [unsyncedReplicas, state, hasFindings ? nothingFound : language.localized("No other problems found")]
@@ -273,14 +277,4 @@ extension ClientEffect {
     fileprivate var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
     /// Whether its description names the affected nodes.
     fileprivate var namesNodes: Bool { !isOutage && self != .wrongAddress }
-}
-
-extension Finding {
-    /// The server whose clients are affected; never a client, or a node that is only mentioned.
-    fileprivate var affectedServer: String? {
-        row["node"]?.text
-            ?? nodes.map(\.text).first {
-                subjects.nodes.contains($0) || subjects.shards.contains($0) || subjects.pair?.to == $0
-            }
-    }
 }

@@ -64,7 +64,8 @@ struct MCPTools: Sendable {
     private var scan: MCPTool {
         MCPTool(
             name: "scan",
-            meaning: "Scan all nodes and report the root cause of each problem, with evidence, impact and fix.",
+            meaning: "Scan all nodes and report the root cause of each problem, with evidence, impact and fix. "
+                + "Answers whether clients are served now, after a failover and after a restart.",
             parameters: [targets.parameter, .init(name: "brief", meaning: "One line for each finding.", kind: .flag)],
             truncationHint: "The worst problems come first. Use brief, or query the finding table."
         ) { arguments in

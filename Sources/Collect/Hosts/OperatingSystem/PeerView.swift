@@ -19,7 +19,12 @@ struct PeerView {
         let own = Set(processes.filter { files.link("/proc/\($0.pid)/ns/net") == network }.map(\.node))
         origins = cluster.filter { own.contains($0.name) }.map { ($0.name, $0.endpoint) }
         let others = cluster.filter { $0.state == .answered && !own.contains($0.name) && !$0.endpoint.isOnlyLocal }
-        peers = origins.isEmpty ? [] : Array(others.prefix(Self.maxCount))
+        // After a failover, the nodes of a shard replicate from each other.
+        func shard(of node: NodeSample) -> NodeID? { node.nodes?.myself.map { $0.masterID ?? $0.id } }
+        let shards = Set(cluster.filter { own.contains($0.name) }.map(shard))
+        let ordered =
+            others.filter { shards.contains(shard(of: $0)) } + others.filter { !shards.contains(shard(of: $0)) }
+        peers = origins.isEmpty ? [] : Array((others.count > Self.maxCount ? ordered : others).prefix(Self.maxCount))
     }
 
     /// The ports on which the nodes listen.

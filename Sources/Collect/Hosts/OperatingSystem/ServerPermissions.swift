@@ -16,50 +16,19 @@ struct ServerPermissions {
         permissions: ProcessPermissions,
         config: ConfigSample
     ) -> [MissingPermissionFact] {
-        func fact(_ path: String, permission: String, status: FileStatus) -> MissingPermissionFact {
-            let owner = users.name(of: status.user) ?? "\(status.user)"
-            return MissingPermissionFact(node: node, user: user, path: path, permission: permission, owner: owner)
-        }
-        var facts: [MissingPermissionFact] = []
-        for path in pathsToRead(config) {
-            if let status = try? files.status(path), !permissions.mayRead(status) {
-                facts.append(fact(path, permission: "read", status: status))
+        StartupPath.all(of: config, in: files).filter { $0.access != .search }.compactMap { need in
+            var path = need.path
+            if need.absence == .creates, (try? files.status(path)) == nil { path = FilePath.directory(of: path) }
+            guard let status = try? files.status(path), !need.access.isGranted(to: permissions, on: status) else {
+                return nil
             }
+            return MissingPermissionFact(
+                node: node,
+                user: user,
+                path: path,
+                permission: need.access == .read ? "read" : "write",
+                owner: users.name(of: status.user) ?? "\(status.user)"
+            )
         }
-        for path in pathsToWrite(config) {
-            if let status = try? files.status(path) {
-                if !permissions.mayWrite(status) { facts.append(fact(path, permission: "write", status: status)) }
-            } else if let status = try? files.status(FilePath.directory(of: path)), !permissions.mayWrite(status) {
-                facts.append(fact(FilePath.directory(of: path), permission: "write", status: status))
-            }
-        }
-        return facts
-    }
-
-    private func pathsToRead(_ config: ConfigSample) -> [String] {
-        guard config.isReadable else { return [config.file] }
-        let data = DataDirectory(config)
-        var paths = [config.file]
-        if let users = config.text("aclfile") { paths.append(FilePath.absolute(users, in: data.directory)) }
-        guard data.writesAOF == true else { return paths + [data.rdb] }
-        for name in files.names(in: data.aofDirectory).sorted()
-        where name.hasSuffix(".rdb") || name.hasSuffix(".manifest") {
-            paths.append(FilePath.absolute(name, in: data.aofDirectory))
-        }
-        return paths
-    }
-
-    private func pathsToWrite(_ config: ConfigSample) -> [String] {
-        guard config.isReadable else { return [] }
-        let data = DataDirectory(config)
-        var paths = [config.text("logfile")].compactMap { $0 }.filter { !$0.isEmpty }
-        if config.clusterEnabled == true { paths.append(config.nodesFile) }
-        if data.writesAOF == true {
-            // The server appends only to the last incremental file.
-            let parts = files.names(in: data.aofDirectory).sorted().filter { $0.hasSuffix(".incr.aof") }
-            if let last = parts.last { paths.append(FilePath.absolute(last, in: data.aofDirectory)) }
-            if files.isDirectory(data.aofDirectory) { paths.append(data.aofDirectory) }
-        }
-        return paths.map { FilePath.absolute($0, in: data.directory) }
     }
 }

@@ -37,9 +37,7 @@ package struct SystemCollector: Sendable {
         let disks = DiskReader(files: files)
         let inspected = await processes.concurrentMap { process in
             let status = files.fields("/proc/\(process.pid)/status")
-            let permissions = status["Uid"].flatMap { user in
-                status["Gid"].map { ProcessPermissions(user: user, group: $0) }
-            }
+            let permissions = files.permissions(of: process.pid)
             let disk = process.dataDirectory.flatMap {
                 disks.fact(process.node, directory: $0, files: files.seen(by: process.pid), permissions: permissions)
             }

@@ -17,6 +17,8 @@ struct AddressProbe: Hashable {
     let run: String?
     /// Whether the target is a host name that the node itself does not announce; such names are not resolved.
     var isContradicted = false
+    /// False if `id` is a run ID.
+    var isClusterNode = true
 
     /// Long enough for one lost SYN, which TCP retransmits after one second (RFC 6298).
     static let timeout: Duration = .milliseconds(1_500)
@@ -24,7 +26,7 @@ struct AddressProbe: Hashable {
     private static let maxPerNode = 8
     private static let maxCount = 2_048
 
-    /// Returns probes for the addresses in other members' views and in the slot maps that clients get.
+    /// Returns probes for the addresses in other members' views, and for those that slot maps and Sentinels give clients.
     static func needed(in sample: LiveSample) -> [AddressProbe] {
         let known = sample.nodes.compactMap { node in node.id.map { ($0, (node, node.ports)) } }
         let reached = Dictionary(known) { first, _ in first }
@@ -51,12 +53,30 @@ struct AddressProbe: Hashable {
         for advertised in advertised {
             if let id = NodeID(advertised.id) { note(id, at: advertised.endpoint) }
         }
+        probes.formUnion(forAddressesFromSentinels(in: sample))
         var counts: [NodeName: Int] = [:]
         let few = probes.sorted { ($0.node, $0.target) < ($1.node, $1.target) }.filter { probe in
             counts[probe.node, default: 0] += 1
             return counts[probe.node, default: 0] <= maxPerNode
         }
         return Array(few.prefix(maxCount))
+    }
+
+    /// The scan replaces a loopback address with the Sentinel's host, but a client does not.
+    private static func forAddressesFromSentinels(in sample: LiveSample) -> [AddressProbe] {
+        let sentinels = sample.nodes.filter(\.isSentinel)
+        guard !sentinels.isEmpty else { return [] }
+        let names = NodeNames(sample)
+        let servers = Dictionary(sample.nodes.map { ($0.name, $0) }) { first, _ in first }
+        return sentinels.flatMap { sentinel in
+            (sentinel.sentinel?.masters ?? []).flatMap { [$0.line] + $0.replicas }.compactMap { entry in
+                guard let address = entry.endpoint, let node = servers[names.name(of: address, by: sentinel)],
+                    let id = node.id, !node.clientEndpoints.contains(address)
+                else { return nil }
+                let target = node.ports.address(address, usingTLS: node.usesTLS)
+                return AddressProbe(id: id, node: node.name, target: target, run: id.text, isClusterNode: false)
+            }
+        }
     }
 
     private struct Advertised: Hashable {
@@ -84,16 +104,18 @@ struct AddressProbe: Hashable {
         if isContradicted { return (.contradicted, "\(node) does not announce this name") }
         do throws(ConnectionError) {
             let connection = try await access.connect(to: target, deadline: deadline)
-            let commands =
-                access.authentication(for: target) + [RESPCommand("INFO", "server"), RESPCommand("CLUSTER", "MYID")]
-            let replies = try? await connection.send(commands, deadline: deadline)
+            let questions = [RESPCommand("INFO", "server")] + (isClusterNode ? [RESPCommand("CLUSTER", "MYID")] : [])
+            let replies = try? await connection.send(access.authentication(for: target) + questions, deadline: deadline)
             await connection.close()
-            // CLUSTER MYID exists since 3.0. Even an error reply proves that the port is open.
-            guard let reportedID = replies?.last?.string else { return (.open, replies?.last?.error?.description) }
+            let answers = replies?.suffix(questions.count)
+            let process = answers?.first?.string.flatMap { InfoText($0)["run_id"] }
+            if let run, process == run { return (.sameNode, id.text) }
+            // Even an error reply proves that the port is open.
+            guard let reportedID = isClusterNode ? answers?.last?.string : process else {
+                return (.open, answers?.last?.error?.description)
+            }
             guard reportedID == id.text else { return (.otherNode, reportedID) }
-            let process = replies?.dropLast().last?.string.flatMap { InfoText($0)["run_id"] }
-            let isClone = if let run, let process { run != process } else { false }
-            return (isClone ? .clone : .sameNode, reportedID)
+            return (run != nil && process != nil ? .clone : .sameNode, reportedID)
         } catch {
             switch NodeState(error) {
             case .refused: return (.refused, error.description)

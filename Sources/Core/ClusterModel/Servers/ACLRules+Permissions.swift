@@ -31,11 +31,30 @@ extension ACLRules {
     /// categories of other commands vary between versions.
     package static func commandRules(_ one: String, areEquivalentTo other: String) -> Bool {
         let lists = [one, other].map { $0.split(separator: " ").map(String.init) }
-        let named = lists.joined().map { String($0.dropFirst()) }.filter { !$0.hasPrefix("@") }
-        let common = ServerCommand.all.filter { $0.firstKey != .none && $0.since < "6.0" && !$0.name.contains(" ") }
-        return (named + common.map { $0.name.lowercased() }).allSatisfy {
+        return (namedCommands(in: lists.joined()) + commonKeyCommands).allSatisfy {
             allows($0, by: lists[0]) == allows($0, by: lists[1])
         }
+    }
+
+    /// A command that `other` may run and this user may not; nil if there is none.
+    ///
+    /// - Parameter amongAll: false compares only the key commands common to all servers, for rules that different
+    ///   versions have rewritten.
+    package func lostCommand(comparedTo other: ACLRules, amongAll: Bool) -> String? {
+        guard commands != other.commands else { return nil }
+        var names = Self.commonKeyCommands
+        if amongAll {
+            names += Self.namedCommands(in: commands + other.commands)
+            names += ServerCommand.all.map { $0.name.lowercased().replacing(" ", with: "|") }
+        }
+        return names.first { other.allows($0) && !allows($0) }
+    }
+
+    private static let commonKeyCommands = ServerCommand.all
+        .filter { $0.firstKey != .none && $0.since < "6.0" && !$0.name.contains(" ") }.map { $0.name.lowercased() }
+
+    private static func namedCommands(in rules: some Sequence<String>) -> [String] {
+        rules.map { String($0.dropFirst()) }.filter { !$0.hasPrefix("@") }
     }
 
     /// Drops rules for single commands that change nothing, such as the last one of `+@all -@dangerous +get`.

@@ -1,7 +1,7 @@
 import Glibc
 
 /// The type, permissions, owner, size and modification time of a file, as in stat(2).
-package struct FileStatus: Sendable {
+package struct FileStatus: Sendable, Equatable {
     let mode: UInt32
     package let user: Int
     package let group: Int
@@ -43,6 +43,18 @@ package struct ProcessPermissions {
 
     package func mayWrite(_ file: FileStatus) -> Bool { may(S_IWOTH, on: file) }
     package func mayRead(_ file: FileStatus) -> Bool { may(S_IROTH, on: file) }
+
+    /// For a directory, whether the process may use the paths below it.
+    package func mayExecute(_ file: FileStatus) -> Bool {
+        user == 0 ? file.isDirectory || file.mode & (S_IXUSR | S_IXGRP | S_IXOTH) != 0 : may(S_IXOTH, on: file)
+    }
+
+    /// These permissions with the group of a file added.
+    ///
+    /// stat(2) does not show a POSIX ACL, but the group's bits limit what an ACL can grant.
+    package func withGroup(of file: FileStatus) -> ProcessPermissions {
+        ProcessPermissions(user: user, group: group, groups: groups.union([file.group]))
+    }
 
     /// Root may do everything.
     ///

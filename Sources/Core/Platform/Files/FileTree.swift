@@ -148,6 +148,16 @@ package struct FileTree: Sendable {
         byte == UInt8(ascii: ":") || byte == UInt8(ascii: "\t") || byte == UInt8(ascii: " ")
     }
 
+    /// The effective user and the groups of a process; nil if its status can't be read.
+    package func permissions(of pid: Int) -> ProcessPermissions? {
+        let lines = (text("/proc/\(pid)/status") ?? "").split(separator: "\n")
+        func numbers(_ name: String) -> [Int] {
+            lines.first { $0.hasPrefix(name) }?.split(whereSeparator: \.isWhitespace).compactMap { Int($0) } ?? []
+        }
+        guard let user = numbers("Uid:").last, let group = numbers("Gid:").last else { return nil }
+        return ProcessPermissions(user: user, group: group, groups: Set(numbers("Groups:")))
+    }
+
     /// The choice in brackets: `always [madvise] never`.
     package func choice(_ path: String) -> String? {
         line(path)?.split(separator: " ").first { $0.hasPrefix("[") }.map { String($0.dropFirst().dropLast()) }

@@ -14,6 +14,10 @@ struct AccessControl: Sendable, Hashable {
         /// The databases that the user may select (Valkey 9.1); nil for all.
         var databases: Set<Int>?
         var hasSelectors = false
+        /// For a user with selectors, a number that is equal for users with equal rules.
+        var rulesNumber: Int?
+        /// The channel patterns as written; `permissions` only says whether all channels are allowed.
+        var channels: Set<Substring> = []
 
         var acceptsAnyPassword: Bool { passwords == [.unset] }
 

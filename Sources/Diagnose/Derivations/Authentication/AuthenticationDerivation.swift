@@ -3,7 +3,7 @@ package import Facts
 package import GRDB
 
 /// Lists the answers of ``AuthenticationModel`` for the connections that a deployment needs now, or may need later.
-package struct AuthenticationDerivation: Derivation {
+package struct AuthenticationDerivation {
     private typealias Link = AuthenticationModel.Link
 
     /// Bounds the table, which would otherwise have a row for each pair of a thousand nodes.
@@ -15,7 +15,10 @@ package struct AuthenticationDerivation: Derivation {
     private var facts: [AuthenticationFact] = []
 
     package static func derive(from db: Database) throws -> [AuthenticationFact] {
-        let model = try AuthenticationModel(db)
+        try answers(of: AuthenticationModel(db), in: db)
+    }
+
+    static func answers(of model: AuthenticationModel, in db: Database) throws -> [AuthenticationFact] {
         let members = try db.rows("SELECT node, master, slot_count FROM member ORDER BY node")
         let shards = shards(of: members)
         let masters = members.filter { ($0["slot_count"] as Int) > 0 }.map { $0["node"] as NodeName }
@@ -23,7 +26,7 @@ package struct AuthenticationDerivation: Derivation {
             .isEmpty
         let groups = isCluster ? [members.map { $0["node"] as NodeName }] : shards
 
-        func answers(in variant: SettingsVariant) -> Self {
+        func table(in variant: SettingsVariant) -> Self {
             var table = Self(model: model, variant: variant)
             for link in model.links { table.add(link) }
             for shard in shards { table.addPairs(among: shard, for: .replication, relation: .failover) }
@@ -33,9 +36,9 @@ package struct AuthenticationDerivation: Derivation {
             table.addPairs(among: masters.filter(table.migratesAsUser), for: .migration, relation: .otherShard)
             return table
         }
-        var saved = answers(in: .saved)
+        var saved = table(in: .saved)
         try saved.addFiles(db)
-        return answers(in: .running).facts + saved.facts
+        return table(in: .running).facts + saved.facts
     }
 
     /// Each master with its direct and indirect replicas.

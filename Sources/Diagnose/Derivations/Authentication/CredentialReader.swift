@@ -220,6 +220,8 @@ struct CredentialReader {
             }
             user.databases = row.text("databases").flatMap { ACLRules(user: name, rules: [$0]).databases }
             user.hasSelectors = (row.number("selectors") ?? 0) > 0
+            if user.hasSelectors { user.rulesNumber = row["rules_no"] }
+            user.channels = Set((row.text("channels") ?? "").split(separator: " "))
             users[name] = user
         }
         return users

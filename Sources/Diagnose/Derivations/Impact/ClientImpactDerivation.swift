@@ -6,10 +6,19 @@ package import Samples
 /// Stores the `ClientImpact` of the examined nodes, for rules and for the diagnosis.
 package enum ClientImpactDerivation {
     package static func derive(from db: Database, samples: [NodeSample] = []) throws -> [ClientImpactFact] {
-        // Files alone don't show how clients are served.
+        ClientImpact(nodes: try nodes(in: db, samples: samples)).facts
+    }
+
+    /// Empty for files alone, which don't show how clients are served.
+    static func nodes(in db: Database, samples: [NodeSample]) throws -> [NodeStatus] {
         let isPredicted = try Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM node WHERE origin = 'predicted')")
-        guard isPredicted != true else { return [] }
-        return ClientImpact(nodes: try NodeStatus.allWithReplies(in: db, samples: samples)).shards.map { shard in
+        return isPredicted == true ? [] : try NodeStatus.allWithReplies(in: db, samples: samples)
+    }
+}
+
+extension ClientImpact {
+    var facts: [ClientImpactFact] {
+        shards.map { shard in
             ClientImpactFact(
                 master: shard.master,
                 group: shard.group,
@@ -21,9 +30,7 @@ package enum ClientImpactDerivation {
             )
         }
     }
-}
 
-extension ClientImpact {
     /// Reads the table `client_impact`.
     ///
     /// - Throws: `DatabaseError`.

@@ -32,23 +32,38 @@ extension NodeStatus {
         }
         guard let info else { return .full }
         if info.role == .replica { return .readOnly(.notMaster) }
-        if isOutOfMemory(info) { return .readOnly(.outOfMemory) }
-        let needsSave = settings["stop-writes-on-bgsave-error"] != "no" && settings["save"] != ""
-        if needsSave && info["rdb_last_bgsave_status"] == "err" { return .readOnly(.saveFailed) }
-        if info["aof_enabled"] == "1", info["aof_last_write_status"] == "err" { return .readOnly(.saveFailed) }
         // INFO has this field only if at least one replica is required.
-        if let replicas = info.integer("min_slaves_good_slaves") {
-            let required = settings["min-replicas-to-write"].flatMap { Int($0) } ?? 1
-            if replicas < required { return .readOnly(.tooFewReplicas) }
-        }
+        if let reason = writeRefusal(goodReplicas: info.integer("min_slaves_good_slaves")) { return .readOnly(reason) }
         let isPaused = info["paused_reason"] == "client_pause" || info["shutdown_in_milliseconds"] != nil
         return isPaused || hasBlockedProbe ? .readOnly(.paused) : .full
     }
 
+    /// Why the server would reject writes as a master; `settings` take precedence over INFO.
+    ///
+    /// - Parameter goodReplicas: nil if min-replicas-to-write is not in effect.
+    func writeRefusal(goodReplicas: Int?) -> OutageReason? {
+        guard let info else { return nil }
+        if isOutOfMemory(info) { return .outOfMemory }
+        let needsSave = settings["stop-writes-on-bgsave-error"] != "no" && settings["save"] != ""
+        if needsSave && info["rdb_last_bgsave_status"] == "err" { return .saveFailed }
+        if info["aof_enabled"] == "1", info["aof_last_write_status"] == "err" { return .saveFailed }
+        let required = settings["min-replicas-to-write"].flatMap { Int($0) } ?? 1
+        return goodReplicas.map { $0 < required } == true ? .tooFewReplicas : nil
+    }
+
+    /// The memory limit in bytes; `Int.max` if there is none.
+    var memoryLimit: Int {
+        (settings["maxmemory"].flatMap { Int($0) } ?? maxMemory).flatMap { $0 > 0 ? $0 : nil } ?? .max
+    }
+
+    var isAtMemoryLimit: Bool {
+        memory.map { $0.minus(info?.integer("mem_not_counted_for_evict") ?? 0) >= memoryLimit } ?? false
+    }
+
+    var evictionPolicy: String? { settings["maxmemory-policy"] ?? info?["maxmemory_policy"] }
+
     private func isOutOfMemory(_ info: InfoText) -> Bool {
-        guard let memory, let maxMemory, memory.minus(info.integer("mem_not_counted_for_evict") ?? 0) >= maxMemory,
-            let policy = info["maxmemory_policy"]
-        else { return false }
+        guard isAtMemoryLimit, let policy = evictionPolicy else { return false }
         if policy.hasPrefix("allkeys") { return keys == 0 }
         return policy == "noeviction"
             || info.entries(in: "keyspace").allSatisfy { InfoPairs($0.value).integer("expires") == 0 }

@@ -21,9 +21,17 @@ package enum ConfigDifferenceDerivation: Derivation {
         guard !nodes.isEmpty else { return [] }
         let settings = try settings(of: nodes, in: db)
         let passwords = Dictionary(grouping: try db.rows(changedPasswords)) { $0["node"] as NodeName }
+        let launches = try ServerLaunch.all(in: db)
         return zip(nodes, settings).flatMap { subject, settings in
             (differences(subject, settings: settings) + secrets(subject, among: passwords[subject.node] ?? []))
-                .filter(subject.isFromFile)
+                .filter(subject.isFromFile).map { difference in
+                    var difference = difference
+                    difference.overridden = launches[subject.node]?.overrides(
+                        difference.name,
+                        isInFile: difference.line != nil
+                    )
+                    return difference
+                }
         }
     }
 

@@ -252,7 +252,8 @@ package struct ScanCollector: Sendable {
             kind: sources.kind.rawValue,
             targets: sources.targets(discoveredFrom: seeds).joined(separator: " "),
             toolVersion: toolVersion,
-            timeoutMilliseconds: sources.isLive ? Int(access.timeout.milliseconds) : 0
+            timeoutMilliseconds: sources.isLive ? Int(access.timeout.milliseconds) : 0,
+            translated: !access.routes.isEmpty || access.containers != nil
         )
         let store = try sources.watch?.state.stores.emptyStore() ?? FactStore()
         try store.add([run])

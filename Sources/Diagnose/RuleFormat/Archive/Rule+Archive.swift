@@ -8,7 +8,7 @@ extension Rule: Archivable {
         archive.transfer(&self, fields: \.message, \.impact, \.breaks, \.symptomOf, \.isSuspect, \.explains, \.topics)
         archive.transfer(&self, fields: \.cause, \.isSymptom, \.isProvedByFiles, \.predictsStartup)
         archive.transfer(&self, fields: \.evidence, \.fixes, \.applies, \.tables, \.cases, \.explain, \.isFallback)
-        archive.transfer(&self, fields: \.blocks, \.warnsOfDataLoss)
+        archive.transfer(&self, fields: \.blocks, \.warnsOfDataLoss, \.obstacles)
         archive.transfer(&self, fields: \.falsePositives, \.references, \.words, \.fixKind)
     }
 }

@@ -124,7 +124,17 @@ package struct HTMLReport {
         facts.append((language.localized("state"), cluster.state))
         if let version = cluster.version { facts.append((language.localized("version"), version)) }
         let list = facts.map { "<div><dt>\($0.0)</dt><dd>\(HTML.name($0.1))</dd></div>" }.joined()
-        return "<dl class=\"facts\">\(list)</dl>"
+        return answers + "<dl class=\"facts\">\(list)</dl>"
+    }
+
+    private var answers: String {
+        let rows = AnswerText.all(of: report, in: language).map { text in
+            """
+            <div><dt>\(text.question)</dt><dd><strong class="\(text.answer.value.rawValue)">\(text.value)</strong> \
+            <span>\(HTML.name(text.reason, limit: 300))</span></dd></div>
+            """
+        }
+        return rows.isEmpty ? "" : "<dl class=\"answers\">\(rows.joined())</dl>"
     }
 
     private var capture: String {

@@ -40,6 +40,7 @@ package enum JSONReport {
             "aclLine": PermissionsAdvice.line(diagnosis).map { .string($0) } ?? .null,
         ]
         document["impact"] = diagnosis.cluster.impact.json
+        if !diagnosis.answers.isEmpty { document["answers"] = answers(of: report) }
         document["nodes"] = report.nodeTable()?.json
         if !diagnosis.inputs.isEmpty { document["inputs"] = .array(diagnosis.inputs.map(input)) }
         if !diagnosis.missingOutputs.isEmpty { document["missing"] = .strings(diagnosis.missingOutputs) }
@@ -64,6 +65,19 @@ package enum JSONReport {
             "topology": .string(summary.topology.rawValue),
             "sentinels": .integer(summary.sentinels),
         ]
+    }
+
+    private static func answers(of report: Report) -> JSONValue {
+        let entries = AnswerText.all(of: report, in: report.language).map { text -> (String, JSONValue) in
+            let answer = text.answer
+            let entry: JSONValue = [
+                "answer": .string(answer.value.rawValue), "reason": .string(text.reason),
+                "finding": answer.finding.map { .string($0.id) } ?? .null,
+                "rule": answer.finding.map { .string($0.rule.id) } ?? .null,
+            ]
+            return (answer.question.rawValue, entry)
+        }
+        return .object(Dictionary(entries) { first, _ in first })
     }
 
     private static func input(_ input: InputFact) -> JSONValue {

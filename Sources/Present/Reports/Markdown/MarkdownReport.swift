@@ -23,6 +23,10 @@ package struct MarkdownReport {
             "# rcdoctor: \(language.name(of: diagnosis.verdict))", Markdown.escaped(report.headline(language)),
             "\(targets), \(report.source.started), rcdoctor \(report.toolVersion)",
         ]
+        let answers = AnswerText.all(of: report, in: language).map { text in
+            "- **\(text.question): \(text.value)**\(language.localized(", "))\(Markdown.escaped(text.reason))"
+        }
+        if !answers.isEmpty { blocks.insert(answers.joined(separator: "\n"), at: 2) }
         let inputs = InputList(report, language: language)
         let lines = inputs.entries(namesAll: verbose).map { "\($0.title): \($0.text)" }
         if !lines.isEmpty { blocks.append(list(lines)) }

@@ -65,6 +65,18 @@ package struct PrometheusReport {
             help: "Problems by severity, excluding consequences.",
             samples: Severity.allCases.map { ([("severity", $0.rawValue)], Double(diagnosis.count($0))) }
         )
+        page.addGauge(
+            "rcdoctor_answer",
+            help: "1 for the answer to each question: are clients served now, after a failover, and after a restart?",
+            samples: diagnosis.answers.flatMap { answer in
+                QuestionAnswer.Value.allCases.map { value in
+                    (
+                        [("question", answer.question.rawValue), ("answer", value.rawValue)],
+                        value == answer.value ? 1 : 0
+                    )
+                }
+            }
+        )
         page.addGauge("rcdoctor_finding", help: "Findings of a rule on a node.", samples: findings)
         if !secondsLeft.isEmpty {
             page.addGauge(

@@ -19,7 +19,12 @@ package struct BriefReport {
         let problems = report.diagnosis.problems
         let muted = report.diagnosis.mutedCount > 0 ? "   " + style.language.muted(report.diagnosis.mutedCount) : ""
         let counts = problems.isEmpty ? head.line : "\(head.subject)   \(report.counts(style))"
-        return counts + muted + "\n" + problems.map(lines).joined() + head.headline + nextStep
+        return counts + muted + "\n" + problems.map(lines).joined() + answers + head.headline + nextStep
+    }
+
+    private var answers: String {
+        let parts = AnswerText.all(of: report, in: style.language).map { "\($0.question) \($0.value)" }
+        return parts.isEmpty ? "" : parts.joined(separator: "   ") + "\n"
     }
 
     private var nextStep: String {

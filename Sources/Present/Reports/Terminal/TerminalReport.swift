@@ -67,7 +67,7 @@ package struct TerminalReport {
 
     private var verdict: String {
         let counts = verbose ? report.counts(style) : ""
-        return "\n" + head.headline
+        return "\n" + head.headline + report.answerLines(style)
             + (counts.isEmpty ? "" : TerminalText.folded("  " + counts, indent: 2, width: style.width)) + hint
     }
 

@@ -93,6 +93,13 @@ extension Examination {
     /// command line, because the rewrite adds a line for the default user.
     func commandLinePasswords(of node: NodeName) -> [String] {
         guard let saved = hosts.savedCredentials(of: node) else { return [] }
+        let server = member(node)
+        let size = CommandLineSize(
+            bytes: hosts.process(of: node)?.argumentBytes,
+            binary: server?.info?["executable"],
+            file: server?.info?["config_file"],
+            isSupervised: server?.config?["supervised"]?.text == "systemd"
+        )
         return Self.passwordSettings.filter { name in
             guard let running = vault[node, name], !running.isEmpty, running != saved.password(name) else {
                 return false
@@ -100,25 +107,8 @@ extension Examination {
             if let arguments = hosts.containers[node]?.start.settingNames { return arguments.contains(name) }
             // A password that is in the file may have been edited since the start.
             if saved.password(name).isEmpty, hasRunNoConfigSet(node) { return true }
-            guard let size = hosts.process(of: node)?.argumentBytes else { return saved.password(name).isEmpty }
-            let plainSizes = plainCommandLines(of: node).map(\.utf8.count)
-            let shortest = plainSizes.min() ?? 0
-            return !plainSizes.contains(size) && size >= shortest + "--\(name) \(running.reveal()) ".utf8.count
-        }
-    }
-
-    /// The usual ways to start a server with only its config file; a space stands for the end of each argument.
-    ///
-    /// INFO has both paths in absolute form. A binary from the PATH appears in the directory of the start.
-    private func plainCommandLines(of node: NodeName) -> [String] {
-        guard let server = member(node), let binary = server.info?["executable"], let file = server.info?["config_file"]
-        else { return [] }
-        let files = [file, String(file.trimmingPrefix(FilePath.directory(of: binary) + "/")), FilePath.name(of: file)]
-        // The systemd units of the packages pass these options.
-        let isSupervised = server.config?["supervised"]?.text == "systemd"
-        let options = isSupervised ? ["", "--supervised systemd ", "--supervised systemd --daemonize no "] : [""]
-        return [binary, FilePath.name(of: binary)].flatMap { binary in
-            files.flatMap { file in options.map { "\(binary) \(file) \($0)" } }
+            guard size.isKnown else { return saved.password(name).isEmpty }
+            return size.mayInclude(name, valueBytes: running.reveal().utf8.count)
         }
     }
 

@@ -116,7 +116,7 @@ struct PromotionCheck {
         if state.copies[replica].hasOwnKeys(beside: state.copies[master.name]) { return .ownKeys(replica) }
         if let obstacle = state.contentObstacle(of: replica) { return .service(obstacle) }
         if hasRejectedWrites(replica, of: master) { return .service(.rejectedWrites(replica)) }
-        if let user = state.differingUsers[replica] {
+        if let user = state.outlook?.differingUser(of: replica, from: master.name) {
             return .differentUser(user, master: master.name, replica: replica)
         }
         return nil

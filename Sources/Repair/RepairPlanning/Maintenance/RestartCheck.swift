@@ -12,13 +12,6 @@ import Samples
 
 /// Whether running nodes would start again from their files as intended, and rejoin the other nodes.
 struct RestartCheck {
-    /// Prefixes of the settings that decide whether other nodes accept a node's connections.
-    private static let linkSettings = ["masteruser", "tls-replication", "tls-cluster", "protected-mode"]
-    /// Prefixes of the settings that decide where a node listens, and where it finds its node ID, data and master.
-    private static let locationSettings = [
-        "port", "tls-port", "bind", "cluster-port", "cluster-announce-", "replica-announce-", "cluster-enabled",
-        "cluster-config-file", "dir", "databases", "cluster-databases", "replicaof",
-    ]
     /// The settings that protect data or service, and so must not be reverted by accident.
     private static let protectiveSettings: Set = [
         "appendonly", "appendfsync", "save", "dbfilename", "stop-writes-on-bgsave-error", "maxmemory",
@@ -71,7 +64,7 @@ struct RestartCheck {
             } else if files.mayHaveEditedConfig(server.name) || changes.mayIncludeSettings || changes.mayIncludeRole {
                 // Any other difference comes from the server's command line, which a restart repeats.
                 let unsaved = changes.mayIncludeSettings ? try checkProtectiveSettings(of: server.name) : []
-                compareFile(of: server.name, except: unsaved)
+                try compareFile(of: server.name, except: unsaved)
             }
         }
         checkLinks(of: Set(running.map(\.name)), with: authentication)
@@ -220,12 +213,14 @@ struct RestartCheck {
     }
 
     /// Most differences are only noted, because a restart is how an edit of the file takes effect.
-    private mutating func compareFile(of node: NodeName, except reported: [String]) {
+    private mutating func compareFile(of node: NodeName, except reported: [String]) throws {
         // A rule reports the passwords.
         let entries = files.differingEntries(of: node, for: .rewriteConfig)
             .compactMap(\.settingName).filter { !(["masterauth", "requirepass"] + reported).contains($0) }
-        let prefixes = Self.linkSettings + (examination.startsFromFile(node) ? Self.locationSettings : [])
-        let vital = entries.filter { prefixes.contains(where: $0.hasPrefix) }
+        let sql =
+            "SELECT setting FROM outlook WHERE question = 'restart' AND subject = ?1 AND node = ?1 AND setting NOT NULL"
+        let harmful = try examination.store.read { try String.fetchSet($0, sql: sql, arguments: [node]) }
+        let vital = entries.filter(harmful.contains)
         let names = (vital.isEmpty ? entries : vital).sorted()
         let change = RestartChange.settings(node, names: names)
         if !vital.isEmpty {

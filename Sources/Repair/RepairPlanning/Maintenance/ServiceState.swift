@@ -27,8 +27,8 @@ struct ServiceState {
     let masters: [NodeName]
     /// By the address of the replica.
     let links: [NodeName: Link]
-    /// For each replica, an enabled ACL user of its master that is missing or different on the replica, if any.
-    let differingUsers: [NodeName: String]
+    /// Nil for pasted text.
+    let outlook: Outlook?
     /// The availability zone of each member, or else its host, which may have several addresses.
     let zones: [NodeName: String]
     private let slotCount: Int
@@ -57,9 +57,7 @@ struct ServiceState {
                 lag: .seconds(row["lag_seconds"] as Int? ?? .max)
             )
         }
-        differingUsers = try rows(Self.userDifferences).reduce(into: [:]) {
-            $0[$1["node"] as NodeName] = $1["user"] as String
-        }
+        outlook = try examination.store.read { [authentication] in try Outlook($0, authentication: authentication) }
         zones = try rows("SELECT node, coalesce(zone, machine) AS zone FROM placement").reduce(into: [:]) {
             $0[$1["node"] as NodeName] = $1["zone"] as String?
         }
@@ -75,17 +73,6 @@ struct ServiceState {
         WHERE l.attached IS NULL AND l.status = 'up'
         GROUP BY l.node
         HAVING count(*) >= (SELECT count(*) FROM replica_link AS o WHERE o.master = l.master AND o.attached IS NULL)
-        """
-
-    /// Versions phrase the same permissions differently, so between versions only passwords and databases are compared.
-    private static let userDifferences = """
-        SELECT r.node, u.user FROM member AS r
-        JOIN node AS own ON own.node = r.node JOIN node AS master ON master.node = r.master
-        JOIN acl_user AS u ON u.node = r.master AND u.origin = 'live' AND u.is_on
-        LEFT JOIN acl_user AS copy ON copy.node = r.node AND copy.origin = 'live' AND copy.user = u.user
-        WHERE r.node IN (SELECT node FROM acl_user WHERE origin = 'live')
-          AND (copy.is_on IS NOT 1 OR copy.password_no IS NOT u.password_no OR copy.databases IS NOT u.databases
-            OR own.version = master.version AND copy.rules_no <> u.rules_no)
         """
 
     /// Why no node should be stopped or change its role now.

@@ -12,4 +12,6 @@ package struct RunFact: Fact {
     package var toolVersion: PublicText
     /// Timeout per node, in milliseconds.
     package var timeoutMilliseconds: Int
+    /// 1 if --map or a container option decides how the nodes are reached, so that a client may take another path.
+    package var translated: Bool?
 }

@@ -20,4 +20,7 @@ package struct ConfigDifferenceFact: Fact {
     package var secret: Bool
     /// 1 if it was set at runtime and never written; NULL if the file may have been edited since the start.
     package var lostOnRestart: Bool?
+    /// 1 if the running value comes from the command line, so that a restart keeps it; 0 if a restart applies the
+    /// file's value; NULL if that is unknown.
+    package var overridden: Bool?
 }

@@ -1,0 +1,285 @@
+import ClusterModel
+import Facts
+import Samples
+
+extension Outlook {
+    /// A server after its restart.
+    private struct Restart {
+        var server: ModelledServer
+        /// The settings that have another value than before.
+        var changed: Set<String> = []
+        /// The settings that differ from the file, but may be on the command line.
+        var uncertain: Set<String> = []
+    }
+
+    /// The settings that move a server, or the address that it announces, to a place that nothing has tested.
+    private static let untestedSettings: Set = [
+        "tls-cluster", "cluster-announce-ip", "cluster-announce-port", "cluster-announce-bus-port",
+        "cluster-announce-tls-port", "cluster-announce-hostname", "cluster-preferred-endpoint-type",
+        "replica-announce-ip", "replica-announce-port",
+    ]
+
+    /// Stops a server cleanly, and starts it again as it was started before, too soon for a failover.
+    ///
+    /// - Parameter links: the connections that the server opens or receives now.
+    func restart(of server: ModelledServer, links: [AuthenticationModel.Link]) -> [Concern] {
+        guard server.isExamined else { return [Concern(gap: .unexamined, node: server.name)] }
+        var concerns = [lackOfPersistence(server)].compactMap(\.self)
+        if hasUnexaminedSentinels(server) { concerns.append(Concern(gap: .sentinelsUnexamined, node: server.name)) }
+        if server.status.role == .replica, !server.isLinkUp {
+            concerns.append(Concern(gap: .notInSync, node: server.name))
+        }
+        if let gap = missingEvidence(about: server) { concerns.append(Concern(gap: gap, node: server.name)) }
+        guard let restart = restarted(server, applyingUncertain: false) else { return concerns }
+
+        concerns += consequences(of: restart, for: server, links: links)
+        // A difference that the command line may override matters only if it would have a consequence.
+        if !restart.uncertain.isEmpty, let worst = restarted(server, applyingUncertain: true),
+            let other = consequences(of: worst, for: server, links: links).first(where: { !concerns.contains($0) })
+        {
+            let setting = other.setting.flatMap { restart.uncertain.contains($0) ? $0 : nil } ?? restart.uncertain.min()
+            concerns.append(Concern(gap: .commandLine, node: server.name, setting: setting))
+        }
+        return concerns
+    }
+
+    private func missingEvidence(about server: ModelledServer) -> OutlookGap? {
+        let launch = files.launches[server.name]
+        if launch?.isContainer == true || launch == nil && network.isTranslated && !files.launches.isEmpty {
+            return .container
+        }
+        if !server.hasSettings, !server.isSentinel { return .settingsDenied }
+        guard let launch, files.serversWithProcess.contains(server.name) else { return .filesUnread }
+        if launch.hasFile && launch.origin == nil || files.paths[server.name] == nil { return .filesDenied }
+        let mayHaveChanged =
+            launch.changes.mayIncludePasswords || launch.changes.mayIncludeRole && elections.sentinels.isEmpty
+        return !launch.hasFile && mayHaveChanged ? .commandLine : nil
+    }
+
+    /// The server with the settings and users that its files and command line give it; nil if the files are unknown.
+    private func restarted(_ server: ModelledServer, applyingUncertain: Bool) -> Restart? {
+        guard let launch = files.launches[server.name], launch.origin != nil || !launch.hasFile,
+            server.hasSettings || server.isSentinel, let version = server.version
+        else { return nil }
+        var restart = Restart(server: server)
+        let settings = files.settings[server.name] ?? StartupEvidence.SavedSettings()
+        restart.server.status.settings.merge(settings.running) { $1 }
+        guard launch.hasFile else { return restart }
+
+        for (name, running) in settings.running {
+            let lines = settings.lines[name]
+            let standard = StartupEvidence.defaults[name] ?? SettingDefaults.value(of: name, in: version)
+            guard let saved = lines.map({ SettingText.runtimeValue($0, of: name) }) ?? standard, saved != running,
+                SettingText.normalized(saved, of: name) != SettingText.normalized(running, of: name)
+            else { continue }
+            let isOverridden = launch.overrides(name, isInFile: lines != nil)
+            if isOverridden == nil { restart.uncertain.insert(name) }
+            guard isOverridden == false || isOverridden == nil && applyingUncertain else { continue }
+            restart.changed.insert(name)
+            restart.server.status.settings[name] = saved
+        }
+
+        let saved = authentication.credentials(of: server.name, in: .saved)
+        // The command line may have the passwords. If nothing has changed since, a restart brings them back.
+        let isOnCommandLine = !saved.access.hasAllUsers && !launch.changes.mayIncludePasswords && launch.isFileUnchanged
+        if !isOnCommandLine {
+            restart.server.credentials = saved
+            restart.server.credentials.version = version
+            restart.server.variant = .saved
+        }
+        return restart
+    }
+
+    private func consequences(of restart: Restart, for server: ModelledServer, links: [AuthenticationModel.Link])
+        -> [Concern]
+    {
+        var concerns = startup(of: restart) + location(of: restart, for: server)
+        concerns += [role(of: restart, for: server), data(of: restart, for: server)].compactMap(\.self)
+
+        // A replica has to be fit for a later promotion, so it is judged as a master, too.
+        let upstream = server.status.master.map { NodeName($0) } ?? server.name
+        let mates = (replicas[upstream] ?? []).filter { $0.name != server.name && $0.isExamined }
+        let existing = service(after: server, by: server, replicaCount: mates.count)
+        concerns += service(after: server, by: restart.server, replicaCount: mates.count).filter {
+            $0.gap != nil || !existing.contains($0)
+        }
+        return concerns + connections(of: restart.server, links: links)
+            + laterLinks(of: restart.server, was: server, mates)
+    }
+
+    // MARK: - The process
+
+    private func startup(of restart: Restart) -> [Concern] {
+        let node = restart.server.name
+        return (files.paths[node] ?? []).filter { $0.result != .ok }.compactMap { path in
+            let isOverridden = path.isChanged ? files.launches[node]?.overrides(path.setting, isInFile: true) : false
+            guard let isOverridden else { return Concern(gap: .commandLine, node: node, setting: path.setting) }
+            if isOverridden { return nil }
+            switch path.result {
+            case .unknown:
+                return Concern(gap: .filesDenied, node: node, value: path.value)
+            case .moved:
+                // A replica gets its data from its master, but a cluster node has its ID in that directory.
+                let needsDirectory = restart.server.status.role == .master || restart.server.isClusterNode
+                return needsDirectory
+                    ? Concern(obstacle: .dataNotLoaded, node: node, setting: "dir", value: path.value) : nil
+            default:
+                let result = path.result.rawValue
+                return Concern(
+                    obstacle: .cannotStart,
+                    node: node,
+                    setting: path.setting,
+                    value: path.value,
+                    detail: result
+                )
+            }
+        }
+    }
+
+    private func location(of restart: Restart, for server: ModelledServer) -> [Concern] {
+        let new = restart.server
+        func concern(_ obstacle: OutlookObstacle?, _ name: String) -> Concern {
+            Concern(
+                obstacle: obstacle,
+                gap: obstacle == nil ? .untestedSetting : nil,
+                node: new.name,
+                setting: name,
+                value: new[name]
+            )
+        }
+        if server.isSentinel { return isSentinelMoving(server) ? [concern(nil, "port")] : [] }
+        return restart.changed.sorted().compactMap { name in
+            switch name {
+            case "port", "tls-port":
+                // An additional port does no harm.
+                return server[name] == "0" ? nil : concern(.addressChanges, name)
+            case "cluster-port":
+                return server.isClusterNode ? concern(nil, name) : nil
+            case "cluster-enabled":
+                return concern(.roleChanges, name)
+            case "cluster-config-file":
+                return server.isClusterNode ? concern(.roleChanges, name) : nil
+            case "databases":
+                let highest = server.status.info?.databases.keys.max() ?? 0
+                guard highest >= new[name].flatMap({ Int($0) }) ?? .max else { return nil }
+                return Concern(obstacle: .cannotStart, node: new.name, setting: name, value: new[name], detail: name)
+            case "bind":
+                let (before, after) = (BindSetting(text: server[name] ?? ""), BindSetting(text: new[name] ?? ""))
+                if after.isWildcard || !before.isWildcard && Set(after.addresses).isSuperset(of: before.addresses) {
+                    return nil
+                }
+                let losesOwnAddress = server.endpoint.map {
+                    before.addresses.contains($0.host) && !after.addresses.contains($0.host)
+                }
+                let hasNetworkClients =
+                    server.hasNetworkAddress || network.serversWithNetworkClients.contains(server.name)
+                return concern(
+                    losesOwnAddress == true || after.isOnlyLoopback && hasNetworkClients ? .addressChanges : nil,
+                    name
+                )
+            default:
+                return Self.untestedSettings.contains(name) ? concern(nil, name) : nil
+            }
+        }
+    }
+
+    /// A Sentinel reports no settings, so only its port can be compared with its file.
+    private func isSentinelMoving(_ sentinel: ModelledServer) -> Bool {
+        let lines = files.settings[sentinel.name]?.lines ?? [:]
+        guard let running = sentinel.status.info?["tcp_port"] ?? sentinel.endpoint.map({ "\($0.port)" }) else {
+            return false
+        }
+        let ports = [lines["port"]?.last ?? "26379", lines["tls-port"]?.last]
+        return !ports.contains(running)
+            && files.launches[sentinel.name]?.overrides("port", isInFile: lines["port"] != nil) != true
+    }
+
+    // MARK: - Role and data
+
+    private func role(of restart: Restart, for server: ModelledServer) -> Concern? {
+        guard restart.changed.contains("replicaof"), !server.isClusterNode, let saved = restart.server["replicaof"]
+        else {
+            return nil
+        }
+        let words = saved.split(separator: " ")
+        let address = words.count == 2 ? Int(words[1]).map { Endpoint(host: String(words[0]), port: $0) } : nil
+        let master = address.map { files.aliases["\($0)"] ?? NodeName(server.endpoint.map($0.advertised(by:)) ?? $0) }
+        if server.status.role == .replica {
+            // Sentinels point a server that they know as a replica to its master again.
+            let isMonitored = elections.listedReplicas.values.contains { $0[server.name] != nil }
+            if isMonitored || master?.text == server.status.master { return nil }
+        } else if master == nil {
+            return nil
+        }
+        let detail = master == nil ? "master" : "replica"
+        return Concern(
+            obstacle: .roleChanges,
+            node: server.name,
+            setting: "replicaof",
+            value: address?.description,
+            detail: detail
+        )
+    }
+
+    /// The replicas of a master that restarts empty copy its empty dataset.
+    private func lackOfPersistence(_ server: ModelledServer) -> Concern? {
+        guard server.status.role == .master, server.status.slots?.isEmpty != true, server.hasSettings,
+            !server.writesAOF,
+            !server.savesAtShutdown
+        else { return nil }
+        let detail = server.isCache ? "cache" : server.status.keys == 0 ? "empty" : nil
+        return Concern(obstacle: .noPersistence, node: server.name, detail: detail, isMitigated: detail != nil)
+    }
+
+    /// Whether a master would load the file that has its keys: the AOF if appendonly is on, else the RDB file.
+    private func data(of restart: Restart, for server: ModelledServer) -> Concern? {
+        guard server.status.role == .master, server.writesAOF || server.savesAtShutdown else { return nil }
+        let new = restart.server
+        let isWritten = new.writesAOF ? server.writesAOF : server.savesAtShutdown
+        let names = new.writesAOF ? ["appendfilename", "appenddirname"] : ["dbfilename"]
+        if let setting = isWritten ? names.first(where: restart.changed.contains) : "appendonly" {
+            return Concern(obstacle: .dataNotLoaded, node: server.name, setting: setting, value: new[setting])
+        }
+        if new.writesAOF, files.serversWithoutAOF.contains(server.name) {
+            return Concern(obstacle: .dataNotLoaded, node: server.name, detail: "missing")
+        }
+        return files.sharedFiles[server.name].map {
+            Concern(obstacle: .sharedFile, node: server.name, peer: $0.other, value: $0.path)
+        }
+    }
+
+    // MARK: - Connections
+
+    /// A restart closes every connection of the server; the other end may or may not have restarted before.
+    private func connections(of server: ModelledServer, links: [AuthenticationModel.Link]) -> [Concern] {
+        var concerns = (network.failedBusProbes[server.name] ?? []).prefix(1).map(concern(about:))
+        for connection in links {
+            let isOrigin = connection.origin == server.name
+            guard let peer = servers[isOrigin ? connection.target : connection.origin], peer.isExamined else {
+                continue
+            }
+            for other in [peer, restarted(peer, applyingUncertain: false)?.server].compactMap(\.self) {
+                concerns += link(connection, from: isOrigin ? server : other, to: isOrigin ? other : server)
+            }
+            // The connections of this scan are the test for the host that runs rcdoctor.
+            let isTested =
+                network.shareHost(server.name, peer.name) || files.launches[connection.origin]?.isLocal == true
+                || network.probe(from: connection.origin, to: connection.target) != nil
+            if !isTested {
+                concerns.append(Concern(gap: .connectionUntested, node: connection.origin, peer: connection.target))
+            }
+        }
+        return concerns
+    }
+
+    /// The links of a later failover that work with the running credentials, but not with the saved ones.
+    private func laterLinks(of server: ModelledServer, was old: ModelledServer, _ mates: [ModelledServer]) -> [Concern]
+    {
+        let master = old.status.master.flatMap { servers[NodeName($0)] }
+        return (mates + [master].compactMap(\.self)).filter(\.isExamined).flatMap { mate in
+            let connection = AuthenticationModel.Link(purpose: .replication, origin: server.name, target: mate.name)
+            let existing = link(connection, from: old, to: mate)
+            return link(connection, from: server, to: mate).filter { $0.obstacle != nil && !existing.contains($0) }
+        }
+    }
+}

@@ -1,0 +1,90 @@
+import ClusterModel
+import Facts
+import GRDB
+
+/// What the hosts show about the next start of each running server.
+struct StartupEvidence: Sendable {
+    struct Path {
+        let setting: String
+        /// The path or the address.
+        let value: String?
+        let result: StartupResult
+        /// Whether the server runs with another value than its file has.
+        let isChanged: Bool
+    }
+
+    /// The values that a server's config file gives the settings in `names`.
+    struct SavedSettings {
+        /// The values as the server reports them now.
+        var running: [String: String] = [:]
+        /// The lines of each directive, in order.
+        var lines: [String: [String]] = [:]
+    }
+
+    /// The settings whose change at a restart may have a consequence, with the defaults that `SettingDefaults` lacks.
+    static let defaults: [String: String] = [
+        "port": "6379", "tls-port": "0", "cluster-port": "0", "bind": "", "cluster-enabled": "no", "replicaof": "",
+        "cluster-config-file": "nodes.conf", "dbfilename": "dump.rdb", "appendfilename": "appendonly.aof",
+        "appenddirname": "appendonlydir", "databases": "16", "maxclients": "10000", "tls-auth-clients": "yes",
+        "cluster-announce-tls-port": "0",
+    ]
+
+    static let names =
+        defaults.keys.sorted() + [
+            "appendonly", "maxmemory", "maxmemory-policy", "min-replicas-to-write", "min-replicas-max-lag",
+            "protected-mode", "tls-replication", "tls-cluster", "cluster-announce-ip", "cluster-announce-port",
+            "cluster-announce-bus-port", "cluster-announce-hostname", "cluster-preferred-endpoint-type",
+            "replica-announce-ip", "replica-announce-port",
+        ]
+
+    let launches: [NodeName: ServerLaunch]
+    private(set) var settings: [NodeName: SavedSettings] = [:]
+    private(set) var paths: [NodeName: [Path]] = [:]
+    /// For each server, another one that writes the file from which the first would load its data.
+    private(set) var sharedFiles: [NodeName: (other: NodeName, path: String)] = [:]
+    /// The servers whose process was found on an examined host.
+    let serversWithProcess: Set<NodeName>
+    /// The servers that are writing their first AOF, without which they would start empty.
+    let serversWithoutAOF: Set<NodeName>
+    private(set) var aliases: [String: NodeName] = [:]
+
+    init(_ db: Database) throws {
+        launches = try ServerLaunch.all(in: db)
+        serversWithProcess = try Set(db.nodeNames("SELECT node FROM host_process"))
+        serversWithoutAOF = launches.isEmpty ? [] : try Set(db.nodeNames(Self.missingAOFs))
+        guard !launches.isEmpty else { return }
+
+        let names = Self.names.map { "'\($0)'" }.joined(separator: ", ")
+        let rows = try db.cursor("SELECT node, name, value, origin FROM config WHERE name IN (\(names)) ORDER BY rowid")
+        while let row = try rows.next() {
+            let node: NodeName = row[0]
+            let origin: String = row[3]
+            if origin == "live" {
+                settings[node, default: SavedSettings()].running[row[1]] = row[2] as String?
+            } else if origin == launches[node]?.origin {
+                settings[node, default: SavedSettings()].lines[row[1], default: []].append(row[2])
+            }
+        }
+        for row in try db.rows("SELECT *, coalesce(path, address) AS value FROM startup_path") {
+            let result = StartupResult(rawValue: row["result"]) ?? .unknown
+            let path = Path(setting: row["setting"], value: row["value"], result: result, isChanged: row["changed"])
+            paths[row["node"], default: []].append(path)
+        }
+        for row in try db.rows(Self.sharedDataFiles) { sharedFiles[row["node"]] = (row["other"], row["path"]) }
+        for row in try db.rows("SELECT address, node FROM alias") { aliases[row["address"]] = row.nodeName("node") }
+    }
+
+    private static let missingAOFs = """
+        SELECT f.node FROM data_file AS f JOIN persistence AS p ON p.node = f.node AND p.aof_enabled
+        WHERE f.kind IN ('aof', 'aof-manifest') GROUP BY f.node HAVING min(f.state = 'missing')
+        """
+
+    private static let sharedDataFiles = """
+        SELECT a.node, min(b.node) AS other, a.path FROM data_file AS a
+        JOIN persistence AS p ON p.node = a.node AND a.kind IN (iif(p.aof_enabled, 'aof', 'rdb'), 'aof-manifest')
+            AND (p.aof_enabled OR a.kind = 'rdb')
+        JOIN data_file AS b ON b.real_path = a.real_path AND b.kind = a.kind AND b.node <> a.node
+        JOIN persistence AS q ON q.node = b.node AND (q.aof_enabled OR b.kind = 'rdb')
+        GROUP BY a.node
+        """
+}
