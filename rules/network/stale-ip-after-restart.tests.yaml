@@ -111,7 +111,7 @@ tests:
         - { id: aa, node: "h:1", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }
         - { id: bb, node: "h:2", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 5 }
         - { id: cc, node: "h:3", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }
-        - { id: dd, node: "h:4", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }
+        - { id: dd, node: "h:4", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 1 }
       bus_silence: [{ observer: "h:2", node: "h:3" }]
     expect: [{ node: "h:2" }, { node: "h:3" }, { node: "h:4" }]
   - name: one node announces the address that the others use, and another has moved
@@ -157,3 +157,11 @@ tests:
       node: [{ node: "h:1", state: answered }]
       member: [{ id: aa, node: "h:1", observers: 0, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
     expect: [{ node: "h:1" }]
+  - name: one peer reaches the node over a network that rcdoctor can't reach
+    given:
+      address_claim:
+        - { id: aa, node: "h:1", address: "10.0.0.9:1", own: 0, observers: 1, result: unreachable }
+        - { id: aa, node: "h:1", address: "h:1", own: 1 }
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }]
+      member: [{ id: aa, node: "h:1", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
+    expect: []

@@ -37,9 +37,10 @@ sql: |
         ('cluster-announce-port', n.host || ':' || a.value)))
     -- Skip the addresses of Kubernetes Services, because a Service keeps the same address when a pod restarts.
     AND c.address NOT IN (SELECT s.address FROM pod_service AS s)
-    -- rcdoctor may be in another network, so trust the peers if most of them list the address and all reach the node.
+    -- rcdoctor may be in another network, so trust the peers if all of them reach the node.
     AND NOT EXISTS (SELECT 1 FROM member AS m
-      WHERE m.id = c.id AND m.observers > 0 AND c.observers * 2 > m.observers + 1
+      WHERE m.id = c.id AND m.observers > 0
+        AND (c.observers * 2 > m.observers + 1 OR is_unreachable(c.result) OR is_loopback(c.address))
         AND m.fail_votes + m.pfail_votes + m.disconnected_votes = 0
         AND m.node NOT IN (SELECT s.node FROM bus_silence AS s))
     -- Through a forwarded port, rcdoctor reaches only one node, and all announced addresses look unreachable.

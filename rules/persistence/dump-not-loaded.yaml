@@ -22,7 +22,7 @@ sql: |
   JOIN persistence AS p ON p.node = n.node
   JOIN data_file AS d ON d.node = n.node AND d.state = 'ok' AND d.bytes > 1000 AND d.age_seconds + 1 >= n.uptime_seconds
     -- Ages are rounded, so a file that the server wrote right after its start may seem older than the process.
-    AND NOT (d.kind = 'rdb' AND d.age_seconds <= n.uptime_seconds + 2 AND n.node IN (
+    AND NOT (d.kind LIKE '%rdb' AND d.age_seconds <= n.uptime_seconds + 2 AND n.node IN (
       SELECT c.node FROM command_stat AS c WHERE c.command IN ('save', 'bgsave', 'psync', 'sync') AND c.calls > 0))
   LEFT JOIN data_file AS r ON r.node = n.node AND r.kind = 'rdb'
   LEFT JOIN config AS w ON w.node = n.node AND w.origin = 'live' AND w.name = 'dir' AND d.kind = 'other-rdb'

@@ -37,14 +37,14 @@ sql: |
   -- A node whose settings are unknown may have persistence enabled, so skip shards that contain such a node.
   WHERE b.keeps = 0 AND b.known >= b.replicas + 1
     AND (w.node IS NOT NULL OR n.cluster_enabled IS NOT 0 AND EXISTS (SELECT 1 FROM by_shard AS o WHERE o.keeps = 1))
-message: "RDB and AOF persistence are disabled on every node in the shard of {master:node} ({keys:plural(key)} in memory
-  only)"
-impact: "A restart of the master loses all keys of the shard, unless a failover comes first. So does a power outage."
+message: "RDB and AOF persistence are disabled on every node in the shard of {master:node} ({keys:plural(key)})"
+impact: "A restart of the master loses all writes since the last manual save, unless a failover comes first."
 explain: |
   Replicas protect against the loss of one node, but not against a master that restarts before a failover: they then
   copy its empty dataset. If the data can't be restored from elsewhere, the master and its replicas should save. A cache
-  does not need persistence, so this is only a notice if the server has an eviction policy, if most of its keys have a
+  does not need persistence, so this is only a notice if the server may evict any key, if most of its keys have a
   TTL, or if it has no keys yet.
+  Redis 6.2.6 ignores a save line with several pairs of numbers, and then has no save points.
 breaks: [equal_settings]
 evidence:
   - { node: master, config: save }
@@ -67,5 +67,5 @@ fix:
 cases:
   alone:
     title: A server has persistence disabled
-    message: "RDB and AOF persistence are disabled on {master:node} ({keys:plural(key)} in memory only)"
-    impact: "The next restart loses all keys."
+    message: "RDB and AOF persistence are disabled on {master:node} ({keys:plural(key)})"
+    impact: "The next restart loses all writes since the last manual save."

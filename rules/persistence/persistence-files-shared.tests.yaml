@@ -89,3 +89,35 @@ tests:
       config_file: [{ node: "a:1", host: a }, { node: "b:1", host: b }]
       host_process: [{ node: "a:1", machine: db1 }, { node: "b:1", machine: db1 }]
     expect: [{ node: "a:1", other: "b:1" }]
+  - name: without host access, equal paths on one host, on another host, and in containers
+    given:
+      server_status:
+        - { node: "h:1", saves_rdb: 1 }
+        - { node: "h:2", saves_rdb: 1 }
+        - { node: "i:1", saves_rdb: 1 }
+        - { node: "j:1", saves_rdb: 1 }
+        - { node: "j:2", saves_rdb: 1 }
+      persistence:
+        - { node: "h:1", aof_enabled: 0 }
+        - { node: "h:2", aof_enabled: 0 }
+        - { node: "i:1", aof_enabled: 0 }
+        - { node: "j:1", aof_enabled: 0 }
+        - { node: "j:2", aof_enabled: 0 }
+      node:
+        - { node: "h:1", host: h, forwarded: 0 }
+        - { node: "h:2", host: h, forwarded: 0 }
+        - { node: "i:1", host: i, forwarded: 0 }
+        - { node: "j:1", host: j, forwarded: 0 }
+        - { node: "j:2", host: j, forwarded: 0 }
+      config:
+        - { node: "h:1", name: dir, value: /srv, origin: live }
+        - { node: "h:1", name: dbfilename, value: dump.rdb, origin: live }
+        - { node: "h:2", name: dir, value: /srv, origin: live }
+        - { node: "h:2", name: dbfilename, value: dump.rdb, origin: live }
+        - { node: "i:1", name: dir, value: /srv, origin: live }
+        - { node: "i:1", name: dbfilename, value: dump.rdb, origin: live }
+        - { node: "j:1", name: dir, value: /data, origin: live }
+        - { node: "j:1", name: dbfilename, value: dump.rdb, origin: live }
+        - { node: "j:2", name: dir, value: /data, origin: live }
+        - { node: "j:2", name: dbfilename, value: dump.rdb, origin: live }
+    expect: [{ case: by_settings, node: "h:1", other: "h:2", path: /srv/dump.rdb }]

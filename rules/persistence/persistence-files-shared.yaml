@@ -69,3 +69,29 @@ cases:
     impact: "Both nodes restart from their AOF, but the RDB file is not a reliable backup of either node."
   several:
     message: "{nodes} nodes, including {node:node} and {other:node}, write their data to the same file, {real_path}"
+  by_settings:
+    title: Two nodes on one host have the same path for their RDB file
+    severity: warning
+    harm: later
+    optional: [data_file]
+    sql: |
+      WITH saver AS MATERIALIZED (
+        SELECT n.node AS node, n.host AS host, d.value || '/' || f.value AS path
+        FROM server_status AS s
+        JOIN persistence AS p ON p.node = s.node AND p.aof_enabled = 0
+        JOIN node AS n ON n.node = s.node AND n.forwarded = 0
+        CROSS JOIN config AS d ON d.name = 'dir' AND d.node = n.node AND d.origin = 'live'
+        CROSS JOIN config AS f ON f.name = 'dbfilename' AND f.node = n.node AND f.origin = 'live'
+        -- Containers on the network of their host have the same paths, usually those of an image.
+        WHERE s.saves_rdb AND d.value NOT IN ('/data', '/bitnami/redis/data', '/bitnami/valkey/data')
+          AND n.node NOT IN (SELECT x.node FROM data_file AS x)
+      )
+      SELECT MIN(s.node) AS node, MAX(s.node) AS other, s.path AS path, s.host || ':' || s.path AS real_path
+      FROM saver AS s GROUP BY s.host, s.path HAVING COUNT(*) > 1
+    message: "{node:node} and {other:node} run on the same host, and both save to {path}"
+    impact: "Unless each node has a file system of its own, a node may load the keys of the other after a restart."
+    evidence: [{ node: node, config: dir }, { node: other, config: dir }]
+    fix:
+      - advice:
+          - text: Let rcdoctor check whether the nodes share the file.
+            rcdoctor: scan {node} --ssh

@@ -217,10 +217,10 @@ loading-long:
       impact: 在它读完文件之前，发给这个节点的请求都会失败。
 no-persistence-in-shard:
   title: 一个分片中没有任何节点把数据写到磁盘
-  message: "{master:node} 所在分片没有节点写 RDB 或 AOF（{keys:number} 个键只在内存中）"
-  impact: 除非先发生故障转移，否则主节点重启会丢失该分片的所有键。断电也是如此。
+  message: "{master:node} 所在分片没有节点写 RDB 或 AOF（{keys:number} 个键）"
+  impact: 除非先发生故障转移，否则主节点重启会丢失上次手动保存之后的所有写入。
   explain: "从节点能防止单个节点失效造成的损失，但防不住主节点在故障转移之前重启：那时它们会复制空的数据集。\
-    如果数据无法从别处恢复，主节点及其从节点都应做持久化。缓存不需要持久化，因此如果服务器设置了淘汰策略、\
+    如果数据无法从别处恢复，主节点及其从节点都应做持久化。缓存不需要持久化，因此如果服务器可以淘汰任何键、\
     大多数键有过期时间，或者还没有键，这就只是一条提示。"
   fix:
     - 打开持久化：沿用其他分片的设置，没有则用 AOF
@@ -228,8 +228,8 @@ no-persistence-in-shard:
   cases:
     alone:
       title: 服务器没有开启持久化
-      message: "{master:node} 不写 RDB 或 AOF（{keys:number} 个键只在内存中）"
-      impact: 下次重启会丢失所有键。
+      message: "{master:node} 不写 RDB 或 AOF（{keys:number} 个键）"
+      impact: 下次重启会丢失上次手动保存之后的所有写入。
 persistence-files-shared:
   title: 两个节点写同一个数据文件
   message: "{node:node} 和 {other:node} 把数据写进同一个文件 {real_path}"
@@ -250,6 +250,12 @@ persistence-files-shared:
       impact: 两个节点重启时都会加载各自的 AOF，但 RDB 文件不能作为任何一个节点的可靠备份。
     several:
       message: 包括 {node:node} 和 {other:node} 在内的 {nodes} 个节点把数据写进同一个文件 {real_path}
+    by_settings:
+      title: 同一主机上的两个节点使用相同的 RDB 文件路径
+      message: "{node:node} 和 {other:node} 运行在同一台主机上，并且都保存到 {path}"
+      impact: 除非每个节点都有自己的文件系统，否则节点重启后可能加载另一个节点的键。
+      fix:
+        - 让 rcdoctor 检查这两个节点是否共用该文件。
 rdb-corrupt:
   title: RDB 文件无法加载
   message: "{node:node} 的 RDB 文件 {path} 无法加载：{problem}"

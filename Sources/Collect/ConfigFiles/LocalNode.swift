@@ -39,14 +39,16 @@ package struct LocalNode: Sendable {
 
     private var version: ServerVersion? { sample.info.flatMap { ServerVersion(info: $0) } }
 
-    private var data: DataDirectory? {
+    /// Without CONFIG GET, the config file names the data files.
+    private func data(_ config: ConfigSample?) -> DataDirectory? {
         // A Sentinel saves nothing, and several may be started in one directory.
         guard !sample.isSentinel, let directory else { return nil }
-        var data = DataDirectory(directory: directory)
+        var data = config.map(DataDirectory.init) ?? DataDirectory(directory: directory)
+        data.directory = directory
         data.rdbName = setting("dbfilename") ?? data.rdbName
         data.aofName = setting("appendfilename") ?? data.aofName
         data.aofDirectoryName = setting("appenddirname") ?? data.aofDirectoryName
-        data.writesAOF = setting("appendonly").map { $0 == "yes" }
+        data.writesAOF = setting("appendonly").map { $0 == "yes" } ?? sample.info?["aof_enabled"].map { $0 == "1" }
         data.hasAOFDirectory = version.map { $0.number >= 70_000 }
         return data
     }
@@ -64,7 +66,7 @@ package struct LocalNode: Sendable {
         } else if let config, config.last("user") != nil {
             files.aclFiles = [ACLFileSample(config)]
         }
-        if let data {
+        if let data = data(config) {
             // With a relative `dir` the data may be where the server was started before.
             let home = config?.dataDirectory ?? data.directory
             let stray = home == data.directory ? nil : FilePath.absolute(data.rdbName, in: home)

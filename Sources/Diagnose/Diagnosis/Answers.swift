@@ -39,9 +39,10 @@ struct Answers {
     /// The result column in which a rule names the obstacle that one of its rows reports.
     private static let obstacleColumn = "outlook"
     private static let clientFailures: Set<ClientEffect> = [
-        .clusterDown, .slotsDown, .writesFail, .connectionsFail, .authenticationFails, .wrongAddress, .requestsHang,
-        .requestsFail,
+        .clusterDown, .slotsDown, .writesFail, .connectionsFail, .wrongAddress, .requestsHang,
     ]
+    /// These may concern only one misconfigured client, or a Sentinel.
+    private static let partialFailures: Set<ClientEffect> = [.authenticationFails, .requestsFail]
 
     private let rows: [Question: [OutlookFact]]
     /// The worst comes first.
@@ -137,7 +138,9 @@ struct Answers {
     private func finding(reporting row: OutlookFact) -> Finding? {
         let code = row.obstacle?.rawValue
         let reporting = findings.filter { finding in
-            if row.obstacle == .notServed { return Self.clientFailures.contains(finding.clientEffect) }
+            if row.obstacle == .notServed {
+                return Self.clientFailures.union(Self.partialFailures).contains(finding.clientEffect)
+            }
             let isSameQuestion = finding.row["question"]?.text ?? row.question.rawValue == row.question.rawValue
             return finding.row[Self.obstacleColumn]?.text == code && isSameQuestion
                 || finding.rule.obstacles.contains { $0 == code }
@@ -151,11 +154,7 @@ struct Answers {
     private func refutes(_ finding: Finding, _ question: Question) -> Bool {
         switch question {
         case .clients:
-            guard Self.clientFailures.contains(finding.clientEffect) else { return false }
-            guard !finding.clientEffect.isOutage, let server = finding.affectedServer.map({ NodeName($0) }) else {
-                return true
-            }
-            return sentinels.contains(server) || rows[.clients]?.contains { $0.subject == server } == true
+            return Self.clientFailures.contains(finding.clientEffect) && concernsMasters(finding)
         case .failover:
             return false
         case .restart:
@@ -167,7 +166,7 @@ struct Answers {
     private func castsDoubt(_ finding: Finding, on question: Question) -> Bool {
         switch question {
         case .clients:
-            return false
+            return Self.partialFailures.contains(finding.clientEffect) && concernsMasters(finding)
         case .failover:
             let breaksFailover = finding.rule.breaks.contains { ["failover", "sentinel_failover"].contains($0) }
             let concernsReplica = finding.nodes.first.map(replicas.contains) == true
@@ -175,8 +174,17 @@ struct Answers {
             return finding.ownSeverity >= .error && breaksFailover && hasFailover
                 || finding.blocks(.promotion) && concernsReplica || finding.blocks(.maintenance)
         case .restart:
-            return finding.blocks(.anyRestart)
+            let breaksLinks = finding.rule.breaks.contains { ["replication", "bus"].contains($0) }
+            return finding.blocks(.anyRestart) || finding.ownSeverity >= .error && breaksLinks
         }
+    }
+
+    /// Whether the clients that a finding affects are those of a master, or of a Sentinel.
+    private func concernsMasters(_ finding: Finding) -> Bool {
+        guard !finding.clientEffect.isOutage, let server = finding.affectedServer.map({ NodeName($0) }) else {
+            return true
+        }
+        return sentinels.contains(server) || rows[.clients]?.contains { $0.subject == server } == true
     }
 
     private func rootCause(of finding: Finding) -> Finding {

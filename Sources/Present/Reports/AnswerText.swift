@@ -103,7 +103,7 @@ struct AnswerText {
         case .linkRefused: language.localized("a replica or Sentinel would fail to authenticate")
         case .cannotSync: language.localized("a replica could not sync")
         case .noConnection: language.localized("one server could not connect to another")
-        case .noPersistence: language.localized("a master without persistence would lose its keys")
+        case .noPersistence: language.localized("a master without persistence would lose keys")
         }
     }
 

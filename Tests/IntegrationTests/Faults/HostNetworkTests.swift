@@ -158,12 +158,12 @@ extension RealClusters {
 }
 
 extension TestHosts {
-    fileprivate func scan(_ targets: [String]) async throws -> ScanReport {
+    func scan(_ targets: [String]) async throws -> ScanReport {
         try ScanReport(try await run([try BuiltBinary.path(), "scan", "--format", "json"] + targets))
     }
 
     /// Runs commands as an operator would paste them.
-    fileprivate func shell(_ script: String, on host: Int = 0) async throws {
+    func shell(_ script: String, on host: Int = 0) async throws {
         let doctor = "rcdoctor() { '\(try BuiltBinary.path())' \"$@\"; }"
         let result = try await run(["sh", "-e", "-c", "\(doctor)\n\(script)"], on: host)
         try #require(result.exit == 0, "\(script)\n\(result.text)")

@@ -17,6 +17,13 @@ package struct ScanReport: Decodable {
     package let missing: [String]?
     package let headline: String
     package let next: Next?
+    /// By question; nil unless running nodes were examined.
+    package let answers: [String: Answer]?
+
+    package struct Answer: Decodable {
+        package let answer, reason: String
+        package let finding, rule: String?
+    }
 
     package struct Next: Decodable {
         package let precondition, command: String

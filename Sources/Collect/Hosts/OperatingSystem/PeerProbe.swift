@@ -10,16 +10,13 @@ struct PeerProbe {
 
     func facts(_ view: PeerView) -> [ProbeFact] {
         let targets = targets(view)
-        let answers = answers(targets)
-        var results: [Substring: (result: ProbeResult, detail: String)] = [:]
-        for answer in answers {
-            let parts = answer.split(separator: " ", maxSplits: 3, omittingEmptySubsequences: false)
-            guard parts.count == 4, let result = Self.result(parts[2], message: parts[3]) else { continue }
-            results["\(parts[0]) \(parts[1])"] = (result, String(parts[3]))
-        }
+        var results = results(of: answers(targets))
+        // A busy host misses the deadline by chance, whereas a firewall drops the second attempt as well.
+        let late = targets.filter { results[$0.key]?.result == .timedOut }
+        results.merge(self.results(of: answers(late, sendsLargePackets: false))) { _, second in second }
         return view.origins.flatMap { origin in
             targets.compactMap { target in
-                results["\(target.address.host) \(target.address.port)"].map { outcome in
+                results[target.key].map { outcome in
                     ProbeFact(
                         kind: target.kind,
                         origin: origin.node,
@@ -47,24 +44,40 @@ struct PeerProbe {
         let kind: ProbeKind
         let node: NodeName
         let address: Endpoint
+        /// A TLS port would log plain text as the failed handshake of a client.
+        var takesPlainText = false
+
+        /// How the lines of the output begin.
+        var key: Substring { "\(address.host) \(address.port)" }
+    }
+
+    private func results(of answers: [Substring]) -> [Substring: (result: ProbeResult, detail: String)] {
+        var results: [Substring: (result: ProbeResult, detail: String)] = [:]
+        for answer in answers {
+            let parts = answer.split(separator: " ", maxSplits: 3, omittingEmptySubsequences: false)
+            guard parts.count == 4, let result = Self.result(parts[2], message: parts[3]) else { continue }
+            results["\(parts[0]) \(parts[1])"] = (result, String(parts[3]))
+        }
+        return results
     }
 
     private func targets(_ view: PeerView) -> [Target] {
         view.peers.flatMap { peer -> [Target] in
-            let client = Target(
-                kind: .peerClientPort,
-                node: peer.name,
-                address: peer.address(peer.endpoint, for: .replication, from: nil)
-            )
+            let address = peer.address(peer.endpoint, for: .replication, from: nil)
+            let isTLS = address == peer.endpoint ? peer.usesTLS : !peer.usesTLS
+            let client = Target(kind: .peerClientPort, node: peer.name, address: address, takesPlainText: !isTLS)
             let bus = peer.busEndpoint.map { Target(kind: .peerBusPort, node: peer.name, address: $0) }
             return [client] + [bus].compactMap { $0 }
         }
     }
 
-    private func answers(_ targets: [Target]) -> [Substring] {
+    private func answers(_ targets: [Target], sendsLargePackets: Bool = true) -> [Substring] {
         guard !targets.isEmpty else { return [] }
         let arguments = targets.flatMap { target in
-            [target.address.host, "\(target.address.port)", target.kind == .peerClientPort ? "large" : "small"]
+            [
+                target.address.host, "\(target.address.port)",
+                sendsLargePackets && target.takesPlainText ? "large" : "small",
+            ]
         }
         return (files.output(of: ShellQuery.tryPorts, arguments: arguments) ?? "").split(separator: "\n")
     }

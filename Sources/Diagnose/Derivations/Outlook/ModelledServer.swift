@@ -87,10 +87,12 @@ struct ModelledServer: Sendable {
         return options.contains("save") || self["save"] != "" && !options.contains("nosave")
     }
 
-    /// Whether the keys look like a cache: the server may evict them, or most of them expire.
+    /// Whether the keys look like a cache: the server may evict any key, or most of them expire.
+    ///
+    /// The volatile policies never evict a key without a TTL.
     var isCache: Bool {
         let databases = status.info?.entries(in: "keyspace") ?? []
         let expiring = databases.reduce(0) { $0.plus(InfoPairs($1.value).integer("expires") ?? 0) }
-        return status.evictionPolicy.map { $0 != "noeviction" } == true || expiring.times(2) > status.keys ?? 0
+        return status.evictionPolicy?.hasPrefix("allkeys") == true || expiring.times(2) > status.keys ?? 0
     }
 }

@@ -53,7 +53,7 @@ extension Outlook {
                     origin: follower.name,
                     target: successor.name
                 )
-                own = link(connection, from: follower, to: successor)
+                own = link(connection, from: follower.name == master.name ? returning(master) : follower, to: successor)
             }
             concerns += own
             guard follower.name != master.name else { continue }

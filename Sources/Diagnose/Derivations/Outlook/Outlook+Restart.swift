@@ -56,13 +56,25 @@ extension Outlook {
         return !launch.hasFile && mayHaveChanged ? .commandLine : nil
     }
 
+    /// A server after a crash and a new start, or as it runs now if its files are unknown.
+    func returning(_ server: ModelledServer) -> ModelledServer {
+        guard let saved = restarted(server, applyingUncertain: false)?.server, saved.credentials.access.hasAllUsers
+        else { return server }
+        return saved
+    }
+
     /// The server with the settings and users that its files and command line give it; nil if the files are unknown.
     private func restarted(_ server: ModelledServer, applyingUncertain: Bool) -> Restart? {
         guard let launch = files.launches[server.name], launch.origin != nil || !launch.hasFile,
-            server.hasSettings || server.isSentinel, let version = server.version
+            let version = server.version
         else { return nil }
         var restart = Restart(server: server)
-        let settings = files.settings[server.name] ?? StartupEvidence.SavedSettings()
+        var settings = files.settings[server.name] ?? StartupEvidence.SavedSettings()
+        if !server.hasSettings, !server.isSentinel {
+            // Without CONFIG GET, INFO shows the settings whose change does the most harm.
+            settings.running["appendonly"] = server.writesAOF ? "yes" : "no"
+            settings.running["maxmemory"] = server.status.info?["maxmemory"]
+        }
         restart.server.status.settings.merge(settings.running) { $1 }
         guard launch.hasFile else { return restart }
 

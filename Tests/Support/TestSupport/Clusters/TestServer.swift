@@ -90,6 +90,17 @@ package struct TestServer: Sendable, Hashable {
         }
     }
 
+    /// Stops it as a service manager does, and starts it again; false if it exits instead of loading its data.
+    package func restartCleanly() async throws -> Bool {
+        signal(SIGTERM)
+        try await wait(for: "\(name) to stop") { processID == nil }
+        let earlier = output.text
+        try await spawn()
+        func responds() -> Bool { (try? ask("PING")).map { $0.error?.code != "LOADING" } ?? false }
+        try await wait(for: "\(name) to start or to exit") { responds() || processID == nil && output.text != earlier }
+        return responds()
+    }
+
     /// Adds a line to the config file, which the server reads at its next start.
     package func appendToConfig(_ line: String) throws {
         try directory.write(String(contentsOfFile: configFile, encoding: .utf8) + "\n\(line)\n", to: "redis.conf")

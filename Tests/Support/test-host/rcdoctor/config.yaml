@@ -3,3 +3,5 @@ ignore:
   - host/kernel-complains
   - host/overcommit-off
   - host/thp-enabled
+  # Test servers have no persistence unless a test needs it.
+  - persistence/no-persistence-in-shard
