@@ -177,3 +177,15 @@ tests:
       replica_link: [{ node: "127.0.0.1:1", status: up }]
       config: [{ node: "127.0.0.1:1", name: bind, value: 127.0.0.1 }]
     expect: [{ case: unreachable }]
+  - name: a Sentinel 6.2 connects from the first address of bind, and a newer one does not
+    given:
+      node:
+        - { node: "s:1", host: s, role: sentinel, version_num: 60206 }
+        - { node: "t:1", host: t, role: sentinel, version_num: 70211 }
+      config:
+        - { node: "s:1", name: bind, value: 127.0.0.1 10.0.0.2, origin: /s.conf, file: /s.conf, line: 2 }
+        - { node: "t:1", name: bind, value: 127.0.0.1 10.0.0.3, origin: /s.conf, file: /s.conf, line: 2 }
+      sentinel_master:
+        - { node: "s:1", master: "m:1", host: m, down: 1 }
+        - { node: "t:1", master: "m:1", host: m, down: 1 }
+    expect: [{ case: sentinel, node: "s:1" }]

@@ -166,3 +166,25 @@ cases:
             set: bind {wanted_bind}
           - text: Put that address first in the bind setting of the config file, and restart the server.
             if: not is_settable
+  sentinel:
+    title: The bind setting of a Sentinel begins with a loopback address
+    severity: error
+    for: replication
+    blocks: []
+    subjects: { node: node, master: shard }
+    sql: |
+      SELECT n.node AS node, MIN(m.master) AS master, c.value AS value, c.file || ':' || c.line AS source
+      FROM config AS c
+      JOIN node AS n ON n.node = c.node AND n.role = 'sentinel' AND n.version_num < 70000
+      JOIN sentinel_master AS m ON m.node = n.node AND m.down AND NOT is_loopback(m.host) AND m.host <> n.host
+      WHERE c.name = 'bind' AND binds_loopback_first(c.value) AND NOT binds_only_loopback(c.value)
+      GROUP BY n.node
+    message: "The Sentinel {node:node} opens its connections from a loopback address"
+    cause: "that address comes first in its bind setting"
+    impact: "The Sentinel can't reach servers on other hosts, and takes no part in failovers."
+    evidence: [{ source: "{source}", text: "bind {value}" }]
+    breaks: [sentinel_discovery]
+    explains: [sentinel/server-out-of-reach, sentinel/address-wrong]
+    fix:
+      - advice:
+          - text: Put the network address first in the bind line at {source}. The change applies from the next start.

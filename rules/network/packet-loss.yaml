@@ -1,6 +1,7 @@
 title: The network path to a node is losing packets
 severity: warning
 blocks: [promotion]
+obstacles: [no_connection]
 key: [node]
 subjects: [node]
 parameters:

@@ -175,6 +175,13 @@ bind-loopback-only:
     local_replica:
       message: 从节点 {node:node} 只监听 {value}
       impact: 该从节点只为本机的客户端服务，这可能是有意的。如果它被提升，其他主机将无法连接它。
+    sentinel:
+      title: Sentinel 的 bind 设置以回环地址开头
+      message: "Sentinel {node:node} 从回环地址发起连接"
+      cause: 该地址在它的 bind 设置中排在第一位
+      impact: 该 Sentinel 无法连接其他主机上的服务器，也无法参与故障转移。
+      fix:
+        - 在 {source} 的 bind 行中，把网络地址放在第一位。此更改在下次启动时生效。
 bus-port-blocked:
   title: 节点能应答客户端，但集群总线端口被阻断
   message: "{node:node} 能应答客户端，却不能应答其他节点"

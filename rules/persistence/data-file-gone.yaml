@@ -1,6 +1,7 @@
 title: The append-only file of a running node was deleted
 severity: critical
 data_loss: true
+obstacles: [data_not_loaded]
 key: [node]
 subjects: [node]
 confirm: 2s

@@ -1,7 +1,7 @@
 title: A replica is disconnected from its master
 severity: error
 proved_by_files: true
-obstacles: [no_candidate]
+obstacles: [no_candidate, cannot_sync]
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s

@@ -743,7 +743,8 @@ failover-would-fail:
     - 为该分片增加一个从节点，或者在它的所有服务器上调低 min-replicas-to-write。调低之后，故障转移可能丢失更多最近的写入。
     - 比较所有服务器上的该设置，并让从节点使用其主节点的值。
     - 让从节点宣告客户端能访问的地址，或者打通到其地址的路由。
-    - 让每个服务器宣告自己的 IP 地址和端口（replica-announce-ip 和 replica-announce-port）。使用主机名时，每个 Sentinel 还需要 "sentinel resolve-hostnames yes"。
+    - "让每个服务器宣告自己的 IP 地址和端口（replica-announce-ip 和 replica-announce-port）。使用主机名时，\
+      每个 Sentinel 还需要 \"sentinel resolve-hostnames yes\"。"
     - 查看从节点为什么无法保存。
     - 从那台主机测试该端口，并修正中间的防火墙或路由。已建立的连接会继续工作，因此不能说明问题。
     - 比较各服务器的用户。客户端和从节点使用的用户必须处处相同，内存中和文件中都是如此。

@@ -39,7 +39,7 @@ cases:
     severity: error
     client_effect: wrong_address
     fix_kind: repair
-    optional: [config, address_claim]
+    optional: [config]
     sql: |
       WITH failure AS (
         SELECT MIN(o.mitigated) AS mitigated FROM outlook AS o
@@ -57,7 +57,8 @@ cases:
       LEFT JOIN config AS c ON c.name = 'cluster-announce-ip' AND c.node = n.node AND c.origin = 'live'
       WHERE r.source <> 'seed' AND is_loopback(r.endpoint) AND r.result <> 'ok'
         -- Otherwise only one observer has that address, and the node itself announces another.
-        AND n.node NOT IN (SELECT a.node FROM address_claim AS a WHERE a.own AND NOT is_loopback(a.address))
+        AND n.node NOT IN (
+          SELECT a.node FROM client_route AS a WHERE a.source <> 'seed' AND a.result = 'ok' AND a.node IS NOT NULL)
       GROUP BY n.node
     message: "{node:node} announces the loopback address {address}, so clients can't reach it from this host"
     impact: "After the first redirect, a client on another host connects to its own host, and fails. Only clients on the

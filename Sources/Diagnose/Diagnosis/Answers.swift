@@ -59,7 +59,12 @@ struct Answers {
     }
 
     /// The findings of general rules for obstacles that a more specific rule reports as well.
-    static func redundant(in findings: [Finding]) -> [Finding] {
+    ///
+    /// - Parameter unfiltered: the findings without any filter, so that ignoring one rule does not bring up the other.
+    static func redundant(in findings: [Finding], unfiltered: [Finding]?) -> [Finding] {
+        if let ids = unfiltered.map({ Set($0.map(\.id)) }) {
+            return findings.filter { $0.row[obstacleColumn] != nil && !ids.contains($0.id) }
+        }
         let specific = findings.filter { !$0.rule.obstacles.isEmpty }
         guard !specific.isEmpty else { return [] }
         let byNode = Dictionary(

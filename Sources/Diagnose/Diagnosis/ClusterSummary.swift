@@ -54,7 +54,11 @@ package struct ClusterSummary: Sendable, Hashable {
                             OR NOT EXISTS (SELECT 1 FROM node) AND EXISTS (SELECT 1 FROM input) AS at_rest,
                         (SELECT count(*) FROM node WHERE state = 'answered') AS reachable,
                         (SELECT count(*) FROM replica_link WHERE status = 'down') AS unsynced,
-                        (SELECT count(*) FROM cluster_info) AS opinions,
+                        -- Replicas that announce one address are one node in all other tables.
+                    (SELECT count(*) - count(DISTINCT replica) FROM attached_replica
+                        WHERE state = 'online' AND port > 0 AND lag_seconds <= 3
+                            AND node IN (SELECT node FROM node WHERE cluster_enabled = 0)) AS hidden_replicas,
+                    (SELECT count(*) FROM cluster_info) AS opinions,
                         (SELECT count(*) FROM cluster_info WHERE state = 'ok') AS fine,
                         -- No client is sent to a node that is alone and has no slots.
                         (SELECT count(*) FROM cluster_info
@@ -91,7 +95,7 @@ package struct ClusterSummary: Sendable, Hashable {
         reachable = row["reachable"]
         unsyncedReplicas = row["unsynced"]
         masters = counts.masters
-        replicas = counts.replicas
+        replicas = counts.replicas + (row["hidden_replicas"] as Int)
         topology = Self.topology(in: row)
         self.impact = impact
         self.version = version

@@ -84,7 +84,11 @@ package struct Diagnosis: Sendable {
         var seen: Set<String> = []
         findings = findings.filter { seen.insert($0.id).inserted }
         let mutes = policy.apply(to: &findings)
-        Self.drop(Answers.redundant(in: findings), findings: &findings, outcomes: &outcomes)
+        Self.drop(
+            Answers.redundant(in: findings, unfiltered: unfiltered?.findings),
+            findings: &findings,
+            outcomes: &outcomes
+        )
         Self.drop(Unexplained.redundant(in: findings), findings: &findings, outcomes: &outcomes)
         Causes.link(&findings, rules: outcomes.map(\.rule), members: members)
         Causes.raiseSeverities(of: &findings)

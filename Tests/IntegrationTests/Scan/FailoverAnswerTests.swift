@@ -57,7 +57,7 @@ extension RealClusters {
         func unresolvedName() async throws {
             try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
                 try group[1].execute("CONFIG", "SET", "replica-announce-ip", "localhost")
-                try group[0].execute("CLIENT", "KILL", "TYPE", "replica")
+                try group[0].ask("CLIENT", "KILL", "TYPE", "replica")
                 try await wait(for: "the new link") { try group[0].info("slave0")?.contains("ip=localhost") == true }
                 for sentinel in group.sentinels { try sentinel.ask("SENTINEL", "RESET", "main") }
                 let report = try await group.scan(from: [group.sentinels[0].name]) { report in

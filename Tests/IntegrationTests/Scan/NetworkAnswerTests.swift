@@ -84,7 +84,8 @@ extension RealClusters {
                 }
                 try await wait(for: "the sync") { try await replication(on: 2).contains("master_link_status:up") }
                 let prefix = try await hosts.run(["ip", "netns", "identify"]).output.dropLast(2)
-                let via = ["--via", "sh -c 'exec ip netns exec \(prefix)${0##*.} $1' {host}"]
+                // The simulated hosts share their processes with this one.
+                let via = ["--no-host", "--via", "sh -c 'exec ip netns exec \(prefix)${0##*.} $1' {host}"]
                 try await hosts.scan(["10.78.0.1:6379"] + via).expect("failover", is: "yes")
 
                 let rule = "ip saddr 10.78.0.1 tcp dport 6379 tcp flags & (syn|ack) == syn reject with tcp reset;"

@@ -213,6 +213,8 @@ extension Outlook {
         else {
             return nil
         }
+        // A start script or an init container usually writes the role anew.
+        if files.launches[server.name]?.isContainer == true { return nil }
         let words = saved.split(separator: " ")
         let address = words.count == 2 ? Int(words[1]).map { Endpoint(host: String(words[0]), port: $0) } : nil
         let master = address.map { files.aliases["\($0)"] ?? NodeName(server.endpoint.map($0.advertised(by:)) ?? $0) }

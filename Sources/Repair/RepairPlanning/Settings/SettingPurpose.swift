@@ -47,7 +47,7 @@ enum SettingPurpose: CaseIterable {
                 "client-query-buffer-limit", "proto-max-bulk-len", "timeout", "tcp-keepalive", "repl-backlog-size",
                 "repl-backlog-ttl", "repl-timeout", "repl-ping-replica-period", "repl-diskless-load",
                 "repl-diskless-sync", "repl-diskless-sync-delay", "dual-channel-replication-enabled",
-                "replica-announce-ip", "replica-announce-port", "replica-announced", "replica-ignore-maxmemory",
+                "replica-announced", "replica-ignore-maxmemory",
                 "cluster-link-sendbuf-limit", "cluster-allow-replica-migration", "cluster-migration-barrier",
             ]
         case .announcement:
@@ -70,7 +70,8 @@ enum SettingPurpose: CaseIterable {
                 "cluster-allow-pubsubshard-when-down", "cluster-preferred-endpoint-type", "cluster-slot-stats-enabled",
                 "slowlog-log-slower-than", "slowlog-max-len", "latency-monitor-threshold", "notify-keyspace-events",
                 "lua-time-limit", "busy-reply-threshold", "activedefrag", "lazyfree-lazy-eviction",
-                "lazyfree-lazy-expire", "replica-lazy-flush", "shutdown-timeout",
+                "lazyfree-lazy-expire", "replica-lazy-flush", "shutdown-timeout", "replica-announce-ip",
+                "replica-announce-port",
             ]
         }
     }
