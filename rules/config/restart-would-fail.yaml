@@ -45,7 +45,7 @@ words:
     too_few_replicas: >-
       as a master, {node:node} would have too few replicas for min-replicas-to-write, and reject all writes
     out_of_memory: >-
-      maxmemory would be {value} bytes on {node:node}, which its data exceeds, so that writes fail with OOM
+      {node:node} would reject writes with OOM, because its data exceeds maxmemory ({value} bytes)
     save_failed: '{node:node} can''t save its data, and would reject writes with MISCONF'
     link_refused: '{peer:node} would reject the credentials of {node:node} (masterauth, masteruser or auth-pass)'
     tls: '{node:node} could not sync from {peer:node}, because its tls-replication does not fit the port of that server'

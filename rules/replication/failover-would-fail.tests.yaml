@@ -18,12 +18,10 @@ tests:
       - { node: "h:1", why: version, case: null }
       - { node: "h:2", why: out_of_memory, case: unfit }
       - { node: "h:3", why: name, case: null }
-  - name: a database and a cache without replicas
+  - name: a cluster without replicas
     given:
-      outlook:
-        - { question: failover, subject: "h:1", node: "h:1", obstacle: no_replica, mitigated: 0 }
-        - { question: failover, subject: "h:2", node: "h:2", obstacle: no_replica, mitigated: 1 }
-    expect: [{ case: no_replica, severity: null }, { case: no_replica, severity: notice }]
+      outlook: [{ question: failover, subject: "h:1", node: "h:1", obstacle: no_replica }]
+    expect: [{ case: no_replica }]
   - name: a passed check, a gap, a present fault and another question
     given:
       outlook:

@@ -16,8 +16,7 @@ sql: |
     -- In a planned failover the old master stays up as a replica, and needs no full sync.
     CASE WHEN o.obstacle = 'no_replica' THEN 'no_replica'
       WHEN o.obstacle <> 'hidden_replica' AND o.detail IS NOT 'version' AND o.setting IS NOT 'min-replicas-to-write'
-      THEN 'unfit' END AS "case",
-    IIF(o.obstacle = 'no_replica' AND o.mitigated, 'notice', NULL) AS severity
+      THEN 'unfit' END AS "case"
   FROM outlook AS o
   -- Other rules report the faults that exist already.
   WHERE o.question = 'failover' AND o.obstacle NOT IN ('master_down', 'no_votes', 'no_candidate', 'sentinel_refused')
@@ -41,7 +40,7 @@ words:
     too_few_replicas: >-
       as a master, {node:node} would have too few replicas for min-replicas-to-write, and reject all writes
     out_of_memory: >-
-      maxmemory would be {value} bytes on {node:node}, which its data exceeds, so that writes fail with OOM
+      {node:node} would reject writes with OOM, because its data exceeds maxmemory ({value} bytes)
     save_failed: '{node:node} can''t save its data, and would reject writes with MISCONF'
     link_refused: '{peer:node} would reject the credentials of {node:node} (masterauth, masteruser or auth-pass)'
     tls: '{node:node} could not sync from {peer:node}, because its tls-replication does not fit the port of that server'
@@ -97,6 +96,8 @@ cases:
     blocks: [promotion]
   no_replica:
     title: A master has no replica that could replace it
+    # No shard has one, so this is the design. Otherwise topology/orphaned-master warns.
+    severity: notice
     message: "{master:node} has no replica, so no failover is possible"
     impact: "If the master fails, its keys are unavailable until it returns."
     fix:

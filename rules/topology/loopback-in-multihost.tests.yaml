@@ -18,10 +18,15 @@ tests:
   - name: a cluster that was created on 127.0.0.1 is scanned from another host; one node is behind NAT, one has TLS
     given:
       outlook: [{ question: clients, obstacle: no_route, node: "10.0.0.1:1", value: "127.0.0.1:1", mitigated: 0 }]
-      client_route:
-        - { source: CLUSTER SLOTS, node: "10.0.0.1:1", endpoint: 127.0.0.1, port: 1, result: refused }
-        - { source: CLUSTER SLOTS, node: "10.0.0.1:2", endpoint: 127.0.0.1, port: 2, result: refused }
-        - { source: CLUSTER SLOTS, node: "10.0.0.1:3", endpoint: 127.0.0.1, port: 3, result: refused, addresses: db1 }
+      probe:
+        - { kind: announced-address, node: "10.0.0.1:1", target: "127.0.0.1:1", ok: 0 }
+        - { kind: announced-address, node: "10.0.0.1:2", target: "127.0.0.1:2", ok: 0 }
+        - { kind: announced-address, node: "10.0.0.1:3", target: "127.0.0.1:3", ok: 0 }
+      advertised_endpoint:
+        - { node: "10.0.0.1:1", endpoint: 127.0.0.1, port: 1, observers: 3 }
+        - { node: "10.0.0.1:2", endpoint: 127.0.0.1, port: 2, observers: 3 }
+        - { node: "10.0.0.1:3", endpoint: 127.0.0.1, port: 3, observers: 3 }
+      certificate: [{ node: "10.0.0.1:3" }]
       node:
         - { node: "10.0.0.1:1", host: 10.0.0.1, forwarded: 0 }
         - { node: "10.0.0.1:2", host: 10.0.0.1, forwarded: 1 }
@@ -36,12 +41,26 @@ tests:
   - name: clients on the host of the nodes are working
     given:
       outlook: [{ question: clients, obstacle: no_route, node: "10.0.0.1:1", value: "127.0.0.1:1", mitigated: 1 }]
-      client_route: [{ source: CLUSTER SLOTS, node: "10.0.0.1:1", endpoint: 127.0.0.1, port: 1, result: refused }]
+      probe:
+        - { kind: announced-address, node: "10.0.0.1:1", target: "127.0.0.1:1", ok: 0 }
+      advertised_endpoint:
+        - { node: "10.0.0.1:1", endpoint: 127.0.0.1, port: 1, observers: 3 }
       node: [{ node: "10.0.0.1:1", host: 10.0.0.1, forwarded: 0 }]
     expect: [{ case: local_clients }]
   - name: the scan runs on the host of the nodes, and names its network address
     given:
       outlook: [{ question: clients, node: "10.0.0.1:1", mitigated: 0 }]
-      client_route: [{ source: CLUSTER SLOTS, node: "10.0.0.1:1", endpoint: 127.0.0.1, port: 1, result: ok }]
+      probe:
+        - { kind: announced-address, node: "10.0.0.1:1", target: "127.0.0.1:1", ok: 1 }
+      advertised_endpoint:
+        - { node: "10.0.0.1:1", endpoint: 127.0.0.1, port: 1, observers: 3 }
       node: [{ node: "10.0.0.1:1", host: 10.0.0.1, forwarded: 0 }]
     expect: []
+  - name: the masters are repaired, and a replica still announces loopback
+    given:
+      probe:
+        - { kind: announced-address, node: "10.0.0.1:4", target: "127.0.0.1:4", ok: 0 }
+      advertised_endpoint:
+        - { node: "10.0.0.1:4", endpoint: 127.0.0.1, port: 4, observers: 3 }
+      node: [{ node: "10.0.0.1:4", host: 10.0.0.1, forwarded: 0 }]
+    expect: [{ node: "10.0.0.1:4", severity: warning }]

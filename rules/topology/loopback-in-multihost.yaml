@@ -4,13 +4,14 @@ for: cluster
 obstacles: [no_route]
 key: [node]
 subjects: [node]
-optional: [client_route]
+optional: [probe]
 sql: |
   SELECT p.node AS node, (SELECT MIN(o.node) FROM placement AS o WHERE o.loopback = 0) AS other
   FROM placement AS p
   WHERE p.loopback = 1 AND EXISTS (SELECT 1 FROM placement AS o WHERE o.loopback = 0)
-    AND p.node NOT IN (SELECT r.node FROM client_route AS r
-      WHERE is_loopback(r.endpoint) AND NOT is_loopback(r.node) AND r.result <> 'ok')
+    -- See the case from_outside.
+    AND p.node NOT IN (SELECT r.node FROM probe AS r
+      WHERE r.kind = 'announced-address' AND is_loopback(r.target) AND NOT is_loopback(r.node) AND r.ok = 0)
 message: "{node:node} announces a loopback address, while other nodes such as {other:node} announce routable addresses"
 impact: "If clients or nodes run on other hosts, they connect to their own host instead of this node."
 explain: |
@@ -39,28 +40,29 @@ cases:
     severity: error
     client_effect: wrong_address
     fix_kind: repair
-    optional: [config]
+    optional: [config, outlook, certificate]
     sql: |
       WITH failure AS (
         SELECT MIN(o.mitigated) AS mitigated FROM outlook AS o
         WHERE o.question = 'clients' AND o.obstacle = 'no_route' AND is_loopback(o.value)
       )
-      SELECT n.node AS node, r.endpoint AS address, r.port AS port, MIN(r.observer) AS observer, n.host AS node_ip,
-        c.value AS announced,
+      SELECT n.node AS node, e.endpoint AS address, e.port AS port, MIN(e.observer) AS observer, n.host AS node_ip,
+        c.value AS announced, IIF(f.mitigated IS NULL, 'warning', NULL) AS severity,
         -- The address that worked for this scan suits the other nodes too, if the node's own host has that address.
         IIF(n.forwarded = 0 AND NOT is_host_name(n.host) AND c.value IS NOT NULL, n.node, NULL) AS repaired,
         -- A certificate may lack the new address, and clients that work may depend on the old one.
-        CASE WHEN f.mitigated THEN 'local_clients' WHEN r.addresses IS NOT NULL THEN 'certificate' END AS "case"
-      FROM client_route AS r
-      JOIN failure AS f ON f.mitigated IS NOT NULL
-      JOIN node AS n ON n.node = r.node AND NOT is_loopback(n.host)
+        CASE WHEN f.mitigated THEN 'local_clients'
+          WHEN n.node IN (SELECT t.node FROM certificate AS t) THEN 'certificate' END AS "case"
+      FROM probe AS p
+      JOIN advertised_endpoint AS e ON e.node = p.node AND e.endpoint = host_of(p.target)
+      JOIN node AS n ON n.node = p.node AND NOT is_loopback(n.host)
+      JOIN failure AS f
       LEFT JOIN config AS c ON c.name = 'cluster-announce-ip' AND c.node = n.node AND c.origin = 'live'
-      WHERE r.source <> 'seed' AND is_loopback(r.endpoint) AND r.result <> 'ok'
-        -- Otherwise only one observer has that address, and the node itself announces another.
-        AND n.node NOT IN (
-          SELECT a.node FROM client_route AS a WHERE a.source <> 'seed' AND a.result = 'ok' AND a.node IS NOT NULL)
+      WHERE p.kind = 'announced-address' AND is_loopback(p.target) AND p.ok = 0
+        -- A single replica may know its peers by other addresses than they announce.
+        AND (e.observers > 1 OR e.observer = n.node OR e.observer IN (SELECT s.master FROM shard AS s))
       GROUP BY n.node
-    message: "{node:node} announces the loopback address {address}, so clients can't reach it from this host"
+    message: "{node:node} is announced at the loopback address {address}, so clients can't reach it from this host"
     impact: "After the first redirect, a client on another host connects to its own host, and fails. Only clients on the
       host of the nodes work."
     evidence: [{ source: "{observer:node} CLUSTER SLOTS", text: "{address} {port}" }]

@@ -273,7 +273,7 @@ loopback-in-multihost:
   cases:
     from_outside:
       title: 集群把其他主机上的客户端引到回环地址
-      message: "{node:node} 宣告的是回环地址 {address}，因此客户端从本机无法连接它"
+      message: "{node:node} 被宣告在回环地址 {address} 上，因此客户端从本机无法连接它"
       impact: 第一次重定向之后，其他主机上的客户端会连接它自己的主机并失败。只有节点所在主机上的客户端能工作。
       fix:
         - 让 {node} 宣告 {node_ip}

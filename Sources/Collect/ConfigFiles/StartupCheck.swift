@@ -121,15 +121,22 @@ struct StartupCheck {
 
     private func addressFacts(among hostAddresses: () -> Set<Substring>) -> [StartupPathFact] {
         let bound = BindSetting(text: runningValue(of: "bind") ?? "").addresses
-        let added = BindSetting(config?.last("bind")?.directive.values ?? []).requiredAddresses.filter { address in
+        let needed = BindSetting(config?.last("bind")?.directive.values ?? []).requiredAddresses.filter { address in
             let isIPv4 = AddressRange(address) != nil && !address.contains(":")
-            return isIPv4 && HostKind(address) == .network && !bound.contains(address)
+            return isIPv4 && HostKind(address) == .network
         }
-        guard !added.isEmpty else { return [] }
+        guard !needed.isEmpty, files.integer("/proc/sys/net/ipv4/ip_nonlocal_bind") != 1 else { return [] }
         let own = hostAddresses()
-        return added.map { address in
+        // A socket stays open after its address has left the host.
+        return needed.map { address in
             let result: StartupResult = own.isEmpty ? .unknown : own.contains(address[...]) ? .ok : .notLocal
-            return StartupPathFact(node: server.name, setting: "bind", address: address, result: result, changed: true)
+            return StartupPathFact(
+                node: server.name,
+                setting: "bind",
+                address: address,
+                result: result,
+                changed: !bound.contains(address)
+            )
         }
     }
 }

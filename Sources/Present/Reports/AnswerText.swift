@@ -45,7 +45,7 @@ struct AnswerText {
         case .finding where answer.value == .no:
             (answer.finding?.rule.title ?? "") + reference(setting: nil)
         case .finding:
-            language.localized("depends on \(answer.cause?.rule.id ?? "")")
+            language.localized("first resolve \(answer.cause?.rule.id ?? "")")
         case .loneServer:
             language.localized("the server has no replica")
         }
@@ -125,9 +125,9 @@ struct AnswerText {
         case .undiscovered: language.localized("the Sentinels have not found every replica yet")
         case .votesUnknown: language.localized("some Sentinels may be unable to vote or to lead")
         case .commandLine where setting.isEmpty:
-            language.localized("a server without a config file may have been changed")
-        case .commandLine: language.localized("check whether the command line of \(node) sets \(setting)")
-        case .untestedSetting: language.localized("check the effect of \(setting) on \(node)")
+            language.localized("compare the start options of \(node) with its settings")
+        case .commandLine: language.localized("check the start options of \(node) for \(setting)")
+        case .untestedSetting: language.localized("\(setting) would differ on \(node)")
         case .differentUser: language.localized("check the rules of the ACL user \"\(value)\" on \(node)")
         case .credentialsUnknown: language.localized("the passwords that \(node) would use are unknown")
         case .connectionUntested: language.localized("new connections from \(node) were not tested")

@@ -43,7 +43,7 @@ extension RealClusters {
                 #expect(mapped.serious.isEmpty, "\(mapped.overview)")
 
                 try await hosts.shell("rcdoctor fix \(all[0]) --apply --yes --rewrite-unread-files")
-                try await hosts.scan([all[0]]).expect("clients", is: "yes")
+                for node in all { try await hosts.scan([node]).expect("clients", is: "yes") }
                 #expect(try await clientWorks(on: hosts))
             }
         }

@@ -131,6 +131,20 @@ extension RealClusters {
             }
         }
 
+        @Test("a saved change is not known to last if the command line may override it")
+        func commandLine() async throws {
+            try await TestCluster.withDaemons(nodes: 1, settings: { _ in ["save 3600 1"] }) { group in
+                let server = group[0].starting(with: ["--maxmemory", "1"])
+                #expect(try await server.restartCleanly())
+                try server.execute("CONFIG", "SET", "maxmemory", "0")
+                try server.execute("CONFIG", "REWRITE")
+                try await group.scan().report.expect("restart", is: "not_known")
+
+                #expect(try await server.restartCleanly())
+                #expect(try server.write() == "OOM")
+            }
+        }
+
         @Test("a difference without a consequence is a notice, and the answer stays yes")
         func harmlessDifference() async throws {
             try await withPair(["save 3600 1"]) { group in

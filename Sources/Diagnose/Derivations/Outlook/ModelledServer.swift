@@ -16,11 +16,12 @@ struct ModelledServer: Sendable {
     let isUnjoined: Bool
     /// The required commands that rename-command has removed.
     var missingCommands: Set<String> = []
+    var commandCount: Int?
 
     /// The settings that the checks of a running server read, besides those of `NodeStatus`.
     private static let settingNames = [
         "min-replicas-max-lag", "protected-mode", "bind", "tls-replication", "tls-auth-clients", "port", "tls-port",
-        "shutdown-on-sigterm",
+        "shutdown-on-sigterm", "databases", "cluster-databases",
     ]
 
     static func all(_ nodes: [NodeStatus], in db: Database, authentication: AuthenticationModel) throws
@@ -46,6 +47,9 @@ struct ModelledServer: Sendable {
         for row in try db.rows("SELECT node, command FROM missing_command") {
             servers[row["node"]]?.missingCommands.insert(row["command"])
         }
+        for row in try db.rows("SELECT node, command_count FROM node") {
+            servers[row["node"]]?.commandCount = row.number("command_count")
+        }
         return servers
     }
 
@@ -56,6 +60,10 @@ struct ModelledServer: Sendable {
     var isClusterNode: Bool { status.slots != nil }
     var hasSettings: Bool { self["port"] != nil }
     var version: ServerVersion? { credentials.version }
+
+    /// The setting that limits the number of databases.
+    var databasesSetting: String { isClusterNode ? "cluster-databases" : "databases" }
+    var databaseCount: Int? { self[databasesSetting].flatMap { Int($0) } }
 
     /// Whether the server is known not to run, or not to respond to anyone.
     var isDown: Bool { !isExamined && status.service.reason?.isMasterMissing == true }

@@ -104,6 +104,13 @@ struct NetworkEvidence: Sendable {
                 SELECT node, host_of(target) FROM probe WHERE kind = 'announced-address' AND result = 'open'
             ), NULL, r.result) AS result
         FROM client_route AS r WHERE r.source <> 'seed' AND r.node IS NOT NULL
+        UNION
+        -- Every master redirects clients by its own map, which may differ from that of the seed.
+        SELECT e.node, e.endpoint, e.port, NULL, p.result FROM probe AS p
+        JOIN advertised_endpoint AS e ON e.node = p.node AND e.endpoint = host_of(p.target)
+            AND e.port = port_of(p.target)
+        WHERE p.kind = 'announced-address' AND (is_connect_failure(p.result) OR p.result = 'other_node')
+            AND (e.observers > 1 OR e.observer IN (SELECT master FROM shard))
         """
 
     private static let sentinelRoutes = """

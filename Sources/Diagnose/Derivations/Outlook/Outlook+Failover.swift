@@ -81,7 +81,7 @@ extension Outlook {
             return Election(concerns: [Concern(gap: .notInSync, node: filling.name)])
         }
         guard let replica = candidates.first ?? all.first else {
-            return Election(concerns: [Concern(obstacle: .noReplica, node: master.name, isMitigated: master.isCache)])
+            return Election(concerns: [Concern(obstacle: .noReplica, node: master.name)])
         }
         return Election(concerns: [Concern(obstacle: .noCandidate, node: master.name, peer: replica.name)])
     }

@@ -12,12 +12,10 @@ extension Outlook {
         var uncertain: Set<String> = []
     }
 
-    /// The settings that move a server, or the address that it announces, to a place that nothing has tested.
-    private static let untestedSettings: Set = [
-        "tls-cluster", "cluster-announce-ip", "cluster-announce-port", "cluster-announce-bus-port",
-        "cluster-announce-tls-port", "cluster-announce-hostname", "cluster-preferred-endpoint-type",
-        "replica-announce-ip", "replica-announce-port",
-    ]
+    /// Whether a setting moves a server, or the address that it announces, to a place that nothing has tested.
+    private static func isUntested(_ name: String) -> Bool {
+        StartupEvidence.isAnnouncement(name) || ["tls-cluster", "cluster-preferred-endpoint-type"].contains(name)
+    }
 
     /// Stops a server cleanly, and starts it again as it was started before, too soon for a failover.
     ///
@@ -51,9 +49,10 @@ extension Outlook {
         if !server.hasSettings, !server.isSentinel { return .settingsDenied }
         guard let launch, files.serversWithProcess.contains(server.name) else { return .filesUnread }
         if launch.hasFile && launch.origin == nil || files.paths[server.name] == nil { return .filesDenied }
+        if launch.hasFile { return launch.mayRevertChanges && !server.isSentinel ? .commandLine : nil }
         let mayHaveChanged =
             launch.changes.mayIncludePasswords || launch.changes.mayIncludeRole && elections.sentinels.isEmpty
-        return !launch.hasFile && mayHaveChanged ? .commandLine : nil
+        return mayHaveChanged ? .commandLine : nil
     }
 
     /// A server after a crash and a new start, or as it runs now if its files are unknown.
@@ -80,11 +79,11 @@ extension Outlook {
 
         for (name, running) in settings.running {
             let lines = settings.lines[name]
-            let standard = StartupEvidence.defaults[name] ?? SettingDefaults.value(of: name, in: version)
+            let standard = StartupEvidence.defaultValue(of: name, in: version)
             guard let saved = lines.map({ SettingText.runtimeValue($0, of: name) }) ?? standard, saved != running,
                 SettingText.normalized(saved, of: name) != SettingText.normalized(running, of: name)
             else { continue }
-            let isOverridden = launch.overrides(name, isInFile: lines != nil)
+            let isOverridden = launch.overrides(name)
             if isOverridden == nil { restart.uncertain.insert(name) }
             guard isOverridden == false || isOverridden == nil && applyingUncertain else { continue }
             restart.changed.insert(name)
@@ -124,7 +123,7 @@ extension Outlook {
     private func startup(of restart: Restart) -> [Concern] {
         let node = restart.server.name
         return (files.paths[node] ?? []).filter { $0.result != .ok }.compactMap { path in
-            let isOverridden = path.isChanged ? files.launches[node]?.overrides(path.setting, isInFile: true) : false
+            let isOverridden = path.isChanged ? files.launches[node]?.overrides(path.setting) : false
             guard let isOverridden else { return Concern(gap: .commandLine, node: node, setting: path.setting) }
             if isOverridden { return nil }
             switch path.result {
@@ -162,19 +161,26 @@ extension Outlook {
         if server.isSentinel { return isSentinelMoving(server) ? [concern(nil, "port")] : [] }
         return restart.changed.sorted().compactMap { name in
             switch name {
-            case "port", "tls-port":
+            case "port", "tls-port", "unixsocket":
                 // An additional port does no harm.
-                return server[name] == "0" ? nil : concern(.addressChanges, name)
+                return ["0", ""].contains(files.settings[server.name]?.running[name])
+                    ? nil : concern(.addressChanges, name)
             case "cluster-port":
                 return server.isClusterNode ? concern(nil, name) : nil
             case "cluster-enabled":
                 return concern(.roleChanges, name)
             case "cluster-config-file":
                 return server.isClusterNode ? concern(.roleChanges, name) : nil
-            case "databases":
+            case server.databasesSetting:
                 let highest = server.status.info?.databases.keys.max() ?? 0
                 guard highest >= new[name].flatMap({ Int($0) }) ?? .max else { return nil }
-                return Concern(obstacle: .cannotStart, node: new.name, setting: name, value: new[name], detail: name)
+                return Concern(
+                    obstacle: .cannotStart,
+                    node: new.name,
+                    setting: name,
+                    value: new[name],
+                    detail: "databases"
+                )
             case "bind":
                 let (before, after) = (BindSetting(text: server[name] ?? ""), BindSetting(text: new[name] ?? ""))
                 if after.isWildcard || !before.isWildcard && Set(after.addresses).isSuperset(of: before.addresses) {
@@ -190,7 +196,7 @@ extension Outlook {
                     name
                 )
             default:
-                return Self.untestedSettings.contains(name) ? concern(nil, name) : nil
+                return Self.isUntested(name) ? concern(nil, name) : nil
             }
         }
     }
@@ -203,7 +209,7 @@ extension Outlook {
         }
         let ports = [lines["port"]?.last ?? "26379", lines["tls-port"]?.last]
         return !ports.contains(running)
-            && files.launches[sentinel.name]?.overrides("port", isInFile: lines["port"] != nil) != true
+            && files.launches[sentinel.name]?.overrides("port") != true
     }
 
     // MARK: - Role and data

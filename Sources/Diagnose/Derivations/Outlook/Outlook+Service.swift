@@ -27,6 +27,13 @@ extension Outlook {
             concerns.append(Concern(gap: .untestedSetting, node: new.name, setting: "tls-auth-clients"))
         }
 
+        if let count = new.databaseCount, count < old.databaseCount ?? 0 {
+            concerns.append(Concern(gap: .untestedSetting, node: new.name, setting: new.databasesSetting))
+        }
+        if new.version == old.version, let count = new.commandCount, count < old.commandCount ?? 0 {
+            concerns.append(Concern(gap: .untestedSetting, node: new.name, setting: "rename-command"))
+        }
+
         let memoryLimit = "\(new.status.memoryLimit)"
         switch new.status.writeRefusal(goodReplicas: new.requiresReplicas ? replicaCount : nil) {
         case .tooFewReplicas:

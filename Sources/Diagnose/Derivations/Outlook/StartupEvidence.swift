@@ -21,21 +21,26 @@ struct StartupEvidence: Sendable {
         var lines: [String: [String]] = [:]
     }
 
-    /// The settings whose change at a restart may have a consequence, with the defaults that `SettingDefaults` lacks.
-    static let defaults: [String: String] = [
+    /// The defaults that `SettingDefaults` lacks, among the settings whose change may have a consequence.
+    private static let defaults: [String: String] = [
         "port": "6379", "tls-port": "0", "cluster-port": "0", "bind": "", "cluster-enabled": "no", "replicaof": "",
         "cluster-config-file": "nodes.conf", "dbfilename": "dump.rdb", "appendfilename": "appendonly.aof",
         "appenddirname": "appendonlydir", "databases": "16", "maxclients": "10000", "tls-auth-clients": "yes",
-        "cluster-announce-tls-port": "0",
+        "cluster-databases": "1", "unixsocket": "",
     ]
 
-    static let names =
+    private static let names =
         defaults.keys.sorted() + [
             "appendonly", "maxmemory", "maxmemory-policy", "min-replicas-to-write", "min-replicas-max-lag",
-            "protected-mode", "tls-replication", "tls-cluster", "cluster-announce-ip", "cluster-announce-port",
-            "cluster-announce-bus-port", "cluster-announce-hostname", "cluster-preferred-endpoint-type",
-            "replica-announce-ip", "replica-announce-port",
+            "protected-mode", "tls-replication", "tls-cluster", "cluster-preferred-endpoint-type",
         ]
+
+    static func isAnnouncement(_ name: String) -> Bool { name.contains("-announce-") && !name.hasSuffix("nodename") }
+
+    static func defaultValue(of name: String, in version: ServerVersion) -> String? {
+        if isAnnouncement(name) { return name.hasSuffix("port") ? "0" : "" }
+        return defaults[name] ?? SettingDefaults.value(of: name, in: version)
+    }
 
     let launches: [NodeName: ServerLaunch]
     private(set) var settings: [NodeName: SavedSettings] = [:]
@@ -55,7 +60,13 @@ struct StartupEvidence: Sendable {
         guard !launches.isEmpty else { return }
 
         let names = Self.names.map { "'\($0)'" }.joined(separator: ", ")
-        let rows = try db.cursor("SELECT node, name, value, origin FROM config WHERE name IN (\(names)) ORDER BY rowid")
+        let rows = try db.cursor(
+            """
+            SELECT node, name, value, origin FROM config WHERE name IN (\(names))
+                OR name GLOB 'cluster-announce-*' OR name GLOB 'replica-announce-*'
+            ORDER BY rowid
+            """
+        )
         while let row = try rows.next() {
             let node: NodeName = row[0]
             let origin: String = row[3]

@@ -26,10 +26,7 @@ package enum ConfigDifferenceDerivation: Derivation {
             (differences(subject, settings: settings) + secrets(subject, among: passwords[subject.node] ?? []))
                 .filter(subject.isFromFile).map { difference in
                     var difference = difference
-                    difference.overridden = launches[subject.node]?.overrides(
-                        difference.name,
-                        isInFile: difference.line != nil
-                    )
+                    difference.overridden = launches[subject.node]?.overrides(difference.name)
                     return difference
                 }
         }

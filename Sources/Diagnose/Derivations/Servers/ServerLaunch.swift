@@ -20,7 +20,7 @@ struct ServerLaunch: Sendable {
 
     private static let sql = """
         SELECT r.node, r.file, iif(f.complete, r.origin, NULL) AS origin, f.is_local, n.role,
-            f.age_seconds > n.uptime_seconds + 1 AS is_unchanged, p.platform, p.arguments, h.argument_bytes,
+            f.age_seconds >= n.uptime_seconds AS is_unchanged, p.platform, p.arguments, h.argument_bytes,
             iif(h.node IS NULL, NULL, (SELECT value FROM info WHERE node = r.node AND field = 'executable')) AS binary,
             (SELECT max(value = 'systemd') FROM config WHERE name = 'supervised' AND node = r.node) AS is_supervised
         FROM runs_from AS r JOIN node AS n ON n.node = r.node
@@ -55,12 +55,16 @@ struct ServerLaunch: Sendable {
     }
 
     /// Whether the command line overrides a setting whose running value differs from the file; nil if unknown.
-    func overrides(_ name: String, isInFile: Bool) -> Bool? {
+    func overrides(_ name: String) -> Bool? {
         if isContainer { return containerArguments?.contains(name[...]) }
         // The old name of replicaof is shorter.
         if !commandLine.mayInclude(name == "replicaof" ? "slaveof" : name) { return false }
         let mayHaveChanged = name == "replicaof" ? changes.mayIncludeRole : changes.mayIncludeSettings
-        // A line that is missing is far more likely to be an option than to have been deleted.
-        return !mayHaveChanged && (isFileUnchanged || !isInFile) ? true : nil
+        return !mayHaveChanged && isFileUnchanged ? true : nil
+    }
+
+    /// Whether a restart may revert a change at run time, even one that was written to the config file.
+    var mayRevertChanges: Bool {
+        (changes.mayIncludeSettings || changes.mayIncludeRole) && commandLine.mayInclude("dir")
     }
 }

@@ -133,6 +133,13 @@ package struct TestServer: Sendable, Hashable {
         unlink(directory.file("pid"))
     }
 
+    /// Returns the same server, with further options for its next start.
+    package func starting(with options: [String]) -> TestServer {
+        var server = self
+        server.command += options
+        return server
+    }
+
     /// Returns the same server, with an ACL user for the test's own commands.
     package func authenticating(as user: String, password: String = TestCluster.daemonPassword) -> TestServer {
         var server = self
