@@ -34,16 +34,25 @@ struct AnswerText {
     }
 
     /// Apart from a "no", each reason fits the rest of a line of 80 columns.
-    var reason: String {
+    var reason: String { reason(naming: answer.cause?.rule.id) }
+
+    /// The reason below the problems of a report. It does not repeat the rule of the only problem.
+    var reasonAfterProblems: String {
+        let rules = report.diagnosis.problems.filter { $0.severity >= .warning }.map(\.rule.id)
+        let isOnlyProblem = rules == [answer.cause?.rule.id]
+        return isOnlyProblem ? reason(naming: nil) : reason
+    }
+
+    private func reason(naming ruleID: String?) -> String {
         switch answer.ground {
         case .checked(let count):
             evidence(count: count)
         case .obstacle(let obstacle, let setting):
-            text(of: obstacle) + reference(setting: setting)
+            text(of: obstacle) + reference(to: [setting, ruleID])
         case .gap(let gap, let node, let setting, let value):
             text(of: gap, at: report.labels[node], setting: setting ?? "", value: value ?? "")
         case .finding where answer.value == .no:
-            (answer.finding?.rule.title ?? "") + reference(setting: nil)
+            (answer.finding?.rule.title ?? "") + reference(to: [ruleID])
         case .finding:
             language.localized("first resolve \(answer.cause?.rule.id ?? "")")
         case .loneServer:
@@ -53,8 +62,8 @@ struct AnswerText {
 
     private var cluster: ClusterSummary { report.diagnosis.cluster }
 
-    private func reference(setting: String?) -> String {
-        let names = [setting, answer.cause?.rule.id].compactMap(\.self)
+    private func reference(to names: [String?]) -> String {
+        let names = names.compactMap(\.self)
         return names.isEmpty ? "" : language.localized(" (\(language.list(names)))")
     }
 
@@ -100,7 +109,7 @@ struct AnswerText {
         case .rejectsWrites: language.localized("\(server) would reject writes")
         case .evictsKeys: language.localized("\(server) would evict keys")
         case .tooManyClients: language.localized("\(server) would not accept all clients")
-        case .linkRefused: language.localized("a replica or Sentinel would fail to authenticate")
+        case .linkRefused: language.localized("a node would fail to log in to another")
         case .cannotSync: language.localized("a replica could not sync")
         case .noConnection: language.localized("one server could not connect to another")
         case .noPersistence: language.localized("a master without persistence would lose keys")

@@ -14,7 +14,7 @@ extension Report {
             let column = questionWidth + valueWidth
             let lines = TerminalText.entry(
                 label + text.value,
-                text: text.reason,
+                text: text.reasonAfterProblems,
                 indent: 2,
                 column: column,
                 width: style.width
