@@ -8,6 +8,10 @@ extension ConfigSample {
     var fact: ConfigFileFact {
         // A path inside a container does not identify a directory on the host.
         let data = container == nil ? dataDirectory : files.identity(dataDirectory)
+        // With its arguments swapped, the line would begin with the secret name.
+        let renamed = renamedCommands.filter {
+            ServerCommand.find([$0]) != nil || ServerCommand.containers[$0.uppercased()] != nil
+        }
         return ConfigFileFact(
             node: node,
             file: file,
@@ -21,6 +25,7 @@ extension ConfigSample {
                 $0.directive.name == "sentinel"
                     && $0.directive.value.secret?.reveal().lowercased().hasPrefix("rename-command ") == true
             },
+            renamedCommands: renamed.isEmpty ? nil : renamed.joined(separator: " "),
             dataDirectory: isReadable ? data : nil,
             readable: isReadable,
             complete: isComplete,

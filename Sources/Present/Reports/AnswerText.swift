@@ -36,7 +36,7 @@ struct AnswerText {
     /// Apart from a "no", each reason fits the rest of a line of 80 columns.
     var reason: String { reason(naming: answer.cause?.rule.id) }
 
-    /// The reason below the problems of a report. It does not repeat the rule of the only problem.
+    /// The reason below the problems of a report, which does not repeat the rule of the only problem.
     var reasonAfterProblems: String {
         let rules = report.diagnosis.problems.filter { $0.severity >= .warning }.map(\.rule.id)
         let isOnlyProblem = rules == [answer.cause?.rule.id]
@@ -136,6 +136,8 @@ struct AnswerText {
         case .commandLine where setting.isEmpty:
             language.localized("compare the start options of \(node) with its settings")
         case .commandLine: language.localized("check the start options of \(node) for \(setting)")
+        case .relativeDirectory: language.localized("put an absolute dir into the file of \(node)")
+        case .renamedCommand: language.localized("check who needs \(value), which the file of \(node) renames")
         case .untestedSetting: language.localized("\(setting) would differ on \(node)")
         case .differentUser: language.localized("check the rules of the ACL user \"\(value)\" on \(node)")
         case .credentialsUnknown: language.localized("the passwords that \(node) would use are unknown")

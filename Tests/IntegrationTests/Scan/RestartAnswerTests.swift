@@ -145,6 +145,47 @@ extension RealClusters {
             }
         }
 
+        @Test(
+            "a new rename-command matters if the command is in use",
+            arguments: [("SET", "not_known", "ERR"), ("FLUSHALL", "yes", "OK")]
+        )
+        func renamedCommand(command: String, answer: String, reply: String) async throws {
+            try await withPair(["save 3600 1"]) { group in
+                #expect(try group[0].write() == "OK")
+                try group[0].appendToConfig("rename-command \(command) \"\"")
+                try await group.scan().report.expect("restart", is: answer)
+
+                #expect(try await group[0].restartCleanly())
+                #expect(try group[0].write() == reply)
+            }
+        }
+
+        @Test("a master whose file removes PSYNC")
+        func renamedSync() async throws {
+            try await withPair(["save 3600 1"]) { group in
+                try group[0].appendToConfig("rename-command PSYNC \"\"")
+                try await group.scan().report.expect("restart", is: "no", by: "config/restart-would-fail")
+
+                #expect(try await group[0].restartCleanly())
+                #expect(try group[0].ask("PSYNC", "?", "-1").error?.code == "ERR")
+            }
+        }
+
+        @Test("a relative dir hides whether CONFIG SET has moved the data")
+        func relativeDirectory() async throws {
+            let settings = ["save 3600 1", "enable-protected-configs yes", "dir ./"]
+            try await TestCluster.withDaemons(nodes: 1, settings: { _ in settings }) { group in
+                let other = group[0].directory.file("other")
+                mkdir(other, 0o700)
+                try group[0].execute("CONFIG", "SET", "dir", other)
+                try group[0].writeKeys(count: 50, prefix: "key")
+                try await group.scan().report.expect("restart", is: "not_known")
+
+                #expect(try await group[0].restartCleanly())
+                #expect(try group[0].keyCount() == 0)
+            }
+        }
+
         @Test("a difference without a consequence is a notice, and the answer stays yes")
         func harmlessDifference() async throws {
             try await withPair(["save 3600 1"]) { group in

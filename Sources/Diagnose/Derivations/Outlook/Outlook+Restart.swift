@@ -49,7 +49,13 @@ extension Outlook {
         if !server.hasSettings, !server.isSentinel { return .settingsDenied }
         guard let launch, files.serversWithProcess.contains(server.name) else { return .filesUnread }
         if launch.hasFile && launch.origin == nil || files.paths[server.name] == nil { return .filesDenied }
-        if launch.hasFile { return launch.mayRevertChanges && !server.isSentinel ? .commandLine : nil }
+        if launch.hasFile {
+            if server.isSentinel { return nil }
+            if launch.mayRevertChanges { return .commandLine }
+            let mayHaveMoved =
+                launch.changes.mayIncludeSettings && files.serversWithMovableDirectory.contains(server.name)
+            return mayHaveMoved ? .relativeDirectory : nil
+        }
         let mayHaveChanged =
             launch.changes.mayIncludePasswords || launch.changes.mayIncludeRole && elections.sentinels.isEmpty
         return mayHaveChanged ? .commandLine : nil
@@ -76,6 +82,7 @@ extension Outlook {
         }
         restart.server.status.settings.merge(settings.running) { $1 }
         guard launch.hasFile else { return restart }
+        restart.server.missingCommands.formUnion(launch.newlyRenamedCommands.intersection(DetailQuery.requiredCommands))
 
         for (name, running) in settings.running {
             let lines = settings.lines[name]
@@ -105,7 +112,8 @@ extension Outlook {
         -> [Concern]
     {
         var concerns = startup(of: restart) + location(of: restart, for: server)
-        concerns += [role(of: restart, for: server), data(of: restart, for: server)].compactMap(\.self)
+        concerns += [role(of: restart, for: server), data(of: restart, for: server), commands(of: server)]
+            .compactMap(\.self)
 
         // A replica has to be fit for a later promotion, so it is judged as a master, too.
         let upstream = server.status.master.map { NodeName($0) } ?? server.name
@@ -198,6 +206,17 @@ extension Outlook {
             default:
                 return Self.isUntested(name) ? concern(nil, name) : nil
             }
+        }
+    }
+
+    /// A command that clients or the AOF may need; its counter does not show under which name it was called.
+    private func commands(of server: ModelledServer) -> Concern? {
+        guard let launch = files.launches[server.name] else { return nil }
+        let needed = launch.newlyRenamedCommands.subtracting(server.missingCommands).filter {
+            launch.changes.includes(command: $0) || DetailQuery.requiredCommands.contains($0)
+        }
+        return needed.min().map {
+            Concern(gap: .renamedCommand, node: server.name, setting: "rename-command", value: $0.uppercased())
         }
     }
 

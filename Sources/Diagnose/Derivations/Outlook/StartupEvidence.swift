@@ -51,12 +51,15 @@ struct StartupEvidence: Sendable {
     let serversWithProcess: Set<NodeName>
     /// The servers that are writing their first AOF, without which they would start empty.
     let serversWithoutAOF: Set<NodeName>
+    /// The servers that allow CONFIG SET dir, and whose file has no absolute `dir` to compare with the present one.
+    let serversWithMovableDirectory: Set<NodeName>
     private(set) var aliases: [String: NodeName] = [:]
 
     init(_ db: Database) throws {
         launches = try ServerLaunch.all(in: db)
         serversWithProcess = try Set(db.nodeNames("SELECT node FROM host_process"))
         serversWithoutAOF = launches.isEmpty ? [] : try Set(db.nodeNames(Self.missingAOFs))
+        serversWithMovableDirectory = launches.isEmpty ? [] : try Set(db.nodeNames(Self.movableDirectories))
         guard !launches.isEmpty else { return }
 
         let names = Self.names.map { "'\($0)'" }.joined(separator: ", ")
@@ -88,6 +91,12 @@ struct StartupEvidence: Sendable {
     private static let missingAOFs = """
         SELECT f.node FROM data_file AS f JOIN persistence AS p ON p.node = f.node AND p.aof_enabled
         WHERE f.kind IN ('aof', 'aof-manifest') GROUP BY f.node HAVING min(f.state = 'missing')
+        """
+
+    private static let movableDirectories = """
+        SELECT node FROM runs_from
+        EXCEPT SELECT node FROM config WHERE name = 'dir' AND origin <> 'live' AND value GLOB '/*'
+        EXCEPT SELECT node FROM config WHERE name = 'enable-protected-configs' AND origin = 'live' AND value = 'no'
         """
 
     private static let sharedDataFiles = """

@@ -28,6 +28,9 @@ package struct RuntimeChanges {
     /// Whether ACL SETUSER or ACL DELUSER has certainly run.
     package var includesUsers: Bool { hasRun(Self.userCommands) }
 
+    /// Whether a command or one of its subcommands has certainly run.
+    func includes(command name: String) -> Bool { commands.contains { $0.prefix { $0 != "|" } == name } }
+
     private var isIncomplete: Bool { commands.isEmpty || hasRun(["config|resetstat"]) }
 
     private func hasRun(_ names: [String]) -> Bool { !commands.isDisjoint(with: names) }

@@ -13,13 +13,15 @@ struct ServerLaunch: Sendable {
     let isLocal: Bool
     /// Whether the file is older than the process, so that the server has loaded its present contents.
     let isFileUnchanged: Bool
+    /// The commands that the file renames, unless the server is known to have loaded those lines.
+    let newlyRenamedCommands: Set<String>
     let changes: RuntimeChanges
     private let commandLine: CommandLineSize
     /// The settings in the arguments of a container; nil if they are unknown, as with a start script.
     private let containerArguments: [Substring]?
 
     private static let sql = """
-        SELECT r.node, r.file, iif(f.complete, r.origin, NULL) AS origin, f.is_local, n.role,
+        SELECT r.node, r.file, iif(f.complete, r.origin, NULL) AS origin, f.is_local, f.renamed_commands, n.role,
             f.age_seconds >= n.uptime_seconds AS is_unchanged, p.platform, p.arguments, h.argument_bytes,
             iif(h.node IS NULL, NULL, (SELECT value FROM info WHERE node = r.node AND field = 'executable')) AS binary,
             (SELECT max(value = 'systemd') FROM config WHERE name = 'supervised' AND node = r.node) AS is_supervised
@@ -43,6 +45,8 @@ struct ServerLaunch: Sendable {
         isContainer = row.text("platform") != nil
         isLocal = row.number("is_local") == 1
         isFileUnchanged = row.number("is_unchanged") == 1
+        let renamed = isFileUnchanged ? nil : row.text("renamed_commands")
+        newlyRenamedCommands = Set(renamed?.split(separator: " ").map(String.init) ?? [])
         changes = try RuntimeChanges(of: row["node"], in: db)
         containerArguments = row.text("arguments")?.split(separator: " ")
         commandLine = CommandLineSize(

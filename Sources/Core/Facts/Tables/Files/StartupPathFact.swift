@@ -8,7 +8,7 @@ package struct StartupPathFact: Fact {
     package var node: NodeName
     /// The directive that names it, or config-file.
     package var setting: PublicText
-    /// The path; for a permission, that of the file or directory which lacks it. NULL for bind.
+    /// The path, or NULL for bind; for a permission, the path of the file or directory that lacks it.
     package var path: PathText?
     /// For bind, the address.
     package var address: AddressText?

@@ -52,6 +52,8 @@ package enum OutlookGap: String, Sendable, CaseIterable, FactConvertible {
     case undiscovered
     case votesUnknown = "votes_unknown"
     case commandLine = "command_line"
+    case relativeDirectory = "relative_directory"
+    case renamedCommand = "renamed_command"
     case untestedSetting = "untested_setting"
     case differentUser = "different_user"
     case credentialsUnknown = "credentials_unknown"
