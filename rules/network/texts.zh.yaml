@@ -520,8 +520,7 @@ unreachable-from-here:
         - 让节点宣告客户端连接它时所用的地址。在其他每个节点上，用各自的地址重复此操作。
     route:
       title: 本机的客户端得到的地址无法连接主节点
-      message: "{sender}主节点地址是 {address}，从本机无法连接"
-      cause: "{failure}"
+      message: "{sender}主节点地址是 {address}，从本机无法连接：{failure}"
       impact: 本机的客户端无法读写该主节点的键。其他网络中的客户端可能不受影响。
       fix:
         - 从应用所在的主机测试该地址。如果那里能连通，请从那台主机扫描。

@@ -130,8 +130,7 @@ cases:
       -- Without a sign of life, the master may simply be down.
       WHERE o.question = 'clients' AND o.obstacle = 'no_route' AND (n.state = 'answered' OR m.node IS NOT NULL)
       GROUP BY o.node
-    message: "{sender} the master {address}, which can't be reached from this host"
-    cause: "{failure}"
+    message: "{sender} the master {address}, which can't be reached from this host: {failure}"
     impact: "Clients on this host can't read or write the keys of that master. Clients in another network may work."
     evidence: [{ source: "connect to {address}", text: "{failure}" }]
     fix:

@@ -17,8 +17,7 @@ sql: |
   GROUP BY c.origin
 message: "{replica:node} cannot sync"
 cause: "{master:node} requires a password and the replica has no masterauth"
-impact: >-
-  The replica no longer receives writes from {master:node}. If the master fails, the replica may not be promoted.
+impact: "The replica receives no writes, and may not be promoted."
 explain: |
   A replica fetches its data over an ordinary client connection to its master. requirepass is the password that a node
   requires from clients; masterauth is the password that it sends when it connects to a master itself. Setting only

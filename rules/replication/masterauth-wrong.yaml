@@ -17,8 +17,7 @@ sql: |
   WHERE c.purpose = 'replication' AND c.result IN ('wrong_password', 'no_password_wanted')
 message: "{replica:node} cannot sync"
 cause: "{master:node} {why}"
-impact: >-
-  The replica no longer receives writes from {master:node}. If the master fails, the replica may not be promoted.
+impact: "The replica receives no writes, and may not be promoted."
 words:
   why:
     no_masteruser: rejects the replica, which lacks the masteruser setting that the other nodes have

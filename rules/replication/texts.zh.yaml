@@ -249,7 +249,7 @@ masterauth-missing:
   title: 从节点未设置 masterauth，无法同步
   message: "{replica:node} 无法同步"
   cause: "{master:node} 要求密码，而从节点没有设置 masterauth"
-  impact: 从节点不再接收 {master:node} 的写入。如果主节点失效，该从节点可能无法晋升。
+  impact: 从节点收不到写入，而且可能无法晋升。
   explain: "从节点通过一条普通的客户端连接从主节点获取数据。requirepass 是节点要求别人提供的密码；masterauth 是节点自己连接主节点时发送的密码。只设置 requirepass，就会把从节点挡在门外。\
     已经建立的复制连接不会断开，所以一开始什么也不会发生：等到连接断开或从节点重启，问题才会暴露。在此期间 CLUSTER NODES 和 cluster_state 看起来一切正常，因为节点之间的集群总线不使用密码。\
     从节点会不断重连：7.0.15 没有任何停顿（每秒 3500 个连接），更旧的版本每秒一次。手动查看：从节点上 INFO replication 显示 master_link_status:down，\
@@ -266,7 +266,7 @@ masterauth-wrong:
   title: 从节点的密码无法通过主节点的认证
   message: "{replica:node} 无法同步"
   cause: "{master:node} {why}"
-  impact: 从节点不再接收 {master:node} 的写入。如果主节点失效，该从节点可能无法晋升。
+  impact: 从节点收不到写入，而且可能无法晋升。
   words:
     why:
       no_masteruser: 拒绝它的认证，因为它缺少其他节点都有的 masteruser

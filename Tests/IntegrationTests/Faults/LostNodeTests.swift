@@ -7,7 +7,7 @@ extension RealClusters {
     @Suite struct LostNodeTests {
         @Test("a lost replica orphans its master, and losing that master takes the shard down; one problem each")
         func shard() async throws {
-            try await TestCluster.with(nodeTimeout: 2_000) { cluster in
+            try await TestCluster.with(nodeTimeout: 2_000, settings: ["save 3600 1"]) { cluster in
                 let shard = try cluster.shards()[1]
                 let witness = [try cluster.masters()[0].name]
                 shard.replicas[0].kill()

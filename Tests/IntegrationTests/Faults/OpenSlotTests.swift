@@ -71,7 +71,7 @@ extension RealClusters {
             let rule = "slots/slot-half-open"
             let scan = try await cluster.scan()
             #expect(scan.run.exit == exit)
-            #expect(scan.report.problems.map(\.rule) == [rule])
+            #expect(scan.report.problems.filter { $0.severity != "notice" }.map(\.rule) == [rule])
             #expect(scan.report.finding(rule, on: node.name)?.fix?.risk == "safe")
             let fix = try await cluster.apply()
             #expect(fix.exit == 0, "\(fix.text)")

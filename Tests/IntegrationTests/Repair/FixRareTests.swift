@@ -123,9 +123,12 @@ extension RealClusters {
                 let fix = try await cluster.doctor(["fix"] + cluster.names + ["--apply", "--yes"])
                 #expect(fix.exit == 0, "\(fix.text)")
                 #expect(try liar.ask("CONFIG", "GET", "cluster-announce-port")["cluster-announce-port"]?.string == "0")
-                for member in cluster.members {
-                    let seen = Set(try cluster.view(of: member).nodes.compactMap(\.endpoint))
-                    #expect(seen == Set(cluster.members.map(\.endpoint)), "\(member.name)")
+                // Gossip that was sent before the repair may still arrive after it.
+                try await wait(for: "each node to list all addresses") {
+                    try cluster.members.allSatisfy { member in
+                        try Set(cluster.view(of: member).nodes.compactMap(\.endpoint))
+                            == Set(cluster.members.map(\.endpoint))
+                    }
                 }
                 let undo = try await cluster.doctor("fix", "--undo", "--yes")
                 #expect(undo.exit == 0, "\(undo.text)")

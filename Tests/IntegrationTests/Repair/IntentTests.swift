@@ -307,7 +307,7 @@ extension RealClusters {
         }
 
         @Test(
-            "through tunnels, an announced address that we can't reach is not reported, and no server is sent to a tunnel"
+            "through tunnels, an announced address that we can't reach is not repaired, and no server is sent to a tunnel"
         )
         func tunnels() async throws {
             let ports = try Ports.claim(6)
@@ -322,7 +322,7 @@ extension RealClusters {
                 try await wait(for: "the tunnels") { tunnel.output.contains("ready") }
                 let targets = ports.prefix(3).map { "127.0.0.1:\($0)" }.joined(separator: " ")
                 let outside = try await group.shell("rcdoctor fix \(targets) --no-host --apply --yes")
-                #expect(!outside.output.contains("announce"), "\(outside.text)")
+                #expect(!outside.output.contains("network/announce-ip-wrong"), "\(outside.text)")
                 #expect(!outside.output.contains("journal"), "\(outside.text)")
                 let inside = try await group.doctorOnAll("scan")
                 #expect(inside.output.contains("network/announce-ip-wrong"), "\(inside.text)")

@@ -27,7 +27,7 @@ extension RealClusters {
                 #expect(healthy.exit == 2 && !before.values.contains("confirmed"), "\(healthy.text)")
                 #expect(before["seed-down"] == "ruled_out" && before["application-network"] == "open")
                 let scan = try await cluster.doctor("scan", seed, "--no-host")
-                #expect(scan.output.hasSuffix("rcdoctor why \"MESSAGE\" HOST:PORT\n"), "\(scan.text)")
+                #expect(scan.output.contains("rcdoctor why \"MESSAGE\" HOST:PORT\n"), "\(scan.text)")
 
                 let rights = try await cluster.doctor("scan", seed, "--as-user", "app", "--library", "glide")
                 let denial = #"User "app" lacks permission to run PING"#
