@@ -9,6 +9,16 @@ tests:
       node: [{ node: "127.0.0.1:9001", host: 127.0.0.1, state: answered, auth_required: 0 }]
       placement: [{ node: "127.0.0.1:9001", loopback: 1 }]
     expect: []
+  - name: two servers reached by their Unix sockets, of which one also has a port
+    given:
+      node:
+        - { node: /run/a.sock, state: answered, auth_required: 0 }
+        - { node: /run/b.sock, state: answered, auth_required: 0, tls_port: 6380 }
+      placement: [{ node: /run/a.sock, loopback: 0 }, { node: /run/b.sock, loopback: 0 }]
+      config:
+        - { node: /run/a.sock, name: protected-mode, value: "no", origin: live }
+        - { node: /run/a.sock, name: bind, value: "* -::*", origin: live }
+    expect: [{ node: /run/b.sock }]
   - name: a password is needed, or nobody knows
     given:
       node:

@@ -13,6 +13,7 @@ sql: |
   LEFT JOIN acl_user AS u ON u.node = n.node AND u.user = 'default' AND u.origin = 'live'
   WHERE n.state = 'answered'
     AND COALESCE(n.auth_required = 0, u.is_on AND u.nopass AND u.dangerous)
+    AND NOT (is_unix_socket(n.node) AND COALESCE(n.plain_port, n.tls_port) IS NULL)
     -- A server with only a TLS port requires a client certificate, unless tls-auth-clients allows other clients.
     AND NOT (n.plain_port IS NULL AND n.tls_port IS NOT NULL AND n.node IN (
       SELECT c.node FROM config AS c WHERE c.name = 'tls-auth-clients' AND c.origin = 'live' AND c.value = 'yes'))
@@ -36,7 +37,7 @@ evidence:
   - { node: node, config: requirepass }
   - { node: node, config: bind }
 falsepositives:
-  - "A test environment on loopback addresses."
+  - "A test environment on loopback addresses, or a server that listens only on a Unix socket."
   - "A deliberately isolated network, such as that of a container. Mute the finding with that reason."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
@@ -69,6 +70,7 @@ cases:
       WHERE n.state = 'answered' AND n.auth_required = 0
         AND n.node NOT IN (SELECT p.node FROM acl_password AS p WHERE p.user = 'default' AND p.origin = 'live')
         AND NOT binds_only_loopback(b.value)
+        AND NOT (is_unix_socket(n.node) AND COALESCE(n.plain_port, n.tls_port) IS NULL)
         AND NOT (n.plain_port IS NULL AND n.tls_port IS NOT NULL AND n.node IN (
           SELECT c.node FROM config AS c WHERE c.name = 'tls-auth-clients' AND c.origin = 'live' AND c.value = 'yes'))
     message: >-

@@ -186,6 +186,22 @@ extension RealClusters {
             }
         }
 
+        @Test("the files of a server that has only a Unix socket are read", arguments: [false, true])
+        func onlySocket(losesKeys: Bool) async throws {
+            let settings = ["save 3600 1", "unixsocket s"]
+            try await TestCluster.withDaemons(nodes: 1, settings: { _ in settings }) { group in
+                try group[0].writeKeys(count: 50, prefix: "key")
+                try group[0].execute("CONFIG", "SET", "port", "0")
+                if losesKeys { try group[0].appendToConfig("appendonly yes") }
+                let report = try ScanReport(try await group.doctor(["scan", group[0].directory.file("s"), "--json"]))
+                report.expect("restart", is: losesKeys ? "no" : "yes")
+                #expect(report.findings(of: "auth/default-user-open-and-exposed").isEmpty)
+
+                #expect(try await group[0].restartCleanly())
+                #expect(try group[0].keyCount() == (losesKeys ? 0 : 50))
+            }
+        }
+
         @Test("a difference without a consequence is a notice, and the answer stays yes")
         func harmlessDifference() async throws {
             try await withPair(["save 3600 1"]) { group in

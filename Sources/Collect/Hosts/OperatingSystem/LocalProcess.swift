@@ -32,7 +32,7 @@ struct LocalProcess: Sendable {
         let executable = files.link("/proc/\(pid)/exe").map(FilePath.name)
         guard
             own.contains(where: { $0.port == node.endpoint.port })
-                || own.isEmpty && Self.titleMatches(pid: pid, files: files, port: node.endpoint.port)
+                || own.isEmpty && Self.titleMatches(node, pid: pid, files: files)
         else { return nil }
         self.node = node.name
         self.pid = pid
@@ -41,11 +41,13 @@ struct LocalProcess: Sendable {
         dataDirectory = node.config?["dir"]?.text
     }
 
-    /// Whether the process title names the port, as in `redis-server *:7000 [cluster]`.
+    /// Whether the process title names the node's port, as in `redis-server *:7000 [cluster]`, or its only socket.
     ///
     /// Unlike its descriptors, the title of another user's process is readable.
-    private static func titleMatches(pid: Int, files: FileTree, port: Int) -> Bool {
-        address(of: pid, files: files)?.hasSuffix(":\(port)") ?? false
+    private static func titleMatches(_ node: NodeSample, pid: Int, files: FileTree) -> Bool {
+        guard let title = address(of: pid, files: files) else { return false }
+        guard HostKind(node.endpoint.host) == .unixSocket else { return title.hasSuffix(":\(node.endpoint.port)") }
+        return title == "unixsocket:\(node.config?["unixsocket"]?.text ?? node.endpoint.host)"
     }
 
     private static func address(of pid: Int, files: FileTree) -> Substring? {
