@@ -92,11 +92,23 @@ extension RealClusters {
                     }
                 }
                 try await create(on: hosts)
-                try await wait(for: "all nodes to meet") {
-                    try await views(on: hosts).count { $0.contains(" connected") } == 36
+                // A node that hears of a peer only under its loopback address would never meet it.
+                let meetings = Self.nodes.flatMap { node in
+                    Self.nodes.filter { $0 != node }.map {
+                        "redis-cli -u redis://\(node) CLUSTER MEET \($0.replacing(":", with: " "))"
+                    }
+                }
+                try await hosts.shell(meetings.joined(separator: "\n"))
+                try await wait(for: "all nodes to meet, and to know the slots of the three masters") {
+                    let views = try await views(on: hosts)
+                    let withSlots = views.count { $0.contains(" connected ") }
+                    return views.count == 36 && views.allSatisfy { $0.contains(" connected") } && withSlots == 18
                 }
                 let report = try await hosts.scan([Self.nodes[0]])
-                #expect(report.serious == [rule], "\(report.overview)")
+                // Gossip decides whether clients already get a loopback address, which is then a consequence.
+                let announced = "topology/loopback-in-multihost"
+                #expect(report.serious.subtracting([announced]) == [rule], "\(report.overview)")
+                #expect(report.findings(of: announced).allSatisfy { $0.causedBy != nil }, "\(report.overview)")
 
                 // The advice is for one node at a time.
                 for _ in Self.nodes {
