@@ -5,6 +5,9 @@
 # cause the finding. Finding A explains finding B if A breaks a capability in the `symptom_of` list of B, or a direct or
 # indirect dependency of that capability. Both findings must concern the same node, link, shard or slots.
 #
+# A capability with the key `witness` fails by degrees, so no symptom must follow from any one fault. A then explains B
+# only if the two findings have one of the listed witnesses in common.
+#
 # For example, a full disk explains a failed save on the same host. A missing password explains a broken replication
 # link, a stale replica and a blocked failover. The rules do not have to name each other. See docs/internals/causes.md.
 
@@ -16,17 +19,24 @@ process:
   meaning: the server is running
 speed:
   meaning: the server responds without delay
+  witness: [command, share, time]
+execution:
+  meaning: commands run as fast as their data allows
+  witness: [command, share]
 responses:
   meaning: the server responds at all
   needs: [process]
 memory:
   meaning: there is room for new data
+  witness: [share]
 disk:
   meaning: the server can write its files
 saved_settings:
   meaning: the running settings are those of the config file
+  witness: [topic]
 equal_settings:
   meaning: the node has the same settings as the other nodes
+  witness: [topic]
 saved_passwords:
   meaning: the config files have passwords that match each other and the running nodes
 
@@ -91,9 +101,13 @@ routing:
   meaning: clients send each command to the master that owns its key
 balance:
   meaning: load is spread over the masters
+  witness: [client, share]
 sessions:
   meaning: clients keep their connections
+  witness: [client, time]
 timely_replies:
   meaning: clients get replies before their timeouts expire
+  witness: [client, time]
 commands:
   meaning: commands succeed
+  witness: [topic]

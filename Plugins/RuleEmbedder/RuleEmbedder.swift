@@ -58,7 +58,7 @@ struct RuleEmbedder {
             let archives: KeyValuePairs = [
                 "rules": RuleArchive.text(of: rules.map(dependencies.completing).map(addingTableUsage)),
                 "ids": RuleArchive.text(of: rules.map(\.id)),
-                "dependencies": RuleArchive.text(of: dependencies.needs),
+                "dependencies": RuleArchive.text(of: dependencies),
                 "chineseTexts": RuleArchive.text(of: texts),
                 "examples": RuleArchive.text(of: examples),
                 "symptoms": RuleArchive.text(of: symptoms),

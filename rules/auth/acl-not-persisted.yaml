@@ -1,5 +1,6 @@
 title: A node's running ACL users differ from its ACL or config file
 severity: warning
+basis: observation
 fix_kind: choice
 harm: later
 applies: ">=6.0"

@@ -1,12 +1,13 @@
 title: An ACL user differs between nodes
 severity: warning
+basis: observation
 blocks: [promotion]
 applies: ">=6.0"
 proved_by_files: true
 obstacles: [locked_out]
 key: [node, user]
 subjects: [node]
-topics: [NOPERM, EXECABORT, ERR, "{user}"]
+topics: [NOPERM, EXECABORT, "{user}", script_rejected]
 optional: [client, sentinel]
 sql: |
   WITH asked AS MATERIALIZED (

@@ -1,5 +1,6 @@
 title: A node's certificate is not valid for connections to other nodes
 severity: warning
+basis: observation
 blocks: [promotion]
 applies: ">=6.0"
 key: [node]

@@ -1,5 +1,6 @@
 title: A node's certificate does not cover the address that clients use
 severity: warning
+basis: observation
 applies: ">=6.0"
 for: cluster
 key: [node]

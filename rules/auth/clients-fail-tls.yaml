@@ -1,5 +1,6 @@
 title: Clients keep failing the TLS handshake
 severity: warning
+basis: observation
 client_effect: connections_fail
 key: [node]
 subjects: [node]
@@ -19,7 +20,10 @@ tables:
 confirm: 2s
 sql: |
   SELECT e.node AS node, e.file AS file, e.text AS text, e.recent_count AS times, k.why AS why, n.tls_port AS tls_port,
-    IIF(q.node IS NULL, 'error', NULL) AS severity
+    IIF(q.node IS NULL, 'error', NULL) AS severity,
+    -- The message names the client, which may be a Sentinel or a node whose own connection fails.
+    (SELECT MIN(host_of(c.origin)) FROM broken_connection AS c WHERE c.target = e.node AND instr(e.text, '(addr=' ||
+      host_of(c.origin) || ':')) AS client_host
   FROM log_event AS e
   JOIN node AS n ON n.node = e.node AND n.state = 'answered'
   JOIN known AS k ON e.text LIKE k.pattern
@@ -48,7 +52,7 @@ explain: |
   including a password, crossed the network unencrypted. A plain-text port treats a ClientHello as an inline command,
   and waits for the rest of the command.
 breaks: [sessions]
-explains: [traffic/idle-closed, traffic/closed-without-reply]
+may_cause: [traffic/idle-closed, traffic/closed-without-reply]
 evidence: [{ source: "{file}", text: "{text}" }]
 falsepositives:
   - "A scanner that tries versions and ciphers, or a health check that does not use TLS."
@@ -71,6 +75,7 @@ cases:
   alert:
     title: TLS handshakes fail
     severity: error
+    basis: observation
     key: [client, node]
     subjects: { node: node, client: about }
     sql: |
@@ -102,6 +107,7 @@ cases:
   plain_to_tls:
     title: A client connects to a TLS port without TLS
     severity: error
+    basis: observation
     key: [client, node]
     subjects: { node: node, client: about }
     sql: |
@@ -130,6 +136,7 @@ cases:
   tls_to_plain:
     title: "A node does not respond to a client's TLS handshake"
     severity: error
+    basis: observation
     key: [client, node]
     subjects: { node: node, client: about }
     sql: |
@@ -152,6 +159,7 @@ cases:
           - text: Point the client at the TLS port (tls-port). If the server has none, disable TLS in the client, for
               example with redis:// instead of rediss://.
   reported:
+    basis: observation
     sql: |
       SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'accept-failed' AND r.text LIKE '%SSL%'
@@ -166,6 +174,7 @@ cases:
   # Redis 7.2 lists the TLS ports for TLS clients.
   plain_redirects:
     title: TLS clients are redirected to plain-text ports
+    basis: observation
     for: cluster
     sql: |
       SELECT r.observer AS node, MIN(r.port) AS port

@@ -1,5 +1,6 @@
 title: The DEBUG or MODULE command is enabled for remote clients
 severity: notice
+basis: observation
 harm: later
 applies: ">=7.0"
 key: [node, what]

@@ -1,5 +1,6 @@
 title: Anyone on the network can run commands without a password
 severity: warning
+basis: observation
 harm: later
 proved_by_files: true
 key: [node]
@@ -61,6 +62,7 @@ fix:
 cases:
   protected_mode_off:
     title: Protected mode is off and there is no password
+    basis: observation
     optional: [acl_password]
     sql: |
       SELECT n.node AS node, IIF(b.value = '', '*', b.value) AS bind
@@ -101,6 +103,7 @@ cases:
               all remote clients and replicas.
   reported:
     title: A server is configured to replicate from a public internet address
+    basis: observation
     harm: now
     breaks: [replication]
     sql: |
@@ -118,6 +121,7 @@ cases:
   follows_stranger:
     title: An open server tries to replicate from a public internet address
     severity: critical
+    basis: observation
     harm: now
     client_effect: writes_fail
     key: [node, peer]
@@ -143,6 +147,7 @@ cases:
             run: REPLICAOF NO ONE
           - text: Set a password, treat the host or container as compromised, and check the data against a backup.
   in_files:
+    basis: observation
     optional: [runs_from]
     sql: |
       SELECT f.node AS node FROM config_file AS f
@@ -150,6 +155,7 @@ cases:
         AND f.node NOT IN (SELECT r.node FROM runs_from AS r)
   sentinel_file:
     title: A Sentinel accepts commands from the network without a password
+    basis: observation
     sql: |
       SELECT m.node AS node, MIN(f.file) AS file
       FROM sentinel_monitor AS m

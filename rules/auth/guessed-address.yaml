@@ -1,5 +1,7 @@
 title: A server that may belong to the deployment was not examined
 severity: notice
+basis: inference
+rests_on: the addresses and ports of the other servers
 key: [address]
 subjects: { address: about }
 sql: |

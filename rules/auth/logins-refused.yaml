@@ -1,5 +1,6 @@
 title: A client or replica has wrong or missing credentials
 severity: error
+basis: observation
 client_effect: logins_fail
 blocks: [promotion]
 key: [node, why]
@@ -61,7 +62,7 @@ explain: |
   counters also count clients that send no password. Only replicas send REPLCONF, so rejected REPLCONF calls reveal a
   replica that INFO replication does not list. ACL LOG (6.0+) and a capture identify the client.
   To check manually: compare two readings of INFO errorstats and INFO commandstats, and read ACL LOG.
-breaks: [redundancy, sessions]
+breaks: [sessions]
 evidence: [{ node: node, info: errorstat_NOAUTH }, { node: node, info: errorstat_WRONGPASS }]
 falsepositives:
   - "A scanner that tries passwords on an exposed port."
@@ -87,6 +88,7 @@ cases:
   unmeasured:
     title: A server has rejected many requests that had no password
     severity: notice
+    basis: observation
     client_effect: none
     blocks: []
     breaks: []
@@ -105,6 +107,7 @@ cases:
     blocks: []
     title: A client repeatedly fails to authenticate
     severity: warning
+    basis: observation
     key: [node, client]
     subjects: { node: node, client: client }
     topics: [WRONGPASS, NOAUTH, "{user}"]
@@ -136,7 +139,8 @@ cases:
           WHEN f.user = '<secret>' THEN 'password_as_user'
           WHEN f.is_on = 0 THEN 'disabled_user' ELSE 'wrong_password' END AS why,
         IIF(f.is_missing, f.node, NULL) AS without, IIF(f.is_missing, n.uptime_seconds, NULL) AS uptime_seconds,
-        IIF(f.is_on = 0, f.node, NULL) AS off_on, IIF(f.is_missing OR f.is_on = 0, NULL, f.node) AS strict
+        IIF(f.is_on = 0, f.node, NULL) AS off_on, IIF(f.is_missing OR f.is_on = 0, NULL, f.node) AS strict,
+        CAST(f.age AS INTEGER) AS last_seconds, p.ended_by = 'client' OR f.age > 300 AS is_over
       FROM failed AS f
       LEFT JOIN node AS n ON n.node = f.node
       LEFT JOIN past_failure AS p ON (p.node, p.name, p.client) = (f.node, 'auth', f.client)
@@ -170,6 +174,7 @@ cases:
     breaks: []
   wrong_password:
     title: A server rejects the credentials of a client
+    basis: observation
     key: [node, client]
     subjects: { node: node, client: client }
     optional: [traffic_pattern, flow, bus_node]
@@ -194,7 +199,7 @@ cases:
           WHEN (
             SELECT MIN(h.client <> l.client) FROM traffic_pattern AS h WHERE h.access_pattern = 'names_user'
               AND h.node = l.node
-          ) THEN 'no_user_name' ELSE 'none' END AS difference
+          ) THEN 'no_user_name' ELSE 'none' END AS difference, l.last_frame AS last_frame, l.is_over AS is_over
       FROM traffic_login AS l
       WHERE l.is_replica = 0 AND l.outcome = 'wrong_password'
         -- One or two wrong passwords may be typos, or may come from rcdoctor's own test of a replica's password.
@@ -215,9 +220,9 @@ cases:
           - text: Correct the user name and password of the application on {client}. If that host runs none of your
               applications, servers or Sentinels, block it in the firewall.
             if: not difference = accepted_elsewhere
-    breaks: [sessions]
   no_password:
     title: A client sends no password
+    basis: observation
     key: [node, client]
     subjects: { node: node, client: client }
     optional: [flow, bus_node]
@@ -234,7 +239,7 @@ cases:
               AND p.replies > p.errors AND p.first_frame < l.first_frame AND p.closed_by IS NOT NULL
           ) THEN 'reconnected'
           WHEN l.node IN (SELECT b.node FROM bus_node AS b) AND l.client IN (SELECT s.client FROM served AS s)
-          THEN 'required_only_here' ELSE 'none' END AS difference
+          THEN 'required_only_here' ELSE 'none' END AS difference, l.last_frame AS last_frame, l.is_over AS is_over
       FROM traffic_login AS l
       WHERE l.is_replica = 0 AND l.outcome = 'no_password'
         -- A single rejected connection from a replica's host is probably the replica, not an application.
@@ -255,8 +260,8 @@ cases:
           - text: Plan a repair that gives all nodes the same password.
             if: difference = required_only_here
             rcdoctor: fix {node}
-    breaks: [sessions]
   replica:
+    breaks: [redundancy, sessions]
     client_effect: none
     message: "A replica cannot authenticate to {node:node}"
     cause: "{why}"

@@ -1,5 +1,6 @@
 title: A node has a different password than the other nodes
 severity: warning
+basis: observation
 fix_kind: repair
 blocks: [promotion]
 proved_by_files: true

@@ -1,5 +1,6 @@
 title: A node has no password while the others have one
 severity: warning
+basis: observation
 fix_kind: repair
 blocks: [promotion]
 proved_by_files: true

@@ -1,5 +1,6 @@
 title: A running server's password differs from its config file
 severity: warning
+basis: observation
 fix_kind: repair
 harm: later
 blocks: [any_restart]
@@ -81,6 +82,7 @@ cases:
           - text: Move the password from the command line to the config file, before the next restart.
   overridden:
     title: A config file sets a password that has no effect
+    basis: observation
     fix_kind: choice
     blocks: []
     sql: |

@@ -1,5 +1,6 @@
 title: A node in protected mode refuses remote connections
 severity: error
+basis: observation
 client_effect: connections_fail
 blocks: [promotion]
 applies: ">=3.2"
@@ -66,6 +67,8 @@ cases:
   rejections:
     title: A node in protected mode rejects connections
     severity: warning
+    basis: inferred_cause
+    rests_on: the count of rejected connections, which gives no reason
     client_effect: none
     sql: |
       SELECT n.node AS node, i.total AS rejected, IIF(i.trend = 'growing', NULL, 'notice') AS severity
@@ -100,6 +103,7 @@ cases:
             config: protected-mode no
   in_files:
     title: Protected mode will refuse remote connections
+    basis: observation
     subjects: [node]
     client_effect: none
     optional: [runs_from]
@@ -127,10 +131,11 @@ cases:
       In Valkey and in Redis 7.0 or later, protected mode refuses all remote clients and replicas. In older versions,
       anyone on the network can run commands.
   capture:
+    basis: observation
     subjects: { node: node, client: about }
     sql: |
       SELECT l.client AS client, l.node AS node, SUM(l.count) AS connections, MIN(l.first_frame) AS first_frame,
-        l.stream AS stream
+        l.stream AS stream, MAX(l.last_frame) AS last_frame, MIN(l.is_over) AS is_over
       FROM traffic_login AS l
       WHERE l.outcome = 'protected'
       GROUP BY l.node

@@ -1,5 +1,6 @@
 title: A command that cluster tools need is renamed or disabled
 severity: warning
+basis: observation
 harm: later
 key: [node, what]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: The RDB file path points to a system location, which indicates an attack
 severity: critical
+basis: observation
 blocks: [promotion]
 key: [node]
 subjects: [node]
@@ -31,6 +32,7 @@ fix:
         read_only: true
 cases:
   reported:
+    basis: observation
     explains: [persistence/rdb-save-failing]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text

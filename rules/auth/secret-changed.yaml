@@ -1,5 +1,6 @@
 title: Pods run with different values of the same Secret
 severity: critical
+basis: observation
 fix_kind: repair
 blocks: [promotion, any_restart]
 key: [secret, entry]

@@ -208,6 +208,7 @@ protected-mode-denied:
     rejections:
       title: 处于保护模式的节点在拒绝连接
       message: "{node:node} 在拒绝连接，原因是保护模式，或者突发连接超过了 maxclients"
+      rests_on: "被拒绝连接的计数，其中没有拒绝的原因"
       impact: 保护模式会拒绝其他主机上的所有客户端和从节点。
       fix:
         - 在客户端所在主机上执行以下命令。如果原因是保护模式，应答为 DENIED。
@@ -309,6 +310,7 @@ tls-refused:
     bus:
       title: 到某个节点集群总线端口的 TLS 连接失败
       message: "{node:node} 无法通过集群总线与其他 {peers:number} 个节点通信，很可能是因为 TLS 握手失败"
+      rests_on: "能够建立却得不到应答的集群总线连接"
       impact: 该节点和其他节点互相认为对方已失效：主节点会被取代，从节点起不到保障作用。
       fix:
         - "用其他节点的 CA 文件 PEER_CA 验证该节点的证书。证书必须允许 clientAuth，该节点自己的 CA 文件也必须能验证\
@@ -317,6 +319,7 @@ tls-refused:
 guessed-address:
   title: 位于推测地址的服务器未被检查
   message: "{address} 可能是{sought}，但 rcdoctor 不会向推测的地址发送密码"
+  rests_on: "其他服务器的地址和端口"
   impact: 如果该服务器属于本部署，则报告不完整，修复也不会包含该服务器。
   words:
     sought:

@@ -1,5 +1,6 @@
 title: A TLS certificate has expired or expires soon
 severity: warning
+basis: observation
 applies: ">=6.0"
 key: [node]
 subjects: [node]
@@ -40,6 +41,7 @@ fix:
         run: CONFIG SET tls-cert-file {CERT_FILE}
 cases:
   loaded:
+    basis: observation
     key: [node, setting]
     sql: |
       WITH kind (name, setting) AS (

@@ -1,5 +1,6 @@
 title: Only some nodes use TLS for connections between nodes
 severity: warning
+basis: observation
 blocks: [promotion]
 proved_by_files: true
 applies: ">=6.0"
@@ -86,6 +87,7 @@ cases:
             set: tls-replication {usual}
   capture:
     severity: error
+    basis: observation
     key: [client, server]
     subjects: { server: about, client: about }
     sql: |

@@ -1,5 +1,6 @@
 title: TLS connections fail on one node but work on others
 severity: error
+basis: observation
 client_effect: connections_fail
 blocks: [promotion]
 applies: ">=6.0"
@@ -86,6 +87,8 @@ cases:
             server: log
   bus:
     title: TLS connections to the cluster bus port of a node fail
+    basis: inferred_cause
+    rests_on: cluster bus connections that open but get no reply
     client_effect: none
     for: cluster
     key: [node, bus_port]

@@ -1,5 +1,6 @@
 title: The ACL user for this scan lacks permissions
 severity: notice
+basis: observation
 applies: ">=6.0"
 key: [what]
 subjects: [node]

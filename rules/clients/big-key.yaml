@@ -1,5 +1,6 @@
 title: A key is very large
 severity: warning
+basis: observation
 key: [node, what]
 subjects: [node]
 sql: |
@@ -20,7 +21,7 @@ explain: |
   replies (COMMANDLOG). On all versions, a scan measures key sizes on masters that hold a small number of large keys.
   rcdoctor keys examines all keys and shows their names. Valkey 9.1.0 adds the pub/sub messages that a subscriber has
   received to the logged reply size of its next command, so a large PING or UNSUBSCRIBE reply is not a large key.
-breaks: [speed]
+breaks: [speed, execution]
 explains: [slots/migrate-big-key-stall]
 evidence:
   - { source: "{node:node} INFO keysizes", text: "{what}: {keys}, the largest at least {size} {unit}" }
@@ -37,6 +38,8 @@ fix:
           UNLINK.
 cases:
   logged:
+    basis: inference
+    rests_on: the size of a request or reply
     key: [node, direction, command]
     sql: |
       SELECT s.node AS node, IIF(s.kind = 'large-reply', 'reply', 'request') AS direction, s.command AS command,
@@ -53,6 +56,7 @@ cases:
     evidence:
       - { source: "{node:node} COMMANDLOG GET", text: "{command}: {times}, up to {size} bytes" }
   measured:
+    basis: observation
     sql: |
       -- Use the type names of INFO keysizes, such as "hashes", so that a key also listed there is reported only once.
       SELECT k.node AS node, k.kind || IIF(k.kind = 'hash', 'es', 's') AS what, k.kind AS kind, k.bytes AS bytes,

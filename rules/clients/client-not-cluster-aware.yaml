@@ -1,5 +1,7 @@
 title: A client keeps sending requests to the wrong node
 severity: error
+basis: inferred_cause
+rests_on: the rate of MOVED errors and of requests for the slot map
 applies: ">=6.2"
 for: cluster
 key: [node]
@@ -53,6 +55,8 @@ fix:
           needs the permissions +cluster|slots, +cluster|shards and +cluster|nodes.
 cases:
   never_asks:
+    basis: inferred_cause
+    rests_on: the absence of requests for the slot map in the capture
     key: [client]
     subjects: { node: about, client: about }
     parameters:
@@ -89,6 +93,7 @@ cases:
               needs the permissions +cluster|slots, +cluster|shards and +cluster|nodes.
   capture:
     severity: warning
+    basis: observation
     key: [client, node]
     subjects: { node: about, client: about }
     topics: ["{client}"]

@@ -1,5 +1,6 @@
 title: A node disconnects clients because they use too much memory
 severity: error
+basis: observation
 client_effect: disconnected
 blocks: [promotion]
 applies: ">=7.0"

@@ -1,5 +1,6 @@
 title: Clients of a node are paused
 severity: error
+basis: observation
 fix_kind: choice
 client_effect: requests_hang
 blocks: [promotion]

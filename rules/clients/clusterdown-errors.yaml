@@ -1,5 +1,6 @@
 title: Clients receive CLUSTERDOWN errors
 severity: critical
+basis: observation
 client_effect: cluster_down
 applies: ">=6.2"
 for: cluster
@@ -41,13 +42,15 @@ fix:
         rcdoctor: status {node}
 cases:
   capture:
+    basis: observation
     key: [node]
     subjects: { node: about }
     parameters:
       seconds: { default: 5, unit: s, meaning: time that a node may need after its start }
     sql: |
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
-        MIN(e.first_frame) AS first_frame, MIN(e.first_at) AS first_at
+        MIN(e.first_frame) AS first_frame, MIN(e.first_at) AS first_at,
+        MAX(e.last_frame) AS last_frame, MIN(e.is_over) AS is_over
       FROM traffic_error AS e
       WHERE e.code = 'CLUSTERDOWN' AND COALESCE(e.reason, '') <> 'Hash slot not served'
         -- A restarted node replies with CLUSTERDOWN until it has contacted its peers.
@@ -72,6 +75,7 @@ cases:
             rcdoctor: scan {node}
   reported:
     severity: error
+    basis: observation
     key: [node]
     subjects: [node, peer]
     sql: |

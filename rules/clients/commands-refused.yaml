@@ -1,11 +1,12 @@
 title: Clients keep sending commands that a node rejects
 severity: error
+basis: observation
 client_effect: requests_fail
 blocks: [promotion]
 applies: ">=6.2"
 key: [node, error]
 subjects: [node]
-topics: ["{error}"]
+topics: ["{error}", "{command}", "{meaning}"]
 confirm: 2s
 optional: [command_stat, config_drift]
 tables:
@@ -190,6 +191,7 @@ fix:
         run: CLIENT LIST TYPE normal
 cases:
   capture:
+    basis: observation
     key: [client, node, command, code]
     subjects: { node: about, client: about }
     topics: ["{code}"]
@@ -243,8 +245,10 @@ cases:
     symptom_of: []
   wrong_type:
     title: A client runs commands on keys of the wrong type
+    basis: observation
     key: [client, node, command]
     subjects: { node: about, client: about }
+    topics: ["{error}"]
     parameters:
       minimum: { default: 3, unit: refusals, meaning: minimum number of errors; fewer may be typos }
     sql: |
@@ -266,8 +270,10 @@ cases:
     symptom_of: []
   unknown_command:
     title: A client sends commands that the node does not recognize
+    basis: observation
     key: [client, node]
     subjects: { node: about, client: about }
+    topics: ["{error}"]
     parameters:
       minimum: { default: 3, unit: refusals, meaning: minimum number of errors; fewer may be typos }
     sql: |

@@ -1,5 +1,6 @@
 title: Clients open new connections at a high rate
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 confirm: 2s
@@ -43,6 +44,7 @@ fix:
         run: CLIENT LIST
 cases:
   capture:
+    basis: observation
     key: [client, node]
     subjects: { node: node, client: client }
     parameters:
@@ -74,6 +76,8 @@ cases:
           - text: Use a connection pool or persistent connections (pconnect in PHP) in the application on {client}.
   timeouts:
     title: A client times out and reconnects repeatedly
+    basis: inference
+    rests_on: connections that the client closed while it waited
     message: "{client} closed {timeouts:plural(connection)} to {node:node} while waiting for a reply, probably after a
       timeout"
     impact: "The requests fail or are retried, and each new connection adds load."

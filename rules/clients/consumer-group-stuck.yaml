@@ -1,8 +1,10 @@
 title: A consumer group is not processing its stream correctly
 severity: warning
+basis: observation
 data_loss: true
 key: [node, slot, kind]
 subjects: [node]
+topics: [stream]
 parameters:
   seconds: { default: 900, unit: s, meaning: how long an entry may stay pending or a group may stay idle }
 optional: [clock]
@@ -48,7 +50,7 @@ explain: |
   consumer are left to the application. A scan examines up to ten streams among the first 20,000 keys of a master. Each
   entry stays pending until its consumer sends XACK. An application that omits XACK works but leaks memory. On most
   versions, the loss of unread entries to trimming is no longer visible once the group reads again.
-explains: [memory/one-key-takes-most]
+may_cause: [memory/one-key-takes-most]
 evidence:
   - { source: "{node:node} XINFO GROUPS", text: "{consumers:plural(consumer)}, {pending:number} pending" }
   - { source: "{node:node} XINFO GROUPS", text: "lag {lag:number}" }
@@ -83,6 +85,8 @@ fix:
         if: kind = leak
 cases:
   never_acknowledged:
+    basis: inference
+    rests_on: the command statistics
     key: [node]
     optional: [consumer_group]
     sql: |

@@ -1,5 +1,6 @@
 title: The main thread of a node is saturated
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 optional: [config]
@@ -28,7 +29,8 @@ sql: |
     COALESCE(r.per_second, a.commands_per_second) AS commands_per_second,
     c.command AS command, c.amount * 1000 / c.count AS mean_us, c.percent AS share, c.client_host AS client_host,
     CASE WHEN c.client_host IS NOT NULL THEN 'client' WHEN c.node IS NOT NULL THEN 'command' ELSE '' END AS how,
-    IIF(s.window_ms < 1500, 'brief', NULL) AS "case", s.polling AS polling
+    IIF(s.window_ms < 1500, 'brief', NULL) AS "case", s.polling AS polling,
+    CAST(s.used * 100 AS INTEGER) AS share_percent
   FROM share AS s
   LEFT JOIN activity AS a ON a.node = s.node
   LEFT JOIN rate AS r ON (r.node, r.name) = (s.node, 'total_commands_processed')
@@ -52,7 +54,7 @@ explain: |
   The load can come from a few expensive commands or from many cheap ones. The commands_per_second value distinguishes
   the two cases. I/O threads offload network reads and writes, but not command execution. To check manually, watch
   used_cpu_user_main_thread and used_cpu_sys_main_thread in INFO cpu (6.2+), or run top -H on the host.
-breaks: [speed, balance]
+breaks: [speed]
 evidence:
   - source: "{node:node} INFO commandstats"
     text: "{command}: {share}% of total command time, {mean_us:number} µs per call"

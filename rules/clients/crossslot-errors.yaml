@@ -1,5 +1,6 @@
 title: Clients use keys from different slots in one command
 severity: warning
+basis: observation
 client_effect: requests_fail
 applies: ">=6.2"
 for: cluster
@@ -35,6 +36,7 @@ fix:
 cases:
   capture:
     severity: error
+    basis: observation
     key: [client, node]
     subjects: { node: about, client: about }
     topics: []

@@ -1,5 +1,6 @@
 title: A command blocked a node for a long time
 severity: error
+basis: observation
 key: [node]
 subjects: [node]
 tables:
@@ -17,7 +18,10 @@ sql: |
     -- Lower the severity if there was no stall in the last ten minutes, or if all stalls came from killed scripts.
     IIF(SUM(s.age_seconds <= 600) = 0 OR SUM(s.command GLOB 'eval*' OR s.command GLOB 'fcall*') = COUNT(*)
       AND COUNT(*) <= (SELECT TOTAL(k.calls - k.failed) FROM command_stat AS k
-        WHERE k.node = s.node AND k.command IN ('script|kill', 'function|kill')), 'warning', NULL) AS severity
+        WHERE k.node = s.node AND k.command IN ('script|kill', 'function|kill')), 'warning', NULL) AS severity,
+    s.command AS command, MAX(s.age_seconds + s.duration_us / 1000000) AS since_seconds,
+    MIN(s.age_seconds) AS last_seconds,
+    MIN(s.age_seconds) > MAX(60, 5 * (MAX(s.age_seconds) - MIN(s.age_seconds)) / COUNT(*)) AS is_over
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
   WHERE s.age_seconds <= 3600 AND s.duration_us / 500 >= COALESCE(n.node_timeout_ms, 15000)
@@ -39,8 +43,9 @@ explain: |
   down-after-milliseconds, a replica can be promoted, and the old master's last writes are lost. Commands that can block
   a node for this long include KEYS, FLUSHALL without ASYNC, DEL of a huge key, SORT, SUNION, LRANGE 0 -1 of long lists,
   and long-running scripts. To check manually, look at SLOWLOG GET (the third field, in microseconds).
-breaks: [speed, bus]
+breaks: [speed, execution]
 explains: [config/node-timeout-too-low]
+may_cause: [bus]
 evidence:
   - source: "{node:node} SLOWLOG GET"
     text: "{what} took {longest_ms} ms, {age_seconds:duration} ago; {times:plural(such stall)} in the last hour"
@@ -74,6 +79,7 @@ fix:
         if: what = save
 cases:
   capture:
+    basis: observation
     client_effect: requests_hang
     subjects: { node: node, client: about }
     parameters:
@@ -107,7 +113,7 @@ cases:
             WHERE p.kind = 'promoted' AND p.subject = b.node AND p.seconds > b.began_s) THEN 'promoted'
           WHEN MAX(e.kind = 'replaced') THEN 'replaced'
           WHEN MAX(e.kind = 'fail') THEN 'failed'
-          ELSE 'suspected' END AS outcome
+          ELSE 'suspected' END AS outcome, b.reply_frame AS reply_frame
       FROM blocked AS b
       JOIN suspicion AS e ON e.subject = b.node
         -- Gossip and Sentinel elections take time, so a node can be reported as down after its slow command has ended.
@@ -143,5 +149,7 @@ cases:
             if: command = EVAL EVALSHA EVAL_RO EVALSHA_RO FCALL FCALL_RO
           - text: Use BGSAVE instead of SAVE.
             if: command = SAVE
-    breaks: [speed, responses, routing]
-    explains: [clients/script-busy, traffic/dangerous-command, traffic/big-reply, traffic/old-master-address]
+    breaks: [speed, execution]
+    explains: []
+    may_cause: [responses, routing, clients/script-busy, traffic/dangerous-command, traffic/big-reply,
+      traffic/old-master-address]

@@ -1,23 +1,25 @@
 title: Key expiration or eviction stalls a node
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 optional: [info]
 confirm: 2s
 sql: |
   WITH spike AS (
-    SELECT l.node AS node, l.event AS what, l.last_ms AS ms FROM latency_event AS l
+    SELECT l.node AS node, l.event AS what, l.last_ms AS ms, l.age_seconds AS age_seconds FROM latency_event AS l
     WHERE l.event IN ('expire-cycle', 'expire-del', 'eviction-cycle', 'eviction-del', 'eviction-lazyfree')
       AND l.age_seconds <= 3600 AND l.last_ms >= 100
     UNION ALL
-    SELECT r.node, 'expire_share', NULL FROM rate AS r
+    SELECT r.node, 'expire_share', NULL, 0 FROM rate AS r
     WHERE r.name = 'expire_cycle_cpu_milliseconds'
       -- The short sample of a first scan can miss the expire cycle, so a backlog also leads to a second measurement.
       AND (r.per_second > 150 OR r.window_ms < 2000 AND EXISTS (SELECT 1 FROM info AS i
         WHERE i.node = r.node AND i.field = 'expired_stale_perc' AND i.value + 0 > 10))
   )
   SELECT s.node AS node, MIN(s.what) AS what, MAX(s.ms) AS longest_ms,
-    IIF(MIN(s.what) LIKE 'eviction%', 'eviction', 'expiry') AS how
+    IIF(MIN(s.what) LIKE 'eviction%', 'eviction', 'expiry') AS how,
+    MIN(s.age_seconds) AS last_seconds, MIN(s.age_seconds) > 600 AS is_over
   FROM spike AS s
   GROUP BY s.node
 message: "{node:node} has stalled while deleting {how}"

@@ -1,5 +1,6 @@
 title: The open file limit of a node is too low
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 sql: |
@@ -53,6 +54,7 @@ fix:
         if: in kubernetes
 cases:
   reported:
+    basis: observation
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'file-limit'

@@ -1,11 +1,12 @@
 title: A function library is missing or different on some masters
 severity: warning
+basis: observation
 fix_kind: choice
 applies: ">=7.0"
 for: cluster
 key: [library]
 subjects: [holder, node]
-topics: [ERR]
+topics: [fcall, fcall_ro]
 confirm: 2s
 sql: |
   WITH asked AS (

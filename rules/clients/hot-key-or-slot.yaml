@@ -1,5 +1,6 @@
 title: One key or slot receives a large share of the load
 severity: warning
+basis: observation
 applies: ">=8.0"
 confirm: 2s
 key: [node, slot]
@@ -20,7 +21,8 @@ sql: |
     FROM top AS t
     JOIN rate AS r ON r.node = t.node AND r.name = 'eventloop_duration_cmd_sum'
   )
-  SELECT s.node AS node, s.slot AS slot, CAST(s.slot_us * 100 / t.us AS INTEGER) AS percent, s.keys AS keys
+  SELECT s.node AS node, s.slot AS slot, CAST(s.slot_us * 100 / t.us AS INTEGER) AS percent, s.keys AS keys,
+    CAST(s.slot_us * 100 / t.us AS INTEGER) AS share_percent
   FROM top AS s
   JOIN total AS t ON t.node = s.node
   JOIN node AS n ON n.node = s.node AND n.role = 'master'
@@ -42,7 +44,7 @@ explain: |
   shows how much CPU time is unattributed.
 symptom_of: [balance]
 breaks: [balance]
-explains: [clients/cpu-saturated]
+may_cause: [clients/cpu-saturated]
 evidence:
   - source: "{node:node} CLUSTER SLOT-STATS ORDERBY CPU-USEC"
     text: "slot {slot}: {percent}% of the command time during the scan, {keys} keys"
@@ -65,6 +67,7 @@ fix:
           specific tags.
 cases:
   capture:
+    basis: observation
     subjects: { slots: slots, node: about }
     parameters:
       requests: { default: 1000, unit: requests, meaning: minimum number of requests in the capture }
@@ -95,7 +98,8 @@ cases:
         -- Without a hash tag, hardly any two busy keys share one of the 16384 slots.
         IIF(h.tagged * 2 > h.requests, 'tag', 'key') AS what,
         (SELECT c.client FROM traffic_command AS c WHERE c.node = h.node GROUP BY c.client
-          ORDER BY SUM(c.request_bytes + c.reply_bytes) DESC LIMIT 1) AS client
+          ORDER BY SUM(c.request_bytes + c.reply_bytes) DESC LIMIT 1) AS client,
+        IIF(h.by_requests, h.request_percent, h.byte_percent) AS share_percent
       FROM hot AS h
     message: "{what} on {node:node} accounts for {percent}% of {measure}"
     impact: The key can limit the throughput of its node. More nodes do not help, because one key can't be split among

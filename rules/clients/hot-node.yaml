@@ -1,5 +1,6 @@
 title: One node receives a disproportionate share of the requests
 severity: warning
+basis: observation
 for: cluster
 key: [node]
 subjects: [node]
@@ -45,6 +46,7 @@ fix:
           specific tags.
 cases:
   capture:
+    basis: observation
     parameters:
       requests: { default: 1000, unit: requests, meaning: minimum number of requests in the capture }
       rate: { default: 1000, unit: requests/s, meaning: "minimum request rate of a hot node" }

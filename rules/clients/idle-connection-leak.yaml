@@ -1,5 +1,7 @@
 title: Most connections to a node have been idle for over an hour
 severity: warning
+basis: inference
+rests_on: idle times, which a large connection pool has too
 key: [node]
 subjects: [node]
 sql: |
@@ -16,7 +18,7 @@ sql: |
       SELECT h.host FROM client AS h WHERE h.node = i.node AND h.kind = 'normal' AND h.idle_seconds >= 3600
         AND h.flags GLOB '*b*' IS NOT 1
       GROUP BY h.host ORDER BY COUNT(*) DESC, h.host LIMIT 1
-    ) AS client_host
+    ) AS client_host, i.idle * 100 / l.limit_clients AS share_percent
   FROM idle AS i
   LEFT JOIN client_load AS l ON l.node = i.node
   WHERE (i.idle >= 200 OR i.idle * 4 > l.limit_clients) AND i.idle * 2 > i.clients
@@ -29,7 +31,7 @@ explain: |
   clients behind a firewall that drops idle flows silently, and application instances that were killed. The server
   closes idle connections only if timeout is set. tcp-keepalive (300 seconds) detects dead peers, but not leaked
   connections. To check manually, read the idle field in CLIENT LIST.
-explains: [clients/maxclients-reached]
+may_cause: [clients/maxclients-reached]
 evidence:
   - source: "{node:node} CLIENT LIST"
     text: "{idle} of {clients} idle for an hour or more, the longest for {longest_seconds:duration}"

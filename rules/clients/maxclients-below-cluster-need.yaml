@@ -1,5 +1,6 @@
 title: maxclients barely covers the cluster's own connections
 severity: error
+basis: observation
 applies: ">=6.0"
 for: cluster
 key: [node]

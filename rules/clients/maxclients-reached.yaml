@@ -1,5 +1,6 @@
 title: A node has reached maxclients and rejects new connections
 severity: critical
+basis: observation
 client_effect: connections_fail
 blocks: [promotion]
 key: [node]
@@ -90,6 +91,7 @@ cases:
   nearly:
     title: A node is close to maxclients
     severity: warning
+    basis: observation
     client_effect: none
     optional: [rate]
     sql: |
@@ -110,9 +112,10 @@ cases:
     breaks: []
     explains: []
   capture:
+    basis: observation
     sql: |
       SELECT l.node AS node, SUM(l.count) AS connections, COUNT(DISTINCT l.client) AS hosts,
-        MIN(l.first_frame) AS first_frame
+        MIN(l.first_frame) AS first_frame, MAX(l.last_frame) AS last_frame, MIN(l.is_over) AS is_over
       FROM traffic_login AS l
       WHERE l.outcome = 'too_many_clients'
       GROUP BY l.node

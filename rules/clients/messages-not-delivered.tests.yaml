@@ -14,3 +14,13 @@ tests:
       node: [{ node: "h:1" }]
       probe: [{ kind: key-events, node: "h:1", ok: 0 }]
     expect: [{ case: notifications, node: "h:1" }]
+  - name: in a capture, PUBLISH returns 0 on a lone server, and on a cluster node
+    given:
+      traffic_pattern:
+        - { client: c, node: "a:1", access_pattern: unheard_publish, count: 105, first_frame: 4, stream: 0 }
+        - { client: c, node: "b:1", access_pattern: unheard_publish, count: 105, first_frame: 5, stream: 1 }
+      traffic_command:
+        - { client: c, node: "a:1", command: PUBLISH, replies: 105 }
+        - { client: c, node: "b:1", command: PUBLISH, replies: 105 }
+      bus_node: [{ node: "b:1" }]
+    expect: [{ case: capture, node: "a:1", count: 105 }]

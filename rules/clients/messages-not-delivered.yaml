@@ -1,5 +1,7 @@
 title: Consumers wait for messages that can't reach them
 severity: warning
+basis: inference
+rests_on: the command statistics and the last command of each subscriber
 key: [node, kind]
 subjects: [node]
 sql: |
@@ -30,6 +32,7 @@ fix:
           SUBSCRIBE."
 cases:
   notifications:
+    basis: observation
     optional: [probe]
     sql: |
       SELECT n.node AS node, 'notifications' AS kind
@@ -46,3 +49,30 @@ cases:
               or "KEA" for nearly all events.
             on: node.shard
             set: notify-keyspace-events {EVENT_FLAGS}
+  capture:
+    title: Published messages reach no subscriber
+    severity: notice
+    basis: observation
+    key: [node, client]
+    subjects: { node: node, client: about }
+    optional: [bus_node, redirect]
+    sql: |
+      SELECT h.node AS node, h.client AS client, h.count AS count, SUM(c.replies) AS calls,
+        h.first_frame AS first_frame, h.stream AS stream
+      FROM traffic_pattern AS h
+      JOIN traffic_command AS c ON c.client = h.client AND c.node = h.node AND c.command IN ('PUBLISH', 'SPUBLISH')
+      WHERE h.access_pattern = 'unheard_publish' AND h.count >= 10
+        -- In a cluster, the reply to PUBLISH counts only the subscribers of the same node.
+        AND (c.command = 'SPUBLISH'
+          OR h.node NOT IN (SELECT b.node FROM bus_node AS b UNION SELECT r.node FROM redirect AS r))
+      GROUP BY h.node, h.client
+      HAVING h.count * 4 >= SUM(c.replies)
+    message: >-
+      {count:number} of the {calls:plural(message)} that {client} published on {node:node} reached no subscriber
+    impact: "These messages are dropped, unless a subscriber is connected to a replica or to another cluster node."
+    evidence:
+      - { source: "{client} to {node:node}", text: "the reply is 0: frame {first_frame}, tcp.stream eq {stream}" }
+    fix:
+      - advice:
+          - text: Compare the channels that have subscribers with those that the application publishes to.
+            run: PUBSUB CHANNELS

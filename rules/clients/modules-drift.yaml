@@ -1,10 +1,11 @@
 title: A module is missing or has a different version on some nodes
 severity: warning
+basis: observation
 blocks: [promotion]
 applies: ">=4.0"
 key: [module]
 subjects: [node, holder]
-topics: [ERR, EXECABORT]
+topics: [EXECABORT, lacks_commands]
 sql: |
   WITH asked AS (
     SELECT c.node AS node FROM collection AS c
@@ -47,7 +48,8 @@ explain: |
   Modules add commands and data types. A replica without the module of its master can't read the replicated data. A
   master without the module rejects the module's commands. After a failover or resharding, keys end up on nodes that
   can't read them. To check manually, run MODULE LIST on each node.
-breaks: [replication, commands]
+breaks: [commands]
+may_cause: [replication]
 evidence:
   - source: MODULE LIST
     text: "{module} {version} on {holders} of {nodes} nodes, missing on {lacking}, another version on {different}"

@@ -1,5 +1,6 @@
 title: A client is running MONITOR on a node
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 sql: |

@@ -114,4 +114,4 @@ tests:
     given:
       traffic_error: [{ client: c, node: "h:1", command: SET, code: READONLY, count: 1, last_at: "2027-01-04T10:00Z" }]
       capture_quality: [{ last_at: "2027-01-04T10:01Z" }]
-    expect: [{ case: capture, severity: warning }]
+    expect: [{ case: capture, severity: notice }]

@@ -1,5 +1,6 @@
 title: Clients write to a replica
 severity: warning
+basis: observation
 client_effect: writes_fail
 applies: ">=6.2"
 key: [node]
@@ -10,8 +11,7 @@ words:
   how:
     stale: the clients treat the replica as the master
     reverted: "the replica was promoted manually, and Sentinel demoted it again"
-  why: { demoted: ". Earlier writes succeeded, which suggests that the node was demoted and the client still uses its
-           old connection or slot map" }
+  why: { demoted: ". Earlier writes succeeded, which suggests that the node was demoted" }
 explain: |
   After a failover the old master rejoins as a replica. Clients that are configured with its address, instead of
   querying a Sentinel or using a DNS name that points to the current master, keep writing to it and get READONLY. In a
@@ -26,6 +26,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 cases:
   cluster:
+    basis: observation
     for: cluster
     sql: |
       SELECT c.node AS node, c.total AS count, n.uptime_seconds AS uptime_seconds, n.role AS role
@@ -43,6 +44,7 @@ cases:
           - text: Make the clients send writes to the master, and refresh their slot map after a READONLY error.
   replication:
     severity: error
+    basis: observation
     for: replication
     subjects: { node: node, master: about }
     confirm: 2s
@@ -85,6 +87,7 @@ cases:
             run: CLIENT LIST TYPE normal
   capture:
     severity: error
+    basis: observation
     key: [client, node]
     subjects: { node: node, client: about }
     parameters:
@@ -98,7 +101,8 @@ cases:
         ), 'demoted', '') AS why,
         -- A capture on the old master's host can't show that the client moved on, only that its errors ended.
         IIF(SUM(e.count) < 3 AND MAX(JULIANDAY(e.last_at)) + :seconds / 86400.0
-          < (SELECT JULIANDAY(q.last_at) FROM capture_quality AS q), 'warning', NULL) AS severity
+          < (SELECT JULIANDAY(q.last_at) FROM capture_quality AS q), 'notice', NULL) AS severity,
+        MAX(e.last_frame) AS last_frame, MIN(e.is_over) AS is_over
       FROM traffic_error AS e
       WHERE e.code = 'READONLY'
         -- Ignore brief READONLY errors if the client then wrote to another node, which is normal after a failover.

@@ -1,5 +1,6 @@
 title: Clients are disconnected because their requests are too large
 severity: error
+basis: observation
 client_effect: disconnected
 blocks: [promotion]
 applies: ">=7.4"

@@ -1,11 +1,12 @@
 title: A client keeps getting permission errors
 severity: error
+basis: observation
 client_effect: requests_fail
 blocks: [promotion]
 applies: ">=6.0"
 key: [node, user, reason]
 subjects: [node]
-topics: [NOPERM, EXECABORT, ERR]
+topics: [NOPERM, EXECABORT, script_rejected]
 optional: [acl_user]
 tables:
   # Some client libraries cannot start without these commands, while other libraries ignore a NOPERM reply.
@@ -108,6 +109,7 @@ fix:
         run: ACL SAVE
 cases:
   capture:
+    basis: observation
     key: [client, node]
     optional: [flow, traffic_login]
     subjects: { node: node, client: about }
@@ -126,7 +128,8 @@ cases:
         -- Format the denied commands as rules for ACL SETUSER, such as +cluster|slots.
         GROUP_CONCAT(DISTINCT IIF(e.command = '(unknown)' OR e.denied IN ('key', 'channel', 'unknown')
           OR is_dangerous(e.command), NULL, '+' || REPLACE(LOWER(e.command), ' ', '|'))) AS grant,
-        GROUP_CONCAT(DISTINCT IIF(is_dangerous(e.command), e.command, NULL)) AS dangerous
+        GROUP_CONCAT(DISTINCT IIF(is_dangerous(e.command), e.command, NULL)) AS dangerous,
+        MAX(e.last_frame) AS last_frame, MIN(e.is_over) AS is_over
       FROM traffic_error AS e
       LEFT JOIN working AS w ON w.client = e.client AND w.last_frame > e.last_frame
       WHERE e.code = 'NOPERM' AND e.command NOT IN ('PSYNC', 'SYNC', 'REPLCONF') AND e.optional IS NOT 1

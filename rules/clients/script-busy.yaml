@@ -1,5 +1,6 @@
 title: A long-running script is blocking a node
 severity: critical
+basis: observation
 data_loss: true
 fix_kind: repair
 client_effect: requests_fail
@@ -14,7 +15,7 @@ sql: |
     IIF(s.live_replicas > 0, IIF(EXISTS (SELECT 1 FROM node AS o WHERE o.cluster_enabled = 1), 'failover', 'promote'),
       'shutdown') AS last_resort,
     CASE WHEN n.detail LIKE '%FUNCTION KILL%' THEN 'function' WHEN n.detail LIKE '%module%' THEN 'module'
-      ELSE 'script' END AS busy_with
+      ELSE 'script' END AS busy_with, 100 AS share_percent
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN shard AS s ON s.master = n.node
@@ -35,7 +36,7 @@ explain: |
   that has already written data can't be killed (UNKILLABLE), since its writes would be only partly applied;
   errorstat_UNKILLABLE (6.2+) counts such attempts. Split long scripts into several short calls. To check manually,
   confirm that commands return BUSY and that other nodes show no fail flag.
-breaks: [speed, replication]
+breaks: [speed, execution, replication]
 explains: [clients/event-loop-blocked]
 evidence:
   - { source: "{node:node}", text: "{detail}" }
@@ -77,6 +78,7 @@ fix:
 cases:
   capture:
     severity: error
+    basis: observation
     sql: |
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
         MIN(e.first_frame) AS first_frame,
@@ -84,7 +86,7 @@ cases:
           SELECT MIN(c.client) FROM traffic_command AS c
           WHERE c.node = e.node AND c.command IN ('EVAL', 'EVALSHA', 'EVAL_RO', 'EVALSHA_RO', 'FCALL', 'FCALL_RO')
             AND (c.replies < c.calls OR c.max_us >= 1000000)
-        ) AS culprit
+        ) AS culprit, MAX(e.last_frame) AS last_frame, MIN(e.is_over) AS is_over
       FROM traffic_error AS e
       WHERE e.code = 'BUSY'
       GROUP BY e.node
@@ -105,6 +107,7 @@ cases:
   unkillable:
     title: A script could not be killed because it had already written data
     severity: warning
+    basis: observation
     sql: |
       SELECT c.node AS node, c.total AS count, n.uptime_seconds AS uptime_seconds
       FROM counter AS c
@@ -126,6 +129,7 @@ cases:
   reported:
     title: A script has run for too long
     severity: error
+    basis: observation
     client_effect: none
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text

@@ -1,5 +1,6 @@
 title: Clients call scripts that are not loaded on a node
 severity: error
+basis: observation
 client_effect: requests_fail
 blocks: [promotion]
 applies: ">=6.2"
@@ -41,6 +42,7 @@ fix:
           and failovers.
 cases:
   capture:
+    basis: observation
     key: [client, node]
     subjects: { node: about, client: about }
     parameters:
@@ -49,7 +51,8 @@ cases:
         unit: refusals
         meaning: minimum number of errors; a few are normal after a restart or failover
     sql: |
-      SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame, '' AS why
+      SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame, '' AS why,
+        MAX(e.last_frame) AS last_frame, MIN(e.is_over) AS is_over
       FROM traffic_error AS e
       WHERE e.code = 'NOSCRIPT'
         AND NOT EXISTS (

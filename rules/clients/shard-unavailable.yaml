@@ -1,5 +1,6 @@
 title: A master does not serve its clients
 severity: critical
+basis: observation
 client_effect: requests_fail
 key: [master]
 subjects: [master]

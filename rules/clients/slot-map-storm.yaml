@@ -1,5 +1,6 @@
 title: Clients keep requesting the slot map
 severity: warning
+basis: observation
 applies: ">=7.0"
 confirm: 2s
 for: cluster
@@ -16,7 +17,8 @@ sql: |
     GROUP BY c.node
   )
   SELECT a.node AS node, COALESCE(a.per_second, 0) AS per_second, a.total AS calls,
-    k.clients AS clients, k.host AS host, k.library AS library, IIF(a.trend = 'unmeasured', 'average', '') AS period
+    k.clients AS clients, k.host AS host, k.library AS library, IIF(a.trend = 'unmeasured', 'average', '') AS period,
+    'cluster|slots,cluster|shards,cluster|nodes' AS commands
   FROM counter AS a
   LEFT JOIN asking AS k ON k.node = a.node
   -- rcdoctor itself requests the slot map a few times, and a first scan measures for only about 100 ms.
@@ -31,7 +33,7 @@ explain: |
   multiplied by the number of clients. To check manually, watch cmdstat_cluster|slots, |shards and |nodes in INFO
   commandstats.
 breaks: [balance]
-explains: [clients/cpu-saturated]
+may_cause: [clients/cpu-saturated]
 evidence:
   - { source: "{node} INFO commandstats", text: "cluster slots, shards and nodes: {calls:number} calls" }
   - { source: "{node} CLIENT LIST", text: "clients from {host}" }
@@ -51,6 +53,7 @@ fix:
           seconds.
 cases:
   capture:
+    basis: observation
     key: [client]
     subjects: { node: about, client: about }
     topics: ["{client}"]

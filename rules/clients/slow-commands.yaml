@@ -1,5 +1,6 @@
 title: A command is slow
 severity: warning
+basis: observation
 key: [node, command]
 subjects: [node]
 parameters:
@@ -28,7 +29,10 @@ sql: |
     IIF(s.command = 'publish' AND EXISTS (SELECT 1 FROM info AS i
       WHERE i.node = s.node AND i.field = 'pubsub_patterns' AND i.value + 0 > 5000), 'patterns', '') AS why,
     MIN(s.client_host) AS client_host, s.command AS command_name,
-    IIF(COUNT(DISTINCT s.client_host) = 1 AND COUNT(s.client_host) = COUNT(*), 'one', '') AS who
+    IIF(COUNT(DISTINCT s.client_host) = 1 AND COUNT(s.client_host) = COUNT(*), 'one', '') AS who,
+    MIN(s.age_seconds) AS last_seconds,
+    -- A command that recurs is not over between two of its calls.
+    MIN(s.age_seconds) > MAX(60, 5 * (MAX(s.age_seconds) - MIN(s.age_seconds)) / COUNT(*)) AS is_over
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
   LEFT JOIN costly_command AS c ON c.command = s.command
@@ -60,9 +64,9 @@ explain: |
   scripts get slower as the data grows. The slow log keeps commands that ran longer than slowlog-log-slower-than,
   excluding time spent waiting. In a capture the time is measured from the last byte of the request to the first byte of
   the reply. To check manually, run SLOWLOG GET 128.
-symptom_of: [speed]
+symptom_of: [execution]
 breaks: [speed]
-explains: [host/main-thread-waits]
+may_cause: [host/main-thread-waits, clients/cpu-saturated]
 evidence:
   - source: "{node:node} SLOWLOG GET"
     text: "{command}: {times} calls, longest {longest_ms} ms, most recent {age_seconds:duration} ago"
@@ -106,12 +110,13 @@ cases:
           - text: Find the client in the slow log, and make it use BGSAVE instead of SAVE.
             run: SLOWLOG GET 20
   capture:
+    basis: observation
     key: [client, node, command]
     subjects: { node: node, client: about }
     sql: |
       SELECT s.client AS client, s.node AS node, s.command AS command, COUNT(*) AS count,
-        CAST(MAX(s.ms) AS INTEGER) AS ms, MIN(s.request_frame) AS request_frame, MIN(s.reply_frame) AS reply_frame,
-        MIN(s.stream) AS stream, LOWER(s.command) AS command_name
+        CAST(MAX(s.ms) AS INTEGER) AS ms, s.request_frame AS request_frame, s.reply_frame AS reply_frame,
+        s.stream AS stream, LOWER(s.command) AS command_name
       FROM slow_request AS s
       WHERE s.ms >= :milliseconds AND s.unanswered IS NOT 1 AND s.cheap IS NOT 1
         -- Skip requests that were delayed by the network (a slow handshake, lost packets) or by a zero TCP window.

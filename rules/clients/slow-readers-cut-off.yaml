@@ -1,5 +1,6 @@
 title: Clients are disconnected for reading too slowly
 severity: error
+basis: observation
 client_effect: disconnected
 blocks: [promotion]
 key: [node]
@@ -44,7 +45,7 @@ explain: |
   256 MB, or 64 MB sustained for 60 seconds. To check manually, look for "overcoming of output buffer limits" in the
   log, or read client_output_buffer_limit_disconnections in INFO stats (7.0+).
 breaks: [sessions]
-explains: [replication/full-sync-loop]
+may_cause: [replication/full-sync-loop]
 evidence:
   - { source: "{node:node} log", text: "{text}" }
   - { node: node, info: client_output_buffer_limit_disconnections }
@@ -72,6 +73,7 @@ cases:
             if: not pubsub_raised
             set: client-output-buffer-limit "pubsub 256mb 64mb 60"
   capture:
+    basis: observation
     key: [client, server]
     subjects: { server: node, client: about }
     optional: [traffic_action]
@@ -102,6 +104,7 @@ cases:
             on: server
             set: client-output-buffer-limit "replica 1gb 512mb 300"
   reported:
+    basis: observation
     sql: |
       SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'client-buffer-overflow'

@@ -13,11 +13,14 @@ big-key:
     - 找出这些大键的名称。
     - 把每个大键拆成多个键。在此之前，请分批读取，并且只用 UNLINK 删除。
   cases:
-    logged: { message: "{node:node} 上可能有非常大的键：{command} 的{direction}最大达 {size:bytes}，共 {times:number} 次" }
+    logged:
+      message: "{node:node} 上可能有非常大的键：{command} 的{direction}最大达 {size:bytes}，共 {times:number} 次"
+      rests_on: "请求或应答的大小"
     measured: { message: "{node:node} 上有一个非常大的键：一个 {kind} 占 {bytes:bytes}" }
 client-not-cluster-aware:
   title: 客户端一再访问错误的节点
   message: "{node:node} 每秒用 MOVED 重定向 {per_second:number} 个请求{period}，很可能是因为客户端{how}"
+  rests_on: "MOVED 错误和槽映射请求的速率"
   impact: 每个这样的请求都需要多一次往返；如果客户端根本不懂 MOVED，请求就会失败。
   words:
     period: { average: （启动以来的平均值） }
@@ -34,6 +37,7 @@ client-not-cluster-aware:
   cases:
     never_asks:
       message: "客户端 {client} 收到了 {count:number} 次 MOVED，抓包中没有该客户端获取槽映射的请求"
+      rests_on: "抓包中没有槽映射请求"
       fix:
         - "使用客户端库的集群类，例如 RedisCluster 或 JedisCluster。其 ACL 用户需要 +cluster|slots、\
           +cluster|shards 和 +cluster|nodes 权限。"
@@ -166,6 +170,7 @@ connection-churn:
     timeouts:
       title: 客户端反复超时并重连
       message: "{client} 在等待应答时关闭了 {timeouts:number} 个到 {node:node} 的连接，很可能是因为超时"
+      rests_on: "客户端在等待期间关闭的连接"
       impact: 这些请求会失败或被重发，每个新连接都会增加负载。
       fix:
         - 查明应答延迟的原因。
@@ -305,6 +310,7 @@ hot-key-or-slot:
 idle-connection-leak:
   title: 大多数连接已空闲一小时
   message: "{node:node} 的 {clients:number} 个连接中有 {idle:number} 个已一小时没有任何请求，其中多数来自 {client_host}"
+  rests_on: "连接的空闲时间，而较大的连接池也是如此"
   impact: 每个连接都占用内存和一个文件描述符，并计入 maxclients。
   explain: "没有人关闭的连接会越积越多：应用为每个请求打开连接池，防火墙悄悄丢弃空闲连接，实例被杀死。只有设置了 timeout，服务器才会关闭它们。tcp-keepalive（300 秒）能发现已消失的对端，\
     发现不了被遗忘的连接。手动查看：CLIENT LIST 的 idle 字段。"
@@ -380,7 +386,7 @@ readonly-writes:
   words:
     role: { master: 主节点, replica: 从节点 }
     how: { stale: 它们把它当作主节点, reverted: "有人手动把它变成主节点，而 Sentinel 撤销了这一改变" }
-    why: { demoted: "。此前的写入是成功的，节点可能已被降级，而客户端仍在使用旧连接或旧的槽映射" }
+    why: { demoted: "。此前的写入是成功的，节点可能已被降级" }
   explain: "故障转移之后，旧的主节点回来时是从节点。如果客户端的设置中写死了它的地址，而不是向 Sentinel 查询，也不使用跟随主节点的域名，就会继续向它写入，并得到 READONLY。在集群中，\
     从节点改以 MOVED 应答；只有部分脚本中的写入例外。7.0 之前，脚本中的错误计为 ERR。手动查看：INFO errorstats 中的 errorstat_READONLY 不断增加；\
     ROLE 说明谁是主节点。"
@@ -579,15 +585,6 @@ slow-commands:
       fix:
         - 在慢日志中找到该客户端，让它用 BGSAVE 代替 SAVE。
     capture: { message: "{client} 的 {command} 让 {node:node} 花了 {ms} 毫秒：{count:number} 次" }
-slowlog-off:
-  title: 慢日志已关闭
-  message: "{node:node} 没有慢日志（{name} 为 {value}）"
-  impact: 出现延迟问题之后，就无法知道是哪条命令造成的。
-  explain: 慢日志是内存中的一个列表，记录最近执行超过 slowlog-log-slower-than 微秒的命令，几乎没有开销。负的阈值会关闭它，0 会记录全部命令，slowlog-max-len 0 则不保留任何记录。
-  fix:
-    - 记录超过 10 毫秒的命令，保留最近 128 条
-    - 写盘，使 {node} 重启后仍然有效
-    - 启用慢日志。
 user-cannot-start:
   title: 用户无权执行客户端库启动所需的命令
   message: "用户 {user} 在 {nodes:number} 个节点上无权执行 {commands}，{needs}"
@@ -612,6 +609,7 @@ wait-for-missing-replicas:
     capture:
       message: "{client} 的 WAIT 在 {node:node} 上通常耗时 {ms} ms（{count:number} 次调用），很可能是因为要求的从节点\
         数多于已同步的从节点数"
+      rests_on: "WAIT 所用的时间"
       impact: "每个后跟 WAIT 的写入都会被延迟，收到写入的从节点也可能少于应用的预期。"
       fix:
         - 对比应用传给 WAIT 的数量与在线的从节点数，然后调小该数量或增加从节点。
@@ -664,6 +662,7 @@ consumer-group-stuck:
   cases:
     never_acknowledged:
       message: "{node:node} 的客户端用 XREADGROUP 读取了 {reads:number} 次流，却从未用 XACK 确认"
+      rests_on: "命令统计"
       impact: 除非消费者使用 NOACK 读取，否则每个已投递的条目都会留在待确认列表中，内存不断增长。
       fix:
         - 让消费者处理完条目后发送 XACK；如果允许丢失条目，也可以用 NOACK 读取。
@@ -671,6 +670,7 @@ consumer-group-stuck:
 messages-not-delivered:
   title: 生产者和消费者用的不是同一个地方
   message: "{host} 在 {node:node} 上白白等待：混用了分片和普通的 pub/sub，SPUBLISH 只到达 SSUBSCRIBE，PUBLISH 只到达 SUBSCRIBE"
+  rests_on: "命令统计和每个订阅者的最后一条命令"
   impact: 什么也收不到，双方都没有错误。
   explain: 分片频道与同名的普通频道互不相通。
   fix:
@@ -680,3 +680,9 @@ messages-not-delivered:
       message: "一个订阅者在 {node:node} 上白白等待：它在等待键空间通知，而 notify-keyspace-events 为空"
       fix:
         - 启用订阅者需要的事件。EVENT_FLAGS 可以是 Ex（键过期）或 KEA（几乎所有事件）等。
+    capture:
+      title: 发布的消息没有到达任何订阅者
+      message: "{client} 在 {node:node} 上发布了 {calls:number} 条消息，其中 {count:number} 条没有到达任何订阅者"
+      impact: 除非有订阅者连接在从节点或其他集群节点上，否则这些消息会被丢弃。
+      fix:
+        - 把有订阅者的频道与应用程序发布消息的频道进行比较。

@@ -1,5 +1,6 @@
 title: An ACL user lacks permissions that its client library needs to start
 severity: error
+basis: observation
 blocks: [promotion]
 applies: ">=7.0"
 key: [user]

@@ -1,5 +1,6 @@
 title: Clients use WAIT with more replicas than are in sync
 severity: error
+basis: observation
 client_effect: requests_hang
 key: [node]
 subjects: [node]
@@ -41,6 +42,8 @@ fix:
         run: CLIENT UNBLOCK {client_id}
 cases:
   capture:
+    basis: inferred_cause
+    rests_on: the time that WAIT takes
     key: [client, node]
     subjects: { node: node, client: about }
     client_effect: slow

@@ -1,5 +1,6 @@
 title: An ACL file has an invalid line
 severity: error
+basis: observation
 blocks: [start, restart]
 obstacles: [cannot_start]
 key: [node, file]

@@ -1,5 +1,6 @@
 title: A cluster bus port is in use or invalid
 severity: error
+basis: observation
 key: [file, bus_port, other_file]
 subjects: [node, other]
 sql: |

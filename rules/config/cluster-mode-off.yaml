@@ -1,5 +1,6 @@
 title: A node's config file does not enable cluster mode
 severity: error
+basis: observation
 fix_kind: repair
 blocks: [restart]
 obstacles: [role_changes]

@@ -1,5 +1,6 @@
 title: A node is configured differently from the others
 severity: notice
+basis: observation
 fix_kind: choice
 harm: later
 proved_by_files: true

@@ -1,5 +1,6 @@
 title: The daemonize setting does not match the systemd service type
 severity: warning
+basis: observation
 key: [source]
 subjects: [node]
 sql: |
@@ -36,6 +37,7 @@ cases:
   container:
     title: The main process of a container is configured to daemonize
     severity: error
+    basis: observation
     key: [place]
     sql: |
       SELECT MIN(c.node) AS node, s.file || ':' || s.line AS place

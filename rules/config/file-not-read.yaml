@@ -1,5 +1,6 @@
 title: A mounted config file is not read
 severity: warning
+basis: observation
 key: [deployment, workload]
 subjects: [node]
 sql: |

@@ -1,5 +1,6 @@
 title: A replica or Sentinel is configured with a master that is not in the deployment
 severity: warning
+basis: observation
 key: [node, address]
 subjects: [node]
 sql: |

@@ -1,5 +1,6 @@
 title: A config file sets only one of requirepass and masterauth
 severity: warning
+basis: observation
 fix_kind: repair
 harm: later
 key: [file]

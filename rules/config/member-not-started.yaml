@@ -1,5 +1,6 @@
 title: A start script leaves out a cluster member
 severity: warning
+basis: observation
 key: [start_file, member]
 subjects: [member]
 sql: |

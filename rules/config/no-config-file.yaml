@@ -1,5 +1,6 @@
 title: A node can't persist config changes
 severity: warning
+basis: observation
 harm: later
 key: [node]
 subjects: [node]

@@ -1,8 +1,10 @@
 title: The cluster node timeout is longer than a minute
 severity: notice
+basis: observation
 for: cluster
 key: [timeout_ms]
 subjects: [node]
+topics: [cluster-node-timeout]
 sql: |
   SELECT MIN(c.node) AS node, COUNT(*) AS nodes, CAST(c.value AS INTEGER) AS timeout_ms
   FROM config AS c

@@ -1,9 +1,11 @@
 title: The cluster node timeout is too short for the pauses of a node
 severity: warning
+basis: observation
 fix_kind: choice
 for: cluster
 key: [node]
 subjects: [node]
+topics: [cluster-node-timeout]
 sql: |
   WITH pause AS (
     SELECT s.node AS node, s.duration_us / 1000 AS pause_ms, s.command AS what, 'SLOWLOG' AS source

@@ -1,5 +1,6 @@
 title: Passwords differ between the config files of the nodes
 severity: error
+basis: observation
 key: [node]
 subjects: { node: node, target: about }
 sql: |

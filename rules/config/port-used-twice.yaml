@@ -1,5 +1,6 @@
 title: Two nodes use the same port
 severity: error
+basis: observation
 key: [file, other_file, port]
 subjects: [node]
 sql: |
@@ -62,6 +63,7 @@ fix:
 cases:
   compose:
     title: Two containers use the same host port or address
+    basis: observation
     key: [deployment, claimed]
     sql: |
       SELECT c.deployment AS deployment, c.conflict AS claimed, c.conflict_kind AS kind, MAX(c.node) AS node,

@@ -1,5 +1,6 @@
 title: A config file has a line that the server rejects
 severity: error
+basis: observation
 fix_kind: repair
 blocks: [promotion, start, restart]
 obstacles: [cannot_start]
@@ -38,7 +39,8 @@ explain: |
   to 8.2 or Valkey 8.1 to 9.1 accept. New servers accept old spellings (slave-priority), but old servers reject new
   spellings. A directive that resembles no known directive may come from a newer server and is not reported, nor are
   module directives. A name is shown only if it is unlikely to be a password on a line of its own.
-breaks: [startup, saved_passwords, equal_settings]
+breaks: [startup, saved_passwords]
+explains: [config/critical-config-drift]
 evidence: [{ source: "{file}:{line}", text: "{text}" }]
 falsepositives:
   - "The file was copied without the files that it includes."
@@ -54,6 +56,7 @@ cases:
   unknown_directive:
     blocks: [start, restart]
     title: A config file has a line that is not a known directive
+    basis: observation
     sql: |
       SELECT p.node AS node, p.origin AS origin, p.file AS file, p.line AS line, p.text AS text,
         p.nearest AS nearest, IIF(p.nearest IS NULL, 'none', 'nearest') AS hint, COALESCE(u.code, 'named') AS fault
@@ -75,6 +78,7 @@ cases:
   newer_directive:
     blocks: [restart]
     title: A config file uses a directive that this server version does not support
+    basis: observation
     optional: [runs_from, node, tool]
     sql: |
       WITH server AS (

@@ -1,5 +1,6 @@
 title: A node's data directory depends on where it is started
 severity: notice
+basis: observation
 data_loss: true
 key: [node, file]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A server would not work after a restart
 severity: warning
+basis: observation
 harm: later
 key: [node, why, value]
 subjects: { server: node, node: node }

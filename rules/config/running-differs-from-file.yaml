@@ -1,5 +1,6 @@
 title: The running configuration of a node differs from its config file
 severity: notice
+basis: observation
 fix_kind: choice
 harm: later
 key: [node]

@@ -1,9 +1,11 @@
 title: The failover at shutdown does not work as configured
 severity: warning
+basis: observation
 applies: ">=9.0"
 for: cluster
 key: [node, name]
 subjects: [node]
+topics: ["{name}"]
 sql: |
   WITH setting AS (
     SELECT c.node AS node, c.name AS name, c.value AS value,
@@ -46,8 +48,10 @@ fix:
         set: shutdown-timeout 10
 cases:
   no_failover_replica:
+    basis: observation
     key: [node, replica]
     subjects: { node: node, replica: about }
+    topics: [cluster-replica-no-failover]
     sql: |
       SELECT c.node AS node, MAX(c.name) AS name, m.node AS replica
       FROM config AS c

@@ -1,5 +1,6 @@
 title: A server appears to have been started without its config file
 severity: warning
+basis: observation
 blocks: [promotion]
 for: replication
 key: [node]
@@ -37,9 +38,9 @@ explain: |
   A server that is started manually as "redis-server --port 6379" reads no config file, not even the one in /etc. It
   listens on the right port, but all other settings have their default values.
   To check manually: config_file in INFO server is empty.
-breaks: [saved_passwords, replication, equal_settings]
+breaks: [saved_passwords, replication]
 explains: [auth/password-differs-between-nodes, auth/default-user-open-and-exposed, auth/acl-users-drift,
-  persistence/data-lost, replication/masterauth-wrong]
+  persistence/data-lost, replication/masterauth-wrong, config/critical-config-drift]
 evidence:
   - { source: "{node:node} INFO server", text: "config_file:" }
   - { source: "{other:node} INFO server", text: "config_file:{path}" }

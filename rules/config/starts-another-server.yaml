@@ -1,5 +1,6 @@
 title: A stopped node's config file specifies a different port
 severity: warning
+basis: observation
 blocks: [promotion, start]
 key: [node]
 subjects: [node]
@@ -54,5 +55,6 @@ cases:
     severity: error
     message: '{node:node} is not running on host "{machine}", and {how}. {file} now starts a server on port
       {port}{mode}'
-    breaks: [startup, saved_passwords, equal_settings]
-    explains: [config/cluster-mode-off, network/bind-loopback-only, topology/failover-stuck]
+    breaks: [startup, saved_passwords]
+    explains: [config/cluster-mode-off, network/bind-loopback-only, topology/failover-stuck,
+      config/critical-config-drift]

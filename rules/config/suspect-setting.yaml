@@ -1,5 +1,6 @@
 title: An unusual setting has an effect that may not be intended
 severity: warning
+basis: observation
 proved_by_files: true
 key: [node, name]
 subjects: [node]

@@ -242,6 +242,7 @@ shutdown-failover:
 wrong-unit:
   title: 某项设置的单位可能有误
   message: "{node:node} {more}的 {name} 为 {value} {unit}"
+  rests_on: "该值在另一种单位下才是常见的"
   words:
     more: { none: "", some: "和其他 {others:number} 个节点" }
     unit:
@@ -255,8 +256,10 @@ wrong-unit:
     - 设置 MEMORY_LIMIT，即带单位的预期上限，例如 4gb。对于已停止的节点，改为修改配置文件。
   cases:
     milliseconds:
+      rests_on: "该值在另一种单位下才是常见的"
       impact: 即使短暂的停顿也可能使健康的节点被标记为 FAIL，造成不必要的故障转移。
     bytes:
+      rests_on: "该值在另一种单位下才是常见的"
       impact: 在主节点上，写入会被拒绝，或者键会立即被淘汰。
     seconds:
       impact: 停住的复制连接要几小时后才会被发现。

@@ -1,5 +1,6 @@
 title: A container image ignores an environment variable
 severity: warning
+basis: observation
 key: [deployment, workload]
 subjects: [node]
 sql: |
@@ -23,6 +24,7 @@ fix:
 cases:
   undefined:
     title: An argument refers to a variable that the pod does not define
+    basis: observation
     key: [place, variable]
     sql: |
       SELECT MIN(p.node) AS node, p.file || ':' || p.line AS place, p.text AS variable
@@ -39,6 +41,7 @@ cases:
           - text: Add {variable} to the container's env, or correct the name at {place}.
   unexpanded:
     title: A config file refers to an environment variable
+    basis: observation
     key: [place]
     sql: |
       SELECT MIN(p.node) AS node, p.file || ':' || p.line AS place, p.text AS directive

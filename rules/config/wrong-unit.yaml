@@ -1,9 +1,12 @@
 title: A setting appears to use the wrong unit
 severity: warning
+basis: inference
+rests_on: a value that would be usual in another unit
 data_loss: true
 blocks: [promotion]
 key: [name, value]
 subjects: [node]
+topics: ["{name}"]
 tables:
   implausible:
     columns: [name, low, high, unit]
@@ -54,14 +57,19 @@ fix:
 cases:
   milliseconds:
     severity: error
+    basis: inferred_cause
+    rests_on: a value that would be usual in another unit
     impact: "Even a brief pause can get a healthy node marked FAIL, which causes an unnecessary failover."
     breaks: [bus, saved_settings, equal_settings]
     explains: [topology/failover-stuck, network/partition, replication/link-flapping, config/node-timeout-too-low]
   bytes:
     severity: error
+    basis: inferred_cause
+    topics: ["{name}", OOM, EXECABORT]
+    rests_on: a value that would be usual in another unit
     impact: "On a master, writes are refused, or keys are evicted immediately."
-    breaks: [memory, saved_settings, equal_settings]
-    explains: [memory/overhead-eats-budget, memory/volatile-policy-without-ttl, replication/replica-maxmemory-smaller]
+    breaks: [saved_settings, equal_settings]
+    explains: [memory/overhead-eats-budget, memory/volatile-policy-without-ttl, replication/replica-maxmemory-smaller,
+      memory/oom-noeviction, memory/maxmemory-near, memory/evictions-running]
   seconds:
-    topics: ["{name}"]
     impact: "A hung replication link can go undetected for hours."

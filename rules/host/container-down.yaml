@@ -1,5 +1,6 @@
 title: A server's container is not running
 severity: error
+basis: observation
 blocks: [start]
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A server can't access its own files
 severity: critical
+basis: observation
 blocks: [promotion, start, restart]
 obstacles: [cannot_start]
 key: [node]

@@ -1,5 +1,6 @@
 title: A server's data disk is missing or not writable
 severity: critical
+basis: observation
 data_loss: true
 blocks: [promotion, start]
 key: [node]

@@ -13,7 +13,7 @@ tests:
         - { node: a, kind: rdb, bytes: 2437956 }
         - { node: a, kind: other-rdb, bytes: 90000000 }
         - { node: b, kind: rdb, bytes: 2437956 }
-    expect: [{ node: a, severity: null }, { node: b, severity: error }, { node: c, severity: error }]
+    expect: [{ node: a, case: null }, { node: b, case: too_small }, { node: c, case: too_small }]
   - name: room for one more copy, beside another node's data
     given:
       disk: [{ node: a, free_bytes: 1500, total_bytes: 9000 }]
@@ -29,4 +29,4 @@ tests:
         - { node: a, origin: live, name: repl-diskless-sync, value: "no" }
         - { node: b, origin: live, name: repl-diskless-sync, value: "yes" }
         - { node: c, origin: live, name: repl-diskless-sync, value: "no" }
-    expect: [{ node: c, severity: null }]
+    expect: [{ node: c, case: null }]

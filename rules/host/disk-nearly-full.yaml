@@ -1,5 +1,6 @@
 title: The disk may have too little space for the next save
 severity: warning
+basis: observation
 blocks: [promotion]
 key: [node]
 subjects: [node]
@@ -10,7 +11,7 @@ sql: |
     d.largest_holder AS holder,
     -- An RDB file is often much smaller than the dataset in memory, so only the last file shows that a save will fail.
     IIF(d.free_bytes < (SELECT MAX(COALESCE(MAX(f.bytes), 0), 1048576) FROM data_file AS f
-      WHERE f.node = d.node AND f.kind IN ('rdb', 'aof-base')) AND s.persists IS NOT 0, 'error', NULL) AS severity,
+      WHERE f.node = d.node AND f.kind IN ('rdb', 'aof-base')) AND s.persists IS NOT 0, 'too_small', NULL) AS "case",
     CASE WHEN d.largest_holder IS NOT NULL THEN 'deleted_file'
       WHEN d.largest_bytes * 2 > d.total_bytes THEN 'large_file' ELSE 'unknown' END AS used_by
   FROM disk AS d
@@ -33,7 +34,7 @@ explain: |
   A save writes a new file next to the old one and replaces the old file when the new one is complete; an AOF rewrite
   does the same. The new file can be as large as the dataset in memory, although compression often makes it much
   smaller. A node that can't write is not failed over, because it still responds to its peers.
-breaks: [disk]
+may_cause: [disk]
 evidence:
   - { source: "statvfs {path}", text: "{free_bytes:bytes} of {total_bytes:bytes} free" }
   - { source: "{largest_file}", text: "{largest_bytes:bytes}" }
@@ -49,3 +50,8 @@ fix:
         shell: du -xahd2 {path} | sort -h | tail
         read_only: true
       - text: "{node.volume_advice}"
+cases:
+  # The free space is less than the last save needed.
+  too_small:
+    severity: error
+    breaks: [disk]

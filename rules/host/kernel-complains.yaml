@@ -1,5 +1,6 @@
 title: A host's kernel reports problems
 severity: warning
+basis: observation
 key: [machine, kind]
 subjects: [node]
 sql: |

@@ -1,5 +1,6 @@
 title: The OOM killer terminated a server
 severity: critical
+basis: observation
 data_loss: true
 fix_kind: repair
 blocks: [promotion]
@@ -60,6 +61,8 @@ cases:
     blocks: []
     title: The OOM killer has terminated processes on a node's host
     severity: warning
+    basis: inference
+    rests_on: a counter of kills and the uptime of the server
     sql: |
       WITH process AS (
         SELECT p.*, p.cgroup_oom_kills > 0 AND p.cgroup_limit_bytes IS NOT NULL AS in_cgroup,
@@ -99,13 +102,15 @@ cases:
   container:
     blocks: [promotion, start]
     title: A container ran out of memory, and its server was killed
+    basis: observation
     sql: |
       SELECT p.node AS node, p.pod AS pod, p.memory_limit AS limit_bytes, p.restarts AS restarts,
         p.age_seconds AS age_seconds, IIF(p.memory_limit IS NULL, 'none', 'limit') AS bound,
         IIF(p.state <> 'running' OR p.age_seconds < 600, NULL, 'warning') AS severity,
         (SELECT p.memory_limit * 6 / 10 FROM memory AS m
           WHERE m.node = p.node AND m.peak_bytes * 2 < p.memory_limit
-            AND m.limit_bytes NOT BETWEEN 1 AND p.memory_limit * 6 / 10) AS new_maxmemory
+            AND m.limit_bytes NOT BETWEEN 1 AND p.memory_limit * 6 / 10) AS new_maxmemory,
+        p.age_seconds AS last_seconds, p.state = 'running' AND p.age_seconds >= 600 AS is_over
       FROM pod AS p
       WHERE p.reason = 'OOMKilled' AND (p.state <> 'running' OR COALESCE(p.age_seconds, 0) < 86400)
     message: "The server in {pod} was OOM-killed"

@@ -1,5 +1,6 @@
 title: A server has hit a system limit
 severity: error
+basis: observation
 blocks: [promotion]
 key: [node, resource]
 subjects: [node]
@@ -45,8 +46,8 @@ explain: |
   A server that exceeds a system limit gets an error, which it logs without explanation: "fork: Resource temporarily
   unavailable" indicates a process limit, and "File too large" indicates a file size limit. Limits come from the service
   file, /etc/security/limits.conf, the container and the kernel. The limits of a process are in /proc/PID/limits.
-breaks: [speed, disk, network]
-explains: [clients/commands-refused, host/machine-differs, network/large-packets-lost]
+breaks: [disk]
+explains: [clients/commands-refused]
 evidence:
   - { source: "{source}", text: "{text}" }
 falsepositives:
@@ -89,6 +90,10 @@ cases:
           - text: Then save the dataset to clear the failed-save status.
             run: BGSAVE
   cpu:
+    basis: observation
+    breaks: [speed, execution]
+    explains: [host/machine-differs]
+    may_cause: [network]
     sql: |
       WITH quota AS (
         SELECT n.node AS node, COALESCE(p.machine, c.pod) AS machine, n.uptime_seconds AS uptime_seconds,
@@ -128,7 +133,7 @@ cases:
       )
       SELECT r.node AS node, r.machine AS machine, 'cpu' AS resource, r.amount AS amount, r.percent AS percent,
         r.used AS used, CASE WHEN r.percent IS NULL THEN 'cpu_now' WHEN r.in_use THEN 'cpu' ELSE 'cpu_earlier' END
-          AS "case"
+          AS "case", COALESCE(r.used, r.percent) AS share_percent
       FROM reached AS r WHERE COALESCE(r.percent, r.used) IS NOT NULL
     optional: [command_stat, rate, client, info]
     evidence: &throttling
@@ -152,11 +157,12 @@ cases:
     severity: warning
     message: "{node:node} is limited to {amount:number}% of one CPU and was throttled under earlier load"
     impact: "Clients are not affected now, but requests will be delayed when the load returns."
-    breaks: [speed]
-    explains: []
     evidence: *throttling
     fix: *raise
   conntrack:
+    basis: observation
+    breaks: [network]
+    explains: [host/machine-differs, network/large-packets-lost]
     sql: |
       SELECT MIN(p.node) AS node, h.machine AS machine, 'conntrack' AS resource,
         h.tracked_connections_max AS amount, h.tracked_connections AS tracked,
@@ -175,6 +181,9 @@ cases:
             shell: echo net.netfilter.nf_conntrack_max={wanted} > /etc/sysctl.d/99-redis-conntrack.conf
             where: host
   ports:
+    basis: observation
+    breaks: [network]
+    explains: [host/machine-differs, network/large-packets-lost]
     sql: |
       WITH idle AS (SELECT l.host AS host, SUM(l.idle_seconds > 0) AS connections FROM client AS l GROUP BY l.host)
       SELECT c.origin AS node, h.machine AS machine, 'ports' AS resource, h.local_ports AS amount,

@@ -1,5 +1,7 @@
 title: A node has problems, and its host differs from the other hosts
 severity: warning
+basis: inference
+rests_on: a difference between the hosts
 blocks: [promotion]
 key: [node]
 subjects: [node]
@@ -82,6 +84,7 @@ cases:
   no_address:
     title: A node's IP address is not configured on its host
     severity: error
+    basis: observation
     message: "{node:node} is unreachable, and its IP address is not configured on its host"
     impact: Clients, replicas and other nodes can't connect to the node at this address.
     breaks: [network]
@@ -95,6 +98,7 @@ cases:
   not_started:
     title: A server's binary can't be started
     severity: error
+    basis: observation
     message: '{node:node} is not running, and its host reports the start error "{text}"'
     impact: The server is unavailable to clients.
     breaks: [startup]

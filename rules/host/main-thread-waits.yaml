@@ -1,5 +1,7 @@
 title: The main thread of a server is blocked most of the time
 severity: warning
+basis: inference
+rests_on: event loop time that is not spent on a CPU
 applies: ">=7.2"
 key: [node]
 subjects: [node]
@@ -8,7 +10,7 @@ parameters:
   cycle_ms: { default: 20, unit: milliseconds, meaning: Shortest event loop iteration that is reported. }
 sql: |
   SELECT l.node AS node, CAST(i.value AS INTEGER) / 1000 AS cycle_ms,
-    IIF(p.aof_enabled AND c.value = 'always', 'fsync', 'unknown') AS what
+    IIF(p.aof_enabled AND c.value = 'always', 'fsync', 'unknown') AS what, 0 AS last_seconds
   FROM rate AS l
   JOIN rate AS u ON u.node = l.node AND u.name = 'used_cpu_user_main_thread'
   JOIN rate AS s ON s.node = l.node AND s.name = 'used_cpu_sys_main_thread'

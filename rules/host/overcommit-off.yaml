@@ -1,5 +1,6 @@
 title: Background saves may fail because vm.overcommit_memory is not 1
 severity: warning
+basis: observation
 harm: later
 key: [machine]
 subjects: [node]
@@ -37,6 +38,7 @@ fix:
 cases:
   reported:
     severity: notice
+    basis: observation
     key: [node]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text

@@ -1,5 +1,6 @@
 title: A server's container was restarted
 severity: warning
+basis: observation
 data_loss: true
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A server is killed because its container probe fails
 severity: error
+basis: observation
 blocks: [promotion, start]
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A server process is suspended
 severity: error
+basis: observation
 client_effect: requests_hang
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A node restarted more recently than the other nodes
 severity: notice
+basis: observation
 key: [node]
 subjects: [node]
 sql: |

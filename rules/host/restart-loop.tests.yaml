@@ -58,3 +58,11 @@ tests:
   - name: a log without the end of any start
     given: { reported_fault: [{ node: a, kind: unfinished-start }, { node: b, kind: exits }] }
     expect: [{ node: a }]
+  - name: three clean restarts in a log that does not say when the server is ready
+    given:
+      node: [{ node: "h:1", state: answered }]
+      server_status: [{ node: "h:1", loading: 0 }]
+      log_event:
+        - { node: "h:1", kind: started, recent_count: 4, age_seconds: 1 }
+        - { node: "h:1", kind: shutdown-requested, recent_count: 3, age_seconds: 2 }
+    expect: [{ stage: when_ready, severity: null }]

@@ -1,15 +1,19 @@
 title: A server is restarted repeatedly
 severity: warning
+basis: observation
 blocks: [promotion, start]
 key: [node]
 subjects: [node]
 sql: |
   SELECT e.node AS node, e.file AS file, e.recent_count AS times,
     IIF(s.recent_count * 2 > e.recent_count, 'shut_down', 'killed') AS how,
-    IIF(COALESCE(y.recent_count, 0) * 2 < e.recent_count, 'while_loading', 'when_ready') AS stage,
+    -- Before 7.2, loglevel warning logs each start, but not that the server is ready.
+    IIF(COALESCE(y.recent_count, IIF(t.loading = 0, e.recent_count, 0)) * 2 < e.recent_count,
+      'while_loading', 'when_ready') AS stage,
     -- A few clean restarts may be an operator's work, and a loop that has ended does no more harm.
     IIF(e.age_seconds < 600 AND (e.recent_count >= 8 OR MIN(COALESCE(s.recent_count, 0),
-      COALESCE(y.recent_count, 0)) * 2 <= e.recent_count), 'error', NULL) AS severity
+      COALESCE(y.recent_count, IIF(t.loading = 0, e.recent_count, 0))) * 2 <= e.recent_count), 'error', NULL) AS severity,
+    e.age_seconds AS last_seconds, e.age_seconds >= 600 AS is_over
   FROM log_event AS e
   LEFT JOIN log_event AS s ON s.node = e.node AND s.kind = 'shutdown-requested'
   LEFT JOIN log_event AS y ON y.node = e.node AND y.kind = 'ready'
@@ -63,6 +67,8 @@ cases:
   reported:
     title: A server restarts repeatedly without becoming ready
     severity: error
+    basis: inferred_cause
+    rests_on: starts that the log never shows to finish
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'unfinished-start'

@@ -1,5 +1,6 @@
 title: A StatefulSet was scaled down below the size of its cluster
 severity: warning
+basis: observation
 blocks: [start]
 for: cluster
 key: [node]

@@ -1,5 +1,6 @@
 title: A server crashed
 severity: error
+basis: observation
 data_loss: true
 blocks: [promotion, start]
 key: [node]
@@ -21,7 +22,8 @@ sql: |
     COALESCE(a.age_seconds, c.age_seconds) AS age_seconds, COALESCE(a.text, g.text, c.text) AS text,
     -- A crash that was caused by a disk error is only a warning if the disk now has free space and writes succeed.
     IIF(k."case" = 'replica_disk' AND p.save_status = 'ok' AND p.aof_write_status = 'ok'
-      AND d.free_bytes * 10 > d.total_bytes, 'warning', NULL) AS severity
+      AND d.free_bytes * 10 > d.total_bytes, 'warning', NULL) AS severity,
+    c.age_seconds AS last_seconds, n.state = 'answered' AND c.age_seconds > 600 AS is_over
   FROM node AS n
   JOIN log_event AS c ON c.node = n.node AND c.kind = 'crash'
   LEFT JOIN log_event AS a ON a.node = n.node AND a.kind IN ('assertion', 'crash-site', 'out-of-memory')
@@ -107,8 +109,12 @@ cases:
               its authors.
   reported:
     title: A server crashed
+    basis: observation
     sql: |
-      SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text
+      SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text,
+        (SELECT MAX(t.at) FROM timeline AS t WHERE t.node = r.node AND t.kind = 'started') AS last_at,
+        (SELECT MAX(IIF(t.kind = 'started', t.seconds, 0)) >= MAX(IIF(t.kind = 'crashed', t.seconds, NULL)) AND
+          MIN(IIF(t.kind = 'crashed', t.age_seconds, NULL)) > 600 FROM timeline AS t WHERE t.node = r.node) AS is_over
       FROM reported_fault AS r WHERE r.kind = 'crash'
     message: "{node:node} crashed {count:plural(time)}: {text}"
     impact: "Clients were disconnected, and writes that were not saved or replicated were lost."

@@ -1,5 +1,6 @@
 title: A server exits on startup
 severity: critical
+basis: observation
 fix_kind: repair
 blocks: [start]
 key: [node]
@@ -134,6 +135,7 @@ cases:
       - { title: "start the server again after the cause is fixed", risk: disruptive, procedure: recover-nodes }
       - advice: *steps
   reported:
+    basis: observation
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text,
         CASE WHEN r.text LIKE '%Background Jobs%' THEN 'no_threads'

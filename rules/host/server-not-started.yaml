@@ -1,5 +1,6 @@
 title: A server has stopped and has not been restarted
 severity: error
+basis: observation
 fix_kind: repair
 key: [node]
 subjects: [node]

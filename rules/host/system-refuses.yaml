@@ -1,5 +1,7 @@
 title: The operating system prevents a server from writing its files
 severity: error
+basis: inferred_cause
+rests_on: writes that fail although permissions and free space would allow them
 data_loss: true
 suspect: true
 key: [node]

@@ -92,6 +92,7 @@ killed-for-memory:
     restarted:
       title: 内核因内存不足杀死过进程
       message: "{node:node} 已运行 {started_seconds:duration}；内核{place}杀死过 {kills:number} 个进程，时间不明"
+      rests_on: "进程被终止的计数和服务器的运行时间"
       impact: 如果被杀死的是该服务器，尚未保存的写入已丢失；如果是子进程，则有一次保存失败。
       fix:
         - 以 root 身份查看内核杀死了哪个进程。
@@ -366,6 +367,7 @@ kernel-complains:
 machine-differs:
   title: 出问题的节点所在的主机与其他主机不同
   message: "{node:node} {how}。与多数其他节点不同，它{what}"
+  rests_on: "主机之间的差异"
   impact: 这个差异可能引起该症状，但也可能无关。
   words:
     how:
@@ -398,6 +400,7 @@ machine-differs:
 main-thread-waits:
   title: 主线程大部分时间都在等待
   message: "{node:node} 的主线程大部分时间都在等待，很可能是在等待{what}"
+  rests_on: "事件循环中没有使用 CPU 的时间"
   impact: "事件循环每轮约需 {cycle_ms:number} 毫秒，发往该节点的所有请求都会延迟。"
   words:
     what:
@@ -425,10 +428,12 @@ restart-loop:
       title: 服务器反复启动，却始终未能就绪
       message: "{node:node} 总是在就绪之前被结束，且没有记录原因"
       cause: "可能是内存耗尽，也可能是加载数据期间健康检查或启动超时到期"
+      rests_on: "日志中始终没有完成的启动"
       impact: 它不为任何客户端提供服务。
 system-refuses:
   title: 系统拒绝了文件操作或 fork
   message: "{node:node} 无法写入它的文件，可能是因为{why}"
+  rests_on: "权限和可用空间都没有问题，写入却仍然失败"
   impact: "如果节点重启，尚未写入磁盘的变更会丢失。"
   words:
     why:

@@ -1,5 +1,6 @@
 title: A server uses transparent huge pages
 severity: warning
+basis: observation
 harm: later
 key: [node]
 subjects: [node]
@@ -36,6 +37,7 @@ fix:
 cases:
   reported:
     severity: notice
+    basis: observation
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'huge-pages-warning'

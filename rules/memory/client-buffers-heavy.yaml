@@ -1,5 +1,6 @@
 title: Client buffers use a large share of a node's memory
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 topics: [OOM, EXECABORT]
@@ -19,7 +20,7 @@ sql: |
     h.biggest AS biggest_bytes, h.host AS client_host, h.client_id AS client_id,
     CASE WHEN h.node IS NULL OR h.biggest * 2 < h.total THEN 'many'
       WHEN h.kind <> 'master' AND h.output_bytes * 2 < h.biggest THEN IIF(h.flags GLOB '*x*', 'multi', 'input')
-      ELSE h.kind END AS how
+      ELSE h.kind END AS how, COALESCE(h.total, m.clients_bytes) * 100 / m.used_bytes AS share_percent
   FROM memory AS m
   LEFT JOIN held AS h ON h.node = m.node
   LEFT JOIN client_load AS o ON o.node = m.node
@@ -44,7 +45,7 @@ explain: |
   subscriber that hangs can exhaust a node's memory. Valkey 9.0.3 and 9.1.0 leave large messages out of omem.
   To check manually: read omem, tot-mem and qbuf in CLIENT LIST, and mem_clients_normal in INFO memory.
 breaks: [memory]
-explains: [clients/monitor-attached, topology/node-slow, memory/overhead-eats-budget]
+may_cause: [clients/monitor-attached, topology/node-slow, memory/overhead-eats-budget]
 evidence:
   - { node: node, info: mem_clients_normal }
   - { node: node, config: client-output-buffer-limit }
@@ -78,6 +79,8 @@ fix:
 cases:
   uncounted:
     title: Subscribers that do not read may hold much of a node's memory
+    basis: inference
+    rests_on: the memory usage and the presence of slow subscribers
     key: [node, client_id]
     sql: |
       SELECT c.node AS node, MIN(c.client_id) AS client_id, c.host AS client_host, COUNT(*) AS clients

@@ -1,5 +1,7 @@
 title: The next save may need more memory than is free
 severity: warning
+basis: inference
+rests_on: the memory that the last save needed
 harm: later
 applies: ">=4.0"
 key: [node]
@@ -31,7 +33,7 @@ explain: |
   a similar save runs out of memory.
   To check manually: compare rdb_last_cow_size and aof_last_cow_size in INFO persistence with MemAvailable or the
   container's memory limit.
-explains: [persistence/rdb-save-failing, persistence/aof-rewrite-failing]
+may_cause: [persistence/rdb-save-failing, persistence/aof-rewrite-failing]
 evidence:
   - { node: node, info: rdb_last_cow_size }
   - { node: node, info: aof_last_cow_size }

@@ -1,5 +1,6 @@
 title: A node is evicting keys to free memory
 severity: notice
+basis: observation
 data_loss: true
 key: [node]
 subjects: [node]

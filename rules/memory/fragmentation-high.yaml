@@ -1,5 +1,6 @@
 title: A node has high memory fragmentation
 severity: warning
+basis: observation
 applies: ">=4.0"
 key: [node]
 subjects: [node]

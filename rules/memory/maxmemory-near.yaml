@@ -1,5 +1,6 @@
 title: A node is close to its maxmemory limit
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 topics: [OOM, EXECABORT, maxmemory, maxmemory-policy]

@@ -1,5 +1,6 @@
 title: The total maxmemory of the servers on a host exceeds its RAM
 severity: warning
+basis: observation
 harm: later
 key: [machine]
 subjects: [node]
@@ -42,6 +43,7 @@ fix:
 cases:
   container:
     title: A container's memory limit is too low for maxmemory
+    basis: observation
     key: [node]
     sql: |
       SELECT m.node AS node, COALESCE(p.cgroup_limit_bytes, k.memory_limit) AS limit_bytes,
@@ -67,6 +69,7 @@ cases:
             if: not new_maxmemory
   in_files:
     title: A container's memory limit is at or below maxmemory
+    basis: observation
     key: [deployment, workload]
     sql: |
       SELECT c.deployment AS deployment, c.workload AS workload, MIN(c.node) AS node, c.memory_limit_at AS place,

@@ -1,5 +1,6 @@
 title: A node has no maxmemory, and much of the available memory is in use
 severity: warning
+basis: observation
 harm: later
 proved_by_files: true
 key: [node]

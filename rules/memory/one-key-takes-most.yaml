@@ -1,13 +1,14 @@
 title: One key uses a large share of a node's memory
 severity: notice
+basis: observation
 applies: ">=4.0"
 key: [node]
 subjects: [node]
-topics: [OOM, EXECABORT, ERR]
+topics: [OOM, EXECABORT, script_rejected, "{kind}"]
 sql: |
   SELECT k.node AS node, k.kind AS kind, MIN(k.bytes, m.used_bytes) AS bytes, k.searched AS searched,
     m.used_bytes AS used_bytes, MIN(k.bytes * 100 / m.used_bytes, 100) AS percent,
-    IIF(m.policy = 'noeviction', 'warning', NULL) AS severity
+    IIF(m.policy = 'noeviction', 'warning', NULL) AS severity, k.bytes * 100 / m.used_bytes AS share_percent
   FROM largest_key AS k
   JOIN memory AS m ON m.node = k.node
   WHERE k.bytes * 3 > m.used_bytes

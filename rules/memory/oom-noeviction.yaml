@@ -1,10 +1,11 @@
 title: A node has reached maxmemory and rejects writes
 severity: critical
+basis: observation
 client_effect: writes_fail
 blocks: [promotion]
 key: [node]
 subjects: [node]
-topics: [OOM, EXECABORT, ERR]
+topics: [OOM, EXECABORT, script_rejected]
 optional: [member, counter]
 sql: |
   WITH need AS (SELECT y.*, MAX(y.used_bytes * 3 / 2, y.limit_bytes, 67108864) AS bytes FROM memory AS y),
@@ -100,9 +101,10 @@ fix:
         rcdoctor: keys {node}
 cases:
   capture:
+    basis: observation
     sql: |
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
-        MIN(e.first_frame) AS first_frame
+        MIN(e.first_frame) AS first_frame, MAX(e.last_frame) AS last_frame, MIN(e.is_over) AS is_over
       FROM traffic_error AS e
       -- Match the server's exact error text, because a script can also return the error code OOM.
       WHERE e.code = 'OOM' AND e.reason = 'command not allowed when used memory'

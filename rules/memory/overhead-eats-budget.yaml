@@ -1,5 +1,6 @@
 title: Buffers or other overhead take up a large share of maxmemory
 severity: warning
+basis: observation
 applies: ">=4.0"
 key: [node]
 subjects: [node]
@@ -29,7 +30,7 @@ sql: |
   SELECT m.node AS node, MAX(p.bytes) AS overhead_bytes, p.what AS what, m.limit_bytes AS limit_bytes,
     p.bytes * 100 / m.limit_bytes AS percent, IIF(p.bytes * 2 < m.limit_bytes, 'notice', NULL) AS severity,
     COALESCE(m.backlog_bytes, 0) AS backlog_bytes, COALESCE(m.clients_bytes, 0) AS clients_bytes,
-    COALESCE(m.bus_links_bytes, 0) AS links_bytes, n.keys AS keys
+    COALESCE(m.bus_links_bytes, 0) AS links_bytes, n.keys AS keys, p.bytes * 100 / m.limit_bytes AS share_percent
   FROM memory AS m
   JOIN part AS p ON p.node = m.node
   LEFT JOIN node AS n ON n.node = m.node

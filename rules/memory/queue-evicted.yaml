@@ -1,8 +1,11 @@
 title: A job queue can lose jobs because its server may evict any key
 severity: warning
+basis: inference
+rests_on: commands that job queues typically use
 data_loss: true
 key: [node]
 subjects: [node]
+topics: [maxmemory-policy]
 confirm: 2s
 optional: [client]
 sql: |
@@ -24,8 +27,7 @@ explain: |
   noeviction a full server refuses new jobs with OOM, which the producer notices.
   To check manually: read evicted_keys in INFO stats, and look for commands such as BRPOP and RPOPLPUSH in INFO
   commandstats.
-breaks: [memory]
-explains: [clients/expire-or-evict-spikes]
+may_cause: [memory/evictions-running, clients/expire-or-evict-spikes]
 evidence:
   - { node: node, info: evicted_keys }
   - { node: node, config: maxmemory-policy }

@@ -1,13 +1,13 @@
 title: A node has cached an unusually large number of scripts
 severity: warning
+basis: observation
 fix_kind: choice
 key: [node]
 subjects: [node]
-topics: ["{topic}"]
 sql: |
   SELECT m.node AS node, m.cached_scripts AS scripts, COALESCE(m.scripts_bytes, 0) AS bytes,
     -- Treat the script cache as a cause of OOM errors only if the scripts use over a quarter of maxmemory.
-    IIF(m.scripts_bytes * 4 > m.limit_bytes, 'OOM', 'scripts') AS topic
+    m.scripts_bytes * 100 / m.limit_bytes AS share_percent
   FROM memory AS m
   WHERE m.cached_scripts > 1000 OR (m.cached_scripts > 100 AND m.scripts_bytes > 104857600)
 message: "{node:node} has cached {scripts:plural(script)} ({bytes:bytes})"

@@ -1,9 +1,11 @@
 title: A server's memory is swapped out
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 sql: |
-  SELECT p.node AS node, p.machine AS machine, p.swap_bytes AS swap_bytes, p.rss_bytes AS rss_bytes
+  SELECT p.node AS node, p.machine AS machine, p.swap_bytes AS swap_bytes, p.rss_bytes AS rss_bytes,
+    p.swap_bytes * 100 / (p.swap_bytes + p.rss_bytes) AS share_percent
   FROM host_process AS p
   -- Ignore small amounts of swap, because pages that were used only at startup can stay swapped out without harm.
   WHERE p.swap_bytes > 64 * 1024 * 1024 AND p.swap_bytes * 20 > p.rss_bytes
@@ -14,7 +16,7 @@ explain: |
   A server accesses its memory randomly, from a single thread. Each access to a swapped-out page blocks the entire
   server until the disk responds. During a save or a full sync all memory is read, and a node can stall for longer than
   the node timeout.
-breaks: [speed]
+breaks: [speed, execution]
 evidence:
   - { source: "{machine} /proc/PID/status", text: "VmSwap {swap_bytes:bytes}, VmRSS {rss_bytes:bytes}" }
 falsepositives:

@@ -26,12 +26,14 @@ client-buffers-heavy:
     uncounted:
       title: 不读取消息的订阅者可能占用了节点的大量内存
       message: "{node:node} 已接近 maxmemory，并为 {clients:number} 个订阅者保留着未读消息。Valkey 9 不报告较大未读消息的大小"
+      rests_on: "内存用量以及存在较慢的订阅者"
       fix:
         - 找出 omem 一直不归零的订阅者，并检查它们为什么不读取。
         - 断开订阅者会释放它的消息，该订阅者也会因此丢失这些消息。
 cow-oom-risk:
   title: 下一次保存所需的内存可能不够
   message: "{node:node} 上一次保存时复制了 {copied_bytes:bytes}，而 {machine} 上只有 {free_bytes:bytes} 空闲"
+  rests_on: "上一次保存所需的内存"
   impact: 下一次保存时，内核可能会杀死服务器或它的子进程。
   explain: "保存由子进程完成，它与父进程共享内存。父进程在此期间写入的每一页都会被复制（写时复制）：\
     写入很多时可能复制全部数据，使用透明大页时更快。服务器报告上一次复制了多少。如果它超过现在的可用内存，\
@@ -176,6 +178,7 @@ overhead-eats-budget:
 queue-evicted:
   title: 作业队列可能丢失作业，因为服务器可以淘汰任何键
   message: "{node:node} 正在按 {policy} 策略淘汰键，而它上面可能有作业队列（客户端调用过 {command}）"
+  rests_on: "任务队列通常使用的命令"
   impact: 如果节点上有队列，等待中的作业可能被淘汰。这些作业永远不会执行，也不会报错。
   explain: "allkeys 策略适合缓存，因为它的数据可以重新得到。列表、散列和流中的作业却不行。使用 noeviction 时，\
     已满的服务器会以 OOM 拒绝新的作业，发送作业的程序会注意到。手动查看：INFO stats 中的 evicted_keys，\
@@ -213,6 +216,7 @@ volatile-policy-without-ttl:
 keys-pile-up:
   title: 一类键占满了主节点
   message: "前缀相同的一类键占了 {node:node} 上 {percent}% 的数据，它们像是队列库的任务或结果，且大多没有 TTL"
+  rests_on: "抽样得到的键名和 TTL"
   impact: "它们永不过期，挤占了其他数据的空间。"
   explain: "在内存将满的主节点上，扫描会按名字的前缀对抽样的键分组。名字不会被保存。"
   fix:

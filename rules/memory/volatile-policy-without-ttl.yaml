@@ -1,5 +1,6 @@
 title: The eviction policy finds almost no keys to evict
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 topics: [OOM, EXECABORT]
@@ -23,8 +24,7 @@ explain: |
   Volatile policies evict only keys that have a TTL. If clients write keys without a TTL, there is nothing to evict. A
   SET without EX creates such a key, and also removes the TTL of a key that it overwrites.
   To check manually: compare expires with keys in INFO keyspace.
-breaks: [memory]
-explains: [clients/commands-refused]
+explains: [clients/commands-refused, memory/oom-noeviction, memory/maxmemory-near]
 evidence:
   - { node: node, config: maxmemory-policy }
   - { source: "{node:node} INFO keyspace", text: "{keys} keys, {expires} with a TTL" }

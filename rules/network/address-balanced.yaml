@@ -1,5 +1,6 @@
 title: A load balancer sends some of a master's clients to other servers
 severity: error
+basis: observation
 for: replication
 key: [node]
 subjects: [node]
@@ -41,6 +42,7 @@ cases:
   name:
     title: A host name resolves to several independent masters
     severity: warning
+    basis: observation
     key: [name]
     optional: [sentinel_master, sentinel_replica]
     sql: |

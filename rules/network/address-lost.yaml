@@ -1,5 +1,6 @@
 title: A running node is unreachable at the address that it announces
 severity: critical
+basis: observation
 client_effect: wrong_address
 for: cluster
 key: [id]
@@ -43,8 +44,7 @@ explain: |
   itself keeps its links to the other nodes, so it is not marked FAIL.
   To check manually: CLUSTER NODES on the other nodes shows this node without an address (noaddr), or disconnected.
 breaks: [address, migration]
-explains: [topology/ghost-node, topology/shard-down, topology/replica-follows-dead-or-replica,
-  replication/cross-shard-stale-history]
+explains: [topology/ghost-node, topology/shard-down, topology/replica-follows-dead-or-replica]
 evidence:
   - { source: "CLUSTER NODES of {observers:plural(node)}",
       text: "{id}, {role}, {slot_count:plural(slot)}: no working address" }
@@ -70,6 +70,7 @@ fix:
         run: CLUSTER MEET {REAL_IP} {REAL_PORT}
 cases:
   noaddr:
+    basis: observation
     confirm: 2s
     sql: |
       -- CLUSTER NODES shows no address for a master that is flagged noaddr.
@@ -122,6 +123,7 @@ cases:
             on: all.seed
             run: CLUSTER MEET {twin_address} {twin_port}
   forwarded:
+    basis: observation
     confirm: 2s
     sql: |
       -- If a node is healthy on the cluster bus but another node responds on its client port, the port is probably
@@ -146,6 +148,7 @@ cases:
             read_only: true
   reported:
     title: A node has no address for a master
+    basis: observation
     key: [node, peer]
     subjects: { node: node, slots: slots }
     sql: |

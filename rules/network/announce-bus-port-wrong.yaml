@@ -1,11 +1,13 @@
 title: A node announces a bus port that it does not listen on
 severity: error
+basis: observation
 fix_kind: choice
 blocks: [promotion]
 applies: ">=4.0"
 for: cluster
 key: [node]
 subjects: [node]
+topics: [cluster-announce-bus-port, tls-cluster]
 confirm: 2s
 sql: |
   SELECT n.node AS node, n.host AS host, CAST(a.value AS INTEGER) AS announced, p.result AS probe,
@@ -67,6 +69,7 @@ cases:
   # value of tls-cluster. When tls-cluster is enabled at run time, the original bus port switches to TLS.
   tls_switched:
     severity: critical
+    basis: observation
     fix_kind: repair
     explains:
       [network/bus-port-blocked, network/bus-way-out-blocked, network/stale-ip-after-restart, auth/clients-fail-tls]
@@ -93,6 +96,7 @@ cases:
     blocks: []
     title: A node's bus port will change at its next restart
     severity: warning
+    basis: observation
     harm: later
     key: [node, next_port]
     breaks: [saved_settings]

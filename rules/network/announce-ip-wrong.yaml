@@ -1,5 +1,6 @@
 title: A node announces an address at which it is unreachable
 severity: warning
+basis: observation
 fix_kind: choice
 blocks: [promotion]
 applies: ">=4.0"
@@ -7,6 +8,8 @@ predicts_startup: true
 obstacles: [no_route]
 key: [node, setting]
 subjects: [node, claimed]
+topics: [cluster-announce-ip, cluster-announce-hostname, cluster-announce-port, cluster-announce-client-ipv4,
+  cluster-announce-client-ipv6]
 sql: |
   WITH wrong AS (
     SELECT n.node AS node, c.address AS claimed, a.name AS setting, a.value AS announced, c.result AS result,
@@ -110,6 +113,7 @@ cases:
             rcdoctor: scan {node}
   container_loopback:
     severity: error
+    basis: observation
     client_effect: wrong_address
     title: A node in a container announces a loopback address
     key: [node]
@@ -128,6 +132,7 @@ cases:
               published ports.
   capture:
     severity: error
+    basis: observation
     client_effect: wrong_address
     key: [node]
     subjects: [node]
@@ -182,6 +187,7 @@ cases:
             set: cluster-announce-port 0
   for_clients:
     severity: error
+    basis: observation
     client_effect: wrong_address
     title: A node announces a client address at which it is unreachable
     key: [node]

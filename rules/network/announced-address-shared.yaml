@@ -1,5 +1,6 @@
 title: Two servers are configured to announce the same address
 severity: warning
+basis: observation
 key: [node, other]
 subjects: [node, other]
 sql: |
@@ -32,6 +33,7 @@ fix:
 cases:
   listed:
     title: Several replicas announce the same address
+    basis: observation
     key: [node, address]
     subjects: [node]
     confirm: 2s

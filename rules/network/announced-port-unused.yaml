@@ -1,5 +1,6 @@
 title: A container announces a port that does not lead to its server
 severity: warning
+basis: observation
 key: [node, address]
 subjects: [node]
 sql: |

@@ -1,5 +1,6 @@
 title: A node listens only on a loopback address
 severity: warning
+basis: observation
 blocks: [promotion]
 proved_by_files: true
 key: [node]
@@ -94,6 +95,7 @@ cases:
   container:
     blocks: []
     severity: warning
+    basis: observation
     sql: |
       -- Skip containers that share an IP address, because these containers can reach each other on loopback.
       WITH alone AS (
@@ -121,6 +123,7 @@ cases:
   loopback_first:
     title: The bind setting of a node begins with a loopback address
     severity: error
+    basis: observation
     for: cluster
     client_effect: wrong_address
     sql: |
@@ -169,6 +172,7 @@ cases:
   sentinel:
     title: The bind setting of a Sentinel begins with a loopback address
     severity: error
+    basis: observation
     for: replication
     blocks: []
     subjects: { node: node, master: shard }

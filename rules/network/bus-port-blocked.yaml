@@ -1,5 +1,6 @@
 title: The cluster bus port of a node is blocked
 severity: critical
+basis: observation
 blocks: [promotion]
 for: cluster
 obstacles: [no_connection]
@@ -143,6 +144,7 @@ cases:
       topology/membership-asymmetric]
   capture:
     title: The cluster bus port of a node is unreachable
+    basis: observation
     subjects: { node: node, client: about }
     sql: |
       WITH failure AS (
@@ -151,7 +153,8 @@ cases:
         WHERE c.outcome = 'unanswered' AND c.bus = 1 AND c.syns >= 3
       )
       SELECT c.node AS node, c.server AS server, MIN(c.client) AS client, COUNT(DISTINCT c.client) AS hosts,
-        SUM(c.count) AS count, MIN(c.first_frame) AS first_frame, IIF(c.sends, 'sending', 'silent') AS itself
+        SUM(c.count) AS count, MIN(c.first_frame) AS first_frame, IIF(c.sends, 'sending', 'silent') AS itself,
+        MAX(c.last_frame) AS last_frame, MIN(c.is_over) AS is_over
       FROM failure AS c
       -- A host that is silent on its other connections too was unreachable, unless the node sent during the outage.
       WHERE host_of(c.node) NOT IN (
@@ -190,6 +193,8 @@ cases:
   reported:
     title: New nodes have not connected to each other on the cluster bus
     severity: warning
+    basis: inference
+    rests_on: the point at which the output ends
     subjects: [node]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text

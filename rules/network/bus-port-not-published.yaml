@@ -1,5 +1,6 @@
 title: A node announces an external address but does not publish its bus port
 severity: warning
+basis: observation
 applies: ">=4.0"
 key: [node]
 subjects: [node]

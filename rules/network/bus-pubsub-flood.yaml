@@ -1,5 +1,6 @@
 title: PUBLISH messages flood the cluster bus
 severity: warning
+basis: observation
 applies: ">=4.0"
 key: [node]
 subjects: [node]
@@ -38,12 +39,14 @@ fix:
           shard. If that is not possible, publish less data or move Pub/Sub to separate servers.
 cases:
   capture:
+    basis: observation
     parameters:
       percent: { default: 80, unit: "%", meaning: "percentage of cluster bus bytes at which PUBLISH traffic is reported"
         }
     sql: |
       SELECT m.sender AS node, SUM(m.bytes) AS bytes, SUM(m.count) AS count,
-        SUM(m.bytes) * 100 / t.bytes AS percent, MIN(m.first_frame) AS first_frame
+        SUM(m.bytes) * 100 / t.bytes AS percent, MIN(m.first_frame) AS first_frame,
+        SUM(m.bytes) * 100 / t.bytes AS share_percent
       FROM bus_message AS m
       JOIN (SELECT SUM(bytes) AS bytes FROM bus_message) AS t
       WHERE m.type IN ('PUBLISH', 'PUBLISHSHARD')
@@ -53,10 +56,11 @@ cases:
       ({count:plural(message)}, {bytes:bytes})"
     evidence:
       - { source: "{node:node}", text: "{count:plural(message)} with {bytes:bytes}: first in frame {first_frame}" }
-    breaks: [speed, bus]
-    explains: [network/packet-loss, traffic/big-request]
+    breaks: [speed]
+    may_cause: [bus, network/packet-loss, traffic/big-request]
   overflow:
     title: A node dropped cluster bus links because their buffers were full
+    basis: observation
     optional: [server_log]
     sql: |
       SELECT c.node AS node, c.total AS dropped, IIF(c.trend = 'past', 'notice', NULL) AS severity

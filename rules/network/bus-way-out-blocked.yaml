@@ -1,5 +1,6 @@
 title: The outgoing cluster bus connections of a node are blocked
 severity: error
+basis: observation
 blocks: [promotion]
 obstacles: [no_connection]
 key: [node]

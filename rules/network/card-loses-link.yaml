@@ -1,5 +1,6 @@
 title: A host has lost its network link several times
 severity: warning
+basis: observation
 blocks: [promotion]
 key: [node]
 subjects: [node]
@@ -12,7 +13,8 @@ sql: |
   SELECT c.node AS node, p.machine AS machine, c.device AS device, c.link_losses AS times,
     COALESCE(k.text, c.link_losses) AS text,
     COALESCE(k.source, '/sys/class/net/' || c.device || '/carrier_down_count') AS source,
-    IIF(k.kind IS NOT NULL OR h.uptime_seconds < 3600 OR c.node IN missed, NULL, 'undated') AS "case"
+    IIF(k.kind IS NOT NULL OR h.uptime_seconds < 3600 OR c.node IN missed, NULL, 'undated') AS "case",
+    k.age_seconds AS last_seconds, k.age_seconds > 600 AND c.node NOT IN missed AS is_over
   FROM network_card AS c
   JOIN host_process AS p ON p.node = c.node
   LEFT JOIN host AS h ON h.machine = p.machine
@@ -46,6 +48,8 @@ fix:
 cases:
   # The counter may be months old, so it matters only beside outages that come and go.
   undated:
+    basis: inference
+    rests_on: a counter without times
     suspect: true
     breaks: []
-    explains: [topology/node-comes-and-goes, topology/failover-churn, replication/link-flapping]
+    may_cause: [topology/node-comes-and-goes, topology/failover-churn, replication/link-flapping]

@@ -1,5 +1,6 @@
 title: The clock of a node is out of sync with the other nodes
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 sql: |

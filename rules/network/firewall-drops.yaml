@@ -1,5 +1,6 @@
 title: A host's firewall drops cluster or client traffic
 severity: error
+basis: observation
 blocks: [promotion]
 obstacles: [no_connection]
 key: [node, filter]
@@ -66,6 +67,7 @@ cases:
   limit:
     title: A firewall limit has dropped connections to a node
     severity: warning
+    basis: observation
     subjects: [node]
     sql: |
       -- A connection limit or rate limit can block some clients while rcdoctor still connects.

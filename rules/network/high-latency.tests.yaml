@@ -51,3 +51,15 @@ tests:
         - { client: c, node: "h:2", timed: 50, p50_us: 100 }
         - { client: d, node: "h:1", timed: 50, p50_us: 100 }
     expect: [{ server: "h:1", connections: 1 }]
+  - name: the only replica is far away
+    given:
+      replica_link: [{ node: "b:1", master: "a:1" }]
+      network_path:
+        - { node: "a:1", peer: "b:1", round_trip_ms: 201.2 }
+        - { node: "b:1", peer: "a:1", round_trip_ms: 208.7 }
+    expect: [{ case: replica, node: "b:1", ms: 201 }]
+  - name: the only replica is near
+    given:
+      replica_link: [{ node: "b:1", master: "a:1" }]
+      network_path: [{ node: "a:1", peer: "b:1", round_trip_ms: 1.2 }]
+    expect: []

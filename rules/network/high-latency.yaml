@@ -1,5 +1,6 @@
 title: Network latency to a node is high
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 parameters:
@@ -14,7 +15,10 @@ sql: |
   best AS (SELECT MIN(l.ms) AS ms FROM fastest AS l)
   SELECT l.node AS node, CAST(l.ms AS INTEGER) AS ms, CAST(b.ms + 1 AS INTEGER) AS usual_ms, k.device AS device,
     CASE WHEN k.queue IN ('netem', 'tbf') THEN k.queue END AS queue,
-    CASE WHEN k.queue IN ('netem', 'tbf') THEN k.device END AS shaped, n.host AS host
+    CASE WHEN k.queue IN ('netem', 'tbf') THEN k.device END AS shaped, n.host AS host,
+    -- A scan needs at least two round trips, and a ping must return within half of cluster-node-timeout.
+    CAST(l.ms * 200 / MIN(COALESCE(n.node_timeout_ms, 15000), IIF(n.reply_ms > 500, n.reply_ms, 15000)) AS INTEGER) AS
+      share_percent
   FROM fastest AS l
   JOIN best AS b
   JOIN node AS n ON n.node = l.node
@@ -34,8 +38,8 @@ explain: |
   In a capture, the time from SYN to SYN-ACK is the latency, because the kernel responds at once. Within a data center,
   this time is below a millisecond. It can be measured only in a capture taken on the client side.
 symptom_of: [network]
-breaks: [speed, bus]
-explains: [network/packet-loss, replication/link-flapping]
+breaks: [speed]
+may_cause: [bus, network/packet-loss, replication/link-flapping]
 evidence:
   - { source: "ss -ti on the hosts", text: "{ms} ms" }
   - { source: "queueing discipline of {device}", text: "{queue}, which can be configured to delay packets" }
@@ -59,6 +63,7 @@ fix:
 cases:
   capture:
     severity: notice
+    basis: observation
     key: [server, client]
     subjects: { server: node, client: about }
     parameters:
@@ -89,4 +94,26 @@ cases:
             read_only: true
           - text: If the client is far from the server, move the client to the server's zone, or use pipelining.
     breaks: [speed]
-    explains: []
+    may_cause: []
+  # With two hosts, or with equally slow paths, no single node stands out.
+  replica:
+    title: Network latency between a master and its replica is high
+    basis: observation
+    sql: |
+      SELECT l.node AS node, l.master AS master, CAST(MIN(p.round_trip_ms) AS INTEGER) AS ms, host_of(l.master) AS host
+      FROM replica_link AS l
+      JOIN network_path AS p ON p.node = l.node AND p.peer = l.master OR p.node = l.master AND p.peer = l.node
+      -- The main query reports a master all of whose paths are much slower than the fastest one.
+      WHERE (SELECT MIN(o.round_trip_ms) FROM network_path AS o WHERE l.master IN (o.node, o.peer))
+        <= MAX(:milliseconds, 20 * (SELECT MIN(f.round_trip_ms) FROM network_path AS f))
+      GROUP BY l.node
+      HAVING MIN(p.round_trip_ms) > :milliseconds
+    message: "The round-trip time between the replica {node:node} and its master {master:node} is {ms} ms"
+    impact: "Writes reach the replica this much later, so a failover loses more of them, and WAIT takes longer."
+    evidence: [{ source: "ss -ti on the hosts", text: "{ms} ms" }]
+    fix:
+      - advice:
+          - text: Unless the replica is meant to be far away, find the hop that adds the latency.
+            shell: mtr -rwc 20 {host}
+            where: host
+            read_only: true

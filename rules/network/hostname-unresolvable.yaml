@@ -1,5 +1,6 @@
 title: Clients are sent to a host name that does not resolve
 severity: warning
+basis: observation
 blocks: [promotion]
 applies: ">=7.0"
 for: cluster
@@ -51,6 +52,7 @@ cases:
   reported:
     title: A host name does not resolve
     severity: error
+    basis: observation
     for: replication
     key: [node, peer]
     subjects: [node, peer]

@@ -100,3 +100,19 @@ tests:
         - { client_host: a, server: "b:7000", undelivered_bytes: 40, waited_s: 3.0 }
         - { client_host: a, server: "b:7000", undelivered_bytes: 4344, waited_s: 0.2 }
     expect: []
+  - name: an outage stalls a connection, and the next one carries full-size segments
+    given:
+      flow:
+        - { client_host: c, server: "s:1", handshake: answered, first_frame: 1, last_frame: 90, retransmissions: 5,
+            client_unheard_s: 0.0, server_unheard_s: 5.0, unheard_bytes: 1448, unheard_frame: 40 }
+        - { client_host: c, server: "s:1", handshake: answered, first_frame: 80, last_frame: 200, seconds: 4.0,
+            client_unheard_s: 0.0, server_unheard_s: 0.0, undelivered_bytes: 0, unanswered: 0, one_sided: 0,
+            largest_client_segment: 40, largest_server_segment: 1448 }
+    expect: []
+  - name: an outage stalls a connection, and the resent segment arrives afterwards
+    given:
+      flow:
+        - { client_host: c, server: "s:1", handshake: answered, first_frame: 1, last_frame: 90, retransmissions: 5,
+            client_unheard_s: 0.0, server_unheard_s: 5.0, unheard_bytes: 1448, unheard_frame: 40, unheard_arrived: 1 }
+        - { client_host: c, server: "s:1", handshake: answered, first_frame: 80, last_frame: 200 }
+    expect: []

@@ -1,5 +1,6 @@
 title: Large packets are dropped between two hosts
 severity: error
+basis: observation
 blocks: [promotion]
 key: [node, other]
 subjects: [node, other]
@@ -80,10 +81,22 @@ cases:
     evidence:
       - { source: "PING to {node}", text: "small packets get a reply, but a 9,000-byte packet does not" }
   capture:
+    basis: inferred_cause
+    rests_on: large segments that stay unacknowledged while small ones arrive
     key: [host]
     subjects: []
     optional: [capture_quality]
     sql: |
+      WITH passed AS MATERIALIZED (
+        -- The largest segments that have arrived in each direction, by connection.
+        SELECT p.client_host AS client, p.server AS server, p.first_frame AS first_frame,
+          p.largest_client_segment AS client_bytes, p.largest_server_segment AS server_bytes
+        FROM flow AS p
+        WHERE MAX(p.largest_client_segment, p.largest_server_segment) >= 1000 AND p.one_sided = 0
+          AND p.client_unheard_s + p.server_unheard_s + p.undelivered_bytes + p.unanswered = 0
+          -- The capture may have ended before the first retransmission.
+          AND (p.seconds >= 1 OR p.closed_by IS NOT NULL)
+      )
       SELECT f.client_host AS host, MIN(f.server) AS server, COUNT(DISTINCT f.server) AS servers,
         COUNT(*) AS connections, PRINTF('%.1f', MAX(f.client_unheard_s + f.server_unheard_s)) AS seconds,
         MIN(f.stream) AS stream, MIN(f.first_frame) AS frame
@@ -94,6 +107,12 @@ cases:
         AND EXISTS (SELECT 1 FROM flow AS a
           WHERE a.client_host = f.client_host AND a.server = f.server AND a.handshake = 'answered'
             AND a.first_frame BETWEEN f.unheard_frame AND f.last_frame)
+        -- The diagnosis is refuted if that segment arrives later, or a later connection carries segments of its size.
+        AND f.unheard_arrived IS NOT 1
+        AND NOT EXISTS (SELECT 1 FROM passed AS p
+          WHERE p.client = f.client_host AND p.server = f.server AND p.first_frame > f.unheard_frame
+            AND IIF(f.client_unheard_s > f.server_unheard_s, p.client_bytes, p.server_bytes)
+              >= MIN(f.unheard_bytes, 1440))
       GROUP BY f.client_host
       -- A firewall may have forgotten an older connection.
       HAVING MAX(f.handshake = 'answered' AND COALESCE(f.idle_before_s, 0) < 1)

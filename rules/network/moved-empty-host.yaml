@@ -1,10 +1,12 @@
 title: A node sends redirects with an empty host
 severity: warning
+basis: observation
 fix_kind: choice
 applies: ">=7.0"
 for: cluster
 key: [node]
 subjects: [node]
+topics: [cluster-preferred-endpoint-type]
 sql: |
   SELECT c.node AS node, c.value AS value
   FROM config AS c
@@ -38,6 +40,7 @@ fix:
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
 cases:
   capture:
+    basis: observation
     sql: |
       WITH sent AS (
         SELECT r.node AS node, r.client AS client, r.count AS count, r.first_frame AS first_frame,

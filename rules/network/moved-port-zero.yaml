@@ -1,5 +1,6 @@
 title: A node lacks a TLS port or plain-text port that the other nodes have
 severity: critical
+basis: observation
 client_effect: wrong_address
 blocks: [promotion]
 applies: ">=7.0"
@@ -45,6 +46,7 @@ cases:
   no_tls_port:
     blocks: []
     severity: warning
+    basis: observation
     client_effect: none
     sql: |
       -- Unlike CLUSTER SLOTS, CLUSTER SHARDS reveals a missing TLS port even if rcdoctor connects without TLS.

@@ -1,5 +1,6 @@
 title: Clients are redirected to "?" instead of a host name
 severity: critical
+basis: observation
 fix_kind: repair
 client_effect: wrong_address
 blocks: [promotion]
@@ -8,6 +9,7 @@ for: cluster
 obstacles: [no_route]
 key: [node]
 subjects: [node]
+topics: [cluster-preferred-endpoint-type, cluster-announce-hostname]
 sql: |
   WITH hostname AS MATERIALIZED (
     SELECT h.node AS node, h.value AS name FROM config AS h
@@ -56,6 +58,7 @@ fix:
 cases:
   nameless_node:
     severity: warning
+    basis: observation
     client_effect: none
     sql: |
       WITH hostname AS MATERIALIZED (
@@ -89,6 +92,7 @@ cases:
               node announces "{example}".
             set: cluster-announce-hostname {NEW_HOSTNAME}
   capture:
+    basis: observation
     subjects: { node: node, client: about }
     sql: |
       WITH sent AS (

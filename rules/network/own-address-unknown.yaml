@@ -1,5 +1,6 @@
 title: A node does not know its own address
 severity: warning
+basis: observation
 for: cluster
 key: [node]
 subjects: [node]

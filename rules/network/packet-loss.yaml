@@ -1,5 +1,6 @@
 title: The network path to a node is losing packets
 severity: warning
+basis: observation
 blocks: [promotion]
 obstacles: [no_connection]
 key: [node]
@@ -83,9 +84,12 @@ cases:
   between_nodes:
     severity: error
   from_here:
+    breaks: []
+    may_cause: [connections]
     message: "Packets are lost between rcdoctor and {node:node}. The fault may be at either end"
   capture:
     severity: warning
+    basis: observation
     parameters:
       percent: { default: 1, unit: "%", meaning: "percentage of retransmitted segments at which packet loss is reported"
         }
@@ -139,7 +143,8 @@ cases:
             where: host
             read_only: true
     breaks: [speed]
-    explains: [network/high-latency, traffic/pfail, replication/replica-lagging]
+    explains: []
+    may_cause: [network/high-latency, traffic/pfail, replication/replica-lagging]
   path:
     title: Packets are lost between two hosts
     key: [node, client]

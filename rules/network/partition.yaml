@@ -1,5 +1,6 @@
 title: The cluster has split into partitions that can't reach each other
 severity: critical
+basis: observation
 data_loss: true
 key: []
 subjects: []
@@ -57,6 +58,7 @@ cases:
   capture:
     title: Two masters can't reach each other over the cluster bus
     severity: warning
+    basis: observation
     key: [node, other]
     subjects: { node: node, other: node }
     sql: |
@@ -89,6 +91,8 @@ cases:
             read_only: true
   one_host:
     title: A host lost its cluster bus connections to the other hosts
+    basis: inferred_cause
+    rests_on: the traffic that one host sees
     key: [host]
     sql: |
       WITH lost AS MATERIALIZED (

@@ -1,5 +1,6 @@
 title: A node can't reach the bus port of a healthy node
 severity: warning
+basis: observation
 key: [observer, node]
 subjects: { observer: from, node: to }
 confirm: 2s
@@ -86,6 +87,7 @@ cases:
     breaks: [replication]
   capture:
     severity: error
+    basis: observation
     title: The cluster bus between two nodes works in one direction only
     key: [node, host]
     subjects: { node: node, host: about }

@@ -1,5 +1,6 @@
 title: A container publishes a port on which its server does not listen
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 sql: |

@@ -1,5 +1,6 @@
 title: Nodes publish container ports but announce no external address
 severity: warning
+basis: observation
 applies: ">=4.0"
 key: [deployment]
 subjects: [node]
@@ -30,6 +31,7 @@ fix:
 cases:
   sentinel:
     title: A Sentinel with a published port returns internal container addresses
+    basis: observation
     sql: |
       SELECT m.deployment AS deployment, MIN(m.node) AS node, m.published_at AS place, m.master AS master
       FROM sentinel_monitor AS m WHERE m.published_at IS NOT NULL

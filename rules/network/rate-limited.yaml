@@ -1,5 +1,6 @@
 title: A traffic shaper throttles the network traffic of a node
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 sql: |

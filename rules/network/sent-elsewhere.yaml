@@ -1,5 +1,6 @@
 title: A host misroutes packets addressed to other nodes
 severity: error
+basis: observation
 blocks: [promotion]
 key: [node]
 subjects: [node]
@@ -78,6 +79,8 @@ fix:
 cases:
   unusual:
     title: A host may misroute packets addressed to other nodes
+    basis: inferred_cause
+    rests_on: an unusual route to nodes that are unreachable
     suspect: true
     explains: []
     message: "Host \"{machine}\" can't reach {peers:plural(other node)}, and may misroute their packets: {how}"

@@ -1,5 +1,6 @@
 title: A node announces a Kubernetes Service that does not route to the node
 severity: error
+basis: observation
 client_effect: wrong_address
 blocks: [promotion]
 key: [node]

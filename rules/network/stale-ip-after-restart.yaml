@@ -1,5 +1,6 @@
 title: Other nodes still use the old address of a node
 severity: error
+basis: observation
 fix_kind: repair
 client_effect: wrong_address
 blocks: [promotion]
@@ -83,6 +84,7 @@ fix:
 cases:
   noaddr:
     title: Some nodes have no address for a running cluster member
+    basis: observation
     subjects: [node]
     confirm: 2s
     sql: |

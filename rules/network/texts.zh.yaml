@@ -218,6 +218,7 @@ bus-port-blocked:
     reported:
       title: 新节点无法通过集群总线互相认识
       message: 输出在 redis-cli 等待节点互相认识时结束：它们的总线端口可能不通
+      rests_on: "输出中止的位置"
       impact: 集群没有创建成功。
       fix:
         - 开放或发布每个节点的总线端口（客户端端口 + 10000），且只允许其他节点访问。
@@ -402,6 +403,7 @@ partition:
     one_host:
       title: 一台主机失去了与其他主机的集群总线连接
       message: 主机 {host} 在集群总线上与另外 {hosts} 台主机上的 {nodes:number} 个节点失去联系。这些节点可能仍在运行
+      rests_on: "一台主机所能看到的流量"
       impact: 超过 cluster-node-timeout 后，该主机上的节点会拒绝对键的请求。其他主机可能提升从节点，该主机上主节点最近的写入会因此丢失。
       fix:
         - 双向测试总线端口。如果不通，请检查 {host} 的防火墙、路由和网络链路。
@@ -571,6 +573,7 @@ sent-elsewhere:
     unusual:
       title: 某台主机可能把发给其他节点的数据包送错了地方
       message: 主机 {machine} 连不上其他 {peers:number} 个节点，可能把它们的数据包送错了地方：{how}
+      rests_on: "通往不可达节点的异常路由"
 large-packets-lost:
   title: 两台主机之间丢失大数据包
   message: "{node:node} 与 {other:node} 之间的大数据包丢失（MTU）：{why}"
@@ -592,6 +595,7 @@ large-packets-lost:
       message: "{node:node} 与本机之间的大数据包丢失（MTU）：{why}"
     capture:
       message: "{host} 与 {server:node} 之间的大包被丢弃：路径 MTU 很可能太小"
+      rests_on: "小的报文段能到达，而大的报文段得不到确认"
       fix:
         - 在 {host} 上调整 1472 这个大小，找出能通过的最大数据包。路径 MTU 等于该大小加 28。
         - 把两台主机的 MTU 降到路径 MTU，或者在两者之间放行 ICMP“需要分片”消息。
@@ -612,6 +616,12 @@ high-latency:
       fix:
         - 从 {client} 找出增加延迟的那一跳。
         - 如果是距离造成的，把客户端迁到服务器所在的可用区，或者用 pipeline 发送请求。
+    replica:
+      title: 主节点与其从节点之间的网络延迟很高
+      message: "从节点 {node:node} 与其主节点 {master:node} 之间的往返需要 {ms} 毫秒"
+      impact: 写入要晚这么久才到达从节点，因此故障转移会丢失更多写入，WAIT 也需要更长时间。
+      fix:
+        - 除非该从节点本就应当位于远处，否则请找出增加延迟的那一跳。
 card-loses-link:
   title: 某台主机的网络链路断开过多次
   message: 主机 {machine} 启动以来，网络接口 {device} 的链路已断开 {times:number} 次
@@ -622,6 +632,9 @@ card-loses-link:
   fix:
     - 查看链路状态的切换次数是否还在增长。如果是，更换 {machine} 的网线或交换机端口；如果是虚拟机，检查虚拟交换机。
     - 如果链路持续出故障，规划一次到从节点的故障转移，使该分片不再依赖这条链路。
+  cases:
+    undated:
+      rests_on: "没有时间信息的计数"
 rate-limited:
   title: 流量整形拖住了节点的数据包
   message: "{node:node} 所在主机的 {device} 上有流量整形（tc），延迟或丢弃了它的数据包"

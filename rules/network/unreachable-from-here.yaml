@@ -1,9 +1,11 @@
 title: A node looks healthy to its peers, but rcdoctor can't reach it
 severity: error
+basis: observation
 client_effect: connections_fail
 obstacles: [no_route]
 key: [node]
 subjects: [node]
+topics: [cluster-announce-ip, cluster-announce-hostname, cluster-announce-port]
 confirm: 2s
 sql: |
   SELECT c.target AS node, c.layer AS layer, c.result AS result, c.source AS source, m.observers AS observers,
@@ -115,6 +117,7 @@ cases:
           - text: If the name is meant for another network only, scan from there, or translate it with --map.
   route:
     title: Clients on this host are sent to an address at which they can't reach a master
+    basis: observation
     client_effect: wrong_address
     confirm: 2s
     optional: [sentinel_master]
@@ -147,6 +150,7 @@ cases:
             if: sender = sentinel
   capture:
     title: Clients are sent to an address that they can't reach
+    basis: observation
     subjects: { node: node, client: about }
     optional: [bus_node]
     parameters:
@@ -168,7 +172,7 @@ cases:
       )
       SELECT c.server AS node, MIN(r.node) AS sender, MIN(c.client) AS client, COUNT(DISTINCT c.client) AS clients,
         c.outcome AS outcome, SUM(DISTINCT c.count) AS attempts, MIN(r.first_frame) AS moved_frame,
-        MIN(c.first_frame) AS first_frame
+        MIN(c.first_frame) AS first_frame, MAX(c.last_frame) AS last_frame, MIN(c.is_over) AS is_over
       FROM connect_failure AS c
       JOIN sent AS r ON r.client = c.client AND r.target = c.server
       WHERE c.last_frame > r.first_frame AND c.server NOT IN (SELECT d.node FROM down AS d)
@@ -200,6 +204,7 @@ cases:
             rcdoctor: scan {sender}
   loopback:
     title: Clients on other hosts are sent to a loopback address
+    basis: observation
     explains: [clients/client-not-cluster-aware]
     subjects: { node: node, client: about }
     sql: |

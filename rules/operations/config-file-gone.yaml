@@ -1,5 +1,6 @@
 title: The config file of a running node was deleted
 severity: warning
+basis: observation
 harm: later
 blocks: [restart]
 key: [node]
@@ -19,7 +20,6 @@ explain: |
   A server reads its config file once, at startup. If the file is deleted or moved afterwards nothing happens until the
   next restart.
   To check manually: config_file in INFO server, and ls on that path.
-breaks: [saved_settings]
 evidence: [{ node: node, info: config_file }]
 falsepositives: ["The file was moved, and the start command already has the new path."]
 references: ["https://redis.io/docs/latest/commands/config-rewrite/"]

@@ -1,5 +1,6 @@
 title: A server version has reached end of life
 severity: notice
+basis: observation
 harm: later
 key: [version]
 subjects: [node]

@@ -1,5 +1,7 @@
 title: A node will soon reach a memory, connection or buffer limit
 severity: warning
+basis: inference
+rests_on: the recent rate of growth
 harm: later
 key: [node, resource]
 subjects: [node]
@@ -47,6 +49,7 @@ cases:
           - text: Find out which client holds the connections.
             rcdoctor: why maxclients {node}
   buffer:
+    basis: observation
     sql: |
       SELECT g.node AS node, g.resource AS resource, g.amount AS amount, l.hard_bytes AS maximum, g.seconds AS seconds,
         g.per_minute AS per_minute, MAX(0, l.hard_bytes - g.amount) * 60 / g.per_minute AS seconds_left,

@@ -1,5 +1,6 @@
 title: The nodes have been running different versions for more than a day
 severity: warning
+basis: observation
 key: []
 subjects: [old_node, new_node]
 sql: |
@@ -53,6 +54,8 @@ cases:
   capture:
     title: Nodes of different versions share the cluster bus
     severity: notice
+    basis: inference
+    rests_on: the extensions in cluster bus messages
     subjects: []
     sql: |
       SELECT SUM(b.extensions = 1) AS with_extensions, SUM(b.extensions = 0) AS without_extensions,

@@ -31,17 +31,10 @@ mixed-versions:
     capture:
       title: 新旧软件的节点共用集群总线
       message: "{with_extensions:number} 个节点在总线上发送扩展，{without_extensions:number} 个不发送，其中有 {node:node}"
+      rests_on: "集群总线消息中的扩展"
       impact: 旧版本的从节点可能无法从新版本的主节点同步。
       fix:
         - 尽快升级旧节点，从节点优先。只要还有 7.0 之前的节点，就不要使用 Redis 7.2.0 至 7.2.6 和 7.4.0 至 7.4.1。
-takeover-used:
-  title: 一个从节点未经投票就成了主节点
-  message: "{node:node} 于 {last_at} 通过 CLUSTER FAILOVER TAKEOVER 成为主节点"
-  impact: 现在没有影响；但没有多数派同意过，旧主节点的写入可能丢失，回归的旧主节点也可能声称同一个纪元。
-  explain: "TAKEOVER 使从节点自行决定成为其主节点的槽的属主：它不询问任何节点就取得新的配置纪元。它是为多数主节点都已消\
-    失的情况准备的。这里说明发生的时间，以便为之后的异常（纪元、丢失的写入）找到原因。"
-  fix:
-    - 确认原主节点现在是新主节点的从节点。
 toolchain:
   title: 这里缺少这个集群需要的工具，或者工具不能用
   message: "在 {machine} 上：{problem}"
@@ -127,6 +120,7 @@ unexplained:
 limit-ahead:
   title: 内存、连接或缓冲区即将达到上限
   message: "{node:node} 将在 {seconds_left:duration}后达到 maxmemory：它每分钟增长 {per_minute:bytes}"
+  rests_on: "近期的增长速度"
   impact: 届时它会以 OOM 拒绝写入。
   explain: "监视会比较每个节点最近三分钟的内存和连接数。它会报告稳定的增长，以及照此速度距离上限的时间。逐渐放缓的增长，或者没有超过此前峰值的增长，不会被报告。"
   fix:

@@ -1,5 +1,6 @@
 title: A tool that is needed to manage the cluster is missing or does not work
 severity: notice
+basis: observation
 key: [machine, problem]
 subjects: []
 optional: [node]
@@ -120,6 +121,7 @@ fix:
 cases:
   too_old:
     title: An installed command-line tool is too old for this cluster
+    basis: observation
     sql: |
       WITH newest AS (SELECT MAX(n.version_num) AS number FROM node AS n WHERE n.flavour = 'redis'),
       cli AS (SELECT * FROM tool AS t WHERE t.name = 'redis-cli'),
@@ -142,6 +144,7 @@ cases:
               Install a current command line client on host "{machine}". On Debian and Ubuntu, the package is
               redis-tools or valkey-tools.
   ruby:
+    basis: observation
     optional: [node]
     sql: |
       WITH server AS (

@@ -1,5 +1,6 @@
 title: A node reports an abnormal status that no other finding explains
 severity: notice
+basis: observation
 proved_by_files: true
 key: [node, name]
 subjects: [node]
@@ -43,6 +44,7 @@ fix:
 cases:
   capture:
     title: Clients get errors that no other finding explains
+    basis: observation
     sql: |
       SELECT e.node AS node, e.code AS name, e.command AS command, SUM(e.count) AS count,
         MIN(e.first_frame) AS first_frame
@@ -66,6 +68,7 @@ cases:
     title: A server has logged warnings that no other finding explains
     symptom: false
     severity: warning
+    basis: observation
     key: [node, form]
     optional: [node]
     sql: |
@@ -114,6 +117,7 @@ cases:
     fix: [{ advice: [{ text: Upgrade this node to the version of the other nodes. }] }]
   made_replica:
     title: A client made a server a replica
+    basis: observation
     symptom: false
     key: [node]
     sql: |

@@ -1,5 +1,6 @@
 title: An append-only file is corrupt
 severity: critical
+basis: observation
 data_loss: true
 blocks: [start, restart]
 key: [node, path]
@@ -103,6 +104,7 @@ cases:
   short_write:
     title: An append-only file may be corrupt after a failed write
     severity: warning
+    basis: observation
     harm: later
     key: [node]
     breaks: []
@@ -125,6 +127,7 @@ cases:
               server until the rewrite has succeeded.
             run: BGREWRITEAOF
   reported:
+    basis: observation
     key: [node]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text

@@ -1,10 +1,12 @@
 title: The disk is too slow for the AOF
 severity: warning
+basis: observation
 data_loss: true
 key: [node]
 subjects: [node]
 sql: |
-  SELECT c.node AS node, c.total AS delayed, n.uptime_seconds AS uptime_seconds
+  SELECT c.node AS node, c.total AS delayed, n.uptime_seconds AS uptime_seconds,
+    IIF(c.trend = 'growing', 0, NULL) AS last_seconds
   FROM counter AS c
   JOIN node AS n ON n.node = c.node
   JOIN persistence AS p ON p.node = c.node AND p.aof_enabled = 1
@@ -39,6 +41,7 @@ fix:
           failure can then lose up to 30 seconds of writes.
 cases:
   reported:
+    basis: observation
     sql: |
       SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'aof-fsync-slow'

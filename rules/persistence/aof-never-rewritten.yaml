@@ -1,9 +1,11 @@
 title: An append-only file is far larger than the dataset
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 sql: |
-  SELECT p.node AS node, p.aof_bytes AS aof_bytes, m.dataset_bytes AS dataset_bytes, c.value AS percentage
+  SELECT p.node AS node, p.aof_bytes AS aof_bytes, m.dataset_bytes AS dataset_bytes, c.value AS percentage,
+    (SELECT p.aof_bytes * 100 / d.total_bytes FROM disk AS d WHERE d.node = p.node) AS share_percent
   FROM persistence AS p
   JOIN memory AS m ON m.node = p.node
   JOIN config AS c ON c.node = p.node AND c.name = 'auto-aof-rewrite-percentage' AND c.origin = 'live'
@@ -19,7 +21,8 @@ explain: |
   rewrite when the file has grown by auto-aof-rewrite-percentage since the last rewrite. A value of 0 disables automatic
   rewrites.
   To check manually: aof_current_size in INFO persistence versus used_memory_dataset.
-explains: [persistence/loading-long, persistence/disk-full]
+explains: [persistence/loading-long]
+may_cause: [persistence/disk-full]
 evidence:
   - { node: node, info: aof_current_size }
   - { node: node, config: auto-aof-rewrite-percentage }

@@ -1,5 +1,6 @@
 title: A node cannot rewrite its AOF
 severity: warning
+basis: observation
 data_loss: true
 key: [node]
 subjects: [node]
@@ -47,6 +48,7 @@ cases:
     severity: error
     impact: "The AOF was enabled at runtime, and does not exist until a rewrite succeeds. A restart would lose data."
   reported:
+    basis: observation
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'aof-rewrite-failed'

@@ -1,9 +1,10 @@
 title: A node cannot write its AOF
 severity: critical
+basis: observation
 blocks: [promotion]
 key: [node]
 subjects: [node]
-topics: [MISCONF, EXECABORT, ERR]
+topics: [MISCONF, EXECABORT, script_rejected]
 sql: |
   SELECT p.node AS node, IIF(n.role = 'master', 'refuses', 'not_persisted') AS effect, d.path AS folder,
     d.free_bytes AS free_bytes, IIF(n.role = 'master', 'writes_fail', NULL) AS client_effect,
@@ -57,6 +58,7 @@ cases:
   disk_in_doubt:
     blocks: [promotion, topology]
   reported:
+    basis: observation
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'aof-write-failed'

@@ -1,5 +1,6 @@
 title: The append-only file of a running node was deleted
 severity: critical
+basis: observation
 data_loss: true
 obstacles: [data_not_loaded]
 key: [node]

@@ -417,3 +417,104 @@ tests:
       command_stat: [{ node: "h:1", command: flushall, calls: 250 }]
       memory: [{ node: "h:1", peak_bytes: 90000000 }]
     expect: []
+  - name: a master with a single key restarts empty, and its replica asks for the earlier history
+    given:
+      node:
+        - { node: "h:1", uptime_seconds: 4, keys: 0, version_num: 70211 }
+        - { node: "h:2", uptime_seconds: 12 }
+      replication:
+        - { node: "h:1", role: master, received_bytes: 0, replid2: "0000" }
+        - { node: "h:2", role: replica, offset: 14 }
+      copy: [{ node: "h:1", loaded: nothing }]
+      persistence:
+        - { node: "h:1", aof_enabled: 0, changes_since_save: 0, loaded_keys: 0 }
+        - { node: "h:2", changes_since_save: 1 }
+      activity: [{ node: "h:1", partial_syncs: 0, partial_syncs_refused: 1 }]
+      server_status: [{ node: "h:1", persists: 0 }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+    expect: [{ case: replaced, event: empty }]
+  - name: the replica of a new deployment was started first, and had no history
+    given:
+      node:
+        - { node: "h:1", uptime_seconds: 4, keys: 0, version_num: 70211 }
+        - { node: "h:2", uptime_seconds: 12 }
+      replication:
+        - { node: "h:1", role: master, received_bytes: 0, replid2: "0000" }
+        - { node: "h:2", role: replica, offset: 14 }
+      copy: [{ node: "h:1", loaded: nothing }]
+      persistence:
+        - { node: "h:1", aof_enabled: 0, changes_since_save: 0, loaded_keys: 0 }
+        - { node: "h:2", changes_since_save: 0 }
+      activity: [{ node: "h:1", partial_syncs: 0, partial_syncs_refused: 0 }]
+      server_status: [{ node: "h:1", persists: 0 }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+    expect: []
+  - name: a master restarts from an RDB file that its replica is ahead of
+    given:
+      node:
+        - { node: "h:1", uptime_seconds: 4, keys: 0, version_num: 70211 }
+        - { node: "h:2", uptime_seconds: 900 }
+      replication:
+        - { node: "h:1", role: master, received_bytes: 0, replid2: "0000" }
+        - { node: "h:2", role: replica, offset: 14 }
+      copy: [{ node: "h:1", loaded: rdb }]
+      persistence:
+        - { node: "h:1", aof_enabled: 0, changes_since_save: 0, loaded_keys: 50 }
+        - { node: "h:2", changes_since_save: 0 }
+      activity: [{ node: "h:1", partial_syncs: 0, partial_syncs_refused: 1 }]
+      server_status: [{ node: "h:1", persists: 1 }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+    expect: [{ case: replaced, event: old_rdb }]
+  - name: a server with keys is made the replica of an unrelated master
+    given:
+      node:
+        - { node: "h:1", uptime_seconds: 9000, keys: 0, version_num: 70211 }
+        - { node: "h:2", uptime_seconds: 900 }
+      replication:
+        - { node: "h:1", role: master, received_bytes: 0, replid2: "0000" }
+        - { node: "h:2", role: replica, offset: 14 }
+      copy: [{ node: "h:1", loaded: nothing }]
+      persistence:
+        - { node: "h:1", aof_enabled: 0, changes_since_save: 0, loaded_keys: 0 }
+        - { node: "h:2", changes_since_save: 200 }
+      activity: [{ node: "h:1", partial_syncs: 0, partial_syncs_refused: 1 }]
+      server_status: [{ node: "h:1", persists: 0 }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+      command_stat: [{ node: "h:2", command: replicaof, calls: 1 }]
+      client: [{ node: "h:2", kind: master, age_seconds: 20 }]
+    expect: [{ case: replaced, event: stranger, node: "h:2", master: "h:1" }]
+  - name: an old master follows its promoted replica after a planned failover
+    given:
+      node:
+        - { node: "h:1", uptime_seconds: 9000, keys: 0, version_num: 70211 }
+        - { node: "h:2", uptime_seconds: 900 }
+      replication:
+        - { node: "h:1", role: master, received_bytes: 5328, replid2: "0000" }
+        - { node: "h:2", role: replica, offset: 14 }
+      copy: [{ node: "h:1", loaded: nothing }]
+      persistence:
+        - { node: "h:1", aof_enabled: 0, changes_since_save: 0, loaded_keys: 0 }
+        - { node: "h:2", changes_since_save: 200 }
+      activity: [{ node: "h:1", partial_syncs: 0, partial_syncs_refused: 1 }]
+      server_status: [{ node: "h:1", persists: 0 }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+      command_stat: [{ node: "h:2", command: replicaof, calls: 1 }]
+      client: [{ node: "h:2", kind: master, age_seconds: 20 }]
+    expect: []
+  - name: a cluster master has its slots from nodes.conf, and no keys
+    given:
+      node:
+        - { node: "h:1", uptime_seconds: 30, keys: 0, version_num: 70211, slots_owned: 5461 }
+        - { node: "h:2", uptime_seconds: 20 }
+      replication:
+        - { node: "h:1", role: master, received_bytes: 0, replid2: "0000" }
+        - { node: "h:2", role: replica, offset: 14 }
+      copy: [{ node: "h:1", loaded: nothing }]
+      persistence:
+        - { node: "h:1", aof_enabled: 0, changes_since_save: 0, loaded_keys: 0 }
+        - { node: "h:2", changes_since_save: 0 }
+      activity: [{ node: "h:1", partial_syncs: 0, partial_syncs_refused: 0 }]
+      server_status: [{ node: "h:1", persists: 0 }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+      command_stat: [{ node: "h:1", command: info, calls: 1 }]
+    expect: [{ case: replaced, event: empty }]

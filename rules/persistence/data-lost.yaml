@@ -1,5 +1,7 @@
 title: A master has lost its data
 severity: error
+basis: inferred_cause
+rests_on: the number of keys, together with a flush or a restart
 data_loss: true
 client_effect: keys_missing
 key: [node]
@@ -62,6 +64,10 @@ words:
     old_rdb: it restarted from an old RDB file and has no AOF
     no_persistence: it restarted without persistence, and its replicas synced the empty dataset
     no_files: it was restarted without its data files
+  event:
+    empty: "{node:node} was restarted {seconds:duration} ago, and loaded no keys"
+    old_rdb: "{node:node} was restarted {seconds:duration} ago from an RDB file that was older than its replicas' data"
+    stranger: "{node:node} replaced its own keys {seconds:duration} ago with those of the unrelated {master:node}"
 explain: |
   A master loses its data after FLUSHALL or a restart without persistence. If systemd or a container platform restarts
   the server before a failover occurs, the node returns as an empty master, and its replicas sync the empty dataset. In
@@ -106,6 +112,7 @@ fix:
 cases:
   # The slow log dates the flush of a large dataset, even if the keys have been refilled since.
   flushed_recently:
+    basis: observation
     sql: |
       SELECT n.node AS node, COALESCE(n.keys, 0) AS keys, NULL AS expected, n.uptime_seconds AS uptime_seconds,
         f.calls AS flushes, IIF(p.aof_enabled = 1, n.node, NULL) AS logged_on, 'flushed' AS how,
@@ -122,6 +129,8 @@ cases:
         AND n.node IN (SELECT y.node FROM memory AS y WHERE y.peak_bytes > 4194304)
       GROUP BY n.node
   flushed_standalone:
+    basis: inferred_cause
+    rests_on: the count of flushes and the peak of the memory usage
     confirm: 2s
     sql: |
       SELECT n.node AS node, COALESCE(n.keys, 0) AS keys, NULL AS expected, n.uptime_seconds AS uptime_seconds,
@@ -141,6 +150,7 @@ cases:
       GROUP BY n.node
   restarted_empty:
     title: A master restarted empty, and its replicas synced the empty dataset
+    basis: observation
     for: replication
     subjects: { node: shard }
     sql: |
@@ -154,10 +164,13 @@ cases:
       LEFT JOIN replication AS h ON h.node = m.node
       JOIN replica_link AS r ON r.master = m.node AND r.status = 'up'
       LEFT JOIN log_event AS e ON e.node = m.node AND e.kind = 'started' AND e.count > 1
-      -- A master with a shorter uptime than its replica has probably restarted. The servers of a new deployment also
-      -- start a few seconds apart, so ignore up to 10 seconds unless the log confirms a restart.
-      JOIN node AS q ON q.node = r.node AND q.uptime_seconds > n.uptime_seconds + IIF(e.node IS NULL, 10, 0)
       LEFT JOIN replication AS w ON w.node = r.node
+      LEFT JOIN persistence AS y ON y.node = r.node
+      -- A master with a shorter uptime than its replica has probably restarted. The servers of a new deployment also
+      -- start a few seconds apart, so ignore up to 10 seconds, unless the log confirms a restart, or the replica's
+      -- received bytes can't be those of its last sync because that was empty.
+      JOIN node AS q ON q.node = r.node
+        AND q.uptime_seconds > n.uptime_seconds + IIF(e.node IS NULL AND y.loaded_keys IS NOT 0, 10, 0)
       -- If the server restarted as a replica and was promoted later, a full sync has restored its data.
       LEFT JOIN log_event AS s ON s.node = m.node AND s.kind = 'full-sync' AND s.since_start = 1
       -- Applications run RESTORE too, so only a complete restore by rcdoctor shows that the keys are back.
@@ -196,6 +209,7 @@ cases:
   # Valkey 9.1.0 promotes the replica first, so the keys survive.
   copied_new_node:
     title: A replica lost its data by syncing with an empty master
+    basis: observation
     for: cluster
     optional: [sequence]
     sql: |
@@ -246,6 +260,7 @@ cases:
   timeline:
     title: A replica synced an empty dataset
     severity: critical
+    basis: observation
     subjects: { replica: from, node: to }
     optional: [completed_restore, copy, node, persistence]
     breaks: [full_sync]
@@ -275,3 +290,96 @@ cases:
               current master.
           - text: After the restore, enable the AOF on the master and its replicas, and keep their data directories on
               persistent storage.
+  # No server records how many keys a restart or a sync has discarded, so this case holds for a dataset of any size.
+  replaced:
+    title: A dataset was replaced, and keys may be lost
+    severity: warning
+    basis: inference
+    rests_on: the history of the servers, which does not show how many keys the earlier dataset had
+    client_effect: none
+    confirm: 2s
+    optional: [log_event, command_stat, client, completed_restore]
+    sql: |
+      WITH called AS MATERIALIZED (
+        SELECT c.node AS node, MAX(c.command IN ('replicaof', 'slaveof', 'cluster|replicate', 'cluster')) AS moved,
+          MAX(c.command IN ('replicaof', 'slaveof', 'cluster|addslots', 'cluster|addslotsrange')) AS led,
+          MAX(c.command IN ('cluster|setslot', 'cluster|syncslots', 'cluster|migration', 'cluster|failover',
+            'cluster|replicate')) AS resharded, MAX(c.command = 'config|resetstat') AS reset
+        FROM command_stat AS c WHERE c.calls > 0 GROUP BY c.node
+      ),
+      -- The masters that have not been replicas since their start, and so have not taken over from any other server.
+      founder AS MATERIALIZED (
+        SELECT n.*, k.loaded AS loaded, p.aof_enabled AS aof_enabled, p.changes_since_save AS changes,
+          a.partial_syncs AS partial_syncs, a.partial_syncs_refused AS refused, v.persists AS persists
+        FROM node AS n
+        JOIN replication AS r ON r.node = n.node AND r.role = 'master'
+          AND COALESCE(r.received_bytes = 0, r.replid2 NOT GLOB '*[^0]*')
+        JOIN copy AS k ON k.node = n.node
+        JOIN persistence AS p ON p.node = n.node AND p.loading IS NOT 1
+        JOIN activity AS a ON a.node = n.node
+        JOIN server_status AS v ON v.node = n.node
+        WHERE n.node NOT IN (SELECT c.node FROM called AS c WHERE c.reset)
+          AND n.node NOT IN (SELECT b.node FROM completed_restore AS b WHERE b.age_seconds <= n.uptime_seconds)
+          -- replication/only-copy reports the data that a replica still has.
+          AND n.node NOT IN (SELECT o.master FROM copy AS o WHERE o.in_master = 'lacking' AND o.master IS NOT NULL)
+      ),
+      -- The replicas that asked such a master to continue an earlier history, and got its new one instead.
+      overwritten AS MATERIALIZED (
+        SELECT f.node AS node, MAX(y.changes_since_save > f.changes) AS had_writes
+        FROM founder AS f
+        JOIN replica_link AS l ON l.master = f.node AND l.status = 'up'
+        JOIN node AS q ON q.node = l.node AND q.uptime_seconds > f.uptime_seconds
+        JOIN persistence AS y ON y.node = l.node
+        LEFT JOIN called AS c ON c.node = l.node
+        -- A server that was just made a replica has a history of its own too.
+        WHERE f.refused > 0 AND f.partial_syncs = 0 AND (c.moved IS NOT 1 OR f.loaded = 'rdb'
+          OR q.uptime_seconds > f.uptime_seconds + 10 AND y.changes_since_save > f.changes AND f.cluster_enabled = 0)
+        GROUP BY f.node
+      )
+      SELECT f.node AS node, NULL AS master, f.uptime_seconds AS seconds, f.keys AS keys,
+        IIF(f.loaded = 'rdb', 'old_rdb', 'empty') AS event
+      FROM founder AS f
+      LEFT JOIN overwritten AS o ON o.node = f.node
+      LEFT JOIN called AS c ON c.node = f.node
+      LEFT JOIN log_event AS s ON s.node = f.node AND s.kind = 'started' AND s.count > 1
+      WHERE f.uptime_seconds < 3600 AND CASE
+        -- Since 7.0, replicas continue without a full sync if the RDB file is as new as their data.
+        WHEN f.loaded = 'rdb' THEN o.node IS NOT NULL AND f.aof_enabled = 0 AND f.version_num >= 70000
+        WHEN f.loaded <> 'nothing' AND f.persists IS NOT 0 THEN 0
+        -- An empty AOF, or the RDB file of a clean shutdown, is usually that of an empty dataset.
+        WHEN f.aof_enabled = 1 OR f.persists AND f.node IN (SELECT e.node FROM log_event AS e WHERE e.kind = 'stopped')
+          THEN o.had_writes
+        -- A cluster node that owns slots without having been assigned any has them from an earlier run.
+        ELSE o.node IS NOT NULL OR s.node IS NOT NULL AND f.slots_owned IS NOT 0
+          OR f.slots_owned > 0 AND f.version_num >= 70000 AND c.led + c.resharded = 0 END
+      UNION ALL
+      SELECT l.node, f.node, k.age_seconds, f.keys, 'stranger'
+      FROM founder AS f
+      JOIN replica_link AS l ON l.master = f.node AND l.status = 'up'
+      JOIN called AS c ON c.node = l.node AND c.led AND NOT c.resharded
+      JOIN node AS q ON q.node = l.node
+      JOIN persistence AS y ON y.node = l.node
+      JOIN replication AS w ON w.node = l.node
+      JOIN client AS k ON k.node = l.node AND k.kind = 'master' AND k.age_seconds < 3600
+      -- A replica that is older than its master, and connected at once, has only seen that master restart.
+      WHERE f.partial_syncs = 0 AND (q.uptime_seconds <= f.uptime_seconds + 1 OR k.age_seconds + 10 < f.uptime_seconds)
+        -- The replica has run writes that can't have come from this master.
+        AND (y.changes_since_save * 3 > w.offset OR EXISTS (
+          SELECT 1 FROM command_stat AS own
+          WHERE own.node = l.node
+            AND own.command IN ('set', 'mset', 'hset', 'hmset', 'lpush', 'rpush', 'sadd', 'zadd', 'xadd')
+            AND own.calls > (SELECT TOTAL(m.calls) FROM command_stat AS m WHERE m.node = f.node
+              AND (m.command = own.command
+                OR m.command IN ('setex', 'psetex', 'getset', 'incrbyfloat', 'hincrbyfloat')))))
+      GROUP BY l.node
+    message: "{event}"
+    impact: "Any keys that only the earlier dataset had are lost, on the replicas too. The master now has
+      {keys:plural(key)}."
+    evidence:
+      - { node: node, info: uptime_in_seconds }
+      - { node: node, info: rdb_last_load_keys_loaded }
+      - { node: master, info: master_replid2 }
+    fix:
+      - advice:
+          - text: Check whether the application misses keys. If it does, back up the RDB and AOF files of every node of
+              the shard before a save overwrites them, and restore the keys from the newest file that still has them.

@@ -1,9 +1,10 @@
 title: A server can't save because its disk is full
 severity: warning
+basis: observation
 blocks: [promotion, start, restart]
 key: [node]
 subjects: [node]
-topics: [MISCONF, EXECABORT, ERR]
+topics: [MISCONF, EXECABORT, script_rejected]
 optional: [data_file, log_event, persistence, server_status]
 sql: |
   WITH failing AS (
@@ -94,6 +95,7 @@ cases:
     impact: "Clients are not affected, because persistence is off. A full sync that needs an RDB file will fail."
   reported:
     severity: critical
+    basis: observation
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'disk-full'

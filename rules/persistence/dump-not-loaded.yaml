@@ -1,5 +1,6 @@
 title: A server started without loading its data file
 severity: error
+basis: observation
 data_loss: true
 client_effect: keys_missing
 key: [node]
@@ -99,6 +100,7 @@ fix:
         config: appendonly yes
 cases:
   reported:
+    basis: observation
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'aof-created'

@@ -1,5 +1,6 @@
 title: A node stalls for a long time when it forks
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 sql: |

@@ -1,5 +1,6 @@
 title: A node is still loading its data
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 confirm: 2s
@@ -48,11 +49,14 @@ fix:
         optional: true
 cases:
   capture:
+    title: A node rejected requests while it loaded its data
+    basis: observation
     parameters:
       seconds: { default: 1, unit: "s", meaning: "time for which a node in a capture may reply with LOADING" }
     sql: |
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
-        CAST(MAX(e.seconds) AS INTEGER) AS seconds, MIN(e.first_frame) AS first_frame, NULL AS sentinel, NULL AS name
+        CAST(MAX(e.seconds) AS INTEGER) AS seconds, MIN(e.first_frame) AS first_frame, NULL AS sentinel, NULL AS name,
+        MAX(e.last_frame) AS last_frame, MIN(e.is_over) AS is_over
       FROM traffic_error AS e
       -- A loading master also replies LOADING to the PING, PSYNC and SYNC of its replicas.
       -- Another rule reports those errors, so count only the errors that clients receive.
@@ -63,5 +67,5 @@ cases:
     message: >-
       {node:node} was loading its data for at least {seconds:duration} ({count:plural(LOADING error)}, first in
       frame {first_frame})
-    impact: "Requests to the node fail until loading finishes."
+    impact: Requests to the node fail while it loads its data.
     evidence: [{ source: "{node:node}", text: "-LOADING for {clients:plural(client)}: first in frame {first_frame}" }]

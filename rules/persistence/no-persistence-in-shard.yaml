@@ -1,5 +1,6 @@
 title: A shard has persistence disabled on all its nodes
 severity: warning
+basis: observation
 data_loss: true
 fix_kind: choice
 harm: later

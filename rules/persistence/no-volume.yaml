@@ -1,5 +1,6 @@
 title: A container does not store its data on a persistent volume
 severity: warning
+basis: observation
 data_loss: true
 harm: later
 key: [deployment, what]

@@ -1,5 +1,6 @@
 title: Two nodes write to the same data file
 severity: critical
+basis: observation
 data_loss: true
 obstacles: [shared_file]
 key: [real_path]
@@ -72,6 +73,7 @@ cases:
   by_settings:
     title: Two nodes on one host have the same path for their RDB file
     severity: warning
+    basis: observation
     harm: later
     optional: [data_file]
     sql: |

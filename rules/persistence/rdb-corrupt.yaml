@@ -1,5 +1,6 @@
 title: An RDB file can't be loaded
 severity: critical
+basis: observation
 data_loss: true
 blocks: [start, restart]
 key: [node, path]
@@ -80,6 +81,7 @@ fix:
         if: [effect = no_start, not live_master]
 cases:
   reported:
+    basis: observation
     key: [node]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text

@@ -1,10 +1,11 @@
 title: A node cannot save its RDB file
 severity: warning
+basis: observation
 data_loss: true
 blocks: [promotion]
 key: [node]
 subjects: [node]
-topics: [MISCONF, EXECABORT, ERR]
+topics: [MISCONF, EXECABORT, script_rejected]
 optional: [config, log_event, server_status]
 sql: |
   WITH failing AS (
@@ -85,10 +86,10 @@ breaks: [commands]
 explains: [config/refused-by-server, sentinel/failover-failing, sentinel/server-out-of-reach]
 evidence:
   - { source: "{node:node} log", text: "{text}" }
+  - { node: node, config: dir }
   - { node: node, info: rdb_last_bgsave_status }
   - { node: node, info: rdb_changes_since_last_save }
   - { node: node, info: errorstat_MISCONF }
-  - { node: node, config: dir }
   - { node: node, config: stop-writes-on-bgsave-error }
   - { source: "{data_dir}", text: "{free_bytes:bytes} free" }
 falsepositives:
@@ -194,11 +195,13 @@ cases:
           - text: Then stop the replica without saving, and start it again. The replica syncs its data from its master.
   capture:
     severity: critical
+    basis: observation
     client_effect: writes_fail
     title: A node refuses writes because it can't save
     sql: |
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
-        MIN(e.first_frame) AS first_frame, MAX(e.reason IS 'Errors writing to the AOF file') AS aof
+        MIN(e.first_frame) AS first_frame, MAX(e.reason IS 'Errors writing to the AOF file') AS aof,
+        MAX(e.last_frame) AS last_frame, MIN(e.is_over) AS is_over
       FROM traffic_error AS e
       WHERE e.code = 'MISCONF'
       GROUP BY e.node
@@ -217,6 +220,7 @@ cases:
             run: BGSAVE
   reported:
     severity: critical
+    basis: observation
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind IN ('save-failed', 'fork-failed')

@@ -1,5 +1,6 @@
 title: A master would lose keys at its next restart
 severity: warning
+basis: observation
 data_loss: true
 harm: later
 key: [node, why]

@@ -1,5 +1,6 @@
 title: A background save does not finish
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 confirm: 2s

@@ -1,5 +1,6 @@
 title: A server writes all its data to disk every few seconds
 severity: warning
+basis: observation
 applies: ">=7.0"
 key: [node]
 subjects: [node]
@@ -29,7 +30,6 @@ explain: |
   Each save writes the entire dataset, not only what has changed. If you can't afford to lose more than a second of
   writes, use the append-only file, which writes only the changes.
   To check manually: CONFIG GET save; rdb_saves in INFO persistence (7.0+).
-explains: [persistence/fork-slow]
 evidence:
   - { source: "{node:node} CONFIG GET save", text: "{value}" }
   - { node: node, info: rdb_saves }

@@ -105,6 +105,7 @@ data-lost:
   title: 一个主节点丢失了数据
   message: "{node:node} 丢失了数据，只剩 {keys:number} 个键"
   cause: "{how}"
+  rests_on: "键的数量，以及一次清空或重启"
   impact: 一部分键已经丢失，它的从节点也复制了这个状态；客户端只看到未命中，看不到错误。
   words:
     how:
@@ -112,6 +113,10 @@ data-lost:
       old_rdb: 它从旧的 RDB 重启，又没有 AOF
       no_persistence: 它被重启过，而磁盘上什么也不保存，从节点又复制了空的主节点
       no_files: 它在没有数据文件的情况下被重启
+    event:
+      empty: "{node:node} 在 {seconds:duration}前重启，没有加载任何键"
+      old_rdb: "{node:node} 在 {seconds:duration}前重启，加载的 RDB 文件比其从节点的数据旧"
+      stranger: "{node:node} 在 {seconds:duration}前用无关的 {master:node} 的键替换了自己的键"
   explain: "主节点会因为 FLUSHALL，或因为在没有持久化的情况下重启而丢失数据。如果 systemd 或容器平台在故障转移之前就\
     重启了它，它是空的，却仍是主节点，从节点也会复制这个状态。在集群中，键按哈希分散到各个槽，所以键远少于应有份额的\
     主节点很明显。手动查看：每个主节点上的 DBSIZE；INFO commandstats 中的 flushall；主节点及其从节点的 \
@@ -151,6 +156,15 @@ data-lost:
         - "停止写入，并在保存或同步覆盖文件之前，备份该分片每个节点的 RDB 和 AOF 文件。选择仍含有数据的最新文件或早\
           先的备份，恢复到当前的主节点。"
         - 恢复之后，在主节点及其从节点上启用 AOF，并把它们的数据目录放在持久存储上。
+    flushed_standalone:
+      rests_on: "清空次数和内存用量的峰值"
+    replaced:
+      title: 数据集被替换，可能有键丢失
+      message: "{event}"
+      rests_on: 服务器的历史，其中看不出原来的数据集有多少个键
+      impact: 只存在于原数据集中的键都已丢失，从节点上也一样。主节点现在有 {keys:number} 个键。
+      fix:
+        - 检查应用程序是否缺少键。如果缺少，请在保存操作覆盖文件之前备份该分片每个节点的 RDB 和 AOF 文件，再从仍含有这些键的最新文件中恢复。
 disk-full:
   title: 磁盘已满，服务器无法保存
   message: "{folder} 所在的磁盘{what}{used_by}，{node:node} 无法保存"
@@ -214,6 +228,7 @@ loading-long:
   cases:
     capture:
       message: "{node:node} 加载数据至少已有 {seconds:duration}：拒绝 {count:number} 次，首次在第 {first_frame} 帧"
+      title: "节点在加载数据期间拒绝了请求"
       impact: 在它读完文件之前，发给这个节点的请求都会失败。
 no-persistence-in-shard:
   title: 一个分片中没有任何节点把数据写到磁盘

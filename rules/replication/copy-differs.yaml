@@ -1,5 +1,6 @@
 title: A replica's data differs from its master's although the link is up
 severity: warning
+basis: observation
 data_loss: true
 fix_kind: repair
 blocks: [promotion]
@@ -73,6 +74,7 @@ fix:
           by restarting the replica without its RDB and AOF files.
 cases:
   reported:
+    basis: observation
     subjects: [replica]
     sql: |
       SELECT r.node AS replica, r.source AS source, r.text AS text

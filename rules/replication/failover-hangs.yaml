@@ -1,5 +1,6 @@
 title: A FAILOVER command is stuck, and writes are paused
 severity: error
+basis: observation
 client_effect: requests_hang
 key: [node]
 subjects: { node: shard }

@@ -1,5 +1,6 @@
 title: A failover would leave clients or replicas without service
 severity: warning
+basis: observation
 harm: later
 key: [node, why, value]
 subjects: { successor: node, node: node, master: about }

@@ -1,5 +1,6 @@
 title: A replica keeps restarting its full sync
 severity: critical
+basis: observation
 fix_kind: repair
 key: [replica]
 subjects: { replica: from, master: to }
@@ -189,6 +190,7 @@ cases:
   undated:
     title: A replica has been disconnected for longer than its current full sync
     severity: warning
+    basis: observation
     confirm: 2s
     optional: [client, server_log]
     sql: |
@@ -226,6 +228,7 @@ cases:
   timeline:
     optional: [node]
     severity: error
+    basis: observation
     explains: [replication/repl-backlog-too-small]
     sql: |
       SELECT s.node AS replica, s.peer AS master, s.count AS count, s.first_at AS first_at, s.last_at AS last_at,
@@ -274,6 +277,7 @@ cases:
   reported:
     title: A replica was disconnected for exceeding its output buffer limit
     severity: error
+    basis: observation
     key: [node]
     subjects: [node]
     explains: [replication/repl-backlog-too-small]
@@ -291,6 +295,7 @@ cases:
   interrupted:
     title: A full sync to a replica was interrupted
     severity: error
+    basis: observation
     symptom: true
     sql: |
       SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, COUNT(*) AS count,

@@ -1,5 +1,6 @@
 title: Replicas keep disconnecting and reconnecting
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 sql: |
@@ -54,6 +55,7 @@ fix:
           the connection.
 cases:
   logged:
+    basis: observation
     key: [replica]
     subjects: { replica: from, node: to }
     optional: [node]
@@ -70,6 +72,7 @@ cases:
     evidence: [{ source: "{log}", text: "{text}" }]
   capture:
     severity: error
+    basis: observation
     key: [replica, master]
     subjects: { replica: from, master: to }
     optional: [capture_quality]

@@ -1,5 +1,6 @@
 title: The master is down
 severity: critical
+basis: observation
 fix_kind: repair
 client_effect: writes_fail
 for: replication
@@ -145,6 +146,7 @@ cases:
     client_effect: none
     title: A Sentinel considers the master down
     severity: error
+    basis: observation
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'master-down'

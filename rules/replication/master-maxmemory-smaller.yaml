@@ -1,5 +1,6 @@
 title: A master has reached maxmemory, which is set lower than on its replica
 severity: warning
+basis: observation
 fix_kind: choice
 key: [master]
 subjects: { master: node, replica: about }
@@ -26,8 +27,8 @@ explain: |
   has become the master. The difference is rarely intended. Usually the setting was raised on one server only, or not
   written into the configuration file.
   To check manually: compare CONFIG GET maxmemory on both servers with used_memory in INFO memory.
-breaks: [memory, equal_settings]
-explains: [clients/commands-refused]
+breaks: [equal_settings]
+explains: [clients/commands-refused, memory/oom-noeviction, memory/maxmemory-near, memory/evictions-running]
 evidence:
   - { node: master, info: used_memory }
   - { node: master, config: maxmemory }

@@ -1,5 +1,7 @@
 title: A master restarted with a different address
 severity: warning
+basis: inferred_cause
+rests_on: the port and the uptime of the new server
 for: replication
 key: [node]
 subjects: { node: node, old: shard }

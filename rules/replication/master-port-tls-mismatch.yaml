@@ -1,9 +1,11 @@
 title: A replica uses a master port that does not match tls-replication
 severity: error
+basis: observation
 applies: ">=6.0"
 obstacles: [cannot_sync]
 key: [replica]
 subjects: { replica: from, master: to }
+topics: [tls-replication, replicaof]
 sql: |
   SELECT l.node AS replica, l.master AS master, c.value AS tls, r.master_host AS host, r.master_port AS port,
     IIF(c.value = 'yes', m.tls_port, m.plain_port) AS right_port, IIF(l.status = 'up', 'warning', NULL) AS severity,

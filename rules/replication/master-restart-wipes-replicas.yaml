@@ -1,5 +1,6 @@
 title: A master has no persistence, but its replica does
 severity: warning
+basis: observation
 data_loss: true
 fix_kind: choice
 harm: later

@@ -1,5 +1,6 @@
 title: A node would fail to authenticate to a new master
 severity: warning
+basis: observation
 fix_kind: repair
 harm: later
 proved_by_files: true

@@ -1,5 +1,6 @@
 title: A replica cannot sync because masterauth is not set
 severity: critical
+basis: observation
 fix_kind: repair
 proved_by_files: true
 obstacles: [no_candidate, link_refused]
@@ -29,7 +30,7 @@ explain: |
   empty, and its log repeats "NOAUTH Authentication required". Roles change in a cluster, so every node needs both
   settings, with the same password.
 breaks: [saved_passwords, replication_login, sessions]
-explains: [auth/password-not-on-every-node, replication/cross-shard-stale-history, auth/logins-refused]
+explains: [auth/password-not-on-every-node, auth/logins-refused]
 evidence:
   - { source: "{source}", text: "{text}" }
   - { node: replica, config: masterauth }
@@ -56,12 +57,15 @@ fix:
         set: masterauth {MASTER_PASSWORD}
 cases:
   capture:
+    basis: observation
     # The replica reconnects so often that the connections can overload the network.
-    explains: [auth/logins-refused, network/packet-loss, network/high-latency]
+    explains: [auth/logins-refused]
+    may_cause: [network/packet-loss, network/high-latency]
     sql: |
       SELECT COALESCE(l.replica, l.client) AS replica, l.node AS master, l.count AS attempts,
         l.per_second AS per_second, CAST(l.seconds AS INTEGER) AS seconds,
-        l.first_frame AS first_frame, l.first_at AS first_at, l.stream AS stream
+        l.first_frame AS first_frame, l.first_at AS first_at, l.stream AS stream,
+        l.last_frame AS last_frame, l.is_over AS is_over
       FROM traffic_login AS l
       WHERE l.is_replica = 1 AND l.outcome = 'no_password'
         -- A replica's port is unknown on connections that began before the capture.

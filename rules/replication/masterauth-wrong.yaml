@@ -1,5 +1,6 @@
 title: A master rejects its replica's password
 severity: critical
+basis: observation
 fix_kind: repair
 proved_by_files: true
 obstacles: [no_candidate, link_refused]
@@ -34,7 +35,7 @@ explain: |
   to MASTER" (PRIMARY in Valkey 8 and later) with WRONGPASS, "invalid password" or "no password is set". Since Redis
   6.0, the master records the rejected attempts in ACL LOG.
 breaks: [saved_passwords, replication_login, sessions]
-explains: [auth/password-not-on-every-node, replication/cross-shard-stale-history, auth/logins-refused]
+explains: [auth/password-not-on-every-node, auth/logins-refused]
 evidence:
   - { source: "{source}", text: "{text}" }
   - { node: replica, info: master_link_status }
@@ -71,9 +72,11 @@ fix:
         set: masterauth ""
 cases:
   capture:
+    basis: observation
     sql: |
       SELECT COALESCE(l.replica, l.client) AS replica, l.node AS master, l.count AS attempts,
-        CAST(l.seconds AS INTEGER) AS seconds, l.first_frame AS first_frame, l.first_at AS first_at, l.stream AS stream
+        CAST(l.seconds AS INTEGER) AS seconds, l.first_frame AS first_frame, l.first_at AS first_at, l.stream AS stream,
+        l.last_frame AS last_frame, l.is_over AS is_over
       FROM traffic_login AS l
       WHERE l.is_replica = 1 AND l.outcome = 'wrong_password'
         -- A replica's port is unknown on connections that began before the capture.

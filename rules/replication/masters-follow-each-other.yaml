@@ -1,5 +1,6 @@
 title: Two servers are replicas of each other, so there is no master
 severity: critical
+basis: observation
 fix_kind: choice
 client_effect: writes_fail
 for: replication
@@ -84,6 +85,7 @@ cases:
   after_restart:
     title: Two servers will be replicas of each other after a restart
     severity: error
+    basis: observation
     fix_kind: repair
     client_effect: none
     breaks: []
@@ -111,6 +113,7 @@ cases:
     client_effect: none
     title: A replica's master is itself a disconnected replica
     severity: error
+    basis: observation
     key: [node]
     subjects: { node: from, peer: to }
     sql: |
@@ -128,6 +131,7 @@ cases:
   logged_itself:
     title: A server is a replica of itself
     severity: error
+    basis: observation
     key: [node]
     subjects: { node: from, peer: to }
     sql: |

@@ -1,11 +1,12 @@
 title: A master rejects writes because too few replicas are in sync
 severity: critical
+basis: observation
 fix_kind: choice
 client_effect: writes_fail
 predicts_startup: true
 key: [node]
 subjects: { node: shard }
-topics: [NOREPLICAS, EXECABORT, ERR, min-replicas-to-write, min-replicas-max-lag]
+topics: [NOREPLICAS, EXECABORT, min-replicas-to-write, min-replicas-max-lag, script_rejected]
 confirm: 2s
 sql: |
   SELECT r.node AS node, CAST(c.value AS INTEGER) AS wanted, r.good_replicas AS good, r.replicas AS connected,
@@ -65,6 +66,7 @@ fix:
 cases:
   in_files:
     title: A master has fewer replicas than it needs to accept writes
+    basis: observation
     optional: [config_file]
     sql: |
       SELECT n.node AS node, CAST(c.value AS INTEGER) AS wanted, s.replicas AS replicas
@@ -85,11 +87,13 @@ cases:
           - text: Add replicas or lower min-replicas-to-write, unless more replicas will connect after startup.
             config: min-replicas-to-write {replicas}
   capture:
+    basis: observation
     subjects: [node]
     sql: |
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
         MIN(e.first_frame) AS first_frame, f.client_host AS replica, f.last_at AS left_at,
-        CASE WHEN f.stream IS NULL THEN '' ELSE 'replica_left' END AS why
+        CASE WHEN f.stream IS NULL THEN '' ELSE 'replica_left' END AS why,
+        MAX(e.last_frame) AS last_frame, MIN(e.is_over) AS is_over
       FROM traffic_error AS e
       LEFT JOIN flow AS f ON f.stream = (
         SELECT MAX(r.stream) FROM flow AS r WHERE r.server = e.node AND r.kind = 'replication'

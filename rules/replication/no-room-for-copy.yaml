@@ -1,5 +1,6 @@
 title: A replica cannot store the RDB file that its master sends
 severity: critical
+basis: observation
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s

@@ -1,5 +1,6 @@
 title: A replica holds data that its master lacks
 severity: critical
+basis: observation
 fix_kind: repair
 harm: loss
 blocks: [maintenance]
@@ -57,7 +58,7 @@ explain: |
   To check manually: compare master_replid, master_replid2, second_repl_offset and master_repl_offset in INFO
   replication on both servers.
   Key counts are not a reliable indicator, because keys are deleted and expire.
-explains: [replication/cross-shard-stale-history, persistence/data-lost]
+explains: [persistence/data-lost]
 evidence:
   - { source: "{replica:node} INFO replication", text: "replication ID {replid}, offset {offset}" }
   - { source: "{master:node} INFO replication", text: "replication ID {master_replid}, offset {master_offset}" }

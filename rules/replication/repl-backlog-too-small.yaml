@@ -1,5 +1,6 @@
 title: The replication backlog is too small for a short interruption
 severity: warning
+basis: observation
 fix_kind: choice
 harm: later
 key: [node]
@@ -43,7 +44,7 @@ explain: |
   If it missed more than the backlog holds, it needs a full sync. The backlog should hold at least one minute of writes.
   In a capture, a PSYNC with the master's own replication ID is then answered with FULLRESYNC.
   To check manually: sync_partial_err in INFO stats counts the rejected partial resyncs.
-breaks: [saved_settings, full_sync]
+breaks: [saved_settings]
 evidence:
   - { node: node, info: repl_backlog_size }
   - { node: node, info: sync_partial_err }
@@ -62,6 +63,7 @@ fix:
     procedure: enlarge-buffer
 cases:
   capture:
+    basis: observation
     harm: now
     sql: |
       SELECT r.master AS node, r.replica || COALESCE(':' || r.replica_port, '') AS replica, COUNT(*) AS count,
@@ -82,6 +84,7 @@ cases:
           - text: If the master has memory to spare, enlarge the backlog to cover such an interruption.
             set: repl-backlog-size {wanted}
   reported:
+    basis: observation
     sql: |
       SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'backlog-too-short'

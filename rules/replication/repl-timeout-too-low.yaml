@@ -1,5 +1,6 @@
 title: The replication timeout is too short for the ping interval
 severity: warning
+basis: observation
 fix_kind: repair
 applies: ">=5.0"
 key: [node]

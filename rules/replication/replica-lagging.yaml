@@ -1,5 +1,6 @@
 title: A replica is lagging behind its master
 severity: warning
+basis: observation
 data_loss: true
 key: [replica]
 subjects: { replica: from, master: to }
@@ -44,6 +45,7 @@ cases:
   silent:
     title: A master gets too few ACKs from a replica
     severity: error
+    basis: observation
     parameters:
       seconds: { default: 5, unit: "s", meaning: "time without an ACK after which a replica is reported" }
     sql: |
@@ -70,6 +72,7 @@ cases:
     symptom_of: [replication]
     breaks: [redundancy]
   capture:
+    basis: observation
     parameters:
       bytes: { default: 1048576, unit: "B", meaning: "replication lag, in bytes, at which a replica is reported" }
     sql: |

@@ -1,5 +1,6 @@
 title: A replica has a lower maxmemory than its master
 severity: warning
+basis: observation
 data_loss: true
 fix_kind: choice
 harm: later

@@ -1,5 +1,6 @@
 title: A replica's version is too old to read its master's data
 severity: critical
+basis: observation
 data_loss: true
 obstacles: [no_candidate, cannot_sync]
 key: [replica]
@@ -84,6 +85,7 @@ fix:
         if: rejected
 cases:
   reported:
+    basis: observation
     sql: |
       SELECT r.node AS replica, r.peer AS master, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'rdb-version-too-new'

@@ -1,5 +1,6 @@
 title: A replica rejects reads while its replication link is down
 severity: warning
+basis: observation
 client_effect: requests_fail
 key: [replica]
 subjects: { replica: from, master: to }
@@ -36,12 +37,13 @@ fix:
 cases:
   capture:
     severity: error
+    basis: observation
     subjects: [replica]
     parameters:
       seconds: { default: 30, unit: "s", meaning: "time that a first sync may take" }
     sql: |
       SELECT e.node AS replica, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
-        MIN(e.first_frame) AS first_frame
+        MIN(e.first_frame) AS first_frame, MAX(e.last_frame) AS last_frame, MIN(e.is_over) AS is_over
       FROM traffic_error AS e
       -- Ignore brief MASTERDOWN errors during a successful full sync, because a new replica has no data to serve yet.
       LEFT JOIN resync AS r ON r.replica || ':' || r.replica_port = e.node AND r.answer = 'full'

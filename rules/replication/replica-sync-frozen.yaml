@@ -1,5 +1,6 @@
 title: A full sync has stalled
 severity: error
+basis: observation
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
@@ -45,6 +46,7 @@ cases:
   first_sync:
     title: A replica has not finished its first sync
     severity: notice
+    basis: observation
     confirm: 2s
     symptom_of: [replication]
     breaks: []

@@ -1,10 +1,12 @@
 title: A replica accepts writes
 severity: notice
+basis: observation
 data_loss: true
 fix_kind: choice
 applies: ">=5.0"
 key: [node]
 subjects: [node]
+topics: [replica-read-only]
 sql: |
   SELECT r.node AS node
   FROM replication AS r

@@ -1,5 +1,6 @@
 title: A replica uses the wrong address for its master
 severity: error
+basis: observation
 fix_kind: repair
 for: cluster
 key: [replica]
@@ -62,6 +63,7 @@ fix:
         run: CLUSTER REPLICATE {master_id}
 cases:
   capture:
+    basis: observation
     symptom: false
     parameters:
       seconds: { default: 5, unit: "s", meaning: "time that a replica has to change its master after a failover" }

@@ -1,5 +1,6 @@
 title: A replica is disconnected from its master
 severity: error
+basis: observation
 proved_by_files: true
 obstacles: [no_candidate, cannot_sync]
 key: [replica]

@@ -1,5 +1,6 @@
 title: A node's replication user would be rejected by a new master
 severity: warning
+basis: observation
 fix_kind: choice
 harm: later
 applies: ">=6.0"

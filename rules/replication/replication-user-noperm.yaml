@@ -1,5 +1,6 @@
 title: The replication user is missing, is disabled or lacks permissions
 severity: critical
+basis: observation
 fix_kind: choice
 applies: ">=6.0"
 proved_by_files: true
@@ -78,9 +79,11 @@ fix:
         set: masteruser {wanted}
 cases:
   capture:
+    basis: observation
     sql: |
       SELECT COALESCE(l.replica, l.client) AS replica, l.node AS master, l.count AS attempts,
-        l.first_frame AS first_frame, l.first_at AS first_at, l.stream AS stream
+        l.first_frame AS first_frame, l.first_at AS first_at, l.stream AS stream,
+        l.last_frame AS last_frame, l.is_over AS is_over
       FROM traffic_login AS l
       WHERE l.is_replica = 1 AND l.outcome = 'no_permission'
         -- A replica's port is unknown on connections that began before the capture.

@@ -27,3 +27,15 @@ tests:
         - { node: "h:1", replica: "x:0", port: 0, state: online, member: 0 }
       member: [{ node: "h:1", observers: 5 }]
     expect: []
+  - name: a tool has been reading the replication stream for ten seconds
+    given:
+      member: [{ node: "h:1", observers: 2 }]
+      attached_replica: [{ node: "h:1", replica: "x:0", host: x, port: 0, state: online, member: 0 }]
+      client: [{ node: "h:1", host: x, kind: replica, age_seconds: 10 }]
+    expect: [{ case: tap, host: x }]
+  - name: a member announces another port to its master
+    given:
+      member: [{ node: "h:1", observers: 2 }, { node: "h:4", observers: 2 }]
+      replica_link: [{ node: "h:4", master: "h:1", status: up }]
+      attached_replica: [{ node: "h:1", replica: "h:9", host: h, port: 9, state: online, member: 0 }]
+    expect: []

@@ -1,14 +1,23 @@
 title: An unknown replica syncs from a cluster node
 severity: warning
+basis: observation
 for: cluster
 key: [node, replica]
 subjects: [node, replica]
 confirm: 2s
-optional: [address_claim]
+optional: [address_claim, client, replica_link]
 sql: |
-  SELECT a.node AS node, a.replica AS replica, a.state AS state
+  SELECT a.node AS node, a.replica AS replica, a.state AS state, a.host AS host,
+    IIF(a.port = 0, 'tap', NULL) AS "case"
   FROM attached_replica AS a
-  WHERE a.member = 0 AND a.state = 'online' AND a.port IS NOT 0
+  WHERE a.member = 0 AND a.state = 'online'
+    -- A backup tool announces no port either, but disconnects once it has the RDB file.
+    AND (a.port IS NOT 0 OR a.node IN (SELECT c.node FROM client AS c
+      WHERE c.kind = 'replica' AND c.host = a.host AND c.age_seconds >= 5))
+    -- A member may announce another address to its master than to the cluster.
+    AND (SELECT COUNT(*) FROM attached_replica AS o WHERE o.node = a.node AND o.state = 'online')
+      > (SELECT COUNT(*) FROM replica_link AS l JOIN member AS m ON m.node = l.node AND m.observers > 0
+        WHERE l.master = a.node AND l.status = 'up')
     AND EXISTS (SELECT 1 FROM member AS m WHERE m.observers > 0)
     -- A replica listed in CLUSTER NODES is a member, even if rcdoctor reaches it at another (forwarded) address.
     AND a.replica NOT IN (SELECT c.address FROM address_claim AS c)
@@ -35,3 +44,7 @@ fix:
           If the replica is unauthorized, change the password on all nodes, and then close its connection. Replace
           CLIENT_ID with the connection's ID from CLIENT LIST.
         run: CLIENT KILL ID {CLIENT_ID}
+cases:
+  tap:
+    explains: []
+    message: "A client on {host} replicates from {node:node} without announcing a port, as redis-cli --replica does"

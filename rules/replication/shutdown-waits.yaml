@@ -1,5 +1,6 @@
 title: A server is waiting for its replicas before it shuts down
 severity: error
+basis: observation
 client_effect: requests_hang
 blocks: [promotion]
 applies: ">=7.0"

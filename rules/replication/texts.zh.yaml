@@ -23,15 +23,6 @@ copy-differs:
       message: "{replica:node} 拒绝了来自主节点的命令，因此双方的数据不一致"
       fix:
         - 让从节点的版本、模块、数据库数量和改名的命令与主节点一致。之后还需要一次全量同步，数据才会重新一致。
-cross-shard-stale-history:
-  title: 被移动过的从节点仍持有另一个分片的数据
-  message: "{replica:node} 是 {master:node} 的从节点，但仍持有来自另一个主节点的 {keys:number} 个键（复制 ID 不同）"
-  impact: 如果 {master:node} 在第一次同步之前失效，这个从节点可能会当选，并提供别的分片的键。
-  explain: "每个主节点的数据都有一个复制 ID（replid），它的从节点与它相同。这个从节点的复制 ID 却不同，而且自从改为跟随这个主节点以来，复制连接一直没有建立。直到最近的修复之前，服务器仍允许这样的从节点参加选举。\
-    手动查看：比较两边 INFO replication 中的 master_replid。"
-  fix:
-    - 修复复制连接期间，禁止从节点参加选举。首次同步完成后，把该配置改回 no。
-    - 查看从节点的日志，查明复制连接断开的原因。
 full-sync-loop:
   title: 从节点的全量同步一再重新开始
   message: "{replica:node} 无法完成同步：{master:node} 在 {uptime_seconds:duration} 内开始了 {full_syncs:number} 次\
@@ -204,6 +195,7 @@ master-maxmemory-smaller:
 master-moved:
   title: 主节点换了地址回来
   message: "{node:node} 很可能就是换了地址的 {old:address}：它独自作为主节点运行，而其他服务器还在旧地址上找它"
+  rests_on: "新服务器的端口和运行时间"
   impact: 它没有从节点；客户端写入它的数据在其他服务器上都没有。
   explain: 从节点和 Sentinel 只按地址认识一台服务器。重新创建的容器会得到新地址，却没有人通知它们。这台服务器比其他所有服务器启动得晚，端口与一台失踪的服务器相同，也没有服务器跟随或监视它。
   fix:
@@ -618,6 +610,9 @@ rogue-replica:
   fix:
     - 查明 {replica} 由谁运行。它可能是备份或迁移工具。
     - 如果该从节点未经授权，请先修改所有节点的密码，再关闭它的连接。CLIENT_ID 是它在上述列表中的 id。
+  cases:
+    tap:
+      message: "{host} 上的一个客户端在复制 {node:node} 的数据，但没有通告端口，redis-cli --replica 就是如此"
 two-masters:
   title: 同一组中有两个服务器接受写入
   message: "{other:node} 原来是 {master:node} 的从节点，现在自己也是主节点，而 {master:node} 仍以主节点身份运行{how}"
@@ -648,6 +643,7 @@ two-masters:
     reported:
       title: 一台服务器在同组服务器之外自成主节点
       message: "{other:node} 是没有从节点的主节点，而旁边的 {master:node} 有从节点"
+      rests_on: "文本中的角色，而这些服务器也可能互不相关"
       impact: 如果它们本应是一组，连到它的客户端会看到不同的数据。
       fix:
         - 检查 {other} 上是否有需要保留的键，并先备份。之后才能让它成为 {master} 的从节点，这会替换它的数据。

@@ -1,5 +1,6 @@
 title: Two masters in the same replication group accept writes
 severity: error
+basis: observation
 harm: loss
 blocks: [maintenance]
 for: replication
@@ -108,6 +109,7 @@ fix:
 cases:
   capture:
     severity: critical
+    basis: observation
     harm: now
     key: [node, other]
     subjects: { node: node, other: node }
@@ -181,6 +183,8 @@ cases:
   reported:
     title: A server runs as a separate master without replicas
     severity: warning
+    basis: inference
+    rests_on: the roles in the text, which may describe unrelated servers
     sql: |
       SELECT r.peer AS master, r.node AS other, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'lone-master'

@@ -1,5 +1,6 @@
 title: The pods of one workload are independent masters
 severity: warning
+basis: observation
 for: replication
 key: [workload, node]
 subjects: [node]
@@ -35,6 +36,7 @@ fix:
       - text: Then run a single pod, or start all pods but one with replicaof and send writes only to the master.
 cases:
   manifest:
+    basis: observation
     sql: |
       SELECT c.workload AS workload, MIN(c.node) AS node, COUNT(*) AS masters, c.source AS source
       FROM container AS c

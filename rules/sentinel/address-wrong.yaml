@@ -1,5 +1,7 @@
 title: A Sentinel monitors an address where no master has ever responded
 severity: error
+basis: inferred_cause
+rests_on: the time since the last reply, which equals the time since monitoring began
 client_effect: wrong_address
 key: [name, master]
 subjects: { node: node, master: shard }
@@ -49,6 +51,7 @@ fix:
 cases:
   in_files:
     title: A Sentinel cannot connect to the master that it monitors
+    basis: observation
     key: [node, name]
     sql: |
       SELECT m.node AS node, m.name AS name, m.master AS master, m.source AS place, m.obstacle AS obstacle

@@ -1,5 +1,6 @@
 title: A server rejects commands that Sentinels need
 severity: error
+basis: observation
 for: replication
 obstacles: [sentinel_refused, link_refused]
 key: [server]

@@ -1,5 +1,6 @@
 title: A server cannot write its config file
 severity: error
+basis: observation
 for: replication
 key: [node]
 subjects: { node: node, master: about }
@@ -59,6 +60,7 @@ cases:
     impact: "After a restart, the Sentinel sends clients to an old master and has no record of its votes."
   reported:
     severity: warning
+    basis: observation
     subjects: [node]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
@@ -71,6 +73,7 @@ cases:
               mount the directory instead of the file.
   in_files:
     severity: warning
+    basis: observation
     subjects: [node]
     sql: |
       SELECT m.node AS node, m.source AS place FROM sentinel_monitor AS m WHERE m.file_mounted_alone = 1

@@ -1,5 +1,6 @@
 title: A slow command can make the Sentinels consider the master down
 severity: warning
+basis: observation
 data_loss: true
 key: [name]
 subjects: { server: node, master: shard }

@@ -1,5 +1,6 @@
 title: The Sentinels cannot complete a failover
 severity: error
+basis: observation
 key: [name]
 subjects: { master: shard }
 confirm: 2s
@@ -81,6 +82,7 @@ fix:
 cases:
   capture:
     severity: critical
+    basis: observation
     subjects: [master, sentinel]
     parameters:
       seconds: { default: 3, unit: "s", meaning: "time for which the master must have been down" }
@@ -146,6 +148,7 @@ cases:
           - text: If the master is still down, preview how rcdoctor would recover or replace it.
             rcdoctor: fix {sentinel}
   reported:
+    basis: observation
     key: [node]
     subjects: { node: node, master: shard }
     sql: |

@@ -1,5 +1,6 @@
 title: Sentinels fail over repeatedly
 severity: error
+basis: observation
 data_loss: true
 key: [master]
 subjects: { master: shard }
@@ -53,6 +54,7 @@ cases:
   capture:
     title: Sentinel promoted a replica to master
     severity: notice
+    basis: observation
     subjects: { master: node, old: node }
     optional: [traffic_sentinel, traffic_command, flow]
     sql: |

@@ -1,5 +1,6 @@
 title: An interrupted failover has left temporary settings on a server
 severity: error
+basis: observation
 fix_kind: repair
 for: replication
 key: [node]

@@ -1,5 +1,6 @@
 title: Sentinel lists one server as two replicas
 severity: warning
+basis: observation
 harm: later
 applies: ">=6.2"
 key: [name, server]
@@ -42,6 +43,7 @@ fix:
 cases:
   after_failover:
     title: Sentinel will list the master twice after a failover
+    basis: observation
     sql: |
       SELECT m.name AS name, m.master AS server, MIN(m.node) AS sentinel, m.host AS host
       FROM sentinel_master AS m

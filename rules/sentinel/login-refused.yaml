@@ -1,5 +1,6 @@
 title: Sentinels cannot authenticate to a server that they monitor
 severity: error
+basis: observation
 fix_kind: repair
 for: replication
 predicts_startup: true
@@ -168,6 +169,7 @@ cases:
             run: ACL SAVE
           - *reconnect
   sentinels_unknown:
+    basis: observation
     confirm: 2s
     sql: |
       -- Sentinels send PING, INFO, PUBLISH and SUBSCRIBE, whereas other clients rarely send all four.
@@ -216,6 +218,7 @@ cases:
             on: likely_sentinels
             run: SENTINEL SET {MASTER_NAME} auth-pass {MASTER_PASSWORD}
   in_files:
+    basis: observation
     sql: |
       SELECT m.master AS server, m.master AS master, m.name AS name, COUNT(*) AS sentinels, MIN(m.node) AS node,
         m.source AS place

@@ -1,5 +1,6 @@
 title: A Sentinel gives clients a loopback address for the master
 severity: warning
+basis: observation
 client_effect: wrong_address
 key: [name, master]
 subjects: { node: node, master: shard }
@@ -48,6 +49,7 @@ cases:
   in_container:
     title: A Sentinel looks for its master in its own container
     severity: error
+    basis: observation
     key: [node, name]
     sql: |
       SELECT m.node AS node, m.name AS name, m.master AS master, m.source AS place

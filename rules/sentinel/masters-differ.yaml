@@ -1,5 +1,6 @@
 title: Sentinels disagree about which server is the master
 severity: critical
+basis: observation
 data_loss: true
 predicts_startup: true
 key: [name]
@@ -62,6 +63,7 @@ cases:
   reported:
     # The severity is lower for pasted replies, because a failover may have happened between two replies.
     severity: error
+    basis: observation
     optional: [sentinel_monitor]
     sql: |
       WITH stated AS (

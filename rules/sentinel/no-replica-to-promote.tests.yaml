@@ -100,3 +100,13 @@ tests:
       sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 0, replicas: 0 }]
       replication: [{ node: "h:1", role: master, replicas: 1 }]
     expect: []
+  - name: in a capture, the only replica reports priority 0; another master has a candidate
+    given:
+      traffic_sentinel:
+        - { sentinel: "s:1", name: shop, master: "a:1" }
+        - { sentinel: "s:1", name: cart, master: "c:1" }
+      traffic_replica:
+        - { node: "b:1", master: "a:1", priority: 0, first_frame: 7 }
+        - { node: "d:1", master: "c:1", priority: 0, first_frame: 8 }
+        - { node: "e:1", master: "c:1", priority: 100, first_frame: 9 }
+    expect: [{ case: capture, name: shop, replicas: "b:1" }]

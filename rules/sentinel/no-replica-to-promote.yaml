@@ -1,5 +1,6 @@
 title: No replica can be promoted
 severity: warning
+basis: observation
 predicts_startup: true
 obstacles: [no_replica, no_candidate]
 key: [name]
@@ -122,6 +123,7 @@ fix:
         run: SENTINEL SLAVES {name}
 cases:
   reported:
+    basis: observation
     key: [node]
     subjects: [node]
     sql: |
@@ -137,3 +139,26 @@ cases:
             if: peer
             on: peer
             run: INFO replication
+  capture:
+    basis: observation
+    subjects: [master]
+    sql: |
+      SELECT s.name AS name, s.master AS master, s.sentinel AS node, MIN(r.node) AS replica, MIN(r.node) AS never,
+        REPLACE(GROUP_CONCAT(r.node), ',', ', ') AS replicas, MIN(r.first_frame) AS first_frame
+      FROM (SELECT t.name AS name, t.master AS master, MIN(t.sentinel) AS sentinel FROM traffic_sentinel AS t
+        GROUP BY t.name, t.master) AS s
+      JOIN traffic_replica AS r ON r.master = s.master
+      -- A failover in the capture proves that there was another replica.
+      WHERE s.master NOT IN (SELECT e.subject FROM traffic_event AS e WHERE e.kind = 'sentinel_promoted')
+      GROUP BY s.name, s.master
+      HAVING MAX(r.priority) = 0
+    message: >-
+      Every replica of the master "{name}" in this capture ({replicas:node}) has replica-priority 0, so the Sentinels
+      promote none of them
+    evidence:
+      - { source: "{replica:node} INFO replication", text: "slave_priority:0, first in frame {first_frame}" }
+    fix:
+      - advice:
+          - text: Raise replica-priority above 0, so that the Sentinels can promote a replica.
+            on: never
+            set: replica-priority 100

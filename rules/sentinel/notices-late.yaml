@@ -1,5 +1,6 @@
 title: Sentinels are slow to detect a master failure
 severity: warning
+basis: observation
 key: [name]
 subjects: { master: shard }
 optional: [sentinel_replica]

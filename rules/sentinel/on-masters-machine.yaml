@@ -1,5 +1,6 @@
 title: Too many Sentinels run on the master's host
 severity: warning
+basis: observation
 harm: later
 key: [name]
 subjects: { master: shard }

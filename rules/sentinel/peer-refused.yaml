@@ -1,5 +1,6 @@
 title: Some Sentinels cannot communicate with each other
 severity: error
+basis: observation
 obstacles: [link_refused, no_connection]
 key: [node]
 subjects: { node: node, master: shard }
@@ -74,6 +75,7 @@ cases:
     evidence: [{ source: "{node:node} ACL LIST", text: "the credentials of {observer_nodes} are not accepted" }]
   no_permission:
     title: Sentinels reject commands that other Sentinels need
+    basis: observation
     key: [name, user, permissions]
     sql: |
       SELECT a.name AS name, a.user AS user, a.missing AS permissions, MIN(m.master) AS master, MIN(a.target) AS node,
@@ -97,6 +99,7 @@ cases:
   ping_denied:
     title: Sentinels reject PING from other Sentinels
     severity: warning
+    basis: observation
     key: [name, user]
     breaks: []
     sql: |
@@ -119,6 +122,7 @@ cases:
             run: ACL SAVE
   votes_denied:
     title: Sentinels reject commands that other Sentinels need
+    basis: observation
     subjects: []
     optional: [authentication]
     sql: |
@@ -141,6 +145,8 @@ cases:
   timeline:
     optional: [sentinel]
     title: A Sentinel gets no response from the other Sentinels
+    basis: inferred_cause
+    rests_on: the times at which the Sentinel marked its peers as down
     subjects: []
     explains: [sentinel/sentinel-down]
     sql: |
@@ -156,6 +162,7 @@ cases:
             on: peer
             run: PING
   in_files:
+    basis: observation
     subjects: [node, other]
     sql: |
       SELECT a.target AS node, MIN(a.origin) AS other, a.user AS user, t.file AS file, f.file AS other_file

@@ -109,3 +109,7 @@ tests:
         - { node: "s:1", name: main, peer: "s:2", down: 0, hello_age_ms: 60000 }
         - { node: "s:1", name: main, peer: "s:3", down: 0, hello_age_ms: 60000 }
     expect: [{ why: left, usable: 1, former: "s:2, s:3" }]
+  - name: all three Sentinels respond, and the quorum is four
+    given:
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", has_quorum: 0, sentinels: 3, quorum: 4, down: 0 }]
+    expect: [{ case: quorum_too_high, why: quorum }]

@@ -1,5 +1,6 @@
-title: Too few Sentinels are reachable for a failover
+title: Too few Sentinels can vote for a failover
 severity: error
+basis: observation
 obstacles: [no_votes]
 key: [name]
 subjects: { master: shard }
@@ -42,7 +43,9 @@ sql: |
       WHEN MIN(m.sentinels) >= 3 AND MAX(m.quorum) > MAX(m.sentinels) AND COUNT(*) <= MIN(m.sentinels) THEN 'quorum'
       WHEN MAX(m.down_peers) IS NULL THEN 'unaware' WHEN MAX(m.sentinels) = 2 THEN 'two' ELSE 'down' END AS why,
     COALESCE(MAX(m.down_peers), 'none') AS missing, MAX(m.former_peers) AS former, MAX(m.quorum) AS quorum,
-    MAX(m.sentinels) / 2 + 1 AS majority, IIF(MAX(m.down), 'master_down', NULL) AS "case",
+    MAX(m.sentinels) / 2 + 1 AS majority,
+    CASE WHEN MAX(m.down) THEN 'master_down' WHEN MAX(m.down_peers) IS NULL AND MAX(m.former_peers) IS NULL
+      AND MIN(m.sentinels) >= 3 AND MAX(m.quorum) > MAX(m.sentinels) THEN 'quorum_too_high' END AS "case",
     -- Suggest SENTINEL RESET and MONITOR only while the master is up, because Sentinels discover replicas through it.
     CASE WHEN MAX(m.down) = 0 THEN MIN(m.node) END AS reset_on,
     CASE WHEN MAX(m.down) THEN h.node END AS replica,
@@ -109,9 +112,12 @@ fix:
         run: SENTINEL RESET {name}
         optional: true
 cases:
+  quorum_too_high:
+    title: The quorum exceeds the number of Sentinels
   master_down:
     impact: "The master is down, and no replica is being promoted."
   reported:
+    basis: observation
     key: [node]
     subjects: [node]
     sql: |
@@ -127,6 +133,7 @@ cases:
               they monitor the master.
             run: SENTINEL SENTINELS {MASTER_NAME}
   no_majority:
+    basis: observation
     key: [node]
     subjects: { node: node, master: shard }
     sql: |
@@ -150,6 +157,7 @@ cases:
   in_files:
     title: The quorum exceeds the number of Sentinels
     severity: error
+    basis: observation
     sql: |
       SELECT m.name AS name, m.master AS master, MAX(m.quorum) AS quorum, m.sentinels AS sentinels, m.node AS node,
         m.source AS place, IIF(m.all_known AND m.sentinels > 1, NULL, 'no_other_sentinels') AS assumption

@@ -1,5 +1,6 @@
 title: A Sentinel cannot reach any known server
 severity: error
+basis: observation
 for: replication
 key: [node, name]
 subjects: { node: node, master: shard }

@@ -1,5 +1,6 @@
 title: A replica announces an unreachable address
 severity: error
+basis: observation
 obstacles: [no_candidate, hidden_replica]
 key: [address]
 subjects: { address: node, master: shard }
@@ -71,6 +72,7 @@ fix:
 cases:
   shared:
     title: Several replicas have the same address for the Sentinels
+    basis: observation
     confirm: 2s
     breaks: []
     sql: |
@@ -97,6 +99,7 @@ cases:
           - on: REAL_ADDRESS
             set: replica-announce-port {REPLICA_PORT}
   in_files:
+    basis: observation
     subjects: { address: node, replica: node, master: shard }
     explains: [network/announced-port-unused, network/announced-address-shared]
     sql: |

@@ -1,5 +1,6 @@
 title: A Sentinel's scripts fail and are retried
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 confirm: 2s

@@ -1,5 +1,6 @@
 title: A Sentinel announces an unreachable address
 severity: error
+basis: observation
 key: [node]
 subjects: { node: node, master: shard }
 sql: |
@@ -33,6 +34,7 @@ fix:
       - config: sentinel announce-port {node.port}
 cases:
   in_files:
+    basis: observation
     subjects: [node]
     sql: |
       SELECT m.node AS node, m.address AS address, RTRIM(MIN(m.source), ':0123456789') AS place
@@ -43,6 +45,7 @@ cases:
     evidence: [{ source: "{place}", text: "sentinel announce-ip and announce-port: {address}" }]
   same_address:
     title: Two Sentinels announce the same address
+    basis: observation
     subjects: [node, other]
     sql: |
       SELECT m.node AS node, MIN(o.node) AS other, m.address AS address,

@@ -1,5 +1,6 @@
 title: A Sentinel is down
 severity: error
+basis: observation
 fix_kind: repair
 key: [node]
 subjects: { node: node, master: shard }
@@ -45,6 +46,7 @@ fix:
         run: SENTINEL RESET {name}
 cases:
   reported:
+    basis: observation
     subjects: [node]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text

@@ -1,5 +1,6 @@
 title: Several Sentinels have the same ID
 severity: error
+basis: observation
 key: [id]
 subjects: { node: node, master: shard }
 sql: |
@@ -16,7 +17,7 @@ sql: |
   LEFT JOIN sentinel_master AS m ON m.node = s.node
   GROUP BY s.id
 message: "{sentinels:plural(Sentinel has|Sentinels have)} the same ID and count as one: {places}"
-impact: "The Sentinels ignore each other's votes, so none of them can perform a failover."
+impact: "These Sentinels ignore each other's votes. A failover works only if enough Sentinels with other IDs vote."
 explain: |
   A Sentinel generates its ID at its first start and writes it into its configuration file. Copying the file or the host
   copies the ID. Sentinels with the same ID ignore each other's messages, and appear to the others as one Sentinel whose
@@ -41,6 +42,7 @@ fix:
 cases:
   capture:
     severity: critical
+    basis: observation
     subjects: [master, sentinel]
     sql: |
       SELECT s.run_id AS id, s.master AS master, MIN(s.name) AS name, COUNT(DISTINCT s.sentinel) AS sentinels,
@@ -55,6 +57,7 @@ cases:
     evidence:
       - { source: "Sentinel hello messages", text: "{places} announce the ID {id}: first in frame {frame}" }
   timeline:
+    basis: observation
     subjects: []
     sql: |
       SELECT s.peer AS id, s.count AS sentinels, s.node AS node, s.file AS file
@@ -62,6 +65,7 @@ cases:
     message: "{sentinels:plural(Sentinel)} log the same ID while running at the same time, so they count as one"
     evidence: [{ source: "{file}", text: "Sentinel ID is {id}" }]
   in_files:
+    basis: observation
     subjects: [node, other]
     sql: |
       SELECT m.my_id AS id, COUNT(DISTINCT m.node) AS sentinels, MIN(m.node) AS node, MAX(m.node) AS other,
@@ -74,6 +78,7 @@ cases:
   shared_file:
     title: Several Sentinels use the same config file
     severity: warning
+    basis: observation
     key: [real_path]
     subjects: [node, other]
     breaks: []

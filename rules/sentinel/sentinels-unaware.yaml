@@ -1,5 +1,6 @@
 title: Sentinels of the same master have not discovered each other
 severity: error
+basis: observation
 predicts_startup: true
 key: [node, name]
 subjects: { node: node, master: shard }

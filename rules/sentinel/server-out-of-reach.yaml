@@ -1,5 +1,6 @@
 title: A Sentinel cannot reach a running server
 severity: error
+basis: observation
 for: replication
 key: [server]
 subjects: { server: node, master: about, watched: shard }
@@ -21,7 +22,8 @@ sql: |
     CASE WHEN c.result = 'silent' AND n.state <> 'tls' THEN n.host END AS host, n.port AS port,
     CASE WHEN c.result = 'silent' AND is_loopback(n.host) THEN n.host END AS loopback,
     CASE WHEN n.role = 'master' AND MAX(m.master = c.target) = 0 THEN c.target END AS deposed,
-    CASE WHEN n.role = 'master' AND MAX(m.master = c.target) = 0 THEN 'replaced' ELSE '' END AS split
+    CASE WHEN n.role = 'master' AND MAX(m.master = c.target) = 0 THEN 'replaced' ELSE '' END AS split,
+    IIF(n.state = 'tls' OR t.node IS NOT NULL, GROUP_CONCAT(DISTINCT host_of(c.origin)), NULL) AS client_host
   FROM broken_connection AS c
   JOIN node AS n ON n.node = c.target AND n.state IN ('answered', 'tls')
   LEFT JOIN sentinel_master AS m ON m.node = c.origin AND (m.master = c.target OR n.role IS 'sentinel'
@@ -53,6 +55,7 @@ explain: |
   To check manually: SENTINEL MASTER NAME shows s_down, and redis-cli PING from the host of the Sentinel fails.
 breaks: [sentinel_discovery]
 explains: [replication/two-masters]
+may_cause: [auth/clients-fail-tls]
 evidence:
   - { source: "{source}", text: "{server} s_down for {since_seconds:duration}" }
   - { source: "connect to {plain:address}", text: "responds to rcdoctor" }

@@ -1,5 +1,6 @@
 title: Sentinels have different settings for the same master
 severity: warning
+basis: observation
 for: replication
 predicts_startup: true
 key: [name, setting]

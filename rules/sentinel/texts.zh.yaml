@@ -1,6 +1,7 @@
 address-wrong:
   title: Sentinel 监视的地址上从未有主节点应答
   message: "{node:node} 把 {master:node} 当作 {name} 监视，但那里似乎从未有过应答"
+  rests_on: "距最后一次应答的时间等于开始监视以来的时间"
   impact: 向它查询主节点的客户端会得到一个没有主节点的地址；真正的主节点故障转移时，它也不参与。
   explain: "Sentinel 一直使用 sentinel monitor 指定的地址，直到得知某次故障转移改变了它。从未连上主节点的 Sentinel，\
     也不认识任何从节点和其他 Sentinel：可能是输错了地址，地址已过时，或者被防火墙阻断。手动查看：SENTINEL MASTER \
@@ -287,6 +288,10 @@ no-replica-to-promote:
       impact: 主节点故障时没有节点可以接替。
       fix:
         - 确认有从节点连接到主节点，且 Sentinel 能通过主节点的认证。Sentinel 只通过主节点发现从节点。
+    capture:
+      message: "抓包中主节点 {name} 的所有从节点（{replicas:node}）的 replica-priority 都是 0，所以 Sentinel 不会提升其中任何一个"
+      fix:
+        - 把 replica-priority 调到 0 以上，使 Sentinel 能够提升从节点。
 notices-late:
   title: Sentinel 很晚才发现主节点宕机
   message: "{name} 的 Sentinel 要在 {seconds:duration}没有应答之后，才认为 {master:node} 已宕机"
@@ -363,10 +368,11 @@ peer-refused:
     timeline:
       title: Sentinel 得不到其他 Sentinel 的应答
       message: Sentinel {node:node} 发现了 Sentinel {peer}，但似乎从未收到它的应答
+      rests_on: "该 Sentinel 把其他 Sentinel 标记为下线的时间"
       fix:
         - 从该 Sentinel 所在主机测试另一个 Sentinel。如果失败，请检查防火墙、通告的地址和密码。
 quorum-unreachable:
-  title: 可达的 Sentinel 太少，无法进行故障转移
+  title: "能够为故障转移投票的 Sentinel 太少"
   message: 主节点 {name} 的故障转移需要 {needed:number} 票，但只有 {usable:number} 个 Sentinel 可以投票；{why}
   impact: 如果主节点宕机，在有人手动提升从节点之前会一直不可用。
   words:
@@ -410,6 +416,8 @@ quorum-unreachable:
       impact: 如果 {master:node} 宕机，永远不会有从节点被提升。
       fix:
         - 增加 Sentinel，或在每个 Sentinel 的配置文件中调低 quorum。quorum 是 {place} 这一行的最后一个数字。
+    quorum_too_high:
+      title: "quorum 大于 Sentinel 的数量"
 reaches-nobody:
   title: 一个 Sentinel 连不上它所知道的任何服务器
   message: "{node:node} 连不上 {name} 的 {others} 个服务器和 Sentinel 中的任何一个"
@@ -501,7 +509,7 @@ sentinel-down:
 sentinel-id-shared:
   title: 多个 Sentinel 的 ID 相同
   message: "{sentinels:number} 个 Sentinel 的 ID 相同，被当作同一个：{places}"
-  impact: 它们忽略彼此的投票，所以没有 Sentinel 能执行故障转移。
+  impact: "这些 Sentinel 会忽略彼此的投票。只有其他 ID 的 Sentinel 投出足够的票，故障转移才能进行。"
   explain: "Sentinel 第一次启动时生成自己的 ID，并写入配置文件。复制这个文件或整台主机，ID 也会一起复制。ID 相同的 \
     Sentinel 把对方当作自己，其他 Sentinel 则以为同一个 Sentinel 在来回移动。手动查看：在每个 Sentinel 上执行 \
     SENTINEL MYID；服务器的 CLIENT LIST 中，每个 Sentinel 有一个名为 sentinel-ID-cmd 的连接。"
@@ -644,6 +652,7 @@ two-groups:
       title: Sentinel 反复重新配置一个从节点
       message: "{node:node} 已 {count:number} 次让 {server:node} 跟随它的主节点，但都没有保持住"
       cause: 双方用不同的名字指代主节点，或者其他 Sentinel 或 Operator 又改了回去，或者它拒绝 REPLICAOF
+      rests_on: "反复重新配置该从节点的尝试"
       impact: 每次它的客户端都会被断开，它也可能无法参与故障转移。
       fix:
         - 比较从节点的 master_host 与所引日志行末尾的地址。

@@ -1,5 +1,6 @@
 title: A Sentinel has entered TILT mode, which suspends failovers
 severity: warning
+basis: observation
 key: [node]
 subjects: { node: node, master: shard, named: shard }
 optional: [log_event]
@@ -77,6 +78,7 @@ cases:
   lookup:
     title: A Sentinel hangs on failing DNS lookups
     severity: critical
+    basis: observation
     subjects: { node: node, named: shard }
     optional: [log_event]
     sql: |
@@ -92,6 +94,7 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix: *resolve
   reported:
+    basis: observation
     subjects: [node]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
@@ -103,6 +106,7 @@ cases:
       - advice:
           - text: Check the Sentinel's host for CPU throttling, a slow disk, slow DNS lookups and clock jumps.
   timeline:
+    basis: observation
     subjects: [node]
     sql: |
       SELECT s.node AS node, s.count AS count, s.first_at AS first_at, s.last_at AS last_at, s.file AS file

@@ -1,5 +1,6 @@
 title: There are too few Sentinels to survive a failure
 severity: warning
+basis: observation
 harm: later
 key: [name]
 subjects: { master: shard }
@@ -29,6 +30,7 @@ fix:
           of 2. An application host is a good place for a Sentinel.
 cases:
   reported:
+    basis: observation
     key: [node]
     subjects: [node]
     sql: |
@@ -43,6 +45,7 @@ cases:
           - text: Run at least three Sentinels. To discover each other, they need the same master name, the master's
               password in auth-pass, and different values of myid.
   in_files:
+    basis: observation
     sql: |
       SELECT m.name AS name, m.master AS master, m.sentinels AS sentinels, MIN(m.node) AS node, m.source AS place,
         IIF(m.all_known, NULL, 'no_other_sentinels') AS assumption
@@ -55,6 +58,7 @@ cases:
       tolerate a failure
     evidence: [{ source: "{place}", text: "sentinel monitor {name}" }]
   unknown_master:
+    basis: observation
     key: [deployment]
     subjects: [node]
     sql: |

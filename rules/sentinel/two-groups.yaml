@@ -1,5 +1,6 @@
 title: Sentinels list the master of one group as a replica of another
 severity: critical
+basis: observation
 data_loss: true
 key: [server]
 subjects: { server: node, master: shard, old_master: shard }
@@ -73,6 +74,7 @@ cases:
   replica:
     title: Two groups of Sentinels manage the same replica
     severity: error
+    basis: observation
     key: [replica]
     subjects: { replica: node, first_master: shard, second_master: shard }
     confirm: 2s
@@ -113,6 +115,8 @@ cases:
   reported:
     title: A Sentinel keeps reconfiguring a replica
     severity: error
+    basis: inferred_cause
+    rests_on: repeated attempts to reconfigure the replica
     key: [server]
     subjects: [server, node]
     sql: |

@@ -1,5 +1,6 @@
 title: A Sentinel monitors a replica as if it were the master
 severity: error
+basis: observation
 client_effect: wrong_address
 predicts_startup: true
 key: [name, server]

@@ -1,5 +1,6 @@
 title: A master holds a disproportionate share of the keys
 severity: notice
+basis: observation
 for: cluster
 key: [node]
 subjects: [node]
@@ -12,7 +13,9 @@ sql: |
   )
   SELECT s.master AS node, n.keys AS keys, t.keys AS total, n.keys * 100 / t.keys AS percent,
     s.slot_count * 100 / t.slots AS slot_percent, c.fullest_slot AS slot, c.fullest_keys AS slot_keys,
-    IIF(c.fullest_keys * 2 > n.keys, 'hash_tag', NULL) AS "case"
+    IIF(c.fullest_keys * 2 > n.keys, 'hash_tag', NULL) AS "case",
+    -- The keys beyond what its slots would hold in an even distribution.
+    100 - t.keys * s.slot_count * 100 / (t.slots * n.keys) AS share_percent
   FROM shard AS s
   JOIN node AS n ON n.node = s.master
   JOIN total AS t
@@ -46,6 +49,7 @@ cases:
   capture:
     title: One hash tag receives a large share of the requests
     severity: warning
+    basis: observation
     key: [node, slot]
     subjects: { slots: slots, node: node }
     parameters:
@@ -54,7 +58,7 @@ cases:
       percent: { default: 25, unit: "%", meaning: "share of requests at which a hash tag is reported" }
     sql: |
       SELECT s.slot AS slot, CAST(s.slot AS TEXT) AS slots, MIN(s.node) AS node, SUM(s.tagged) AS requests,
-        SUM(s.tagged) * 100 / t.total AS percent
+        SUM(s.tagged) * 100 / t.total AS percent, SUM(s.tagged) * 100 / t.total AS share_percent
       FROM traffic_slot AS s
       JOIN (SELECT SUM(reads + writes) AS total FROM traffic_slot) AS t
       LEFT JOIN (SELECT DISTINCT e.node AS node FROM traffic_error AS e WHERE e.code = 'OOM') AS filled

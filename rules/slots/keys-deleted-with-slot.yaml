@@ -1,5 +1,6 @@
 title: A master deleted keys when their slot was assigned to another node
 severity: error
+basis: observation
 data_loss: true
 client_effect: keys_missing
 applies: ">=7.2"

@@ -1,5 +1,6 @@
 title: A master holds keys in slots that it does not own
 severity: error
+basis: observation
 data_loss: true
 fix_kind: repair
 key: [node, slots]

@@ -1,12 +1,14 @@
 title: The migration of a key blocked a node for too long
 severity: warning
+basis: observation
 for: cluster
 key: [node, command]
 subjects: [node]
 sql: |
   SELECT s.node AS node, s.command AS command, MAX(s.duration_us) / 1000 AS longest_ms, COUNT(*) AS count,
     MIN(s.age_seconds) AS age_seconds, n.node_timeout_ms AS timeout_ms,
-    MAX(15000, (MAX(s.duration_us) / 1000000 + 1) * 3000) AS wanted_timeout_ms
+    MAX(15000, (MAX(s.duration_us) / 1000000 + 1) * 3000) AS wanted_timeout_ms,
+    MIN(s.age_seconds) AS last_seconds, MIN(s.age_seconds) > 600 AS is_over
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
   WHERE s.kind = 'slow' AND s.command IN ('migrate', 'restore', 'restore-asking', 'dump')

@@ -1,5 +1,6 @@
 title: An atomic slot migration has failed
 severity: warning
+basis: observation
 applies: ">=8.4"
 for: cluster
 key: [source, target]

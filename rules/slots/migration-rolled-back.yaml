@@ -1,5 +1,6 @@
 title: Migrated keys may exist only in the RDB file of their former master
 severity: warning
+basis: observation
 fix_kind: repair
 harm: loss
 blocks: [maintenance]

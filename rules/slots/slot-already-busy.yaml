@@ -1,5 +1,6 @@
 title: A node outside any cluster already claims slots
 severity: warning
+basis: observation
 fix_kind: repair
 for: cluster
 key: [node]
@@ -40,6 +41,7 @@ cases:
   reported:
     title: A node cannot join a cluster because it is not empty
     severity: error
+    basis: observation
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'not-empty'

@@ -1,5 +1,6 @@
 title: A slot migration is open on only one of its two nodes
 severity: error
+basis: observation
 fix_kind: repair
 key: [node, slot]
 subjects: [node, peer]

@@ -1,5 +1,6 @@
 title: A slot migration has stalled
 severity: warning
+basis: observation
 fix_kind: repair
 client_effect: requests_fail
 key: [node, slot, progress]
@@ -115,6 +116,7 @@ cases:
     cause: "MIGRATE is disabled on the source node (rename-command)"
   reported:
     title: A slot migration is not finished
+    basis: observation
     key: [node, slots]
     subjects: { node: node, slots: slots }
     sql: |
@@ -131,6 +133,7 @@ cases:
   capture:
     title: A slot migration is stuck because MIGRATE fails
     severity: error
+    basis: observation
     client_effect: none
     key: [source, target, reason]
     subjects: [source, target]

@@ -1,5 +1,6 @@
 title: A slot migration stopped before its last step
 severity: critical
+basis: observation
 fix_kind: repair
 client_effect: slots_down
 key: [node, slot]

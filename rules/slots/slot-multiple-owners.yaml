@@ -1,5 +1,6 @@
 title: Two masters claim the same slots
 severity: critical
+basis: observation
 data_loss: true
 fix_kind: repair
 predicts_startup: true
@@ -58,6 +59,7 @@ fix:
         run: CLUSTER BUMPEPOCH
 cases:
   capture:
+    basis: observation
     parameters:
       seconds: { default: 2, unit: "s", meaning: "time for which two masters may claim a slot during its migration" }
     sql: |

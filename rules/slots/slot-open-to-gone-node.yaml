@@ -1,5 +1,6 @@
 title: A slot migration is stuck because a node is down or was removed
 severity: error
+basis: observation
 fix_kind: repair
 key: [node, slot]
 subjects: { node: node, peer: node }

@@ -1,5 +1,6 @@
 title: A master no longer claims slots that the other nodes assign to it
 severity: critical
+basis: observation
 fix_kind: repair
 client_effect: slots_down
 key: [node, slots]

@@ -1,5 +1,6 @@
 title: A replica has a stale slot migration state
 severity: warning
+basis: observation
 applies: ">=7.2"
 key: [node, slot]
 subjects: [node, master]

@@ -1,5 +1,6 @@
 title: Some slots have no owner
 severity: critical
+basis: observation
 fix_kind: repair
 client_effect: slots_down
 predicts_startup: true
@@ -67,6 +68,7 @@ fix:
         run: CLUSTER ADDSLOTSRANGE {first_slot} {last_slot}
 cases:
   no_slots:
+    basis: observation
     for: cluster
     key: []
     subjects: []
@@ -93,6 +95,7 @@ cases:
             on: OLD_OWNER
             run: CLUSTER ADDSLOTSRANGE {FIRST_SLOT} {LAST_SLOT}
   capture:
+    basis: observation
     subjects: []
     client_effect: none
     sql: |
@@ -110,11 +113,12 @@ cases:
           - text: Review the plan that assigns the missing slots to the master that holds their keys.
             rcdoctor: fix {all.seed}
   not_served:
+    basis: observation
     key: [node]
     subjects: [node]
     sql: |
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
-        MIN(e.first_frame) AS first_frame
+        MIN(e.first_frame) AS first_frame, MAX(e.last_frame) AS last_frame, MIN(e.is_over) AS is_over
       FROM traffic_error AS e
       WHERE e.code = 'CLUSTERDOWN' AND e.reason = 'Hash slot not served'
         -- Errors before CLUSTER ADDSLOTS are normal, because the cluster was still being created.
@@ -136,6 +140,7 @@ cases:
   reported:
     title: Not all slots are served
     severity: error
+    basis: observation
     key: [node]
     subjects: [node]
     sql: |
@@ -151,6 +156,7 @@ cases:
             rcdoctor: scan {node}
   unlisted:
     severity: warning
+    basis: observation
     key: [node]
     subjects: [node]
     sql: |
@@ -163,6 +169,7 @@ cases:
           - text: Check in the complete node list whether the slots have an owner.
             run: CLUSTER NODES
   slot_map:
+    basis: observation
     key: [node]
     subjects: [node]
     sql: |

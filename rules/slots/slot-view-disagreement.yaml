@@ -1,5 +1,6 @@
 title: Nodes disagree about slot ownership
 severity: error
+basis: observation
 fix_kind: repair
 key: [observer, owner, slots]
 subjects: { observer: node, owner: node, slots: slots }
@@ -47,6 +48,7 @@ fix:
 cases:
   reported:
     severity: warning
+    basis: observation
     key: [node]
     subjects: [node]
     sql: |

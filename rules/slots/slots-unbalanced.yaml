@@ -1,5 +1,6 @@
 title: Slots are unevenly distributed
 severity: notice
+basis: observation
 fix_kind: choice
 for: cluster
 key: []
@@ -25,7 +26,7 @@ sql: |
   )
   SELECT s.*,
     CASE WHEN NOT s.has_large THEN 'small_share' WHEN b.used_bytes * 4 < a.used_bytes * 3 THEN 'uneven_memory'
-      END AS "case"
+      END AS "case", 100 - b.used_bytes * 100 / a.used_bytes AS share_percent
   FROM spread AS s
   LEFT JOIN memory AS a ON a.node = s.most
   LEFT JOIN memory AS b ON b.node = s.least

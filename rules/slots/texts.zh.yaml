@@ -364,6 +364,7 @@ wrong-data-file:
       title: 主节点丢弃了启动时加载的几乎所有键
       message: "{node:node} 启动时加载了 {loaded_keys:number} 个键，现在却只有 {keys:number} 个，而没有客户端执行过 \
         DEL 或 FLUSHALL"
+      rests_on: "加载的键数和剩余的键数"
       impact: 该服务器可能是用另一个主节点的数据文件启动的，并删除了不属于自己的槽中的键。
       fix:
         - 请立即把数据文件复制到另一个目录，以免被下一次保存覆盖。然后在日志中查找这次删除。

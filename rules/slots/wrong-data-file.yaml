@@ -1,5 +1,6 @@
 title: A master was started with the data file of another master
 severity: critical
+basis: observation
 data_loss: true
 for: cluster
 key: [node, other]
@@ -93,6 +94,8 @@ cases:
   without_log:
     title: A master has discarded nearly all the keys that it loaded at startup
     severity: warning
+    basis: inference
+    rests_on: the number of keys that were loaded and that are left
     key: [node, loaded_keys]
     subjects: [node]
     optional: [server_log]

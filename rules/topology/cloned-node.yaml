@@ -1,5 +1,6 @@
 title: Two running servers have the same node ID
 severity: critical
+basis: observation
 data_loss: true
 fix_kind: repair
 blocks: [promotion]
@@ -50,6 +51,7 @@ fix:
           files to another directory. Then start the server and add it as a new node.
 cases:
   logged:
+    basis: observation
     optional: [log_event]
     sql: |
       -- When two servers share a node ID, the other nodes keep logging address changes for that ID.
@@ -69,6 +71,7 @@ cases:
       - { source: "{file}", text: "{text} ({times}x)" }
       - { node: node, info: run_id }
   capture:
+    basis: observation
     sql: |
       SELECT c.id AS id, MIN(c.node, c.other_node) AS node, MAX(c.node, c.other_node) AS clone, c.since_at AS at,
         c.since_frame AS frame

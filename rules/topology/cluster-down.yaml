@@ -1,5 +1,6 @@
 title: Nodes reject requests with CLUSTERDOWN
 severity: critical
+basis: observation
 client_effect: cluster_down
 for: cluster
 key: []

@@ -1,5 +1,6 @@
 title: The nodes run in cluster mode, but no cluster has been created
 severity: error
+basis: observation
 fix_kind: repair
 client_effect: cluster_down
 for: cluster

@@ -220,3 +220,29 @@ tests:
         - { node: "h:5" }
       shard: [{ master: "h:3" }, { master: "h:5" }, { master: "h:7" }]
     expect: [{ doubled: 2 }]
+  - name: two lone masters had the same slots, and one is now the replica of the other
+    given:
+      shard: [{ master: "h:2" }]
+      member: [{ node: "h:2", role: master, slot_count: 16384 }, { node: "h:1", role: replica, master: "h:2" }]
+      replication: [{ node: "h:1", replid2: "0000" }, { node: "h:2", replid2: "0000" }]
+      command_stat:
+        - { node: "h:1", command: cluster|addslots, calls: 1 }
+        - { node: "h:2", command: cluster|addslots, calls: 1 }
+    expect: [{ case: null, one: "h:1", two: "h:2" }]
+  - name: redis-cli --cluster fix has closed open slots after two planned failovers
+    given:
+      shard: [{ master: "h:4" }, { master: "h:5" }, { master: "h:3" }]
+      member:
+        - { node: "h:4", role: master, slot_count: 5461 }
+        - { node: "h:5", role: master, slot_count: 5461 }
+        - { node: "h:1", role: replica, master: "h:4" }
+        - { node: "h:2", role: replica, master: "h:5" }
+      replication: [{ node: "h:4", replid2: a770 }, { node: "h:5", replid2: 2a70 }]
+      command_stat:
+        - { node: "h:1", command: cluster|addslots, calls: 1 }
+        - { node: "h:2", command: cluster|addslots, calls: 1 }
+        - { node: "h:4", command: cluster|addslots, calls: 1 }
+        - { node: "h:5", command: cluster|addslots, calls: 1 }
+        - { node: "h:4", command: cluster|setslot, calls: 3 }
+        - { node: "h:5", command: cluster|setslot, calls: 3 }
+    expect: []

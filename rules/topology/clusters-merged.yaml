@@ -1,11 +1,13 @@
 title: Two clusters have merged
 severity: critical
+basis: inferred_cause
+rests_on: masters that had the same slots without a failover between them
 data_loss: true
 blocks: [repairs]
 for: cluster
 key: []
 subjects: []
-optional: [slot_migration]
+optional: [slot_migration, replication]
 sql: |
   WITH creator AS MATERIALIZED (
     -- A node that ran CLUSTER ADDSLOTS was probably one of the masters when its cluster was created.
@@ -18,14 +20,22 @@ sql: |
   ),
   -- The shards with two such nodes. After a failover, both may be replicas.
   pair AS MATERIALIZED (
-    SELECT COALESCE(m.master, m.node) AS master, MIN(IIF(m.master IS NULL, NULL, m.node)) AS other
+    SELECT COALESCE(m.master, m.node) AS master, MIN(IIF(m.master IS NULL, NULL, m.node)) AS other,
+      -- Two nodes that have never been replicas of each other can't have exchanged their slots in a failover.
+      MAX(m.master IS NULL AND r.replid2 NOT GLOB '*[^0]*') AND MAX(m.node IN (
+        SELECT c.node FROM command_stat AS c WHERE c.command = 'cluster|replicate')) = 0 AS is_proved
     FROM member AS m
     JOIN creator AS a ON a.node = m.node
+    LEFT JOIN replication AS r ON r.node = m.node
     -- A master also becomes a replica when a reshard moves its last slot away.
     WHERE m.master IS NULL OR m.node NOT IN (SELECT g.node FROM slot_migration AS g WHERE g.result = 'done')
       AND m.node NOT IN (SELECT c.node FROM command_stat AS c
         WHERE c.command = 'cluster|setslot' AND c.calls * 2 * (SELECT COUNT(*) FROM member) >= 16384)
-    GROUP BY COALESCE(m.master, m.node) HAVING COUNT(*) >= 2
+    GROUP BY COALESCE(m.master, m.node)
+    HAVING COUNT(*) >= 2
+      -- redis-cli --cluster fix runs ADDSLOTS and SETSLOT on the current master, which may be a promoted replica.
+      AND TOTAL(m.node IN (SELECT c.node FROM command_stat AS c WHERE c.command = 'cluster|setslot')
+        AND r.replid2 GLOB '*[^0]*') = 0
   ),
   -- Slot conflicts suggest that two clusters have merged, but only if both masters have joined a cluster.
   conflict AS MATERIALIZED (
@@ -39,18 +49,25 @@ sql: |
     FROM stray_keys AS s
     JOIN member AS m ON m.node = s.node AND m.role = 'master' AND m.slot_count = 0
     WHERE COALESCE(s.importing, 0) = 0 AND EXISTS (SELECT 1 FROM shard AS w)
+  ),
+  evidence AS (
+    -- When two clusters merge, the masters of one cluster become replicas of the other cluster's masters.
+    -- An operator can also turn a master into a replica, so require this in at least half of the shards.
+    SELECT COUNT(*) >= 2 AND COUNT(*) * 2 >= (SELECT COUNT(*) FROM shard) AS is_suggested,
+      TOTAL(p.is_proved) * 2 >= MAX(1, (SELECT COUNT(*) FROM shard))
+        OR (SELECT COUNT(*) >= 2 AND SUM(c.slot_count) >= 1000 FROM conflict AS c)
+        OR (SELECT COUNT(*) FROM lost) >= 2 AS is_proved
+    FROM pair AS p
   )
-  SELECT (SELECT COUNT(*) FROM pair) AS doubled, (SELECT COUNT(*) FROM shard) AS shards,
+  SELECT IIF(e.is_proved, NULL, 'counters') AS "case",
+    (SELECT COUNT(*) FROM pair) AS doubled, (SELECT COUNT(*) FROM shard) AS shards,
     (SELECT COALESCE(SUM(c.slot_count), 0) FROM slot_conflict AS c) AS contested, (SELECT COUNT(*) FROM lost) AS ousted,
     COALESCE((SELECT MIN(d.other) FROM pair AS d), (SELECT MIN(c.node) FROM slot_conflict AS c),
       (SELECT MIN(l.node) FROM lost AS l)) AS one,
     COALESCE((SELECT d.master FROM pair AS d ORDER BY d.other LIMIT 1),
       (SELECT c.other FROM slot_conflict AS c ORDER BY c.node LIMIT 1), (SELECT MIN(s.master) FROM shard AS s)) AS two
-  -- When two clusters merge, the masters of one cluster become replicas of the other cluster's masters.
-  -- An operator can also turn a master into a replica, so require this in at least half of the shards.
-  WHERE ((SELECT COUNT(*) FROM pair) >= 2 AND (SELECT COUNT(*) FROM pair) * 2 >= (SELECT COUNT(*) FROM shard))
-    OR ((SELECT COUNT(*) FROM conflict) >= 2 AND (SELECT SUM(c.slot_count) FROM conflict AS c) >= 1000)
-    OR (SELECT COUNT(*) FROM lost) >= 2
+  FROM evidence AS e
+  WHERE e.is_proved OR e.is_suggested
 message: "Two separate clusters have merged: nodes such as {one:node} and {two:node} were both masters of the same
   slots"
 impact: "The master with the higher config epoch keeps each slot. Masters that lose all their slots become replicas and
@@ -86,12 +103,11 @@ fix:
       - text: One of the two clusters lost its slots in the merge. Identify that cluster's nodes in the node list.
         on: all.seed
         run: CLUSTER NODES
-      - text: Hard-reset those nodes, which deletes their data. Then remove their old node IDs from all remaining nodes
-          (CLUSTER FORGET) within one minute.
-      - text: Recreate the cluster that lost its slots in the merge, and restore its data from the backup. Use a
-          separate network or different ports for the new cluster.
+      - text: Create a new cluster for the data of those nodes, on a separate network or with different ports, and
+          restore that data from the backup.
 cases:
   capture:
+    basis: observation
     sql: |
       SELECT e.node AS node, e.subject AS other, MIN(e.frame) AS frame, MIN(e.at) AS at, MIN(e.stream) AS stream,
         a.slot_count AS slot_count, b.slot_count AS other_slot_count
@@ -117,3 +133,16 @@ cases:
     evidence:
       - { source: "{node:node} and {other:node}, {at}",
           text: "MEET and its reply: frame {frame}, tcp.stream eq {stream}" }
+  counters:
+    title: Two clusters may have merged
+    severity: warning
+    basis: inference
+    rests_on: counters of CLUSTER ADDSLOTS, which a repair after a failover can leave too
+    message: "{one:node} and {two:node} are in one shard, but both have been assigned slots"
+    impact: "If two clusters have merged, the masters of one of them have discarded their data."
+    fix:
+      - advice:
+          - text: Check that all members belong to this cluster, and that no keys are missing. If so, pass --override
+              topology/clusters-merged to repairs.
+            on: all.seed
+            run: CLUSTER NODES

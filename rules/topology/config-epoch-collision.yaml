@@ -1,5 +1,6 @@
 title: Two masters have the same config epoch
 severity: warning
+basis: observation
 key: [node, other]
 subjects: [node, other]
 confirm: 2s
@@ -42,6 +43,7 @@ fix:
         run: CLUSTER NODES
 cases:
   capture:
+    basis: observation
     parameters:
       seconds: { default: 2, unit: "s", meaning: "minimum time for which the capture must show both masters" }
     sql: |

@@ -1,5 +1,6 @@
 title: A master owns no slots
 severity: notice
+basis: observation
 fix_kind: choice
 for: cluster
 key: [node]

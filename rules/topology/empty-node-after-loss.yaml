@@ -1,5 +1,6 @@
 title: A node is unreachable, and an empty node has started at another address
 severity: warning
+basis: observation
 fix_kind: repair
 for: cluster
 key: [node]

@@ -1,5 +1,6 @@
 title: Two nodes announce the same address
 severity: critical
+basis: observation
 fix_kind: repair
 applies: ">=4.0"
 key: [address]

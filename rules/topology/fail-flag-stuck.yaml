@@ -1,5 +1,6 @@
 title: A healthy node is still marked as failed by other nodes
 severity: warning
+basis: observation
 fix_kind: repair
 for: cluster
 key: [node]

@@ -1,5 +1,6 @@
 title: A shard has repeated failover elections
 severity: error
+basis: observation
 data_loss: true
 for: cluster
 key: [master]
@@ -77,6 +78,8 @@ cases:
   undated:
     title: A shard has had several failover elections
     severity: warning
+    basis: inference
+    rests_on: a counter of vote requests without times
     for: cluster
     sql: |
       SELECT s.master AS master, (SELECT MAX(i.current_epoch) FROM cluster_info AS i) AS epoch,

@@ -1,11 +1,13 @@
 title: Automatic failover is disabled for a shard
 severity: warning
+basis: observation
 fix_kind: choice
 applies: ">=4.0"
 predicts_startup: true
 obstacles: [no_candidate]
 key: [replica]
 subjects: { replica: from, master: to }
+topics: [cluster-replica-no-failover]
 sql: |
   SELECT t.replica AS replica, t.master AS master, COUNT(o.replica) AS disabled
   FROM takeover AS t

@@ -1,5 +1,6 @@
 title: A master is down, and automatic failover is blocked
 severity: critical
+basis: observation
 fix_kind: repair
 client_effect: slots_down
 key: [master]
@@ -130,6 +131,7 @@ cases:
   capture:
     explains: []
     title: A master failed, and no failover election started
+    basis: observation
     subjects: { master: node, slots: slots }
     parameters:
       seconds: { default: 3, unit: "s", meaning: "time after FAIL within which a replica must have asked for votes" }
@@ -170,6 +172,7 @@ cases:
               replica. Writes that were not replicated will be lost.
             rcdoctor: fix {successor} --gone {master}
   reported:
+    basis: observation
     key: [node]
     subjects: [node]
     sql: |
@@ -188,6 +191,7 @@ cases:
   election_lost:
     title: A replica requested failover votes but was not promoted
     severity: error
+    basis: observation
     key: [replica]
     subjects: [replica]
     parameters:
@@ -226,6 +230,7 @@ cases:
     title: A master refused to vote for a replica in a failover election
     client_effect: none
     severity: warning
+    basis: observation
     key: [node]
     subjects: [node]
     sql: |

@@ -1,5 +1,6 @@
 title: A master is down, and a long cluster-node-timeout delays the failover
 severity: critical
+basis: observation
 client_effect: slots_down
 for: cluster
 key: [node]

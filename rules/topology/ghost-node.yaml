@@ -1,5 +1,6 @@
-title: The cluster still lists a node that no longer exists
+title: The cluster still lists a node ID that no examined server has
 severity: warning
+basis: observation
 fix_kind: repair
 key: [id]
 subjects: { address: node, master: shard }
@@ -11,7 +12,7 @@ sql: |
   LEFT JOIN member AS m ON m.id = g.id
   -- Skip stale node IDs that still own slots, because the rule shard-down reports lost masters.
   WHERE g.slot_count = 0
-message: "{observers:plural(node still lists|nodes still list)} a node that no longer exists (node ID {id})"
+message: "{observers:plural(node still lists|nodes still list)} the node ID {id}, which no examined server has"
 impact: "Clients and tools that read CLUSTER NODES keep trying to connect to the stale entry, and may count it as a
   replica."
 explain: |
@@ -42,6 +43,7 @@ fix:
 cases:
   reported:
     title: A node has a new node ID, and the cluster still lists the old one
+    basis: observation
     key: [node]
     subjects: [node]
     sql: |

@@ -1,5 +1,6 @@
 title: A cluster handshake does not complete
 severity: warning
+basis: observation
 key: [address]
 subjects: [address]
 confirm: 2s
@@ -61,6 +62,7 @@ cases:
             run: CLUSTER MEET {address.host} {address.port} {announced}
   meet:
     title: The address given to CLUSTER MEET is unreachable
+    basis: observation
     key: [client, node]
     subjects: { node: node, server: node, client: about }
     sql: |

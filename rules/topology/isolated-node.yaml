@@ -1,5 +1,6 @@
 title: A node runs in cluster mode, but is not part of the cluster
 severity: warning
+basis: observation
 fix_kind: repair
 for: cluster
 key: [node]

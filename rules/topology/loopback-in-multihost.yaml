@@ -1,5 +1,6 @@
 title: A node announces a loopback address that other hosts cannot reach
 severity: warning
+basis: observation
 for: cluster
 obstacles: [no_route]
 key: [node]
@@ -38,6 +39,7 @@ cases:
   from_outside:
     title: The cluster sends clients on other hosts to a loopback address
     severity: error
+    basis: observation
     client_effect: wrong_address
     fix_kind: repair
     optional: [config, outlook, certificate]

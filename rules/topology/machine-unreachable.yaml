@@ -1,5 +1,6 @@
 title: A node's host is unreachable from rcdoctor and from the other nodes
 severity: error
+basis: observation
 fix_kind: repair
 client_effect: connections_fail
 obstacles: [master_down, no_candidate]
@@ -83,6 +84,7 @@ cases:
       so either the server or its host may be down"
   capture:
     title: A host has stopped responding to other nodes
+    basis: observation
     subjects: { node: node, client: about }
     sql: |
       WITH silent AS MATERIALIZED (
@@ -94,7 +96,8 @@ cases:
         WHERE f.kind <> 'bus' AND (f.client_unheard_s >= 1 OR f.server_unheard_s >= 1)
       )
       SELECT c.node AS node, c.server_host AS host, COUNT(DISTINCT c.client) AS hosts, MIN(c.client) AS client,
-        SUM(c.syns) AS count, MIN(c.first_at) AS at, MIN(c.first_frame) AS first_frame, MIN(c.stream) AS stream
+        SUM(c.syns) AS count, MIN(c.first_at) AS at, MIN(c.first_frame) AS first_frame, MIN(c.stream) AS stream,
+        MAX(c.last_frame) AS last_frame, MIN(c.is_over) AS is_over
       FROM connect_failure AS c
       -- A silent bus port may just be blocked. An unreachable host is silent on its other connections too.
       WHERE c.bus = 1 AND c.outcome = 'unanswered' AND c.syns >= 2 AND c.server_host IN (SELECT s.host FROM silent AS s)
@@ -121,6 +124,7 @@ cases:
     explains: [traffic/server-stall]
   from_clients:
     title: A host has stopped responding to clients
+    basis: observation
     subjects: { node: node, client: about }
     optional: [traffic_error]
     sql: |

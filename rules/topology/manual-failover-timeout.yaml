@@ -1,5 +1,6 @@
 title: A manual failover timed out
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 optional: [member]

@@ -1,5 +1,6 @@
 title: A master and all its replicas are on the same host
 severity: warning
+basis: observation
 data_loss: true
 fix_kind: choice
 harm: later

@@ -1,5 +1,6 @@
 title: At least half of the masters are down, so no replica can be elected
 severity: critical
+basis: observation
 fix_kind: repair
 client_effect: slots_down
 for: cluster
@@ -71,6 +72,7 @@ fix:
 cases:
   capture:
     title: At least half of the masters are silent at the capture point
+    basis: observation
     parameters:
       seconds: { default: 3, unit: "s", meaning: "time without messages after which a master counts as down" }
     client_effect: none

@@ -1,5 +1,6 @@
 title: At least half of the masters are on the same host
 severity: warning
+basis: observation
 fix_kind: choice
 harm: later
 for: cluster

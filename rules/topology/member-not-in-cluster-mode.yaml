@@ -1,5 +1,6 @@
 title: A cluster node was started without cluster mode
 severity: error
+basis: observation
 for: cluster
 predicts_startup: true
 key: [node]
@@ -43,6 +44,7 @@ fix:
       - text: After the backup, restart the server with that config file, in the directory that contains its nodes.conf.
 cases:
   reported:
+    basis: observation
     client_effect: none
     key: [node]
     subjects: [node]

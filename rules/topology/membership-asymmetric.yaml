@@ -1,5 +1,6 @@
 title: A cluster member is missing from the node list of some nodes
 severity: warning
+basis: observation
 fix_kind: repair
 key: [node]
 subjects: [node, observer]

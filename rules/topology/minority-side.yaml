@@ -1,5 +1,6 @@
 title: The reachable nodes may be on the minority side of a network partition
 severity: critical
+basis: observation
 client_effect: cluster_down
 for: cluster
 key: []

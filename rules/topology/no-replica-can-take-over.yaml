@@ -1,5 +1,6 @@
 title: A master has no replica that is eligible for failover
 severity: warning
+basis: observation
 obstacles: [no_candidate]
 key: [master]
 subjects: { master: shard, replica: about }

@@ -1,5 +1,6 @@
 title: A node repeatedly drops out of the cluster and returns
 severity: error
+basis: observation
 for: cluster
 key: [node]
 subjects: [node]
@@ -32,7 +33,8 @@ sql: |
     MIN(l.file) AS log, MIN(l.text) AS text, n.uptime_seconds AS uptime_seconds,
     IIF(n.uptime_seconds < MIN(l.age_seconds) + 5, 'restarts', 'stalls') AS how,
     -- A server that has stayed up for a minute since its last outage has probably recovered.
-    IIF(n.uptime_seconds < MIN(l.age_seconds) + 5 AND n.uptime_seconds >= 60, 'warning', NULL) AS severity
+    IIF(n.uptime_seconds < MIN(l.age_seconds) + 5 AND n.uptime_seconds >= 60, 'warning', NULL) AS severity,
+    MIN(COALESCE(l.age_seconds, 0)) AS last_seconds
   FROM loss AS l
   -- A node that does not respond may simply be down.
   -- Report the node as unstable only if the logs show that it failed several times.
@@ -77,6 +79,7 @@ fix:
         read_only: true
 cases:
   capture:
+    basis: observation
     sql: |
       -- Several nodes report the same outage, so a sum would be too high. Use the highest count from any single node.
       SELECT w.node AS node, MAX(w.times) AS times, w.first_frame AS first_frame, w.last_frame AS last_frame,

@@ -1,5 +1,6 @@
 title: A master is down
 severity: error
+basis: observation
 fix_kind: repair
 client_effect: slots_down
 for: cluster
@@ -109,6 +110,7 @@ cases:
   reported:
     client_effect: none
     title: A node is marked as failed
+    basis: observation
     subjects: [node]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text, r.slots AS slots, IIF(r.slot_count > 0, 'slots',
@@ -128,6 +130,7 @@ cases:
   suspected:
     title: A node may be down
     severity: warning
+    basis: observation
     subjects: [node]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text, u.node AS reporter,

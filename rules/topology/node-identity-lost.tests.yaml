@@ -186,3 +186,12 @@ tests:
       ghost_member: [{ id: old, slot_count: 5461, role: master }]
       member: [{ id: old, node: "node old" }]
     expect: [{ how: displaced, old_id: old }]
+  - name: a replica has lost its nodes.conf, and claims the slots of the keys in its AOF
+    given:
+      node:
+        - { node: "h:1", id: m, state: answered, cluster_enabled: 1, known_nodes: 6, slots_owned: 5461, keys: 94 }
+        - { node: "h:4", id: new, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 92, keys: 94 }
+      ghost_member: [{ id: old, role: replica, slot_count: 0 }]
+      member: [{ id: old, role: replica, master: "h:1" }]
+      shard: [{ master: "h:1", slot_count: 5461, live_replicas: 0 }]
+    expect: [{ node: "h:4", old_id: old }]

@@ -1,5 +1,6 @@
 title: A node has a new node ID and is no longer part of the cluster
 severity: error
+basis: observation
 data_loss: true
 fix_kind: repair
 predicts_startup: true
@@ -21,9 +22,11 @@ sql: |
   LEFT JOIN member AS m ON m.id = g.id
   LEFT JOIN unknown_member AS u ON u.observer = n.node AND u.answered = 1
   WHERE n.state = 'answered' AND n.cluster_enabled = 1
-    -- A master that lost nodes.conf but kept its data claims the slots of its keys at startup.
+    -- A master or replica that lost nodes.conf but kept its data claims the slots of its keys at startup.
     -- A node with a new ID may therefore own slots.
-    AND (n.known_nodes = 1 AND n.slots_owned <= g.slot_count OR g.new_id = n.id AND n.known_nodes > 2)
+    AND (n.known_nodes = 1 AND (n.slots_owned <= g.slot_count OR n.slots_owned <= n.keys
+        AND n.slots_owned <= (SELECT s.slot_count FROM shard AS s WHERE s.master = m.master))
+      OR g.new_id = n.id AND n.known_nodes > 2)
     -- If the cluster lists several old node IDs, prefer the ID that had this node's address.
     AND NOT EXISTS (SELECT 1 FROM ghost_member AS w WHERE w.new_id = n.id AND g.new_id IS NOT n.id)
     AND NOT EXISTS (SELECT 1 FROM ghost_member AS w WHERE w.new_id IS g.new_id AND w.address IS g.address
@@ -106,6 +109,7 @@ fix:
         if: in container
 cases:
   capture:
+    basis: observation
     subjects: [node]
     sql: |
       SELECT n.node AS node, o.id AS old_id, n.id AS new_id, n.first_at AS at, o.role AS role, o.slots AS slots,
@@ -160,6 +164,7 @@ cases:
     breaks: [responses, election, slot_owners]
     explains: [traffic/server-gone, operations/mixed-versions, traffic/foreign-bus-node]
   reported:
+    basis: observation
     subjects: [node]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text, k.text AS kept

@@ -1,5 +1,6 @@
 title: A node responds much more slowly than the other nodes
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 confirm: 2s
@@ -10,7 +11,8 @@ sql: |
     WHERE n.state = 'answered' AND n.reply_ms IS NOT NULL
   ),
   middle AS MATERIALIZED (SELECT r.ms AS ms FROM ranked AS r WHERE r.place = (r.nodes + 1) / 2)
-  SELECT r.node AS node, n.port AS port, CAST(r.ms AS INTEGER) AS ms, CAST(m.ms AS INTEGER) AS usual_ms
+  SELECT r.node AS node, n.port AS port, CAST(r.ms AS INTEGER) AS ms, CAST(m.ms AS INTEGER) AS usual_ms,
+    0 AS last_seconds
   FROM ranked AS r
   JOIN middle AS m ON r.ms > 500 AND r.ms > 10 * m.ms
   JOIN node AS n ON n.node = r.node
@@ -23,6 +25,7 @@ explain: |
   If the network is fast, the server itself is slow. Possible causes are CPU throttling or contention, swapping, and a
   continuous series of slow commands.
   To check manually: run redis-cli --latency against the node, and redis-cli --intrinsic-latency on its host.
+symptom: true
 symptom_of: [speed]
 evidence:
   - { source: "{node:node} INFO and other commands", text: "responded after {ms} ms" }

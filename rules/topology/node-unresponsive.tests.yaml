@@ -48,4 +48,4 @@ tests:
       attached_replica:
         - { node: "h:1", replica: "h:2", state: online, offset: 0, lag_seconds: 1 }
         - { node: "h:1", replica: "h:3", state: online, offset: 0, lag_seconds: 9 }
-    expect: [{ case: syncing, node: "h:2" }, { case: null, node: "h:3" }]
+    expect: [{ case: syncing, node: "h:2" }, { case: unexplained, node: "h:3" }]

@@ -1,5 +1,6 @@
 title: A node accepts connections but does not respond
 severity: error
+basis: observation
 client_effect: requests_hang
 key: [node]
 subjects: { node: node, master: about, successor: shard }
@@ -15,7 +16,8 @@ sql: |
     CASE WHEN n.state <> 'unresponsive' THEN 'full_backlog'
       -- While a replica discards its old dataset, it sends only newlines to its master, which count as ACKs.
       WHEN n.node IN (SELECT a.replica FROM attached_replica AS a
-        WHERE a.state = 'online' AND a.offset = 0 AND a.lag_seconds <= 2) THEN 'syncing' END AS "case"
+        WHERE a.state = 'online' AND a.offset = 0 AND a.lag_seconds <= 2) THEN 'syncing'
+      WHEN COALESCE(m.fail_votes, 0) = 0 AND b.node IS NULL THEN 'unexplained' END AS "case"
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN shard AS s ON s.live_replicas = 0
@@ -69,6 +71,8 @@ cases:
   syncing:
     title: A replica does not respond during its full sync
     severity: warning
+    basis: inference
+    rests_on: the acknowledgements that its master still receives
     message: "{node:node} does not respond, but its master still hears from it at the end of a full sync"
     cause: "the replica is probably discarding its old dataset"
     impact: "Reads from the replica hang until it starts loading the new dataset."
@@ -77,8 +81,13 @@ cases:
           - text: Wait, and scan again. With replica-lazy-flush yes, a replica discards its dataset in the background.
   full_backlog:
     title: A node does not respond, although its host is up
+    basis: inferred_cause
+    rests_on: a bus port that accepts connections while the client port does not
     message: "{node:node} does not respond, although its host accepts connections on the cluster bus port"
     cause: "the process is probably frozen, and waiting clients have filled its accept queue"
     evidence:
       - { source: "connect to {node:address}", text: "timed out, but its bus port is open" }
       - { source: "CLUSTER NODES of the other nodes", text: "{fail_votes} of {observers} mark it as failed" }
+  unexplained:
+    symptom: true
+    message: "{node:node} accepts connections but does not respond: {why}"

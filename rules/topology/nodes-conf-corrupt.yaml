@@ -1,5 +1,6 @@
 title: A nodes.conf file is corrupt
 severity: critical
+basis: observation
 fix_kind: repair
 blocks: [start, restart]
 key: [file]
@@ -92,6 +93,7 @@ cases:
           - text: Make the node rewrite the file. Do not restart the node before that has succeeded.
             run: CLUSTER SAVECONFIG
   reported:
+    basis: observation
     key: [node]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text

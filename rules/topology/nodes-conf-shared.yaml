@@ -1,5 +1,6 @@
 title: Two nodes share one nodes.conf
 severity: error
+basis: observation
 blocks: [start]
 key: [origin, other_origin]
 subjects: [node, other]

@@ -1,5 +1,6 @@
 title: A nodes.conf file does not match the state of the running node
 severity: warning
+basis: observation
 fix_kind: repair
 blocks: [restart]
 key: [node]

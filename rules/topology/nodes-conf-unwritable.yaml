@@ -1,5 +1,6 @@
 title: A node cannot write its nodes.conf
 severity: critical
+basis: observation
 blocks: [topology, restart]
 obstacles: [cannot_start]
 key: [node]

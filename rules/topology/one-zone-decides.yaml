@@ -1,5 +1,6 @@
 title: An outage of one availability zone would stop the cluster or a shard
 severity: warning
+basis: observation
 harm: later
 applies: ">=8.0"
 for: cluster

@@ -1,5 +1,6 @@
 title: A master has no live replica
 severity: warning
+basis: observation
 fix_kind: repair
 for: cluster
 obstacles: [no_replica, no_candidate]

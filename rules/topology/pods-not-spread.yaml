@@ -1,5 +1,6 @@
 title: All pods may be scheduled on the same host
 severity: warning
+basis: observation
 harm: later
 key: [deployment]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: The cluster mixes Redis 8 and Valkey nodes
 severity: error
+basis: observation
 client_effect: wrong_address
 blocks: [promotion]
 applies: ">=8.0"

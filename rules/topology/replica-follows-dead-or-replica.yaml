@@ -1,5 +1,6 @@
 title: A replica is attached to a failed master or to another replica
 severity: error
+basis: observation
 fix_kind: repair
 for: cluster
 key: [node]
@@ -58,6 +59,7 @@ fix:
 cases:
   unknown_master:
     title: A replica is attached to a master that is not in the cluster
+    basis: observation
     subjects: [node]
     confirm: 2s
     sql: |

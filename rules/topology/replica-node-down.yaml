@@ -1,5 +1,6 @@
 title: A replica is down
 severity: error
+basis: observation
 fix_kind: repair
 obstacles: [no_candidate]
 key: [node]
@@ -111,6 +112,7 @@ cases:
             on: all.sentinels
             run: SENTINEL RESET {name}
   reported:
+    basis: observation
     subjects: [node]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text

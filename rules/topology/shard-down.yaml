@@ -1,5 +1,6 @@
 title: A master is down and has no live replica
 severity: critical
+basis: observation
 fix_kind: repair
 client_effect: slots_down
 for: cluster
@@ -81,6 +82,7 @@ cases:
   reported:
     title: Some slots belong to masters that do not respond
     severity: error
+    basis: observation
     key: [node]
     subjects: [node]
     sql: |

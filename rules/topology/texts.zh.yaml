@@ -40,6 +40,7 @@ cluster-not-formed:
 clusters-merged:
   title: 两个集群合并成了一个
   message: 两个集群被合并：{one:node} 和 {two:node} 等节点曾各自是相同槽的主节点
+  rests_on: "多个主节点曾拥有相同的槽，而它们之间没有发生故障转移"
   impact: 每个槽由配置纪元高的一侧获胜；落败的主节点变成从节点，丢弃自己的全部数据。
   explain: "只要从一个集群的节点对另一个集群的节点执行一次 CLUSTER MEET，或者某个地址被另一个集群的容器占用，就足以造成合并：gossip 会让所有节点互相认识。两侧声称拥有相同的槽，配置纪元较高的一方获胜；\
     失去最后一个槽的主节点会成为胜方的从节点，并丢弃自己的键。几秒之内一切看起来都恢复正常，而一半数据已经没有了。事后在 CLUSTER NODES 中看不出任何痕迹；\
@@ -47,11 +48,17 @@ clusters-merged:
   fix:
     - 立即停止所有写入。首先备份每个节点的数据目录，因为 RDB 和 AOF 文件中可能还有丢失的键。
     - 列出所有成员，找出失去槽的那个集群的节点。
-    - 硬重置这些节点（会删除其数据），并在一分钟内让其余所有节点忘记旧的节点 ID。
-    - 在独立的网络或其他端口上重建该集群，并从备份恢复数据。
+    - 在独立的网络或其他端口上为这些节点的数据创建新集群，并从备份恢复数据。
   cases:
     capture:
       message: 一个集群的 {node:node} 在第 {frame} 帧与另一个集群的 {other:node} 握手：它们现在是一个集群
+    counters:
+      title: 两个集群可能已合并
+      message: "{one:node} 和 {two:node} 属于同一个分片，但都被分配过槽"
+      rests_on: CLUSTER ADDSLOTS 的计数，而故障转移之后的修复也可能留下这样的计数
+      impact: 如果两个集群确实已合并，其中一个集群的主节点已经丢弃了自己的数据。
+      fix:
+        - 确认所有成员都属于这个集群，并且没有键丢失。如果是这样，请在修复时加上 --override topology/clusters-merged。
 config-epoch-collision:
   title: 两个主节点有相同的配置纪元
   message: "{node:node} 和 {other:node} 的配置纪元都是 {epoch}"
@@ -127,6 +134,7 @@ failover-churn:
       title: 某个分片发生过多次故障转移选举
       message: "{master:node} 的分片自其服务器启动以来发生过 {times} 次计划外的故障转移选举，而且最近十分钟内其他节\
         点不得不重新连接该主节点"
+      rests_on: "没有时间信息的投票请求计数"
 failover-disabled:
   title: 一个分片的从节点都不允许接管
   message: "{replica:node} 不允许接管 {master:node}，它的其他从节点也都不允许"
@@ -628,6 +636,7 @@ node-unresponsive:
       title: 从节点在全量同步期间没有响应
       message: "{node:node} 没有响应，但在全量同步的末尾，其主节点仍能收到它的消息"
       cause: 该从节点可能正在清空旧的数据集
+      rests_on: "其主节点仍能收到的确认"
       impact: 在该从节点开始加载新数据集之前，对它的读请求会一直挂起。
       fix:
         - 请稍等，然后重新扫描。设置 replica-lazy-flush yes 后，从节点会在后台清空数据集。
@@ -635,6 +644,9 @@ node-unresponsive:
       title: 节点没有响应，但它的主机在线
       message: "{node:node} 没有响应，但它的主机在集群总线端口上接受连接"
       cause: 进程很可能已僵住，等待的客户端占满了它的 accept 队列
+      rests_on: "总线端口接受连接，而客户端端口不接受"
+    unexplained:
+      message: "{node:node} 接受连接，但不应答：{why}"
 nodes-conf-corrupt:
   title: nodes.conf 已损坏
   message: "{node:node} 的 {file} 已损坏：{problem}"
@@ -807,17 +819,6 @@ shard-down:
       impact: "在从节点接管之前，这些槽中的键无人服务。"
       fix:
         - 在节点列表中查找带有 “fail” 或 “fail?” 标记的主节点。
-shard-id-mismatch:
-  title: 从节点和它的主节点在磁盘上的分片 ID 不同
-  message: "{file} 中 {replica:node} 的分片 ID 与它的主节点 {master:node} 不同"
-  impact: "{node:node} 用这个文件起不来：\"Unrecoverable error: corrupted cluster config file\"。"
-  explain: "7.2 起，每个分片都有一个 ID，由主节点和从节点共用，在 nodes.conf 中写作 shard-id=。7.0 与 7.2 的节点混用\
-    时，或者由于 7.2 和 Valkey 8.1 及以前版本的缺陷，从节点可能会写入自己的 ID。运行中的集群不在乎，但服务器启动时读\
-    到这样的文件就会拒绝启动。"
-  fix:
-    - 下次重启时，在服务器停止期间备份 {file}，并把 {replica} 的 shard-id 改为 {master_shard}。
-    - 在服务器停止期间，把文件中从节点的分片 ID 改为其主节点的分片 ID。该命令会保留备份。
-    - 升级到最新的补丁版本，它能接受这样的文件。
 too-few-masters:
   title: 拥有槽的主节点少于三个，无法故障转移
   message: 集群只有 {owners:number} 个带槽的主节点，而自动故障转移至少需要 3 个

@@ -1,5 +1,6 @@
 title: Automatic failover is impossible with fewer than three masters
 severity: warning
+basis: observation
 harm: later
 for: cluster
 obstacles: [no_votes]

@@ -1,5 +1,6 @@
 title: Clients had problems after an admin command
 severity: error
+basis: observation
 data_loss: true
 key: [node, typed]
 subjects: { node: node, client: about }
@@ -114,14 +115,14 @@ explain: |
   The problem began after this command and matches its effect. Such commands come from a person, a script or a tool on
   that host. Typical mistakes are a wrong terminal, a wrong address, a value without its unit, or a job that was meant
   for another server.
-explains: [slots/slot-multiple-owners, clients/readonly-writes, persistence/data-lost,
+may_cause: [slots/slot-multiple-owners, clients/readonly-writes, persistence/data-lost,
   replication/replica-refuses-stale-reads, memory/oom-noeviction, replication/min-replicas-blocks-writes,
   persistence/rdb-save-failing, clients/maxclients-reached, auth/protected-mode-denied, replication/masterauth-wrong,
   replication/masterauth-missing, replication/replication-user-noperm, clients/rights-missing, traffic/server-stall,
-  clients/slow-commands, clients/event-loop-blocked, traffic/pfail, traffic/node-failed,
-  topology/failover-stuck, traffic/server-gone, traffic/cluster-state-down, slots/slot-uncovered,
-  topology/node-identity-lost, clients/connection-churn, replication/full-sync-loop, traffic/keys-missing,
-  traffic/client-gives-up]
+  clients/slow-commands, clients/event-loop-blocked, traffic/pfail, traffic/node-failed, topology/failover-stuck,
+  traffic/server-gone, traffic/cluster-state-down, slots/slot-uncovered, topology/node-identity-lost,
+  clients/connection-churn, replication/full-sync-loop, traffic/keys-missing, traffic/client-gives-up,
+  traffic/dangerous-command]
 evidence:
   - { source: "{client} to {node:node}, {at}", text: "{typed}: frame {frame}, tcp.stream eq {stream}" }
 falsepositives:
@@ -138,6 +139,7 @@ cases:
   promoted:
     title: A replica was promoted by hand while its master was down
     severity: notice
+    basis: observation
     subjects: { node: node, old: node }
     sql: |
       SELECT a.node AS node, a.client AS client, a.at AS at, a.frame AS frame, a.stream AS stream,
@@ -150,11 +152,12 @@ cases:
     message: "{node:node} was promoted by {client} at {at:time}, while its master {old:node} was down"
     impact: "Any writes that the old master had not replicated are lost."
     symptom_of: [responses]
-    explains: []
+    may_cause: []
     fix:
       - advice:
           - text: Before you start {old} again, configure it as a replica of {node}.
   interrupted:
+    basis: observation
     optional: [traffic_command, flow]
     parameters:
       milliseconds: { default: 500, unit: "ms", meaning: "request latency at which a node is considered paused" }
@@ -191,6 +194,7 @@ cases:
       FROM caused AS d
       GROUP BY d.node, d.typed HAVING SUM(d.count) >= 2
   keys_deleted:
+    basis: observation
     sql: |
       SELECT a.node AS node, a.client AS client, a.at AS at, a.frame AS frame, a.stream AS stream,
         a.command || COALESCE(' ' || a.name, '') || COALESCE(' ' || a.target, '') AS typed,
@@ -210,6 +214,7 @@ cases:
             run: ROLE
           - run: INFO keyspace
   clients_killed:
+    basis: observation
     sql: |
       -- Count the connections of other clients that the server closed immediately after CLIENT KILL.
       SELECT a.node AS node, MIN(a.client) AS client, MIN(a.at) AS at, MIN(a.frame) AS frame, MIN(a.stream) AS stream,
@@ -225,6 +230,7 @@ cases:
       - advice:
           - text: Find the job on {client} that kills connections, and stop the job or narrow its filter.
   keys_stranded:
+    basis: observation
     sql: |
       -- Find migrations that were aborted with CLUSTER SETSLOT STABLE and left migrated keys on the target.
       SELECT a.node AS node, a.client AS client, a.at AS at, a.frame AS frame, a.stream AS stream,

@@ -1,5 +1,6 @@
 title: A client follows ASK without sending ASKING
 severity: error
+basis: observation
 client_effect: requests_fail
 key: [client, slot]
 subjects: { slots: slots, client: about }

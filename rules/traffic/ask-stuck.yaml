@@ -1,5 +1,6 @@
 title: A slot migration is slow or has stopped
 severity: warning
+basis: observation
 key: [node, slot]
 subjects: { slots: slots, node: node, target: node }
 parameters:
@@ -42,6 +43,7 @@ cases:
   tryagain:
     title: Multi-key requests fail during a slot migration
     severity: error
+    basis: observation
     key: [node]
     subjects: [node]
     client_effect: requests_fail
@@ -50,7 +52,8 @@ cases:
     sql: |
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
         CAST(MAX(e.seconds) AS INTEGER) AS seconds, MIN(e.first_frame) AS first_frame,
-        COALESCE(GROUP_CONCAT(DISTINCT NULLIF(e.command, '(unknown)')), 'unnamed') AS commands
+        COALESCE(GROUP_CONCAT(DISTINCT NULLIF(e.command, '(unknown)')), 'unnamed') AS commands,
+        MAX(e.last_frame) AS last_frame, MIN(e.is_over) AS is_over
       FROM traffic_error AS e
       WHERE e.code = 'TRYAGAIN'
       GROUP BY e.node

@@ -1,5 +1,6 @@
 title: A client sends AUTH to a node that has no password
 severity: warning
+basis: observation
 key: [client, node]
 subjects: { node: node, client: about }
 sql: |

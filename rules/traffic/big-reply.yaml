@@ -1,5 +1,6 @@
 title: A reply is very large
 severity: warning
+basis: observation
 key: [client, node, command]
 subjects: { node: node, client: about }
 parameters:
@@ -15,7 +16,7 @@ explain: |
   A reply of this size comes from a huge value, or from a command that returns all elements at once (LRANGE 0 -1,
   SMEMBERS, HGETALL, KEYS). The reply counts against client-output-buffer-limit and saturates the link between the
   client and the node. The command itself is also slow.
-explains: [traffic/slow-reader]
+may_cause: [traffic/slow-reader]
 evidence:
   - { source: "{client} to {node:node}", text: "{command}: {bytes:bytes} in the reply that begins in frame {frame}" }
 falsepositives:

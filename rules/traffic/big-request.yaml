@@ -1,5 +1,6 @@
 title: A request is very large
 severity: notice
+basis: observation
 key: [client, node, command]
 subjects: { node: node, client: about }
 parameters:

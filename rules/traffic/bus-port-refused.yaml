@@ -1,5 +1,6 @@
 title: "The cluster bus port of a node refuses connections"
 severity: error
+basis: observation
 key: [node]
 subjects: { node: node, client: about }
 parameters:

@@ -1,5 +1,6 @@
 title: A node's replies to cluster bus pings are late
 severity: warning
+basis: observation
 key: [node]
 subjects: [node]
 parameters:
@@ -14,6 +15,7 @@ explain: |
   One thread serves both the cluster bus and clients. Anything that blocks this thread (a slow command, fork, swap, a
   paused VM) delays pongs, so the stall is visible even if the capture has no client traffic. A pong that takes longer
   than half the node timeout causes the peer to reconnect.
+symptom: true
 symptom_of: [speed, bus]
 evidence:
   - { source: "{node:node}",

@@ -1,5 +1,6 @@
 title: Nodes use incompatible bus protocol versions
 severity: critical
+basis: observation
 key: [scope]
 subjects: []
 sql: |

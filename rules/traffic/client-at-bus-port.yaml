@@ -1,5 +1,6 @@
 title: A client connects to the cluster bus port instead of the client port
 severity: error
+basis: observation
 client_effect: requests_fail
 key: [client, port]
 subjects: { node: node, client: about }

@@ -1,5 +1,6 @@
 title: A client disconnects before the reply arrives
 severity: error
+basis: observation
 client_effect: requests_fail
 symptom: true
 key: [client, node]
@@ -27,7 +28,7 @@ explain: |
   still run each request.
 symptom_of: [speed, timely_replies, responses, network]
 breaks: [sessions]
-explains: [traffic/big-reply]
+may_cause: [traffic/big-reply]
 evidence:
   - { source: "{client} to {node:node}", text: "first request without a reply: frame {frame}" }
   - { source: "{client} to {node:node}", text: "commands without a reply: {commands}" }

@@ -1,5 +1,7 @@
 title: A client's requests point to a bug in the application
 severity: warning
+basis: inference
+rests_on: the order and timing of the requests
 data_loss: true
 key: [client, access_pattern]
 subjects: { node: node, client: about }

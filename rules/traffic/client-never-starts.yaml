@@ -1,5 +1,7 @@
 title: A client connects but never sends a data command
 severity: error
+basis: inferred_cause
+rests_on: the commands that the client sent before it gave up
 key: [client]
 subjects: { node: about, client: about }
 optional: [flow]

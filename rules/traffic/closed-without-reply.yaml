@@ -1,5 +1,6 @@
 title: Connections end before their requests get a reply
 severity: error
+basis: observation
 client_effect: requests_fail
 symptom: true
 key: [client, node]
@@ -63,7 +64,7 @@ explain: |
   capture on the client's host can tell these apart only if the TTL of the RST differs.
 symptom_of: [responses]
 breaks: [sessions]
-explains: [traffic/big-request, traffic/big-reply]
+may_cause: [traffic/big-request, traffic/big-reply]
 evidence:
   - { source: "{client} to {node:node}", text: "first request without a reply: frame {frame}" }
 falsepositives:

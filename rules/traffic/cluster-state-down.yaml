@@ -1,5 +1,6 @@
 title: Nodes report that the cluster is down
 severity: error
+basis: observation
 key: [scope]
 subjects: []
 parameters:

@@ -1,5 +1,6 @@
 title: Client connections are refused
 severity: error
+basis: observation
 client_effect: connections_fail
 key: [server]
 subjects: { server: node, client: about }
@@ -16,7 +17,7 @@ sql: |
   FROM (
     SELECT c.server AS server, MIN(c.client) AS client, COUNT(DISTINCT c.client) AS clients, SUM(c.count) AS count,
       MIN(c.first_frame) AS first_frame, MIN(c.stream) AS stream, MAX(c.last_frame) AS last_frame,
-      MAX(c.seconds) AS seconds
+      MAX(c.seconds) AS seconds, MIN(c.is_over) AS is_over
     FROM connect_failure AS c
     WHERE c.outcome = 'refused' AND c.bus = 0
     GROUP BY c.server

@@ -1,5 +1,6 @@
 title: Connection attempts get no response
 severity: error
+basis: observation
 client_effect: connections_fail
 key: [server]
 subjects: { server: node, client: about }
@@ -9,7 +10,7 @@ parameters:
 sql: |
   WITH attempt AS (
     SELECT c.server AS server, c.client AS client, c.count AS count, c.first_frame AS first_frame,
-      c.last_frame AS last_frame, c.stream AS stream, 0 AS late
+      c.last_frame AS last_frame, c.stream AS stream, 0 AS late, c.is_over AS is_over
     FROM connect_failure AS c
     -- A single unanswered SYN proves nothing, because the capture may have ended before the reply arrived.
     WHERE c.outcome = 'unanswered' AND c.bus = 0 AND c.syns >= 2
@@ -17,7 +18,7 @@ sql: |
       AND EXISTS (SELECT 1 FROM flow AS f
         WHERE f.client_host = c.client AND (f.handshake = 'answered' OR f.server_bytes > 0) AND f.one_sided = 0)
     UNION ALL
-    SELECT f.server, MIN(f.client_host), COUNT(*), MIN(f.first_frame), MAX(f.first_frame), MIN(f.stream), 1
+    SELECT f.server, MIN(f.client_host), COUNT(*), MIN(f.first_frame), MAX(f.first_frame), MIN(f.stream), 1, 0
     FROM flow AS f WHERE f.handshake_ms > 900 GROUP BY f.server
     -- Packet loss also delays new connections, so skip servers whose busy connections had retransmissions.
     HAVING COUNT(*) >= :minimum
@@ -35,7 +36,7 @@ sql: |
         AND o.replies > 0 AND o.unanswered = 0 AND o.last_frame > a.last_frame) THEN 'served'
       WHEN a.server IN (SELECT o.server FROM flow AS o WHERE o.handshake = 'answered' OR o.server_bytes > 0)
         THEN 'answered'
-      ELSE 'unreached' END AS others
+      ELSE 'unreached' END AS others, MAX(a.last_frame) AS last_frame, MIN(a.is_over) AS is_over
   FROM attempt AS a
   GROUP BY a.server
 message: "{count:plural(connection attempt)} from {client} to {server:node} got no response. {others}"
@@ -51,7 +52,8 @@ explain: |
   server accepts them, so it fills while the server is blocked. Its length is the smaller of tcp-backlog and
   net.core.somaxconn.
 symptom_of: [connections]
-breaks: [replication, sessions]
+breaks: [sessions]
+may_cause: [replication]
 evidence:
   - { source: "{client} to {server:node}",
       text: "SYN without a response: first in frame {first_frame}, tcp.stream eq {stream}" }
@@ -70,11 +72,12 @@ fix:
 cases:
   stalled:
     title: A node stalled and did not accept new connections
+    basis: inferred_cause
+    rests_on: requests that were delayed at the same time
     message: "{count:plural(connection attempt)} to {server:node} got a late response or none. Requests were also
       delayed, so the server was probably blocked and its accept queue overflowed"
     symptom_of: [speed, timely_replies]
-    breaks: [sessions]
-    explains: [network/high-latency]
+    may_cause: [network/high-latency]
     fix:
       - advice:
           - text: Look for a command that blocked the server. If you find none, check the host's CPU load and swap.
@@ -82,11 +85,10 @@ cases:
             run: SLOWLOG GET 10
   late:
     title: New connections open late or not at all
+    may_cause: [traffic/dead-peer, network/high-latency]
     client_effect: slow
     message: "{count:plural(connection attempt)} to {server:node} got no response for a second or more, while busy
       connections lost no packets"
-    breaks: [sessions]
-    explains: [traffic/dead-peer, network/high-latency]
     fix:
       - advice:
           - text: Check the count of accept queue overflows. If it grows, raise tcp-backlog and net.core.somaxconn,

@@ -1,5 +1,6 @@
 title: A client uses a command that can block a node or lose data
 severity: warning
+basis: observation
 data_loss: true
 key: [client, node, command]
 subjects: { node: node, client: about }
@@ -23,7 +24,7 @@ explain: |
   These commands are for administrators: KEYS, FLUSHALL, FLUSHDB, MONITOR, SAVE, SHUTDOWN, DEBUG, CLIENT PAUSE, SWAPDB,
   REPLICAOF, CLUSTER RESET and the like. In application traffic, they indicate either a mistake or manual
   administration. The time and the client address help to distinguish the two.
-breaks: [speed]
+breaks: [speed, execution]
 evidence:
   - { source: "{client} to {node:node}, {first_at}", text: "{command}: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:

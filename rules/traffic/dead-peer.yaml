@@ -1,5 +1,6 @@
 title: One end of a connection stopped responding without closing it
 severity: error
+basis: observation
 key: [server, client]
 subjects: { server: node, client: about }
 parameters:
@@ -13,7 +14,7 @@ sql: |
       SELECT 1 FROM flow AS n
       WHERE n.server = f.server AND n.client_host = f.client_host AND n.replies > 0 AND n.handshake = 'answered'
         AND n.first_frame > COALESCE(f.unheard_frame, f.last_frame) AND n.client_unheard_s < 1
-    )), 'forgotten', 'unknown') AS why
+    )), 'forgotten', 'unknown') AS why, MIN(f.unheard_frame) AS unheard_frame
   FROM flow AS f
   -- In a capture of only one direction, all packets look unacknowledged. In such a capture, only repeated
   -- retransmissions show that the ACKs were really missing.
@@ -42,8 +43,7 @@ explain: |
   Missing ACKs mean that the host is down, the network is partitioned, or a firewall or NAT has dropped its state for
   the connection.
 symptom_of: [network]
-breaks: [replication]
-explains: [traffic/server-stall, network/packet-loss]
+may_cause: [replication, traffic/server-stall, network/packet-loss]
 evidence:
   - { source: "{client} and {server:node}", text: "no ACK: tcp.stream eq {stream}, frame {frame}" }
   - { source: "{client} and {server:node}", text: "retransmissions for up to {seconds} s" }

@@ -1,5 +1,6 @@
 title: Many of a client's transactions are aborted
 severity: warning
+basis: observation
 key: [client, node]
 subjects: { node: about, client: about }
 parameters:

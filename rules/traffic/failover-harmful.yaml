@@ -1,5 +1,6 @@
 title: A manual failover did not complete cleanly
 severity: error
+basis: observation
 data_loss: true
 key: [node]
 subjects: { node: about, client: about }

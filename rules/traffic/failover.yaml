@@ -1,5 +1,6 @@
 title: A replica was promoted to master
 severity: notice
+basis: observation
 data_loss: true
 key: [node]
 subjects: { node: node, master: node }
@@ -38,7 +39,7 @@ explain: |
   demoted. The FORCEACK flag of a vote request normally means CLUSTER FAILOVER. In Valkey 9.1.0 the best-ranked replica
   of a failed master also sets the flag. Such an election counts as manual only if the capture contains the command.
 symptom_of: [bus]
-breaks: [routing]
+may_cause: [routing]
 evidence:
   - { source: "{node:node}, {at}", text: "first message as a master: frame {frame}" }
   - { source: "{node:node}", text: "{votes:plural(vote)} for epoch {epoch} passed the capture point" }

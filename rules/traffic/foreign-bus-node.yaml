@@ -1,5 +1,6 @@
 title: A cluster bus port receives traffic in another protocol
 severity: warning
+basis: observation
 key: [client, server]
 subjects: { server: node, client: about }
 sql: |

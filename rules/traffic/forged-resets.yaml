@@ -1,5 +1,7 @@
 title: "A device on the network path appears to reset connections"
 severity: error
+basis: inferred_cause
+rests_on: packets that followed a reset
 client_effect: disconnected
 key: [client, node]
 subjects: { node: node, client: about }
@@ -14,8 +16,9 @@ impact: "Requests in flight fail. If the content of a request triggers the reset
 explain: |
   A kernel that has reset a connection sends nothing more on it. Here the apparent sender of the reset kept using the
   connection, so the reset came from somewhere else.
-breaks: [full_sync, sessions]
+breaks: [sessions]
 explains: [traffic/closed-without-reply]
+may_cause: [full_sync]
 evidence:
   - { source: "{client} and {node:node}",
       text: "the apparent sender of the RST kept sending: frame {first_frame}, tcp.stream eq {stream}" }

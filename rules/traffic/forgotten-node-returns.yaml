@@ -1,5 +1,6 @@
 title: A node that was removed with CLUSTER FORGET is still active
 severity: warning
+basis: observation
 key: [node]
 subjects: { node: node, forgetter: about }
 parameters:

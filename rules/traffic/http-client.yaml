@@ -1,5 +1,6 @@
 title: A client sends HTTP requests to a node
 severity: warning
+basis: observation
 key: [client, node]
 subjects: { node: node, client: about }
 optional: [traffic_command]

@@ -1,5 +1,6 @@
 title: A node closes idle connections
 severity: notice
+basis: observation
 key: [server]
 subjects: { server: node }
 sql: |

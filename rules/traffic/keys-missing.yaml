@@ -1,5 +1,7 @@
 title: A node is missing keys that existed on another node
 severity: warning
+basis: inference
+rests_on: misses for keys that another node had returned
 data_loss: true
 key: [node]
 subjects: { node: shard, client: about }
@@ -78,6 +80,7 @@ cases:
   discarded:
     title: A former master acknowledged writes that the new master never received
     severity: error
+    basis: observation
     key: [node, old]
     subjects: { node: node, old: node }
     optional: [resync, traffic_action, traffic_sentinel, traffic_command, capture_quality]

@@ -1,5 +1,6 @@
 title: Two nodes redirect clients to each other in a loop
 severity: critical
+basis: observation
 client_effect: wrong_address
 key: [slot]
 subjects: { slots: slots, node: node, other: node }

@@ -1,5 +1,6 @@
 title: "One client floods a node while other clients wait"
 severity: warning
+basis: observation
 key: [node, client]
 subjects: { node: shard, client: about }
 sql: |
@@ -11,7 +12,8 @@ sql: |
     FROM traffic_command AS c GROUP BY c.node, c.client
   )
   SELECT s.node AS node, s.client AS client, s.command AS command, s.calls AS calls, s.calls * 100 / s.total AS percent,
-    s.first_frame AS first_frame, v.client AS victim, CAST(MAX(v.max_us) / 1000 AS INTEGER) AS ms
+    s.first_frame AS first_frame, v.client AS victim, CAST(MAX(v.max_us) / 1000 AS INTEGER) AS ms,
+    s.calls * 100 / s.total AS share_percent
   FROM sent AS s
   JOIN traffic_command AS v ON v.node = s.node AND v.client <> s.client AND v.timed >= 10
     AND v.max_frame > s.first_frame AND v.max_us >= 100000
@@ -25,7 +27,7 @@ explain: |
   One host sends nearly all of a node's requests, faster than the node can process them. Benchmarks, imports and retry
   loops are typical causes.
 breaks: [speed, balance]
-explains: [slots/data-unbalanced, traffic/slow-reader, replication/replica-lagging]
+may_cause: [slots/data-unbalanced, traffic/slow-reader, replication/replica-lagging]
 evidence:
   - { source: "{client} to {node:node}", text: "{calls:plural(request)}, first in frame {first_frame}" }
 falsepositives:

@@ -1,5 +1,6 @@
 title: A client keeps using a server that Sentinel does not report as master
 severity: error
+basis: observation
 client_effect: writes_fail
 applies: ">=2.8"
 key: [server]

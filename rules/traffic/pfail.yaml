@@ -1,5 +1,6 @@
 title: A node is flagged as PFAIL
 severity: warning
+basis: observation
 key: [subject]
 subjects: { subject: node, reporter: about }
 sql: |

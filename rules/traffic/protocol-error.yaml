@@ -1,5 +1,6 @@
 title: A client sends invalid RESP
 severity: error
+basis: observation
 client_effect: requests_fail
 key: [client, node]
 subjects: { node: about, client: about }

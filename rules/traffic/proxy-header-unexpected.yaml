@@ -1,5 +1,6 @@
 title: A load balancer sends a PROXY header that the server does not expect
 severity: error
+basis: observation
 client_effect: requests_fail
 key: [node]
 subjects: [node]

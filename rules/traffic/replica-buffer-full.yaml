@@ -1,5 +1,7 @@
 title: A master keeps aborting a full sync while it receives writes
 severity: error
+basis: inferred_cause
+rests_on: the amount of writes during each sync
 key: [replica, master]
 subjects: { replica: from, master: to }
 parameters:

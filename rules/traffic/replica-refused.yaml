@@ -1,5 +1,6 @@
 title: A master rejects the sync requests of a replica
 severity: warning
+basis: observation
 key: [replica, master]
 subjects: { replica: from, master: to }
 sql: |

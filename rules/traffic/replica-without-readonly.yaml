@@ -1,5 +1,6 @@
 title: A client reads from a replica without READONLY
 severity: warning
+basis: observation
 key: [client, node]
 subjects: { node: about, client: about }
 sql: |

@@ -1,5 +1,6 @@
 title: A node's process was down
 severity: error
+basis: observation
 client_effect: connections_fail
 key: [node]
 subjects: [node]
@@ -33,7 +34,11 @@ sql: |
     CASE WHEN MAX(o.ended_at IS NULL) THEN 'still_down'
       WHEN b.last_s < MIN(o.ended_s) AND x.last_at > MAX(o.ended_at) AND x.seconds > MAX(o.seconds) + 2 THEN 'no_bus'
       ELSE 'back' END AS afterwards,
-    IIF(o.node IN (SELECT u.server FROM connect_failure AS u) OR SUM(o.requests) > 0, NULL, 'none') AS client_effect
+    IIF(o.node IN (SELECT u.server FROM connect_failure AS u) OR SUM(o.requests) > 0, NULL, 'none') AS client_effect,
+    (SELECT MAX(e.frame) FROM traffic_event AS e WHERE e.kind = 'server_up' AND e.node = o.node) AS back_frame,
+    -- A server that has gone down more than once may do so again.
+    COUNT(*) = 1 AND o.ended_at IS NOT NULL
+      AND (x.last_at > o.ended_at AND x.seconds > o.seconds + 2) IS NOT 1 AS is_over
   FROM traffic_outage AS o
   LEFT JOIN bus_node AS b ON b.node = o.node
   LEFT JOIN unused AS c ON c.node = o.node AND c.since < o.began_s
@@ -90,6 +95,7 @@ fix:
         server: status
 cases:
   already_down:
+    basis: observation
     sql: |
       -- Find the nodes that were down throughout the capture. These nodes refuse connections and send no
       -- cluster bus messages.

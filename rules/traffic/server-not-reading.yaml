@@ -1,5 +1,6 @@
 title: A node stopped reading client requests
 severity: warning
+basis: observation
 key: [server]
 subjects: { server: node }
 parameters:
@@ -22,6 +23,7 @@ explain: |
   A zero window from the node means that its receive buffer is full because the server is not reading from the socket.
   The server is busy with a slow operation, stopped, or starved of CPU time. A client that sends faster than one thread
   can process has the same effect.
+symptom: true
 symptom_of: [speed, timely_replies]
 evidence:
   - { source: "{server:node}", text: "window 0 from the server: tcp.stream eq {stream}" }

@@ -1,5 +1,6 @@
 title: "A node stalled and delayed its clients"
 severity: error
+basis: observation
 client_effect: requests_hang
 key: [node]
 subjects: [node]
@@ -38,7 +39,8 @@ sql: |
     COALESCE(r.command, 'TLS') AS command, r.first_frame AS request_frame, r.last_frame AS reply_frame,
     IIF(r.unanswered, 'unanswered', 'answered') AS outcome,
     IIF(r.may_block, 'warning', NULL) AS severity,
-    CASE WHEN r.command IS NULL THEN 'tls' WHEN r.is_wide IS NOT 1 THEN 'one_client' END AS "case"
+    CASE WHEN r.command IS NULL THEN 'tls' WHEN r.is_wide IS NOT 1 THEN 'one_client' END AS "case",
+    r.times = 1 AND r.unanswered = 0 AS is_over
   FROM ranked AS r WHERE r.place = 1
 message: "{node:node} stalled for {outcome}{ms} ms at {at:time}, delaying {connections:plural(connection)}{repeats}"
 impact: "Requests hang during a stall{#cluster}. If a stall exceeds the node timeout, other nodes mark the node as
@@ -50,8 +52,10 @@ explain: |
   Requests were waiting, and the node sent nothing to any client in the capture. Possible causes are a slow command from
   one client (reported as the cause if it is in the capture), CLIENT PAUSE, fork with transparent huge pages, swap, a
   full disk with appendfsync always, or a paused VM.
+symptom: true
 symptom_of: [speed]
-breaks: [replication, bus, timely_replies]
+breaks: [timely_replies]
+may_cause: [replication, bus]
 evidence:
   - { source: "{node:node}", text: "no reply from frame {request_frame} ({command}) to frame {reply_frame}" }
 falsepositives:
@@ -76,6 +80,8 @@ cases:
     message: "{node:node} stalled for {ms} ms at {at:time}, delaying a normally fast command ({command}){repeats}"
   tls:
     title: A node appears to have stalled and delayed its TLS clients
+    basis: inferred_cause
+    rests_on: the times of encrypted packets
     message: >-
       {node:node} appears to have stalled for {outcome}{ms} ms at {at:time}, delaying
       {connections:plural(TLS connection)}{repeats}

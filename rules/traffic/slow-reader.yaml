@@ -1,5 +1,6 @@
 title: A client reads more slowly than a node sends
 severity: warning
+basis: observation
 key: [client, server]
 subjects: { server: node, client: about }
 sql: |
@@ -24,7 +25,7 @@ explain: |
   A zero window means that the receive buffer is full. The client is not reading from its socket, because it is busy
   with earlier replies, stopped, or too slow for a subscription or MONITOR. If the client is a replica, its disk or CPU
   can't keep up.
-explains: [clients/slow-readers-cut-off]
+may_cause: [clients/slow-readers-cut-off]
 evidence:
   - source: "{client} from {server:node}"
     text: "window 0 from the client: tcp.stream eq {stream}, {bytes:bytes} received in all"

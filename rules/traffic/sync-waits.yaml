@@ -1,5 +1,6 @@
 title: A replica's full sync is slow to start
 severity: notice
+basis: observation
 key: [replica, master]
 subjects: { replica: from, master: to }
 parameters:

@@ -174,6 +174,7 @@ connect-unanswered:
       title: 节点停顿，没有接受新连接
       message: "到 {server:node} 的 {count:number} 次连接尝试应答很晚或没有应答。请求也被延迟，\
         所以服务器很可能被阻塞，导致 accept 队列溢出"
+      rests_on: "同一时间被延迟的请求"
       fix:
         - 查找阻塞服务器的命令。如果没有，请检查主机的 CPU 负载和 swap。
     late:
@@ -231,6 +232,7 @@ forged-resets:
   title: "网络路径上的设备似乎在重置连接"
   message: "{client} 与 {node:node} 之间的连接被重置了 {count:number} 次，但表面上发出重置的一方仍在使用连接。重置很\
     可能来自防火墙或入侵防御系统"
+  rests_on: "重置之后仍然出现的数据包"
   impact: 进行中的请求失败；如果是请求内容触发的，每次重试都会失败。
   explain: 内核重置一个连接之后，不会再在上面发送任何东西。这里表面上发出 RST 的一方却继续使用该连接，所以 RST 来自别处。
   fix:
@@ -337,6 +339,7 @@ replica-buffer-full:
   title: 主节点在接收写入期间反复中止全量同步
   message: "{master:node} 中止了 {replica:node} 的全量同步 {count:number} 次。每次同步期间的写入（至少 \
     {written:bytes}）{amount}"
+  rests_on: "每次同步期间的写入量"
   words:
     amount:
       large: 很可能超过了从节点的 client-output-buffer-limit
@@ -413,6 +416,7 @@ server-stall:
     tls:
       title: 节点似乎停顿，拖慢了 TLS 客户端
       message: "{node:node} 似乎从 {at:time} 起停顿了 {outcome}{ms} 毫秒，{connections:number} 个 TLS 连接在等待{repeats}"
+      rests_on: "加密数据包的时间"
       impact: 停顿期间请求被挂起。这是估计值，因为使用 TLS 时阻塞命令看起来与慢命令相同。
 slow-reader:
   title: 客户端的读取速度低于节点的发送速度
@@ -458,6 +462,7 @@ closed-without-reply:
     explained: { message: *closed, cause: "{why}" }
 client-misuse:
   title: 客户端误用连接
+  rests_on: "请求的顺序和时间"
   explain: 服务器照常执行请求，所以它的计数器和慢日志都看不出问题。错误只体现在一个连接上请求的顺序和时间中。
   cases:
     behind_blocking:
@@ -525,6 +530,7 @@ failover-harmful:
 keys-missing:
   title: 键在一个节点上，却从没有它们的另一个节点读取
   message: "{client} 在 {node:node} 上找不到另一个节点曾有的键（{count:number} 次）：{why}"
+  rests_on: "另一个节点曾返回过的键却未命中"
   impact: "应用看到已确认的写入消失，却收不到错误。"
   words:
     why:
@@ -571,6 +577,7 @@ client-never-starts:
   title: 客户端卡在最初的几个请求上
   message: "{client} 建立了连接，但在抓包中没有发送任何数据命令"
   cause: "{why}"
+  rests_on: "客户端放弃之前发送的命令"
   impact: "应用很可能无法读写任何数据。"
   words:
     why:
@@ -584,3 +591,12 @@ client-never-starts:
     - 升级客户端库，使其在 HELLO 中完成认证，或将其配置为使用 RESP2。
     - 关闭会发送被拒命令的客户端选项，例如连接名称或库信息。
     - 把客户端库配置为使用 RESP2。
+one-request-per-round-trip:
+  title: 客户端逐个发送大量请求
+  message: "{client} 在 {ms:number} 毫秒内向 {node:node} 发送了 {requests:number} 个 {command} 请求，每个都等到应答后才发送下一个"
+  rests_on: 请求的节奏与网络往返时间一致
+  impact: 无论节点多快，每个请求都要花费一次网络往返。
+  explain: "逐个发送请求的循环几乎把所有时间都花在等待网络上。每条命令都很快，所以服务器的统计和慢日志里看不出问题。\
+    pipeline 或 MGET 这类多键命令，整批只需要一次往返。"
+  fix:
+    - 让应用程序用 pipeline 发送这些请求，或者使用 MGET 这类多键命令。

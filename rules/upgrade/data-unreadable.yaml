@@ -1,5 +1,6 @@
 title: The target version cannot read the data of the current version
 severity: critical
+basis: observation
 key: [version]
 subjects: [node]
 sql: |
@@ -35,6 +36,7 @@ fix:
           a copy of that AOF, with appendonly yes. This works only if {target} supports all commands in the AOF.
 cases:
   hash_field_ttls:
+    basis: observation
     key: [node]
     sql: |
       SELECT k.node AS node, SUM(k.field_expires) AS hashes, u.name AS target

@@ -1,5 +1,6 @@
 title: A changed default in the target version may remove a permission
 severity: warning
+basis: observation
 key: [setting]
 subjects: [node]
 sql: |

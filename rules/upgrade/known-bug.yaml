@@ -1,5 +1,6 @@
 title: The target version has a known bug that affects this upgrade
 severity: warning
+basis: observation
 key: [bug]
 subjects: [node]
 tables:

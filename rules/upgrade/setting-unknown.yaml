@@ -1,5 +1,6 @@
 title: A config file has a setting that the target version does not support
 severity: error
+basis: observation
 blocks: [upgrade]
 key: [file, line]
 subjects: [node]
@@ -31,6 +32,7 @@ cases:
   unread_file:
     title: Config files may contain settings that the target version does not support
     severity: warning
+    basis: observation
     key: [target]
     sql: |
       SELECT u.name AS target, MIN(s.node) AS node, COUNT(DISTINCT s.node) AS nodes,
@@ -51,6 +53,7 @@ cases:
             read_only: true
   acl_rule:
     title: An ACL user has a rule that the target version does not support
+    basis: observation
     key: [node, user]
     sql: |
       SELECT s.node AS node, s.user AS user, GROUP_CONCAT(DISTINCT s.name) AS names, u.name AS target,

@@ -19,6 +19,7 @@ package struct TrafficSummary: Sendable {
     package internal(set) var errors: [TrafficErrorFact] = []
     package internal(set) var actions: [TrafficActionFact] = []
     package internal(set) var sentinels: [TrafficSentinelFact] = []
+    package internal(set) var replicas: [TrafficReplicaFact] = []
     package internal(set) var redirects: [RedirectFact] = []
     package internal(set) var slotMaps: [TrafficSlotMapFact] = []
     package internal(set) var secrets: [ClearPasswordFact] = []
@@ -67,6 +68,7 @@ package struct TrafficSummary: Sendable {
             try writer.add(errors)
             try writer.add(actions)
             try writer.add(sentinels)
+            try writer.add(replicas)
             try writer.add(redirects)
             try writer.add(slotMaps)
             try writer.add(secrets)

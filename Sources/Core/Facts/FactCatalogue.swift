@@ -107,6 +107,7 @@ package enum FactCatalogue {
         TrafficErrorFact.table,
         TrafficActionFact.table,
         TrafficSentinelFact.table,
+        TrafficReplicaFact.table,
         RedirectFact.table,
         TrafficSlotMapFact.table,
         ClearPasswordFact.table,

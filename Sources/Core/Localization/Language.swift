@@ -16,6 +16,8 @@ package enum Language: String, Sendable, Hashable, CaseIterable {
     /// Joins the parts of a sentence with commas.
     package func list(_ parts: [String]) -> String { parts.joined(separator: localized(", ")) }
 
+    package func addingFullStop(to sentence: String) -> String { localized("\(sentence).") }
+
     /// Joins sentences to a paragraph, and leaves out empty ones.
     package func sentences(_ parts: [String]) -> String {
         parts.filter { !$0.isEmpty }.joined(separator: localized(" "))

@@ -38,6 +38,7 @@ package enum Derivations {
     /// - Parameter samples: the nodes whose replies were written to the store; they only save time.
     package static func run(on store: FactStore, samples: [NodeSample] = []) throws {
         try store.derive { db, writer in
+            try CapturedRecoveries.mark(in: db)
             try addInfoTables(in: db, samples: samples, to: writer)
             for derivation in first { try add(derivation, in: db, to: writer) }
 

@@ -65,7 +65,7 @@ package struct ClusterSummary: Sendable, Hashable {
                             WHERE state = 'fail' AND (known_nodes > 1 OR slots_assigned > 0)) AS failing,
                         (SELECT max(known_nodes) FROM cluster_info) AS known,
                         (SELECT min(service) FROM node) AS service,
-                        (SELECT max(cluster_enabled) FROM node) AS clustered,
+                        coalesce((SELECT max(cluster_enabled) FROM node), (SELECT 0 FROM sentinel)) AS clustered,
                         NOT EXISTS (SELECT 1 FROM member WHERE (answered OR elsewhere) IS NOT 1)
                             AND NOT EXISTS (SELECT 1 FROM replica_link
                                 WHERE status = 'down' AND (syncing OR attached) IS NOT 1)

@@ -49,7 +49,8 @@ package struct Diagnosis: Sendable {
         let unfiltered =
             isFiltered ? try Diagnosis(outcomes: outcomes, store: store, earlierLabels: earlierLabels) : nil
         var outcomes = policy.reported(outcomes)
-        isFromPastedText = try store.run()?.kind == "pasted"
+        let isPasted = try store.run()?.kind == "pasted"
+        isFromPastedText = isPasted
         cluster = try ClusterSummary(store)
         let topology = cluster.topology
         let labels = try NodeLabels(store, earlier: earlierLabels)
@@ -57,13 +58,19 @@ package struct Diagnosis: Sendable {
         let members = try store.read { db in
             let quoter = try EvidenceQuoter(db: db, labels: labels)
             let assumptions = try AssumptionCheck(db: db, isPredicted: quoter.isPredicted)
+            let frames = try FrameTimes(of: Set(outcomes.flatMap(\.rows).flatMap(\.frames)), in: db)
+            let context = Finding.Context(
+                quoter: quoter,
+                assumptions: assumptions,
+                frames: frames,
+                topology: topology,
+                isPasted: isPasted
+            )
             for index in outcomes.indices {
                 outcomes[index] = assumptions.withoutRunningState(outcomes[index])
                 let outcome = outcomes[index]
                 do {
-                    let own = try outcome.rows.map {
-                        try Finding(outcome.rule, row: $0, quoter: quoter, assumptions: assumptions, topology: topology)
-                    }
+                    let own = try outcome.rows.map { try Finding(outcome.rule, row: $0, in: context) }
                     findings += own.sorted {
                         let leftNode = $0.nodes.first?.text ?? ""
                         let rightNode = $1.nodes.first?.text ?? ""
@@ -92,8 +99,9 @@ package struct Diagnosis: Sendable {
         Self.drop(Unexplained.redundant(in: findings), findings: &findings, outcomes: &outcomes)
         Causes.link(&findings, rules: outcomes.map(\.rule), members: members)
         Causes.raiseSeverities(of: &findings)
+        let rivals = Set(findings.filter(\.isUnexplained).flatMap(\.possibleCauseIDs))
         Self.drop(
-            findings.filter { $0.rule.isSuspect && $0.consequenceIDs.isEmpty },
+            findings.filter { $0.rule.isSuspect && $0.consequenceIDs.isEmpty && !rivals.contains($0.id) },
             findings: &findings,
             outcomes: &outcomes
         )
@@ -137,6 +145,7 @@ package struct Diagnosis: Sendable {
         let ids = Set(unwanted.map(\.id))
         let rules = Set(unwanted.map(\.rule.id))
         findings.removeAll { ids.contains($0.id) }
+        for index in findings.indices { findings[index].possibleCauseIDs.removeAll(where: ids.contains) }
         for (index, outcome) in outcomes.enumerated() where rules.contains(outcome.rule.id) {
             let left = outcome.rows.filter { !ids.contains(Fingerprint.of(outcome.rule, row: $0)) }
             outcomes[index].status = left.isEmpty ? .clean : .fired(left)
@@ -156,50 +165,5 @@ package struct Diagnosis: Sendable {
     /// Number of problems of this severity, consequences not counted.
     package func count(_ severity: Severity) -> Int {
         problems.count { $0.severity == severity }
-    }
-}
-
-extension Finding {
-    init(_ whole: Rule, row: ResultRow, quoter: EvidenceQuoter, assumptions: AssumptionCheck, topology: Topology) throws
-    {
-        let rule = whole.applying(row)
-        var nodes: [String] = []
-        for subject in rule.subjects where subject.kind != .slots {
-            if let node = row[subject.column]?.text, !nodes.contains(node) { nodes.append(node) }
-        }
-        let labels = quoter.labels
-        let worded = row.replacingCodes(using: rule, labels: labels)
-        func filled(_ text: String) throws -> String {
-            try Template(text).filled(with: worded, in: rule.language, labels: labels).withReadableServerNames
-        }
-        let impact = try Template(rule.impact, inCluster: topology == .cluster)
-            .filled(with: worded, in: rule.language, labels: labels)
-        let severity = (rule.hasFixedSeverity ? nil : row["severity"]?.text.flatMap(Severity.init)) ?? rule.severity
-        let assumption = assumptions.clause(for: rule, row: row)
-        let isAssumed = assumption != nil
-        let quoted = labels.isEmpty ? worded : row.replacingCodes(using: rule)
-        var evidence = try quoter.quote(rule.evidence.filter { topology == .cluster || !$0.needsCluster }, for: quoted)
-        // Evidence that does not come from a file would only restate the assumption.
-        let isModelled = isAssumed && row["assumption"]?.text == nil
-        if isModelled { evidence.removeAll { !$0.source.contains("/") } }
-        if isModelled || quoter.isPredicted && evidence.isEmpty {
-            evidence += try quoter.roles(of: nodes)
-        }
-        // A message that consists only of placeholders is blank if their values are empty.
-        let message = try filled(rule.message)
-        self.init(
-            id: Fingerprint.of(rule, row: row),
-            rule: rule,
-            ownSeverity: isAssumed && !rule.hasFixedSeverity ? min(severity, .warning) : severity,
-            isLowered: severity < whole.applying(row.queryName).severity,
-            isAssumed: isAssumed,
-            observation: (assumption ?? "") + (message.allSatisfy(\.isWhitespace) ? rule.title : message),
-            cause: try rule.cause.map(filled).flatMap { $0.isEmpty ? nil : $0 },
-            impact: impact,
-            nodes: nodes.map(NodeName.init),
-            row: row,
-            evidence: evidence.withoutDuplicates,
-            subjects: Subjects(rule, row: row)
-        )
     }
 }

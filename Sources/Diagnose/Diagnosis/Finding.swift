@@ -23,6 +23,12 @@ package struct Finding: Sendable {
     package let observation: String
     /// The cause, if a fact distinguishes it from other causes of the same observation.
     package let cause: String?
+    /// What the finding is inferred from; nil for an observation.
+    package let restsOn: String?
+    /// Nil if the facts don't date the finding.
+    let period: Period?
+    /// The sentence that says when the fault ended; nil unless it is over.
+    package let ending: String?
     package let impact: String
     /// The affected addresses, the main one first.
     package let nodes: [NodeName]
@@ -34,12 +40,21 @@ package struct Finding: Sendable {
     package var muteReason: String?
     /// Id of the finding that explains this one.
     package var causedBy: String?
+    /// The evidence for `causedBy`.
+    package var witness: Witness?
+    /// Ids of findings that could explain this one, but lack a witness; empty if it has a cause.
+    package var possibleCauseIDs: [String] = []
     /// Ids of the findings that this one explains.
     package var consequenceIDs: [String] = []
     var inheritedSeverity: Severity?
 
-    /// The observation and its cause, as one sentence.
-    package var message: String { cause.map { observation + rule.language.localized(": ") + $0 } ?? observation }
+    /// The observation and its cause as one sentence, followed by the time at which the fault ended.
+    package var message: String {
+        let statement = cause.map { observation + rule.language.localized(": ") + $0 } ?? observation
+        return ending.map { rule.language.sentences([rule.language.addingFullStop(to: statement), $0]) } ?? statement
+    }
+
+    package var isOver: Bool { ending != nil }
 
     /// The evidence that the message does not already quote.
     package var additionalEvidence: [Evidence] {

@@ -17,6 +17,16 @@ package struct Problem: Sendable {
     /// The highest severity among the findings and their consequences.
     package var severity: Severity { (findings + consequences).map(\.severity).max() ?? rule.severity }
 
+    /// Whether its causes have ended, and no failure that followed from them has outlasted them.
+    package var isOver: Bool {
+        guard findings.allSatisfy(\.isOver) else { return false }
+        let end = findings.compactMap(\.period).min { $0.last < $1.last }
+        return consequences.allSatisfy { consequence in
+            guard !consequence.isOver, consequence.ownSeverity >= .error else { return true }
+            return consequence.period.map { end?.endsBefore($0.last) == false } ?? false
+        }
+    }
+
     package var isAdvisory: Bool { findings.allSatisfy(\.isAdvisory) && consequences.isEmpty }
 
     /// How a problem bears on clients and their data, in ascending order.
@@ -67,7 +77,12 @@ package struct Problem: Sendable {
         }
         let impaired = impact.shards.filter { $0.service.reason != nil || $0.lacksFailover }
         let ranks = problems.map { $0.rank(given: impaired) }
-        return problems.indices.sorted { ranks[$0] == ranks[$1] ? $0 < $1 : ranks[$0] > ranks[$1] }.map { problems[$0] }
+        // An error that is over ranks below all that are still failing, but above a warning.
+        let tiers = problems.map { (min($0.severity, .error), $0.isOver ? 0 : 1) }
+        return problems.indices.sorted { left, right in
+            if tiers[left] != tiers[right] { return tiers[left] > tiers[right] }
+            return ranks[left] == ranks[right] ? left < right : ranks[left] > ranks[right]
+        }.map { problems[$0] }
     }
 }
 

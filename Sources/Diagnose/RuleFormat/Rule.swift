@@ -15,6 +15,10 @@ package struct Rule: Sendable, Hashable {
     package var id: String
     package var title = ""
     package var severity = Severity.notice
+    /// Nil for a custom rule that does not say, which counts as an observation.
+    package var basis: Basis?
+    /// The template for what an inference rests on.
+    package var restsOn: String?
     /// Server versions that it applies to, such as `>=3.0`.
     package var applies = ">=3.0"
     /// The topology that the rule applies to; nil for any topology that fills its tables.
@@ -43,6 +47,10 @@ package struct Rule: Sendable, Hashable {
     package var explain = ""
     /// The functions (see `Dependencies`) that fail because of this fault.
     package var breaks: [String] = []
+    /// The functions and the ids of rules whose failures or findings follow only sometimes, and so need a witness.
+    package var mayCause: [String] = []
+    /// The witnesses that a cause needs, for the functions under `symptomOf` that fail by degrees.
+    package var neededWitnesses: [String: [WitnessKind]] = [:]
     /// The functions whose failure, whatever its cause, produces this finding.
     package var symptomOf: [String] = []
     /// Whether its findings describe an effect with many possible causes, and so are never called the root cause.
@@ -154,6 +162,8 @@ extension Rule {
         parameters = parameters.filter { own in !new.parameters.contains { $0.name == own.name } } + new.parameters
         title = new.title ?? title
         severity = hasFixedSeverity ? severity : new.severity ?? severity
+        restsOn = new.restsOn ?? (new.basis == nil ? restsOn : nil)
+        basis = new.basis ?? basis
         harm = new.harm ?? harm
         clientEffect = new.clientEffect ?? clientEffect
         topology = new.topology ?? topology
@@ -165,6 +175,7 @@ extension Rule {
         message = new.message ?? message
         impact = new.impact ?? impact
         breaks = new.breaks ?? breaks
+        mayCause = new.mayCause ?? mayCause
         blocks = new.blocks ?? blocks
         symptomOf = new.symptomOf ?? symptomOf
         isSymptom = new.isSymptom ?? isSymptom

@@ -12,6 +12,8 @@ package struct RuleCase: Sendable, Hashable {
     package var tableUsage: TableUsage?
     package var title: String?
     package var severity: Severity?
+    package var basis: Basis?
+    package var restsOn: String?
     package var harm: Harm?
     package var clientEffect: ClientEffect?
     package var topology: Topology?
@@ -22,6 +24,7 @@ package struct RuleCase: Sendable, Hashable {
     package var cause: String?
     package var impact: String?
     package var breaks: [String]?
+    package var mayCause: [String]?
     package var blocks: [BlockedWork]?
     package var symptomOf: [String]?
     package var isSymptom: Bool?

@@ -14,6 +14,8 @@ extension RuleReader {
         parts.parameters = parameters(map)
         parts.title = map.optionalString("title")
         parts.severity = given("severity") { map.choice($0, type: Severity.self) }
+        parts.basis = given("basis") { map.choice($0, type: Basis.self) }
+        parts.restsOn = map.optionalString("rests_on")
         parts.harm = given("harm") { map.choice($0, type: Harm.self) }
         parts.clientEffect = given("client_effect") { map.choice($0, type: ClientEffect.self) }
         parts.topology = given("for") { map.choice($0, type: Topology.self) }
@@ -25,6 +27,7 @@ extension RuleReader {
         parts.cause = map.optionalString("cause")
         parts.impact = map.optionalString("impact")
         parts.breaks = given("breaks", read: map.strings)
+        parts.mayCause = given("may_cause", read: map.strings)
         parts.blocks = given("blocks") { key in
             map.items(key).compactMap { map.choice(at: $0, noun: "kind of work") }
         }

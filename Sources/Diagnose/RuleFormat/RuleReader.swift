@@ -8,7 +8,7 @@ package enum RuleReader {
     static let caseKeys = [
         "title", "severity", "harm", "for", "key", "subjects", "confirm", "optional", "sql", "message", "cause",
         "impact", "client_effect", "breaks", "symptom", "symptom_of", "suspect", "explains", "topics", "evidence",
-        "fix", "fix_kind", "parameters", "blocks",
+        "fix", "fix_kind", "parameters", "blocks", "basis", "rests_on", "may_cause",
     ]
     private static let keys =
         caseKeys + [

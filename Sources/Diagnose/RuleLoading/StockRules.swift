@@ -9,7 +9,7 @@ package enum StockRules {
     package static let all: [Rule] = RuleArchive.value(from: Archives.rules)
     /// The ids of `all`, which are much quicker to decode.
     package static let ids: [String] = RuleArchive.value(from: Archives.ids)
-    package static let dependencies = Dependencies(needs: RuleArchive.value(from: Archives.dependencies))
+    package static let dependencies: Dependencies = RuleArchive.value(from: Archives.dependencies)
 }
 
 /// The texts of the stock rules in other languages, from rules/*/texts.*.yaml.

@@ -55,7 +55,7 @@ private struct Headline {
         guard let (problem, finding) = affecting else {
             guard let outage else { return nil }
             let breaking = diagnosis.problems.first { $0.findings.contains { $0.rule.breaks.contains("service") } }
-            let reason = breaking.map { language.explanation(titled: title(of: $0), isKnown: !$0.isUnexplained) }
+            let reason = breaking.map { language.explanation(titled: title(of: $0), of: $0) }
             return [sourcePrefix(for: nil) + outage.text] + (reason ?? [firstProblem].compactMap(\.self))
         }
         let alike = (problem.findings + problem.consequences).filter { $0.clientEffect == finding.clientEffect }
@@ -67,7 +67,8 @@ private struct Headline {
         // The title of a fallback rule only repeats the effect.
         let rootTitle = root.rule.isFallback ? nil : title(of: root, in: problem, named: named)
         var sentences: [String?] = [sourcePrefix(for: outage == nil ? finding : nil) + effect]
-        sentences += language.explanation(titled: rootTitle, isKnown: !root.isUnexplained).map(Optional.some)
+        sentences += language.explanation(titled: rootTitle, of: root).map(Optional.some)
+        if problem.isOver { sentences.append(root.ending) }
         if let other { sentences.append(language.localized("Another problem: \(title(of: other))")) }
         guard isLive, let served, areMastersSpared else { return sentences }
         return sentences + [promotion, served, missingFailover]
@@ -235,7 +236,11 @@ private struct Headline {
     private var firstProblem: String? {
         guard let problem = diagnosis.problems.first, !problem.isAdvisory else { return nil }
         let title = title(of: problem)
-        if problem.findings.first?.isAssumed == true { return language.localized("Possible problem: \(title)") }
+        if problem.isOver { return language.localized("Earlier problem: \(title)") }
+        let isGuess = problem.severity > .notice && problem.rule.basis == .inference
+        if isGuess || problem.findings.first?.isAssumed == true {
+            return language.localized("Possible problem: \(title)")
+        }
         return switch problem.severity {
         case .critical, .error: title
         case .warning: language.localized("Warning: \(title)")
@@ -267,9 +272,16 @@ private struct Headline {
 
 extension Language {
     /// The sentences that name a root cause, or that name a symptom and say that its cause is unknown.
-    func explanation(titled title: String?, isKnown: Bool) -> [String] {
-        if isKnown, let title { return [localized("Root cause: \(title)")] }
-        return [title, localized("The root cause is unknown")].compactMap(\.self)
+    func explanation(titled title: String?, of root: Finding) -> [String] {
+        guard !root.isUnexplained, let title else {
+            return [title, localized("The root cause is unknown")].compactMap(\.self)
+        }
+        return [root.rule.isInference ? localized("Probable cause: \(title)") : localized("Root cause: \(title)")]
+    }
+
+    func explanation(titled title: String, of problem: Problem) -> [String] {
+        let root = problem.findings.first { !$0.isUnexplained } ?? problem.findings.first
+        return root.map { explanation(titled: title, of: $0) } ?? []
     }
 }
 

@@ -39,7 +39,6 @@ extension Language {
     package func andMoreLikeIt(_ number: Int) -> String { localized(" (\(moreLikeIt(number)))") }
     func muted(_ number: Int) -> String { localized("\(number, "known finding")") + localized(" not counted") }
     func seconds(_ number: String) -> String { localized("\(number) s") }
-    func addingFullStop(to sentence: String) -> String { localized("\(sentence).") }
 
     func tally(_ whole: String, parts: [String]) -> String {
         whole + localized(": ") + list(parts)

@@ -32,6 +32,8 @@ struct ProblemOutline {
         let extents: [String]
         /// Empty unless the report is verbose, or the findings warn of data loss.
         let messages: [String]
+        /// The evidence for the link; nil in a short report if the consequence must follow.
+        let witness: String?
     }
 
     let problem: Problem
@@ -58,6 +60,9 @@ struct ProblemOutline {
 
     /// The clues to an unknown cause, one line each.
     var clues: [String] { detail > .name ? problem.clues.map { $0.line(in: language) } : [] }
+
+    /// The sentence that marks an inference; nil for an observation.
+    var basis: String? { detail > .name ? problem.findings.first?.basisText(in: language) : nil }
 
     var impact: String? {
         problem.findings.first { detail >= .essential || $0.warnsOfDataLoss }?.impact
@@ -98,7 +103,10 @@ struct ProblemOutline {
                 severity: findings.map(\.severity).max() ?? problem.severity,
                 rule: findings[0].rule.id,
                 extents: extents(of: findings),
-                messages: isQuoted ? statements(for: findings).map(\.text) : []
+                messages: isQuoted ? statements(for: findings).map(\.text) : [],
+                witness: findings.compactMap(\.witness).first { detail == .full || $0 != .necessity }?.text(
+                    in: language
+                )
             )
         }
         return byRule.sorted { ($1.severity, $0.rule) < ($0.severity, $1.rule) }
@@ -148,6 +156,17 @@ struct ProblemOutline {
     private func place(of finding: Finding) -> String? {
         let file = [finding.row["file"]?.text].compactMap(\.self)
         return (file + report.labels[finding.nodes] + finding.nodes.map(\.text)).first { finding.message.contains($0) }
+    }
+}
+
+extension Finding {
+    /// The sentence that says what an inference rests on; nil for an observation.
+    func basisText(in language: Language) -> String? {
+        restsOn.map {
+            rule.basis == .inferredCause
+                ? language.localized("The cause is inferred from \($0).")
+                : language.localized("This is inferred from \($0).")
+        }
     }
 }
 

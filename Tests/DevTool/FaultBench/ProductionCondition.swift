@@ -40,7 +40,7 @@ enum ProductionCondition: String, CaseIterable, Codable, Sendable, ExpressibleBy
     private static let needDifferentPorts: Set<String> = ["endpoint-collision", "port-used-twice"]
     private static let visibleOnlyOnHost: Set<String> = [
         "nodes-conf-unwritable", "nodes-conf-stale", "fd-limit-too-low", "running-differs-from-file",
-        "password-not-persisted", "acl-not-persisted", "takeover-used",
+        "password-not-persisted", "acl-not-persisted",
     ]
 }
 

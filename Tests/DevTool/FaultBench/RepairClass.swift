@@ -25,7 +25,7 @@ enum RepairClass: String, Codable, Sendable {
         "node-timeout-drift", "node-timeout-too-low", "critical-config-drift", "coverage-drift",
         "running-differs-from-file",
         "no-persistence-in-shard", "master-restart-wipes-replicas", "script-cache-growth",
-        "clients-paused", "functions-drift", "slowlog-off", "full-sync-loop",
+        "clients-paused", "functions-drift", "full-sync-loop",
     ]
 
     private static let moving: Set<String> = [

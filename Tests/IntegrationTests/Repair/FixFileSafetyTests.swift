@@ -68,9 +68,7 @@ extension RealClusters {
             }
         }
 
-        private let choice = ["--only", "clients/slowlog-off"]
-
-        /// A server with one setting for `choice` to change.
+        /// A server with one setting for `SlowLogRule` to change.
         private func withServer(_ body: (TestCluster, TestServer) async throws -> Void) async throws {
             try await TestCluster.withDaemons(nodes: 1, settings: { _ in ["slowlog-log-slower-than -1", "hz 20"] }) {
                 try await body($0, $0[0])
@@ -90,7 +88,7 @@ extension RealClusters {
         )
         func undo(replacement: String) async throws {
             try await withServer { group, server in
-                try #require(try await group.apply(choice[0], choice[1]).exit == 0)
+                try #require(try await group.apply(SlowLogRule.option, SlowLogRule.selection).exit == 0)
                 let edited = try edit(server, replacing: "hz 20", with: replacement)
                 let undo = try await group.doctor("fix", "--undo", "--yes")
                 #expect(undo.exit == 3, "\(undo.text)")
@@ -105,7 +103,7 @@ extension RealClusters {
         @Test("undo with --no-host does not read the config file, and so does not rewrite it")
         func undoWithoutHost() async throws {
             try await withServer { group, server in
-                try #require(try await group.apply(choice[0], choice[1]).exit == 0)
+                try #require(try await group.apply(SlowLogRule.option, SlowLogRule.selection).exit == 0)
                 let repaired = server.directory.read("redis.conf")
                 let undo = try await group.doctor("fix", "--undo", "--yes", "--no-host")
                 #expect(undo.output.contains("can't be checked for pending edits"), "\(undo.text)")
@@ -146,7 +144,7 @@ extension RealClusters {
         @Test("undo keeps a later edit of the repaired setting itself, however often it is run")
         func undoSameSetting() async throws {
             try await withServer { group, server in
-                try #require(try await group.apply(choice[0], choice[1]).exit == 0)
+                try #require(try await group.apply(SlowLogRule.option, SlowLogRule.selection).exit == 0)
                 let edited = try edit(server, replacing: "slower-than 10000", with: "slower-than 500")
                 // The original value is restored, but is not saved.
                 for _ in 1...2 { #expect(try await group.doctor("fix", "--undo", "--yes").exit == 3) }
@@ -161,7 +159,7 @@ extension RealClusters {
         func resume() async throws {
             try await withServer { group, server in
                 _ = try await group.doctor(
-                    ["fix", server.name, "--apply", "--yes"] + choice,
+                    ["fix", server.name, "--apply", "--yes", SlowLogRule.option, SlowLogRule.selection],
                     environment: ["RCDOCTOR_TEST_DIE_AFTER": "4"]
                 )
                 let edited = try edit(server, replacing: "hz 20", with: "hz 30")

@@ -296,15 +296,15 @@ extension RealClusters {
         func notices() async throws {
             let settings = ["appendonly yes", "slowlog-log-slower-than -1", "maxmemory 100mb"]
             try await TestCluster.withDaemons(nodes: 2, settings: { _ in settings }) { group in
-                let scan = try await group.doctorOnAll("scan")
-                try #require(scan.output.contains("NOTICE clients/slowlog-off"), "\(scan.text)")
-                let healthy = try await group.doctorOnAll("fix")
+                let scan = try await group.doctorOnAll("scan", SlowLogRule.option)
+                try #require(scan.output.contains("NOTICE \(SlowLogRule.id)"), "\(scan.text)")
+                let healthy = try await group.doctorOnAll("fix", SlowLogRule.option)
                 #expect(healthy.output.contains("Nothing to repair"), "\(healthy.text)")
                 #expect(healthy.exit == 0)
 
                 try group[0].execute("CONFIG", "SET", "maxmemory", "500kb")
                 group[1].kill()
-                let unconfirmed = try await group.doctorOnAll("fix", "--apply")
+                let unconfirmed = try await group.doctorOnAll("fix", "--apply", SlowLogRule.option)
                 #expect(!unconfirmed.output.contains("slowlog"))
                 #expect(
                     unconfirmed.output.contains(/(?s)manual steps.*start the server the same way/),

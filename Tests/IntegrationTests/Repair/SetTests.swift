@@ -148,7 +148,7 @@ extension RealClusters {
                 try group.set("slowlog-log-slower-than", to: "-1")
                 try group.set("appendonly", to: "yes")
                 let doctor = try group.startDoctor([
-                    "fix", server.name, "--only=clients/slowlog-off", "--apply", "--yes",
+                    "fix", server.name, SlowLogRule.option, SlowLogRule.selection, "--apply", "--yes",
                 ])
                 try await wait(for: "the AOF or the config file") {
                     try server.info("aof_rewrite_in_progress") == "0" || group.written("appendonly") == ["yes"]

@@ -146,7 +146,7 @@ struct LivePageIntegrationTests {
                 return episode
             }
             var notice = try #require(moment.episodes.first)
-            (notice.finding, notice.rule, notice.severity) = ("notice", "clients/slowlog-off", .notice)
+            (notice.finding, notice.rule, notice.severity) = ("notice", "config/relative-dir", .notice)
             moment.episodes.append(notice)
             moment.metrics = round.metrics
             try history.record(moment)

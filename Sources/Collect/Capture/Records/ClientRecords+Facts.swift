@@ -43,6 +43,7 @@ extension ClientRecords {
         }.sorted { ($0.firstFrame, $0.code, $0.command) < ($1.firstFrame, $1.code, $1.command) }
         summary.actions = actions.all.map { action($0, origin: origin) }
         summary.sentinels = sentinels.facts(origin)
+        summary.replicas = replicas.facts
         summary.redirects = errors.redirects.map { key, seen in
             var target = Self.hostAndPort(of: key.target)
             target.host = target.host.map { zoned($0, in: key.conversation) }

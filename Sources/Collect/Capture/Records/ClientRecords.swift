@@ -25,6 +25,7 @@ struct ClientRecords: ~Copyable {
     private(set) var authentication = AuthenticationRecords()
     private(set) var accessPatterns: [AccessPatternKey: Occurrences] = [:]
     var slotMaps = SlotMapRecords()
+    var replicas = ReplicaRecords()
     private(set) var actions = ActionRecords()
     private(set) var sentinels = SentinelRecords()
     private(set) var slow = SlowRequests()

@@ -42,7 +42,13 @@ struct FlowRecords {
     /// - Parameters:
     ///   - times: from the start of the capture to that end.
     ///   - lastRefused: the command that got its last reply, if that was an error.
-    mutating func add(_ flow: UnsafeMutablePointer<Flow>, during times: ClosedRange<UInt64>, lastRefused: String?) {
+    ///   - runCommand: the command of its longest run of single requests; nil without one.
+    mutating func add(
+        _ flow: UnsafeMutablePointer<Flow>,
+        during times: ClosedRange<UInt64>,
+        lastRefused: String?,
+        runCommand: String?
+    ) {
         guard !flow.pointee.client.connection.isOwn else { return noteOwn(flow) }
         totals.count(flow)
         noteUnknownProtocol(flow)
@@ -56,7 +62,7 @@ struct FlowRecords {
             totals.add(flow)
         }
         guard flows.count < Self.limit else { return leftOut += 1 }
-        flows.append((flow.fact(during: times, lastRefused: lastRefused), flow.pointee.file))
+        flows.append((flow.fact(during: times, lastRefused: lastRefused, runCommand: runCommand), flow.pointee.file))
     }
 
     private mutating func noteOwn(_ flow: UnsafeMutablePointer<Flow>) {
@@ -157,7 +163,7 @@ struct FlowTotals {
 
 extension UnsafeMutablePointer<Flow> {
     /// The fact for this connection; `file` is filled in after all files are read.
-    fileprivate func fact(during times: ClosedRange<UInt64>, lastRefused: String?) -> FlowFact {
+    fileprivate func fact(during times: ClosedRange<UInt64>, lastRefused: String?, runCommand: String?) -> FlowFact {
         let flow = pointee
         let client = flow.probableClientDirection
         let fromClient = directions[client]
@@ -178,8 +184,10 @@ extension UnsafeMutablePointer<Flow> {
             return untilRequest - (wasAlreadyClosed ? CaptureTime.seconds(from: flow.closeTime, to: requests.time) : 0)
         }
         let exchanges = flow.kind == .tls && !flow.tlsExchanges.isStream ? flow.tlsExchanges : nil
-        let unheard = fromClient.longestRetransmission > fromServer.longestRetransmission ? fromClient : fromServer
+        let unheardDirection = fromClient.longestRetransmission > fromServer.longestRetransmission ? client : client ^ 1
+        let unheard = directions[unheardDirection]
         let isUnheard = unheard.longestRetransmission > 0
+        let run = runCommand == nil ? nil : flow.client.matcher.runs.longest
         return FlowFact(
             stream: Int(flow.stream),
             file: "",
@@ -244,7 +252,15 @@ extension UnsafeMutablePointer<Flow> {
             undeliveredBytes: fromClient.undeliveredBytes + fromServer.undeliveredBytes,
             tlsExchanges: exchanges?.count,
             tlsTotalMicroseconds: exchanges.map { Double($0.latencySum) / 1000 },
-            tlsMaximum: exchanges.map { Double($0.latencyMaximum) / 1000 }
+            tlsMaximum: exchanges.map { Double($0.latencyMaximum) / 1000 },
+            unheardArrived: isUnheard ? hasResentSegmentArrived(from: unheardDirection) : nil,
+            largestClientSegment: fromClient.largestSegment,
+            largestServerSegment: fromServer.largestSegment,
+            roundTrip: flow.roundTripTime > 0 ? Double(flow.roundTripTime) / 1e6 : nil,
+            runRequests: run?.count,
+            runCommand: runCommand,
+            runSeconds: run.map { CaptureTime.seconds(from: $0.firstTime, to: $0.lastTime) },
+            runFrame: run.map { Int($0.firstFrame) }
         )
     }
 }

@@ -47,7 +47,7 @@ enum KnownCommands {
         "BRPOPLPUSH": .blocking, "BLMPOP": .blocking, "BZPOPMIN": .blocking, "BZPOPMAX": .blocking,
         "BZMPOP": .blocking, "WAIT": .wait, "WAITAOF": .blocking, "XREAD": .mayBlock, "XREADGROUP": .mayBlock,
         "MIGRATE": .migrate, "QUIT": .quit, "PUBLISH": .publish, "SPUBLISH": .publish,
-        "SENTINEL": .sentinel, "EXPIREAT": .expireAt, "PEXPIREAT": .expireAt, "SELECT": .select,
+        "SENTINEL": .sentinel, "EXPIREAT": .expireAt, "PEXPIREAT": .expireAt, "SELECT": .select, "INFO": .info,
     ]
 
     /// Servers hide these from COMMAND; PROXY is the header of a load balancer.

@@ -17,6 +17,8 @@ enum SpecialCommand: UInt8 {
     case mayBlock
     case migrate, quit, expireAt, select
     case publish
+    /// The reply of a replica is read.
+    case info
     /// Used between Sentinels.
     case sentinel
     /// For administrators.

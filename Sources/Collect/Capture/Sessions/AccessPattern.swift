@@ -26,6 +26,8 @@ enum AccessPattern: String {
     case missesElsewhere = "misses_elsewhere"
     /// After such a miss the client writes the key, as a cache does.
     case refills
+    /// The reply to PUBLISH or SPUBLISH counts no receiver.
+    case unheardPublish = "unheard_publish"
 
     /// Detects an expiry time that is in the past or in the wrong unit; nil if it is plausible.
     ///

@@ -287,6 +287,15 @@ struct ClientState {
             if request.isBlocked, blockingCount > 0 { blockingCount -= 1 }
         case .exec where reply.errors == 0 && reply.isNullArray:
             records.noteAbortedTransaction(request.command, conversation: connection.conversation, at: moment)
+        case .publish where reply.type == RESPMarker.integer && reply.isMissOrZero && !modes.contains(.sentinel):
+            records.note(.unheardPublish, conversation: connection.conversation, at: moment)
+        case .info where modes.contains(.sentinel):
+            guard let bytes = reply.bytes else { break }
+            records.replicas.note(
+                UnsafeRawBufferPointer(start: bytes, count: reply.size),
+                from: connection.server,
+                at: moment
+            )
         case .slotMap where reply.type == RESPMarker.array:
             guard let bytes = reply.bytes, !connection.isOwn else { break }
             let slotMap = UnsafeRawBufferPointer(start: bytes, count: reply.size)

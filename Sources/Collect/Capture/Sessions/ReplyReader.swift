@@ -117,9 +117,13 @@ struct ReplyReader {
         }
         if arrival == nil { arrival = Arrival(time: moment.time, frame: moment.frame) }
 
-        // The reply to CLUSTER SLOTS or SHARDS is decoded, so all of it is needed.
-        let isSlotMap = matcher.queue.firstSpecial == .slotMap
-        let bufferLimit = isSlotMap ? SlotMapRecords.maxReplyBytes : PartialValue.maxBufferedBytes
+        // The replies to CLUSTER SLOTS, CLUSTER SHARDS and INFO are decoded, so all of their bytes are needed.
+        let bufferLimit =
+            switch matcher.queue.firstSpecial {
+            case .slotMap: SlotMapRecords.maxReplyBytes
+            case .info: ReplicaRecords.maxReplyBytes
+            default: PartialValue.maxBufferedBytes
+            }
         if count <= bufferLimit, !moment.isTruncated {
             partial.keep(bytes, count: count)
         } else {

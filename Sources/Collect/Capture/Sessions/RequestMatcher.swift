@@ -32,9 +32,11 @@ struct RequestMatcher {
     /// Requests that wait for their replies.
     private(set) var queue = RequestQueue()
     private(set) var counts = Counts()
+    private(set) var runs = RequestRuns()
     /// Set once the client has given up, or the connection or the capture has ended.
     private(set) var unanswered: UnansweredRequests?
     private var lastRefusal: Refusal?
+    private var lastReplyTime: UInt64 = 0
     /// Nanoseconds without data before the oldest pending request; nil if no data was captured before it.
     private var idleBeforeRequest: UInt64?
 
@@ -222,7 +224,11 @@ struct RequestMatcher {
         } else {
             let hasKey = pending.slot != PendingRequest.noSlot
             if hasKey { counts.served &+= 1 }
+            // A request that was sent before the previous reply is the last of a pipeline.
+            let wasAlone = queue.isEmpty && pending.time >= lastReplyTime
+            if hasKey, wasAlone, !pending.isBlocked { runs.note(pending) }
         }
+        lastReplyTime = moment.time
         recorder.finish(pending, with: reply, marks: state.marks, at: moment, into: &records)
     }
 

@@ -50,6 +50,8 @@ struct Flow {
     private var synTime: UInt64 = 0
     /// SYN to SYN-ACK in nanoseconds; 0 for not seen.
     private(set) var handshakeTime: UInt64 = 0
+    /// SYN to the ACK that completes the handshake, in nanoseconds; 0 for not seen.
+    private(set) var roundTripTime: UInt64 = 0
     /// The direction that sent the first FIN or RST.
     private(set) var closingDirection: Int?
     /// Whether a RST came before any FIN.
@@ -144,6 +146,12 @@ struct Flow {
         client.noteHandshake()
     }
 
+    /// Notes an ACK from an end that has sent no data yet.
+    mutating func noteAcknowledgement(_ direction: Int, at time: UInt64) {
+        let endsHandshake = roundTripTime == 0 && handshakeTime > 0 && direction == clientDirection
+        if endsHandshake, time > synTime { roundTripTime = time - synTime }
+    }
+
     /// Notes a FIN or RST; the first one determines who closed the connection, and when.
     fileprivate mutating func noteEnd(by segment: Segment, direction: Int, at time: UInt64) {
         if segment.isReset {
@@ -217,6 +225,16 @@ extension UnsafeMutablePointer<Flow> {
         let isFirstSeen = directions[0].isSeen || pointee.closingDirection == 0
         let isSecondSeen = directions[1].isSeen || pointee.closingDirection == 1
         return isFirstSeen && isSecondSeen
+    }
+
+    /// Whether the segment that a direction resent for the longest time arrived in the end, at its full size.
+    func hasResentSegmentArrived(from direction: Int) -> Bool {
+        guard let resent = directions[direction].lastFullRetransmission else { return false }
+        let receiver = directions[direction ^ 1]
+        if receiver.hasAcknowledged, !receiver.acknowledgedArrived.isBefore(resent.end) { return true }
+        // A receiver that has closed its socket in the meantime replies with a RST, within a round trip.
+        let maxRoundTrip: UInt64 = 200_000_000
+        return pointee.resetDirection == direction ^ 1 && pointee.lastTime &- resent.time < maxRoundTrip
     }
 
     /// Whether the segment is the SYN of another connection between the same ends.
@@ -365,9 +383,11 @@ extension UnsafeMutablePointer<Flow> {
         endPendingRequests(at: end, into: &records)
 
         let lastRefused = pointee.client.matcher.lastRefusedCommand.map { records.clients.name($0) }
+        let run = pointee.client.matcher.runs.longest
+        let runCommand = run.count > 1 ? records.clients.name(run.command) : nil
         // Timestamps may be out of order, but a range must not end before it starts.
         let capturedPeriod = records.start...Swift.max(records.start, end)
-        records.flows.add(self, during: capturedPeriod, lastRefused: lastRefused)
+        records.flows.add(self, during: capturedPeriod, lastRefused: lastRefused, runCommand: runCommand)
         closeSessions(endedOpen: endedOpen, at: end, into: &records)
     }
 

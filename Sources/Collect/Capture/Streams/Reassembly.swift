@@ -64,7 +64,11 @@ struct Reassembly {
         half.pointee.acknowledgedArrived = segment.acknowledged
         half.pointee.acknowledged = segment.acknowledged
         half.pointee.lastTime = time
-        guard length > 0, let payload = segment.payload else { return false }
+        guard length > 0, let payload = segment.payload else {
+            if half.pointee.bytes == 0 { flow.pointee.noteAcknowledgement(direction, at: time) }
+            return false
+        }
+        half.pointee.largestSegment = max(half.pointee.largestSegment, length)
         half.pointee.next &+= UInt32(truncatingIfNeeded: length)
         half.pointee.bytes &+= length
         let moment = flow.moment(time, frame: frame, direction: direction, acknowledged: segment.acknowledged)
@@ -308,6 +312,7 @@ struct Reassembly {
             half.pointee.acknowledged = held.acknowledged
         }
         half.pointee.lastTime = held.time
+        half.pointee.largestSegment = max(half.pointee.largestSegment, held.length)
         let known = half.pointee.next.offset(from: held.sequence)
         if known < held.length {
             let fresh = max(0, held.captured - known)

@@ -16,6 +16,7 @@ struct StreamDirection {
     var packets = 0
     /// Payload bytes in order, each counted once.
     var bytes = 0
+    var largestSegment = 0
     var retransmissions = 0
     var outOfOrder = 0
     var duplicates = 0
@@ -34,10 +35,13 @@ struct StreamDirection {
     private var repeated: UInt32 = 0
     private var repeatedSince: UInt64 = 0
     private var repeatedFrame = 0
+    private var repeatedBytes = 0
     private(set) var longestRetransmission: UInt64 = 0
     /// The frame at which that longest period began; 0 for none.
     private(set) var longestRetransmissionFrame = 0
     private(set) var longestRetransmissionBytes = 0
+    /// The sequence number after the last segment of that period, and its time; nil if it was smaller than the first.
+    private(set) var lastFullRetransmission: (end: UInt32, time: UInt64)?
     /// Since when its window is zero, or 0; and the longest time that it was, in nanoseconds.
     private(set) var zeroWindowSince: UInt64 = 0
     private(set) var longestZeroWindow: UInt64 = 0
@@ -49,11 +53,14 @@ struct StreamDirection {
             repeated = segment.sequence
             repeatedSince = segment.time
             repeatedFrame = segment.frame
+            repeatedBytes = segment.length
         }
         if segment.time > repeatedSince, segment.time - repeatedSince > longestRetransmission {
             longestRetransmission = segment.time - repeatedSince
             longestRetransmissionBytes = segment.length
             longestRetransmissionFrame = repeatedFrame
+            let end = segment.sequence &+ UInt32(truncatingIfNeeded: segment.length)
+            lastFullRetransmission = segment.length < repeatedBytes ? nil : (end, segment.time)
         }
     }
 

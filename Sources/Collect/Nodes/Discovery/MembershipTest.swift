@@ -66,13 +66,15 @@ struct MembershipTest {
 
     /// Whether a lone node looks like a member that lost its nodes.conf, and has no replica or data to prove that.
     ///
-    /// Such a node has no slots and epoch 0, and started after the last pong of a lost member. It has also been pinged,
-    /// unlike a node that is merely new: nodes drop an address when another ID replies to their ping there.
+    /// Such a node has epoch 0, and started after the last pong of a lost member. It has also been pinged, unlike a node
+    /// that is merely new: nodes drop an address when another ID replies to their ping there. Its only slots are those
+    /// that it has claimed for the keys of its data file.
     private func showsSignsOfSuccessor(_ node: NodeSample) -> Bool {
         guard let cluster = node.clusterInfo, let ownLine = node.nodes?.myself else { return false }
         let wasPinged = cluster.messagesReceived > 0
         let hasInitialEpoch = cluster.currentEpoch == nil || cluster.currentEpoch == 0
-        guard wasPinged, hasInitialEpoch, ownLine.slots.isEmpty else { return false }
+        let keys = node.info?.databases.values.reduce(0) { $0.plus($1) } ?? 0
+        guard wasPinged, hasInitialEpoch, ownLine.slots.count <= keys else { return false }
 
         guard let now = node.clockMilliseconds, let uptime = node.info?.integer("uptime_in_seconds") else {
             return false

@@ -49,7 +49,7 @@ enum LogPatterns {
     private static let summaries = [
         "Fatal: can't update cluster config", "Cluster config updated even", "Error downloading RDB",
         "Error reading sync metadata", "RDB download failure", " did not re", "save the DB, can't exit",
-        "Fatal error loading the DB, check",
+        "Fatal error loading the DB, check", "Aborting rdb channel sync", "Aborting dual channel sync",
     ]
 
     private static let prefixes = [

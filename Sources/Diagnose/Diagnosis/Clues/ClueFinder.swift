@@ -29,13 +29,21 @@ struct ClueFinder {
     static func addClues(to problems: inout [Problem], from store: FactStore, labels: NodeLabels) throws {
         var listed: Set<Clue> = []
         let errors = problems.filter { $0.severity >= .error }
+        let all = problems.flatMap { $0.findings + $0.consequences }
         for (index, problem) in problems.enumerated() where problem.isUnexplained && problem.severity >= .warning {
-            let others = problems.filter { !$0.isUnexplained && !$0.isAdvisory }
+            let rivalIDs = problem.findings.flatMap(\.possibleCauseIDs)
+            let rivals = all.filter { rivalIDs.contains($0.id) }.map(\.rule.id).withoutDuplicates
+            let others = problems.filter { !$0.isUnexplained && !$0.isAdvisory && !rivals.contains($0.rule.id) }
+            let language = problem.rule.language
             let clues = try store.read { db in
-                try ClueFinder(db: db, labels: labels, language: problem.rule.language, shown: errors + [problem])
+                try ClueFinder(db: db, labels: labels, language: language, shown: errors + [problem])
                     .clues(for: problem, beside: others)
             }
-            problems[index].clues = selection(of: clues.filter { !listed.contains($0) })
+            let text = language.localized("Possible causes, without evidence of a link: \(language.list(rivals))")
+            let possible = rivals.isEmpty ? [] : [Clue(.finding, text: text)]
+            problems[index].clues = Array(
+                (possible + selection(of: clues.filter { !listed.contains($0) })).prefix(Clue.limit)
+            )
             listed.formUnion(clues)
         }
     }

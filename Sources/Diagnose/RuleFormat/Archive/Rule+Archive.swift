@@ -9,6 +9,7 @@ extension Rule: Archivable {
         archive.transfer(&self, fields: \.cause, \.isSymptom, \.isProvedByFiles, \.predictsStartup)
         archive.transfer(&self, fields: \.evidence, \.fixes, \.applies, \.tables, \.cases, \.explain, \.isFallback)
         archive.transfer(&self, fields: \.blocks, \.warnsOfDataLoss, \.obstacles)
+        archive.transfer(&self, fields: \.basis, \.restsOn, \.mayCause, \.neededWitnesses)
         archive.transfer(&self, fields: \.falsePositives, \.references, \.words, \.fixKind)
     }
 }
@@ -29,6 +30,7 @@ extension RuleCase: Archivable {
         archive.transfer(&self, fields: \.harm, \.clientEffect, \.topology, \.key, \.subjects, \.confirmMilliseconds)
         archive.transfer(&self, fields: \.message, \.impact, \.breaks, \.symptomOf, \.isSuspect, \.explains, \.topics)
         archive.transfer(&self, fields: \.evidence, \.fixes, \.fixKind, \.cause, \.blocks, \.isSymptom)
+        archive.transfer(&self, fields: \.basis, \.restsOn, \.mayCause)
     }
 }
 
@@ -36,6 +38,14 @@ extension RuleTexts: Archivable {
     package static var blank: Self { RuleTexts() }
     package mutating func transfer(with archive: inout RuleArchive) {
         archive.transfer(&self, fields: \.title, \.message, \.cause, \.impact, \.explain, \.fixes, \.words, \.cases)
+        archive.transfer(&self, fields: \.restsOn)
+    }
+}
+
+extension Dependencies: Archivable {
+    package static var blank: Self { Dependencies(needs: [:]) }
+    package mutating func transfer(with archive: inout RuleArchive) {
+        self = Dependencies(needs: archive.transfer(needs), witnesses: archive.transfer(witnesses))
     }
 }
 
@@ -111,6 +121,8 @@ extension Severity: Archivable {}
 extension Risk: Archivable {}
 extension FixKind: Archivable {}
 extension Harm: Archivable {}
+extension Basis: Archivable {}
+extension WitnessKind: Archivable {}
 extension BlockedWork: Archivable {}
 extension ClientEffect: Archivable {}
 extension Topology: Archivable {}

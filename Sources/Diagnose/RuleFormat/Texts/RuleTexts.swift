@@ -3,6 +3,7 @@ package struct RuleTexts: Sendable, Hashable {
     package var title: String?
     package var message: String?
     package var cause: String?
+    package var restsOn: String?
     package var impact: String?
     package var explain: String?
     /// The titles and the texts of advice under `fix`, in their order.
@@ -37,6 +38,7 @@ extension Rule {
         rule.title = texts.title ?? title
         rule.message = texts.message ?? message
         rule.cause = texts.cause ?? cause
+        rule.restsOn = texts.restsOn ?? restsOn
         rule.impact = texts.impact ?? impact
         rule.explain = texts.explain ?? explain
         rule.words.merge(texts.words) { $0.merging($1) { $1 } }
@@ -46,6 +48,7 @@ extension Rule {
             rule.cases[index].title = texts.title ?? original.title
             rule.cases[index].message = texts.message ?? original.message
             rule.cases[index].cause = texts.cause ?? original.cause
+            rule.cases[index].restsOn = texts.restsOn ?? original.restsOn
             rule.cases[index].impact = texts.impact ?? original.impact
             rule.cases[index].fixes = original.fixes.map(texts.translate)
         }

@@ -2,7 +2,7 @@ import UserText
 
 /// Reads a file of texts: a mapping of rule names to title, message, impact, explain and fix.
 package enum TextsReader {
-    private static let caseKeys = ["title", "message", "cause", "impact", "fix"]
+    private static let caseKeys = ["title", "message", "cause", "rests_on", "impact", "fix"]
     private static let keys = caseKeys + ["explain", "words", "cases"]
 
     /// - Parameter file: the file name used in messages; it determines the language.
@@ -43,6 +43,7 @@ package enum TextsReader {
         result.title = map.optionalString("title")
         result.message = map.optionalString("message")
         result.cause = map.optionalString("cause")
+        result.restsOn = map.optionalString("rests_on")
         result.impact = map.optionalString("impact")
         result.explain = map.optionalString("explain")
         result.fixes = map.strings("fix")

@@ -1,7 +1,7 @@
 import RuleFormat
 import UserText
 
-/// `explains`, `breaks` and `symptom_of`: names that exist, each once, and no rule that explains itself.
+/// `explains`, `breaks`, `may_cause` and `symptom_of`: names that exist, each once, and no rule that explains itself.
 enum GraphCheck {
     static func problems(_ file: RuleFile, graph: RuleGraph, dependencies: Dependencies) -> [RuleFileError] {
         let rule = file.rule
@@ -9,6 +9,13 @@ enum GraphCheck {
             let functions = dependencies.needs.keys.sorted()
             return names(variant.rule.explains, key: "explains", kind: "rule", among: graph.ids, file: variant)
                 + names(variant.rule.breaks, key: "breaks", kind: "function", among: functions, file: variant)
+                + names(
+                    variant.rule.mayCause,
+                    key: "may_cause",
+                    kind: "function or rule",
+                    among: functions + graph.ids,
+                    file: variant
+                )
                 + names(variant.rule.symptomOf, key: "symptom_of", kind: "function", among: functions, file: variant)
         }
         guard problems.isEmpty, let cycle = graph.cycle(through: rule.id) else { return problems }
@@ -27,7 +34,7 @@ enum GraphCheck {
             if known.contains(name) { return nil }
             let hint =
                 didYouMean(name, among: known).map { ", did you mean '\($0)'?" }
-                ?? (kind == "rule" ? "" : "; expected one of \(known.joined(separator: ", "))")
+                ?? (kind != "function" ? "" : "; expected one of \(known.joined(separator: ", "))")
             return file.source.problem(path, message: "there is no \(kind) '\(name)'\(hint)")
         }
     }

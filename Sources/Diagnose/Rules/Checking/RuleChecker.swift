@@ -29,6 +29,7 @@ package final class RuleChecker {
     package func problems(in file: RuleFile) throws -> [RuleFileError] {
         var problems =
             GraphCheck.problems(file, graph: graph, dependencies: dependencies) + QueryCheck.unusedParameters(file)
+            + BasisCheck.undeclaredCases(file)
         for table in file.rule.tables where FactCatalogue.table(named: table.name) != nil {
             problems.append(
                 file.source.problem(
@@ -50,18 +51,21 @@ package final class RuleChecker {
         problems += try TestCheck.problems(file, columns: columns, bench: bench)
         problems += TemplateCheck.problems(inWordsOf: file, statements: statements)
 
-        // Only tests can show which query selects which case.
-        let tests = file.rule.cases.isEmpty ? [] : file.tests
+        // Only tests can show which query selects which case, and which severities its rows have.
+        let tests = file.rule.cases.isEmpty && !file.rule.isInference ? [] : file.tests
         let rows = tests.flatMap { test in (try? bench.with(test.given) { try bench.rows(test, of: file.rule) }) ?? [] }
         for (query, statement) in zip(file.queries, statements) {
             problems += QueryCheck.problems(query, statement: statement)
-            var names = Set(rows.filter { $0.queryName == query.rule.queryName }.map { $0[Rule.caseColumn]?.text })
+            let own = rows.filter { $0.queryName == query.rule.queryName }
+            var names = Set(own.map { $0[Rule.caseColumn]?.text })
             if !statement.columns.contains(Rule.caseColumn) { names = [nil] }
             for name in names {
                 let variant = query.applying(name)
                 problems += CommandCheck.problems(variant, procedures: procedures.keys.sorted())
                 problems += CommandCheck.missingColumns(variant, columns: statement.columns, procedures: procedures)
                 problems += TemplateCheck.problems(variant, statement: statement)
+                let findings = own.filter { ($0[Rule.caseColumn]?.text == name) || names == [nil] }
+                problems += BasisCheck.problems(variant, rows: findings)
             }
         }
         problems += TestCheck.caseProblems(file, rows: rows)

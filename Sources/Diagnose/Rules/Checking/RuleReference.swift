@@ -26,6 +26,7 @@ package enum RuleReference {
         var text = "\n### \(rule.id)\n\n**\(rule.title).**"
         text += rule.impact.isEmpty ? "\n\n" : " \(generic(rule.impact))\n\n"
         text += rule.explain.split(separator: "\n").joined(separator: "\n") + "\n"
+        if let restsOn = rule.restsOn { text += "\nThe finding is inferred from \(generic(restsOn)).\n" }
         if !rule.allParameters.isEmpty {
             text += "\nParameters:\n\n"
             for parameter in rule.allParameters {
@@ -37,7 +38,8 @@ package enum RuleReference {
             text += "\nNot to be confused with:\n\n" + rule.falsePositives.map { "- \(line($0))\n" }.joined()
         }
         let lists = [
-            ("Cases", rule.cases.map(\.name)), ("Breaks", rule.breaks), ("Symptom of", rule.symptomOf),
+            ("Cases", rule.cases.map(\.name)), ("Breaks", rule.breaks), ("May cause", rule.mayCause),
+            ("Symptom of", rule.symptomOf),
         ]
         for (label, names) in lists where !names.isEmpty { text += "\n\(label): \(names.joined(separator: ", "))\n" }
         if !rule.explains.isEmpty {

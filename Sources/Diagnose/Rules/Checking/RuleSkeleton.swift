@@ -8,6 +8,8 @@ package enum RuleSkeleton {
             title: A node responds slowly
             # One of critical, error, warning and notice.
             severity: warning
+            # One of observation, inference and inferred_cause; the last two need rests_on.
+            basis: observation
             # The columns that identify a finding across scans.
             key: [node]
             # The columns that name what the finding is about, each with its kind, such as node, shard or slots.

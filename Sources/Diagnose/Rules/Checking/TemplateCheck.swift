@@ -52,6 +52,7 @@ struct TemplateCheck {
         }
         checkTemplate(rule.message, path: "message")
         if let cause = rule.cause { checkTemplate(cause, path: "cause") }
+        if let restsOn = rule.restsOn { checkTemplate(restsOn, path: "rests_on") }
         checkTemplate(rule.impact, path: "impact")
         for (index, topic) in rule.topics.enumerated() { checkTemplate(topic, path: "topics.\(index)") }
         for (index, evidence) in rule.evidence.enumerated() {

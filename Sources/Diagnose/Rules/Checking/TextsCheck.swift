@@ -39,6 +39,7 @@ package struct TextsCheck {
         var own = RuleCase(name)
         own.title = rule.title
         own.cause = rule.cause
+        own.restsOn = rule.restsOn
         own.fixes = rule.fixes
         own.message = rule.message.isEmpty ? nil : rule.message
         own.impact = rule.impact.isEmpty ? nil : rule.impact
@@ -66,6 +67,7 @@ package struct TextsCheck {
         compare(texts.title, original: original.title, path: "\(name).title")
         compare(texts.message, original: original.message, path: "\(name).message")
         compare(texts.cause, original: original.cause, path: "\(name).cause")
+        compare(texts.restsOn, original: original.restsOn, path: "\(name).rests_on")
         compare(texts.impact, original: original.impact, path: "\(name).impact")
         let fixes = original.fixes?.flatMap(\.texts) ?? []
         guard texts.fixes.count == fixes.count else {

@@ -155,7 +155,8 @@ package struct CaptureOverview: Sendable {
                 """
                 SELECT command, calls, replies, errors, request_bytes, reply_bytes, mean_us, p50_us, p99_us, max_us,
                     max_frame, calls AS requests, request_bytes + reply_bytes AS bytes,
-                    (SELECT total(c.mean_us * c.timed) FROM traffic_command AS c WHERE c.command = t.command) AS total_us
+                    (SELECT total(c.mean_us * c.timed) FROM traffic_command AS c WHERE c.command = t.command) AS total_us,
+                    (SELECT sum(c.misses) FROM traffic_command AS c WHERE c.command = t.command AND NOT c.writes) AS misses
                 FROM traffic_total AS t
                 """
             )

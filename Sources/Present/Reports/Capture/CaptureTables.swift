@@ -59,11 +59,15 @@ struct CaptureTables {
     private var commands: CaptureTable? {
         let commands = shown(overview.commands).map { command in
             let percentiles = ["p50_us", "p99_us"].map { Self.duration(microseconds: command.real($0)) }
-            return [command.text("command")] + load(command) + percentiles
+            let (misses, replies) = (command.number("misses"), command.number("replies"))
+            let missShare = misses > 0 && replies > 0 ? "\(max(1, misses * 100 / replies))%" : ""
+            return [command.text("command")] + load(command) + percentiles + [missShare]
         }
-        let others = overview.otherTraffic.map { ["(\($0.text("kind")))", "", bytes($0), "", "", ""] }
+        let others = overview.otherTraffic.map { ["(\($0.text("kind")))", "", bytes($0), "", "", "", ""] }
         return CaptureTable(
-            columns: [.text(language.localized("command"))] + loadColumns + [.number("p50"), .number("p99")],
+            columns: [.text(language.localized("command"))] + loadColumns + [
+                .number("p50"), .number("p99"), .number(language.localized("misses")),
+            ],
             rows: commands + others
         )
     }

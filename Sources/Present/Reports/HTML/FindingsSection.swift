@@ -57,8 +57,9 @@ struct FindingsSection {
     private func article(_ problem: Problem) -> String {
         guard let first = problem.findings.first else { return "" }
         let severity = problem.severity.rawValue
+        let basis = first.basisText(in: language).map { "<p>\(HTML.text($0))</p>" } ?? ""
         var body = """
-            \(evidence(first))\(others(problem.findings.dropFirst()))\(clues(problem))
+            \(evidence(first))\(others(problem.findings.dropFirst()))\(basis)\(clues(problem))
             <p><strong>\(language.localized("Impact:"))</strong> \(HTML.text(first.impact))</p>
             \(remedy(problem))
             \(consequences(problem))
@@ -156,10 +157,11 @@ struct FindingsSection {
         let list = problem.consequences.sorted { ($1.severity, $0.rule.id) < ($0.severity, $1.rule.id) }.prefix(
             Self.maxCount
         ).map { finding in
-            """
-            <li><span class="label \(finding.severity.rawValue)">\(language.name(of: finding.severity))</span> \
-            \(HTML.text(finding.message)) <code class="rule">\(HTML.text(finding.rule.id))</code></li>
-            """
+            let witness = finding.witness.map { language.localized(" (\($0.text(in: language)))") } ?? ""
+            return """
+                <li><span class="label \(finding.severity.rawValue)">\(language.name(of: finding.severity))</span> \
+                \(HTML.text(finding.message + witness)) <code class="rule">\(HTML.text(finding.rule.id))</code></li>
+                """
         }
         return """
             <details open class="consequences"><summary>\(language.consequences(problem.consequences.count))</summary>\

@@ -126,6 +126,9 @@ package enum JSONReport {
             "message": .string(finding.message),
             "observation": .string(finding.observation),
             "cause": finding.cause.map { .string($0) } ?? .null,
+            "basis": .string((finding.rule.basis ?? .observation).rawValue),
+            "restsOn": finding.restsOn.map { .string($0) } ?? .null,
+            "over": .bool(finding.isOver),
             "impact": .string(finding.impact),
             "nodes": .strings(finding.nodes.map(\.text)),
             "key": .facts(finding.key),
@@ -134,6 +137,10 @@ package enum JSONReport {
                 finding.evidence.map { ["source": .string($0.source), "text": .string($0.text)] }
             ),
             "causedBy": finding.causedBy.map { .string($0) } ?? .null,
+            "witness": finding.witness.map {
+                ["kind": .string($0.name), "text": .string($0.text(in: finding.rule.language))]
+            } ?? .null,
+            "possibleCauses": .strings(finding.possibleCauseIDs),
             "causes": .strings(finding.consequenceIDs),
             "muted": .bool(finding.isMuted),
             "mutedBecause": finding.muteReason.map { .string($0) } ?? .null,

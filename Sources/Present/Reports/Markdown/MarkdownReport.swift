@@ -46,12 +46,16 @@ package struct MarkdownReport {
 
     private var summary: String {
         let cluster = report.diagnosis.cluster
-        let head = language.localized("| nodes | responded | masters | replicas | slots served | state |")
+        let isCluster = cluster.topology == .cluster
+        let head =
+            isCluster
+            ? language.localized("| nodes | responded | masters | replicas | slots served | state |")
+            : language.localized("| nodes | responded | masters | replicas | Sentinels | state |")
         return """
             \(head)
             |---|---|---|---|---|---|
             | \(cluster.nodes) | \(cluster.reachable + cluster.refusing) | \(cluster.masters) | \(cluster.replicas) \
-            | \(cluster.slotsServed)/16384 | \(Markdown.escaped(cluster.state)) |
+            | \(isCluster ? "\(cluster.slotsServed)/16384" : "\(cluster.sentinels)") | \(Markdown.escaped(cluster.state)) |
             """
     }
 
@@ -67,6 +71,7 @@ package struct MarkdownReport {
         var blocks = ["## \(Markdown.escaped(heading))", list(statements.map(\.text))]
         let evidence = statements.flatMap(\.evidence).withoutDuplicates.map { "\($0.source): \($0.text)" }
         if !evidence.isEmpty { blocks.append(Markdown.code(evidence.joined(separator: "\n"))) }
+        if let basis = outline.basis { blocks.append(Markdown.escaped(basis)) }
         if !outline.clues.isEmpty { blocks += [language.cluesIntroduction, list(outline.clues)] }
         if let impact = outline.impact {
             blocks.append("**\(language.localized("Impact:"))** \(Markdown.escaped(impact))")
@@ -88,7 +93,8 @@ package struct MarkdownReport {
     private func items(for consequence: ProblemOutline.Consequence) -> [String] {
         let name = name(of: consequence.rule, severity: consequence.severity)
         let texts = consequence.messages.isEmpty ? Array(consequence.extents.prefix(1)) : consequence.messages
-        return texts.isEmpty ? [name] : texts.map { "\(name): \($0)" }
+        let witness = consequence.witness.map { language.localized(" (\($0))") } ?? ""
+        return (texts.isEmpty ? [name] : texts.map { "\(name): \($0)" }).map { $0 + witness }
     }
 
     private func notices(_ outlines: [ProblemOutline]) -> [String] {

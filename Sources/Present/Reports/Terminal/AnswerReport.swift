@@ -50,7 +50,7 @@ package struct AnswerReport {
     private var verdict: String? {
         if let cause = answer.causes(.confirmed).first {
             guard cause.summary == nil, let problem = problems(of: cause).first else { return cause.summary }
-            let sentences = style.language.explanation(titled: problem.rule.title, isKnown: !problem.isUnexplained)
+            let sentences = style.language.explanation(titled: problem.rule.title, of: problem)
             return style.language.sentences(sentences.map(style.language.addingFullStop))
         }
         guard answer.complaint.symptom.measures == .load, let busiest = answer.load.first, answer.coversAllNodes,

@@ -28,6 +28,7 @@ package struct ProblemBlock {
         for statement in outline.statements {
             text += line(statement.text, indent: 2) + evidence(statement.evidence)
         }
+        if let basis = outline.basis { text += line(basis, indent: 2) }
         text += clues
         if let impact = outline.impact { text += entry(style.localized("impact"), text: impact) }
         return text + remedy + consequences
@@ -97,8 +98,9 @@ package struct ProblemBlock {
             let name = "\(style.label(consequence.severity)) \(TerminalText.clean(consequence.rule))"
             let start = "  \(isLast ? style.corner : style.branch) \(name)   \(label)"
             let endings = consequence.messages.isEmpty ? consequence.extents.map { style.localized(" (\($0))") } : []
+            let details = consequence.messages + [consequence.witness].compactMap(\.self)
             return start + (firstFitting(endings, after: start) ?? "") + "\n"
-                + consequence.messages.map { line($0, indent: 6, trunk: !isLast) }.joined()
+                + details.map { line($0, indent: 6, trunk: !isLast) }.joined()
         }.joined()
     }
 

@@ -38,7 +38,7 @@ package struct RuleText {
         text += section(style.localized("Cases"), items: listed(rule.cases.map(\.name)))
         text += section(
             style.localized("Affects"),
-            items: listed(rule.breaks)
+            items: listed(rule.breaks + rule.mayCause)
         )
         text += section(
             style.localized("Can be caused by a failure of"),

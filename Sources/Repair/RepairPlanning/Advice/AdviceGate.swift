@@ -29,9 +29,16 @@ struct AdviceGate {
         guard !advice.isEmpty else { return [] }
         // A finding does not block its own remedy.
         gate.state.blockers = facts.examination.diagnosis.blockers.filter { $0.rule.id != finding?.rule.id }
-        return advice.reduce(into: warnings(finding).map { Instruction($0) }) { steps, instruction in
+        let steps = advice.reduce(into: warnings(finding).map { Instruction($0) }) { steps, instruction in
             steps.append(render(instruction, for: finding, followsDanger: steps.contains { $0.risk == .destructive }))
         }
+        guard finding?.rule.isInference == true, steps.contains(where: { $0.risk == .destructive }) else {
+            return steps
+        }
+        let omission = facts.language.localized(
+            "Steps that may lose data are left out, because the cause is only inferred. Confirm the cause first."
+        )
+        return steps.filter { $0.risk != .destructive } + [Instruction(omission)]
     }
 
     private mutating func render(_ instruction: Instruction, for finding: Finding?, followsDanger: Bool) -> Instruction

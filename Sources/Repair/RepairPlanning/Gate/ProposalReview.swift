@@ -36,6 +36,9 @@ struct ProposalReview {
             let verdict = verdictOnIntent(of: option.steps)
             // Limits are deliberate, so no repair removes one.
             if verdict.relaxations.contains(.removesLimit) { continue }
+            if finding.rule.isInference, option.steps.contains(where: { gate.evaluate($0).risk == .destructive }) {
+                continue
+            }
             if let refusal = verdict.refusal {
                 if index == 0 { result.advice.append(refusal.text(in: examination.language)) }
                 continue
@@ -69,7 +72,7 @@ struct ProposalReview {
         let mayLockOut =
             hasCommands && steps.contains(where: mayChangeAccess) || steps.contains(where: introducesPassword)
         let isOptional =
-            finding.rule.fixKind == .choice || notices.contains(finding.id) || mayLockOut
+            finding.rule.fixKind == .choice || finding.rule.isInference || notices.contains(finding.id) || mayLockOut
             || !verdictOnIntent(of: steps).relaxations.isEmpty
         return isOptional ? RepairOption(steps: steps) : nil
     }

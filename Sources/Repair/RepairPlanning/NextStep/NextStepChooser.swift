@@ -117,7 +117,7 @@ struct NextStepChooser {
 
     /// Whether the problem is an event in the past, which no step can end.
     private func isOver(_ problem: Problem) -> Bool {
-        problem.rule.harm == .loss || problem.findings.allSatisfy(examination.isPastExit)
+        problem.isOver || problem.rule.harm == .loss || problem.findings.allSatisfy(examination.isPastExit)
     }
 
     /// The step for the root cause of a problem, unless a safe repair serves clients despite that cause.
@@ -142,7 +142,7 @@ struct NextStepChooser {
         if let choice = choice(among: causes) { return choice }
         if plan.addresses(causes + findings.filter(\.affectsClients)) { return apply(plan) }
         if mayEndByItself, let waitForRecovery { return waitForRecovery }
-        return causes.first.map(manualStep)
+        return examination.evidenceStep(for: problem) ?? causes.first.map(manualStep)
     }
 
     /// The request, unless it would work around a cause that can be removed.

@@ -45,13 +45,6 @@ enum ClientFaults {
             steps: [.load(.other, every: 0.2, ["EVAL", HeavyWork.script(milliseconds: 100), "0"])]
         ),
         LabFault(
-            "slowlog-off",
-            rule: "clients/slowlog-off",
-            summary: "no node logs slow commands",
-            at: .all,
-            steps: [.set(.all, name: "slowlog-log-slower-than", to: "-1")]
-        ),
-        LabFault(
             "big-key",
             rule: "clients/big-key",
             summary: "one list has 600,000 elements (detection requires the key size statistics of Redis 8)",

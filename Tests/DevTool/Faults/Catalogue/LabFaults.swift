@@ -7,7 +7,7 @@ enum LabFaults {
     private static let groups = [
         PracticeFaults.all, BasicFaults.all, SingleSettingFaults.all, TopologyFaults.all, NodeFileFaults.all,
         SlotFaults.all, ReplicationFaults.all, SecurityFaults.all, SecurityFaults.settings, NetworkFaults.all,
-        PersistenceFaults.all, PersistenceFaults.memory, ClientFaults.all, LoadFaults.all, LoadFaults.operations,
+        PersistenceFaults.all, PersistenceFaults.memory, ClientFaults.all, LoadFaults.all,
         HostFaults.all,
     ]
 }

@@ -66,15 +66,4 @@ enum LoadFaults {
             ] + HeavyWork.hugeKey + [.send(.master, "PEXPIRE", "{key}", "500")]
         ),
     ]
-
-    static let operations: [LabFault] = [
-        LabFault(
-            "takeover-used",
-            rule: "operations/takeover-used",
-            summary: "a replica replaced its master without an election (CLUSTER FAILOVER TAKEOVER)",
-            at: .replica,
-            settles: 4,
-            steps: [.send(.replica, "CLUSTER", "FAILOVER", "TAKEOVER")]
-        )
-    ]
 }

@@ -54,8 +54,7 @@ extension RealClusters {
                     try cluster.linkStatus(of: shard.master, password: password) == "up"
                 }
                 let after = try await cluster.scan(password: password)
-                #expect(after.report.subjects(of: "operations/takeover-used") == [shard.replicas[0].name])
-                #expect(after.report.findings.count == 1, "\(after.report.findings)")
+                #expect(after.report.findings.isEmpty, "\(after.report.findings)")
             }
         }
 

@@ -83,10 +83,10 @@ extension RealClusters {
         func untrusted() async throws {
             let directory = try TemporaryDirectory("settings")
             defer { directory.remove() }
-            let stock = try ProjectDirectory.url().appending(path: "rules/clients/slowlog-off.yaml")
+            let stock = try ProjectDirectory.url().appending(path: "rules/replication/replica-writable.yaml")
             mkdir(directory.file("ours"), 0o700)
             try directory.write(String(contentsOf: stock, encoding: .utf8), to: "ours/planted.yaml")
-            try directory.write("rules: [ours]\nignore: [clients/slowlog-off]\n", to: ".rcdoctor.yaml")
+            try directory.write("rules: [ours]\nignore: [replication/replica-writable]\n", to: ".rcdoctor.yaml")
             func listRules(options: String = "") async throws -> ProcessRun {
                 let command = "cd \"$0\" && exec \"$1\" rules list \(options)"
                 let arguments = ["-c", command, directory.path, try BuiltBinary.path()]
@@ -95,12 +95,12 @@ extension RealClusters {
             }
             let own = try await listRules()
             #expect(!own.output.contains("ours/planted"))
-            #expect(!own.output.contains("clients/slowlog-off"))
+            #expect(!own.output.contains("replication/replica-writable"))
             #expect(own.errors.contains("--config"))
 
             try #require(chown(directory.file(".rcdoctor.yaml"), 65_534, 65_534) == 0)
             let foreign = try await listRules()
-            #expect(foreign.output.contains("clients/slowlog-off"))
+            #expect(foreign.output.contains("replication/replica-writable"))
             #expect(foreign.errors.contains("another user owns it"))
             #expect(try await listRules(options: "--config .rcdoctor.yaml").output.contains("ours/planted"))
         }

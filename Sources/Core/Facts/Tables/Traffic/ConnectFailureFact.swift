@@ -33,4 +33,6 @@ package struct ConnectFailureFact: Fact {
     package var isBus: Bool
     /// Client address of that member.
     package var node: AddressText?
+    /// 1 if a later connection was established.
+    package var isOver: Bool?
 }

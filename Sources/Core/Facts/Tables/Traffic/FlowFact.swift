@@ -4,6 +4,7 @@ package struct FlowFact: Fact {
     static let columnNames: ColumnNames = [
         \.protocolVersion: "protocol",
         \.handshakeMilliseconds: "handshake_ms",
+        \.roundTrip: "round_trip_ms",
         \.isOneSided: "one_sided",
         \.clientUnheard: "client_unheard_s",
         \.serverUnheard: "server_unheard_s",
@@ -142,4 +143,20 @@ package struct FlowFact: Fact {
     package var tlsTotalMicroseconds: Double?
     /// The longest of those waits, microseconds.
     package var tlsMaximum: Double?
+    /// 1 if the segment of unheard_bytes arrived in the end: it was acknowledged, or answered with a RST.
+    package var unheardArrived: Bool?
+    /// Payload of the client's largest segment.
+    package var largestClientSegment: Int?
+    /// The same for the server.
+    package var largestServerSegment: Int?
+    /// SYN to the end of the handshake, milliseconds: a whole round trip, wherever the capture was taken.
+    package var roundTrip: Double?
+    /// Requests in the longest run of one command for keys in which each waited for the reply to the one before.
+    package var runRequests: Int?
+    /// The command of that run.
+    package var runCommand: PublicText?
+    /// Seconds from its first request to its last.
+    package var runSeconds: Double?
+    /// Frame of its first request.
+    package var runFrame: Int?
 }

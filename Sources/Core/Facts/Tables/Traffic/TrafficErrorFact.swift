@@ -40,4 +40,6 @@ package struct TrafficErrorFact: Fact {
     package var user: UserNameText?
     /// The first sentence of the text, up to any word that may be user data.
     package var message: PublicText?
+    /// 1 if later requests have succeeded that the cause of this error would have prevented.
+    package var isOver: Bool?
 }

@@ -29,4 +29,6 @@ package struct TrafficLoginFact: Fact {
     package var stream: Int
     /// Seconds from the first to the last.
     package var seconds: Double
+    /// 1 if a later connection got further.
+    package var isOver: Bool?
 }

@@ -7,8 +7,8 @@ package struct TrafficPatternFact: Fact {
     /// Address of the node.
     package var node: AddressText
     /// behind_blocking, abandons_blocking, abandons_pipeline, reads_while_muted, malformed_request, reads_from_now,
-    /// forged_reset, open_transaction, split_request, expiry_in_past, expiry_in_ms, names_user, misses_elsewhere or
-    /// refills.
+    /// forged_reset, open_transaction, split_request, expiry_in_past, expiry_in_ms, names_user, misses_elsewhere,
+    /// refills or unheard_publish.
     package var accessPattern: PublicText
     /// Occurrences; in long captures, only a sample of the keys is followed.
     package var count: Int

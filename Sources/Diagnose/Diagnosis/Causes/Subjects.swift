@@ -20,10 +20,13 @@ package struct Subjects: Sendable, Hashable {
     package private(set) var slots: SlotSet?
     private var client: String?
     /// Settings or error codes; empty if the finding is not limited to any.
-    private let topics: Set<Substring>
+    let topics: Set<Substring>
 
     package init(_ rule: Rule, row: ResultRow) {
-        let lists = rule.topics.compactMap { try? Template($0).filled(with: row, in: .english) }
+        let known = rule.topics.compactMap { try? Template($0) }.filter {
+            $0.columns.allSatisfy { row[$0]?.isNull == false }
+        }
+        let lists = known.map { $0.filled(with: row, in: .english) }
         topics = Set(lists.flatMap { $0.split { $0 == "," || $0 == " " } })
         var from: String?
         var to: String?
