@@ -135,7 +135,8 @@ cases:
     subjects: { node: node, client: about }
     sql: |
       SELECT l.client AS client, l.node AS node, SUM(l.count) AS connections, MIN(l.first_frame) AS first_frame,
-        l.stream AS stream, MAX(l.last_frame) AS last_frame, MIN(l.is_over) AS is_over
+        l.stream AS stream, l.is_over AS is_over,
+        (SELECT MAX(o.last_frame) FROM traffic_login AS o WHERE o.node = l.node AND o.outcome = l.outcome) AS last_frame
       FROM traffic_login AS l
       WHERE l.outcome = 'protected'
       GROUP BY l.node

@@ -12,6 +12,14 @@ tables:
       ["[sz]inter*"], ["[sz]diff*"], [hgetall], [hkeys], [hvals], [smembers], [lrem], ["[lx]trim"], [copy], [dump],
       [lcs], [bitop], [geo*], [publish], ["*.*"]]
 sql: |
+  WITH stall AS (
+    SELECT s.*, MIN(s.age_seconds) OVER node AS newest, MAX(s.age_seconds) OVER node AS oldest
+    FROM slow_entry AS s
+    JOIN node AS n ON n.node = s.node
+    WHERE s.age_seconds <= 3600 AND s.duration_us / 500 >= COALESCE(n.node_timeout_ms, 15000)
+      AND EXISTS (SELECT 1 FROM costly AS c WHERE s.command GLOB c.pattern)
+    WINDOW node AS (PARTITION BY s.node)
+  )
   SELECT s.node AS node, s.command AS what, MAX(s.duration_us) / 1000 AS longest_ms,
     COALESCE(n.node_timeout_ms, 15000) AS node_timeout_ms, COUNT(*) AS times, s.age_seconds AS age_seconds,
     'server' AS layer,
@@ -19,13 +27,13 @@ sql: |
     IIF(SUM(s.age_seconds <= 600) = 0 OR SUM(s.command GLOB 'eval*' OR s.command GLOB 'fcall*') = COUNT(*)
       AND COUNT(*) <= (SELECT TOTAL(k.calls - k.failed) FROM command_stat AS k
         WHERE k.node = s.node AND k.command IN ('script|kill', 'function|kill')), 'warning', NULL) AS severity,
-    s.command AS command, MAX(s.age_seconds + s.duration_us / 1000000) AS since_seconds,
-    MIN(s.age_seconds) AS last_seconds,
-    MIN(s.age_seconds) > MAX(60, 5 * (MAX(s.age_seconds) - MIN(s.age_seconds)) / COUNT(*)) AS is_over
-  FROM slow_entry AS s
+    s.command AS command, s.age_seconds + s.duration_us / 1000000 AS since_seconds, s.newest AS last_seconds,
+    -- A stall that recurs is not over between two of its occurrences.
+    s.newest > MAX(60, 5 * (s.oldest - s.newest) / COUNT(*)) AS is_over
+  FROM stall AS s
   JOIN node AS n ON n.node = s.node
-  WHERE s.age_seconds <= 3600 AND s.duration_us / 500 >= COALESCE(n.node_timeout_ms, 15000)
-    AND EXISTS (SELECT 1 FROM costly AS c WHERE s.command GLOB c.pattern)
+  -- Earlier stalls don't describe a recent one.
+  WHERE s.age_seconds <= 600 OR s.newest > 600
   GROUP BY s.node
 message: 'The "{what}" command blocked {node:node} for {longest_ms:number} ms ({age_seconds:duration} ago)'
 impact: >-
@@ -45,7 +53,7 @@ explain: |
   and long-running scripts. To check manually, look at SLOWLOG GET (the third field, in microseconds).
 breaks: [speed, execution]
 explains: [config/node-timeout-too-low]
-may_cause: [bus]
+may_cause: [bus, clients/slow-commands]
 evidence:
   - source: "{node:node} SLOWLOG GET"
     text: "{what} took {longest_ms} ms, {age_seconds:duration} ago; {times:plural(such stall)} in the last hour"

@@ -5,7 +5,6 @@ fix_kind: choice
 for: cluster
 key: [node]
 subjects: [node]
-topics: [cluster-node-timeout]
 sql: |
   WITH pause AS (
     SELECT s.node AS node, s.duration_us / 1000 AS pause_ms, s.command AS what, 'SLOWLOG' AS source
@@ -42,7 +41,6 @@ explain: |
   are lost. The timeout has to be at least twice the longest pause that is normal for this dataset. Alternatively,
   remove the cause of the pause: a huge key that is deleted at once, KEYS or a long script, or a fork of a large process
   with transparent huge pages.
-breaks: [saved_settings]
 evidence:
   - { source: "{node:node} {source}", text: "{what}: {pause_ms:number} ms" }
   - { node: node, config: cluster-node-timeout }

@@ -12,7 +12,8 @@ sql: |
       'while_loading', 'when_ready') AS stage,
     -- A few clean restarts may be an operator's work, and a loop that has ended does no more harm.
     IIF(e.age_seconds < 600 AND (e.recent_count >= 8 OR MIN(COALESCE(s.recent_count, 0),
-      COALESCE(y.recent_count, IIF(t.loading = 0, e.recent_count, 0))) * 2 <= e.recent_count), 'error', NULL) AS severity,
+      COALESCE(y.recent_count, IIF(t.loading = 0, e.recent_count, 0))) * 2 <= e.recent_count),
+      'error', NULL) AS severity,
     e.age_seconds AS last_seconds, e.age_seconds >= 600 AS is_over
   FROM log_event AS e
   LEFT JOIN log_event AS s ON s.node = e.node AND s.kind = 'shutdown-requested'

@@ -4,8 +4,7 @@ basis: observation
 key: [node]
 subjects: [node]
 sql: |
-  SELECT p.node AS node, p.machine AS machine, p.swap_bytes AS swap_bytes, p.rss_bytes AS rss_bytes,
-    p.swap_bytes * 100 / (p.swap_bytes + p.rss_bytes) AS share_percent
+  SELECT p.node AS node, p.machine AS machine, p.swap_bytes AS swap_bytes, p.rss_bytes AS rss_bytes
   FROM host_process AS p
   -- Ignore small amounts of swap, because pages that were used only at startup can stay swapped out without harm.
   WHERE p.swap_bytes > 64 * 1024 * 1024 AND p.swap_bytes * 20 > p.rss_bytes

@@ -107,7 +107,8 @@ cases:
       WHERE (SELECT MIN(o.round_trip_ms) FROM network_path AS o WHERE l.master IN (o.node, o.peer))
         <= MAX(:milliseconds, 20 * (SELECT MIN(f.round_trip_ms) FROM network_path AS f))
       GROUP BY l.node
-      HAVING MIN(p.round_trip_ms) > :milliseconds
+      -- Retransmissions inflate the round-trip time, and network/packet-loss reports them.
+      HAVING MIN(p.round_trip_ms) > :milliseconds AND TOTAL(p.resent) * 20 <= TOTAL(p.sent)
     message: "The round-trip time between the replica {node:node} and its master {master:node} is {ms} ms"
     impact: "Writes reach the replica this much later, so a failover loses more of them, and WAIT takes longer."
     evidence: [{ source: "ss -ti on the hosts", text: "{ms} ms" }]

@@ -62,8 +62,8 @@ cases:
   name:
     title: A Sentinel hangs on failing DNS lookups
     severity: critical
-    breaks: [sentinel_quorum, speed]
-    explains: [sentinel/server-out-of-reach, sentinel/reaches-nobody]
+    breaks: [sentinel_quorum]
+    explains: [sentinel/server-out-of-reach, sentinel/reaches-nobody, topology/node-slow]
     message: "The Sentinel {node:node} is in TILT mode"
     cause: "it blocks on DNS lookups for a server whose host name does not resolve"
     evidence: [{ node: node, info: sentinel_tilt }, { source: "{source}", text: "{text}" }]
@@ -88,7 +88,7 @@ cases:
       LEFT JOIN node AS n ON instr(e.text, quote(n.host))
       WHERE s.state = 'unresponsive'
       GROUP BY s.node
-    breaks: [sentinel_quorum, speed, responses]
+    breaks: [sentinel_quorum, responses]
     message: "The Sentinel {node:node} does not respond"
     cause: "it blocks on DNS lookups for a server whose host name does not resolve"
     evidence: [{ source: "{source}", text: "{text}" }]

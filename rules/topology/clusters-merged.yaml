@@ -82,7 +82,8 @@ explain: |
   or ports for each cluster. TLS with a separate CA for each cluster makes a merge impossible.
 breaks: [agreement, slot_owners]
 explains: [slots/keys-in-unowned-slot, topology/empty-master, topology/replica-follows-dead-or-replica,
-  topology/config-epoch-collision, operations/mixed-versions, auth/password-differs-between-nodes, traffic/moved-loop]
+  topology/config-epoch-collision, operations/mixed-versions, auth/password-differs-between-nodes, traffic/moved-loop,
+  persistence/data-lost]
 evidence:
   - { source: "INFO commandstats",
       text: "ADDSLOTS ran on both a master and its replica in {doubled} of {shards} shards" }

@@ -45,6 +45,7 @@ struct Bystander: CustomStringConvertible {
             """
             UPDATE info SET value = '1500'
             WHERE node = :node AND field = 'number_of_cached_scripts' AND value + 0 < 1000
+                AND node NOT IN (SELECT node FROM info WHERE field = 'errorstat_NOSCRIPT')
             """
         ),
         Bystander(

@@ -33,6 +33,8 @@ import Testing
                 for finding in less.findings where Self.isContradicted(finding, by: recorded.examination.diagnosis) {
                     Issue.record("\(name) without \(collector.rawValue): \(finding.rule.id): \(finding.message)")
                 }
+                let links = Self.newLinks(in: less, whole: recorded.examination.diagnosis)
+                #expect(links == [], "\(name) without \(collector.rawValue)")
             }
         }
         #expect(count >= Self.step)
@@ -53,6 +55,7 @@ import Testing
                 for finding in less.findings where Self.isContradicted(finding, by: recorded.examination.diagnosis) {
                     Issue.record("\(name) without \(node): \(finding.rule.id): \(finding.message)")
                 }
+                #expect(Self.newLinks(in: less, whole: recorded.examination.diagnosis) == [], "\(name) without \(node)")
             }
         }
         #expect(count >= Self.step)
@@ -131,6 +134,17 @@ import Testing
         // It may name the known cause among others, and quote other figures.
         return !cause.components(separatedBy: ", or ").contains(known)
             && cause.filter(\.isLetter) != known.filter(\.isLetter)
+    }
+
+    /// The links between two findings of the complete case that it leaves unexplained, or only calls possible.
+    private static func newLinks(in less: Diagnosis, whole: Diagnosis) -> [String] {
+        less.findings.compactMap { finding in
+            guard let same = whole.findings.first(where: { $0.id == finding.id }), same.causedBy == nil,
+                let cause = whole.findings.first(where: { $0.id == finding.causedBy }),
+                whole.rootCause(of: cause).id != same.id
+            else { return nil }
+            return "\(cause.rule.id) explains \(finding.rule.id)"
+        }
     }
 
     /// The collectors that have succeeded, each with the tables that it has filled and no other could have.

@@ -81,13 +81,13 @@ enum Causes {
         let index: Int
         let relation: Relation
         /// The greatest is tried first.
-        let order: (Int, Int, Int, Severity, Int, Int)
+        let order: (Int, Int, Severity, Int, Int, Int)
 
         init(index: Int, relation: Relation, kind: Kind, severity: Severity) {
             self.index = index
             self.relation = relation
             order = (
-                kind.isSuspect ? 0 : 1, -relation.rank, relation.witnesses == nil ? 1 : 0, severity, kind.breadth,
+                kind.isSuspect ? 0 : 1, -relation.rank, severity, relation.witnesses == nil ? 1 : 0, kind.breadth,
                 -index
             )
         }

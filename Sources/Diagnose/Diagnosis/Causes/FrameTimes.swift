@@ -9,20 +9,21 @@ struct FrameTimes {
         let time: String
     }
 
-    /// The tables that date a frame, each with its pairs of columns for a frame and its time.
-    private static let sources: [(table: String, columns: [(frame: String, time: String)])] =
-        [
-            "flow", "redirect", "connect_failure", "traffic_command", "traffic_error", "traffic_login",
-            "traffic_sentinel", "traffic_unparsed", "bus_message", "bus_gossip",
-        ].map { ($0, [("first_frame", "first_at"), ("last_frame", "last_at")]) }
-        + ["traffic_action", "traffic_event", "resync"].map { ($0, [("frame", "at")]) } + [
-            ("slow_request", [("request_frame", "began_at"), ("reply_frame", "at")]),
-            (
-                "traffic_stall",
-                [("first_frame", "began_at"), ("last_frame", end(after: "ms / 1000.0", from: "began_at"))]
-            ),
-            ("traffic_outage", [("frame", "began_at")]), ("bus_node", [("last_frame", "last_at")]),
+    /// The tables that date a frame, each with a column for frames and the SQL for their time.
+    private static let sources: [(table: String, frame: String, time: String)] =
+        tablesWithSpans.flatMap { [($0, "first_frame", "first_at"), ($0, "last_frame", "last_at")] } + [
+            ("traffic_action", "frame", "at"), ("traffic_event", "frame", "at"), ("resync", "frame", "at"),
+            ("traffic_outage", "frame", "began_at"), ("bus_node", "last_frame", "last_at"),
+            ("slow_request", "request_frame", "began_at"), ("slow_request", "reply_frame", "at"),
+            ("traffic_stall", "first_frame", "began_at"),
+            ("traffic_stall", "last_frame", end(after: "ms / 1000.0", from: "began_at")),
+            ("bus_lag", "max_frame", end(after: "ended_s", from: "(SELECT min(first_at) FROM capture_quality)")),
         ]
+
+    private static let tablesWithSpans = [
+        "flow", "redirect", "connect_failure", "traffic_command", "traffic_error", "traffic_login", "traffic_sentinel",
+        "traffic_unparsed", "bus_message", "bus_gossip",
+    ]
 
     private static func end(after seconds: String, from start: String) -> String {
         "strftime('%Y-%m-%dT%H:%M:%fZ', \(start), (\(seconds)) || ' seconds')"
@@ -34,9 +35,7 @@ struct FrameTimes {
     /// Reads the times of the given frames, and the ends of the capture's intervals for frames that no table dates.
     init(of frames: Set<Int64>, in db: Database) throws {
         guard !frames.isEmpty else { return }
-        let dated = Self.sources.flatMap { table, columns in
-            columns.map { "SELECT \($0.frame), \($0.time) FROM \(table) WHERE \($0.frame) IN wanted" }
-        }
+        let dated = Self.sources.map { "SELECT \($0.frame), \($0.time) FROM \($0.table) WHERE \($0.frame) IN wanted" }
         let sql = """
             WITH wanted(frame) AS (VALUES \(frames.map { "(\($0))" }.joined(separator: ", "))),
             stamp(frame, time) AS (
