@@ -211,8 +211,8 @@ failover-stuck:
         - 如果主节点的数据已丢失或过旧，请确认它已停止，再查看提升从节点的计划。尚未复制的写入会丢失。
         - 恢复之后，把槽分散到至少三个主节点上，使下一次故障转移能够自动进行。
 ghost-node:
-  title: 一个节点 ID 仍在列表中，却没有节点以它应答
-  message: "{observers:number} 个节点仍列着一个已不存在的节点（节点 ID {id}）"
+  title: 集群仍列着一个节点 ID，而检查过的服务器都没有这个 ID
+  message: "{observers:number} 个节点仍列着节点 ID {id}，而检查过的服务器都没有这个 ID"
   impact: 读取列表的工具和客户端会一再尝试已不存在的节点；它还会在没有从节点的地方被算作从节点。
   explain: "节点的身份是保存在 nodes.conf 中的 ID。节点被重置（CLUSTER RESET HARD），或启动时没有 nodes.conf，就会得到新的 ID。其他节点在下一次 ping 时发现应答的已不是它，\
     于是删除旧 ID 的地址，但保留该条目，并标记为 noaddr。它不会自行消失。redis-cli --cluster check 不会提到它。手动查看：CLUSTER NODES 中有带 noaddr 或 “:0@0” 的条目。\

@@ -10,7 +10,7 @@ package protocol Derivation: Sendable {
 
 /// All derivations, in dependency order.
 ///
-/// They read collected tables only, so they run again for each snapshot that is loaded. Missing input gives no rows;
+/// They depend on collected facts only, so they run again for each snapshot that is loaded. Missing input gives no rows;
 /// only a database error throws.
 package enum Derivations {
     /// Cluster membership as all nodes see it.
