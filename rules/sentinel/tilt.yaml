@@ -64,6 +64,8 @@ cases:
     severity: critical
     breaks: [sentinel_quorum]
     explains: [sentinel/server-out-of-reach, sentinel/reaches-nobody, topology/node-slow]
+    # Replicas that follow the same name block on its lookup too.
+    may_cause: [topology/node-unresponsive]
     message: "The Sentinel {node:node} is in TILT mode"
     cause: "it blocks on DNS lookups for a server whose host name does not resolve"
     evidence: [{ node: node, info: sentinel_tilt }, { source: "{source}", text: "{text}" }]

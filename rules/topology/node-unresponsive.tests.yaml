@@ -20,7 +20,7 @@ tests:
   - name: a seed that nobody else names
     given:
       node: [{ node: "h:9001", port: 9001, state: unresponsive }]
-    expect: [{ node: "h:9001", role: null, observers: 0 }]
+    expect: [{ node: "h:9001", role: null, observers: null }]
   - name: dead, busy, loading and healthy nodes are something else
     given:
       node:

@@ -7,7 +7,7 @@ subjects: { node: node, master: about, successor: shard }
 optional: [absent_member, attached_replica]
 sql: |
   SELECT n.node AS node, n.port AS port, m.role AS role, m.master AS master, m.slot_count AS slot_count,
-    COALESCE(m.fail_votes, 0) AS fail_votes, COALESCE(m.observers, 0) AS observers,
+    COALESCE(m.fail_votes, 0) AS fail_votes, NULLIF(m.observers, 0) AS observers,
     -- A failover often leaves the new master without a live replica.
     -- A master that has no live replica is therefore the best guess for the node that was promoted.
     CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN MIN(s.master) END AS successor,

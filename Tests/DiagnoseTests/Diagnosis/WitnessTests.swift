@@ -64,6 +64,21 @@ import Testing
         #expect(try witness { $0.mayCause = ["b/down"] } == nil)
     }
 
+    @Test("a server that is down explains its shard's links, but not the silence of another server")
+    func sameServer() throws {
+        func isExplained(by function: String) throws -> Bool {
+            try diagnosis(
+                outcome("a/down", .error, row: ["down": .text("h:2")]) {
+                    $0.subjects = [RuleSubject("down"), RuleSubject("node", kind: .shard)]
+                    $0.breaks = [function]
+                },
+                outcome("b/silent", .error) { $0.symptomOf = [function] }
+            ).finding("b/silent")?.causedBy != nil
+        }
+        #expect(try isExplained(by: "link"))
+        #expect(try !isExplained(by: "responses"))
+    }
+
     @Test("an inference is a warning at most, unless its harm is observed")
     func inference() throws {
         let diagnosis = try diagnosis(

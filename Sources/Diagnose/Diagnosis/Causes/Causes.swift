@@ -4,6 +4,8 @@ import RuleFormat
 enum Causes {
     /// The number of possible causes without a witness that a finding keeps.
     private static let maxRivals = 3
+    /// The functions of rules/dependencies.yaml whose failure on one server leaves the others of its shard running.
+    private static let functionsOfOneServer: Set = ["startup", "process", "responses"]
 
     /// - Parameter rules: all that were evaluated, with `breaks` completed by `Dependencies`.
     static func link(_ findings: inout [Finding], rules: [Rule], members: ShardMembers) {
@@ -32,7 +34,7 @@ enum Causes {
             for candidate in candidates[index, default: []] {
                 let cause = findings[candidate.index]
                 guard !(cause.isMuted && !finding.isMuted), !(finding.isMuted && cause.rule.isSuspect),
-                    canExplain(cause, consequence: finding, among: members),
+                    canExplain(cause, consequence: finding, by: candidate.relation, among: members),
                     !isConsequence(candidate.index, of: index, findings: findings, indices: places)
                 else { continue }
                 guard let witness = candidate.relation.witness(cause: cause, consequence: finding) else {
@@ -70,6 +72,7 @@ enum Causes {
         let rank: Int
         /// One of these is needed; nil if the consequence must follow.
         var witnesses: [WitnessKind]?
+        var needsSameServer = false
 
         func witness(cause: Finding, consequence: Finding) -> Witness? {
             guard let witnesses else { return cause.isOver && !consequence.isLastingEffect ? .time : .necessity }
@@ -133,25 +136,38 @@ enum Causes {
             let relations = other.symptomOf.enumerated().compactMap { rank, function -> Relation? in
                 guard breaks.contains(function) || mayCause.contains(function) else { return nil }
                 let mustFollow = breaks.contains(function) && !isGuess
-                return Relation(rank: rank, witnesses: other.neededWitnesses[function] ?? (mustFollow ? nil : any))
+                return Relation(
+                    rank: rank,
+                    witnesses: other.neededWitnesses[function] ?? (mustFollow ? nil : any),
+                    needsSameServer: Causes.functionsOfOneServer.contains(function)
+                )
             }
             guard let likeliest = relations.first else { return nil }
             // Any of the functions can carry the link.
             let needsWitness = relations.allSatisfy { $0.witnesses != nil }
             return Relation(
                 rank: likeliest.rank,
-                witnesses: needsWitness ? relations.flatMap { $0.witnesses ?? [] } : nil
+                witnesses: needsWitness ? relations.flatMap { $0.witnesses ?? [] } : nil,
+                needsSameServer: relations.allSatisfy(\.needsSameServer)
             )
         }
     }
 
-    private static func canExplain(_ cause: Finding, consequence: Finding, among members: ShardMembers) -> Bool {
+    private static func canExplain(
+        _ cause: Finding,
+        consequence: Finding,
+        by relation: Relation,
+        among members: ShardMembers
+    ) -> Bool {
         if cause.isLowered { return false }
         guard cause.subjects.sharesTopic(with: consequence.subjects), fitsInTime(cause, consequence: consequence) else {
             return false
         }
         // A finding about no node in particular is about the whole cluster.
         if cause.subjects.isWholeCluster || consequence.subjects.isWholeCluster { return true }
+        if relation.needsSameServer, !consequence.subjects.nodes.isEmpty {
+            return !cause.subjects.servers.isDisjoint(with: consequence.subjects.nodes)
+        }
         return cause.subjects.overlaps(consequence.subjects, shardOf: members.shard)
     }
 

@@ -48,6 +48,12 @@ package struct Subjects: Sendable, Hashable {
     /// Whether no particular node, shard, link or slot is named.
     package var isWholeCluster: Bool { nodes.isEmpty && shards.isEmpty && pair == nil && slots == nil }
 
+    /// The servers that have the problem themselves; a finding about a shard alone is about its master.
+    var servers: Set<String> {
+        let named = nodes.union([pair?.from, pair?.to].compactMap(\.self))
+        return named.isEmpty ? shards : named
+    }
+
     func sharesTopic(with other: Subjects) -> Bool {
         topics.isEmpty || other.topics.isEmpty || !topics.isDisjoint(with: other.topics)
     }

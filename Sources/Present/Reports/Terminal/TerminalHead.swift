@@ -125,7 +125,7 @@ package struct TerminalHead {
     private var summary: String {
         if report.isCapture || isAboutFiles || report.diagnosis.isFromPastedText { return "" }
         // Nothing shows whether it is a cluster.
-        if report.hasHosts, cluster.reachable + cluster.masters + cluster.replicas == 0 { return "" }
+        if cluster.reachable + cluster.masters + cluster.replicas == 0 { return "" }
         let state = style.language.tally(style.localized("state"), parts: [cluster.state])
         if cluster.topology == .replication {
             return folded("  \(servers)   \(state)")

@@ -11,24 +11,24 @@ extension Examination {
     /// The scan that also reads the logs and hosts of a symptom's nodes; nil if the cause is known, or they were read.
     ///
     /// It takes seconds and changes nothing, so it comes before any advice that tries one of several causes.
-    func evidenceStep(for problem: Problem) -> NextStep? {
+    func evidenceStep(for findings: [Finding]) -> NextStep? {
         let commandLine = sample.commandLine
-        guard problem.isUnexplained, commandLine.optionForMoreFiles == "--ssh", hosts.allContainers.isEmpty else {
-            return nil
-        }
-        let unread = problem.findings.compactMap(\.nodes.first).withoutDuplicates.filter { node in
+        guard let rule = findings.first?.rule, findings.allSatisfy(\.isUnexplained),
+            commandLine.optionForMoreFiles == "--ssh", hosts.allContainers.isEmpty
+        else { return nil }
+        let unread = findings.compactMap(\.nodes.first).withoutDuplicates.filter { node in
             node.endpoint?.isOnlyLocal == false && !hosts.canAccessHost(of: node) && member(node)?.service == nil
         }
         guard !unread.isEmpty else { return nil }
         let text = language.localized(
             """
-            The cause of \(problem.rule.id) is not known. The log and the host of \(language.shortList(of: unread.map(\.text))) \
+            The cause of \(rule.id) is not known. The log and the host of \(language.shortList(of: unread.map(\.text))) \
             can tell the possible causes apart. Read them over SSH:
             """
         )
         let arguments = targets.map(ShellWord.quoted) + commandLine.scopeOptions + ["--ssh"]
         var step = NextStep(text, command: commandLine.command("scan", arguments: arguments))
-        step.findings = problem.findings.map(\.id)
+        step.findings = findings.map(\.id)
         return step
     }
 }

@@ -142,7 +142,7 @@ struct NextStepChooser {
         if let choice = choice(among: causes) { return choice }
         if plan.addresses(causes + findings.filter(\.affectsClients)) { return apply(plan) }
         if mayEndByItself, let waitForRecovery { return waitForRecovery }
-        return examination.evidenceStep(for: problem) ?? causes.first.map(manualStep)
+        return examination.evidenceStep(for: problem.findings) ?? causes.first.map(manualStep)
     }
 
     /// The request, unless it would work around a cause that can be removed.

@@ -64,7 +64,8 @@ struct OperatorRequests {
             case .ready: if !recovery.replicas(of: member).contains(where: pending.contains) { manual.append(member) }
             case nil:
                 if let finding = cause(of: member) {
-                    requests.append(request(examination.manualStep(for: finding), for: [member]))
+                    let step = examination.evidenceStep(for: [finding]) ?? examination.manualStep(for: finding)
+                    requests.append(request(step, for: [member]))
                 } else if member.signOfLife == nil {
                     lost.append(member)
                 }
@@ -220,7 +221,7 @@ struct OperatorRequests {
         }
         step.text = language.sentences([reason.text(in: language), warning ?? "", step.text])
         step.quotedAdvice.append(Instruction(reason.text(in: language)))
-        return request(step, for: withMaster)
+        return lastResort(step, for: withMaster)
     }
 
     /// The finding that says why a member that is not stopped can't be reached.
