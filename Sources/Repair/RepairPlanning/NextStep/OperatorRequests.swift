@@ -219,9 +219,19 @@ struct OperatorRequests {
             if offer.command != nil, candidates.contains(master) { warning = nil }
             break
         }
-        step.text = language.sentences([reason.text(in: language), warning ?? "", step.text])
+        step.text = language.sentences([reason.text(in: language), failedLookups(of: names), warning ?? "", step.text])
         step.quotedAdvice.append(Instruction(reason.text(in: language)))
         return lastResort(step, for: withMaster)
+    }
+
+    /// The sentence that names the hosts whose names don't resolve; empty if there are none.
+    private func failedLookups(of nodes: [NodeName]) -> String {
+        let unresolved = examination.sample.nodes.filter { $0.state == .unresolvable && nodes.contains($0.name) }
+        let hosts = unresolved.compactMap(\.name.endpoint?.host).withoutDuplicates
+        guard !hosts.isEmpty else { return "" }
+        return language.localized(
+            "This host can't resolve \(language.names(hosts)); check the names and the DNS server."
+        )
     }
 
     /// The finding that says why a member that is not stopped can't be reached.
