@@ -66,7 +66,7 @@ import Testing
         for text in texts { #expect(try await scan([text]).serious == [], "\(text)") }
         #expect(try await scan([nodes.replacing("0-5460", with: "0-5400")]).serious == ["slots/slot-uncovered"])
         let ghost = try await scan([nodes + "abcdef12... :0@0 master,fail,noaddr - 0 0 0 disconnected\n"])
-        #expect(ghost.findings(of: "topology/ghost-node").first?.message.contains("(node ID abcdef12...)") == true)
+        #expect(ghost.findings(of: "topology/ghost-node").first?.message.contains("node ID abcdef12...") == true)
     }
 
     @Test("a warning that did not prevent the start is a notice at most")

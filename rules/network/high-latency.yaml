@@ -110,7 +110,7 @@ cases:
       -- Retransmissions inflate the round-trip time, and network/packet-loss reports them.
       HAVING MIN(p.round_trip_ms) > :milliseconds AND TOTAL(p.resent) * 20 <= TOTAL(p.sent)
     message: "The round-trip time between the replica {node:node} and its master {master:node} is {ms} ms"
-    impact: "Writes reach the replica this much later, so a failover loses more of them, and WAIT takes longer."
+    impact: "Writes reach the replica this much later, so its reads are older, and WAIT takes longer."
     evidence: [{ source: "ss -ti on the hosts", text: "{ms} ms" }]
     fix:
       - advice:

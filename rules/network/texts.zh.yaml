@@ -619,7 +619,7 @@ high-latency:
     replica:
       title: 主节点与其从节点之间的网络延迟很高
       message: "从节点 {node:node} 与其主节点 {master:node} 之间的往返需要 {ms} 毫秒"
-      impact: 写入要晚这么久才到达从节点，因此故障转移会丢失更多写入，WAIT 也需要更长时间。
+      impact: 写入要晚这么久才到达从节点，因此从它读到的数据更旧，WAIT 也需要更长时间。
       fix:
         - 除非该从节点本就应当位于远处，否则请找出增加延迟的那一跳。
 card-loses-link:

@@ -24,6 +24,14 @@ tests:
         - { replica: "h:5", master: "h:1", eligible: 0, obstacle: too-old }
       replication: [{ node: "h:4", applied_offset: 1 }, { node: "h:5", applied_offset: 900 }]
     expect: [{ replica: "h:5", why: too_old }]
+  - name: after a power loss, the replica is back and the master is not
+    given:
+      shard:
+        - { master: "h:1", slots: "0-9", slot_count: 10, master_alive: 0, live_replicas: 1 }
+        - { master: "h:7" }
+        - { master: "h:8" }
+      takeover: [{ replica: "h:4", master: "h:1", eligible: 0, obstacle: no-data }]
+    expect: [{ case: unsynced, why: no_data }]
   - name: a replica is about to be elected
     given:
       shard: [{ master: "h:9001", slot_count: 10, master_alive: 0, live_replicas: 1 }]

@@ -36,7 +36,8 @@ sql: |
     -- Choose the replica with the highest replication offset, because the other replicas will sync from the new master.
     (SELECT o.replica FROM takeover AS o LEFT JOIN replication AS p ON p.node = o.replica WHERE o.master = s.master
       ORDER BY p.applied_offset DESC, o.replica LIMIT 1) AS replica,
-    IIF((SELECT COUNT(*) FROM shard) < 3, 'few_masters', NULL) AS "case",
+    CASE WHEN (SELECT COUNT(*) FROM shard) < 3 THEN 'few_masters'
+      WHEN s.obstacle = 'no-data' THEN 'unsynced' END AS "case",
     CASE WHEN s.obstacle = 'too-old' AND s.is_login_refused THEN 'login_refused'
       WHEN k.why IS NOT NULL THEN k.why
       WHEN s.master_id IN (SELECT u.id FROM unknown_member AS u) THEN 'forgotten'
@@ -113,6 +114,9 @@ fix:
         if: not why = disabled
         rcdoctor: fix {all.seed} --gone {master}
 cases:
+  # The replicas can't sync because their master is down, so whatever has stopped the master is the cause.
+  unsynced:
+    symptom_of: [election, startup, process]
   few_masters:
     title: A master does not respond, and too few masters remain to authorize a failover
     message: "The master {master:node} does not respond, and cannot fail over"

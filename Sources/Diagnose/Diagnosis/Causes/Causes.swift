@@ -165,8 +165,8 @@ enum Causes {
         }
         // A finding about no node in particular is about the whole cluster.
         if cause.subjects.isWholeCluster || consequence.subjects.isWholeCluster { return true }
-        if relation.needsSameServer, !consequence.subjects.nodes.isEmpty {
-            return !cause.subjects.servers.isDisjoint(with: consequence.subjects.nodes)
+        if relation.needsSameServer, !consequence.subjects.servers.isEmpty, !cause.subjects.servers.isEmpty {
+            return !cause.subjects.servers.isDisjoint(with: consequence.subjects.servers)
         }
         return cause.subjects.overlaps(consequence.subjects, shardOf: members.shard)
     }

@@ -13,8 +13,10 @@ struct FormedNodes {
         ids = ports.map { _ in
             (0..<40).map { _ in String(Int.random(in: 0..<16), radix: 16) }.joined()
         }
-        masterCount = max(min(3, ports.count), ports.count / 2)
+        masterCount = Self.masterCount(among: ports.count)
     }
+
+    static func masterCount(among nodes: Int) -> Int { max(min(3, nodes), nodes / 2) }
 
     /// The file of one of them.
     func file(of own: Int) -> String {

@@ -105,7 +105,10 @@ package struct TestCluster: Sendable {
             try await cluster.start(nodes: nodes, topology: topology, executables: executables, launch: .daemon) {
                 ["requirepass \(daemonPassword)", "masterauth \(daemonPassword)"] + settings($0)
             }
-            if topology == .cluster { try await cluster.waitUntilSettled() }
+            if topology == .cluster {
+                try await cluster.waitUntilSettled()
+                try cluster.recordSlotAssignment(password: nil)
+            }
             try await cluster.waitForReplicas(password: nil)
             if case .replication(let count) = topology, count > 0, let executable = executables.last {
                 try await cluster.startSentinels(count: count, executable: executable)
@@ -195,6 +198,15 @@ package struct TestCluster: Sendable {
         }
     }
 
+    /// Leaves the trace of a cluster's creation in the masters' command statistics; the command itself changes nothing.
+    ///
+    /// Without it, empty masters that have their slots from a nodes.conf look like masters that have restarted empty.
+    private func recordSlotAssignment(password: String?) throws {
+        for master in members.prefix(FormedNodes.masterCount(among: members.count)) {
+            try master.ask("CLUSTER", "ADDSLOTS", "0", password: password)
+        }
+    }
+
     private func waitForReplicas(password: String?) async throws {
         try await wait(for: "all replicas to sync") {
             try members.allSatisfy { try linkStatus(of: $0, password: password) != "down" }
@@ -204,6 +216,7 @@ package struct TestCluster: Sendable {
     /// A server that has just started takes two seconds before it serves its slots.
     private func waitUntilFormed(password: String?) async throws {
         try await waitUntilSettled(password: password)
+        try recordSlotAssignment(password: password)
         try await waitForReplicas(password: password)
         try await wait(for: "all links of the cluster bus") {
             try members.allSatisfy { try view(of: $0, password: password).nodes.allSatisfy(\.linkConnected) }
