@@ -31,6 +31,7 @@ import Testing
         "a function that fails by degrees links two findings only with one of its witnesses",
         arguments: [
             (["command": .text("sort_ro")], Witness.command("SORT_RO")),
+            (["commands": .text("GET, SORT_RO")], .command("SORT_RO")),
             (["share_percent": .integer(60)], .share(percent: 60)), (["last_seconds": .integer(31)], .time),
             (["command": .text("get"), "share_percent": .integer(5), "last_seconds": .integer(300)], nil),
             (["client": .text("10.0.0.9")], nil),

@@ -73,6 +73,7 @@ extension Finding {
     }
 
     private func items(in columns: String...) -> [String] {
-        columns.compactMap { row[$0]?.text }.flatMap { $0.split(separator: ",") }.map(String.init)
+        columns.compactMap { row[$0]?.text }.flatMap { $0.split(separator: ",") }
+            .map { String($0.drop { $0 == " " }) }
     }
 }
