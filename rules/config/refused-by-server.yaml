@@ -40,7 +40,7 @@ explain: |
   spellings. A directive that resembles no known directive may come from a newer server and is not reported, nor are
   module directives. A name is shown only if it is unlikely to be a password on a line of its own.
 breaks: [startup, saved_passwords]
-explains: [config/critical-config-drift]
+may_cause: [config/critical-config-drift]
 evidence: [{ source: "{file}:{line}", text: "{text}" }]
 falsepositives:
   - "The file was copied without the files that it includes."
@@ -74,6 +74,7 @@ cases:
             shell: sed -n {line}p {file}
             read_only: true
     breaks: [startup]
+    may_cause: []
     explains: [topology/failover-stuck]
   newer_directive:
     blocks: [restart]
@@ -121,4 +122,4 @@ cases:
             shell: sed -n {line}p {file}
             read_only: true
     breaks: []
-    explains: []
+    may_cause: []

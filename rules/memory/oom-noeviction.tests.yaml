@@ -13,6 +13,16 @@ tests:
         - { node: "h:9001", id: a, role: master, slot_count: 16384, observers: 2 }
         - { node: "h:9004", id: d, role: master, slot_count: 0, observers: 2 }
     expect: [{ node: "h:9001", idle: "h:9004", how: idle_master }]
+  - name: the limit was lowered below the memory in use, on one of two nodes
+    given:
+      memory:
+        - { node: "h:1", used_bytes: 9000000, limit_bytes: 5242880, policy: noeviction }
+        - { node: "h:2", used_bytes: 9000000, limit_bytes: 8000000, policy: noeviction }
+      node: [{ node: "h:1", role: master }, { node: "h:2", role: master }]
+      log_warning:
+        - { node: "h:1", text: "the new maxmemory value set via CONFIG SET (5242880) is smaller than the current" }
+        - { node: "h:2", text: "the new maxmemory value set via CONFIG SET (5242880) is smaller than the current" }
+    expect: [{ node: "h:1", how: lowered }, { node: "h:2", how: full }]
   - name: a volatile policy and no key with a TTL
     given:
       memory: [{ node: "h:9001", used_bytes: 2000, limit_bytes: 1000, policy: volatile-lru }]

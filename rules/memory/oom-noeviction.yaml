@@ -6,7 +6,7 @@ blocks: [promotion]
 key: [node]
 subjects: [node]
 topics: [OOM, EXECABORT, script_rejected]
-optional: [member, counter]
+optional: [member, counter, log_warning]
 sql: |
   WITH need AS (SELECT y.*, MAX(y.used_bytes * 3 / 2, y.limit_bytes, 67108864) AS bytes FROM memory AS y),
   -- Compute the highest maxmemory that is safe to suggest. The servers on a host or in a container should together use
@@ -29,7 +29,10 @@ sql: |
     CASE WHEN m.policy = 'noeviction' THEN 'none' WHEN m.policy LIKE 'allkeys%' THEN 'all'
       ELSE 'volatile' END AS evicts,
     CASE WHEN m.limit_bytes < 1048576 THEN 'no_unit'
-      WHEN i.node IS NOT NULL THEN 'idle_master' ELSE 'full' END AS how,
+      WHEN i.node IS NOT NULL THEN 'idle_master'
+      WHEN EXISTS (SELECT 1 FROM log_warning AS g WHERE g.node = m.node
+        AND g.text LIKE '%maxmemory value set via CONFIG SET (' || m.limit_bytes || ') is smaller%') THEN 'lowered'
+      ELSE 'full' END AS how,
     IIF(w.bytes BETWEEN m.limit_bytes + 1 AND w.most, w.bytes, NULL) AS new_maxmemory
   FROM memory AS m
   JOIN node AS n ON n.node = m.node AND n.role = 'master'
@@ -57,6 +60,7 @@ words:
   how:
     no_unit: . The unit of maxmemory may be missing or wrong
     idle_master: . Another master has free memory, but owns no slots
+    lowered: . The log shows that CONFIG SET made the limit smaller than the memory in use
     full: ""
 explain: |
   Above maxmemory the server first evicts keys. With the policy noeviction, or a volatile policy and no key with a TTL,

@@ -121,6 +121,7 @@ oom-noeviction:
     how:
       no_unit: maxmemory 不足 1 MB，可能漏写或写错了单位
       idle_master: 它以 OOM 拒绝写入，而一个没有槽的主节点还有空间
+      lowered: 它以 OOM 拒绝写入；日志显示 CONFIG SET 把上限设得低于已用内存
       full: 它以 OOM 拒绝写入
   explain: "超过 maxmemory 时，服务器先淘汰键。如果策略是 noeviction，或是 volatile 策略而没有设置了过期时间的键，\
     就没有可淘汰的，它会对每个可能需要内存的命令应答 “OOM command not allowed when used memory > 'maxmemory'”。\

@@ -245,7 +245,7 @@ tests:
         - { node: "c:2", master: "c:1", status: up }
       log_event: [{ node: "c:1", kind: full-sync, since_start: 1 }]
     expect: []
-  - name: of three replicas one has copied the restarted master, one is disconnected, and one was started with it
+  - name: of three replicas one is older than the restarted master, one is disconnected, and one started with it
     given:
       node:
         - { node: "h:1", uptime_seconds: 12 }
@@ -263,7 +263,7 @@ tests:
         - { node: "h:1", kind: started, count: 1 }
         - { node: "h:1", kind: full-sync, count: 2, since_start: 0 }
         - { node: "h:4", kind: started, count: 2 }
-    expect: [{ node: "h:1", replicas: 1, replica: "h:2" }]
+    expect: [{ node: "h:1", replicas: 2, replica: "h:2" }]
   - name: the last replica of a chain still has the data
     given:
       node: [{ node: "h:1", uptime_seconds: 9, keys: 0 }, { node: "h:2", uptime_seconds: 900 }]

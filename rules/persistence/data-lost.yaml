@@ -66,7 +66,7 @@ words:
     no_files: it was restarted without its data files
   event:
     empty: "{node:node} was restarted {seconds:duration} ago, and loaded no keys"
-    old_rdb: "{node:node} was restarted {seconds:duration} ago from an RDB file that was older than its replicas' data"
+    old_rdb: "{node:node} was restarted {seconds:duration} ago from an RDB file, which replaced its replicas' data"
     stranger: "{node:node} replaced its own keys {seconds:duration} ago with those of the unrelated {master:node}"
 explain: |
   A master loses its data after FLUSHALL or a restart without persistence. If systemd or a container platform restarts
@@ -154,7 +154,8 @@ cases:
     for: replication
     subjects: { node: shard }
     sql: |
-      SELECT n.node AS node, n.uptime_seconds AS uptime_seconds, n.keys AS keys, COUNT(*) AS replicas,
+      SELECT n.node AS node, n.uptime_seconds AS uptime_seconds, n.keys AS keys,
+        (SELECT COUNT(*) FROM replica_link AS l WHERE l.master = n.node AND l.status = 'up') AS replicas,
         MIN(r.node) AS replica, IIF(MAX(w.received_bytes) IS NULL AND e.node IS NULL, 'warning', NULL) AS severity
       FROM member AS m
       JOIN node AS n ON n.node = m.node AND n.uptime_seconds < 86400
@@ -383,3 +384,6 @@ cases:
       - advice:
           - text: Check whether the application misses keys. If it does, back up the RDB and AOF files of every node of
               the shard before a save overwrites them, and restore the keys from the newest file that still has them.
+          - text: If {node:node} was made a replica by mistake, detach it from {master:node} before you restore its
+              keys, and keep the replica role out of its config file.
+            if: event = stranger

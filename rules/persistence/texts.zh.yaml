@@ -115,7 +115,7 @@ data-lost:
       no_files: 它在没有数据文件的情况下被重启
     event:
       empty: "{node:node} 在 {seconds:duration}前重启，没有加载任何键"
-      old_rdb: "{node:node} 在 {seconds:duration}前重启，加载的 RDB 文件比其从节点的数据旧"
+      old_rdb: "{node:node} 在 {seconds:duration}前重启，加载的 RDB 文件取代了其从节点的数据"
       stranger: "{node:node} 在 {seconds:duration}前用无关的 {master:node} 的键替换了自己的键"
   explain: "主节点会因为 FLUSHALL，或因为在没有持久化的情况下重启而丢失数据。如果 systemd 或容器平台在故障转移之前就\
     重启了它，它是空的，却仍是主节点，从节点也会复制这个状态。在集群中，键按哈希分散到各个槽，所以键远少于应有份额的\
@@ -165,6 +165,7 @@ data-lost:
       impact: 只存在于原数据集中的键都已丢失，从节点上也一样。主节点现在有 {keys:number} 个键。
       fix:
         - 检查应用程序是否缺少键。如果缺少，请在保存操作覆盖文件之前备份该分片每个节点的 RDB 和 AOF 文件，再从仍含有这些键的最新文件中恢复。
+        - 如果 {node:node} 是被误设为从节点的，请先让它脱离 {master:node} 再恢复它的键，并且不要把从节点角色写入它的配置文件。
 disk-full:
   title: 磁盘已满，服务器无法保存
   message: "{folder} 所在的磁盘{what}{used_by}，{node:node} 无法保存"

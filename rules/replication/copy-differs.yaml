@@ -36,7 +36,7 @@ words:
   how:
     writable: the replica accepts writes from clients (replica-read-only no)
     evicts: the replica evicts keys at its own maxmemory (replica-ignore-maxmemory no)
-    other: a replicated command had no effect on the replica, possibly because it is renamed or disabled there
+    other: not known; a replicated command may be renamed or disabled on the replica
 explain: |
   A replica runs the commands that its master sends. The datasets diverge if a command is unknown on the replica
   (rename-command on the replicas only) or not permitted there, or if clients write to the replica. The difference

@@ -8,7 +8,7 @@ copy-differs:
     how:
       writable: 它接受自己的写入（replica-read-only no）
       evicts: 它按自己的 maxmemory 丢弃键（replica-ignore-maxmemory no）
-      other: 主节点的某条命令在那里没有生效，可能是因为该命令在从节点上被改名或禁用
+      other: 未知；主节点的某条命令可能在从节点上被改名或禁用
   explain: "从节点执行主节点发来的命令。它不认识的命令（只在从节点上设置了 rename-command）、不允许执行的命令，或它\
     自己的写入，会让两份数据逐渐不同，直到下一次全量复制才会纠正。手动查看：两边的 DBSIZE；从节点日志中的“This \
     replica is sending an error to its master”。"

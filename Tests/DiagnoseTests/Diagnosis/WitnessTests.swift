@@ -65,6 +65,23 @@ import Testing
         #expect(try witness { $0.mayCause = ["b/down"] } == nil)
     }
 
+    @Test("a rule that is listed only through another rule still needs the witness of a gradual function")
+    func listedIndirectly() throws {
+        func witness(share: Int64) throws -> Witness? {
+            var between = SampleRule.rule("b/between", severity: .warning)
+            between.explains = ["c/slow"]
+            return try diagnosis(
+                outcome("a/cause", .warning, row: ["share_percent": .integer(share)]) {
+                    ($0.breaks, $0.explains) = (["speed"], [between.id])
+                },
+                RuleOutcome(rule: between, status: .clean),
+                outcome("c/slow", .error) { $0.symptomOf = ["speed"] }
+            ).finding("c/slow")?.witness
+        }
+        #expect(try witness(share: 60) == .share(percent: 60))
+        #expect(try witness(share: 5) == nil)
+    }
+
     @Test("a server that is down explains its shard's links, but not the silence of another server")
     func sameServer() throws {
         func isExplained(by function: String) throws -> Bool {

@@ -106,6 +106,7 @@ enum Causes {
         let isSuspect: Bool
         /// Nothing must follow from a guess whose harm is not observed.
         let isGuess: Bool
+        let listedDirectly: Set<String>
         /// The rules listed under its `explains`, plus those that these rules list.
         ///
         /// A longer chain needs findings in between: without them it would link almost anything.
@@ -119,6 +120,7 @@ enum Causes {
             neededWitnesses = rule.neededWitnesses
             isSuspect = rule.isSuspect
             isGuess = rule.basis == .inference
+            listedDirectly = Set(rule.explains)
             explains = Set(rule.explains + (isSuspect ? [] : rule.explains.flatMap { listed[$0] ?? [] }))
         }
 
@@ -128,7 +130,12 @@ enum Causes {
         func relation(to other: Kind) -> Relation? {
             guard id != other.id else { return nil }
             let any = WitnessKind.allCases
-            if explains.contains(other.id) { return Relation(rank: 0, witnesses: isGuess ? any : nil) }
+            if explains.contains(other.id) {
+                // A finding in between, which may be absent, does not stand in for the witness of a gradual function.
+                let needed = other.symptomOf.filter(breaks.contains).flatMap { other.neededWitnesses[$0] ?? [] }
+                let mustFollow = listedDirectly.contains(other.id) || needed.isEmpty
+                return Relation(rank: 0, witnesses: mustFollow ? (isGuess ? any : nil) : needed)
+            }
             if other.explains.contains(id) { return nil }
             if mayCause.contains(other.id) { return Relation(rank: 0, witnesses: any) }
             // Named rules override the dependencies, and kinds that break each other's functions are not linked.
