@@ -24,3 +24,9 @@ tests:
         - { client: c, node: "b:1", command: PUBLISH, replies: 105 }
       bus_node: [{ node: "b:1" }]
     expect: [{ case: capture, node: "a:1", count: 105 }]
+  - name: in a capture with a short snap length, only the connections show the cluster bus
+    given:
+      traffic_pattern: [{ client: c, node: "b:1", access_pattern: unheard_publish, count: 105 }]
+      traffic_command: [{ client: c, node: "b:1", command: PUBLISH, replies: 105 }]
+      flow: [{ stream: 1, kind: bus, server: "b:10001" }]
+    expect: []

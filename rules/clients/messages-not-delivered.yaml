@@ -55,7 +55,7 @@ cases:
     basis: observation
     key: [node, client]
     subjects: { node: node, client: about }
-    optional: [bus_node, redirect]
+    optional: [bus_node, redirect, flow]
     sql: |
       SELECT h.node AS node, h.client AS client, h.count AS count, SUM(c.replies) AS calls,
         h.first_frame AS first_frame, h.stream AS stream
@@ -64,7 +64,9 @@ cases:
       WHERE h.access_pattern = 'unheard_publish' AND h.count >= 10
         -- In a cluster, the reply to PUBLISH counts only the subscribers of the same node.
         AND (c.command = 'SPUBLISH'
-          OR h.node NOT IN (SELECT b.node FROM bus_node AS b UNION SELECT r.node FROM redirect AS r))
+          OR h.node NOT IN (SELECT b.node FROM bus_node AS b UNION SELECT r.node FROM redirect AS r)
+            -- A short snap length leaves the messages of the cluster bus undecoded.
+            AND host_of(h.node) NOT IN (SELECT host_of(f.server) FROM flow AS f WHERE f.kind = 'bus'))
       GROUP BY h.node, h.client
       HAVING h.count * 4 >= SUM(c.replies)
     message: >-

@@ -86,7 +86,8 @@ cases:
           SELECT MIN(c.client) FROM traffic_command AS c
           WHERE c.node = e.node AND c.command IN ('EVAL', 'EVALSHA', 'EVAL_RO', 'EVALSHA_RO', 'FCALL', 'FCALL_RO')
             AND (c.replies < c.calls OR c.max_us >= 1000000)
-        ) AS culprit, MAX(e.last_frame) AS last_frame, MIN(e.is_over) AS is_over
+        ) AS culprit, MAX(e.last_frame) AS last_frame, MIN(e.is_over) AS is_over,
+        'EVAL,EVALSHA,EVAL_RO,EVALSHA_RO,FCALL,FCALL_RO' AS commands
       FROM traffic_error AS e
       WHERE e.code = 'BUSY'
       GROUP BY e.node
@@ -102,7 +103,7 @@ cases:
             rcdoctor: fix {node}
           - text: Once the script has ended, find it in the slow log and make it do less work per call.
             run: SLOWLOG GET 10
-    breaks: [speed]
+    breaks: [speed, execution]
     explains: []
   unkillable:
     title: A script could not be killed because it had already written data

@@ -321,8 +321,10 @@ cases:
         JOIN server_status AS v ON v.node = n.node
         WHERE n.node NOT IN (SELECT c.node FROM called AS c WHERE c.reset)
           AND n.node NOT IN (SELECT b.node FROM completed_restore AS b WHERE b.age_seconds <= n.uptime_seconds)
-          -- replication/only-copy reports the data that a replica still has.
+          -- replication/only-copy reports the data that a replica still has, also at the end of a chain.
           AND n.node NOT IN (SELECT o.master FROM copy AS o WHERE o.in_master = 'lacking' AND o.master IS NOT NULL)
+          AND NOT (n.cluster_enabled IS 0 AND EXISTS (
+            SELECT 1 FROM copy AS o JOIN replica_link AS l ON l.node = o.master WHERE o.in_master = 'lacking'))
       ),
       -- The replicas that asked such a master to continue an earlier history, and got its new one instead.
       overwritten AS MATERIALIZED (

@@ -30,13 +30,15 @@ sql: |
   ),
   ranked AS (
     SELECT s.*, COUNT(*) OVER node AS times, MIN(s.began_at) OVER node AS first_at,
-      MAX(s.began_at) OVER node AS last_at,
+      MAX(s.began_at) OVER node AS last_at, MIN(s.first_frame) OVER node AS earliest_frame,
+      MAX(s.last_frame) OVER node AS latest_frame,
       ROW_NUMBER() OVER (PARTITION BY s.node ORDER BY s.is_wide DESC, s.may_block, s.ms DESC) AS place
     FROM stall AS s WINDOW node AS (PARTITION BY s.node)
   )
   SELECT r.node AS node, CAST(r.ms AS INTEGER) AS ms, r.began_at AS at, r.connections AS connections,
     r.times AS times, r.first_at AS first_at, r.last_at AS last_at, IIF(r.times > 1, 'several', 'once') AS repeats,
     COALESCE(r.command, 'TLS') AS command, r.first_frame AS request_frame, r.last_frame AS reply_frame,
+    r.earliest_frame AS earliest_frame, r.latest_frame AS latest_frame,
     IIF(r.unanswered, 'unanswered', 'answered') AS outcome,
     IIF(r.may_block, 'warning', NULL) AS severity,
     CASE WHEN r.command IS NULL THEN 'tls' WHEN r.is_wide IS NOT 1 THEN 'one_client' END AS "case",

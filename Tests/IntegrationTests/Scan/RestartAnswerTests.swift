@@ -13,6 +13,12 @@ extension RealClusters {
             }
         }
 
+        /// Uptime is in whole seconds, so an edit in a server's first seconds can't be told from one before its start.
+        private func rename(_ command: String, inFileOf group: TestCluster) async throws {
+            try await wait(for: "an uptime of 5 s") { try Int(group[0].info("uptime_in_seconds") ?? "") ?? 0 >= 5 }
+            try group[0].appendToConfig("rename-command \(command) \"\"")
+        }
+
         @Test("a sound pair comes back with its keys", arguments: ["save 3600 1", "appendonly yes"])
         func sound(persistence: String) async throws {
             try await withPair([persistence]) { group in
@@ -152,7 +158,7 @@ extension RealClusters {
         func renamedCommand(command: String, answer: String, reply: String) async throws {
             try await withPair(["save 3600 1"]) { group in
                 #expect(try group[0].write() == "OK")
-                try group[0].appendToConfig("rename-command \(command) \"\"")
+                try await rename(command, inFileOf: group)
                 try await group.scan().report.expect("restart", is: answer)
 
                 #expect(try await group[0].restartCleanly())
@@ -163,7 +169,7 @@ extension RealClusters {
         @Test("a master whose file removes PSYNC")
         func renamedSync() async throws {
             try await withPair(["save 3600 1"]) { group in
-                try group[0].appendToConfig("rename-command PSYNC \"\"")
+                try await rename("PSYNC", inFileOf: group)
                 try await group.scan().report.expect("restart", is: "no", by: "config/restart-would-fail")
 
                 #expect(try await group[0].restartCleanly())

@@ -59,17 +59,24 @@ struct CaptureTables {
     private var commands: CaptureTable? {
         let commands = shown(overview.commands).map { command in
             let percentiles = ["p50_us", "p99_us"].map { Self.duration(microseconds: command.real($0)) }
-            let (misses, replies) = (command.number("misses"), command.number("replies"))
-            let missShare = misses > 0 && replies > 0 ? "\(max(1, misses * 100 / replies))%" : ""
-            return [command.text("command")] + load(command) + percentiles + [missShare]
+            return [command.text("command")] + load(command) + percentiles
         }
-        let others = overview.otherTraffic.map { ["(\($0.text("kind")))", "", bytes($0), "", "", "", ""] }
+        let others = overview.otherTraffic.map { ["(\($0.text("kind")))", "", bytes($0), "", "", ""] }
         return CaptureTable(
-            columns: [.text(language.localized("command"))] + loadColumns + [
-                .number("p50"), .number("p99"), .number(language.localized("misses")),
-            ],
-            rows: commands + others
+            columns: [.text(language.localized("command"))] + loadColumns + [.number("p50"), .number("p99")],
+            rows: commands + others,
+            notes: missShares.map { [language.localized("Misses: \($0).")] } ?? []
         )
+    }
+
+    /// The share of null replies of each read command in the table; nil if there are none.
+    private var missShares: String? {
+        let shares = shown(overview.commands).compactMap { command -> String? in
+            let (misses, replies) = (command.number("misses"), command.number("replies"))
+            guard misses > 0, replies > 0 else { return nil }
+            return "\(command.text("command")) \(max(1, misses * 100 / replies))%"
+        }
+        return shares.isEmpty ? nil : shares.joined(separator: ", ")
     }
 
     private var clients: CaptureTable? {
