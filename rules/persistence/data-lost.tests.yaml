@@ -517,4 +517,19 @@ tests:
       server_status: [{ node: "h:1", persists: 0 }]
       replica_link: [{ node: "h:2", master: "h:1", status: up }]
       command_stat: [{ node: "h:1", command: info, calls: 1 }]
-    expect: [{ case: replaced, event: empty }]
+    expect: [{ case: replaced, event: empty, severity: notice }]
+  - name: a cluster master has its slots from nodes.conf and no keys, while another master kept running
+    given:
+      node:
+        - { node: "h:1", uptime_seconds: 30, keys: 0, version_num: 70211, slots_owned: 5461 }
+        - { node: "h:2", uptime_seconds: 900, role: master }
+      replication:
+        - { node: "h:1", role: master, received_bytes: 0, replid2: "0000" }
+      copy: [{ node: "h:1", loaded: nothing }]
+      persistence:
+        - { node: "h:1", aof_enabled: 0, changes_since_save: 0, loaded_keys: 0 }
+        - { node: "h:2", changes_since_save: 0 }
+      activity: [{ node: "h:1", partial_syncs: 0, partial_syncs_refused: 0 }]
+      server_status: [{ node: "h:1", persists: 0 }]
+      command_stat: [{ node: "h:1", command: info, calls: 1 }]
+    expect: [{ case: replaced, event: empty, severity: null }]

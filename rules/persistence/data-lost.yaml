@@ -340,7 +340,10 @@ cases:
         GROUP BY f.node
       )
       SELECT f.node AS node, NULL AS master, f.uptime_seconds AS seconds, f.keys AS keys,
-        IIF(f.loaded = 'rdb', 'old_rdb', 'empty') AS event
+        IIF(f.loaded = 'rdb', 'old_rdb', 'empty') AS event,
+        -- If all servers were started together, and without persistence, nothing suggests that there were keys.
+        IIF(o.node IS NULL AND s.node IS NULL AND f.persists = 0
+          AND (SELECT MAX(q.uptime_seconds) FROM node AS q) <= f.uptime_seconds + 2, 'notice', NULL) AS severity
       FROM founder AS f
       LEFT JOIN overwritten AS o ON o.node = f.node
       LEFT JOIN called AS c ON c.node = f.node
@@ -356,7 +359,7 @@ cases:
         ELSE o.node IS NOT NULL OR s.node IS NOT NULL AND f.slots_owned IS NOT 0
           OR f.slots_owned > 0 AND f.version_num >= 70000 AND c.led + c.resharded = 0 END
       UNION ALL
-      SELECT l.node, f.node, k.age_seconds, f.keys, 'stranger'
+      SELECT l.node, f.node, k.age_seconds, f.keys, 'stranger', NULL
       FROM founder AS f
       JOIN replica_link AS l ON l.master = f.node AND l.status = 'up'
       JOIN called AS c ON c.node = l.node AND c.led AND NOT c.resharded
