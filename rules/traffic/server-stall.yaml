@@ -36,7 +36,8 @@ sql: |
     FROM stall AS s WINDOW node AS (PARTITION BY s.node)
   )
   SELECT r.node AS node, CAST(r.ms AS INTEGER) AS ms, r.began_at AS at, r.connections AS connections,
-    r.times AS times, r.first_at AS first_at, r.last_at AS last_at, IIF(r.times > 1, 'several', 'once') AS repeats,
+    r.times AS times, r.first_at AS first_at, IIF(r.times > 1, r.last_at, NULL) AS last_at,
+    IIF(r.times > 1, 'several', 'once') AS repeats,
     COALESCE(r.command, 'TLS') AS command, r.first_frame AS request_frame, r.last_frame AS reply_frame,
     r.earliest_frame AS earliest_frame, r.latest_frame AS latest_frame,
     IIF(r.unanswered, 'unanswered', 'answered') AS outcome,
