@@ -57,14 +57,14 @@ import Testing
         var book = SymptomBook()
         for (file, text) in StockSymptoms.files where file.contains("candidates/") { try book.add(text, file: file) }
         var lists = StockRules.all.flatMap { rule in [rule.advice] + rule.cases.map { rule.applying($0.name).advice } }
-        lists += book.candidates.values.flatMap { [$0.check, $0.fix ?? [], $0.remainingCheck ?? []] }
+        lists += book.candidates.values.flatMap { [$0.check, $0.fix, $0.remainingCheck] }
         #expect(lists.count > StockRules.all.count)
         let commands = ["redis-cli -u", "redis-cli -h", "systemctl ", "{#"]
         let hostOnly = ["systemd", "systemctl", "journalctl", "prlimit", "LimitNOFILE", "/etc/sysctl"]
         for steps in Set(lists) {
             var conditions: [AdviceStep.Condition] = []
             for step in steps {
-                let text = step.text.english
+                let text = step.text
                 if !text.isEmpty { conditions = step.conditions }
                 #expect(!step.isPlainText && !commands.contains(where: text.contains), "\(text)")
                 if (conditions + step.conditions).contains(where: { $0.isNegated && $0.values == ["container"] }) {

@@ -271,3 +271,34 @@ tests:
       counter: [{ node: "h:1", name: errorstat_NOAUTH, total: 900, increase: 0, trend: recent }]
       command_stat: [{ node: "h:1", command: ping, rejected: 900 }]
     expect: []
+  - name: the application's password is wrong
+    given:
+      complaint: [{ error: WRONGPASS }]
+      acl_log: [{ node: "h:1", reason: auth, count: 1, age_seconds: 5, client_host: app, user: shop }]
+      acl_user:
+        - { node: "h:1", user: shop, origin: live, is_on: 1, password_no: 1 }
+        - { node: "h:2", user: shop, origin: live, is_on: 1, password_no: 1 }
+    expect: [{ case: application, why: wrong_password, severity: null }]
+  - name: only the node with another password rejects the application
+    given:
+      complaint: [{ error: WRONGPASS }]
+      acl_log: [{ node: "h:1", reason: auth, count: 1, age_seconds: 5, client_host: app, user: shop }]
+      acl_user:
+        - { node: "h:1", user: shop, origin: live, is_on: 1, password_no: 1 }
+        - { node: "h:2", user: shop, origin: live, is_on: 1, password_no: 2 }
+    expect: [{ why: differs, severity: null }]
+  - name: either of two rejected users may be the application
+    given:
+      complaint: [{ error: WRONGPASS }]
+      acl_log:
+        - { node: "h:1", reason: auth, count: 1, age_seconds: 5, client_host: app, user: shop }
+        - { node: "h:1", reason: auth, count: 1, age_seconds: 5, client_host: app, user: "<secret>" }
+      acl_user: [{ node: "h:1", user: shop, origin: live, is_on: 1, password_no: 1 }]
+    expect: [{ why: wrong_password, severity: notice }, { why: password_as_user, severity: notice }]
+  - name: the named user is disabled on one node
+    given:
+      complaint: [{ user: shop }]
+      acl_user:
+        - { node: "h:1", user: shop, origin: live, is_on: 1, password_no: 1 }
+        - { node: "h:2", user: shop, origin: live, is_on: 0, password_no: 1 }
+    expect: [{ node: "h:2", why: disabled_user }]

@@ -50,6 +50,7 @@ words:
     disabled_user: the user is disabled
     password_as_user: "the client sends a password as the user name. In a URL, the password must follow a colon"
     wrong_password: the password is wrong
+    differs: the user has a different password on another node
   difference:
     none: ""
     reconnected: ". The client authenticated earlier, but not after reconnecting"
@@ -276,3 +277,41 @@ cases:
               Include the replica in the scan, so that the passwords can be compared. Replace REPLICA_ADDRESS with
               its host and port.
             rcdoctor: scan {node} {REPLICA_ADDRESS}
+  # ACL LOG covers all clients. Unless the application's user is known, the log proves a cause only if all its entries
+  # name the same user. Sentinels have separate users, and mostly log the failures of other Sentinels.
+  application:
+    severity: warning
+    basis: observation
+    suspect: true
+    blocks: []
+    breaks: []
+    key: [node, user, why]
+    optional: [acl_log, acl_user]
+    sql: |
+      WITH users AS (
+        SELECT u.* FROM acl_user AS u
+        WHERE u.origin = 'live' AND u.node NOT IN (SELECT n.node FROM node AS n WHERE n.role = 'sentinel')
+      ),
+      failed AS (
+        SELECT l.*, c.error, c.user AS named FROM complaint AS c, acl_log AS l
+        WHERE l.reason = 'auth' AND l.age_seconds < 600 AND l.node IN (SELECT u.node FROM users AS u)
+          AND l.user IN (COALESCE(c.user, l.user), '<secret>')
+      )
+      SELECT f.node AS node, f.user AS user, f.client_host AS client,
+        CASE WHEN f.user = '<secret>' THEN 'password_as_user' WHEN u.is_on = 0 THEN 'disabled_user'
+          WHEN u.user IS NULL THEN 'no_user'
+          -- If the other node rejects the client too, its password is simply wrong.
+          WHEN EXISTS (SELECT 1 FROM users AS v WHERE v.user = u.user AND v.password_no IS NOT u.password_no
+            AND v.node NOT IN (SELECT o.node FROM failed AS o WHERE o.user = f.user)) THEN 'differs'
+          ELSE 'wrong_password' END AS why,
+        IIF(COALESCE(f.user = f.named, NOT EXISTS (SELECT 1 FROM failed AS o WHERE o.user <> f.user))
+          AND (f.error IS 'WRONGPASS' OR f.count >= 3 OR u.is_on IS NOT 1), NULL, 'notice') AS severity,
+        CAST(f.age_seconds AS INTEGER) AS last_seconds
+      FROM failed AS f LEFT JOIN users AS u ON u.node = f.node AND u.user = f.user
+      UNION ALL
+      SELECT DISTINCT o.node, c.user, NULL, IIF(u.user IS NULL, 'no_user', 'disabled_user'), NULL, NULL
+      FROM complaint AS c, users AS o LEFT JOIN users AS u ON u.node = o.node AND u.user = c.user
+      WHERE c.user IS NOT NULL AND u.is_on IS NOT 1
+    message: '{node:node} rejects the user "{user}": {why}'
+    evidence:
+      - { source: "{node:node} ACL LOG", text: "reason=auth, from {client}, {last_seconds:duration} ago" }

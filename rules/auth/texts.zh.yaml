@@ -429,6 +429,7 @@ logins-refused:
       disabled_user: 该用户已停用
       password_as_user: 它把密码当作用户名发送；在 URL 中，密码前面要有冒号
       wrong_password: 密码错误
+      differs: 该用户在另一个节点上的密码不同
     difference:
       none: ""
       reconnected: （重连之后；它之前认证过）
@@ -477,6 +478,8 @@ logins-refused:
       title: 服务器拒绝了许多没有密码的请求
       message: "{node:node} 自启动以来以 NOAUTH 拒绝了 {total:number} 个请求"
       impact: 可能仍有客户端无法执行命令。
+    application:
+      message: "{node:node} 拒绝用户“{user}”：{why}"
 secret-changed:
   title: 各 Pod 使用着同一个 Secret 的不同值
   message: "{new:node} 已使用新密码，而 {old:node} 仍使用旧密码"

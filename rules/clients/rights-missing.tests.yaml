@@ -128,3 +128,15 @@ tests:
         - { node: "h:1", reason: command, object: "config|get", user: web, count: 95, age_seconds: 0 }
         - { node: "h:1", reason: command, object: set, user: web, count: 30, age_seconds: 0 }
     expect: [{ user: app, severity: warning }, { user: web, severity: null }]
+  - name: one denial of the command in the error message
+    given:
+      complaint: [{ error: NOPERM, command: keys }]
+      node: [{ node: "h:1" }]
+      acl_log: [{ node: "h:1", reason: command, count: 1, age_seconds: 5, user: shop, object: keys }]
+    expect: [{ case: application, severity: null }]
+  - name: one denial of another command
+    given:
+      complaint: [{ error: NOPERM, command: set }]
+      node: [{ node: "h:1" }]
+      acl_log: [{ node: "h:1", reason: command, count: 1, age_seconds: 5, user: shop, object: keys }]
+    expect: [{ case: application, severity: notice }]

@@ -163,3 +163,32 @@ cases:
               Find out why the client sends {dangerous}. Granting such commands would put the server at risk, so remove
               them from the application, or use a separate user for administration.
             if: dangerous
+  application:
+    severity: warning
+    basis: observation
+    suspect: true
+    blocks: []
+    breaks: []
+    explains: []
+    key: [node, user, what, command]
+    optional: [acl_user]
+    sql: |
+      WITH refused AS (
+        SELECT l.*, c.error, c.command AS named,
+          l.object = c.command OR l.object LIKE c.command || '|%' OR c.command LIKE l.object || '|%' AS is_named
+        FROM complaint AS c, acl_log AS l JOIN node AS n ON n.node = l.node AND n.role IS NOT 'sentinel'
+        WHERE l.reason <> 'auth' AND l.age_seconds < 600 AND l.user = COALESCE(c.user, l.user)
+          AND (l.user IS NOT n.user OR l.object = c.command)
+          AND COALESCE(l.object, '') NOT IN ('client|setinfo', 'client|capa', 'psync', 'sync', 'replconf')
+          AND NOT EXISTS (SELECT 1 FROM acl_user AS u WHERE u.node = l.node AND u.user = l.user AND u.origin = 'live'
+            AND l.reason = 'command'
+            AND (u.commands = '+@all' OR ' ' || u.commands || ' ' LIKE '% +' || l.object || ' %'))
+      )
+      SELECT r.node AS node, r.user AS user, r.reason AS reason, r.object AS command, r.count AS refusals,
+        r.client_host AS client_host, CAST(r.age_seconds AS INTEGER) AS age_seconds,
+        is_dangerous(r.object) AS dangerous,
+        CASE r.reason WHEN 'channel' THEN 'channels' WHEN 'key' THEN 'keys' ELSE 'commands' END AS what,
+        -- The denial may be about another command than the error, or about another user's client.
+        IIF(r.error IS 'NOPERM' AND r.reason = 'command' AND r.is_named = 0 OR EXISTS (SELECT 1 FROM refused AS o
+          WHERE o.user <> r.user AND (o.is_named OR r.is_named IS NOT 1)), 'notice', NULL) AS severity
+      FROM refused AS r ORDER BY r.is_named IS NOT 1, r.age_seconds

@@ -175,3 +175,13 @@ tests:
       slow_request: [{ node: "h:1", command: EVAL, ms: 3349.0, began_s: 0.0, ended_s: 3.4, stream: 0, cheap: 0 }]
       flow: [{ stream: 0, client_unheard_s: 3.1, server_unheard_s: 0.0 }]
     expect: []
+  - name: a command took longer than the timeout of the client
+    given:
+      complaint: [{ symptom: timeout, timeout_ms: 20 }]
+      slow_entry: [{ node: "h:1", kind: slow, command: KEYS, duration_us: 30000, age_seconds: 9 }]
+    expect: [{ case: delays_client, severity: null }]
+  - name: one slow call does not make a server slow
+    given:
+      complaint: [{ symptom: slow }]
+      slow_entry: [{ node: "h:1", kind: slow, command: KEYS, duration_us: 70000, age_seconds: 9 }]
+    expect: [{ case: delays_client, severity: notice }]

@@ -132,3 +132,24 @@ cases:
     evidence:
       - source: "{client} to {node:node}"
         text: "{command}: {ms} ms, frames {request_frame} and {reply_frame}, tcp.stream eq {stream}"
+  delays_client:
+    basis: observation
+    suspect: true
+    symptom_of: []
+    breaks: []
+    may_cause: []
+    key: [node, command_name, case]
+    sql: |
+      WITH slow AS (
+        SELECT s.*, c.symptom,
+          s.duration_us >= 1000 * COALESCE(c.timeout_ms, IIF(c.symptom = 'slow', 100, 1000)) AS hurts
+        FROM complaint AS c, slow_entry AS s WHERE s.kind = 'slow' AND s.age_seconds < 3600
+      )
+      SELECT s.node AS node, s.command AS command, LOWER(s.command) AS command_name, 'delays_client' AS "case",
+        MAX(s.duration_us) / 1000 AS amount, MIN(s.age_seconds) AS age_seconds,
+        -- One slow call can cause a timeout, but only repeated slow calls make a server slow in general.
+        IIF(SUM(s.hurts) >= 3 OR MAX(s.hurts AND s.age_seconds < 300) AND SUM(s.hurts) > (s.symptom = 'slow'),
+          NULL, 'notice') AS severity
+      FROM slow AS s WHERE s.hurts OR s.duration_us >= 50000 GROUP BY s.node, s.command
+    message: "{command} took up to {amount:number} ms on {node:node}, and was last slow {age_seconds:duration} ago"
+    evidence: []

@@ -175,6 +175,13 @@ connection-churn:
       fix:
         - 查明应答延迟的原因。
         - 让客户端等待一段时间再重连。
+counted-since-start:
+  title: 节点的某个计数器与应用的错误相符
+  message: "{node:node} 报告 {quote}"
+  impact: 该事件在节点启动之后发生过，可能正是应用遇到的情况。
+  explain: 总数不能说明现状，所以扫描只在计数器增长时报告它。rcdoctor why 也使用总数：如果它统计的正是应用报告的错误，就能证实原因，否则只是线索。
+  fix:
+    - 要确认该问题是否与错误同时发生，请记录它的起止时间。
 cpu-saturated:
   title: 节点的主线程已没有空闲时间
   message: "{node:node} 的主线程有 {percent}% 的时间在忙（每秒 {commands_per_second:number} 条命令）"
@@ -199,6 +206,39 @@ crossslot-errors:
   cases:
     capture:
       message: "{client} 在 {node:node} 上用一条命令访问多个槽的键（{commands}）：{count:number} 次 CROSSSLOT"
+demanding-client:
+  title: 测量显示节点的流量很大或连接很多
+  message: "{node:node} 对 {resource} 的需求很高"
+  impact: 该节点的其他客户端会变慢；节点达到 maxclients 时，它们会被拒绝。
+  words:
+    who:
+      counted: ，来自 {client_host}（{client_details}计数所得）
+      sampled: ，很可能来自 {client_host}（{client_details}抽样所得）
+    time_left:
+      soon: ；照此速度，将在 {seconds_left:duration}后达到上限
+  explain: "rcdoctor why 和 rcdoctor watch 比较几秒内的 INFO 和 CLIENT LIST。平均达到 10 kB 且每秒达到 20 MB 的应答算作大应答。\
+    只有占总量至少一半的客户端才会被指出。"
+  fix:
+    - 找出这些大值，将其拆分、压缩，或缓存在客户端内。
+    - 只创建一次该客户端并重复使用，或者为它配置连接池。
+    - 除非该客户端刚刚启动，否则它很可能在泄漏连接。用完后关闭连接，并限制连接池的大小。
+    - 该客户端可能泄漏连接，或者连接池太大：用完后关闭连接，并限制连接池的大小。
+    - 检查负载是否来自少数几个键。
+    - 再测量一次，以查看键和客户端的名称。
+    - 服务器没有显示是哪个客户端造成的。请在服务器所在的主机上以 root 身份抓包查明。
+  cases:
+    large_replies:
+      message: "{node:node} 每秒发出 {rate:bytes} 的大应答：{what}{which_keys}{who}，占输出的 {percent}%"
+    much_output:
+      message: "{node:node} 每秒发出 {rate:bytes}：{what}{which_keys}{who}"
+    flood:
+      message: "{node:node} 每秒接受 {rate:number} 个新连接{who}"
+    leak:
+      message: "{node:node} 在 {seconds} 秒内增加了 {amount:number} 个连接{who}，总共允许 {maximum:number} 个{time_left}"
+    held:
+      message: "{node:node} 有 {amount:number} 个连接属于同一个客户端{who}，总共允许 {maximum:number} 个{time_left}"
+    uneven:
+      message: "{node:node} 每秒执行 {total_rate:number} 个命令，其他主节点平均 {others:number} 个；其中 {percent}% 是 {command}{who}"
 event-loop-blocked:
   title: 命令长时间阻塞了节点
   message: "{what} 命令在 {age_seconds:duration}前使 {node:node} 停顿了 {longest_ms:number} 毫秒"
@@ -317,6 +357,59 @@ idle-connection-leak:
   fix:
     - 检查 {client_host} 上的应用是否泄漏连接或连接池过大。
     - 如果所有客户端都会自动重连，可让服务器关闭空闲达一小时的连接。
+main-thread-occupied:
+  title: 测量显示了是什么占用了节点的主线程
+  message: "{node:node} 在 {part} 上花了 {amount:number} 毫秒"
+  impact: 命令在单个线程中执行，期间该节点的所有客户端都在等待。
+  words:
+    who:
+      counted: ，来自 {client_host}（{client_details}计数所得）
+      sampled: ，很可能来自 {client_host}（{client_details}抽样所得）
+  explain: rcdoctor why 和 rcdoctor watch 在几秒内每 10 毫秒发送一次 PING，并按 INFO 中的计数器划分主线程的时间。只有占停顿时间至少一半的工作才会被指为停顿的原因。
+  fix:
+    - 修改发送 {command} 的客户端，减少每次调用的工作量。加大其他客户端的超时只会掩盖问题。
+    - 让该客户端少发送 {command}，或者减少涉及的数据。
+    - 用 SCAN 代替 KEYS。
+    - 用 UNLINK 代替 DEL。
+    - 用 HSCAN、SSCAN 或更小的范围分批读取大集合。
+    - 把脚本拆成多次较短的调用。
+    - 检查负载是否来自少数几个键。
+    - 使用管道、从从节点读取，或者把键分散到更多主节点。
+    - 给同时设置的 TTL 加上随机偏移。
+    - 如果值很大，请改由后台线程释放。
+    - 为该节点增加内存，或查明是什么占用了内存。
+    - 减少保存次数，或者改在从节点上保存：检查 save、auto-aof-rewrite-min-size，以及是谁在发送 BGSAVE。
+    - 把 AOF 放到更快的专用磁盘上。如果 appendfsync 为 always，且可以接受丢失一秒的写入，请改为 everysec。
+    - 这段时间不属于任何命令。请检查节点所在主机的 CPU 限额、换页情况和争用资源的进程。
+    - 再测量一次，以查看键和客户端的名称。
+    - 服务器没有显示是哪个客户端造成的。请在服务器所在的主机上以 root 身份抓包查明。
+  cases:
+    stalling_command:
+      message: "{node:node} 在 {seconds} 秒内停顿 {stalls:number} 次，每次 {stall_ms} 毫秒：{command}{which_keys}{who}，\
+        占繁忙时间的 {percent}%"
+    costly_command:
+      message: "{node:node} 把 {percent}% 的繁忙时间花在 {command}{which_keys} 上{who}：每秒共 {rate:number} 次，\
+        平均 {microseconds:number} 微秒"
+    saturated:
+      message: "{node:node} 每秒处理 {total_rate:number} 个命令，繁忙程度 {busy}%；其中最耗时的是 {command}{who}"
+    unusual_command:
+      message: "{node:node} 在 {seconds} 秒内执行了 {count:number} 次 {command}{which_keys}{who}：占繁忙时间的 {percent}%"
+    expiry:
+      message: "{node:node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内 {count:number} 个键过期，占繁忙时间的 {percent}%"
+    eviction:
+      message: "{node:node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内 {count:number} 个键被淘汰，占繁忙时间的 {percent}%"
+    fork:
+      message: "{node:node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内为了保存 fork 了 {count:number} 次，占繁忙时间的 {percent}%"
+    slow_fork:
+      message: "{node:node} 为了保存 fork 了 {count:number} 次，耗时 {amount} 毫秒"
+    fsync:
+      message: "{node:node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内等待 AOF {amount:number} 毫秒，占繁忙时间的 {percent}%"
+    waiting:
+      message: "{node:node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内等待占繁忙时间的 {percent}%，可能是在等 CPU、换页或网络"
+    cpu_limit:
+      message: "{node:node} 最长停顿 {worst_ms} 毫秒，很可能是因为它的 CPU 限额，即单个 CPU 的 {percent}%"
+      fix:
+        - 提高或取消该节点的 CPU 限额。
 maxclients-below-cluster-need:
   title: maxclients 除集群自身的连接外几乎没有余量
   message: "{node:node} 允许 {max_clients:number} 个连接；集群总线需要其中 {bus_connections} 个，每个从节点还需要一个"
@@ -380,6 +473,41 @@ monitor-attached:
   explain: MONITOR 显示所有客户端的全部命令，包括键、值和参数。它只适合看几秒钟。如果被遗忘在终端或导出程序中，它的开销会超过实际工作，还会泄露用户数据。手动查看：CLIENT LIST 中的标志 O。
   fix:
     - 断开该客户端；如果它重新连接，请停止相应程序。用慢日志或抓包代替 MONITOR。
+queue-stuck:
+  title: 测量显示队列没有被及时消费
+  message: "{node:node} 上的一个 {kind}{which_keys} 有 {length:number} 项"
+  impact: 任务或消息一直在等待，队列占用的内存越来越多。
+  words:
+    pops:
+      uncounted: INFO commandstats 被重置或无法读取
+      unattributed: 这些调用可能取走了条目：{unaccounted}
+  explain: rcdoctor why 在几秒的测量前后读取最长的列表和流。服务器不按列表统计弹出操作，所以其他列表上的活动可能使某个列表是否被消费无法确定。
+  fix:
+    - 为该队列启动一个 worker，或确认 worker 与生产者使用相同的队列名和数据库。如果一个任务耗时超过 {seconds} 秒，请用 --for 延长测量。
+    - 增加 worker，或者查看它们是否变慢了。
+    - 启动该组的消费者；如果不再需要该组，请删除它。如果读取间隔超过 {seconds} 秒，请用 --for 延长测量。
+    - 在消费者的日志中查找错误。它们必须在处理每一项之后发送 XACK；如果允许丢失，可以用 NOACK 读取。
+    - 除非任务确实需要这么久，否则请重启该消费者，并让消费者定期运行 XAUTOCLAIM。
+    - 再测量一次，以查看键和客户端的名称。
+  cases:
+    unread:
+      message: "{node:node} 的数据库 {database} 中有一个列表{which_keys} 无人消费：{length:number} 项，\
+        {seconds} 秒内增加 {growth:number} 项"
+    unknown:
+      message: "{node:node} 上的一个列表{which_keys} 有 {length:number} 项，{seconds} 秒内增加 {growth:number} 项。无法确定它是否被消费，\
+        因为{pops}"
+    grows:
+      message: "{node:node} 的数据库 {database} 中有一个列表{which_keys} 虽然有人消费，却仍在增长：{length:number} 项，\
+        {seconds} 秒内增加 {growth:number} 项"
+    group_unread:
+      message: "{node:node} 的数据库 {database} 中，流{which_keys} 的一个消费者组{which_group} 没有读取：\
+        {seconds} 秒内新增 {growth:number} 项，没有一项被投递"
+    unacknowledged:
+      message: "{node:node} 的数据库 {database} 中，流{which_keys} 的一个消费者组{which_group} 只读取不确认：{pending:number} 项待确认，\
+        最早的至少已有 {unacknowledged_seconds:duration}"
+    consumer_idle:
+      message: "{node:node} 的数据库 {database} 中，流{which_keys} 的消费者组{which_group} 有一个消费者没有在读取：它持有 {held:number} 项，\
+        最长已有 {held_seconds:duration}"
 readonly-writes:
   title: 客户端向从节点写入
   impact: 在客户端得知谁是主节点之前，这些写入都会失败。
@@ -492,6 +620,28 @@ script-not-loaded:
     - 让客户端在收到 NOSCRIPT 后改用 EVAL，或改用函数（7.0 及以上），函数在重启和故障转移后仍然保留。
   cases:
     capture: { message: "{client} 调用 {node:node} 没有的脚本：{count:number} 次 NOSCRIPT" }
+setup-mismatch:
+  title: 服务器的设置可能与应用的预期不同
+  message: "{node:node} {what}"
+  impact: 这本身无害，但预期另一种设置的应用会失败。
+  words:
+    what:
+      sentinel: 以 Sentinel 模式运行
+      standalone: 的角色是 {name}，没有启用集群模式
+      replica: 是从节点
+      tls_port: 在该端口上只接受 TLS 连接
+      plain_port: 不使用 TLS 就会应答
+      no_password: 不需要密码
+      no_sentinel: 没有启用集群模式，也没有找到 Sentinel
+      not_empty: 不是新节点（槽：{name}，键：{value}）
+      two_clusters: 和 {name} 都持有槽，却互不认识
+      no_command: 没有命令 {name}
+      certificate: 的证书对 {value} 有效，但对 {name} 无效
+      setting: 的 {name} 为 "{value}"
+      no_subscriber: 没有订阅者，而键空间事件已启用，{value} 个主节点中有 {name} 个有订阅者
+  explain: 集群模式、TLS、密码和超时都是选择，所以扫描不报告它们。如果应用的错误表明它的预期不同，例如集群客户端遇到单机服务器，它们就成为原因。
+  fix:
+    - 修改应用的设置，使其与服务器一致。
 shard-unavailable:
   title: 主节点无法为客户端提供服务
   message: "{state}"
@@ -585,6 +735,8 @@ slow-commands:
       fix:
         - 在慢日志中找到该客户端，让它用 BGSAVE 代替 SAVE。
     capture: { message: "{client} 的 {command} 让 {node:node} 花了 {ms} 毫秒：{count:number} 次" }
+    delays_client:
+      message: "{command} 在 {node:node} 上最长耗时 {amount:number} 毫秒，最近一次变慢是在 {age_seconds:duration}前"
 user-cannot-start:
   title: 用户无权执行客户端库启动所需的命令
   message: "用户 {user} 在 {nodes:number} 个节点上无权执行 {commands}，{needs}"

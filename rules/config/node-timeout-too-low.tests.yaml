@@ -45,3 +45,9 @@ tests:
       slow_entry: [{ node: "h:1", kind: slow, age_seconds: 2000000, duration_us: 4000000, command: keys }]
       latency_event: [{ node: "h:1", event: command, max_ms: 4000, last_ms: 120, age_seconds: 60 }]
     expect: []
+  - name: a measured pause exceeds the timeout
+    given:
+      ping_series:
+        - { node: "h:1", window_ms: 5000, busy_ms: 100, commands: 500, stalls: 1, stalled_ms: 1100, worst_ms: 1100 }
+      node: [{ node: "h:1", cluster_enabled: 1, node_timeout_ms: 500 }]
+    expect: [{ case: measured, wanted_ms: 3000 }]

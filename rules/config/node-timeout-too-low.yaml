@@ -59,3 +59,14 @@ fix:
           Failovers will then take longer to start.
         on: all.servers
         set: cluster-node-timeout {wanted_ms}
+cases:
+  measured:
+    basis: observation
+    sql: |
+      SELECT p.node AS node, p.worst_ms AS pause_ms, n.node_timeout_ms AS timeout_ms,
+        (SELECT IIF(MAX(o.worst_ms) < 30000, (MAX(o.worst_ms) / 500 + 1) * 1000, NULL) FROM ping_series AS o)
+          AS wanted_ms
+      FROM ping_series AS p JOIN node AS n ON n.node = p.node AND n.cluster_enabled = 1
+      WHERE p.worst_ms > n.node_timeout_ms
+    message: "{node:node} did not reply to PING for {pause_ms:number} ms, and cluster-node-timeout is {timeout_ms} ms"
+    evidence: [{ node: node, config: cluster-node-timeout }]

@@ -129,6 +129,9 @@ node-timeout-too-low:
     - 在每个节点上让超时长于这样的停顿
     - 查明节点停顿的原因。
     - 如果这样的停顿属于正常情况，在每个节点上把超时调到最长停顿的两倍以上。故障转移也会相应推迟。
+  cases:
+    measured:
+      message: "{node:node} 有 {pause_ms:number} 毫秒没有应答 PING，而 cluster-node-timeout 是 {timeout_ms} 毫秒"
 passwords-differ-in-files:
   title: 各节点配置文件中的密码不一致
   message: "{node:node} 的 {name} 与其他 {targets:number} 个节点配置的密码不一致（见 {place}）"

@@ -34,3 +34,17 @@ tests:
         - { node: "h:3", uptime_seconds: 7200 }
         - { node: "h:4", uptime_seconds: 7200 }
     expect: []
+  - name: a master was back before its replica asked for votes
+    given:
+      complaint: [{ symptom: no-failover }]
+      node: [{ node: "h:1", uptime_seconds: 9 }, { node: "h:2", uptime_seconds: 90 }]
+      takeover: [{ master: "h:1", replica: "h:2", eligible: 1 }]
+      cluster_info: [{ node: "h:2" }]
+      bus_link: [{ observer: "h:2", age_ms: 80000 }]
+    expect: [{ case: recent, start: lately }, { start: without_failover, severity: warning }]
+  - name: a master started without keys, and a replica from its AOF
+    given:
+      complaint: [{ symptom: data-lost }]
+      node: [{ node: "h:1", uptime_seconds: 9, role: master }, { node: "h:2", uptime_seconds: 9, role: replica }]
+      persistence: [{ node: "h:1", aof_enabled: 0, loaded_keys: 0 }, { node: "h:2", aof_enabled: 1 }]
+    expect: [{ start: empty }, { start: from_aof }]

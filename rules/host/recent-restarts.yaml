@@ -20,6 +20,12 @@ sql: |
 message: "{node:node} started {uptime_seconds:duration} ago, while most other nodes have been up for
   {typical_seconds:duration}"
 impact: "If the restart was not planned, the server crashed or was killed, and this may happen again."
+words:
+  start:
+    lately: ""
+    without_failover: ", and its replica has not attempted a failover (cluster-node-timeout {node_timeout_ms})"
+    from_aof: ", and is a replica with an AOF"
+    empty: " without an AOF, and loaded no keys"
 explain: |
   A supervisor restarts a server within seconds after a crash, and the only signs are a short uptime and perhaps a
   failover. The log then lacks "User requested shutdown". It ends with a crash report, or abruptly if the kernel killed
@@ -46,3 +52,36 @@ fix:
         shell: dmesg -T | grep -i 'killed process'
         where: host
         read_only: true
+cases:
+  recent:
+    basis: observation
+    suspect: true
+    symptom_of: []
+    key: [node, start]
+    optional: [takeover, cluster_info, bus_link, persistence, replication]
+    sql: |
+      SELECT n.node AS node, n.uptime_seconds AS uptime_seconds, 'lately' AS start, NULL AS severity,
+        NULL AS node_timeout_ms
+      FROM complaint, node AS n
+      WHERE n.uptime_seconds < IIF((SELECT COUNT(*) FROM node) = 1, 300,
+        MIN(3600, (SELECT MAX(o.uptime_seconds) - 5 FROM node AS o)))
+      UNION ALL
+      -- A link that is older than the master's process shows that the cluster was running when the master started.
+      SELECT n.node, n.uptime_seconds, 'without_failover',
+        IIF(EXISTS (SELECT 1 FROM bus_link AS b WHERE b.age_ms > (n.uptime_seconds + 1) * 1000), 'warning', NULL),
+        n.node_timeout_ms
+      FROM complaint, node AS n
+      JOIN takeover AS t ON t.master = n.node AND t.eligible = 1
+      JOIN node AS r ON r.node = t.replica AND r.uptime_seconds > n.uptime_seconds + 2
+      JOIN cluster_info AS i ON i.node = r.node AND COALESCE(i.votes_asked, 0) = 0
+      WHERE n.uptime_seconds < 86400
+      UNION ALL
+      SELECT n.node, n.uptime_seconds, IIF(n.role = 'replica', 'from_aof', 'empty'), NULL, NULL
+      FROM complaint, node AS n JOIN persistence AS p ON p.node = n.node
+      WHERE n.role = 'replica' AND p.aof_enabled = 1
+        OR n.role = 'master' AND p.aof_enabled = 0 AND p.loaded_keys = 0 AND n.uptime_seconds < 86400
+          AND (n.cluster_enabled IS NOT 1 OR n.slots_owned > 0)
+          -- A promoted replica has received its data through replication.
+          AND n.node NOT IN (SELECT r.node FROM replication AS r WHERE r.replid2 GLOB '*[^0]*')
+    message: "{node:node} started {uptime_seconds:duration} ago{start}"
+    evidence: []

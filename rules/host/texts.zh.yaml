@@ -50,6 +50,15 @@ recent-restarts:
     - 在服务器日志中查找关闭请求或崩溃报告。
     - 查看上一次运行的日志，了解服务器退出的原因。
     - 以 root 身份检查内核是否因内存不足杀死了服务器。
+  words:
+    start:
+      lately: ""
+      without_failover: ，而它的从节点没有尝试故障转移（cluster-node-timeout {node_timeout_ms}）
+      from_aof: ，它是使用 AOF 的从节点
+      empty: ，没有 AOF，也没有加载任何键
+  cases:
+    recent:
+      message: "{node:node} 在 {uptime_seconds:duration}前启动{start}"
 thp-enabled:
   title: 服务器的内存位于透明大页中
   message: "{machine} 上 {node:node} 有 {huge_bytes:bytes} 位于透明大页（THP）中"

@@ -62,6 +62,38 @@ fragmentation-high:
   fix:
     - 启用主动碎片整理，这会占用一些 CPU 时间。
     - 如果服务器编译时不支持主动碎片整理，只有重启才能释放内存。先检查现在能否停止服务器。
+main-consumer:
+  title: 测量显示了是什么占用了节点的内存
+  message: "{node:node} 为 {part} 使用了 {amount:bytes}"
+  impact: 节点达到 maxmemory 后会淘汰键或拒绝写入。
+  words:
+    who:
+      counted: ，来自 {client_host}（{client_details}计数所得）
+      sampled: ，很可能来自 {client_host}（{client_details}抽样所得）
+    time_left:
+      soon: ；照此速度，将在 {seconds_left:duration}后达到上限
+  explain: rcdoctor why 和 rcdoctor watch 对键抽样，按名称的模式分组，并读取 CLIENT LIST 中的缓冲区。只有节点接近 maxmemory，或内存每分钟增长 5% 时，才会报告键。
+  fix:
+    - 让该客户端读得更快，或者少订阅一些。client-output-buffer-limit 和 maxmemory-clients 可以断开这类客户端。
+    - 让该客户端读得更快，或者少订阅一些。达到 client-output-buffer-limit 时它会被断开，这些消息随之丢失；改用流可以保留消息。
+    - 给这些键设置或缩短 TTL、裁剪它们，或者提高 maxmemory。扫描全部键可以得到准确的数字。
+    - 查看是哪些键占用了内存。
+    - 再测量一次，以查看键和客户端的名称。
+    - 服务器没有显示是哪个客户端造成的。请在服务器所在的主机上以 root 身份抓包查明。
+  cases:
+    buffers:
+      message: "{node:node} 为一个客户端的缓冲区占用了 {amount:bytes}{who}：占内存的 {percent}%{time_left}"
+    subscriber:
+      message: "{node:node} 积压了 {amount:bytes} 订阅者尚未读取的消息{who}，缓冲区还在增长"
+    keys:
+      message: "{node:node} 的内存有 {percent}% 被约 {count:number} 个同一模式的键{which_keys}占用{who}；\
+        其中 {expiring_percent}% 有 TTL{time_left}"
+    rest:
+      message: 键的抽样无法解释 {node:node} 内存的 {percent}%，可能存在少数巨大的键
+    growth:
+      message: "{node:node} 的内存每分钟增长 {amount:bytes}{time_left}"
+      fix:
+        - 查看是哪些键占用了内存。
 maxmemory-near:
   title: 节点的内存快满了
   message: "{node:node} 已使用 maxmemory 的 {percent}%（{limit_bytes:bytes} 中的 {used_bytes:bytes}，策略 {policy}）"

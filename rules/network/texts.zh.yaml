@@ -258,6 +258,31 @@ bus-way-out-blocked:
     - 放行到其他节点总线端口的出站连接。以 root 身份查找拦截这些连接的防火墙规则，并检查云安全组。
     - 在 NetworkPolicy 中放行到其他 Pod 总线端口的出站流量。
     - 测试到其中一个节点的连接。如果本主机没有拦截，请检查其他主机的入站规则是否包含它的地址。
+client-address-doubtful:
+  title: 应用使用的某个地址可能对它不可用
+  message: "{what}"
+  impact: 应用可能连接失败，或者访问的不是所检查的这些服务器。
+  words:
+    what:
+      no_host: 槽映射表中缺少某个节点的主机（{address}）
+      ipv6: 槽映射表中有 IPv6 地址，例如 {address}
+      loopback: 槽映射表中有回环地址 {address}，远程客户端无法使用
+      host_name: 槽映射表中有主机名，例如 {address}
+      bus_port: "{address} 是某个节点的集群总线端口"
+      no_slots: 错误消息中的节点（{address}）没有槽
+      reachable: rcdoctor 能访问错误中提到的 {address}，它不是种子节点
+      stranger: 错误消息中的地址（{address}）不属于 rcdoctor 找到的任何节点
+      not_counted: 没有节点统计到 {address} 错误
+  explain: 集群客户端原样使用槽映射表中的地址。它们可能对 rcdoctor 可用，却对另一个网络中的应用或无法解析它们的客户端库不可用。这些都不能证实原因。
+  fix:
+    - 打印运行中的应用实际使用的主机和端口，并在应用所在的主机上运行 rcdoctor。
+client-route-fails:
+  title: rcdoctor 沿客户端访问节点的路径连接失败
+  message: 本机上的客户端无法使用 {node:node}：{detail}
+  impact: 以同样方式连接的应用也会失败。
+  explain: rcdoctor 像客户端一样连接：先连种子节点，再连槽映射表中的每个地址。单独的失败可能只是因为给 rcdoctor 的地址或选项有误；如果应用报告同样的错误，它就能证实原因。
+  fix:
+    - 在应用所在的主机上测试连接。
 clock-skew:
   title: 某个节点的时钟与其他节点不同
   message: "{node:node} 的时钟与多数节点相差 {difference_seconds:duration}（{direction}）"

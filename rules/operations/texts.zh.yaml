@@ -16,6 +16,25 @@ end-of-life-version:
   fix:
     - "规划滚动升级到仍在维护的版本 NEW_VERSION，例如 redis-8.2 或 valkey-9.1。请先备份数据，因为旧版本读不了新版本的文\
       件。"
+measurement-incomplete:
+  title: 负载测量不完整
+  message: "{reason}"
+  impact: 可能遗漏了某个原因或客户端。
+  words:
+    reason:
+      no_answer: "{nodes} 在测量的全部或部分时间内没有应答"
+      skipped: 未测量：CPU 使用率最低的 {count:number} 个节点（{nodes}）。提高 --parallel 可以同时测量更多节点
+      reset: "{nodes} 的负载未知：每次测量期间它的计数器都被重置。如果有任务在运行 CONFIG RESETSTAT，请暂停它，或者缩短 --for"
+      too_many_clients: 没有列出 {nodes} 的客户端：连接数超过 10,000，CLIENT LIST 可能让它停顿
+      refused: "{nodes} 拒绝了 {commands}，因此可能遗漏原因或客户端。请使用有该权限的 --user"
+  explain: 测量需要到每个节点的两个连接、期间不被重置的计数器，以及运行 INFO、CLIENT LIST、SLOWLOG 和 SCAN 的权限。它只能显示测量期间发生的事。
+  fix:
+    - 如果问题时有时无，请把它记录下来。
+  cases:
+    unaccounted:
+      message: "{node:node} 上有 {amount:number} 毫秒无法归属：它们属于 {command}，但服务器没有显示其中多少调用来自脚本"
+    quiet:
+      message: 测量只覆盖 {seconds} 秒。如果问题时有时无，请加大 --for，或者保持 watch 运行：它会记录是谁造成了停顿
 mixed-versions:
   title: 各节点运行不同的版本，而且已持续一天
   message: "{old_nodes:number} 个节点运行 {old_version}（{old_node:node}），{new_nodes:number} 个运行 {new_version}（\

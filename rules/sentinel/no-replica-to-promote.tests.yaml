@@ -110,3 +110,8 @@ tests:
         - { node: "d:1", master: "c:1", priority: 0, first_frame: 8 }
         - { node: "e:1", master: "c:1", priority: 100, first_frame: 9 }
     expect: [{ case: capture, name: shop, replicas: "b:1" }]
+  - name: a failover was aborted while every replica is down
+    given:
+      complaint: [{ symptom: no-failover }]
+      sentinel_replica: [{ node: "s:1", name: main, replica: "h:2", down: 1 }]
+    expect: [{ case: all_down }]

@@ -162,3 +162,21 @@ cases:
           - text: Raise replica-priority above 0, so that the Sentinels can promote a replica.
             on: never
             set: replica-priority 100
+  all_down:
+    basis: observation
+    suspect: true
+    symptom_of: []
+    breaks: []
+    explains: []
+    key: [name, node]
+    subjects: [node]
+    sql: |
+      SELECT r.node AS node, r.name AS name, GROUP_CONCAT(r.replica, ', ') AS replicas
+      FROM complaint, sentinel_replica AS r GROUP BY r.node, r.name HAVING MIN(r.down) = 1
+    message: '{node:node} marks every replica of the master "{name}" as s_down ({replicas:node})'
+    evidence: []
+    fix:
+      - advice:
+          - text: A failover needs a replica that replies to the Sentinels. Scan the servers to find out why no replica
+              replies.
+            rcdoctor: scan {node}

@@ -292,6 +292,10 @@ no-replica-to-promote:
       message: "抓包中主节点 {name} 的所有从节点（{replicas:node}）的 replica-priority 都是 0，所以 Sentinel 不会提升其中任何一个"
       fix:
         - 把 replica-priority 调到 0 以上，使 Sentinel 能够提升从节点。
+    all_down:
+      message: "{node:node} 把主节点“{name}”的所有从节点都标记为 s_down（{replicas:node}）"
+      fix:
+        - 故障转移需要一个能应答 Sentinel 的从节点。请扫描这些服务器，查明为什么没有从节点应答。
 notices-late:
   title: Sentinel 很晚才发现主节点宕机
   message: "{name} 的 Sentinel 要在 {seconds:duration}没有应答之后，才认为 {master:node} 已宕机"

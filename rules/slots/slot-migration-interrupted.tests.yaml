@@ -158,3 +158,8 @@ tests:
       traffic_error: [{ client: c, node: "h:1", command: MIGRATE, code: IOERR, last_frame: 9 }]
       traffic_command: [{ client: c, node: "h:1", command: MIGRATE, first_frame: 5, last_frame: 5 }]
     expect: []
+  - name: the slot in an error message is open
+    given:
+      complaint: [{ slot: 7 }]
+      open_slot: [{ node: "h:1", slot: 7, direction: migrating, partner_open: 0 }]
+    expect: [{ case: affects_client, retried: 0 }]

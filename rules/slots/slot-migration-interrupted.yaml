@@ -175,3 +175,24 @@ cases:
             if: reason = other
           - text: Review the plan that finishes the migration. It compares any keys that exist on both nodes.
             rcdoctor: fix {source}
+  affects_client:
+    basis: observation
+    suspect: true
+    symptom_of: []
+    fix_kind: choice
+    key: [node, direction, retried]
+    subjects: [node]
+    optional: [error_stat]
+    sql: |
+      SELECT o.node AS node, MIN(o.slot) AS slot, o.direction AS direction, e.count AS count,
+        e.count IS NOT NULL AS retried
+      FROM complaint AS c, open_slot AS o LEFT JOIN error_stat AS e ON e.node = o.node AND e.error = 'TRYAGAIN'
+      WHERE o.slot = c.slot OR c.slot IS NULL AND (c.error = 'TRYAGAIN' OR e.count > 0)
+      GROUP BY o.node, o.direction
+    message: "Slot {slot} is {direction} on {node:node}"
+    evidence: [{ source: "{node:node} INFO errorstats", text: "errorstat_TRYAGAIN:count={count}" }]
+    fix:
+      - advice:
+          - text: While a slot is migrating, clients must follow ASK and retry after TRYAGAIN. If no reshard is running,
+              preview the repair of the unfinished migration.
+            rcdoctor: fix {node}

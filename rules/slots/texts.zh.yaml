@@ -178,6 +178,10 @@ slot-migration-interrupted:
         - 确认源节点能访问目标节点的客户端端口，且没有大到会导致超时的键。
         - 用 Wireshark 查看第 {first_frame} 帧中的错误，并排除其原因。
         - 查看完成迁移的计划。它会比较两个节点上都存在的键。
+    affects_client:
+      message: "{node:node} 上的槽 {slot} 处于 {direction} 状态"
+      fix:
+        - 槽迁移期间，客户端必须跟随 ASK，并在 TRYAGAIN 后重试。如果没有正在进行的迁移，请查看关闭该槽的计划。
   cause: "{reason}"
   words:
     reason:

@@ -27,3 +27,13 @@ tests:
         - { node: "h:5", state: answered }
         - { node: "h:6", state: answered }
     expect: [{ node: "h:3" }]
+  - name: a pause is longer than the timeout of the client
+    given:
+      complaint: [{ timeout_ms: 150 }]
+      ping_series: [{ node: "h:1", pauses: 1, worst_ms: 300, window_ms: 5000 }]
+    expect: [{ case: pauses, severity: null }]
+  - name: one pause proves nothing if the timeout is not known
+    given:
+      complaint: [{ symptom: timeout }]
+      ping_series: [{ node: "h:1", pauses: 1, worst_ms: 300, window_ms: 5000 }]
+    expect: [{ case: pauses, severity: notice }]

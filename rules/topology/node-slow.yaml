@@ -41,3 +41,22 @@ fix:
         shell: top -b -n 1 | head -15
         where: host
         read_only: true
+cases:
+  pauses:
+    basis: observation
+    suspect: true
+    symptom: false
+    symptom_of: []
+    key: [node, kind]
+    sql: |
+      SELECT p.node AS node, MAX(p.pauses, COALESCE(p.stalls, 0)) AS stalls, p.worst_ms AS worst_ms,
+        p.window_ms AS window_ms, IIF(p.pauses > 0, 'pause', 'stall') AS kind, p.worst_ms AS amount,
+        IIF(p.pauses > 0 AND COALESCE(p.worst_ms > c.timeout_ms, p.pauses > 1 AND p.worst_ms >= 200), NULL, 'notice')
+          AS severity
+      FROM complaint AS c, ping_series AS p WHERE p.pauses > 0 OR p.stalls > 0
+    message: "{node:node} stalled {stalls:plural(time)} in {window_ms} ms, for up to {worst_ms} ms"
+    evidence: []
+    fix:
+      - advice:
+          - text: Find out why the node pauses. A client timeout above {worst_ms} ms only hides the problem.
+            rcdoctor: why slow {node} --for 30s

@@ -611,6 +611,11 @@ node-slow:
   fix:
     - 排查慢命令、CPU 限制和 swap。
     - 查看哪些进程在占用主机的 CPU。
+  cases:
+    pauses:
+      message: "{node:node} 在 {window_ms} 毫秒内停顿了 {stalls:number} 次，最长 {worst_ms} 毫秒"
+      fix:
+        - 查明节点停顿的原因。把客户端超时调到 {worst_ms} 毫秒以上只会掩盖问题。
 node-unresponsive:
   title: 节点接受连接，却没有任何应答
   message: "{node:node} 接受连接，但不应答任何请求"

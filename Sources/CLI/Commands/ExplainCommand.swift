@@ -55,7 +55,7 @@ struct ExplainCommand: ParsableCommand {
             }
             var inquiry = Inquiry(complaint, book: symptoms, language: style.language)
             inquiry.adviser = adviser.advice(_:row:)
-            return AnswerReport(try inquiry.answer(), report: nil, style: style, verbose: true).text
+            return AnswerReport(inquiry.answer(), report: nil, style: style, verbose: true).text
         }
         let example = book.example(of: rule)
         let advice =

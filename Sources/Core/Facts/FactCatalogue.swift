@@ -176,6 +176,7 @@ package enum FactCatalogue {
         ConnectionAttemptFact.table,
         BrokenConnectionFact.table,
         AnomalyFact.table,
+        ComplaintFact.table,
         UpgradeFact.table,
         UpgradeSettingFact.table,
         FindingFact.table,

@@ -12,6 +12,8 @@ package struct Diagnosis: Sendable {
     package let unfilteredFindings: [Finding]
     /// Those of `unfilteredFindings` that block some work, except the findings of overridden rules.
     package let blockers: [Finding]
+    /// The findings of suspect rules that explain no other finding; they may still explain an application's error.
+    package let suspects: [Finding]
     package let problems: [Problem]
     package let outcomes: [RuleOutcome]
     package let verdict: Verdict
@@ -100,11 +102,8 @@ package struct Diagnosis: Sendable {
         Causes.link(&findings, rules: outcomes.map(\.rule), members: members)
         Causes.raiseSeverities(of: &findings)
         let rivals = Set(findings.filter(\.isUnexplained).flatMap(\.possibleCauseIDs))
-        Self.drop(
-            findings.filter { $0.rule.isSuspect && $0.consequenceIDs.isEmpty && !rivals.contains($0.id) },
-            findings: &findings,
-            outcomes: &outcomes
-        )
+        suspects = findings.filter { $0.rule.isSuspect && $0.consequenceIDs.isEmpty && !rivals.contains($0.id) }
+        Self.drop(suspects, findings: &findings, outcomes: &outcomes)
         collection = try store.collection()
         let capture = UnreadableCapture(collection)
         for (index, outcome) in outcomes.enumerated() {

@@ -137,7 +137,7 @@ extension NodeLabels {
     package func forAdvice(on findings: [Finding]) -> NodeLabels {
         guard !isEmpty else { return self }
         let addresses = findings.flatMap { finding in
-            finding.rule.advice.flatMap { (try? Template($0.text.english))?.addresses(in: finding.row) ?? [] }
+            finding.rule.advice.flatMap { (try? Template($0.text))?.addresses(in: finding.row) ?? [] }
         }
         return excludingAddresses(in: addresses)
     }

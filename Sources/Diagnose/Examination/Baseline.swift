@@ -42,7 +42,7 @@ package struct Baseline {
 
     private func diagnose(with rules: [Rule]) throws -> [Finding] {
         let store = try FactStore(snapshot: file)
-        let available = try AvailableInputs(in: store, preparesUpgrade: false)
+        let available = try AvailableInputs(in: store, from: Sources())
         let relevant = rules.compactMap { $0.keepingQueries(where: available.areRelevant) }
         let groups = try store.serverGroups()
         if groups.count <= 1 { try Derivations.run(on: store, samples: []) }

@@ -92,9 +92,12 @@ package struct Examiner: Sendable {
     private func deriveAndEvaluate(_ rules: [Rule], on scan: Scan, from sources: Sources) async throws -> [RuleOutcome]
     {
         let store = scan.store
-        let available = try AvailableInputs(in: store, preparesUpgrade: sources.upgrade != nil)
+        let available = try AvailableInputs(in: store, from: sources)
         let selectRules = { rules.compactMap { rule in rule.keepingQueries(where: available.areRelevant) } }
-        let derive = { @Sendable in try Derivations.run(on: store, samples: scan.sample.nodes) }
+        let derive = { @Sendable in
+            try Derivations.run(on: store, samples: scan.sample.nodes)
+            try sources.complaint?.write(to: store)
+        }
 
         let outcomes: [RuleOutcome]
         // Config files may describe several independent clusters, each of which is derived and evaluated separately.

@@ -1,6 +1,7 @@
 package import Capture
 package import ClusterModel
 package import ConfigFiles
+package import Diagnosis
 package import Facts
 import Foundation
 package import Hosts
@@ -32,6 +33,8 @@ package struct Sources: Sendable {
 
     // MARK: Other inputs
 
+    /// The error or symptom of an application, whose details become a fact.
+    package var complaint: Complaint?
     /// Checks the tools installed on this host; nil to skip that.
     package var tools: ToolCollector?
     /// Config files of nodes, which need not be running.

@@ -30,7 +30,7 @@ package struct AdviceStep: Sendable, Hashable {
     }
 
     /// Empty if the step continues the one before it.
-    package var text = Wording()
+    package var text = ""
     package var conditions: [Condition] = []
     /// The column or property that holds the nodes of the action.
     package var nodes: String?
@@ -45,7 +45,7 @@ package struct AdviceStep: Sendable, Hashable {
     package var isPlainText = false
 
     package init(_ text: String, kind: Kind? = nil, arguments: [String] = []) {
-        self.text.english = text
+        self.text = text
         self.kind = kind
         self.arguments = arguments
     }
@@ -53,7 +53,7 @@ package struct AdviceStep: Sendable, Hashable {
     /// Everything in the step that refers to columns, as templates.
     package var templates: [String] {
         let names = conditions.map(\.name).filter { $0 != Condition.environment } + [nodes].compactMap(\.self)
-        return [text.english, text.chinese ?? ""] + arguments + names.map { "{\($0)}" }
+        return [text] + arguments + names.map { "{\($0)}" }
     }
 }
 
@@ -88,21 +88,19 @@ extension RuleReader {
     static func advice(_ key: String, in map: YAMLMapping) -> [AdviceStep]? {
         guard let node = map.node(key) else { return nil }
         if node.sequence != nil { return each(key, in: map, read: adviceStep) }
-        var step = AdviceStep("")
-        step.text = SymptomBook.wording(node, path: map.path(key), in: map.context) ?? Wording()
+        var step = AdviceStep(map.string(key))
         step.isPlainText = true
         return [step]
     }
 
     private static func adviceStep(_ node: YAMLNode, path: String, in context: YAMLContext) -> AdviceStep? {
         let known =
-            ["text", "zh", "if", "on", "where", "read_only", "optional"] + AdviceStep.Kind.allCases.map(\.rawValue)
+            ["text", "if", "on", "where", "read_only", "optional"] + AdviceStep.Kind.allCases.map(\.rawValue)
         guard let map = YAMLMapping(node, context: context, path: path, known: known) else { return nil }
         let kinds = AdviceStep.Kind.allCases.filter { map.node($0.rawValue) != nil }
         if kinds.count > 1 { context.report("a step has at most one action; add a step for each", at: node) }
         if kinds.isEmpty || path.hasSuffix(".0") { _ = map.required("text") }
         var step = AdviceStep(map.optionalString("text") ?? "", kind: kinds.first)
-        step.text.chinese = map.optionalString("zh")
         step.nodes = map.optionalString("on")
         let conditions = map.node("if").map { $0.sequence ?? [$0] } ?? []
         step.conditions = conditions.compactMap { condition($0, in: context) }

@@ -8,7 +8,7 @@ package enum RuleFileKind: Sendable, Hashable {
     case texts(languageCode: String)
     /// `dependencies.yaml`: what depends on what.
     case dependencies
-    /// Below `why`: symptoms, candidates, libraries or events.
+    /// Below `why`: symptoms, candidates, libraries and their translation.
     case symptoms
 
     package init(_ path: String) {
@@ -18,12 +18,14 @@ package enum RuleFileKind: Sendable, Hashable {
             self = .tests
         } else if path.split(separator: "/").last?.elementsEqual(Dependencies.fileName) == true {
             self = .dependencies
-        } else if let code = ["en", "zh"].first(where: { path.hasSuffix(".\($0).yaml") }) {
+        } else if let code = Self.languageCode(ofTexts: path) {
             self = .texts(languageCode: code)
         } else {
             self = .rule
         }
     }
+
+    static func languageCode(ofTexts path: String) -> String? { ["en", "zh"].first { path.hasSuffix(".\($0).yaml") } }
 
     package static let testsSuffix = ".tests.yaml"
 

@@ -108,13 +108,13 @@ struct EvaluationScope {
         let byRule = Dictionary(grouping: queries, by: \.rule.id)
         return rules.map { rule in
             let all = byRule[rule.id] ?? []
-            if all.count == 1 { return RuleOutcome(rule: rule, status: all[0].status, hosts: all[0].hosts) }
             let parts = all.filter { topologyReason($0.rule) == nil }
             let rows = parts.flatMap(\.rows)
             let broken = parts.first { if case .broken = $0.status { true } else { false } }
             let open = parts.first { if case .notEvaluated = $0.status { true } else { false } }
             let status = broken?.status ?? (rows.isEmpty ? (open ?? parts.first ?? all.first)?.status : .fired(rows))
-            return RuleOutcome(rule: rule, status: status ?? .clean, hosts: parts.lazy.compactMap(\.hosts).first)
+            let hosts = (all.count == 1 ? all : parts).lazy.compactMap(\.hosts).first
+            return RuleOutcome(rule: rule, status: status ?? .clean, hosts: hosts, isApplicable: !parts.isEmpty)
         }
     }
 

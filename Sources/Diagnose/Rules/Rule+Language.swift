@@ -7,7 +7,3 @@ extension Rule {
     /// The language of the rule's texts.
     package var language: Language { Language(rawValue: languageCode) ?? .english }
 }
-
-extension Wording {
-    package func text(in language: Language) -> String { language == .chinese ? chinese ?? english : english }
-}

@@ -27,4 +27,10 @@ extension Rule {
 
     /// Whether this is a stock rule whose query is about a capture, which may hold any version and topology.
     package var readsTraffic: Bool { tableUsage?.tables.contains(where: Self.trafficTables.contains) ?? false }
+
+    /// Whether this is a stock rule whose query needs a measurement of the load, which `why` and `watch` make.
+    package var readsMeasurement: Bool {
+        let measured = [PingSeriesFact.table, QueueFact.table, MeasurementGapFact.table].map(\.name)
+        return tableUsage?.needed.contains(where: measured.contains) ?? false
+    }
 }

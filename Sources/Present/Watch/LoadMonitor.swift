@@ -162,7 +162,7 @@ struct LoadMonitor {
                 withWarningOnFailure("the measurement of \(measurement.node.name) can't be evaluated") {
                     () throws -> NodeMeasurement? in
                     var result = measurement
-                    try result.evaluate(with: examination, symptoms: plan.symptoms, language: plan.style.language)
+                    try result.evaluate(with: examination, plan: plan)
                     return result
                 }
             }

@@ -52,18 +52,20 @@ struct NodeMeasurement: Sendable {
     /// Finds the causes, with the other facts taken from the examination that led to the measurement.
     ///
     /// - Throws: if the facts can't be copied or read.
-    mutating func evaluate(with examination: Examination, symptoms: SymptomBook, language: Language) throws {
+    mutating func evaluate(with examination: Examination, plan: Watch.Plan) throws {
         // A copy, because an answer names only one node, and the page and the history still use the original.
         let store = try FactStore()
         try examination.store.database.backup(to: store.database)
         try store.database.write { try $0.execute(sql: "DELETE FROM load_share") }
         try sample.writeFollowUps(to: store)
+        let rules = plan.examiner.rules.compactMap { $0.keepingQueries(where: \.readsMeasurement) }
+        let outcomes = try RuleEngine(store: store).evaluate(rules)
+        let diagnosis = try Diagnosis(outcomes: outcomes, store: store, earlierLabels: examination.diagnosis.labels)
         let timeout = access.timeout
         for subject in triggers.map(\.subject) {
-            guard let complaint = Complaint(subject.symptom, book: symptoms) else { continue }
-            var inquiry = Inquiry(complaint, book: symptoms, language: language)
-            try inquiry.consult(store, diagnosis: examination.diagnosis)
-            let answer = try inquiry.answer()
+            guard let complaint = Complaint(subject.symptom, book: plan.symptoms) else { continue }
+            let inquiry = Inquiry(complaint, book: plan.symptoms, language: plan.style.language)
+            let answer = try inquiry.answer(from: store, diagnosis: diagnosis)
             // The times exclude our own pauses, so a PING that timed out can show less than the timeout.
             isComplete = answer.load.contains { Duration.milliseconds($0.worstMilliseconds) < timeout * 0.75 }
             guard let cause = answer.causes(.confirmed).first(where: { $0.summary != nil }), let summary = cause.summary
@@ -81,8 +83,8 @@ struct NodeMeasurement: Sendable {
             causes[subject] = Cause(
                 event: event,
                 identity: [cause.name]
-                    + ["command", "client_host", "client_name", "user"].map { cause.row?[$0]?.text },
-                command: cause.row?["command"]?.text
+                    + ["command", "client_host", "client_name", "user"].map { cause.findings.first?.row[$0]?.text },
+                command: cause.findings.first?.row["command"]?.text
             )
         }
     }

@@ -60,7 +60,7 @@ import Testing
         let rule = Self.rule.translated(by: words, languageCode: file.languageCode)
         #expect(rule.language == .chinese && rule.title == "丢失了槽" && rule.sql == Self.rule.sql)
         #expect(
-            rule.advice.map(\.text.chinese) == ["查看。", nil, "等待。"] && rule.advice[1].arguments == ["PING"]
+            rule.advice.map(\.text) == ["查看。", "", "等待。"] && rule.advice[1].arguments == ["PING"]
         )
         #expect(rule.words == ["how": ["half": "丢了一半"]] && rule.applying("late").message == "{node:node} 迟到了")
         #expect(rule.fixes[1].texts[0] == "把它们带到 {node}")

@@ -33,9 +33,9 @@ import Testing
 
     @Test("the title of each symptom is recognized as that symptom, in both languages and without capitals")
     func titles() throws {
-        for symptom in Sweep.of(try Self.stock.get().symptoms.values.sorted { $0.name < $1.name }) {
-            let title = symptom.title
-            for text in [title.english, title.english.lowercased() + ".", title.text(in: .chinese)] {
+        let book = try Self.stock.get()
+        for symptom in Sweep.of(book.symptoms.values.sorted { $0.name < $1.name }) {
+            for text in [symptom.title, symptom.title.lowercased() + ".", book.title(of: symptom, in: "zh")] {
                 #expect(try complaint(text).symptom.name == symptom.name, "\(text)")
             }
         }
@@ -133,35 +133,55 @@ import Testing
         }
     }
 
-    @Test("all built-in texts are translated")
-    func translated() throws {
-        let book = try Self.stock.get()
-        let candidates = book.candidates.values.flatMap {
-            [$0.title]
-                + [$0.check, $0.fix, $0.remainingCheck].flatMap { $0 ?? [] }.map(\.text).filter { !$0.english.isEmpty }
-        }
-        let texts = candidates + book.symptoms.values.map(\.title) + book.notes.map(\.text)
-        #expect(texts.count > 200 && texts.filter { $0.chinese == nil } == [])
+    @Test(
+        "a common word in prose decides nothing, and the guesses follow the other words",
+        arguments: [
+            ("我们的内存还很充足，但是昨天写入的一些键今天早上都不见了，好像丢失了", "data-lost"),
+            ("the host has plenty of memory, but since last night some of our keys are suddenly missing", "data-lost"),
+            (
+                "our replica is always several minutes out of date and lags more and more during the day",
+                "replica-behind"
+            ),
+        ]
+    )
+    func guesses(text: String, symptom: String) throws {
+        #expect(Complaint(text, book: try Self.stock.get()) == nil)
+        #expect(try guesses(for: text).contains(symptom))
     }
 
     @Test(
-        "a symptom must measure what confirms its candidates",
-        arguments: [
-            ("queue", "measure: load", "measure: queues"), ("load_share", "ping: 2s", "measure: load"),
-            ("ping_series", "", "ping: 2s"),
-        ]
+        "an unrelated text has no guesses",
+        arguments: ["", "hunter2 has left", "the server", "\" OR * NEAR(", "今天天气很好"]
     )
-    func measurements(table: String, wrong: String, right: String) throws {
-        var book = SymptomBook()
-        let proof = "{ sql: SELECT node FROM \(table), source: a, text: b }"
-        try book.add("one: { title: a, check: b, fix: c, confirmed_by: [\(proof)] }", file: "why/candidates/ours.yaml")
-        for (key, lines) in [(wrong, [1]), (right, [])] {
-            let symptom = "candidates: [one]\ntitle: a\nkind: server\ntexts: [FROB]\nexamples: [FROB]\n\(key)"
-            try book.add(symptom, file: "why/symptoms/ours.yaml")
-            #expect(
-                try SymptomCheck(book, rules: [], dependencies: StockRules.dependencies).problems.map(\.line) == lines
-            )
+    func noGuesses(text: String) throws {
+        #expect(try guesses(for: text) == [])
+    }
+
+    private func guesses(for text: String) throws -> [String] {
+        let (book, texts) = (try Self.stock.get(), StockTexts.all(in: .chinese))
+        return try Guess.all(for: text, book: book, rules: StockRules.all, translations: texts, language: .english)
+            .map(\.name)
+    }
+
+    @Test("the built-in files are consistent and translated, and select only values that their rules know")
+    func stockFiles() throws {
+        let book = try Self.stock.get()
+        #expect(book.problems(rules: StockRules.all, dependencies: StockRules.dependencies).map(\.description) == [])
+        for selector in book.candidates.values.flatMap({ $0.confirmedBy + $0.suggestedBy })
+        where selector.column == "case" {
+            let cases = StockRules.all.first { $0.id == selector.rule }?.cases.map(\.name) ?? []
+            #expect(selector.values.allSatisfy(cases.contains), "\(selector)")
         }
+    }
+
+    @Test("a query in a candidate is refused with the place where it belongs")
+    func query() throws {
+        var book = SymptomBook()
+        let candidate = "one: { title: a, check: b, confirmed_by: [{ sql: SELECT 1 }] }"
+        let error = #expect(throws: InvalidRulesError.self) {
+            try book.add(candidate, file: "why/candidates/ours.yaml")
+        }
+        #expect(error?.problems.first?.message.contains("a query belongs in a rule") == true)
     }
 
     @Test("mistakes in files are reported at their lines")
@@ -177,15 +197,13 @@ import Testing
         let candidates = """
             frobbed:
               title: Frobbed
-              check: Look at {nothing}.
+              check: Look at {nothing.
               confirmed_by: [no/rule]
-              ruled_out_by:
-                - { sql: SELECT COUNT(*) AS nodes FROM node, source: a, text: b }
-                - { sql: SELECT frob FROM node, source: a, text: b }
+              suggested_by: [persistence/data-lost frob=1]
             """
         try book.add(symptom, file: "why/symptoms/ours.yaml")
         try book.add(candidates, file: "why/candidates/ours.yaml")
-        let problems = try SymptomCheck(book, rules: [], dependencies: StockRules.dependencies).problems
-        #expect(problems.map(\.line) == [3, 4, 6, 7, 3, 4, 5], "\(problems)")
+        let problems = book.problems(rules: StockRules.all, dependencies: StockRules.dependencies)
+        #expect(problems.map(\.line).suffix(5) == [4, 5, 3, 4, 5] && problems.count == 6, "\(problems)")
     }
 }

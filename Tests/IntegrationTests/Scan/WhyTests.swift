@@ -81,7 +81,7 @@ extension RealClusters {
             try await TestCluster.withShared { cluster in
                 let run = try await cluster.doctor("why", "Waiting for the cluster to join", cluster.names[0], "-v")
                 #expect(run.exit == 2, "\(run.text)")
-                #expect(run.output.contains(/Ruled out by this scan[\s\S]*cluster bus/), "\(run.text)")
+                #expect(run.output.contains(/Not found by this scan[\s\S]*cluster bus/), "\(run.text)")
                 #expect(!run.output.contains("network/bus-port-blocked"))
             }
         }

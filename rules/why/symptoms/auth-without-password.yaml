@@ -1,6 +1,4 @@
-title:
-  en: The client sent a password, but no password is set on the server
-  zh: 服务器没有设置密码，却收到了密码
+title: The client sent a password, but no password is set on the server
 kind: server
 texts: [called without any password configured, but no password is set]
 candidates: [password-differs, password-not-set]

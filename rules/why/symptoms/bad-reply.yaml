@@ -1,6 +1,4 @@
-title:
-  en: The client can't parse a reply
-  zh: 客户端无法解析应答
+title: The client can't parse a reply
 kind: library
 texts: [as reply type byte]
 candidates: [proxy-protocol, wrong-port, plain-to-tls, shared-connection, library-too-old, library-bug]

@@ -1,6 +1,4 @@
-title:
-  en: The server can't parse a request
-  zh: 服务器无法解析请求
+title: The server can't parse a request
 kind: server
 texts:
   - "Protocol error: invalid bulk length"

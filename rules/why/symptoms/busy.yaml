@@ -1,6 +1,4 @@
-title:
-  en: The server is busy with a script (BUSY)
-  zh: 服务器正忙于执行脚本（BUSY）
+title: The server is busy with a script (BUSY)
 kind: server
 error: BUSY
 texts: [is busy running a script, is busy running a module command, UNKILLABLE]

@@ -1,6 +1,4 @@
-title:
-  en: The client can't connect to a node
-  zh: 客户端无法连接节点
+title: The client can't connect to a node
 kind: library
 texts: ["could not connect to Redis at {address}", "could not connect to Valkey at {address}"]
 words: [can't connect, cannot connect, unable to connect, 连不上, 无法连接, 连接失败]

@@ -1,6 +1,4 @@
-title:
-  en: The server can't save to disk, and may reject writes (MISCONF)
-  zh: 服务器无法保存，可能拒绝写入（MISCONF）
+title: The server can't save to disk, and may reject writes (MISCONF)
 kind: server
 error: MISCONF
 texts:

@@ -1,6 +1,4 @@
-title:
-  en: The cluster client can't read the slot map from any seed node
-  zh: 集群客户端无法从任何种子节点读取槽映射表
+title: The cluster client can't read the slot map from any seed node
 kind: library
 words: [can't start, cannot start, 无法启动]
 symptom_of: [connections, responses]

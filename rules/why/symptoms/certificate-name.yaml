@@ -1,6 +1,4 @@
-title:
-  en: The certificate does not match the host name
-  zh: 证书与主机不匹配
+title: The certificate does not match the host name
 kind: system
 texts:
   - certificate verify failed ... mismatch

@@ -1,6 +1,4 @@
-title:
-  en: The client rejects the server's certificate
-  zh: 客户端不接受该证书
+title: The client rejects the server's certificate
 kind: system
 texts:
   - certificate verify failed

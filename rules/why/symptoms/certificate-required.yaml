@@ -1,6 +1,4 @@
-title:
-  en: The server rejects the client's certificate
-  zh: 服务器拒绝了客户端的证书
+title: The server rejects the client's certificate
 kind: system
 texts:
   - alert certificate required

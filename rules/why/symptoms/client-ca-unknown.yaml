@@ -1,6 +1,4 @@
-title:
-  en: The server can't verify the client's certificate
-  zh: 服务器无法验证客户端的证书
+title: The server can't verify the client's certificate
 kind: system
 texts:
   - alert unknown ca

@@ -1,6 +1,4 @@
-title:
-  en: The client is closed or offline
-  zh: 客户端已关闭或离线
+title: The client is closed or offline
 kind: library
 symptom_of: [sessions, process, network]
 candidates:

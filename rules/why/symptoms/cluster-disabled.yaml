@@ -1,6 +1,4 @@
-title:
-  en: The server is not in cluster mode
-  zh: 服务器没有开启集群模式
+title: The server is not in cluster mode
 kind: server
 texts: [cluster support disabled, is not configured as a cluster node, unknown command 'cluster']
 tells: ["Node {address} is not"]

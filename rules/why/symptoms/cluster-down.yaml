@@ -1,6 +1,4 @@
-title:
-  en: The cluster is down (CLUSTERDOWN)
-  zh: 集群已下线（CLUSTERDOWN）
+title: The cluster is down (CLUSTERDOWN)
 kind: server
 error: CLUSTERDOWN
 texts: [CLUSTERDOWN, the cluster is down, "cluster_state:fail"]

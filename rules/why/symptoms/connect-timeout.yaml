@@ -1,6 +1,4 @@
-title:
-  en: A connection attempt times out
-  zh: 建立连接超时
+title: A connection attempt times out
 kind: system
 texts:
   - connection timed out

@@ -1,6 +1,4 @@
-title:
-  en: The connection is closed or reset
-  zh: 连接被关闭或重置
+title: The connection is closed or reset
 kind: system
 texts:
   - connection reset

@@ -1,6 +1,4 @@
-title:
-  en: The keys of a request are in different slots (CROSSSLOT)
-  zh: 请求中的键不在同一个槽（CROSSSLOT）
+title: The keys of a request are in different slots (CROSSSLOT)
 kind: server
 error: CROSSSLOT
 texts:

@@ -1,6 +1,4 @@
-title:
-  en: Keys are missing
-  zh: 键丢失了
+title: Keys are missing
 kind: complaint
 texts: [NoSuchJobError, "message in message cache for queue"]
 words:

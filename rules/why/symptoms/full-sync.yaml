@@ -1,6 +1,4 @@
-title:
-  en: A replica needs a full sync instead of a partial resync
-  zh: 从节点需要全量同步，而不是部分重同步
+title: A replica needs a full sync instead of a partial resync
 kind: complaint
 texts:
   - partial resynchronization not possible

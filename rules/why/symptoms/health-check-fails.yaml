@@ -1,6 +1,4 @@
-title:
-  en: The health check of a proxy fails
-  zh: 代理的健康检查失败
+title: The health check of a proxy fails
 kind: library
 texts: ["is DOWN, reason: Layer7"]
 symptom_of: [connections, responses]

@@ -1,6 +1,4 @@
-title:
-  en: The nodes do not join the cluster
-  zh: 节点之间无法握手
+title: The nodes do not join the cluster
 kind: server
 texts: [waiting for the cluster to join]
 words: [cluster meet, handshake, 握手]

@@ -1,6 +1,4 @@
-title:
-  en: The server is loading its dataset (LOADING)
-  zh: 服务器正在加载数据（LOADING）
+title: The server is loading its dataset (LOADING)
 kind: server
 error: LOADING
 texts: [is loading the dataset in memory]

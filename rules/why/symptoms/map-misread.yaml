@@ -1,6 +1,4 @@
-title:
-  en: The library can't parse the slot map
-  zh: 客户端库无法解析槽映射表
+title: The library can't parse the slot map
 kind: server
 texts: [elements in cluster info address, NumberFormatException ... ClusterNodeInformationParser]
 candidates: [library-too-old]

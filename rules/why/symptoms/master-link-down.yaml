@@ -1,6 +1,4 @@
-title:
-  en: A replica is disconnected from its master
-  zh: 从节点与主节点没有连接
+title: A replica is disconnected from its master
 kind: server
 texts:
   - MASTERDOWN

@@ -1,6 +1,4 @@
-title:
-  en: The server has reached its connection limit
-  zh: 服务器不再接受新连接
+title: The server has reached its connection limit
 kind: server
 texts: [max number of clients]
 words: [maxclients, too many connections, 连接数]

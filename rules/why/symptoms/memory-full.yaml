@@ -1,6 +1,4 @@
-title:
-  en: The server's memory is full
-  zh: 内存已满
+title: The server's memory is full
 kind: complaint
 words: [memory, OOMKilled, 内存]
 measure: memory

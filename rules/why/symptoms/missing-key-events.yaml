@@ -1,6 +1,4 @@
-title:
-  en: Keyspace events do not arrive
-  zh: 收不到键空间事件
+title: Keyspace events do not arrive
 kind: complaint
 words:
   - keyspace notifications

@@ -1,6 +1,4 @@
-title:
-  en: Messages do not arrive
-  zh: 收不到消息
+title: Messages do not arrive
 kind: complaint
 words:
   - missing messages

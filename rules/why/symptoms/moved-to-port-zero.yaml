@@ -1,6 +1,4 @@
-title:
-  en: The client is redirected to port 0
-  zh: 客户端被重定向到端口 0
+title: The client is redirected to port 0
 kind: server
 texts:
   - "MOVED {slot} {host}:0"

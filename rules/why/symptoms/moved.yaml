@@ -1,6 +1,4 @@
-title:
-  en: The client is redirected to another node (MOVED, ASK)
-  zh: 节点把客户端重定向到别的节点（MOVED、ASK）
+title: The client is redirected to another node (MOVED, ASK)
 kind: server
 texts:
   - "MOVED {slot} {address}"

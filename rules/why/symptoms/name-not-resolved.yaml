@@ -1,6 +1,4 @@
-title:
-  en: A host name does not resolve
-  zh: 主机名无法解析
+title: A host name does not resolve
 kind: system
 texts:
   - name or service not known

@@ -1,6 +1,4 @@
-title:
-  en: Failovers happen although no master is down
-  zh: 主节点没有宕机却发生故障转移
+title: Failovers happen although no master is down
 kind: complaint
 words: [failovers, random failover, unexpected failover, flapping, 频繁切换, 频繁故障转移]
 symptom_of: [speed, network]

@@ -1,6 +1,4 @@
-title:
-  en: The server requires a password (NOAUTH)
-  zh: 服务器要求密码（NOAUTH）
+title: The server requires a password (NOAUTH)
 kind: server
 error: NOAUTH
 texts:

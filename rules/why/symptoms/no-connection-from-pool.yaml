@@ -1,6 +1,4 @@
-title:
-  en: The client can't get a connection from its pool
-  zh: 客户端无法从连接池获得连接
+title: The client can't get a connection from its pool
 kind: library
 words: [pool, 连接池]
 ping: 3s

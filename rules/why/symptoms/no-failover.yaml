@@ -1,6 +1,4 @@
-title:
-  en: A replica was not promoted
-  zh: 从节点没有接管
+title: A replica was not promoted
 kind: complaint
 words: [failover, fail over, not promoted, take over, 故障转移, 没有切换, 不切换, 未切换]
 symptom_of: [election, failover, sentinel_failover]

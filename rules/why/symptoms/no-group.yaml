@@ -1,6 +1,4 @@
-title:
-  en: The consumer group does not exist (NOGROUP)
-  zh: 消费者组不存在（NOGROUP）
+title: The consumer group does not exist (NOGROUP)
 kind: server
 error: NOGROUP
 texts: [NOGROUP]

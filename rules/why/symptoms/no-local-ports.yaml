@@ -1,6 +1,4 @@
-title:
-  en: The client can't open another socket
-  zh: 客户端无法再打开套接字
+title: The client can't open another socket
 kind: system
 texts: [cannot assign requested address, EADDRNOTAVAIL, too many open files, EMFILE]
 ping: 2s

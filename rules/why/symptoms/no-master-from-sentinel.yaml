@@ -1,6 +1,4 @@
-title:
-  en: The Sentinels do not return a master address
-  zh: Sentinel 没有给出主节点
+title: The Sentinels do not return a master address
 kind: library
 texts:
   - no such master with that name

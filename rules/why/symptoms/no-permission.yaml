@@ -1,6 +1,4 @@
-title:
-  en: The user lacks a permission (NOPERM)
-  zh: 用户缺少权限（NOPERM）
+title: The user lacks a permission (NOPERM)
 kind: server
 error: NOPERM
 texts: [NOPERM, "has no permissions to run the '{command}'", no permissions to access]

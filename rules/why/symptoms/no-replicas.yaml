@@ -1,6 +1,4 @@
-title:
-  en: The master has too few replicas to accept writes (NOREPLICAS)
-  zh: 主节点的从节点太少，拒绝写入（NOREPLICAS）
+title: The master has too few replicas to accept writes (NOREPLICAS)
 kind: server
 error: NOREPLICAS
 texts: [NOREPLICAS, not enough good replicas, not enough good slaves]

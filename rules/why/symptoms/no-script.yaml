@@ -1,6 +1,4 @@
-title:
-  en: The server does not have the script (NOSCRIPT)
-  zh: 服务器上没有该脚本（NOSCRIPT）
+title: The server does not have the script (NOSCRIPT)
 kind: server
 error: NOSCRIPT
 texts: [NOSCRIPT, no matching script, ERR Function not found]

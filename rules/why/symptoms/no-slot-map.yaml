@@ -1,6 +1,4 @@
-title:
-  en: The client can't get a usable slot map
-  zh: 客户端得不到可用的槽映射表
+title: The client can't get a usable slot map
 kind: library
 candidates:
   - not-a-cluster

@@ -1,6 +1,4 @@
-title:
-  en: A node can't join the cluster because it is not empty
-  zh: 节点不是空的，无法加入集群
+title: A node can't join the cluster because it is not empty
 kind: server
 texts:
   - "Node {address} is not empty"

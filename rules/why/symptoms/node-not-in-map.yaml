@@ -1,6 +1,4 @@
-title:
-  en: The client is redirected to a node that is not in its slot map
-  zh: 客户端被指向了其槽映射表中没有的节点
+title: The client is redirected to a node that is not in its slot map
 kind: library
 symptom_of: [agreement]
 candidates: [stale-map, announced-address, views-disagree, no-address]

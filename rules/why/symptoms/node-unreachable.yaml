@@ -1,6 +1,4 @@
-title:
-  en: The client can't connect to the nodes in its slot map
-  zh: 客户端拿到了槽映射表，却无法使用其中的节点
+title: The client can't connect to the nodes in its slot map
 kind: library
 symptom_of: [connections, responses]
 candidates:

@@ -1,6 +1,4 @@
-title:
-  en: The nodes don't agree about the configuration
-  zh: 节点之间的配置不一致
+title: The nodes don't agree about the configuration
 kind: server
 texts: [nodes don't agree about configuration, "Slot {slot} has ... owners", ERR Unknown node, I don't know about node]
 symptom_of: [agreement]

@@ -1,6 +1,4 @@
-title:
-  en: A command is not allowed in cluster mode
-  zh: 集群模式不允许该命令
+title: A command is not allowed in cluster mode
 kind: server
 texts: [not allowed in cluster mode]
 candidates: [not-in-cluster-mode]

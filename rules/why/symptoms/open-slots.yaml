@@ -1,6 +1,4 @@
-title:
-  en: A slot migration has failed, or has left slots open
-  zh: 槽迁移失败，或留下了未关闭的槽
+title: A slot migration has failed, or has left slots open
 kind: server
 texts:
   - the following slots are open

@@ -1,6 +1,4 @@
-title:
-  en: The server returns an error that rcdoctor does not recognize
-  zh: 服务器返回了 rcdoctor 无法识别的错误
+title: The server returns an error that rcdoctor does not recognize
 kind: complaint
 texts: [ERR, EXECABORT, "server:ResponseError"]
 candidates: [command-refused]

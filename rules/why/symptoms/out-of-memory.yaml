@@ -1,6 +1,4 @@
-title:
-  en: The server rejects writes because it is out of memory (OOM)
-  zh: 服务器因内存不足拒绝写入（OOM）
+title: The server rejects writes because it is out of memory (OOM)
 kind: server
 error: OOM
 texts: [OOM command not allowed, not allowed when used memory, "server:OutOfMemoryError"]

@@ -1,6 +1,4 @@
-title:
-  en: The server is in protected mode (DENIED)
-  zh: 服务器处于保护模式（DENIED）
+title: The server is in protected mode (DENIED)
 kind: server
 texts: [running in protected mode]
 words: [DENIED, protected mode, 保护模式]

@@ -1,6 +1,4 @@
-title:
-  en: The server interprets a PROXY protocol header as a command
-  zh: 服务器把 PROXY 协议头当成了命令
+title: The server interprets a PROXY protocol header as a command
 kind: server
 texts: ["unknown command 'PROXY', with args", ERR unknown command 'PROXY', unknown command 'PROXY' with]
 candidates: [proxy-protocol]

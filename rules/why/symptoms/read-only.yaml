@@ -1,6 +1,4 @@
-title:
-  en: A replica rejects writes (READONLY)
-  zh: 从节点拒绝写入（READONLY）
+title: A replica rejects writes (READONLY)
 kind: server
 error: READONLY
 texts:

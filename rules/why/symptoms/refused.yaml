@@ -1,6 +1,4 @@
-title:
-  en: The connection is refused
-  zh: 连接被拒绝
+title: The connection is refused
 kind: system
 texts:
   - connection refused

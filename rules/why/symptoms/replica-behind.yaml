@@ -1,6 +1,4 @@
-title:
-  en: A replica is behind its master
-  zh: 从节点落后于主节点
+title: A replica is behind its master
 kind: complaint
 words: [replica ... behind, slave ... behind, replication lag, replica lag, stale reads, 主从延迟, 复制延迟, 从节点落后, 主从不一致]
 symptom_of: [redundancy, speed]

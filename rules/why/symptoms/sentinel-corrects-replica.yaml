@@ -1,6 +1,4 @@
-title:
-  en: A Sentinel reconfigures a replica
-  zh: Sentinel 重新配置了从节点
+title: A Sentinel reconfigures a replica
 kind: server
 texts:
   - "fix-slave-config"

@@ -1,6 +1,4 @@
-title:
-  en: A Sentinel finds no replica to promote
-  zh: Sentinel 找不到可以提升的从节点
+title: A Sentinel finds no replica to promote
 kind: server
 texts: [failover-abort-no-good-slave, NOGOODSLAVE]
 symptom_of: [redundancy, sentinel_discovery]

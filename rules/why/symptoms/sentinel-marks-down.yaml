@@ -1,6 +1,4 @@
-title:
-  en: A Sentinel gets no valid reply from a server
-  zh: Sentinel 得不到服务器的有效应答
+title: A Sentinel gets no valid reply from a server
 kind: server
 texts: [sdown, odown]
 symptom_of: [connections, responses]

@@ -1,6 +1,4 @@
-title:
-  en: A Sentinel was not elected to lead a failover
-  zh: Sentinel 未能当选故障转移的领导者
+title: A Sentinel was not elected to lead a failover
 kind: server
 texts: [failover-abort-not-elected, NOQUORUM]
 symptom_of: [sentinel_quorum]

@@ -1,6 +1,4 @@
-title:
-  en: A Sentinel fails to promote or reconfigure a replica
-  zh: 从节点没有执行 Sentinel 的指令
+title: A Sentinel fails to promote or reconfigure a replica
 kind: server
 texts: [failover-abort-slave-timeout, failover-end-for-timeout, slave-reconf-sent-timeout]
 symptom_of: [redundancy, sentinel_discovery]

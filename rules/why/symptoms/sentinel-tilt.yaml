@@ -1,6 +1,4 @@
-title:
-  en: A Sentinel is in TILT mode
-  zh: Sentinel 处于 TILT 模式
+title: A Sentinel is in TILT mode
 kind: server
 texts: [tilt mode, +tilt]
 candidates: [sentinel-stalls]

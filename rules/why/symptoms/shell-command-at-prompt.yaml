@@ -1,6 +1,4 @@
-title:
-  en: A server was sent a shell command
-  zh: 服务器收到了一条 shell 命令
+title: A server was sent a shell command
 kind: server
 texts:
   - "unknown command 'redis-cli'"

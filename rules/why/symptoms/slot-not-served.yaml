@@ -1,6 +1,4 @@
-title:
-  en: A slot is not served by any master
-  zh: 有槽没有主节点提供服务
+title: A slot is not served by any master
 kind: server
 texts: [CLUSTERDOWN Hash slot not served, hash slot not served, not all 16384 slots are covered]
 words: [slots not covered, 槽未分配]

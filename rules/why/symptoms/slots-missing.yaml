@@ -1,6 +1,4 @@
-title:
-  en: The client finds no master for some slots
-  zh: 客户端找不到某些槽的主节点
+title: The client finds no master for some slots
 kind: library
 symptom_of: [slot_owners]
 candidates:

@@ -1,6 +1,4 @@
-title:
-  en: Commands are slow
-  zh: 命令很慢
+title: Commands are slow
 kind: complaint
 words:
   [latency, slowly, high cpu, hangs, hot key, hot keys, hotkey, hotkeys, hot slot, hot shard, hot node,

@@ -1,6 +1,4 @@
-title:
-  en: Jobs are not being processed
-  zh: 任务没有被处理
+title: Jobs are not being processed
 kind: library
 texts: [celery.exceptions.TimeoutError]
 words: [stuck, stuck jobs, jobs, queue, tasks, 队列, 任务]

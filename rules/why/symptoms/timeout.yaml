@@ -1,6 +1,4 @@
-title:
-  en: A command times out
-  zh: 命令超时
+title: A command times out
 kind: system
 texts:
   - read timed out

@@ -1,6 +1,4 @@
-title:
-  en: A server logs that a client connected without TLS
-  zh: 服务器日志显示有客户端没有使用 TLS
+title: A server logs that a client connected without TLS
 kind: server
 texts:
   - "accepting a client connection ... wrong version number"

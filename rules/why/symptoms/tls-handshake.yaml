@@ -1,6 +1,4 @@
-title:
-  en: The TLS handshake gets no response, or a non-TLS response
-  zh: TLS 握手没有应答，或应答不是 TLS
+title: The TLS handshake gets no response, or a non-TLS response
 kind: system
 texts:
   - handshake timed out

@@ -1,6 +1,4 @@
-title:
-  en: The client gives up after too many redirects or attempts
-  zh: 客户端在多次重定向或重试之后放弃
+title: The client gives up after too many redirects or attempts
 kind: library
 texts:
   - too many cluster redirections

@@ -1,6 +1,4 @@
-title:
-  en: redis-cli fails with CROSSSLOT while migrating keys
-  zh: redis-cli 迁移键时收到 CROSSSLOT
+title: redis-cli fails with CROSSSLOT while migrating keys
 kind: server
 texts:
   - "--cluster rebalance ... CROSSSLOT Keys in request don't hash to the same slot"

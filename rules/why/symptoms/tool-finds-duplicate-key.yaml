@@ -1,6 +1,4 @@
-title:
-  en: The cluster tool can't migrate a key that already exists on the target
-  zh: 目标节点已有同名的键，集群工具无法迁移
+title: The cluster tool can't migrate a key that already exists on the target
 kind: server
 texts:
   - value check failed

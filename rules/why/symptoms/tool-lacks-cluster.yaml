@@ -1,6 +1,4 @@
-title:
-  en: redis-cli does not recognize --cluster
-  zh: redis-cli 不认识 --cluster
+title: redis-cli does not recognize --cluster
 kind: server
 texts:
   - "bad number of args for: '--cluster'"

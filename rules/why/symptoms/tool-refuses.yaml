@@ -1,6 +1,4 @@
-title:
-  en: The cluster tool rejects its arguments
-  zh: 集群工具拒绝了参数
+title: The cluster tool rejects its arguments
 kind: server
 texts:
   - invalid configuration for cluster creation

@@ -1,6 +1,4 @@
-title:
-  en: The cluster tool can't find a node ID
-  zh: 集群工具找不到某个节点 ID
+title: The cluster tool can't find a node ID
 kind: server
 texts: [no such master ID, no such node ID]
 candidates: [tool-skips-dead-node, tool-arguments]

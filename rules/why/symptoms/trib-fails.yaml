@@ -1,6 +1,4 @@
-title:
-  en: redis-trib.rb fails to run
-  zh: redis-trib.rb 无法运行
+title: redis-trib.rb fails to run
 kind: server
 texts:
   - cannot load such file -- redis

@@ -1,6 +1,4 @@
-title:
-  en: The keys of a request are split by a slot migration (TRYAGAIN)
-  zh: 请求中的键因槽迁移而分散在两个节点（TRYAGAIN）
+title: The keys of a request are split by a slot migration (TRYAGAIN)
 kind: server
 error: TRYAGAIN
 texts: [TRYAGAIN, during rehashing of slot]

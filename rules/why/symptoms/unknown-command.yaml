@@ -1,6 +1,4 @@
-title:
-  en: The server does not recognize a command
-  zh: 服务器不认识该命令
+title: The server does not recognize a command
 kind: server
 texts:
   - "unknown command '{command}'"

@@ -1,6 +1,4 @@
-title:
-  en: The server rejects the user name or password (WRONGPASS)
-  zh: 服务器拒绝了用户名或密码（WRONGPASS）
+title: The server rejects the user name or password (WRONGPASS)
 kind: server
 error: WRONGPASS
 texts: [WRONGPASS, invalid username-password pair, ERR invalid password]

@@ -1,6 +1,4 @@
-title:
-  en: The key holds the wrong type of value (WRONGTYPE)
-  zh: 键的类型不符（WRONGTYPE）
+title: The key holds the wrong type of value (WRONGTYPE)
 kind: server
 error: WRONGTYPE
 texts: [WRONGTYPE, holding the wrong kind of value]

@@ -1,4 +1,5 @@
 import ClusterModel
+import Diagnosis
 import Examination
 import Facts
 import Foundation
@@ -66,8 +67,8 @@ final class MCPTargets: Sendable {
 
     /// Examines a target as `scan` does, but saves nothing.
     ///
-    /// - Parameter client: checks on behalf of an application; if given, an unreachable cluster is not an error.
-    func examine(_ target: Target, book: RuleBook, client: ClientProbe? = nil) async throws -> Examination {
+    /// - Parameter complaint: the error of an application; if given, an unreachable cluster is not an error.
+    func examine(_ target: Target, book: RuleBook, complaint: Complaint? = nil) async throws -> Examination {
         var sources = try await flags.sources(target.arguments)
         if flags.hostFlags.host != true {
             // These would read files of this host, and try its ports and the addresses of earlier scans.
@@ -82,10 +83,11 @@ final class MCPTargets: Sendable {
                 "\(target.name) contains key or client names, so rcdoctor mcp needs --include-user-data."
             )
         }
-        sources.client = client
+        sources.complaint = complaint
+        sources.client = complaint.map { ClientProbe($0) }
         let examination = try await book.examiner.examine(sources)
         try Task.checkCancellation()
-        if client == nil, !sources.seeds.isEmpty { try AnswerCheck.require(in: examination) }
+        if complaint == nil, !sources.seeds.isEmpty { try AnswerCheck.require(in: examination) }
         latest.withLock { $0[target.name] = examination }
         return examination
     }

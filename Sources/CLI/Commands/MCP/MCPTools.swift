@@ -92,15 +92,18 @@ struct MCPTools: Sendable {
             ],
             truncationHint: "Confirmed causes come first."
         ) { arguments in
-            guard var complaint = Complaint(arguments["message"]?.string ?? "", book: symptoms) else {
+            let text = arguments["message"]?.string ?? ""
+            guard var complaint = Complaint(text, book: symptoms) else {
+                let guesses = try Guess.all(for: text, book: symptoms, language: style.language)
                 throw CommandError(
                     .usage,
                     "The message contains no error that rcdoctor recognizes. Pass the complete message, or use scan."
+                        + guesses.map { "\nGuess: the \($0.kind.rawValue) \($0.name) (\($0.title))" }.joined()
                 )
             }
             complaint.library = arguments["library"]?.string.flatMap { symptoms.libraries[$0] } ?? complaint.library
             complaint.user = arguments["user"]?.string ?? complaint.user
-            let examination = try await targets.examine(targets[arguments], book: rules, client: ClientProbe(complaint))
+            let examination = try await targets.examine(targets[arguments], book: rules, complaint: complaint)
             let answer = try WhyRun.answer(
                 Inquiry(complaint, book: symptoms, language: style.language),
                 from: examination

@@ -30,12 +30,11 @@ struct RulesCheck: ParsableCommand {
     }
 
     /// Checks the symptom files of `rcdoctor why`, if any, and returns the number of errors.
-    private func checkSymptoms(rules: Set<String>) throws -> Int {
+    private func checkSymptoms(rules: [Rule]) throws -> Int {
         guard try !RuleDirectory(path).symptoms().isEmpty else { return 0 }
         let (book, unreadable) = try SymptomBook.read(directories: [path])
         let problems =
-            try unreadable.isEmpty
-            ? SymptomCheck(book, rules: rules, dependencies: StockRules.dependencies).problems : unreadable
+            unreadable.isEmpty ? book.problems(rules: rules, dependencies: StockRules.dependencies) : unreadable
         for problem in problems { Output.result("\(problem)\n") }
         Output.result(
             "\(book.symptoms.count) symptoms, \(book.candidates.count) candidates, \(book.libraries.count) libraries: "
@@ -75,7 +74,7 @@ struct RulesCheck: ParsableCommand {
         let tests = sources.files.reduce(0) { $0 + $1.tests.count }
         Output.result("\(sources.files.count + sources.brokenIDs.count) rules, \(tests) tests: \(broken) broken\n")
         if brokenTexts > 0 { Output.result("\(brokenTexts) translation files: broken\n") }
-        let mistakes = try checkSymptoms(rules: Set(graph.explains.keys))
+        let mistakes = try checkSymptoms(rules: StockRules.all + sources.brokenIDs.map { Rule(id: $0) } + rules)
         if broken + brokenTexts + mistakes > 0 { throw ExitCode(ExitStatus.findings.rawValue) }
     }
 }

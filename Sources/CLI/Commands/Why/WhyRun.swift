@@ -5,6 +5,7 @@ import Diagnosis
 import Examination
 import Foundation
 import History
+import Localization
 import Nodes
 import RepairPlanning
 import Reports
@@ -68,7 +69,8 @@ struct WhyRun {
                 ? "Running a scan instead."
                 : "Pass the complete message with its stack trace, or a symptom such as \"slow\"."
             Output.error("rcdoctor: the text contains no known error message. \(next)")
-            return try await scanInstead(sources)
+            let guesses = try Guess.all(for: text, book: book, language: flags.languageFlags.language)
+            return try await scanInstead(sources, guesses: guesses)
         }
         complaint.library = library ?? complaint.library
         complaint.user = client.asUser ?? complaint.user
@@ -77,6 +79,7 @@ struct WhyRun {
         let answer: Answer
         if var sources {
             let rules = try RuleBook(ruleFlags, language: flags.languageFlags.language)
+            sources.complaint = complaint
             sources.client = ClientProbe(complaint, seconds: seconds)
             let examination = try await ExaminationRun.examine(sources, with: rules, allowsUnreachable: true)
             answer = try Self.answer(inquiry, from: examination)
@@ -84,10 +87,9 @@ struct WhyRun {
             try await reports.write(examination, with: rules, anonymize: source.privacy.anonymize)
         } else {
             inquiry.adviser = try Adviser(language: flags.languageFlags.language).advice(_:row:)
-            answer = try inquiry.answer()
+            answer = inquiry.answer()
             Output.result(try render(answer, report: nil))
         }
-        for failure in answer.failures { Output.error("rcdoctor: a query could not be run: \(failure)") }
         let status: ExitStatus = answer.causes(.confirmed).isEmpty ? .incomplete : .findings
         throw ExitCode((InterruptHandler.wasInterrupted ? .interrupted : status).rawValue)
     }
@@ -97,14 +99,16 @@ struct WhyRun {
         text.wholeMatch(of: /(?:[\w.-]{1,253}|\[[0-9a-fA-F:.]+\]):\d{1,5}/) != nil
     }
 
-    private func scanInstead(_ sources: Sources?) async throws {
+    private func scanInstead(_ sources: Sources?, guesses: [Guess] = []) async throws {
         if let sources {
             let rules = try RuleBook(ruleFlags, language: flags.languageFlags.language)
             let sources = try client.adding(to: sources, flags: ruleFlags)
             var reports = ReportWriter(flags: flags)
             reports.mentionsWhy = false
             if flags.format == .json {
-                reports.customOutput = { try JSONReport.data(nil, report: $0, toolVersion: Version.text) }
+                reports.customOutput = {
+                    try JSONReport.data(nil, guesses: guesses, report: $0, toolVersion: Version.text)
+                }
             }
             try await reports.write(
                 ExaminationRun.examine(sources, with: rules),
@@ -112,7 +116,11 @@ struct WhyRun {
                 anonymize: source.privacy.anonymize
             )
         } else if flags.format == .json {
-            Output.result(try JSONReport.data(nil, report: nil, toolVersion: Version.text))
+            Output.result(try JSONReport.data(nil, guesses: guesses, report: nil, toolVersion: Version.text))
+        }
+        // The guesses come last, where a long report does not push them off the screen.
+        if flags.format != .json {
+            Output.result(AnswerReport.text(of: guesses, style: ReportWriter(flags: flags).style))
         }
         throw ExitCode((InterruptHandler.wasInterrupted ? ExitStatus.interrupted : .incomplete).rawValue)
     }
@@ -131,8 +139,7 @@ struct WhyRun {
     /// Answers the inquiry, adapts its commands to this connection, and adds recent changes from a watch's history.
     static func answer(_ inquiry: consuming Inquiry, from examination: Examination) throws -> Answer {
         inquiry.adviser = Adviser(examination).advice(_:row:)
-        try inquiry.consult(examination.store, diagnosis: examination.diagnosis)
-        var answer = try inquiry.answer()
+        var answer = try inquiry.answer(from: examination.store, diagnosis: examination.diagnosis)
         let events = HistoryCommand.readHistory(of: examination) { try $0.events((Date.now - span)..<Date.now) }
         guard let events else { return answer }
         answer.events += events.filter { $0.kind == .changed }.suffix(5).map {
@@ -140,5 +147,18 @@ struct WhyRun {
         }
         answer.events.sort { $0.isOlder(than: $1) }
         return answer
+    }
+}
+
+extension Guess {
+    /// The guesses among the symptoms and the stock rules.
+    static func all(for text: String, book: SymptomBook, language: Language) throws -> [Guess] {
+        try all(
+            for: text,
+            book: book,
+            rules: StockRules.all,
+            translations: StockTexts.all(in: .chinese),
+            language: language
+        )
     }
 }

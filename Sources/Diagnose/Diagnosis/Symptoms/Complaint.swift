@@ -1,4 +1,5 @@
 package import ClusterModel
+import Localization
 package import RuleFormat
 
 /// The symptom recognized in a user's error message or description, with the details extracted from it.
@@ -27,6 +28,8 @@ package struct Complaint: Sendable {
 
     /// The maximum length in bytes of a text in which single keywords are matched.
     private static let maxKeywordTextBytes = 300
+    /// In a text with more words, a single keyword such as `memory` may be mentioned in passing.
+    private static let maxWordsBesideCommonWord = 6.0
     /// A pattern with this many matches outranks all rarer ones.
     private static let dominantMatchCount = 10
 
@@ -44,6 +47,8 @@ package struct Complaint: Sendable {
         let match: TextPattern.Match
 
         var rank: Int { Symptom.Kind.allCases.firstIndex(of: symptom.kind) ?? 0 }
+
+        var isErrorCode: Bool { pattern.text.uppercased() == symptom.error || pattern.text.allSatisfy(\.isUppercase) }
 
         func covers(_ other: Hit) -> Bool {
             let own = match.range
@@ -72,14 +77,19 @@ package struct Complaint: Sendable {
             hit.match.range.lowerBound == 0 && text.bytes[hit.match.range.upperBound...].allSatisfy(". ".utf8.contains)
         }
         if text.bytes.count <= Self.maxKeywordTextBytes {
-            let titles = symptoms.flatMap {
-                Self.hits([$0.title.english, $0.title.chinese].compactMap(\.self), of: $0, in: text)
+            let titles = symptoms.flatMap { symptom in
+                Self.hits(Language.allCases.map { book.title(of: symptom, in: $0.rawValue) }, of: symptom, in: text)
             }
             // The title of one symptom may contain a message of another.
             if let title = titles.first(where: isWholeText) {
                 all = [title] + all.filter { $0.symptom.name == title.symptom.name }
             } else if all.isEmpty {
-                all = titles + symptoms.flatMap { Self.hits($0.keywords + [$0.name], of: $0, in: text) }
+                // The pairs of Chinese characters overlap, so each counts half.
+                let length = Guess.words(in: pasted).reduce(0.0) { $0 + ($1.allSatisfy(\.isASCII) ? 1 : 0.5) }
+                let isTerse = length <= Self.maxWordsBesideCommonWord
+                let keywords = symptoms.flatMap { Self.hits($0.keywords + [$0.name], of: $0, in: text) }
+                all =
+                    titles + keywords.filter { isTerse || Guess.words(in: $0.pattern.text).count > 1 || $0.isErrorCode }
             }
         }
         let hits = all.filter { hit in !all.contains { $0.covers(hit) } }

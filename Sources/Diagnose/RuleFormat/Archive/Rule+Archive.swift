@@ -103,7 +103,7 @@ extension GivenTable: Archivable {
 extension AdviceStep: Archivable {
     package static var blank: Self { AdviceStep("") }
     package mutating func transfer(with archive: inout RuleArchive) {
-        archive.transfer(&self, fields: \.text.english, \.conditions, \.nodes, \.kind, \.arguments, \.place)
+        archive.transfer(&self, fields: \.text, \.conditions, \.nodes, \.kind, \.arguments, \.place)
         archive.transfer(&self, fields: \.isReadOnly, \.isOptional, \.isPlainText)
     }
 }

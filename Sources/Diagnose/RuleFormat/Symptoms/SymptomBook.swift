@@ -1,17 +1,16 @@
 import UserText
 
-/// Symptoms, candidates, libraries and notes, each by its name: the files below `rules/why`.
+/// Symptoms, candidates and libraries, each by its name: the files below `rules/why`.
 package struct SymptomBook: Sendable {
     /// The kind of a file, determined by its path.
     package enum Part: String, Sendable, Hashable {
-        case symptoms, candidates, libraries, observations, gaps
+        case symptoms, candidates, libraries, texts
 
         /// Nil for a file that is not in one of these places.
         package init?(path: String) {
             let steps = Array(path.split(separator: "/").suffix(3))
-            let file = steps.suffix(2).joined(separator: "/")
-            if let part = [Self.observations, .gaps].first(where: { file == "why/\($0.rawValue).yaml" }) {
-                self = part
+            if steps.suffix(2) == ["why", "texts.zh.yaml"] {
+                self = .texts
             } else if steps.count == 3, steps[0] == "why", let part = Part(rawValue: String(steps[1])) {
                 self = part
             } else {
@@ -23,8 +22,8 @@ package struct SymptomBook: Sendable {
     package private(set) var symptoms: [String: Symptom] = [:]
     package private(set) var candidates: [String: Candidate] = [:]
     package private(set) var libraries: [String: ClientLibrary] = [:]
-    /// The entries of observations.yaml and gaps.yaml, in the order in which they were added.
-    package private(set) var notes: [NoteQuery] = []
+    /// Later files replace the texts of earlier ones.
+    package private(set) var translations: [RuleTextsFile] = []
 
     package init() {}
 
@@ -32,6 +31,7 @@ package struct SymptomBook: Sendable {
     ///
     /// - Throws: `InvalidRulesError` with every problem in the file; nothing is added in that case.
     package mutating func add(_ text: String, file: String) throws(InvalidRulesError) {
+        if Part(path: file) == .texts { return translations.append(try TextsReader.read(text, file: file)) }
         let context = YAMLContext(file: file, text: text)
         let name = String((file.split(separator: "/").last ?? "").dropLast(".yaml".count))
         var book = self
@@ -43,15 +43,45 @@ package struct SymptomBook: Sendable {
                 for (name, node) in Self.entries(root, in: context) {
                     book.candidates[name] = Self.candidate(name, node: node, in: context)
                 }
-            case .observations, .gaps:
-                for (name, node) in Self.entries(root, in: context) {
-                    book.notes.removeAll { $0.part == part && $0.name == name }
-                    if let note = Self.note(name, part: part, node: node, in: context) { book.notes.append(note) }
-                }
+            case .texts: break
             }
         }
         guard context.problems.isEmpty else { throw InvalidRulesError(problems: context.problems) }
         self = book
+    }
+
+    package func title(of symptom: Symptom, in languageCode: String) -> String {
+        texts(of: "symptoms/\(symptom.name)", in: languageCode)?.title ?? symptom.title
+    }
+
+    /// The candidate with its texts in this language, as far as they are translated.
+    package func candidate(_ name: String, in languageCode: String) -> Candidate? {
+        guard var candidate = candidates[name] else { return nil }
+        guard let texts = texts(of: "candidates/\(name)", in: languageCode) else { return candidate }
+        let lists = texts.translate(candidate.advice).map {
+            if case .advice(let steps) = $0 { steps } else { [AdviceStep]() }
+        }
+        candidate.title = texts.title ?? candidate.title
+        (candidate.check, candidate.remainingCheck, candidate.fix) = (lists[0], lists[1], lists[2])
+        return candidate
+    }
+
+    /// The symptoms and candidates in the directory of a translation, as rules that have only their texts.
+    package func originals(of translation: RuleTextsFile) -> [String: Rule] {
+        let directory = translation.source.file.dropLast("texts.zh.yaml".count)
+        let all =
+            symptoms.values.map { ("symptoms/\($0.name)", $0.title, [RuleFix](), $0.source) }
+            + candidates.values.map { ("candidates/\($0.name)", $0.title, $0.advice, $0.source) }
+        return all.reduce(into: [:]) { rules, entry in
+            guard entry.3.file.hasPrefix(directory) || translation.texts[entry.0] != nil else { return }
+            var parts = RuleCase(entry.0)
+            (parts.title, parts.fixes) = (entry.1, entry.2)
+            rules[entry.0] = Rule(id: entry.0, parts: parts)
+        }
+    }
+
+    private func texts(of name: String, in languageCode: String) -> RuleTexts? {
+        translations.last { $0.languageCode == languageCode && $0.texts[name] != nil }?.texts[name]
     }
 
     private static func entries(_ node: YAMLNode?, in context: YAMLContext) -> [(name: String, value: YAMLNode)] {
@@ -66,10 +96,10 @@ package struct SymptomBook: Sendable {
             "examples", "symptom_of",
         ]
         guard let map = YAMLMapping(node, context: context, known: known) else { return nil }
-        _ = map.required("candidates")
+        for key in ["candidates", "examples"] { _ = map.required(key) }
         return Symptom(
             name: name,
-            title: wording(map.required("title"), path: map.path("title"), in: context) ?? Wording(),
+            title: map.string("title"),
             kind: map.choice("kind", type: Symptom.Kind.self) ?? .complaint,
             error: map.optionalString("error"),
             messagePatterns: map.strings("texts"),
@@ -88,40 +118,34 @@ package struct SymptomBook: Sendable {
 
     private static func candidate(_ name: String, node: YAMLNode, in context: YAMLContext) -> Candidate? {
         let known = [
-            "title", "confirmed_by", "suggested_by", "ruled_out_by", "about_address", "about_role", "check", "fix",
-            "summary", "options", "for", "remaining_check", "measured", "unlikely_if",
+            "title", "confirmed_by", "suggested_by", "visible", "about_address", "about_role", "for", "check",
+            "remaining_check", "fix", "options",
         ]
         guard let map = YAMLMapping(node, context: context, path: name, known: known) else { return nil }
-        _ = map.required("check")
+        let visibility = map.node("visible") == nil ? nil : map.choice("visible", type: Candidate.Visibility.self)
+        if visibility != .whileMeasured { _ = map.required("check") }
         return Candidate(
             name: name,
-            title: wording(map.required("title"), path: map.path("title"), in: context) ?? Wording(),
-            confirmedBy: RuleReader.each("confirmed_by", in: map, read: proof),
-            suggestedBy: RuleReader.each("suggested_by", in: map, read: proof),
-            ruledOutBy: RuleReader.each("ruled_out_by", in: map, read: proof),
-            unlikelyIf: RuleReader.each("unlikely_if", in: map, read: proof),
+            title: map.string("title"),
+            confirmedBy: RuleReader.each("confirmed_by", in: map, read: selector),
+            suggestedBy: RuleReader.each("suggested_by", in: map, read: selector),
+            visibility: visibility,
             isAboutAddress: map.flag("about_address") ?? false,
-            isMeasured: map.flag("measured") ?? (map.node("summary") != nil),
             aboutRole: map.node("about_role") == nil ? nil : map.choice("about_role", type: Candidate.Role.self),
             topology: map.node("for") == nil ? nil : map.choice("for", type: Topology.self),
             check: RuleReader.advice("check", in: map) ?? [],
-            remainingCheck: RuleReader.advice("remaining_check", in: map),
-            summary: wording(map.node("summary"), path: map.path("summary"), in: context),
-            fix: RuleReader.advice("fix", in: map),
+            remainingCheck: RuleReader.advice("remaining_check", in: map) ?? [],
+            fix: RuleReader.advice("fix", in: map) ?? [],
             options: map.strings("options"),
             source: context.source
         )
     }
 
-    private static func proof(_ node: YAMLNode, path: String, in context: YAMLContext) -> Candidate.Proof? {
-        if let scalar = node.scalar {
-            context.recordPosition(path, for: node)
-            return .finding(scalar.string)
-        }
-        guard let map = YAMLMapping(node, context: context, path: path, known: ["sql", "source", "text"]) else {
-            return nil
-        }
-        return .query(sql: map.string("sql"), source: map.string("source"), text: map.string("text"))
+    private static func selector(_ node: YAMLNode, path: String, in context: YAMLContext) -> RuleSelector? {
+        context.recordPosition(path, for: node)
+        if let selector = node.scalar.flatMap({ RuleSelector($0.string) }) { return selector }
+        context.report("expected RULE or 'RULE COLUMN=VALUE'; a query belongs in a rule", at: node)
+        return nil
     }
 
     private static func library(_ name: String, node: YAMLNode, in context: YAMLContext) -> ClientLibrary? {
@@ -143,27 +167,5 @@ package struct SymptomBook: Sendable {
             options: Dictionary(options) { $1 },
             source: context.source
         )
-    }
-
-    private static func note(_ name: String, part: Part, node: YAMLNode, in context: YAMLContext) -> NoteQuery? {
-        guard let map = YAMLMapping(node, context: context, path: name, known: ["sql", "text", "suggests"]) else {
-            return nil
-        }
-        return NoteQuery(
-            part: part,
-            name: name,
-            sql: map.string("sql"),
-            text: wording(map.required("text"), path: map.path("text"), in: context) ?? Wording(),
-            candidate: map.optionalString("suggests"),
-            source: context.source
-        )
-    }
-
-    /// A string, or a mapping with `en` and `zh`.
-    static func wording(_ node: YAMLNode?, path: String, in context: YAMLContext) -> Wording? {
-        guard let node else { return nil }
-        if let scalar = node.scalar { return Wording(english: scalar.string) }
-        guard let map = YAMLMapping(node, context: context, path: path, known: ["en", "zh"]) else { return nil }
-        return Wording(english: map.string("en"), chinese: map.optionalString("zh"))
     }
 }

@@ -14,7 +14,7 @@ package struct RuleTexts: Sendable, Hashable {
 
     package init() {}
 
-    fileprivate func translate(_ originals: [RuleFix]) -> [RuleFix] {
+    func translate(_ originals: [RuleFix]) -> [RuleFix] {
         // If the number of texts differs, a sentence could end up beside the wrong command.
         guard fixes.count == originals.flatMap(\.texts).count else { return originals }
         var rest = fixes[...]
@@ -60,7 +60,7 @@ extension RuleFix {
     /// The title of a repair, or the texts of advice.
     package var texts: [String] {
         switch self {
-        case .advice(let steps): steps.map(\.text.english).filter { !$0.isEmpty }
+        case .advice(let steps): steps.map(\.text).filter { !$0.isEmpty }
         case .procedure(_, let title, _): [title]
         case .command(let command): [command.title]
         }
@@ -69,8 +69,8 @@ extension RuleFix {
     fileprivate func translated(taking texts: inout ArraySlice<String>) -> RuleFix {
         switch self {
         case .advice(var steps):
-            for index in steps.indices where !steps[index].text.english.isEmpty {
-                steps[index].text.chinese = texts.removeFirst()
+            for index in steps.indices where !steps[index].text.isEmpty {
+                steps[index].text = texts.removeFirst()
             }
             return .advice(steps)
         case .procedure(let name, _, let risk): return .procedure(name: name, title: texts.removeFirst(), risk: risk)

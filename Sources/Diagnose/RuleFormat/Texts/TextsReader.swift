@@ -12,7 +12,7 @@ package enum TextsReader {
         guard let root = RuleReader.compose(text, in: context) else {
             throw InvalidRulesError(problems: context.problems)
         }
-        guard let pairs = root.mapping, case .texts(let code) = RuleFileKind(file) else {
+        guard let pairs = root.mapping, let code = RuleFileKind.languageCode(ofTexts: file) else {
             context.report("expected a mapping of rule names to texts", at: root)
             throw InvalidRulesError(problems: context.problems)
         }

@@ -7,14 +7,19 @@ import Rules
 extension JSONReport {
     /// The JSON of `why`: that of the scan, if there was one, with the keys that docs/reference/why.md lists.
     ///
-    /// - Parameter answer: nil if the text was not understood; `symptom` is null then.
-    package static func data(_ answer: Answer?, report: Report?, toolVersion: String) throws -> Data {
+    /// `answer` is nil if the text was not understood; `symptom` is null then, and there may be guesses.
+    package static func data(_ answer: Answer?, guesses: [Guess] = [], report: Report?, toolVersion: String) throws
+        -> Data
+    {
         var members: [String: JSONValue] = [
             "schema": 1, "tool": ["name": "rcdoctor", "version": .string(toolVersion)], "findings": .array([]),
         ]
         if case .object(let scan)? = report.map(document) { members = scan }
         members["symptom"] = answer.map(symptom) ?? .null
         members["candidates"] = .array((answer?.causes ?? []).map(candidate))
+        members["guesses"] = .array(
+            guesses.map { ["kind": .string($0.kind.rawValue), "name": .string($0.name), "title": .string($0.title)] }
+        )
         members["observations"] = .strings(answer?.observations ?? [])
         members["gaps"] = .strings(answer?.gaps ?? [])
         members["events"] = .array((answer?.events ?? []).map(clue))
@@ -26,7 +31,7 @@ extension JSONReport {
         let complaint = answer.complaint
         return [
             "name": .string(complaint.symptom.name),
-            "title": .string(complaint.symptom.title.text(in: answer.language)),
+            "title": text(answer.titles.first),
             "library": text(complaint.library?.name), "slot": number(complaint.slot),
             "address": text(complaint.address?.description), "user": text(complaint.user),
             "command": text(complaint.command), "timeout_ms": number(complaint.timeoutMilliseconds),

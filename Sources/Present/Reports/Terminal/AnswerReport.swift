@@ -7,19 +7,21 @@ import Rules
 
 /// The answer of `why` at a terminal: the confirmed or possible causes, then the verdict and the next step.
 ///
-/// Once a cause is confirmed, the settings, events and checks that help to find one appear only in verbose mode.
+/// Problems are printed as in a scan. Verbose mode adds what does not fit on one screen.
 package struct AnswerReport {
+    private static let maxOpen = 5
+    /// Further possible causes are listed only while their section fits into this many lines.
+    private static let maxOpenLines = 22
+    /// The limit for events and for unrelated problems.
+    private static let maxItems = 4
+
     private let answer: Answer
     /// Nil if nothing was examined.
     private var report: Report?
     private let style: TerminalStyle
     private let verbose: Bool
-    /// Whether settings, events and checks appear beside a confirmed cause, for a reader who can't add `-v`.
+    /// Whether events and checks appear beside a confirmed cause, for a reader who can't add `-v`.
     package var keepsDetails = false
-    /// Possible causes beyond this number are only counted.
-    private static let maxOpen = 3
-    /// Unrelated problems beyond this number are only counted.
-    private static let maxOtherProblems = 3
 
     package init(_ answer: Answer, report: Report?, style: TerminalStyle, verbose: Bool = false) {
         self.answer = answer
@@ -30,26 +32,206 @@ package struct AnswerReport {
         self.verbose = verbose
     }
 
-    package var text: String {
-        let head = report.map { TerminalHead(report: $0, style: style, verbose: verbose).title } ?? ""
-        let sections = [
-            head, symptomDetails, connectionFailure, confirmed, urgent, dataLoss, load, observations, gaps, events,
-            clues, open, ruledOut, remarks, footer,
-        ]
-        return sections.joined()
+    /// The guesses for a text that was not recognized, each with the command that follows it up.
+    package static func text(of guesses: [Guess], style: TerminalStyle) -> String {
+        let items = guesses.map { guess in
+            let command = guess.kind == .symptom ? "why \(guess.name) HOST:PORT" : "explain \(guess.name)"
+            let text = "\(guess.title)\n  rcdoctor \(command)"
+            return TerminalText.entry("?", text: text, indent: 2, column: 2, width: style.width)
+        }
+        let title = style.localized("Guesses from the words of the text, without evidence")
+        return items.isEmpty ? "" : "\n\(style.bold(title))\n" + items.joined()
     }
 
-    private var isConfirmed: Bool { !answer.causes(.confirmed).isEmpty }
+    package var text: String {
+        let head = report.map { TerminalHead(report: $0, style: style, verbose: verbose).title } ?? ""
+        let urgent = section(
+            style.localized("The scan found a critical problem that may be the root cause"),
+            answer.urgentProblem.map { [block($0)] } ?? []
+        )
+        let open = openBlocks
+        let title =
+            isConfirmed
+            ? style.localized("Other possible causes") : style.localized("Possible causes, most likely first")
+        return head + symptom + confirmed + urgent + dataLoss + measurement + clues + section(title, open)
+            + remarks(listedCauses: open.count) + footer
+    }
 
-    private var showsDetails: Bool { verbose || keepsDetails || !isConfirmed }
-
-    /// Whether a measurement has identified the cause.
+    private var isConfirmed: Bool { answer.causes.first?.status == .confirmed }
     private var isMeasured: Bool { answer.causes.contains { $0.summary != nil } }
+    private var showsDetails: Bool { verbose || keepsDetails || !isConfirmed }
+    private var labels: NodeLabels { report?.labels ?? NodeLabels() }
+
+    private var symptom: String {
+        let complaint = answer.complaint
+        let untested = style.localized(" (advice is based on its source code and is untested)")
+        let details: [String?] = [
+            complaint.slot.map { style.localized("slot \($0)") },
+            complaint.address.map {
+                "\($0)" + (labels.pod(of: $0.description).map { style.localized(" (\($0))") } ?? "")
+            } ?? complaint.host,
+            complaint.user.map { style.localized("user \($0)") },
+            complaint.command.map { style.localized("command \($0)") },
+            complaint.timeoutMilliseconds.map { style.localized("timeout \($0) ms") },
+        ]
+        return entry(style.localized("symptom"), [answer.titles.first])
+            + entry(
+                style.localized("library"),
+                [complaint.library.map { $0.title + ($0.testedVersion == nil ? untested : "") }]
+            )
+            + entry(style.localized("details"), details)
+            + entry(style.localized("settings"), showsDetails ? answer.settings : [])
+            + answer.titles.dropFirst().map { entry(style.localized("also seen"), [$0]) }.joined()
+            + entry(style.localized("error"), [connectionFailure])
+    }
+
+    /// The connection error, if no node could be examined and no cause is confirmed.
+    private var connectionFailure: String? {
+        guard let diagnosis = report?.diagnosis, diagnosis.cluster.reachable == 0, !isConfirmed,
+            let first = diagnosis.collection.first(where: { $0.collector == .connect && $0.status != .ok }),
+            let detail = first.detail
+        else { return nil }
+        let hint = first.status == .denied ? style.localized(" (set REDISCLI_AUTH, or use --askpass)") : ""
+        return (detail.contains(first.node.text) ? "" : "\(first.node): ") + detail + hint
+    }
+
+    /// The problems that have a confirming finding, as their cause or consequence; the verdict states a measured one.
+    private func problems(of cause: Answer.Cause) -> [Problem] {
+        let ids = Set(cause.findings.map(\.id))
+        return (cause.summary == nil ? report?.diagnosis.problems ?? [] : []).filter { problem in
+            (problem.findings + problem.consequences).contains { ids.contains($0.id) }
+        }
+    }
+
+    /// The confirmed causes to print, each with the problems that no earlier cause has.
+    private var confirmedCauses: [(cause: Answer.Cause, problems: [Problem])] {
+        var shown: Set<String> = []
+        return answer.causes(.confirmed).compactMap { cause in
+            let all = problems(of: cause)
+            let new = all.filter { shown.insert($0.rule.id).inserted }
+            // Once a measurement has identified the cause, omit the less specific candidates.
+            let isVague = !verbose && cause.summary == nil && answer.causes.first?.summary != nil
+            let isOmitted = isVague && cause.findings.allSatisfy { $0.severity < .critical }
+            return isOmitted || new.isEmpty && !all.isEmpty ? nil : (cause, new)
+        }
+    }
+
+    private var printedProblems: [Problem] {
+        confirmedCauses.flatMap(\.problems) + [answer.urgentProblem].compactMap(\.self)
+    }
+
+    private var confirmed: String {
+        confirmedCauses.map { cause, problems in
+            let label = style.localized("CONFIRMED")
+            let column = TextWidth.of(label) + 1
+            let title = TerminalText.wrapped(TerminalText.clean(cause.title), width: style.width - column).map(
+                style.bold
+            )
+            .joined(separator: "\n" + String(repeating: " ", count: column))
+            let own = paragraphs(cause.evidence, indent: 4) + entry(style.localized("fix"), [cause.fix.map(advice)])
+            return "\n\(style.painted(label, as: .critical)) \(title)\n" + (problems.isEmpty ? own : "")
+                + options(of: cause, indent: 2) + problems.map(block).joined(separator: "\n")
+        }.joined()
+    }
+
+    /// The problems that can lose data and are not printed as a cause; these are never only counted.
+    private var dataLossProblems: [Problem] {
+        let printed = printedProblems.map(\.rule.id)
+        return (report?.diagnosis.problems ?? []).filter {
+            !printed.contains($0.rule.id) && ($0.findings + $0.consequences).contains(where: \.warnsOfDataLoss)
+        }
+    }
+
+    private var dataLoss: String {
+        let blocks = dataLossProblems.compactMap { problem in
+            verbose || problem.rule.harm == .loss
+                ? block(problem)
+                : (problem.findings + problem.consequences).first(where: \.warnsOfDataLoss)?.summary(style)
+        }
+        return section(style.localized("The scan also found a risk of data loss"), blocks)
+    }
+
+    private var measurement: String {
+        let showsLoad = verbose || answer.complaint.symptom.measures == .load && !isMeasured
+        let lines = answer.load.prefix(verbose ? .max : showsLoad ? 3 : 0).map { node in
+            entry(TerminalText.clean(labels[node.node]), [node.text(in: style.language, maxParts: verbose ? .max : 4)])
+        }
+        let quoted = possibleCauses.compactMap(\.evidence.first?.text)
+        let observations = answer.observations.filter {
+            verbose || !isMeasured && !quoted.contains(where: $0.hasPrefix)
+        }
+        return section(style.localized("Server load, measured for \(answer.load.first?.seconds ?? 0) s"), lines)
+            + observations.map { entry(style.localized("observed"), [$0]) }.joined()
+            + section(style.localized("Limits of the measurement"), answer.gaps.map { item("-", $0) })
+    }
+
+    private var clues: String {
+        guard showsDetails else { return "" }
+        let printed = Set(printedProblems.flatMap(\.clues))
+        let events = answer.events.filter { !printed.contains($0) }.suffix(verbose ? .max : Self.maxItems).map {
+            entry($0.age(in: style.language) ?? style.localized("earlier"), [$0.text])
+        }
+        let watched = (report?.recentProblems ?? []).map { entry(style.localized("watch"), [$0.text]) }
+        let others = answer.clues.filter { !printed.contains($0) }.prefix(verbose ? .max : Self.maxItems / 2)
+        return section(style.localized("Recent events"), events + watched)
+            + section(
+                style.localized("Other facts that may explain the symptom"),
+                others.map { item("-", $0.line(in: style.language)) }
+            )
+    }
+
+    /// The open causes, without those that would only repeat the findings of a confirmed answer.
+    private var possibleCauses: [Answer.Cause] {
+        let printed = isConfirmed ? printedProblems + dataLossProblems : []
+        let explained = Set(printed.flatMap { $0.findings + $0.consequences }.map(\.id))
+        return answer.causes(.open).filter {
+            $0.support.isEmpty || !$0.support.allSatisfy { explained.contains($0.id) }
+        }
+    }
+
+    private var openBlocks: [String] {
+        guard showsDetails else { return [] }
+        let blocks = possibleCauses.prefix(verbose ? .max : Self.maxOpen).enumerated().map { index, cause in
+            let check = advice(verbose ? cause.check : Array(cause.check.prefix(1)))
+            let fix = cause.fix.flatMap { cause.isImplied && $0 != cause.check ? advice($0) : nil }
+            return item("\(index + 1).", cause.title) + paragraphs(cause.evidence.prefix(verbose ? .max : 1), indent: 5)
+                + entry(style.localized("check"), [check], indent: 5, column: 7)
+                + entry(style.localized("fix"), [fix], indent: 5, column: 7) + options(of: cause, indent: 5)
+        }
+        let fitting = blocks.indices.last { blocks[...$0].joined().count(where: \.isNewline) <= Self.maxOpenLines }
+        return verbose ? blocks : Array(blocks.prefix((fitting ?? 0) + 1))
+    }
+
+    /// What is not among the causes: in full in verbose mode, and otherwise as titles and counts.
+    private func remarks(listedCauses: Int) -> String {
+        let printed = dataLossProblems.map(\.rule.id)
+        let others = answer.otherProblems.filter { !printed.contains($0.rule.id) }
+        let notFound = answer.causes(.ruledOut)
+        if verbose {
+            let blocks = notFound.map { item(style.cross, $0.title) + paragraphs($0.evidence, indent: 4) }
+            return section(style.localized("Not found by this scan"), blocks)
+                + section(style.localized("Other problems"), others.compactMap { $0.findings.first?.summary(style) })
+        }
+        let likely = showsDetails ? [] : possibleCauses.filter { $0.support.contains { $0.severity >= .error } }
+        let serious = others.filter { $0.severity >= .error }.prefix(Self.maxItems)
+        let (causes, problems) = (possibleCauses.count - listedCauses - likely.count, others.count - serious.count)
+        let counts = [
+            causes > 0 ? style.localized("\(causes, "more possible cause")") : nil,
+            notFound.isEmpty ? nil : style.localized("\(notFound.count) not found"),
+            problems > 0 ? style.localized("\(problems, "other problem")") : nil,
+        ]
+        let titles = serious.map { $0.rule.title + style.localized(" (\(style.language.name(of: $0.severity)))") }
+        let text =
+            likely.map { entry(style.localized("possible"), [$0.title]) }.joined()
+            + titles.map { entry(style.localized("also found"), [$0]) }.joined()
+            + entry(style.localized("-v shows"), counts)
+        return text.isEmpty ? "" : "\n" + text
+    }
 
     /// The conclusion; nil if it would only repeat a heading.
     private var verdict: String? {
-        if let cause = answer.causes(.confirmed).first {
-            guard cause.summary == nil, let problem = problems(of: cause).first else { return cause.summary }
+        if isConfirmed, let cause = answer.causes.first {
+            guard let problem = problems(of: cause).first else { return cause.summary }
             let sentences = style.language.explanation(titled: problem.rule.title, of: problem)
             return style.language.sentences(sentences.map(style.language.addingFullStop))
         }
@@ -65,293 +247,20 @@ package struct AnswerReport {
         )
     }
 
-    private var observations: String {
-        // The observations would repeat a measured cause.
-        guard verbose || !isMeasured else { return "" }
-        let quoted = showsDetails ? listedCauses.flatMap(\.evidence).map(\.text) : []
-        return answer.observations.filter { !quoted.contains($0) }
-            .map { entry(style.localized("observed"), text: $0) }.joined()
-    }
-
-    private var gaps: String {
-        section(
-            style.localized("Limits of the measurement"),
-            blocks: answer.gaps.map { TerminalText.entry("-", text: $0, indent: 2, column: 2, width: style.width) }
-        )
-    }
-
-    private func name(ofPart part: String) -> String {
-        switch part {
-        case "expiry": style.localized("expiry")
-        case "eviction": style.localized("eviction")
-        case "network": style.localized("network")
-        case "waiting": style.localized("waiting")
-        case "rest": style.localized("other")
-        default: part
-        }
-    }
-
-    private var load: String {
-        guard let first = answer.load.first, verbose || answer.complaint.symptom.measures == .load && !isMeasured else {
-            return ""
-        }
-        let lines = answer.load.prefix(verbose ? .max : 3).map { node in
-            let parts = node.parts.prefix(verbose ? .max : 4).map {
-                "\(name(ofPart: $0.name)) \($0.percent)%"
-            }
-            let rate = Int64(node.commandsPerSecond).grouped
-            let figures = style.localized(
-                "\(node.busyPercent)% busy, \(rate) commands/s, slowest PING \(node.worstMilliseconds) ms"
-            )
-            return entry(
-                clean(labels[node.node]),
-                text: figures + (node.busyPercent < 2 ? "" : "; " + parts.joined(separator: ", "))
-            )
-        }
-        return section(style.localized("Server load, measured for \(first.seconds) s"), blocks: lines)
-    }
-
-    private var symptomDetails: String {
-        let complaint = answer.complaint
-        var text = entry(style.localized("symptom"), text: complaint.symptom.title.text(in: style.language))
-        if let library = complaint.library {
-            let untested = style.localized(" (advice is based on its source code and is untested)")
-            text += entry(
-                style.localized("library"),
-                text: library.title + (library.testedVersion == nil ? untested : "")
-            )
-        }
-        let details: [String?] = [
-            complaint.slot.map { style.localized("slot \($0)") },
-            complaint.address.map {
-                "\($0)" + (labels.pod(of: $0.description).map { style.localized(" (\($0))") } ?? "")
-            } ?? complaint.host,
-            complaint.user.map { style.localized("user \($0)") },
-            complaint.command.map { style.localized("command \($0)") },
-            complaint.timeoutMilliseconds.map { style.localized("timeout \($0) ms") },
-        ]
-        text += list(style.localized("details"), items: details.compactMap { $0 })
-        if showsDetails { text += list(style.localized("settings"), items: answer.settings) }
-        return text
-            + entries(style.localized("also seen"), texts: complaint.others.map { $0.title.text(in: style.language) })
-    }
-
-    /// The connection error, if no node could be examined and no cause is confirmed.
-    private var connectionFailure: String {
-        guard let diagnosis = report?.diagnosis, diagnosis.cluster.reachable == 0, !isConfirmed,
-            let first = diagnosis.collection.first(where: { $0.collector == .connect && $0.status != .ok }),
-            let detail = first.detail
-        else { return "" }
-        let hint = style.localized(" (set REDISCLI_AUTH, or use --askpass)")
-        let summary = (detail.contains(first.node.text) ? "" : "\(first.node): ") + detail
-        return entry(style.localized("error"), text: summary + (first.status == .denied ? hint : ""))
-    }
-
-    /// The problems that have a confirming finding, as its cause or its consequence.
-    private func problems(of cause: Answer.Cause) -> [Problem] {
-        let ids = Set(cause.findings.map(\.id))
-        return (report?.diagnosis.problems ?? []).filter { problem in
-            (problem.findings + problem.consequences).contains { ids.contains($0.id) }
-        }
-    }
-
-    /// The confirmed causes to print, each with the problems that no earlier cause has.
-    private var confirmedCauses: [(cause: Answer.Cause, problems: [Problem])] {
-        var shown: Set<String> = []
-        var causes: [(cause: Answer.Cause, problems: [Problem])] = []
-        for cause in answer.causes(.confirmed) {
-            let new = problems(of: cause).filter { shown.insert($0.rule.id).inserted }
-            // Skip a cause that is already shown as a consequence of an earlier cause.
-            if !cause.findings.isEmpty, new.isEmpty { continue }
-            // Once a measurement has identified the cause, omit the less specific candidates.
-            if !verbose, cause.summary == nil, answer.causes.first?.summary != nil,
-                cause.findings.allSatisfy({ $0.severity < .critical })
-            {
-                continue
-            }
-            if cause.summary != nil, let line = cause.evidence.first, !shown.insert(line.source + line.text).inserted {
-                continue
-            }
-            causes.append((cause, new))
-        }
-        return causes
-    }
-
-    private var confirmed: String {
-        var text = ""
-        for (cause, problems) in confirmedCauses {
-            let label = style.localized("CONFIRMED")
-            let column = TextWidth.of(label) + 1
-            let title = TerminalText.wrapped(clean(cause.title), width: style.width - column).map(style.bold)
-                .joined(separator: "\n" + String(repeating: " ", count: column))
-            text += "\n\(style.painted(label, as: .critical)) \(title)\n"
-            if cause.findings.isEmpty {
-                text += evidence(cause.evidence)
-                text += cause.fix.map { entry(style.localized("fix"), text: advice($0)) } ?? ""
-            }
-            text += options(cause, indent: 2)
-            text += problems.map(block).joined(separator: "\n")
-        }
-        return text
-    }
-
-    private var urgent: String {
-        guard let problem = answer.urgentProblem else { return "" }
-        return section(
-            style.localized("The scan found a critical problem that may be the root cause"),
-            blocks: [block(problem)]
-        )
-    }
-
-    /// The problems that can lose data and are not printed as a cause; these are never only counted.
-    private var dataLossProblems: [Problem] {
-        let printed = confirmedCauses.flatMap(\.problems).map(\.rule.id)
-        return (report?.diagnosis.problems ?? []).filter { problem in
-            !printed.contains(problem.rule.id) && problem.rule.id != answer.urgentProblem?.rule.id
-                && (problem.findings + problem.consequences).contains(where: \.warnsOfDataLoss)
-        }
-    }
-
-    private var dataLoss: String {
-        let blocks = dataLossProblems.compactMap { problem in
-            verbose || problem.rule.harm == .loss
-                ? block(problem)
-                : (problem.findings + problem.consequences).first(where: \.warnsOfDataLoss)?.summary(style)
-        }
-        return section(style.localized("The scan also found a risk of data loss"), blocks: blocks)
-    }
-
-    /// The clues that are printed below a problem.
-    private var printedClues: Set<Clue> {
-        let printed = confirmedCauses.flatMap(\.problems) + [answer.urgentProblem].compactMap(\.self)
-        return Set(printed.flatMap(\.clues))
-    }
-
-    private var events: String {
-        guard showsDetails else { return "" }
-        let printed = printedClues
-        let events = answer.events.filter { !printed.contains($0) }.map { event in
-            entry(event.age(in: style.language) ?? style.localized("earlier"), text: event.text)
-        }
-        let watched = (report?.recentProblems ?? []).map { entry(style.localized("watch"), text: $0.text) }
-        return section(style.localized("Recent events"), blocks: events + watched)
-    }
-
-    private var clues: String {
-        guard showsDetails else { return "" }
-        let printed = printedClues
-        let items = answer.clues.filter { !printed.contains($0) }.map {
-            TerminalText.entry("-", text: $0.line(in: style.language), indent: 2, column: 2, width: style.width)
-        }
-        return section(style.localized("Other facts that may explain the symptom"), blocks: items)
-    }
-
-    private var ruledOut: String {
-        guard verbose else { return "" }
-        let blocks = answer.causes(.ruledOut).map { cause in
-            TerminalText.entry(style.cross, text: cause.title, indent: 2, column: 2, width: style.width)
-                + evidence(cause.evidence)
-        }
-        return section(style.localized("Ruled out by this scan"), blocks: blocks)
-    }
-
-    /// The open causes, without those that would only repeat the findings of a confirmed answer.
-    private var possibleCauses: [Answer.Cause] {
-        let printed = confirmedCauses.flatMap(\.problems) + (isConfirmed ? dataLossProblems : [])
-        let explained = Set(printed.flatMap { $0.findings + $0.consequences }.map(\.id))
-        return answer.causes(.open).filter { cause in
-            cause.suggestingFindings.isEmpty || !cause.suggestingFindings.allSatisfy { explained.contains($0.id) }
-        }
-    }
-
-    /// The possible causes to print; beside a confirmed cause, only those with evidence of their own.
-    private var listedCauses: [Answer.Cause] {
-        guard !verbose else { return possibleCauses }
-        let likely = possibleCauses.filter { cause in
-            !isConfirmed || cause.suggestingFindings.contains { $0.severity >= .error }
-                || !isMeasured && !cause.isImplied && !cause.evidence.isEmpty
-        }
-        return Array(likely.prefix(Self.maxOpen))
-    }
-
-    private var open: String {
-        guard showsDetails else { return "" }
-        let blocks = listedCauses.enumerated().map { index, cause in
-            TerminalText.entry(
-                "\(index + 1).",
-                text: cause.title,
-                indent: index < 9 ? 2 : 1,
-                column: 3,
-                width: style.width
-            )
-                + evidence(cause.evidence, indent: 5)
-                + steps(for: cause)
-                + options(cause, indent: 5)
-        }
-        let title =
-            isConfirmed
-            ? style.localized("Other possible causes") : style.localized("Possible causes, most likely first")
-        return section(title, blocks: blocks)
-    }
-
-    /// How to check a possible cause, and its fix if the message names the cause.
-    private func steps(for cause: Answer.Cause) -> String {
-        var parts = [(label: style.localized("check"), text: advice(cause.check))]
-        if cause.isImplied, let fix = cause.fix, fix.text != cause.check.text {
-            parts.append((style.localized("fix"), advice(fix)))
-        }
-        return parts.filter { !$0.text.isEmpty }.map {
-            TerminalText.entry($0.label, text: $0.text, indent: 5, column: 7, width: style.width)
-        }
-        .joined()
-    }
-
-    /// The titles of further causes and of unrelated problems, and the counts of what only verbose mode shows.
-    private var remarks: String {
-        let printed = dataLossProblems.map(\.rule.id)
-        let others = answer.otherProblems.filter { !printed.contains($0.rule.id) }
-        guard !verbose else {
-            let summaries = others.compactMap { $0.findings.first?.summary(style) }
-            return section(style.localized("Other problems"), blocks: summaries)
-        }
-        let serious = others.filter { $0.severity >= .error }.prefix(Self.maxOtherProblems)
-        let titles = serious.map { $0.rule.title + style.localized(" (\(style.language.name(of: $0.severity)))") }
-        let causeCount = possibleCauses.count - listedCauses.count
-        let ruledOutCount = answer.causes(.ruledOut).count
-        let problemCount = others.count - serious.count
-        let omitted = [
-            causeCount > 0 ? style.localized("\(causeCount, "more possible cause")") : nil,
-            ruledOutCount > 0 ? style.localized("\(ruledOutCount) ruled out") : nil,
-            problemCount > 0 ? style.localized("\(problemCount, "other problem")") : nil,
-        ]
-        let text =
-            entries(style.localized("possible"), texts: showsDetails ? [] : listedCauses.map(\.title))
-            + entries(style.localized("also found"), texts: titles)
-            + list(style.localized("-v shows"), items: omitted.compactMap(\.self))
-        return text.isEmpty ? "" : "\n" + text
-    }
-
     private var footer: String {
         guard let report else {
             let message = style.localized(
                 "No server was examined. To test these causes, add the address that the application uses:"
             )
-            return "\n" + TextWrap.lines(message, width: style.width - 2).map { "  \($0)\n" }.joined()
+            return "\n" + TerminalText.paragraph(message, indent: 2, width: style.width)
                 + "    rcdoctor why \"MESSAGE\" HOST:PORT\n"
         }
-        let related = answer.causes(.confirmed).flatMap { problems(of: $0) }
-        var text = verdict.map { "\n" + bold($0) } ?? ""
-        if related.flatMap(\.findings).contains(where: { report.fixes[$0.id]?.available == true }) {
-            text += report.dryRunStep(in: style.language)?.text(style, labels: labels) ?? ""
-        }
-        return text
+        let lines = verdict.map { TerminalText.wrapped(TerminalText.clean($0), width: style.width) } ?? []
+        let related = answer.causes(.confirmed).flatMap(problems).flatMap(\.findings)
+        let canRepair = related.contains { report.fixes[$0.id]?.available == true }
+        return (lines.isEmpty ? "" : "\n") + lines.map { style.bold($0) + "\n" }.joined()
+            + (canRepair ? report.dryRunStep(in: style.language)?.text(style, labels: labels) ?? "" : "")
     }
-
-    private func bold(_ sentence: String) -> String {
-        TerminalText.wrapped(clean(sentence), width: style.width).map { style.bold($0) + "\n" }.joined()
-    }
-
-    private var labels: NodeLabels { report?.labels ?? NodeLabels() }
 
     /// The address in the application's message is evidence, so it is not replaced.
     private func advice(_ steps: [Instruction]) -> String {
@@ -362,31 +271,39 @@ package struct AnswerReport {
         report.map { ProblemBlock(problem, in: $0, style: style, verbose: verbose).text } ?? ""
     }
 
-    private func options(_ cause: Answer.Cause, indent: Int) -> String {
-        guard let library = answer.complaint.library else { return "" }
-        return cause.options.map {
-            TerminalText.entry(library.name + ":", text: $0, indent: indent, column: 0, width: style.width)
-        }.joined()
+    private func options(of cause: Answer.Cause, indent: Int) -> String {
+        cause.options.map { entry((answer.complaint.library?.name ?? "") + ":", [$0], indent: indent, column: 0) }
+            .joined()
     }
 
-    private func evidence(_ lines: [Evidence], indent: Int = 4) -> String {
-        lines.flatMap { TerminalText.wrapped(clean("\($0.source): \($0.text)"), width: style.width - indent) }
-            .map { String(repeating: " ", count: indent) + $0 + "\n" }.joined()
+    private func paragraphs(_ evidence: some Sequence<Evidence>, indent: Int) -> String {
+        evidence.map { TerminalText.paragraph("\($0.source): \($0.text)", indent: indent, width: style.width) }.joined()
     }
 
-    private func section(_ title: String, blocks: [String]) -> String {
+    private func section(_ title: String, _ blocks: [String]) -> String {
         blocks.isEmpty ? "" : "\n\(style.bold(title))\n" + blocks.joined()
     }
 
-    private func list(_ label: String, items: [String]) -> String {
-        items.isEmpty ? "" : entry(label, text: items.joined(separator: ", "))
+    private func item(_ mark: String, _ text: String) -> String { entry(mark, [text], column: mark.count + 1) }
+
+    /// A label with a list of texts; empty if there are none.
+    private func entry(_ label: String, _ texts: [String?], indent: Int = 2, column: Int = 11) -> String {
+        let text = texts.compactMap(\.self).joined(separator: ", ")
+        return text.isEmpty
+            ? "" : TerminalText.entry(label, text: text, indent: indent, column: column, width: style.width)
     }
+}
 
-    private func entries(_ label: String, texts: [String]) -> String { texts.map { entry(label, text: $0) }.joined() }
-
-    private func entry(_ label: String, text: String) -> String {
-        TerminalText.entry(label, text: text, indent: 2, column: 11, width: style.width)
+extension NodeLoad {
+    fileprivate func text(in language: Language, maxParts: Int) -> String {
+        let names = [
+            "expiry": language.localized("expiry"), "eviction": language.localized("eviction"),
+            "network": language.localized("network"), "waiting": language.localized("waiting"),
+            "rest": language.localized("other"),
+        ]
+        let shares = parts.prefix(maxParts).map { "\(names[$0.name] ?? $0.name) \($0.percent)%" }
+        let rate = Int64(commandsPerSecond).grouped
+        return language.localized("\(busyPercent)% busy, \(rate) commands/s, slowest PING \(worstMilliseconds) ms")
+            + (busyPercent < 2 ? "" : "; " + shares.joined(separator: ", "))
     }
-
-    private func clean(_ text: String) -> String { TerminalText.clean(text) }
 }

@@ -15,8 +15,8 @@ struct AdviceResolver {
     var finding: Finding?
 
     func instructions(for steps: [AdviceStep]) -> [Instruction] {
-        steps.indices.filter { !steps[$0].text.english.isEmpty && applies(steps[$0]) }.compactMap { index in
-            let sequence = [steps[index]] + steps[(index + 1)...].prefix { $0.text.english.isEmpty }.filter(applies)
+        steps.indices.filter { !steps[$0].text.isEmpty && applies(steps[$0]) }.compactMap { index in
+            let sequence = [steps[index]] + steps[(index + 1)...].prefix { $0.text.isEmpty }.filter(applies)
             let actions =
                 sequence.contains(where: opensTemporaryFile) ? [] : sequence.filter { $0.kind != nil }.map(action)
             guard !actions.contains(nil), let text = text(of: steps[index]) else { return nil }
@@ -53,7 +53,7 @@ struct AdviceResolver {
     }
 
     private func text(of step: AdviceStep) -> String? {
-        let source = step.text.text(in: facts.language).trimmingCharacters(in: .newlines)
+        let source = step.text.trimmingCharacters(in: .newlines)
         guard let template = try? Template(source, inCluster: facts.isCluster) else { return source }
         let worded = finding.map { row.replacingCodes(using: $0.rule) } ?? row
         let values = template.columns.compactMap { name -> FactValue? in
