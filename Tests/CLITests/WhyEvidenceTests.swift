@@ -35,6 +35,17 @@ import Testing
         #expect(run.errors.contains("too: rcdoctor why \"MESSAGE\" 10.0.0.11:7000"), "\(run.text)")
     }
 
+    @Test("an unknown text gets guesses that are marked as such, and no symptom")
+    func guesses() async throws {
+        let directory = try TemporaryDirectory("why")
+        defer { directory.remove() }
+        let text = "the host has plenty of memory, but since last night some of our keys are suddenly missing"
+        let run = try await directory.run(["why", text])
+        #expect(run.exit == 2 && run.output.contains(/Guesses[\s\S]*rcdoctor why data-lost HOST:PORT/), "\(run.text)")
+        let json = try JSON(parsing: Data(try await directory.run(["why", text, "--json"]).output.utf8))
+        #expect(json["symptom"]?["name"] == nil && json["guesses"]?.array?.first?["name"]?.string == "data-lost")
+    }
+
     @Test("a cause that the message names is shown with its fix")
     func impliedCause() async throws {
         let directory = try TemporaryDirectory("why")

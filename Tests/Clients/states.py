@@ -229,7 +229,7 @@ def master_wiped_and_moved(s):
     shutil.rmtree(nodes[2].folder)
     wait("the flag fail", lambda: "master,fail " in nodes[0]("CLUSTER", "NODES"))
     s.options = [s.node("cluster-enabled yes").name]
-    yield None, "topology/empty-node-after-loss"
+    yield None, "topology/shard-down", "started as an empty node"
 
 
 @state

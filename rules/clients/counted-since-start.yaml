@@ -4,7 +4,7 @@ basis: observation
 suspect: true
 key: [node, name, quote]
 subjects: [node]
-optional: [error_stat, command_stat, cluster_info, memory, config, client_route, slot_disagreement]
+optional: [info, member, error_stat, command_stat, cluster_info, memory, config, client_route, slot_disagreement]
 tables:
   field:
     columns: [name]

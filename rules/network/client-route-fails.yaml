@@ -4,7 +4,7 @@ basis: observation
 suspect: true
 key: [node, what]
 subjects: [node]
-optional: [client_route]
+optional: [client_route, info]
 sql: |
   WITH seed AS (SELECT r.* FROM client_route AS r WHERE r.source = 'seed'),
   failure AS (

@@ -355,7 +355,6 @@ candidates/proxy-rejects-command:
   fix:
     - "在 twemproxy 的日志中查找“parsed unsupported command”。许多客户端库在连接时会发送 HELLO 和 CLIENT SETINFO。\
       \ 在 redis-py 中，protocol=2、lib_name=None 和 lib_version=None 可以关闭这两个命令。"
-    - 让客户端使用 RESP2 并避免不支持的命令，或者直接连接服务器。
 candidates/wrong-port:
   title: 该端口上应答的是其他程序
   fix:
@@ -401,7 +400,6 @@ candidates/client-ports:
   title: 应用打开了大量连接，可能耗尽端口或文件描述符
   fix:
     - 在应用所在的主机上统计处于 TIME-WAIT 状态的连接。
-    - 保持并复用连接，不要为每个请求新建客户端。
 candidates/sentinel-trouble:
   title: Sentinel 存在故障，可能给不出可访问的主节点
   fix:

@@ -35,7 +35,9 @@ package struct ReportPolicy: Sendable {
 
     func reported(_ outcomes: [RuleOutcome]) -> [RuleOutcome] {
         outcomes.compactMap { outcome in
-            reported(outcome.rule).map { RuleOutcome(rule: $0, status: outcome.status, hosts: outcome.hosts) }
+            reported(outcome.rule).map {
+                RuleOutcome(rule: $0, status: outcome.status, hosts: outcome.hosts, coversNodes: outcome.coversNodes)
+            }
         }
     }
 

@@ -114,7 +114,9 @@ struct EvaluationScope {
             let open = parts.first { if case .notEvaluated = $0.status { true } else { false } }
             let status = broken?.status ?? (rows.isEmpty ? (open ?? parts.first ?? all.first)?.status : .fired(rows))
             let hosts = (all.count == 1 ? all : parts).lazy.compactMap(\.hosts).first
-            return RuleOutcome(rule: rule, status: status ?? .clean, hosts: hosts, isApplicable: !parts.isEmpty)
+            let aboutNodes = parts.filter { Self.local.isDisjoint(with: $0.rule.tableUsage?.needed ?? []) }
+            let coversNodes = aboutNodes.isEmpty ? nil : aboutNodes.allSatisfy(\.isEvaluated)
+            return RuleOutcome(rule: rule, status: status ?? .clean, hosts: hosts, coversNodes: coversNodes)
         }
     }
 

@@ -31,17 +31,17 @@ package struct RuleOutcome: Sendable {
     package var status: Status
     /// For a host rule: how many of the cluster's hosts it covered.
     package var hosts: HostCount?
-    /// False if the rule is about another topology, so that it is not evaluated although no fact is missing.
-    package let isApplicable: Bool
+    /// Whether its queries about the replies of nodes were all evaluated; nil if it has none for this topology.
+    package let coversNodes: Bool?
 
-    package init(rule: Rule, status: Status, hosts: HostCount? = nil, isApplicable: Bool = true) {
+    package init(rule: Rule, status: Status, hosts: HostCount? = nil, coversNodes: Bool? = nil) {
         self.rule = rule
         self.status = status
         self.hosts = hosts
-        self.isApplicable = isApplicable
+        self.coversNodes = coversNodes
     }
 
-    package var isEvaluated: Bool { if case .clean = status { true } else { !rows.isEmpty } }
+    var isEvaluated: Bool { if case .clean = status { true } else { !rows.isEmpty } }
 
     package var rows: [ResultRow] {
         if case .fired(let rows) = status { rows } else { [] }

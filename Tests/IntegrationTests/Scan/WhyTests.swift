@@ -66,6 +66,48 @@ extension RealClusters {
             }
         }
 
+        @Test("without a confirmed cause, the answer has at most five possible causes, none of another topology")
+        func fewPossibleCauses() async throws {
+            try await TestServer.with { server in
+                let arguments = ["why", "Read timed out", server.name, "--for", "1s", "--no-host"]
+                let brief = try await server.directory.doctor(arguments)
+                #expect((1...5).contains(brief.output.matches(of: #/\n  \d\.\s/#).count), "\(brief.text)")
+                #expect(brief.output.count(where: \.isNewline) <= 45, "\(brief.text)")
+                let status = try candidates(await server.directory.doctor(arguments + ["--json"])).status
+                #expect(status["bus-broken"] == "ruled_out" && status["client-busy"] == "open", "\(status)")
+            }
+        }
+
+        @Test("a cause is not found only if its rules have run on all nodes, over a period that can contain the error")
+        func notFound() async throws {
+            try await TestCluster.with(nodes: 3) { cluster in
+                func status(_ arguments: String...) async throws -> [String: String] {
+                    try candidates(await cluster.doctor(["why"] + arguments + [cluster.names[0], "--json"])).status
+                }
+                let healthy = try await status("Connection refused")
+                #expect(healthy["master-down"] == "ruled_out" && healthy["recent-restart"] == "open", "\(healthy)")
+                #expect(try await status("data lost")["expired"] == "open", "the servers have only just started")
+
+                try cluster[1].execute("CONFIG", "SET", "min-replicas-to-write", "1")
+                let ignored = try await status("NOREPLICAS", "--ignore", "replication/min-replicas-blocks-writes")
+                #expect(ignored["min-replicas"] == "open", "\(ignored)")
+                try cluster[2].execute("ACL", "SETUSER", "default", "-config")
+                #expect(try await status("Connection refused")["master-down"] == "open")
+            }
+        }
+
+        @Test("a flush confirms a flush, and not a restart")
+        func flush() async throws {
+            try await TestCluster.with(nodes: 3) { cluster in
+                for (node, slot) in zip(cluster.members, [0, 8000, 16_000]) {
+                    try node.writeKeys(count: 3000, prefix: TestCluster.key(inSlot: slot), replicas: 0)
+                }
+                try cluster[0].execute("FLUSHALL")
+                let status = try candidates(await cluster.doctor("why", "data lost", cluster.names[0], "--json")).status
+                #expect(status["flushed"] == "confirmed" && status["restarted-empty"] == "open", "\(status)")
+            }
+        }
+
         @Test("a finding that is shown with the confirmed cause is not listed again as possible")
         func noRepetition() async throws {
             try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 0)) { group in

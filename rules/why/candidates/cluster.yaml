@@ -89,7 +89,7 @@ redirect-not-followed:
 readonly-per-connection:
   title: The client reads from a replica on a connection that has not sent READONLY
   for: cluster
-  visible: now
+  visible: since_start
   confirmed_by: [clients/counted-since-start name=reads_rejected]
   check:
     - text: On the replica, check that the application's connections have the flag r, which allows reads.
@@ -104,7 +104,7 @@ readonly-per-connection:
 replica-redirects:
   title: The client sends commands to a replica, which redirects them to its master
   for: cluster
-  visible: now
+  visible: since_start
   confirmed_by: [traffic/replica-without-readonly]
   suggested_by: [clients/counted-since-start name=MOVED_BY_REPLICA]
   check:
@@ -159,7 +159,7 @@ recent-restart:
     - host/killed-for-memory
     - host/pod-restarted
     - topology/node-comes-and-goes
-  suggested_by: [host/recent-restarts]
+  suggested_by: [host/recent-restarts start!=empty|from_aof|without_failover]
   check:
     - text: Compare the time of the error with the uptime of each node, and look in the log for the cause of the
         restart.

@@ -197,8 +197,6 @@ proxy-rejects-command:
   check:
     - text: Look for "parsed unsupported command" in the log of twemproxy. Many libraries send HELLO and CLIENT SETINFO
         when they connect. In redis-py, protocol=2, lib_name=None and lib_version=None turn off both commands.
-  fix:
-    - text: Make the client use RESP2 and avoid the unsupported commands, or connect it directly to the servers.
 
 wrong-port:
   title: A different service is listening on the port
@@ -254,7 +252,7 @@ idle-dropped:
 
 output-limit:
   title: The server disconnects clients that read too slowly
-  visible: now
+  visible: since_start
   confirmed_by: [clients/slow-readers-cut-off, clients/clients-evicted]
   suggested_by:
     - clients/counted-since-start name=client_output_buffer_limit_disconnections|evicted_clients
@@ -309,8 +307,6 @@ client-ports:
       shell: ss -s
       where: local
       read_only: true
-  fix:
-    - text: Keep connections open and reuse them, instead of creating a client for each request.
   options: [pool]
 
 sentinel-trouble:

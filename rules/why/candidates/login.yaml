@@ -2,7 +2,7 @@
 
 wrong-password:
   title: A client sends the wrong password
-  visible: now
+  visible: since_start
   confirmed_by: [auth/logins-refused why=wrong_password|wrong_login]
   suggested_by: [network/client-route-fails what=wrong_password, clients/counted-since-start name=WRONGPASS]
   check:
@@ -41,7 +41,7 @@ password-as-user:
 
 no-password:
   title: The server requires a password, but the application does not send one
-  visible: now
+  visible: since_start
   confirmed_by: [clients/counted-since-start name=NOAUTH]
   suggested_by: [network/client-route-fails what=no_password]
   check:
@@ -70,7 +70,7 @@ password-differs:
 
 password-not-set:
   title: The application sends a password, but no password is set on the server
-  visible: now
+  visible: since_start
   confirmed_by: [clients/setup-mismatch what=no_password]
   suggested_by: [clients/counted-since-start name=needless_auth]
   check:
@@ -82,7 +82,7 @@ password-not-set:
 
 permission-missing:
   title: The application's ACL user lacks a permission
-  visible: now
+  visible: since_start
   confirmed_by: [clients/user-cannot-start, clients/rights-missing case=application]
   suggested_by: [clients/rights-missing, auth/acl-users-drift, clients/counted-since-start name=NOPERM]
   check:

@@ -78,7 +78,7 @@ overloaded:
 network-slow:
   title: The network is slow, or loses packets
   confirmed_by: [network/packet-loss, network/large-packets-lost, network/high-latency, network/rate-limited]
-  suggested_by: [topology/node-slow, network/card-loses-link]
+  suggested_by: [topology/node-slow case!=pauses, network/card-loses-link]
   check:
     - text: Measure the latency from the application's host.
       cli: --latency

@@ -60,6 +60,7 @@ struct CandidateJudge {
         let all = (diagnosis.findings + diagnosis.suspects).filter { finding in
             selectors.contains(where: finding.matches)
         }
+        let ignored = diagnosis.unfilteredFindings.filter { selectors.contains(where: $0.matches) }
         let fitting = all.filter { !$0.isMuted && fitsSlot($0) && fitsRole($0, of: candidate) }.largestFirst
         let proofs = fitting.filter {
             candidate.confirmedBy.contains(where: $0.matches) && hasWitness($0) && fitsAddress($0, of: candidate)
@@ -69,7 +70,7 @@ struct CandidateJudge {
         return Support(
             proofs: reported.isEmpty ? proofs : reported,
             hints: fitting,
-            isClean: all.allSatisfy(repeatsMessage) && areEvaluated(Set(selectors.map(\.rule)))
+            isClean: (all + ignored).allSatisfy(repeatsMessage) && areEvaluated(Set(selectors.map(\.rule)))
         )
     }
 
@@ -104,9 +105,8 @@ struct CandidateJudge {
 
     /// Rules about hosts only add details, so they need not be evaluated.
     private func areEvaluated(_ rules: Set<String>) -> Bool {
-        let outcomes = diagnosis.outcomes.filter { rules.contains($0.rule.id) && $0.isApplicable }
-        return isLive && diagnosis.isComplete && outcomes.contains(where: \.isEvaluated)
-            && outcomes.allSatisfy { $0.isEvaluated || $0.hosts != nil }
+        let coverage = diagnosis.outcomes.filter { rules.contains($0.rule.id) }.compactMap(\.coversNodes)
+        return isLive && diagnosis.isComplete && !coverage.isEmpty && !coverage.contains(false)
     }
 
     private func fitsRole(_ finding: Finding, of candidate: Candidate) -> Bool {

@@ -15,9 +15,11 @@ package struct Guess: Sendable {
     package let name: String
     package let title: String
 
-    private typealias Document = (guess: Guess, keywords: [String], texts: [String])
+    /// `prose` is not searched; it only shows which words are common.
+    private typealias Document = (guess: Guess, keywords: [String], texts: [String], prose: String)
 
     private static let limit = 3
+    private static let maxCauses = 4
     private static let maxWords = 200
     /// A word that is in more than this share of the documents tells nothing.
     private static let maxShareOfDocuments = 0.08
@@ -36,13 +38,19 @@ package struct Guess: Sendable {
         var documents = book.symptoms.values.sorted { $0.name < $1.name }.map { symptom -> Document in
             let guess = Guess(kind: .symptom, name: symptom.name, title: book.title(of: symptom, in: language.rawValue))
             let titles = codes.map { book.title(of: symptom, in: $0) }
-            return (guess, symptom.keywords, titles + symptom.messagePatterns)
+            let causes = symptom.candidates.prefix(maxCauses).flatMap { name in
+                codes.compactMap { book.candidate(name, in: $0)?.title }
+            }
+            return (guess, symptom.keywords, titles + symptom.messagePatterns + causes, "")
         }
         documents += rules.filter { !$0.isSuspect }.map { rule -> Document in
             let chinese = translations[rule.id] ?? RuleTexts()
             let title = language == .chinese ? chinese.title ?? rule.title : rule.title
             let messages = [rule.message, chinese.message ?? ""].map { $0.replacing(/\{.*?\}/, with: " ") }
-            return (Guess(kind: .rule, name: rule.id, title: title), [], [rule.title, chinese.title ?? ""] + messages)
+            return (
+                Guess(kind: .rule, name: rule.id, title: title), [], [rule.title, chinese.title ?? ""] + messages,
+                rule.explain
+            )
         }
         // Credentials are removed from the text, and none of its words is ever printed.
         let words = words(in: String(decoding: PastedText(text).folded, as: UTF8.self)).withoutDuplicates
@@ -52,21 +60,25 @@ package struct Guess: Sendable {
     /// The positions of the matching documents, the best first.
     private static func ranking(of documents: [Document], for query: some Sequence<String>) throws -> [Int] {
         try DatabaseQueue().write { db in
-            try db.execute(sql: "CREATE VIRTUAL TABLE document USING fts5(keywords, texts, tokenize = porter)")
-            let insert = try db.makeStatement(sql: "INSERT INTO document (rowid, keywords, texts) VALUES (?, ?, ?)")
+            try db.execute(sql: "CREATE VIRTUAL TABLE document USING fts5(keywords, texts, prose, tokenize = porter)")
+            let insert = try db.makeStatement(
+                sql: "INSERT INTO document (rowid, keywords, texts, prose) VALUES (?, ?, ?, ?)"
+            )
             for (index, document) in documents.enumerated() {
                 let columns = [document.keywords, document.texts].map { $0.flatMap(words).joined(separator: " ") }
-                try insert.execute(arguments: [index, columns[0], columns[1]])
+                try insert.execute(arguments: [index, columns[0], columns[1], document.prose])
             }
-            let search = try db.makeStatement(sql: "SELECT rowid, -bm25(document, 3, 1) FROM document(?)")
+            let search = try db.makeStatement(sql: "SELECT rowid, -bm25(document, 3, 1, 0) FROM document(?)")
             var matches: [Int: (score: Double, words: Int)] = [:]
             for word in query {
                 let rows = try Row.fetchAll(search, arguments: ["\"\(word)\""])
-                guard Double(rows.count) <= maxShareOfDocuments * Double(documents.count) else { continue }
+                let isCommon = Double(rows.count) > maxShareOfDocuments * Double(documents.count)
                 for row in rows {
-                    let (index, before): (Int, (score: Double, words: Int)) = (row[0], matches[row[0]] ?? (0, 0))
+                    let (index, score): (Int, Double) = (row[0], row[1])
                     let isKeyword = documents[index].keywords.contains { $0.lowercased() == word }
-                    matches[index] = (before.score + row[1], before.words + (isKeyword ? 2 : 1))
+                    guard score > 0, isKeyword || !isCommon else { continue }
+                    let before = matches[index] ?? (0, 0)
+                    matches[index] = (before.score + score, before.words + (isKeyword ? 2 : 1))
                 }
             }
             return matches.filter { $1.words >= 2 }.sorted { ($0.value.score, $1.key) > ($1.value.score, $0.key) }
