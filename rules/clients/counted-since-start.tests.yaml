@@ -50,6 +50,7 @@ tests:
         - { node: "h:1", field: expired_keys, value: "0" }
       command_stat: [{ node: "h:1", command: flushdb, calls: 1 }]
       cluster_info: [{ node: "h:1", votes_asked: 2 }]
+      memory: [{ node: "h:1", limit_bytes: 100, policy: allkeys-lru }]
     expect:
       - { name: evicted_keys, severity: warning }
       - { name: rdb_last_load_keys_expired }
@@ -63,3 +64,17 @@ tests:
       command_stat: [{ node: "h:1", command: cluster|setslot, calls: 1 }]
       config: [{ node: "h:1", name: min-replicas-to-write, value: "0", origin: live }]
     expect: [{ name: NOREPLICAS }, { name: setslot, severity: warning }]
+  - name: keys were evicted before the limit was removed
+    given:
+      complaint: [{ symptom: data-lost }]
+      node: [{ node: "h:1" }]
+      info: [{ node: "h:1", field: evicted_keys, value: "5" }]
+      memory: [{ node: "h:1", limit_bytes: 0, policy: noeviction }]
+    expect: [{ name: evicted_keys, severity: null }]
+  - name: NOAUTH follows a wrong password
+    given:
+      complaint: [{ error: NOAUTH }]
+      node: [{ node: "h:1" }]
+      error_stat: [{ node: "h:1", error: NOAUTH, count: 20 }]
+      acl_log: [{ node: "h:1", reason: auth, count: 20, age_seconds: 5 }]
+    expect: [{ name: NOAUTH, severity: null }]

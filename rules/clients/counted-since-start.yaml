@@ -4,7 +4,8 @@ basis: observation
 suspect: true
 key: [node, name, quote]
 subjects: [node]
-optional: [info, member, error_stat, command_stat, cluster_info, memory, config, client_route, slot_disagreement]
+optional: [info, member, error_stat, command_stat, cluster_info, memory, config, client_route, slot_disagreement,
+  acl_log]
 tables:
   field:
     columns: [name]
@@ -26,6 +27,8 @@ sql: |
         -- Each run of rcdoctor without a password causes five errors, and one rejected TIME.
         WHEN 'NOAUTH' THEN c.error = e.error AND e.count > 5 * (SELECT TOTAL(s.rejected) FROM command_stat AS s
           WHERE s.node = e.node AND s.command = 'time')
+          -- A client that ignores the failure of AUTH gets NOAUTH too.
+          AND NOT EXISTS (SELECT 1 FROM acl_log AS l WHERE l.reason = 'auth' AND l.age_seconds < 600 AND l.count >= 3)
         -- The redirect is correct, and the client could have followed it.
         WHEN 'MOVED' THEN c.symptom = 'moved' AND c.owner = COALESCE(c.node, c.owner) AND e.node <> c.owner
           AND NOT EXISTS (SELECT 1 FROM slot_disagreement)
@@ -35,7 +38,10 @@ sql: |
     UNION ALL
     SELECT i.node, IIF(n.role = 'sentinel', 'sentinel_', '') || i.field, CAST(i.value AS INTEGER),
       i.field || ':' || i.value,
-      i.field = 'evicted_keys' OR i.field = 'rejected_connections' AND c.symptom = 'max-clients'
+      i.field = 'rejected_connections' AND c.symptom = 'max-clients'
+        -- The evictions may be old if the node can no longer evict.
+        OR i.field = 'evicted_keys' AND EXISTS (SELECT 1 FROM memory AS m
+          WHERE m.node = i.node AND m.limit_bytes > 0 AND m.policy <> 'noeviction')
     FROM complaint AS c, field AS f CROSS JOIN node AS n CROSS JOIN info AS i ON i.node = n.node AND i.field = f.name
     WHERE i.value <> '0'
     UNION ALL

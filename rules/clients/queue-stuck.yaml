@@ -63,8 +63,8 @@ fix:
 cases:
   unread:
     message: >-
-      A list{which_keys} in database {database} on {node:node} is not being consumed. It grew by {growth:number} to
-      {length:number} entries in {seconds} s
+      A list{which_keys} in database {database} on {node:node} is not being consumed. In {seconds} s, no entry was
+      taken and {growth:number} were added; it has {length:number}
   unknown:
     message: >-
       A list{which_keys} of {length:number} entries on {node:node} grew by {growth:number} in {seconds} s. Whether it

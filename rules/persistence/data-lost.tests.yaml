@@ -533,3 +533,12 @@ tests:
       server_status: [{ node: "h:1", persists: 0 }]
       command_stat: [{ node: "h:1", command: info, calls: 1 }]
     expect: [{ case: replaced, event: empty, severity: null }]
+  - name: FLUSHDB may have hit another database than the one that was emptied with DEL
+    given:
+      node: [{ node: "h:1", role: master, cluster_enabled: 0, keys: 0, uptime_seconds: 60 }]
+      memory: [{ node: "h:1", peak_bytes: 9000000, used_bytes: 1000000, dataset_bytes: 1000 }]
+      command_stat:
+        - { node: "h:1", command: flushdb, calls: 1 }
+        - { node: "h:1", command: select, calls: 1 }
+        - { node: "h:1", command: del, calls: 20000 }
+    expect: [{ case: flushed_standalone, severity: warning }]

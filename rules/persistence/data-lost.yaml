@@ -136,7 +136,10 @@ cases:
       SELECT n.node AS node, COALESCE(n.keys, 0) AS keys, NULL AS expected, n.uptime_seconds AS uptime_seconds,
         f.calls AS flushes, IIF(p.aof_enabled = 1, n.node, NULL) AS logged_on, 'flushed' AS how,
         -- INFO commandstats does not show when a flush happened, so after an hour of uptime the flush may be old.
-        IIF(n.uptime_seconds > 3600, IIF(n.keys > 0, 'notice', 'warning'), NULL) AS severity
+        -- FLUSHDB may also have hit another database than the one whose keys a client deleted.
+        IIF(n.uptime_seconds > 3600 OR f.command = 'flushdb' AND 2 <= (SELECT COUNT(*) FROM command_stat AS s
+          WHERE s.node = n.node AND s.command IN ('select', 'del') AND s.calls > 0),
+          IIF(n.keys > 0, 'notice', 'warning'), NULL) AS severity
       FROM node AS n
       JOIN memory AS y ON y.node = n.node
         AND y.peak_bytes - y.used_bytes > 2 * COALESCE(y.dataset_bytes, y.used_bytes) + 524288

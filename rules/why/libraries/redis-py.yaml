@@ -23,7 +23,7 @@ messages:
   moved: ["MovedError: {slot} {address}"]
 starts_with: [CLUSTER SLOTS, COMMAND]
 options:
-  password: RedisCluster(username=…, password=…)
+  password: username=…, password=…
   tls: ssl=True, ssl_ca_certs=…, ssl_certfile=…, ssl_keyfile=…
   cluster: redis.RedisCluster instead of redis.Redis
   plain: redis.Redis instead of redis.RedisCluster

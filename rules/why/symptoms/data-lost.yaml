@@ -6,6 +6,8 @@ words:
   - data loss
   - lost data
   - keys disappear
+  - keys disappeared
+  - cache is empty
   - keys are gone
   - missing keys
   - keys missing
@@ -13,6 +15,7 @@ words:
   - 数据丢
   - 丢数据
   - 键丢失
+  - 不见了
 candidates:
   - evicted
   - flushed

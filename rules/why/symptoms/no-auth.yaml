@@ -6,7 +6,7 @@ texts:
   - HELLO must be called with the client already authenticated
   - "AuthenticationError: Authentication required"
 words: [noauth, authentication required, requirepass, 需要密码]
-candidates: [password-differs, no-password]
+candidates: [password-differs, wrong-password, no-password]
 proves: [no-password]
 examples:
   - NOAUTH Authentication required.

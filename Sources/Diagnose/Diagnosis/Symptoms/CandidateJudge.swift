@@ -98,7 +98,7 @@ struct CandidateJudge {
         guard finding.severity > .notice, !repeatsMessage(finding), isLive || !finding.rule.isSuspect else {
             return false
         }
-        let isPresentFault = finding.rule.basis != .inference && finding.rule.harm != .later && !finding.isOver
+        let isPresentFault = !finding.rule.isInference && finding.rule.harm != .later && !finding.isOver
         let sharesError = complaint.symptom.error.map { finding.subjects.topics.contains($0[...]) } ?? false
         return finding.severity >= .error || isPresentFault || sharesError
     }

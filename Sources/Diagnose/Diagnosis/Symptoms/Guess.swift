@@ -75,7 +75,9 @@ package struct Guess: Sendable {
                 let isCommon = Double(rows.count) > maxShareOfDocuments * Double(documents.count)
                 for row in rows {
                     let (index, score): (Int, Double) = (row[0], row[1])
-                    let isKeyword = documents[index].keywords.contains { $0.lowercased() == word }
+                    let isKeyword = documents[index].keywords.map { $0.lowercased() }.contains { keyword in
+                        keyword == word || !isCommon && words(in: keyword).contains(where: word.hasPrefix)
+                    }
                     guard score > 0, isKeyword || !isCommon else { continue }
                     let before = matches[index] ?? (0, 0)
                     matches[index] = (before.score + score, before.words + (isKeyword ? 2 : 1))

@@ -11,7 +11,7 @@ import Rules
 package struct AnswerReport {
     private static let maxOpen = 5
     /// Further possible causes are listed only while their section fits into this many lines.
-    private static let maxOpenLines = 22
+    private static let maxOpenLines = 16
     /// The limit for events and for unrelated problems.
     private static let maxItems = 4
 
@@ -191,7 +191,8 @@ package struct AnswerReport {
 
     private var openBlocks: [String] {
         guard showsDetails else { return [] }
-        let blocks = possibleCauses.prefix(verbose ? .max : Self.maxOpen).enumerated().map { index, cause in
+        let seen = possibleCauses.filter { verbose || !$0.wasNotSeen || $0.isImplied }
+        let blocks = (seen.isEmpty ? possibleCauses : seen).prefix(verbose ? .max : Self.maxOpen).enumerated().map { index, cause in
             let check = advice(verbose ? cause.check : Array(cause.check.prefix(1)))
             let fix = cause.fix.flatMap { cause.isImplied && $0 != cause.check ? advice($0) : nil }
             return item("\(index + 1).", cause.title) + paragraphs(cause.evidence.prefix(verbose ? .max : 1), indent: 5)
@@ -217,7 +218,7 @@ package struct AnswerReport {
         let (causes, problems) = (possibleCauses.count - listedCauses - likely.count, others.count - serious.count)
         let counts = [
             causes > 0 ? style.localized("\(causes, "more possible cause")") : nil,
-            notFound.isEmpty ? nil : style.localized("\(notFound.count) not found"),
+            notFound.isEmpty ? nil : style.localized("\(notFound.count, "cause") not found"),
             problems > 0 ? style.localized("\(problems, "other problem")") : nil,
         ]
         let titles = serious.map { $0.rule.title + style.localized(" (\(style.language.name(of: $0.severity)))") }
