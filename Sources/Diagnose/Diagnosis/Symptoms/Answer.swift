@@ -28,7 +28,7 @@ package struct Answer: Sendable {
         /// Whether the message names this cause, so that its fix is shown even if no fact confirms the cause.
         package var isImplied = false
         /// Whether its rules found nothing, although the cause may have been present at another time.
-        var wasNotSeen = false
+        package var wasNotSeen = false
         var needsMeasurement = false
 
         mutating func ruleOut(_ reason: Evidence) { (status, support, evidence) = (.ruledOut, [], [reason]) }

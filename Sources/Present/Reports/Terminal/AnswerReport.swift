@@ -192,7 +192,9 @@ package struct AnswerReport {
     private var openBlocks: [String] {
         guard showsDetails else { return [] }
         let seen = possibleCauses.filter { verbose || !$0.wasNotSeen || $0.isImplied }
-        let blocks = (seen.isEmpty ? possibleCauses : seen).prefix(verbose ? .max : Self.maxOpen).enumerated().map { index, cause in
+        let blocks = (seen.isEmpty ? possibleCauses : seen).prefix(verbose ? .max : Self.maxOpen).enumerated().map {
+            index,
+            cause in
             let check = advice(verbose ? cause.check : Array(cause.check.prefix(1)))
             let fix = cause.fix.flatMap { cause.isImplied && $0 != cause.check ? advice($0) : nil }
             return item("\(index + 1).", cause.title) + paragraphs(cause.evidence.prefix(verbose ? .max : 1), indent: 5)
