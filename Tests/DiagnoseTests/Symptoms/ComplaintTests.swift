@@ -136,7 +136,7 @@ import Testing
     @Test(
         "a common word in prose decides nothing, and the guesses follow the other words",
         arguments: [
-            ("我们的内存还很充足，但是昨天写入的一些键今天早上都不见了，好像丢失了", "data-lost"),
+            ("我们的内存还很充足，但是昨天写入的一些键今天早上都找不到，好像丢失了", "data-lost"),
             ("the host has plenty of memory, but since last night some of our keys are suddenly missing", "data-lost"),
             (
                 "our replica is always several minutes out of date and lags more and more during the day",

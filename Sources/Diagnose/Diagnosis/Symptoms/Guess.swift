@@ -21,10 +21,10 @@ package struct Guess: Sendable {
     private static let limit = 3
     private static let maxCauses = 4
     private static let maxWords = 200
-    /// A word that is in more than this share of the documents tells nothing.
+    /// A word that is in more than this share of the documents is common.
     private static let maxShareOfDocuments = 0.08
 
-    /// The best matches of a full-text search in both languages; one word matches only as the keyword of a symptom.
+    /// The best matches of a full-text search in both languages; a match needs a keyword or two rare words.
     ///
     /// - Parameter translations: the Chinese texts of the rules, by ID.
     package static func all(
@@ -58,7 +58,7 @@ package struct Guess: Sendable {
     }
 
     /// The positions of the matching documents, the best first.
-    private static func ranking(of documents: [Document], for query: some Sequence<String>) throws -> [Int] {
+    private static func ranking(of documents: [Document], for query: ArraySlice<String>) throws -> [Int] {
         try DatabaseQueue().write { db in
             try db.execute(sql: "CREATE VIRTUAL TABLE document USING fts5(keywords, texts, prose, tokenize = porter)")
             let insert = try db.makeStatement(
@@ -69,22 +69,24 @@ package struct Guess: Sendable {
                 try insert.execute(arguments: [index, columns[0], columns[1], document.prose])
             }
             let search = try db.makeStatement(sql: "SELECT rowid, -bm25(document, 3, 1, 0) FROM document(?)")
-            var matches: [Int: (score: Double, words: Int)] = [:]
+            var matches: [Int: (score: Double, rareWords: Int)] = [:]
             for word in query {
                 let rows = try Row.fetchAll(search, arguments: ["\"\(word)\""])
-                let isCommon = Double(rows.count) > maxShareOfDocuments * Double(documents.count)
-                for row in rows {
-                    let (index, score): (Int, Double) = (row[0], row[1])
-                    let isKeyword = documents[index].keywords.map { $0.lowercased() }.contains { keyword in
-                        keyword == word || !isCommon && words(in: keyword).contains(where: word.hasPrefix)
-                    }
-                    guard score > 0, isKeyword || !isCommon else { continue }
-                    let before = matches[index] ?? (0, 0)
-                    matches[index] = (before.score + score, before.words + (isKeyword ? 2 : 1))
+                let isRare = Double(rows.count) <= maxShareOfDocuments * Double(documents.count)
+                for row in rows where row[1] > 0.0 {
+                    let before = matches[row[0]] ?? (0, 0)
+                    matches[row[0]] = (before.score + row[1], before.rareWords + (isRare ? 1 : 0))
                 }
             }
-            return matches.filter { $1.words >= 2 }.sorted { ($0.value.score, $1.key) > ($1.value.score, $0.key) }
-                .map(\.key)
+            let ranked = matches.compactMap { index, match -> (keywordLength: Int, score: Double, index: Int)? in
+                // The words of a keyword may be apart, and in any order.
+                let present = documents[index].keywords.map { words(in: $0.lowercased()) }.filter { keyword in
+                    keyword.allSatisfy { word in query.contains { $0.hasPrefix(word) } }
+                }
+                let length = present.map(\.count).max() ?? 0
+                return length > 0 || match.rareWords >= 2 ? (length, match.score, index) : nil
+            }
+            return ranked.sorted(by: >).map(\.index)
         }
     }
 
