@@ -41,7 +41,7 @@ package struct Guess: Sendable {
             let causes = symptom.candidates.prefix(maxCauses).flatMap { name in
                 codes.compactMap { book.candidate(name, in: $0)?.title }
             }
-            return (guess, symptom.keywords, titles + symptom.messagePatterns + causes, "")
+            return (guess, symptom.keywords + [symptom.name], titles + symptom.messagePatterns + causes, "")
         }
         documents += rules.filter { !$0.isSuspect }.map { rule -> Document in
             let chinese = translations[rule.id] ?? RuleTexts()

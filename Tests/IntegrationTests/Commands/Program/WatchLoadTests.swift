@@ -295,6 +295,7 @@ final class WatchRounds {
     init(of server: TestServer, rules: [String] = [], user: String? = nil, examinesHost: Bool = false) throws {
         self.server = server
         let access = ClusterAccess()
+        let rules = rules + ["clients/main-thread-occupied", "clients/demanding-client", "memory/main-consumer"]
         var plan = Watch.Plan(
             sources: { [freezes] in
                 var sources = Sources(seeds: [server.endpoint], access: access)
