@@ -213,7 +213,7 @@ no-replica-eligible:
     - sentinel/no-replica-to-promote
   check:
     - text: Check what prevents each replica from being promoted.
-      rcdoctor: query "SELECT replica, obstacle FROM takeover"
+      rcdoctor: scan {seed} -v
 
 no-majority:
   title: Too few masters are available to vote for a failover

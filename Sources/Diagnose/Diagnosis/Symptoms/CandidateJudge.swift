@@ -24,6 +24,7 @@ struct CandidateJudge {
     let seed: String?
     /// The node that has the address in the message.
     let node: String?
+    let hasMeasurement: Bool
     private let complaint: Complaint
     private let isLive: Bool
     private let countersCoverPeriod: Bool
@@ -35,6 +36,7 @@ struct CandidateJudge {
         self.diagnosis = diagnosis
         isLive = try store.run()?.kind == "live"
         topology = isLive && diagnosis.cluster.reachable > 0 ? diagnosis.cluster.topology : nil
+        hasMeasurement = try store.read { try Row.fetchOne($0, sql: "SELECT 1 FROM ping_series") != nil }
         let covered = """
             SELECT min(uptime_seconds) >= \(Self.minCoveredSeconds)
                 AND NOT EXISTS (SELECT 1 FROM command_stat WHERE command = 'config|resetstat') FROM node

@@ -91,7 +91,8 @@ package struct Inquiry {
         cause.options = candidate.options.compactMap { complaint.library?.options[$0] }
         cause.check = advice(check(of: candidate), for: cause.support.first)
         cause.fix = candidate.fix.isEmpty ? nil : advice(candidate.fix, for: cause.support.first)
-        cause.wasNotSeen = support.isClean && candidate.visibility != nil
+        let wasMeasured = candidate.visibility == .whileMeasured && judge?.hasMeasurement == true
+        cause.wasNotSeen = support.isClean && candidate.visibility != nil || wasMeasured && support.hints.isEmpty
 
         func isForeign(to topology: Topology?) -> Bool { topology != nil && topology != candidate.topology ?? topology }
         if let proof = support.proofs.first {
