@@ -24,6 +24,7 @@ import Watch
         executable: String = TestServer.executable,
         settings: [String] = [],
         keys: Int = 0,
+        hasInnocentClient: Bool = true,
         body: (TestServer) async throws -> Void
     )
         async throws
@@ -35,6 +36,7 @@ import Watch
         ) { server in
             for part in 0..<(keys / 100_000) { try server.execute("DEBUG", "POPULATE", "100000", "key\(part)") }
             try server.execute("SLOWLOG", "RESET")
+            guard hasInnocentClient else { return try await body(server) }
             let innocent = try await RepeatingClient(of: server, host: 2, pause: 0.02) { [["GET", "key0:\($0)"]] }
             defer { innocent.stop() }
             try await body(server)
@@ -175,8 +177,10 @@ import Watch
         .requires(.server(.redis88))
     )
     func backOff() async throws {
-        let settings = ["slowlog-log-slower-than -1", "maxclients 9", "enable-debug-command yes"]
-        try await withServer(executable: ServerExecutable.redis88.path, settings: settings) { server in
+        let settings = ["slowlog-log-slower-than -1", "maxclients 8", "enable-debug-command yes"]
+        let executable = ServerExecutable.redis88.path
+        // Another client could time out while the server is frozen.
+        try await withServer(executable: executable, settings: settings, hasInnocentClient: false) { server in
             let rounds = try WatchRounds(of: server)
             var client = try await block(server, from: 7)
             defer { client.stop() }
