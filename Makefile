@@ -4,7 +4,7 @@ SWIFT_PATHS = Package.swift Plugins Sources Tests Benchmarks
 PROGRAM = $(CURDIR)/.build/debug/rcdoctor
 DEV_TOOL = $(CURDIR)/.build/debug/rcdoctor-dev
 PREFIX = /usr/local
-SLOW = variants clients applications containers deployments captures scale faults repairs watched histories chaos procedures hosts fuzz sanitizers try-swiftpm try-deb
+SLOW = variants clients applications containers deployments captures scale faults repairs advice watched histories chaos procedures hosts fuzz sanitizers try-swiftpm try-deb
 
 .PHONY: build build-tests build-all dev-tool tools help demo test integration test-rule golden format lint clean test-full $(SLOW) bench \
 	reference dist install release image
@@ -113,6 +113,9 @@ faults: ## detect every lab fault, compared with redis-cli
 repairs: ## repair lab faults, alone and in pairs, compared with redis-cli
 	Benchmarks/inject-faults --repair $(if $(SHORT),--only masterauth-missing) $(FAULTS)
 	$(if $(FAULTS),,Benchmarks/inject-faults $(if $(SHORT),--pairs 3 --seed 11 --jobs 3,--pairs 12))
+
+advice: ## follow the printed advice for the lab faults that have no online repair
+	Benchmarks/inject-faults --advice $(if $(SHORT),--only monitor --only maxmemory,--jobs 3) $(FAULTS)
 
 # The faults of the lab, without those that need extra addresses or a newer server than Debian's.
 PLAIN_FAULTS = $$("$(DEV_TOOL)" lab list | grep -v '^hot-slot \|extra address' | grep -o '^[a-z][a-z0-9-]*  ')

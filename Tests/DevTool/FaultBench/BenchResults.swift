@@ -6,6 +6,7 @@ struct BenchResults: Codable, Sendable {
     var states: [StateTrial] = []
     /// nil in results of runs that tried none.
     var repairs: [RepairTrial]?
+    var advice: [AdviceTrial] = []
 
     mutating func merge(_ other: BenchResults) {
         for fault in other.faults {
@@ -16,6 +17,7 @@ struct BenchResults: Codable, Sendable {
             states.removeAll { $0.name == state.name }
             states.append(state)
         }
+        advice = advice.filter { own in !other.advice.contains { $0.name == own.name } } + other.advice
         guard let others = other.repairs else { return }
         repairs = (repairs ?? []).filter { own in !others.contains { $0.name == own.name } } + others
     }
@@ -25,7 +27,7 @@ struct BenchResults: Codable, Sendable {
     /// Whether every trial could run.
     var isComplete: Bool {
         faults.allSatisfy { $0.failure == nil } && states.allSatisfy { $0.failure == nil }
-            && (repairs ?? []).allSatisfy { $0.failure == nil }
+            && (repairs ?? []).allSatisfy { $0.failure == nil } && advice.allSatisfy { $0.failure == nil }
     }
 
     /// Faults that could be injected here and whose rule this rcdoctor has.
@@ -34,6 +36,7 @@ struct BenchResults: Codable, Sendable {
     var isGood: Bool {
         judged.allSatisfy(\.isFound) && states.allSatisfy(\.isSilent)
             && (repairs ?? []).allSatisfy { $0.failure == nil && $0.outcome != .failed }
+            && advice.allSatisfy { $0.failure == nil && $0.outcome != .harmful }
     }
 }
 
@@ -66,6 +69,11 @@ struct ResultDirectory {
         for repair in results.repairs ?? [] {
             try encoder.encode(BenchResults(repairs: [repair])).write(
                 to: URL(fileURLWithPath: "\(path)/repair-of-\(repair.name).json")
+            )
+        }
+        for trial in results.advice {
+            try encoder.encode(BenchResults(advice: [trial])).write(
+                to: URL(fileURLWithPath: "\(path)/advice-for-\(trial.name).json")
             )
         }
         for state in results.states {

@@ -33,14 +33,10 @@ struct ClusterProof: Sendable {
 
     // MARK: -
 
-    private var livePorts: [Int] {
-        (lab.ports.all + lab.extraPorts).filter { lab.process($0).map { !$0.isFrozen } ?? false }
-    }
-
     private func inspect(touched steps: [String]) -> [String] {
         var complaints: [String] = []
         var maps: [Int: Set<String>] = [:]
-        for port in livePorts {
+        for port in lab.livePorts {
             do {
                 let replies = try ask(
                     port,
@@ -104,7 +100,7 @@ struct ClusterProof: Sendable {
 
     private func settings() -> [Int: [String: String]] {
         var all: [Int: [String: String]] = [:]
-        for port in livePorts {
+        for port in lab.livePorts {
             guard let reply = try? ask(port, commands: [["CONFIG", "GET", "*"]]).first?.array else { continue }
             var values: [String: String] = [:]
             for index in stride(from: 0, to: reply.count - 1, by: 2) {

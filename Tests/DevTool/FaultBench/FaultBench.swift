@@ -38,6 +38,9 @@ struct FaultBench: AsyncParsableCommand {
     @Flag(help: "Only run the online repairs, and compare them with redis-cli --cluster fix.")
     var repair = false
 
+    @Flag(help: "Only follow the advice for the faults that --repair leaves out.")
+    var advice = false
+
     @Option(help: "Only repair this many random pairs of faults, injected together.")
     var pairs: Int?
 
@@ -65,7 +68,7 @@ struct FaultBench: AsyncParsableCommand {
     @Option(help: "Keep each result in this directory, and include the results of earlier runs there.")
     var keep: String?
 
-    @Option(help: "Rewrite the block <!-- faults --> in this file; with --repair, <!-- repairs -->.")
+    @Option(help: "Rewrite the block <!-- faults --> in this file; or <!-- repairs -->, <!-- advice -->.")
     var readme: String?
 
     func run() async throws {
@@ -83,7 +86,8 @@ struct FaultBench: AsyncParsableCommand {
             // In some pairs the first fault prevents the second, so there are spare pairs.
             trials = FaultPair.random(pairs * 2, seed: seed).map(Trial.pair).filter { !known.contains($0.name) }
         } else {
-            trials = (repair ? Trial.repairs : Trial.all(settings(job: 0))).filter(isWanted)
+            let all = advice ? Trial.followedAdvice : repair ? Trial.repairs : Trial.all(settings(job: 0))
+            trials = all.filter(isWanted)
         }
         let work = Task { [results] in
             var results = results
@@ -98,7 +102,8 @@ struct FaultBench: AsyncParsableCommand {
         print(table.markdown)
         if let output { try Data((table.markdown + "\n").utf8).write(to: URL(fileURLWithPath: output)) }
         if let readme, pairs == nil, pair.isEmpty {
-            try (repair ? RepairTable(results: results).block : table.block).rewrite(readme)
+            let block = repair ? RepairTable(results: results).block : table.block
+            try (advice ? AdviceTable(trials: results.advice).block : block).rewrite(readme)
         }
         if let pairs {
             // Others were tried in place of those that could not be injected.
@@ -154,6 +159,6 @@ struct FaultBench: AsyncParsableCommand {
 
     private func progress(_ result: BenchResults) {
         let lines = result.faults.map(\.line) + (result.repairs ?? []).map(\.line) + result.states.map(\.line)
-        for line in lines { FileHandle.standardError.write(Data((line + "\n").utf8)) }
+        for line in lines + result.advice.map(\.line) { FileHandle.standardError.write(Data((line + "\n").utf8)) }
     }
 }

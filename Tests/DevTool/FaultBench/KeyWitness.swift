@@ -6,20 +6,29 @@ import TestSupport
 
 /// Keys in every database of a lab, which are read over plain sockets as a client would read them.
 struct KeyWitness: Sendable {
-    private static let keys = 300
+    static let firstFreeNumber = 301
 
     private let lab: Lab
     /// More than one where the servers are started with `cluster-databases`.
     private let databases: Int
+    /// The numbers in the names of the keys.
+    private let numbers: [Int]
 
     /// Writes the keys.
     init(_ lab: Lab, databases: Int) throws {
+        self.init(lab, databases: databases, numbers: Array(1..<Self.firstFreeNumber))
+        guard try write().count == total else { throw TestError("not all keys were written") }
+    }
+
+    init(_ lab: Lab, databases: Int = 1, numbers: [Int]) {
         self.lab = lab
         self.databases = databases
-        guard try send("SET", arguments: { [Self.value(database: $0, number: $1)] }).allSatisfy({ $0.value.isOK })
-        else {
-            throw TestError("not all keys were written")
-        }
+        self.numbers = numbers
+    }
+
+    /// Returns the number of each key whose write was acknowledged.
+    func write() throws -> [Int] {
+        try send("SET", arguments: { [Self.value(database: $0, number: $1)] }).filter(\.value.isOK).map(\.key.number)
     }
 
     /// The number of keys that can't be read from the owners of their slots.
@@ -28,7 +37,7 @@ struct KeyWitness: Sendable {
         return total - replies.count { $0.value.string == Self.value(database: $0.key.database, number: $0.key.number) }
     }
 
-    private var total: Int { Self.keys * databases }
+    private var total: Int { numbers.count * databases }
 
     private struct Key: Hashable {
         let database: Int
@@ -40,12 +49,12 @@ struct KeyWitness: Sendable {
 
     private func send(_ command: String, arguments more: (Int, Int) -> [String]) throws -> [Key: RESPValue] {
         var replies: [Key: RESPValue] = [:]
-        for port in ports {
+        for port in lab.livePorts {
             guard var client = NodeClient.connect(toLabServer: lab.endpoint(port)),
                 let view = try client.send([["CLUSTER", "NODES"]]).first?.string,
                 let own = ClusterNodes.parse(view).myself, own.isMaster, !own.slots.isEmpty
             else { continue }
-            let numbers = (1...Self.keys).filter { own.slots.contains(HashSlot.of(key: Self.name($0))) }
+            let numbers = numbers.filter { own.slots.contains(HashSlot.of(key: Self.name($0))) }
             for database in 0..<databases {
                 if database > 0 { _ = try client.send([["SELECT", "\(database)"]]) }
                 let answers = try client.send(numbers.map { [command, Self.name($0)] + more(database, $0) })
@@ -57,10 +66,11 @@ struct KeyWitness: Sendable {
         }
         return replies
     }
+}
 
-    private var ports: [Int] {
-        (lab.ports.all + lab.extraPorts).filter { lab.process($0).map { !$0.isFrozen } ?? false }
-    }
+extension Lab {
+    /// The ports of the servers that run and are not frozen.
+    var livePorts: [Int] { (ports.all + extraPorts).filter { process($0).map { !$0.isFrozen } ?? false } }
 }
 
 /// Polls during an operation, and records the longest period in which fewer keys were readable than before.

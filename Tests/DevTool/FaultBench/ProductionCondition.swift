@@ -85,7 +85,7 @@ struct TrialConditions: Codable, Sendable {
 extension Trial {
     fileprivate func isPossible(under condition: ProductionCondition) -> Bool {
         switch (self, condition) {
-        case (.repair, _), (.pair, _): false
+        case (.repair, _), (.advice, _), (.pair, _): false
         case (_, .otherVersion) where hasFixedServer: false
         case (.fault(let fault), .noHost) where fault.isFoundInFiles: false
         default: !condition.impossibleTrials.contains(name)
@@ -94,7 +94,7 @@ extension Trial {
 
     fileprivate var hasFixedServer: Bool {
         switch self {
-        case .fault(let fault), .repair(let fault, _): fault.server != nil
+        case .fault(let fault), .repair(let fault, _), .advice(let fault): fault.server != nil
         case .fresh, .pair: true
         case .state: false
         }
@@ -102,5 +102,5 @@ extension Trial {
 }
 
 extension LabFault {
-    fileprivate var isFoundInFiles: Bool { if case .files = query { true } else { false } }
+    var isFoundInFiles: Bool { if case .files = query { true } else { false } }
 }

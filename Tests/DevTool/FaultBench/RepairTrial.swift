@@ -45,18 +45,11 @@ struct RepairTrial: Codable, Sendable {
         let started = ContinuousClock.now
         var trial = RepairTrial(name: name, rules: faults.map(\.rule), grade: grade)
         do {
-            var settings = settings
-            if let wanted = faults.compactMap(\.server).first, faults.count == 1 {
-                guard let server = settings.server(wanted) else {
-                    throw TestError("needs a server \(wanted)…, see --servers")
-                }
-                settings.server = server
-            }
             let empty = trial
-            trial = try await onBrokenLab(faults, settings) { scene in await empty.tried(scene) }
+            trial = try await BrokenLab.with(faults, settings) { scene in await empty.tried(scene) }
             if settings.asksRival {
                 let own = trial
-                trial = try await onBrokenLab(faults, settings) { scene in try await own.rivalled(scene) }
+                trial = try await BrokenLab.with(faults, settings) { scene in try await own.rivalled(scene) }
             }
         } catch {
             trial.failure = "\(error)"
@@ -65,45 +58,8 @@ struct RepairTrial: Codable, Sendable {
         return trial
     }
 
-    /// A broken cluster, and what is known about it from before.
-    private struct Scene: Sendable {
-        let stage: Stage
-        let view: View
-        let proof: ClusterProof
-        let witness: KeyWitness
-        let unreadableBefore: Int
-    }
-
-    private static func onBrokenLab(
-        _ faults: [LabFault],
-        _ settings: StageSettings,
-        _ body: @escaping @Sendable (Scene) async throws -> RepairTrial
-    ) async throws -> RepairTrial {
-        let stage = try Stage(settings)
-        defer { stage.remove() }
-        let settleSeconds = faults.map(\.settleSeconds).max() ?? 0
-        let query = faults.map(\.query).first { !$0.isAnybody } ?? .anybody
-        return try await stage.withLab { lab in
-            let scene = try await within(.seconds(150 + settleSeconds)) {
-                let cluster = await LabCluster.read(lab)
-                let witness = try KeyWitness(lab, databases: settings.databases)
-                try await Task.sleep(for: .milliseconds(500))
-                var proof = ClusterProof(lab, query)
-                proof.noteHealthy()
-                let places = faults.flatMap { $0.subject(in: cluster).nodes }
-                for fault in faults { try await fault.inject(into: await LabCluster.read(lab)) }
-                try await Task.sleep(for: .seconds(settleSeconds))
-                proof.noteBroken()
-                let view = View(lab: lab, cluster: cluster, query: query, avoid: Set(places))
-                let unreadable = witness.unreadable()
-                return Scene(stage: stage, view: view, proof: proof, witness: witness, unreadableBefore: unreadable)
-            }
-            return try await body(scene)
-        }
-    }
-
     /// Once the cluster is broken, whatever goes wrong is the repair's fault.
-    private func tried(_ scene: Scene) async -> RepairTrial {
+    private func tried(_ scene: BrokenLab) async -> RepairTrial {
         do {
             return try await within(.seconds(400)) { try await repaired(scene) }
         } catch {
@@ -114,8 +70,10 @@ struct RepairTrial: Codable, Sendable {
         }
     }
 
-    private func repaired(_ scene: Scene) async throws -> RepairTrial {
+    private func repaired(_ scene: BrokenLab) async throws -> RepairTrial {
         var trial = self
+        let clients = LabClients(scene.view.lab)
+        defer { clients.stop() }
         var plan = try await scene.stage.fix(scene.view, arguments: [])
         // The operator is assumed to know the password of each node.
         var passwords: [String] = []
@@ -173,7 +131,8 @@ struct RepairTrial: Codable, Sendable {
         }
         trial.left = await scene.proof.complaints(touched: trial.steps, within: .seconds(20))
         trial.secondsWorse = await watch.longest / .seconds(1)
-        trial.keysLost = max(0, scene.witness.unreadable() - scene.unreadableBefore)
+        trial.keysLost = max(0, scene.witness.unreadable() - scene.unreadableBefore) + clients.lostWrites()
+        trial.left += clients.lostLogins()
         let scan = try await scene.stage.scan(scene.view)
         for finding in scan.findings where rules.contains(finding.rule) && !finding.severity.isEmpty {
             trial.left.append("\(finding.rule) is still found")
@@ -181,7 +140,8 @@ struct RepairTrial: Codable, Sendable {
         // The lab was healthy, so after a successful repair any error comes from the repair, or is history.
         if trial.left.isEmpty, !trial.steps.isEmpty {
             trial.left += Self.errors(in: last.output).map { "the closing scan reports \($0)" }
-            trial.left += scan.findings.filter(\.isSerious).map { "the next scan reports \($0.rule)" }
+            trial.left +=
+                scan.findings.filter(\.isSerious).map { "the next scan reports \($0.rule)" } + scan.negativeAnswers
         }
         // Two faults may cancel each other out.
         if !isRepairOffered, !trial.left.isEmpty, trial.keysLost == 0 {
@@ -194,7 +154,7 @@ struct RepairTrial: Codable, Sendable {
         return trial
     }
 
-    private func rivalled(_ scene: Scene) async throws -> RepairTrial {
+    private func rivalled(_ scene: BrokenLab) async throws -> RepairTrial {
         var trial = self
         try await scene.stage.rivalFix(scene.view)
         trial.rival = await scene.proof.complaints(touched: [], within: .seconds(10))

@@ -3,6 +3,7 @@ struct ResultTable {
     let results: BenchResults
 
     var markdown: String {
+        if !results.advice.isEmpty { return AdviceTable(trials: results.advice).markdown }
         if results.faults.isEmpty, results.repairs != nil { return RepairTable(results: results).markdown }
         var lines = [
             "| fault injected | conditions | rcdoctor finding | other findings | redis-cli --cluster check |",

@@ -8,6 +8,7 @@ struct ScanResult: Decodable {
         let nodes: [String]
         let key: [String: Scalar]
         let causedBy: String?
+        let fix: Fix?
 
         var isSerious: Bool { severity == "error" || severity == "critical" }
 
@@ -31,6 +32,19 @@ struct ScanResult: Decodable {
         private static func port(_ node: String) -> Substring? { node.split(separator: ":").last }
     }
 
+    struct Fix: Decodable {
+        /// Whether rcdoctor has a repair.
+        let available: Bool
+        let adviceSteps: [AdviceStep]?
+    }
+
+    struct AdviceStep: Decodable {
+        let text: String
+        let commands: [String]
+    }
+
+    struct Answer: Decodable { let answer, reason: String }
+
     struct Scalar: Decodable {
         let text: String?
 
@@ -53,10 +67,11 @@ struct ScanResult: Decodable {
 
     let findings: [Finding]
     let rules: Rules
+    let answers: [String: Answer]?
     /// Ids of all rules of this rcdoctor.
     var known: Set<String> = []
 
-    enum CodingKeys: String, CodingKey { case findings, rules }
+    enum CodingKeys: String, CodingKey { case findings, rules, answers }
 
     init(_ run: ProcessRun) throws {
         do {
@@ -64,6 +79,16 @@ struct ScanResult: Decodable {
         } catch {
             throw TestError("scan ended with \(run.exit) and no report: \(run.text.suffix(400))")
         }
+    }
+
+    /// The questions of the verdict that are answered with no.
+    var negativeAnswers: [String] {
+        (answers ?? [:]).filter { $1.answer == "no" }.map { "\($0): no, \($1.reason)" }.sorted()
+    }
+
+    /// The finding that a report prints above this one, or else the finding itself.
+    func rootCause(of finding: Finding) -> Finding {
+        findings.first { $0.id == finding.causedBy }.map(rootCause) ?? finding
     }
 
     func knows(_ rule: String) -> Bool { known.isEmpty || known.contains(rule) }

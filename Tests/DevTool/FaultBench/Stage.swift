@@ -1,6 +1,7 @@
 import ClusterModel
 import Foundation
 import Lab
+import RESP
 import TestSupport
 
 /// The configuration of a stage.
@@ -15,6 +16,8 @@ struct StageSettings: Sendable {
     /// How many databases the server has in cluster mode.
     var databases = 1
     var conditions = TrialConditions()
+    /// Lines to add to the config file of each server.
+    var configLines: [String] = []
 
     /// The names of the servers in that directory, sorted.
     var serverNames: [String] {
@@ -76,6 +79,7 @@ struct Stage: Sendable {
         try await lab.waitForAnswers(lab.ports.all)
         let up = try await doctor(["lab", "up"])
         guard up.exit == 0 else { throw TestError("lab up: \(up.text)") }
+        for port in lab.ports.all { try await applyConfigLines(on: port, in: lab) }
         try await past?.live(in: lab)
         if conditions.contains(.busy) {
             try await lab.startHelper(.application(LabApplication(nodes: lab.endpoints.map(\.description))))
@@ -83,6 +87,19 @@ struct Stage: Sendable {
             try await Task.sleep(for: .seconds(3))
         }
         return lab
+    }
+
+    /// `lab up` forms a cluster only without a password, so the running servers get the lines afterwards.
+    private func applyConfigLines(on port: Int, in lab: Lab) async throws {
+        for line in settings.configLines {
+            let words = line.split(separator: " ").map(String.init)
+            let command = words[0] == "user" ? ["ACL", "SETUSER"] + words.dropFirst() : ["CONFIG", "SET"] + words
+            var client = NodeClient.connect(toLabServer: lab.endpoint(port))
+            guard try client?.send([command]).first?.isOK == true else {
+                throw TestError("\(port) rejects \(words[0])")
+            }
+            try LabFile.append(line + "\n", to: labDirectory.config(port))
+        }
     }
 
     /// Writes the record and the config files.
@@ -115,17 +132,47 @@ struct Stage: Sendable {
         _ = await ended.value
     }
 
-    func scan(_ view: View) async throws -> ScanResult {
+    /// The targets and options with which an operator examines the lab.
+    func arguments(_ view: View) async throws -> [String] {
         let (targets, password) = try await targets(view)
-        var arguments = ["scan"] + targets + ["--format", "json", "--timeout", "3"]
-        if case .remote = view.query {
-            arguments.append("--no-host")
-        } else if settings.conditions.contains(.noHost) {
-            arguments.append("--no-host")
+        var arguments = targets + ["--timeout", "3"]
+        if let password {
+            try directory.write(password + "\n", to: "password")
+            arguments += ["--password-file", directory.file("password")]
         }
+        if case .remote = view.query { return arguments + ["--no-host"] }
+        return settings.conditions.contains(.noHost) ? arguments + ["--no-host"] : arguments
+    }
+
+    /// Pastes lines into a login shell, and answers yes when rcdoctor asks for confirmation.
+    func paste(_ lines: [String], variables: [String: String]) async throws -> ProcessRun {
+        let profile = """
+            PATH=\(Self.path)
+            rcdoctor() { case " $* " in *" --apply "*) set -- "$@" --yes ;; esac; "$RCDOCTOR" "$@"; }
+
+            """
+        try directory.write(profile, to: ".profile")
+        // An interactive shell continues after a line that it refuses, which a subshell for each line imitates.
+        try directory.write("cd\n" + lines.map { "( \($0)\n)\n" }.joined(), to: "pasted")
+        let login = ["USER": NSUserName(), "LOGNAME": NSUserName(), "RCDOCTOR": settings.rcdoctor]
+        return try await ProcessRun.start(
+            "bash",
+            arguments: ["--login", directory.file("pasted")],
+            environment: environment.merging(login) { $1 }.merging(variables) { $1 }
+        ).end(within: .seconds(240))
+    }
+
+    /// The command with which a report for the terminal ends.
+    func nextCommand(_ view: View) async throws -> String? {
+        let report = try await doctor(["scan"] + arguments(view)).output
+        return report.firstMatch(of: /Next step:.*\n(?:  \S.*\n)* {4}(rcdoctor .*)/).map { String($0.1) }
+    }
+
+    func scan(_ view: View) async throws -> ScanResult {
+        var arguments = try await ["scan"] + arguments(view) + ["--format", "json"]
         // The lab has no password, which is a true finding on network addresses.
         if settings.conditions.contains(.onePort) { arguments += ["--ignore", "auth/default-user-open-and-exposed"] }
-        var result = try ScanResult(await doctor(arguments, password: password))
+        var result = try ScanResult(await doctor(arguments))
         let list = try await doctor(["rules", "list"])
         result.known = Set(
             list.output.split(whereSeparator: { " \n".contains($0) }).map(String.init).filter { $0.contains("/") }
@@ -179,11 +226,15 @@ struct Stage: Sendable {
         password: String? = nil,
         within limit: Duration = .seconds(90)
     ) async throws -> ProcessRun {
-        var environment = ["PATH": Self.path, "XDG_STATE_HOME": directory.path, "HOME": directory.path]
+        var environment = environment
         if let password { environment["REDISCLI_AUTH"] = password }
         return try await ProcessRun.start(settings.rcdoctor, arguments: arguments, environment: environment).end(
             within: limit
         )
+    }
+
+    private var environment: [String: String] {
+        ["PATH": Self.path, "XDG_STATE_HOME": directory.path, "HOME": directory.path]
     }
 
     /// The targets: a node that responds, and any targets that the query adds.

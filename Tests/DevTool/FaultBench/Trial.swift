@@ -6,6 +6,7 @@ import TestSupport
 enum Trial: Sendable {
     case fault(LabFault)
     case repair(LabFault, RepairClass)
+    case advice(LabFault)
     case pair(FaultPair)
     case state(OddState)
     /// A fresh cluster of a certain server.
@@ -25,9 +26,12 @@ enum Trial: Sendable {
         RepairClass(of: fault.name).map { Trial.repair(fault, $0) }
     }
 
+    /// All other faults.
+    static let followedAdvice = LabFaults.all.filter { RepairClass(of: $0.name) == nil }.map(Trial.advice)
+
     var name: String {
         switch self {
-        case .fault(let fault), .repair(let fault, _): fault.name
+        case .fault(let fault), .repair(let fault, _), .advice(let fault): fault.name
         case .pair(let pair): pair.name
         case .state(let state): state.name
         case .fresh(let name, _): name
@@ -36,7 +40,7 @@ enum Trial: Sendable {
 
     var settleSeconds: Double {
         switch self {
-        case .fault(let fault), .repair(let fault, _): fault.settleSeconds
+        case .fault(let fault), .repair(let fault, _), .advice(let fault): fault.settleSeconds
         case .pair(let pair): pair.faults.map(\.settleSeconds).max() ?? 0
         case .state, .fresh: 0
         }
@@ -56,6 +60,8 @@ enum Trial: Sendable {
             return BenchResults(faults: [await FaultTrial.run(fault, settings)])
         case .repair(let fault, let grade):
             return BenchResults(repairs: [await RepairTrial.run(fault.name, [fault], grade, settings)])
+        case .advice(let fault):
+            return BenchResults(advice: [await AdviceTrial.run(fault, settings)])
         case .pair(let pair):
             return BenchResults(repairs: [await pair.run(settings)])
         case .state(let state):

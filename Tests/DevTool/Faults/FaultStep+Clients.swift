@@ -117,6 +117,7 @@ extension FaultStep {
                     commands: commands.map { $0.map(run.fill) }
                 )
                 work.every = every
+                work.authenticates = run.lab.requiresPassword
                 work.rounds = rounds
                 work.connections = connections
                 work.reconnects = reconnects

@@ -1,4 +1,5 @@
 import ClusterModel
+import Foundation
 import Lab
 import Platform
 import RESP
@@ -16,7 +17,7 @@ extension Lab {
         record.extras = (record.extras ?? []) + [port]
         try record.write(directory)
         try LabFile.makeDirectory(directory.node(port))
-        let addedLines = try await addressLines(port) + lines
+        let addedLines = try await addressLines(port) + accessLines + lines
         try LabFile.write(
             NodeConfig.text(port: port) + addedLines.map { $0 + "\n" }.joined(),
             to: directory.config(port)
@@ -37,6 +38,14 @@ extension Lab {
             masterID: nil,
             slots: SlotSet()
         )
+    }
+
+    /// The passwords and users in the config file of the first server, which a new server needs too.
+    private var accessLines: [String] {
+        let text = ports.all.first.flatMap { try? String(contentsOfFile: directory.config($0), encoding: .utf8) }
+        return (text ?? "").split(separator: "\n").map(String.init).filter { line in
+            ["requirepass ", "masterauth ", "user "].contains(where: line.hasPrefix)
+        }
     }
 
     /// The lines that move a server to its own address in the lab's network; empty for a lab on 127.0.0.1.

@@ -31,4 +31,6 @@ struct LabWork: Codable, Sendable {
     var reconnects = false
     /// Whether the client reads its replies.
     var reads = true
+    /// Whether each connection authenticates with the lab's usual password.
+    var authenticates = false
 }

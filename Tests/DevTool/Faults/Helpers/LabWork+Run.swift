@@ -1,3 +1,4 @@
+import ClusterModel
 import Foundation
 import Lab
 import RESP
@@ -26,6 +27,11 @@ extension LabWork {
     }
 
     private func converse(_ socket: PlainSocket, counter: inout Int) {
+        if authenticates {
+            var login: [UInt8] = []
+            RESPEncoder.append(RESPCommand("AUTH", .text(LabPassword.usual.reveal())), to: &login)
+            guard socket.send(login), drain(socket) else { return }
+        }
         repeat {
             guard socket.send(batch(&counter)) else { return }
             if reads {
