@@ -187,5 +187,5 @@ cases:
     evidence: [{ source: "{node:node} CLUSTER SLOTS", text: "port {port}" }, { node: node, config: tls-cluster }]
     fix:
       - advice:
-          - text: >-
-              Before applications switch to TLS, upgrade to 7.2 or later, or restart all nodes with tls-cluster enabled.
+          - text: Before applications switch to TLS, the cluster needs 7.2 or later, or tls-cluster enabled on all
+              nodes. Enabling tls-cluster takes the whole cluster down for a restart.

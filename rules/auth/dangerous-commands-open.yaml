@@ -23,6 +23,6 @@ fix:
   - advice:
       - text: Disable the setting in the config file, because it can't be changed at runtime.
         config: "{what} no"
-      - text: Then restart one node at a time, replicas first. Check before each restart that the node can be stopped
-          safely.
-        rcdoctor: ok-to-stop {all.seed} {node}
+      - text: Then restart one node at a time, replicas first.
+        server: restart
+        optional: true

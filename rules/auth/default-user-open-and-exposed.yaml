@@ -59,6 +59,9 @@ fix:
         if: [in files, node.sentinels]
         on: node.sentinels
         config: sentinel auth-pass {node.group} {NEW_PASSWORD}
+      - text: If Sentinels monitor these servers, give them that password with "sentinel auth-pass", or they will
+          consider the servers down.
+        if: [in files, not in cluster, not node.sentinels]
 cases:
   protected_mode_off:
     title: Protected mode is off and there is no password
@@ -99,6 +102,9 @@ cases:
             if: [in files, node.sentinels]
             on: node.sentinels
             config: sentinel auth-pass {node.group} {NEW_PASSWORD}
+          - text: If Sentinels monitor these servers, give them that password with "sentinel auth-pass", or they will
+              consider the servers down.
+            if: [in files, not in cluster, not node.sentinels]
           - text: Turn protected-mode back on only after the password is set. Without a password, protected mode rejects
               all remote clients and replicas.
   reported:

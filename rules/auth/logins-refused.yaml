@@ -121,7 +121,9 @@ cases:
       failed AS (
         SELECT l.node AS node, l.client_host AS client, SUM(l.count) AS failures, MIN(l.user) AS user,
           MIN(l.age_seconds) AS age, MAX(u.is_on) AS is_on,
-          MIN(a.node) IS NOT NULL AND MAX(u.user) IS NULL AND MIN(l.user) IS NOT '<secret>' AS is_missing
+          MIN(a.node) IS NOT NULL AND MAX(u.user) IS NULL AND MIN(l.user) IS NOT '<secret>'
+            -- A name with a line break or a space is the client's mistake.
+            AND MIN(l.user) NOT GLOB '*[^!-~]' AND MIN(l.user) NOT GLOB '* *' AS is_missing
         FROM acl_log AS l
         LEFT JOIN collection AS a ON a.node = l.node AND a.collector = 'ACL LIST' AND a.status = 'ok'
         LEFT JOIN acl_user AS u ON u.node = l.node AND u.user = l.user AND u.origin = 'live'

@@ -84,7 +84,8 @@ fix:
         if: how = refused
         rcdoctor: fix {all.seed} --node-password {node}={PASSWORD_FILE}
       - text: If nobody knows the node's password, put the correct one in the config file (requirepass, masterauth and
-          any "user default" line). Then restart the node. A node without persistence loses its data in a restart.
+          any "user default" line). It takes effect at the next start, and a node without persistence loses its data in
+          a restart.
         if: how = refused
       - text: Remove or correct the "user default" line, which overrides requirepass at startup.
         if: case = user_line
@@ -104,6 +105,9 @@ fix:
         if: [in files, how = other_password, node.sentinels]
         on: node.sentinels
         config: sentinel auth-pass {node.group} {NEW_PASSWORD}
+      - text: If Sentinels monitor these servers, give them that password with "sentinel auth-pass", or they will
+          consider the servers down.
+        if: [in files, how = other_password, not in cluster, not node.sentinels]
 cases:
   unmanaged:
     fix_kind: choice

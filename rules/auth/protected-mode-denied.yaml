@@ -98,9 +98,12 @@ cases:
     breaks: [sentinel_quorum]
     fix:
       - advice:
-          - text: For each Sentinel in turn, stop it, add this line to its config file, and start it again. If untrusted
-              hosts can reach the port, give all Sentinels the same requirepass instead.
+          - text: Add this line to the config file of each Sentinel. If untrusted hosts can reach the port, give all
+              Sentinels the same requirepass instead.
             config: protected-mode no
+          - text: Then restart the Sentinels one at a time.
+            server: restart
+            optional: true
   in_files:
     title: Protected mode will refuse remote connections
     basis: observation

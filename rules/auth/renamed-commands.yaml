@@ -32,6 +32,6 @@ fix:
   - advice:
       - text: Restrict the applications' users with the ACL rule -@dangerous instead (6.0+), and remove the
           rename-command line from the config file.
-      - text: Then restart one node at a time, replicas first. Check before each restart that the node can be stopped
-          safely.
-        rcdoctor: ok-to-stop {all.seed} {node}
+      - text: Then restart one node at a time, replicas first.
+        server: restart
+        optional: true

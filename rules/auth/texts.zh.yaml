@@ -53,7 +53,7 @@ dangerous-commands-open:
     接启用它们。"
   fix:
     - 在配置文件中关闭该设置，因为它无法在运行时修改。
-    - 然后逐个重启节点，先重启从节点。每次重启前，先确认该节点可以安全停止。
+    - 然后逐个重启节点，先重启从节点。
 default-user-open-and-exposed:
   title: 网络上的任何人都可以执行命令
   message: "{node:node} 不需要密码就接受来自网络的命令"
@@ -66,6 +66,7 @@ default-user-open-and-exposed:
     - 把密码写入文件 PASSWORD_FILE，然后在所有服务器、从节点和 Sentinel 上设置它。
     - 在所有服务器的这两项设置中使用同一个密码 NEW_PASSWORD，并把它配置给客户端。
     - Sentinel 也需要同一个密码，否则它们会认为服务器已下线。
+    - 如果有 Sentinel 监控这些服务器，请用 "sentinel auth-pass" 把该密码提供给它们，否则它们会认为服务器已下线。
   cases:
     sentinel_file:
       title: Sentinel 无需密码即可接受来自网络的命令
@@ -80,6 +81,7 @@ default-user-open-and-exposed:
         - 把密码写入文件 PASSWORD_FILE，然后在所有服务器、从节点和 Sentinel 上设置它。
         - 在所有服务器的这两项设置中使用同一个密码 NEW_PASSWORD，并把它配置给客户端。
         - Sentinel 也需要同一个密码，否则它们会认为服务器已下线。
+        - 如果有 Sentinel 监控这些服务器，请用 "sentinel auth-pass" 把该密码提供给它们，否则它们会认为服务器已下线。
         - 设置好密码之后再重新开启 protected-mode。没有密码时，保护模式会拒绝所有远程客户端和从节点。
     reported:
       title: 服务器跟随了互联网上的主节点
@@ -121,12 +123,12 @@ password-differs-between-nodes:
     - 让所有节点使用相同的密码：先在各处设置 masterauth，再设置 requirepass，然后写入配置文件，最后逐对验证
     - 在此期间不要用其他工具修复槽。它可能认为该节点已丢失并重新分配其槽，导致其中的键丢失。
     - 把该节点接受的密码写入文件 PASSWORD_FILE，并用它规划修复。
-    - "如果没有人知道该密码，更正配置文件中的 requirepass、masterauth 和“user default”行，然后重启节点。未开启持久化\
-      的节点重启后会丢失数据。"
+    - 如果没人知道该节点的密码，请把正确的密码写入配置文件（requirepass、masterauth 以及所有 "user default" 行）。密码在下次启动时生效，而没有持久化的节点重启后会丢失数据。
     - 删除或更正“user default”行，它会在启动时覆盖 requirepass。
     - 把密码写入文件 PASSWORD_FILE，然后在所有服务器、从节点和 Sentinel 上设置它。
     - 在所有服务器的这两项设置中使用同一个密码 NEW_PASSWORD，并把它配置给客户端。
     - Sentinel 也需要同一个密码，否则它们会认为服务器已下线。
+    - 如果有 Sentinel 监控这些服务器，请用 "sentinel auth-pass" 把该密码提供给它们，否则它们会认为服务器已下线。
   cases:
     only_here:
       message: "{node:node} 要求密码，而其他节点不要求"
@@ -192,8 +194,8 @@ protected-mode-denied:
       message: 哨兵 {node:node} 处于保护模式，拒绝来自其他主机的连接
       impact: 客户端无法向它询问主节点，其他哨兵也无法在故障转移时得到它的投票。
       fix:
-        - "逐个停止 Sentinel，在其配置文件中加入这一行，再启动它。如果不受信任的主机能访问该端口，则改为给所有 \
-          Sentinel 设置相同的 requirepass。"
+        - 把这一行加入每个 Sentinel 的配置文件。如果不受信任的主机能访问该端口，请改为给所有 Sentinel 设置相同的 requirepass。
+        - 然后逐个重启 Sentinel。
     in_files:
       title: 保护模式将拒绝远程连接
       message: "{node:node} 没有密码，保护模式将拒绝回环接口之外的所有连接"
@@ -223,7 +225,7 @@ renamed-commands:
     外保留一个拥有必要权限的用户给工具使用。"
   fix:
     - 改用 ACL 规则 -@dangerous（6.0+）限制应用的用户，并从配置文件中删除 rename-command 行。
-    - 然后逐个重启节点，先重启从节点。每次重启前，先确认该节点可以安全停止。
+    - 然后逐个重启节点，先重启从节点。
 tls-certificate-expiring:
   title: TLS 证书已过期或即将到期
   message: "{node:node} 的证书 {how}：有效期至 {valid_until}"
@@ -254,7 +256,7 @@ tls-mismatch:
   fix:
     - 确认该节点已配置 TLS 端口、证书、私钥和 CA。
     - 把该节点设为多数节点使用的值。如果正在迁移到 {name} {value}，则改为修改其余节点。
-    - 然后重启该节点，因为它仍在监听原来的集群总线端口（Redis 7.2.11）。请先确认该节点可以安全停止。
+    - 然后重启该节点，因为它仍在监听旧的集群总线端口（Redis 7.2.11）。
   cases:
     capture:
       message: "{client} 上的节点用 TLS 连接总线端口 {port}，而该端口使用明文：{count:number} 个连接，首次在第 \
@@ -412,7 +414,7 @@ clients-fail-tls:
       message: "{node:node} 把 TLS 客户端重定向到明文端口，7.2 之前的服务器在 tls-cluster no 时都是如此"
       impact: 集群客户端只能在不使用 TLS 时工作。
       fix:
-        - 在应用切换到 TLS 之前，升级到 7.2 或更高版本，或者以 tls-cluster yes 重启所有节点。
+        - 在应用改用 TLS 之前，集群需要升级到 7.2 或更高版本，或者在所有节点上启用 tls-cluster。启用 tls-cluster 需要停止并重启整个集群。
 logins-refused:
   title: 某个客户端或未列出的从节点不断认证失败
   message: 一个客户端无法向 {node:node} 认证

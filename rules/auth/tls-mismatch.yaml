@@ -69,10 +69,10 @@ fix:
           Change this node to match the majority. If you intend to set {name} to "{value}" on all nodes, change the
           other nodes instead.
         set: "{name} {usual}"
-      - text: Then restart the node, because it keeps listening on its old cluster bus port (Redis 7.2.11). Check first
-          that the node can be stopped safely.
+      - text: Then restart the node, because it keeps listening on its old cluster bus port (Redis 7.2.11).
         if: moves_port
-        rcdoctor: ok-to-stop {all.seed} {node}
+        server: restart
+        optional: true
 cases:
   replication:
     title: A node's tls-replication does not fit the port of its master

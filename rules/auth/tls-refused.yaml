@@ -129,8 +129,8 @@ cases:
     explains: [auth/clients-fail-tls]
     fix:
       - advice:
-          - text: Set PEER_CA to the CA file of the other nodes, and verify this node's certificate against that CA.
-              The certificate must allow client authentication. Also check that this node trusts the other nodes'
+          - text: Replace PEER_CA with the CA file of the other nodes, and verify this node's certificate against that
+              CA. The certificate must allow client authentication. Also check that this node trusts the other nodes'
               certificates.
             shell: openssl verify -purpose sslclient -CAfile {PEER_CA} -untrusted {CERT_FILE} {CERT_FILE}
             read_only: true

@@ -64,7 +64,7 @@ references:
   - "https://redis.io/docs/latest/commands/xreadgroup/"
 fix:
   - advice:
-      - text: Find the stream, set STREAM_KEY to its name, and inspect its consumer groups.
+      - text: Find the stream, replace STREAM_KEY with its name, and inspect its consumer groups.
         run: SCAN 0 COUNT 20000 TYPE stream
       - run: XINFO GROUPS {STREAM_KEY}
       - text: Make the consumers move repeatedly delivered entries to a dead-letter stream and acknowledge them.
@@ -110,6 +110,6 @@ cases:
           - text: >-
               Make the consumers send XACK after they process an entry, or read with NOACK if losing entries is
               acceptable.
-          - text: Find the stream, set STREAM_KEY to its name, and inspect its consumer groups.
+          - text: Find the stream, replace STREAM_KEY with its name, and inspect its consumer groups.
             run: SCAN 0 COUNT 20000 TYPE stream
           - run: XINFO GROUPS {STREAM_KEY}

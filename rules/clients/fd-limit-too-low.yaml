@@ -39,9 +39,10 @@ references:
   - "redis/redis#7401"
 fix:
   - advice:
-      - text: As root, raise the open file limit of the running process.
+      - text: Raise the open file limit of the running process to its hard limit, and as root beyond it.
         if: not in container
-        shell: prlimit --pid {node.pid} --nofile={wanted_files}
+        shell: prlimit --pid {node.pid} -n -o HARD --noheadings --raw | xargs -I% prlimit --pid {node.pid} --nofile=%:%
+      - shell: prlimit --pid {node.pid} --nofile={wanted_files}
       - text: Raise maxclients too, because the server lowered it at startup to fit the old open file limit.
         if: [not in container, clients_lowered]
         run: CONFIG SET maxclients {clients_lowered}

@@ -41,4 +41,5 @@ fix:
   - advice:
       - text: Raise maxclients.
         set: maxclients 10000
-      - text: If the node refuses the connection, set maxclients to 10000 in its config file and restart the node.
+      - text: If the node refuses the connection, set maxclients to 10000 in its config file. The setting takes effect
+          at the next start.

@@ -75,11 +75,15 @@ fix:
         shell: ss -Htn state established sport = :{port} | tr -s ' ' | cut -d' ' -f4 | sed 's/:[0-9]*$//' | sort | uniq
           -c | sort -rn | head
         read_only: true
-      - text: >-
-          If the connections are needed, raise maxclients, but not beyond the open file limit. You can run this command
-          only when the node has a free connection.
-        if: not difference = file_limit
+      - text: If the connections are needed, raise maxclients, but not beyond the open file limit. You can run this
+          command only when the node has a free connection.
+        if: [not difference = file_limit, how = now]
         set: maxclients {wanted_clients}
+      - text: If the connections are needed, raise maxclients, but not beyond the open file limit. You can run this
+          command only when the node has a free connection.
+        if: [not difference = file_limit, how = scan]
+        set: maxclients {wanted_clients}
+        optional: true
       - text: As root, raise the open file limit of the process, and then maxclients. Also set LimitNOFILE in the
           systemd unit for the next start.
         if: [difference = file_limit, not in container]

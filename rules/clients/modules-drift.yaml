@@ -64,5 +64,6 @@ fix:
           On each affected node, install the same version of "{module}" as on {holder}. Then put this line in the config
           file, in place of any line that already loads the module. MODULE_PATH is the path of the module file.
         config: loadmodule {MODULE_PATH}
-      - text: Check that each affected node can be stopped, then restart it. Restart one node at a time, replicas first.
-        rcdoctor: ok-to-stop {holder} {node}
+      - text: Then restart one node at a time, replicas first.
+        server: restart
+        optional: true

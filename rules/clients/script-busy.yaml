@@ -28,7 +28,7 @@ words:
   last_resort:
     failover: CLUSTER FAILOVER FORCE on a replica and then SHUTDOWN NOSAVE on the blocked node
     promote: SHUTDOWN NOSAVE after a replica has been promoted
-    shutdown: SHUTDOWN NOSAVE, which loses all writes since the last save
+    shutdown: SHUTDOWN NOSAVE, which loses all writes since the last save, also on any replica
 explain: |
   Scripts and functions run in the single thread that serves all clients. After busy-reply-threshold (lua-time-limit
   before 7.0; 5 seconds) the server yields from the script periodically to respond to bus pings and to reject clients
@@ -69,8 +69,12 @@ fix:
         on: node
         run: SHUTDOWN NOSAVE
         optional: true
-      - text: "Only if the node stays busy and you can't wait, stop it and start it again. Without an AOF, all writes
-          since the last save will be lost. With an AOF, only the script's writes will be lost."
+      - text: The node can't list its replicas while it is busy. If it has one, scan it too, so that it can take over.
+          Replace REPLICA_ADDRESS with its host and port.
+        if: last_resort = shutdown
+        rcdoctor: scan {node} {REPLICA_ADDRESS}
+      - text: Only if the node has no replica and you can't wait, stop it and start it again. Without an AOF, all writes
+          since the last save will be lost, also on any replica. With an AOF, only the script's writes will be lost.
         if: last_resort = shutdown
         on: node
         run: SHUTDOWN NOSAVE

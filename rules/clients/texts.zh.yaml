@@ -294,7 +294,7 @@ fd-limit-too-low:
   impact: 即使没有达到 maxclients，新的客户端、从节点和集群总线连接也会被拒绝。
   explain: 每个连接都是一个打开的文件：客户端、从节点，以及集群中每个其他节点的两个连接。服务器启动时会尝试提高限制；如果不允许，它会降低 maxclients，并只在日志中说明。
   fix:
-    - 以 root 身份提高运行中进程的打开文件数上限。
+    - 把运行中进程的打开文件数限制提高到其硬限制，以 root 身份还可以进一步提高。
     - 服务器启动时调低了 maxclients，因此也要把它调高。
     - "要在重启后保留该上限，请在 systemd 单元中设置 LimitNOFILE={wanted_files}；没有单元时，\
       在 /etc/security/limits.conf 中设置 nofile。"
@@ -419,7 +419,7 @@ maxclients-below-cluster-need:
     INFO clients 中的 cluster_connections。"
   fix:
     - 提高上限。
-    - 如果节点拒绝连接，请在其配置文件中把 maxclients 设为 10000，然后重启节点。
+    - 如果节点拒绝连接，请在其配置文件中把 maxclients 设为 10000。该设置在下次启动时生效。
 maxclients-reached:
   title: 节点不再接受新连接
   message: "{node:node} 已达到 maxclients{difference}，并且 {how}{holder}"
@@ -436,6 +436,7 @@ maxclients-reached:
   fix:
     - 检查 {client_host} 上的应用是否泄漏连接或连接池过大。重启应用可以释放其连接。
     - 统计每台客户端主机的连接数。如果某个应用占用了大部分连接，请重启并修复它。
+    - 如果确实需要这些连接，请提高上限。这需要一个空闲连接，且打开文件数上限必须允许新的值。
     - 如果确实需要这些连接，请提高上限。这需要一个空闲连接，且打开文件数上限必须允许新的值。
     - 以 root 身份提高进程的打开文件数上限，然后调大 maxclients。同时在 systemd 单元中设置 LimitNOFILE，供下次启动使用。
     - 调大容器的 nofile 上限，然后重建容器。
@@ -465,7 +466,7 @@ modules-drift:
     在每个节点上执行 MODULE LIST。"
   fix:
     - 在每个不一致的节点上安装与 {holder} 相同的 {module} 模块，并写入配置文件，替换已有的加载该模块的行。MODULE_PATH 是模块文件的路径。
-    - 逐个重启这些节点，从节点优先。每次重启前先确认该节点可以停止。
+    - 然后逐个重启节点，先重启从节点。
 monitor-attached:
   title: 有人用 MONITOR 监视节点的每条命令
   message: "{node:node} 上有 {monitors:number} 个客户端在运行 MONITOR，来自 {client_host}，已持续 {age_seconds:duration}"
@@ -573,7 +574,7 @@ script-busy:
     last_resort:
       failover: 在从节点上执行 CLUSTER FAILOVER FORCE，再在这里执行 SHUTDOWN NOSAVE
       promote: 在提升从节点之后执行 SHUTDOWN NOSAVE
-      shutdown: 执行 SHUTDOWN NOSAVE，上次保存之后写入的数据会丢失
+      shutdown: 执行 SHUTDOWN NOSAVE，上次保存之后写入的数据会丢失，从节点上也是如此
   explain: "脚本和函数在服务所有人的那个线程中运行。超过 busy-reply-threshold（7.0 之前是 lua-time-limit；5 秒）后，服务器会不时暂停脚本来应答总线的 ping，\
     并对客户端应答 “BUSY Redis is busy running a script”。这时只有 SCRIPT KILL、FUNCTION KILL 和 SHUTDOWN NOSAVE 有效。\
     已经写入过的脚本不能被杀死（UNKILLABLE），否则会留下一半的写入。errorstat_UNKILLABLE（6.2 起）统计这样的尝试。脚本必须限制工作量，分成多次调用。"
@@ -584,8 +585,8 @@ script-busy:
     - 模块命令无法终止，请等待其结束。
     - 仅当节点仍然繁忙且无法等待时，才提升从节点。尚未复制的写入会丢失。
     - 只有在从节点成为主节点之后，才不保存直接停止繁忙的节点，然后重新启动服务器。
-    - "仅当节点仍然繁忙且无法等待时，才将其停止并重新启动。有 AOF 时只丢失脚本的写入，\
-      否则会丢失上次保存以来的所有写入。"
+    - 节点繁忙时无法列出它的从节点。如果它有从节点，请把从节点也加入扫描，以便由它接管。请把 REPLICA_ADDRESS 替换为它的主机和端口。
+    - 仅当该节点没有从节点且无法等待时，才停止并重新启动它。没有 AOF 时，上次保存之后的所有写入都会丢失，从节点上也是如此。有 AOF 时，只会丢失脚本的写入。
   cases:
     reported:
       title: 脚本运行时间过长

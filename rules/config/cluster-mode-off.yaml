@@ -35,5 +35,8 @@ fix:
     procedure: enable-cluster-mode
   - advice:
       - text: Check that the server has keys only in database 0, because cluster mode does not serve the others. Then
-          add this line, and restart the server.
+          add this line.
         config: cluster-enabled yes
+      - text: Then restart the server.
+        server: restart
+        optional: true

@@ -40,8 +40,9 @@ cases:
     evidence: [{ source: "{log}", text: "{text}" }]
     fix:
       - advice:
-          - text: Make the config file and its directory writable for the server's user. If the file is read-only on
-              purpose, edit the source that it is deployed from instead.
+          - text: The user that runs the process needs write access to the config file and its directory. If that is a
+              system directory such as /etc, use a subdirectory of its own instead. If the file is read-only on purpose,
+              edit the source that it is deployed from.
             if: not in container
             shell: namei -l {file}
             read_only: true

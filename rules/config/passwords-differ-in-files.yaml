@@ -47,7 +47,8 @@ falsepositives: ["Files of two clusters in one directory."]
 references: ["redis/redis#4667", "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"]
 fix:
   - advice:
-      - text: Set SHARED_PASSWORD to the password of the other nodes, and use it for both requirepass and masterauth.
+      - text: Replace SHARED_PASSWORD with the password of the other nodes, and use it for both requirepass and
+          masterauth.
         config: masterauth {SHARED_PASSWORD}
       - config: requirepass {SHARED_PASSWORD}
       - text: The Sentinels need the same password, or they will consider the servers down.

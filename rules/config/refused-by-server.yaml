@@ -10,7 +10,7 @@ tables:
   # These codes replace the text of an invalid config line, because the text may contain a password.
   unnamed:
     columns: [code]
-    rows: [[plain_text], [no_space], [invisible_character], [not_shown]]
+    rows: [[plain_text], [prose], [no_space], [invisible_character], [not_shown]]
 sql: |
   SELECT p.node AS node, p.origin AS origin, p.file AS file, p.line AS line, p.text AS text, MIN(p.kind) AS kind,
     p.assumption AS assumption
@@ -25,6 +25,7 @@ words:
   fault:
     named: unknown directive "{text}"{hint}
     plain_text: "this line is plain text, not a directive. Comments must begin with #"
+    prose: "this line is plain text, not a directive. Comments must begin with #"
     no_space: "a directive and its value must be separated by a space, not by \":\" or \"=\""
     invisible_character: the directive has an invisible character (a byte order mark or a non-breaking space)
     not_shown: this line does not begin with a known directive (not shown, because it may contain a password)

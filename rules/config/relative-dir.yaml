@@ -24,6 +24,6 @@ falsepositives:
 references: ["redis/redis#6391"]
 fix:
   - advice:
-      - text: Set DATA_DIRECTORY to the absolute path of the directory that holds the node's nodes.conf and data files.
-          For a running node, CONFIG GET dir shows that path.
+      - text: Replace DATA_DIRECTORY with the absolute path of the directory that holds the node's nodes.conf and data
+          files. For a running node, CONFIG GET dir shows that path.
         config: dir {DATA_DIRECTORY}

@@ -37,7 +37,8 @@ cluster-mode-off:
     者出现了两次，而以最后一次为准。"
   fix:
     - 在已停止节点的配置文件中开启集群模式
-    - 确认服务器只在数据库 0 中有键，因为集群模式不提供其他数据库。然后加入这一行并重启服务器。
+    - 确认该服务器只在数据库 0 中有键，因为集群模式不提供其他数据库。然后添加这一行。
+    - 然后重启服务器。
 critical-config-drift:
   title: 某个节点的配置与其他节点不同
   message: "{node:node} 的 {name} 为 {quote}{value}{quote}，而其他 {nodes_usual:number} 个节点为 {quote}{usual}{quote}"
@@ -105,7 +106,7 @@ no-config-file:
     rewrite_failed:
       message: "{node:node} 无法把设置写入文件：CONFIG REWRITE 失败"
       fix:
-        - 让服务器的用户能写入配置文件及其目录。如果该文件是有意设为只读的，则改为在其来源处修改。
+        - 运行该进程的用户需要对配置文件及其目录有写权限。如果该目录是 /etc 等系统目录，请改用一个专用的子目录。如果该文件是有意设为只读的，请修改它的部署来源。
         - 然后持久化运行中的设置。
         - 在挂载文件的来源处（例如 ConfigMap）修改，或者用该文件的可写副本启动服务器。
 node-timeout-too-high:
@@ -175,6 +176,7 @@ refused-by-server:
     fault:
       named: "没有服务器认识指令 {text}{hint}"
       plain_text: "这一行是说明文字，不是指令；注释要以 # 开头"
+      prose: "这一行是说明文字，不是指令；注释要以 # 开头"
       no_space: "指令和值之间要用空格分隔，不能用 : 或 ="
       invisible_character: 指令中有不可见字符（字节顺序标记或不换行空格）
       not_shown: 这一行不是以已知的指令开头（它可能含有密码，因此不引用）

@@ -25,8 +25,7 @@ sql: |
       FROM missing_permission AS m
   )
   SELECT m.node AS node, m.path AS path, m.user AS user, m.permission AS permission, m.owner AS owner,
-    -- Never suggest a new owner for a path that other programs may use, such as / or /var/log.
-    GROUP_CONCAT(DISTINCT IIF(m.path LIKE '%redis%' OR m.path LIKE '%valkey%', m.path, NULL)) AS paths,
+    GROUP_CONCAT(DISTINCT m.path) AS paths,
     m.node IN (SELECT t.node FROM stopped_server AS t) AS stopped
   FROM missing AS m
   GROUP BY m.node
@@ -51,12 +50,11 @@ references:
   - "src/cluster.c (clusterSaveConfig)"
 fix:
   - advice:
-      - text: If only this server uses {path}, give the user "{user}" read and write access to it. Otherwise, move the
-          server's files to a directory of its own.
-      - text: As root, make the server's user the owner of its files.
+      - text: As root, make the server's user the owner of its files, unless other programs use them too.
         if: not in container
-        shell: chown -R {user} {paths:words}
-      - shell: chmod -R u+rwX {paths:words}
+        owner: "{user} {paths:words}"
+      - text: The user "{user}" needs read and write access to {path}, or else a directory of its own.
+        if: in container
       - text: "{node.volume_advice}"
       - text: Start the server.
         if: stopped

@@ -75,14 +75,16 @@ cases:
     evidence: [{ source: "{machine} /proc/mounts", text: "/etc/fstab expects a disk on {mount_point}" }]
     fix:
       - advice:
-          - text: Mount the disk as root, then start the server.
+          - text: Mount the disk as root. Then review the plan for starting the server.
             if: stopped
             shell: mount {mount_point}
             where: host
-          - text: Check that the server can be stopped safely, and stop it before you mount {mount_point}. A running
-              server may overwrite the data files on the mounted disk.
+          - rcdoctor: fix {node}
+          - text: Stop the server before you mount {mount_point}. A running server may overwrite the data files on the
+              mounted disk.
             if: not stopped
-            rcdoctor: ok-to-stop {all.seed} {node}
+            server: stop
+            optional: true
   read_only:
     message: The data disk of {node:node} ({path} on host "{machine}") is mounted read-only
     evidence: [{ source: "{machine} /proc/mounts", text: "{device} {file_system} ro" }]

@@ -12,7 +12,7 @@ tables:
       [latency], [memory], [module], [object], [pttl], [role], [scan], [sentinel], [slowlog], [time], [type], [xinfo]]
 sql: |
   WITH failure AS (
-    SELECT e.node AS node, e.text AS text, e.file AS file, CASE
+    SELECT e.node AS node, e.text AS text, e.file AS file, s.aof_rewrite_status = 'err' AS rewrite_failed, CASE
       WHEN e.kind = 'fork-failed' AND e.text LIKE '%temporarily unavailable%'
         THEN IIF(p.tasks >= p.task_limit - 1, 'tasks', 'processes')
       WHEN e.text LIKE '%too large%' OR e.text LIKE '%signal 25%' OR e.text LIKE 'Short write%' THEN 'file_size'
@@ -25,7 +25,7 @@ sql: |
       AND ('err' IN (s.save_status, s.aof_write_status, s.aof_rewrite_status) OR e.age_seconds < 600)
   )
   SELECT p.node AS node, p.machine AS machine, p.pid AS pid, f.file AS source, f.text AS text,
-    f.resource AS resource, NULLIF(f.resource, 'tasks') AS "case",
+    f.resource AS resource, NULLIF(f.resource, 'tasks') AS "case", f.rewrite_failed AS rewrite_failed,
     CASE f.resource WHEN 'tasks' THEN p.task_limit WHEN 'processes' THEN p.process_limit
       WHEN 'file_size' THEN p.file_size_limit END AS amount
   FROM failure AS f
@@ -80,15 +80,19 @@ cases:
   file_size:
     fix:
       - advice:
-          - text: As root, raise the limit of the running process. To persist the change, set LimitFSIZE=infinity in the
-              server's systemd unit.
+          - text: Raise the limit of the running process to its hard limit, and as root beyond it. To persist the
+              change, set LimitFSIZE=infinity in the server's systemd unit.
             if: not in container
-            shell: prlimit --pid {pid} --fsize=unlimited:unlimited
+            shell: prlimit --pid {pid} -f -o HARD --noheadings --raw | xargs -I% prlimit --pid {pid} --fsize=%:%
+          - shell: prlimit --pid {pid} --fsize=unlimited:unlimited
           - text: Raise the ulimit "fsize" in the container's settings or in the container runtime. If the server is a
               master, fail over before you recreate the container, because the newest data is not on disk.
             if: in container
           - text: Then save the dataset to clear the failed-save status.
             run: BGSAVE
+          - text: If an AOF rewrite has failed, repeat it.
+            if: rewrite_failed
+            run: BGREWRITEAOF
   cpu:
     basis: observation
     breaks: [speed, execution]

@@ -23,7 +23,8 @@ tables:
       - ["%Disk quota exceeded%", quota]
 sql: |
   -- If several patterns match the log, use the longest pattern, which is the most specific.
-  SELECT e.node AS node, e.file AS file, e.text AS text, k.cause AS why, MAX(LENGTH(k.pattern)) AS fit
+  SELECT e.node AS node, e.file AS file, e.text AS text, k.cause AS why, MAX(LENGTH(k.pattern)) AS fit,
+    (SELECT MIN(d.path) FROM data_file AS d WHERE d.node = e.node AND d.kind = 'rdb' AND d.state = 'unreadable') AS rdb
   FROM log_event AS e
   JOIN known AS k ON e.text LIKE k.pattern
   WHERE e.since_start IS NOT 0 AND e.kind IN (
@@ -73,17 +74,23 @@ fix:
         if: why = mount_point
       - text: Keep the data directory and its subdirectories on one file system.
         if: why = cross_device
-      - text: Rename the directory that occupies the path of the data file. Docker creates such a directory when you
-          mount a file that does not exist.
-        if: why = directory
+      - text: Rename the directory that occupies the path of the RDB file, and save the dataset. Docker creates such a
+          directory when you mount a file that does not exist.
+        if: [why = directory, rdb]
+        set_aside: "{rdb}/"
+      - run: BGSAVE
+      - text: Find the directory that occupies the path of a data file. Docker creates such a directory when you mount a
+          file that does not exist.
+        if: [why = directory, not rdb]
         shell: ls -l {node.dir}
         read_only: true
-      - text: If the server is a master, fail over first, because its newest data is not on disk. Then mount the volume
-          again and restart the server.
+      - text: Mount the volume again, and then restart the server. A master needs a failover first, because its newest
+          data is not on disk.
         if: why = volume_lost
-      - if: node.replica
-        rcdoctor: drain {all.seed} {node}
-      - text: Move the data directory to a local file system.
+        server: restart
+        optional: true
+      - text: The data directory must be on a local file system. The server loses its data if it starts in a new
+          directory without its data files.
         if: why = unsupported
       - text: Give the host or container more memory. A save needs room for the pages that change while it runs.
         if: why = child_killed

@@ -33,7 +33,7 @@ fix:
           kernel command line.
         shell: echo madvise > /sys/kernel/mm/transparent_hugepage/enabled
         where: host
-      - text: To apply the change, restart the servers one at a time, replicas first.
+      - text: Each running server keeps its huge pages until its next start.
 cases:
   reported:
     severity: notice

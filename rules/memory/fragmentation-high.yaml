@@ -32,6 +32,6 @@ fix:
       - text: Enable active defragmentation, which costs some CPU time.
         if: jemalloc
         set: activedefrag yes
-      - text: If the server was built without active defragmentation, only a restart releases the memory. Check first
-          that the server can be stopped.
-        rcdoctor: ok-to-stop {all.seed} {node}
+      - text: If the server was built without active defragmentation, only a restart releases the memory.
+        server: restart
+        optional: true

@@ -30,6 +30,6 @@ fix:
       - if: not in container
         shell: echo vm.swappiness=1 > /etc/sysctl.d/99-redis-swappiness.conf
         where: host
-      - text: To move the dataset from swap back into RAM, restart the server. Check first that the server can be
-          stopped.
-        rcdoctor: ok-to-stop {all.seed} {node}
+      - text: To move the dataset from swap back into RAM, restart the server.
+        server: restart
+        optional: true

@@ -61,7 +61,7 @@ fragmentation-high:
     INFO memory 中的 mem_fragmentation_ratio 和 allocator_frag_ratio；MEMORY DOCTOR。"
   fix:
     - 启用主动碎片整理，这会占用一些 CPU 时间。
-    - 如果服务器编译时不支持主动碎片整理，只有重启才能释放内存。先检查现在能否停止服务器。
+    - 如果服务器编译时未包含主动碎片整理，则只有重启才能释放内存。
 main-consumer:
   title: 测量显示了是什么占用了节点的内存
   message: "{node:node} 为 {part} 使用了 {amount:bytes}"
@@ -237,7 +237,7 @@ swapped-out:
   explain: "服务器在一个线程中随机访问内存。如果一部分内存在磁盘上，每次这样的访问都会使一切停顿，直到磁盘应答。保存或全量同步会读取全部内存，节点可能停顿超过节点超时。"
   fix:
     - 释放或增加主机的内存，然后以 root 身份让内核尽量不使用交换空间。
-    - 重启可以把数据集重新载入内存。先检查现在能否停止服务器。
+    - 要把数据集从交换区移回内存，请重启服务器。
 volatile-policy-without-ttl:
   title: 淘汰策略几乎找不到可以淘汰的键
   message: "{node:node} 只允许淘汰设有过期时间的键（{policy}），而它的 {keys:number} 个键中这样的键不足 5%"

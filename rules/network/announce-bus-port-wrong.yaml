@@ -121,6 +121,6 @@ cases:
             config: tls-cluster {tls}
           - text: As root, open the new bus port to the other nodes.
             firewall: "{next_port}"
-          - text: Then restart one node at a time, replicas first. Check before each restart that the node can be
-              stopped safely.
-            rcdoctor: ok-to-stop {all.seed} {node}
+          - text: Then restart one node at a time, replicas first.
+            server: restart
+            optional: true

@@ -73,9 +73,12 @@ references: ["redis/redis#2648", "redis/redis#4790"]
 fix:
   - advice:
       - text: Make sure that a password or a firewall protects the server. Then add the host's network address at the
-          start of the bind setting, and restart the server.
+          start of the bind setting.
         config: bind {HOST_IP} 127.0.0.1
-      - text: If bind already lists the host's address with the prefix "-", just restart the server. The prefix let the
+      - text: Then restart the server.
+        server: restart
+        optional: true
+      - text: If bind already lists the host's address with the prefix "-", the file needs no change. The prefix let the
           server start before that address was available.
         if: source = sockets
 cases:
@@ -169,6 +172,8 @@ cases:
             set: bind {wanted_bind}
           - text: Put that address first in the bind setting of the config file, and restart the server.
             if: not is_settable
+            server: restart
+            optional: true
   sentinel:
     title: The bind setting of a Sentinel begins with a loopback address
     severity: error

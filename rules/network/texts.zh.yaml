@@ -82,7 +82,7 @@ announce-bus-port-wrong:
         - "手动编辑配置文件，使其包含下面这一行，且不含 cluster-announce-bus-port。不要让服务器重写该文件，否则旧端口会\
           被持久化。"
         - 以 root 身份向其他节点开放新的总线端口。
-        - 然后逐个重启节点，先重启从节点。每次重启前，先确认该节点可以安全停止。
+        - 然后逐个重启节点，先重启从节点。
 announce-ip-wrong:
   title: 节点在自己宣告的地址上没有应答
   message: "{node:node} 宣告的地址是 {claimed}，但 rcdoctor 无法通过该地址连接到它"
@@ -152,8 +152,9 @@ bind-loopback-only:
     发起总线连接。6.0 之前，这些连接因此出不了本机，日志反复出现 “creating socket: Invalid argument”。手动查看：\
     CONFIG GET bind，以及节点的日志。"
   fix:
-    - 把其他主机使用的地址放在 bind 的最前面，然后重启服务器。在此之前，确认服务器已有密码或防火墙保护。
-    - 如果 bind 中已有该地址且带有前缀“-”，说明启动时主机还没有这个地址，只需重启即可。
+    - 确认服务器有密码或防火墙保护，然后把主机的网络地址加到 bind 设置的最前面。
+    - 然后重启服务器。
+    - 如果 bind 已经用前缀 "-" 列出了主机的地址，则无需修改文件。该前缀使服务器在地址可用之前就启动了。
   cases:
     alone:
       message: "{node:node} 只监听 {value}，其他主机和容器连不到它"

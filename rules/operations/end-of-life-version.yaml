@@ -39,6 +39,6 @@ references:
   - "https://github.com/valkey-io/valkey/blob/unstable/SECURITY.md"
 fix:
   - advice:
-      - text: Plan a rolling upgrade to a maintained release. Set NEW_VERSION to that release, such as redis-8.2 or
-          valkey-9.1. Back up the data first, because older versions cannot read newer files.
+      - text: Plan a rolling upgrade to a maintained release. Replace NEW_VERSION with that release, such as redis-8.2
+          or valkey-9.1. Back up the data first, because older versions cannot read newer files.
         rcdoctor: upgrade {node} --to {NEW_VERSION}

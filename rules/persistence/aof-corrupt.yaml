@@ -86,10 +86,10 @@ fix:
         run: BGREWRITEAOF
       - text: Move the AOF aside and start the replica, which then syncs from its master.
         if: [effect = no_start, live_master]
-        shell: mv -n {aof_path} {aof_path}.damaged
+        set_aside: "{aof_path}"
       - rcdoctor: fix {all.seed} --apply
-      - text: If another node has been promoted and has the data, move the AOF aside and start this server as a replica
-          of that node. Keep the other files in the data directory.
+      - text: If another node has been promoted and has the data, scan that node too. This server can then sync from it,
+          and does not need its AOF.
         if: [effect = no_start, not live_master]
       - text: Otherwise, check the AOF. In the output, "diff" is the number of bytes that a repair would discard.
           Restore a backup if more than one command would be lost, or if a file is missing.
@@ -138,6 +138,6 @@ cases:
     fix:
       - advice:
           - text: If a replica has the data, promote that replica.
-          - text: Otherwise, back up the AOF, because repairing the file discards everything after the damaged part. Set
-              DATA_DIR to the data directory, and check how much a repair would discard.
+          - text: Otherwise, back up the AOF, because repairing the file discards everything after the damaged part.
+              Replace DATA_DIR with the data directory, and check how much a repair would discard.
             rcdoctor: scan {DATA_DIR}

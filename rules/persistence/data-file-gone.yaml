@@ -38,8 +38,8 @@ fix:
   - advice:
       - text: Write a new AOF. Don't restart the server yet, because its data is only in memory.
         run: BGREWRITEAOF
-      - text: If the rewrite fails because the data directory was deleted, recreate the directory. Restart the server
-          only after another node has the data and has become the master.
+      - text: If the rewrite fails because the data directory was deleted, recreate the directory. A restart loses the
+          data, unless another node has it and has become the master.
       - if: node.replica
         rcdoctor: drain {all.seed} {node}
       - text: Find out what deleted the file, such as a cleanup job.

@@ -83,21 +83,26 @@ fix:
       - text: If the AOF directory has files that are newer than the RDB, recover from those files instead. Back them
           up, then restore the AOF manifest that lists them.
         if: why = aof_missing
-      - text: Stop the server, move the AOF aside, and copy the backup over the RDB. Start the server with appendonly
-          no, then enable the AOF at runtime.
+      - text: The server loads the backup only if it starts with appendonly no, and with the backup as its RDB file.
+          That start discards the current dataset, and a shutdown that saves overwrites the RDB file. Afterwards, enable
+          the AOF at runtime, which replaces the old AOF.
         if: why = aof_missing aof_empty
-      - text: Set dir to an absolute path in the config file, then restart the server.
+      - text: Set dir to an absolute path in the config file. At its next start, the server loads the old file instead
+          of its current dataset.
         if: why = relative_dir
         config: dir {file_dir}
       - text: Make sure that the file holds this server's data, and that no other server uses it. Only then correct
-          dbfilename in the config file, and restart the server.
+          dbfilename in the config file. At its next start, the server loads that file instead of its current dataset.
         if: why = dbfilename
         config: dbfilename {file_name}
         optional: true
-      - text: Enable the AOF in the config file, then restart the server. Don't enable it at runtime, which overwrites
-          the existing AOF.
+      - text: Enable the AOF in the config file. Don't enable it at runtime, which overwrites the existing AOF.
         if: why = aof_off
         config: appendonly yes
+      - text: Then restart the server, which discards its current dataset.
+        if: why = relative_dir dbfilename aof_off
+        server: restart
+        optional: true
 cases:
   reported:
     basis: observation

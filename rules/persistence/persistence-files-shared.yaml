@@ -51,10 +51,18 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice:
-      - text: Give each server its own data directory (dir) or volume, and restart the servers one at a time.
-      - text: Fail over before you restart a master, because the master may load the other server's data from the shared
-          file.
-      - text: While each server is stopped, copy its nodes.conf to the new data directory.
+      - text: Each server needs a data file of its own, by another dir, dbfilename or volume. The shared file has only
+          the last save, so a server that restarts now may load the other server's keys, or start empty.
+      - text: Before any change, back up the dataset of each running server from its memory.
+        if: not in files
+        on: node
+        cli: --rdb backup-{node.port}.rdb
+      - on: other
+        cli: --rdb backup-{other.port}.rdb
+      - text: A server keeps its data across this change only if it then syncs from a master, or starts from its own
+          backup. A backup lacks later writes, so a master needs a failover first, or clients that have stopped writing.
+        rcdoctor: ok-to-stop {node} {node}
+      - text: A node loses its identity and its slots if it starts in a new data directory without its nodes.conf.
         if: in cluster
 cases:
   unsaved:

@@ -70,14 +70,14 @@ fix:
       - run: BGSAVE
       - text: Move the file aside and start the replica, which then syncs from its master.
         if: [effect = no_start, live_master]
-        shell: mv -n {path} {path}.damaged
+        set_aside: "{path}"
       - rcdoctor: fix {all.seed} --apply
       - text: Check how much of the file is readable. If it is a compressed or encrypted backup, unpack it first.
         if: [effect = no_start, not live_master]
         shell: "{node.flavour}-check-rdb {path}"
         read_only: true
-      - text: If another node has been promoted and has the data, move the file aside and start this server as a replica
-          of that node. Otherwise, restore a backup, because a master that starts empty also empties its replicas.
+      - text: If another node has been promoted and has the data, scan that node too, because this server can sync from
+          it. Otherwise, the server needs a backup. A master that starts empty also empties its replicas.
         if: [effect = no_start, not live_master]
 cases:
   reported:
@@ -93,6 +93,6 @@ cases:
       - advice:
           - text: If a replica has the data, promote that replica before this server starts empty. Otherwise, restore a
               backup.
-          - text: Keep the damaged file. Set RDB_FILE to its path, and check how much of the file is readable.
+          - text: Keep the damaged file. Replace RDB_FILE with its path, and check how much of the file is readable.
             shell: "{node.flavour}-check-rdb {RDB_FILE}"
             read_only: true

@@ -103,8 +103,8 @@ fix:
           in memory.
         if: why = unknown
         server: log
-      - text: Make sure that the server's user owns the data directory and may write to it, and that the file system is
-          mounted read-write.
+      - text: The server needs a data directory of its own that its user can write to, on a file system that is mounted
+          read-write. That user must never own a system directory such as /.
         if: why = unwritable
         shell: ls -ld {node.dir}
         read_only: true
@@ -155,7 +155,7 @@ cases:
           - text: As root, recreate the data directory.
             shell: mkdir -p {DATA_DIR}
           - if: not in container
-            shell: chown -R {SERVER_USER} {DATA_DIR}
+            owner: "{SERVER_USER} {DATA_DIR}"
           - text: Point the server to the new directory, and save the dataset.
             run: CONFIG SET dir {DATA_DIR}
           - run: BGSAVE
@@ -175,9 +175,10 @@ cases:
           - if: in cluster
             shell: "{node.cli} CLUSTER NODES > {DATA_DIR}/nodes.conf"
           - if: not in container
-            shell: chown -R {SERVER_USER} {DATA_DIR}
-          - text: Wait until the download has succeeded, then restart the server without saving. If the server uses an
-              AOF, start it with appendonly no, then enable the AOF at runtime.
+            owner: "{SERVER_USER} {DATA_DIR}"
+          - text: The server uses the new directory from its next start, and then has only the writes from before the
+              download. It must stop without saving. A server with an AOF loads the download only if it starts with
+              appendonly no. Enable the AOF at runtime afterwards.
   restart_replica:
     blocks: [promotion, topology]
     fix:
@@ -191,8 +192,10 @@ cases:
           - if: in cluster
             shell: "{node.cli} CLUSTER NODES > {DATA_DIR}/nodes.conf"
           - if: not in container
-            shell: chown -R {SERVER_USER} {DATA_DIR}
+            owner: "{SERVER_USER} {DATA_DIR}"
           - text: Then stop the replica without saving, and start it again. The replica syncs its data from its master.
+            run: SHUTDOWN NOSAVE
+            optional: true
   capture:
     severity: critical
     basis: observation
@@ -231,7 +234,8 @@ cases:
     fix:
       - advice:
           - text: Don't restart the server, because its newest data may be only in memory. If the error is "Permission
-              denied", make the server's user the owner of the data directory.
+              denied", the server needs a data directory of its own that its user can write to. That user must never own
+              a system directory such as /.
           - text: If the error is "Cannot allocate memory" or signal 9, add memory, and enable memory overcommit as
               root.
             shell: sysctl -w vm.overcommit_memory=1

@@ -41,9 +41,14 @@ cases:
   standalone:
     fix:
       - advice:
-          - text: >-
-              Point the replica at port {right_port}. If you use Sentinels, point them at that port too, and set their
-              tls-replication to "{tls}".
+          - text: Enable tls-replication, so that the replica uses TLS on this port. The replica needs a certificate and
+              a CA for that.
+            if: tls = no
+            on: replica
+            set: tls-replication yes
+          - text: Point the replica at port {right_port}. If you use Sentinels, point them at that port too, and set
+              their tls-replication to "{tls}".
+            if: tls = yes
             on: replica
             run: REPLICAOF {host} {right_port}
           - on: replica

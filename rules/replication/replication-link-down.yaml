@@ -135,11 +135,11 @@ fix:
       - text: Make tls-replication on the replica match the master's port, and check that each server trusts the other's
           certificate.
         if: how = tls
-      - text: >-
-          Remove the master's rename-command lines for PSYNC, SYNC and REPLCONF. Save the dataset, check that the master
-          can be stopped safely, and then restart it.
+      - text: Remove the master's rename-command lines for PSYNC, SYNC and REPLCONF, and then restart it.
         if: how = refused_step
-        rcdoctor: ok-to-stop {replica} {master}
+        on: master
+        server: restart
+        optional: true
 cases:
   predicted:
     title: A replica will not reach its master

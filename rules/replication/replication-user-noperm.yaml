@@ -12,10 +12,12 @@ sql: |
   SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.layer AS layer, c.result AS result,
     c.since_seconds AS since_seconds, c.source AS source, c.text AS text, NULLIF(a.user, 'default') AS user,
     COALESCE(a.user, 'default') AS account, COALESCE(NULLIF(a.user, 'default'), 'replicator') AS wanted,
+    d.node IS NOT NULL AS is_odd_user, d.usual AS usual_user,
     (SELECT 'logged' FROM server_log AS l WHERE l.file = c.source) AS "case"
   FROM broken_connection AS c
   LEFT JOIN authentication AS a ON a.origin = c.origin AND a.target = c.target AND a.purpose = c.purpose
     AND a.variant = 'running'
+  LEFT JOIN config_drift AS d ON d.node = c.origin AND d.name = 'masteruser' AND c.result = 'unknown_user'
   WHERE c.purpose = 'replication' AND c.result IN ('unknown_user', 'user_off', 'no_permission')
     AND c.origin NOT IN (SELECT k.node FROM replica_link AS k WHERE k.status = 'up')
 message: "{replica:node} cannot sync: the user \"{account}\" {result} on the master {master:node}"
@@ -56,9 +58,13 @@ fix:
         run: ACL SETUSER {account} +psync +sync +replconf +ping
       - on: master.shard
         run: ACL SAVE
-      - text: >-
-          Create or enable the user on every node of the shard. Replace MASTER_PASSWORD with the password in masterauth.
-        if: [not result = no_permission, not account = default]
+      - text: Give the replica the same masteruser as the other nodes.
+        if: is_odd_user
+        on: replica
+        set: masteruser {usual_user}
+      - text: Create or enable the user on every node of the shard. Replace MASTER_PASSWORD with the password in
+          masterauth.
+        if: [not result = no_permission, not account = default, not is_odd_user]
         on: master.shard
         run: ACL SETUSER {account} on >{MASTER_PASSWORD} +psync +sync +replconf +ping
       - on: master.shard

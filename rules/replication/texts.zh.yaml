@@ -553,8 +553,7 @@ replication-link-down:
     - 在从节点上测试主节点的端口。如果不通，请确认主节点在运行，并检查它的 bind 配置和防火墙。
     - 检查主节点进程是否被挂起或过载。
     - 让从节点的 tls-replication 与主节点的端口匹配，并确认双方信任彼此的证书。
-    - "删除主节点上针对 PSYNC、SYNC 和 REPLCONF 的 rename-command 配置。这需要重启，因此请先保存主节点的数据，并确认可\
-      以安全停止。"
+    - 删除主节点针对 PSYNC、SYNC 和 REPLCONF 的 rename-command 行，然后重启它。
 replication-user-latent:
   title: 节点将无法用它的复制用户认证到新的主节点
   message: "{node:node} 会以用户 {account} 向 {target:node} 认证，而在那里{result}"
@@ -589,6 +588,7 @@ replication-user-noperm:
   fix:
     - 让该用户在每个节点上都能复制
     - 在分片的每个节点上授予该用户复制权限。
+    - 把该从节点的 masteruser 设为与其他节点相同。
     - 在分片的每个节点上创建或启用该用户。MASTER_PASSWORD 是 masterauth 中的密码。
     - 在分片的每个节点上创建专用的复制用户，密码为 MASTER_PASSWORD。
     - 让从节点以该用户身份认证。
@@ -694,6 +694,7 @@ master-port-tls-mismatch:
   cases:
     standalone:
       fix:
+        - 启用 tls-replication，使从节点在该端口上使用 TLS。为此，从节点需要证书和 CA。
         - 让从节点连接端口 {right_port}。如有 Sentinel，它们也必须监控该端口，并设置 tls-replication {tls}。
 unrelated-masters:
   title: 同一个工作负载的多个 Pod 是互不相关的主节点

@@ -90,6 +90,9 @@ cases:
             run: SAVE
           - text: Remove the rename-command lines for {commands} from the config files, and restart the servers one at a
               time, replicas first.
+            on: all.servers
+            server: restart
+            optional: true
           - text: If the master is down, also remove the replicaof line of exactly one replica, so that it starts as the
               master.
           - text: >-

@@ -43,7 +43,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: Give the user that runs the process write access to the config file and its directory.
+      - text: The user that runs the process needs write access to the config file and its directory. If that is a
+          system directory such as /etc, use a subdirectory of its own instead.
         if: not in container
       - text: >-
           Copy the config file to a writable volume at startup, and start from that file. A ConfigMap or a single-file
@@ -69,8 +70,9 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Give the user that runs the process write access to the config file and its directory. In a container,
-              mount the directory instead of the file.
+          - text: The user that runs the process needs write access to the config file and its directory. If that is a
+              system directory such as /etc, use a subdirectory of its own instead. In a container, mount the directory
+              instead of the file.
   in_files:
     severity: warning
     basis: observation

@@ -42,7 +42,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: Move Sentinels to other hosts, one at a time. Start each new Sentinel before you stop the old one.
+      - text: Move Sentinels to other hosts, one at a time. Each new Sentinel must run before the old one is removed, or
+          the others may not reach the quorum.
       - text: Then, while the master is up, make the remaining Sentinels forget the old ones.
         if: not master_down
         on: all.sentinels

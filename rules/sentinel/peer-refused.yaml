@@ -54,9 +54,9 @@ fix:
           Sentinels.
         if: why = blocked
         firewall: "{blocked}"
-      - text: >-
-          Use the same requirepass in the config files of all Sentinels, and restart the changed Sentinels one at a
-          time. If the other Sentinels have a sentinel-pass (6.2 and later), set it to that password, SENTINEL_PASSWORD.
+      - text: Use the same requirepass in the config files of all Sentinels. It takes effect at their next start, during
+          which the others must still reach the quorum. If the other Sentinels have a sentinel-pass (6.2 and later), set
+          it to that password, SENTINEL_PASSWORD.
         if: why = password
         on: observer_nodes
         run: SENTINEL CONFIG SET sentinel-pass {SENTINEL_PASSWORD}
@@ -178,5 +178,6 @@ cases:
       - { source: "{other_file}", text: "sentinel-pass, or else requirepass, is missing or different" }
     fix:
       - advice:
-          - text: Use the same requirepass in the config files of all Sentinels. If sentinel-pass is set, that password
-              must be valid on all other Sentinels.
+          - text: Use the same requirepass in the config files of all Sentinels. It takes effect at their next start,
+              during which the others must still reach the quorum. If the other Sentinels have a sentinel-pass (6.2 and
+              later), set it to that password, SENTINEL_PASSWORD.

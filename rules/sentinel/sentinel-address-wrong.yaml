@@ -27,11 +27,13 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: >-
-          Configure an address at which the other Sentinels can reach this Sentinel. Behind NAT, use the external host
-          and port instead of the values shown. Then restart the Sentinel.
+      - text: Configure an address at which the other Sentinels can reach this Sentinel. Behind NAT, use the external
+          host and port instead of the values shown.
         config: sentinel announce-ip {node.host}
       - config: sentinel announce-port {node.port}
+      - text: Then restart the Sentinel.
+        server: restart
+        optional: true
 cases:
   in_files:
     basis: observation

@@ -37,8 +37,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: On all but one of these Sentinels, stop the process, delete the "sentinel myid" line from the config file,
-          and start the process again. Each Sentinel then generates a new ID.
+      - text: Only one of these Sentinels may keep the ID. A Sentinel generates a new ID if it starts without a
+          "sentinel myid" line, but writes that line back while it runs. While a Sentinel is down, the others may not
+          reach the quorum.
 cases:
   capture:
     severity: critical

@@ -71,8 +71,13 @@ fix:
         on: deposed
         cli: --rdb old-master.rdb
       - text: Enable tls-replication in each Sentinel's config file, and set tls-port, tls-cert-file, tls-key-file and
-          tls-ca-cert-file. Then restart the Sentinels one at a time.
+          tls-ca-cert-file.
         if: encrypted
+      - text: Then restart the Sentinels one at a time.
+        if: encrypted
+        server: restart
+        optional: true
+        on: all.sentinels
       - text: Sentinels in containers or on other hosts can't reach the server at {loopback}. Give them the server's
           network address.
       - text: Test the server's port from the Sentinel. If the test fails, check the firewall and the server's bind

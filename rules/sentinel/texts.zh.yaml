@@ -34,7 +34,7 @@ commands-refused:
       impact: 除非已把新名称告诉它们，否则每次故障转移都会中止。
       fix:
         - 先保存数据集，因为重启会丢失仅存在于内存中的数据。
-        - 从配置文件中删除针对 {commands} 的 rename-command 配置，然后逐台重启服务器，先重启从节点。
+        - 从配置文件中删除 {commands} 的 rename-command 行，然后逐个重启服务器，先重启从节点。
         - 如果主节点已宕机，还要删除其中一个（且仅一个）从节点的 replicaof 配置，使它以主节点身份启动。
         - 如果要保留改名，则把命令的新名称 NEW_NAME 告知各 Sentinel。每个改名的命令都要这样设置。Sentinel 会在两倍 failover-timeout 之后重试失败的故障转移。
 config-not-saved:
@@ -45,7 +45,7 @@ config-not-saved:
     常见的障碍是 Kubernetes 的 ConfigMap，以及 /etc 下属于 root 的文件。手动查看：日志中的 “was not able to save the new configuration on disk” \
     或 “CONFIG REWRITE failed”。"
   fix:
-    - 让运行该进程的用户对配置文件及其所在目录有写权限。
+    - 运行该进程的用户需要对配置文件及其目录有写权限。如果该目录是 /etc 等系统目录，请改用一个专用的子目录。
     - 启动时把配置文件复制到可写的卷，并用该文件启动。ConfigMap 或单独挂载的文件无法被重写。
     - 然后保存 Sentinel 的配置。
     - 然后保存服务器的配置。
@@ -55,7 +55,7 @@ config-not-saved:
     reported:
       message: "{node:node} 无法改写它的配置文件：{text}"
       fix:
-        - 让运行该进程的用户对配置文件及其所在目录有写权限。在容器中，应挂载目录而不是文件。
+        - 运行该进程的用户需要对配置文件及其目录有写权限。如果该目录是 /etc 等系统目录，请改用一个专用的子目录。在容器中，请挂载目录而不是单个文件。
     in_files:
       message: "{node:node} 将无法保存它的配置文件"
       cause: 单独挂载的文件不能被替换
@@ -318,7 +318,7 @@ on-masters-machine:
   explain: "Sentinel 必须在它所监视的服务器失效后仍能工作。无论主节点在哪里，都要有超过半数的 Sentinel 运行在其他主机\
     上。手动查看：比较 SENTINEL SENTINELS NAME 和 SENTINEL GET-MASTER-ADDR-BY-NAME NAME 中的地址。"
   fix:
-    - 把 Sentinel 逐个迁移到其他主机。先启动新的 Sentinel，再停止旧的。
+    - 逐个把 Sentinel 迁移到其他主机。新的 Sentinel 必须在旧的移除之前运行，否则其余 Sentinel 可能达不到 quorum。
     - 然后在主节点正常运行时，让其余 Sentinel 忘记旧的 Sentinel。
 peer-refused:
   title: 其他 Sentinel 无法与某个 Sentinel 通信
@@ -335,8 +335,7 @@ peer-refused:
     看：另一个 Sentinel 的 SENTINEL SENTINELS NAME 把正在运行的 Sentinel 显示为 s_down。"
   fix:
     - 确认该 Sentinel 通告的地址正确，然后以 root 身份向其他 Sentinel 开放它的端口。
-    - "在所有 Sentinel 的配置文件中使用相同的 requirepass，并逐个重启修改过的 Sentinel。如果其他 Sentinel 设置了 \
-      sentinel-pass（6.2 及以上），请把它设为该密码 SENTINEL_PASSWORD。"
+    - 在所有 Sentinel 的配置文件中使用相同的 requirepass。它在各 Sentinel 下次启动时生效，期间其余 Sentinel 必须仍能达到 quorum。如果其他 Sentinel 设置了 sentinel-pass（6.2 及以上），请把它设为该密码，即 SENTINEL_PASSWORD。
     - 为其他 Sentinel 配置一个在所有 Sentinel 上都已启用的用户 SENTINEL_USER 及其密码 SENTINEL_PASSWORD。
   cases:
     predicted:
@@ -367,8 +366,7 @@ peer-refused:
     in_files:
       message: "{node:node} 要求的密码是 Sentinel {other:node} 所没有的"
       fix:
-        - "在所有 Sentinel 的配置文件中使用相同的 requirepass。如果设置了 sentinel-pass，其他 Sentinel 都必须接受该\
-          密码。"
+        - 在所有 Sentinel 的配置文件中使用相同的 requirepass。它在各 Sentinel 下次启动时生效，期间其余 Sentinel 必须仍能达到 quorum。如果其他 Sentinel 设置了 sentinel-pass（6.2 及以上），请把它设为该密码，即 SENTINEL_PASSWORD。
     timeline:
       title: Sentinel 得不到其他 Sentinel 的应答
       message: Sentinel {node:node} 发现了 Sentinel {peer}，但似乎从未收到它的应答
@@ -486,7 +484,8 @@ sentinel-address-wrong:
     sentinel announce-ip 和 sentinel announce-port，没有设置时则是主机的地址。在容器中，那是内部地址。手动查看：另一\
     个 Sentinel 的 SENTINEL SENTINELS NAME 显示它的 ip 和 port，并带有 s_down。"
   fix:
-    - 让该 Sentinel 通告其他 Sentinel 能够访问的地址，修改后重启它。如果位于 NAT 之后，请改用外部的主机和端口。
+    - 配置一个其他 Sentinel 能够访问到本 Sentinel 的地址。如果位于 NAT 之后，请使用外部的主机和端口，而不是这里显示的值。
+    - 然后重启该 Sentinel。
   cases:
     in_files:
       message: "{node:node} 通告的地址是 {address}，其他 Sentinel 无法通过该地址连接它"
@@ -518,8 +517,7 @@ sentinel-id-shared:
     Sentinel 把对方当作自己，其他 Sentinel 则以为同一个 Sentinel 在来回移动。手动查看：在每个 Sentinel 上执行 \
     SENTINEL MYID；服务器的 CLIENT LIST 中，每个 Sentinel 有一个名为 sentinel-ID-cmd 的连接。"
   fix:
-    - "这些 Sentinel 中只保留一个不变，其余的逐个停止，从配置文件中删除“sentinel myid”一行，再重新启动。它们会各自生成\
-      新的 ID。"
+    - 这些 Sentinel 中只能有一个保留该 ID。Sentinel 在没有 "sentinel myid" 行的情况下启动时会生成新的 ID，但在运行期间会把该行写回。某个 Sentinel 停止期间，其余 Sentinel 可能达不到 quorum。
   cases:
     timeline:
       message: "{sentinels:number} 个同时运行的 Sentinel 在日志中给出相同的 ID，只被算作一个"
@@ -564,8 +562,8 @@ server-out-of-reach:
     s_down，并且在 Sentinel 的主机上 redis-cli PING 失败。"
   fix:
     - 先把客户端从该服务器上迁走，并备份它的数据。Sentinel 一旦连上它，它最近的写入就会被丢弃。
-    - "在每个 Sentinel 的配置文件中启用 tls-replication，并设置 tls-port、tls-cert-file、tls-key-file 和 \
-      tls-ca-cert-file。然后逐个重启 Sentinel。"
+    - 在每个 Sentinel 的配置文件中启用 tls-replication，并设置 tls-port、tls-cert-file、tls-key-file 和 tls-ca-cert-file。
+    - 然后逐个重启 Sentinel。
     - 位于容器中或其他主机上的 Sentinel 无法通过 {loopback} 访问该服务器。请为它们配置服务器的网络地址。
     - 从 Sentinel 测试服务器的端口。如果不通，请检查防火墙和服务器的 bind 配置。
     - 为服务器设置密码，并把密码配置给它的 Sentinel、从节点和客户端。保护模式只在未设置密码时拒绝其他主机。
@@ -643,7 +641,8 @@ two-groups:
     - "如果 {name} 有自己的数据，请停止它的客户端，并立即备份 {server} 及其从节点的 RDB 和 AOF 文件，以免被同步或保\
       存覆盖。"
     - 停止监控 {name}，以免它的 Sentinel 撤销恢复操作。
-    - 然后停止已备份的服务器，先停从节点。在 {old_master} 正常运行时，让 {old_name} 的 Sentinel 忘记它们。
+    - 然后停止已备份的服务器，先停止从节点。
+    - 在 {old_master} 运行期间，重置组 "{old_name}" 的 Sentinel，使它们不再列出这些服务器。
     - "之后才能在 {server} 上恢复备份、删除它的 replicaof 配置，并重新启动这些服务器。让其他服务器指向 {server}，并\
       用 SENTINEL MONITOR 把 {name} 重新添加到它的 Sentinel。"
   cases:

@@ -48,9 +48,12 @@ fix:
       - text: Stop monitoring the group "{name}", so that its Sentinels can't undo the restore.
         on: nodes
         run: SENTINEL REMOVE {name}
-      - text: >-
-          Then stop the servers that you backed up, replicas first. While {old_master} is up, reset the Sentinels of the
-          group "{old_name}" so that they no longer list these servers.
+      - text: Then stop the servers that you backed up, replicas first.
+        on: server
+        server: stop
+        optional: true
+      - text: While {old_master} is up, reset the Sentinels of the group "{old_name}" so that they no longer list these
+          servers.
         on: old_nodes
         run: SENTINEL RESET {old_name}
       - text: >-
@@ -102,9 +105,10 @@ cases:
       - { source: "{second_node:node} SENTINEL REPLICAS {second_name}", text: "{replica}" }
     fix:
       - advice:
-          - text: >-
-              Decide whether the replica belongs to the group "{first_name}" or "{second_name}". Stop the replica, and
-              set replicaof in its config file to the master of that group.
+          - text: Decide whether the replica belongs to the group "{first_name}" or "{second_name}". Stop the replica,
+              and set replicaof in its config file to the master of that group.
+            server: stop
+            optional: true
           - text: >-
               While both masters are up, make the Sentinels of the other group forget the replica. Replace WRONG_NAME
               with that group's name. Then start the replica again.

@@ -30,3 +30,5 @@ fix:
         on: master
         run: CLUSTER SETSLOT {slot} STABLE
       - text: If the replica still lists the migration, restart the replica.
+        server: restart
+        optional: true

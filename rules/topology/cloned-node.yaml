@@ -47,8 +47,8 @@ fix:
       - if: clone
         on: clone
         run: INFO server
-      - text: Find out which server is the clone, and stop it. To reuse that server, move its nodes.conf, AOF and RDB
-          files to another directory. Then start the server and add it as a new node.
+      - text: Find out which server is the clone. It must not run with the same node ID, but may have writes that the
+          original lacks. It can join as a new node once it starts without its nodes.conf, AOF and RDB files.
 cases:
   logged:
     basis: observation

@@ -47,8 +47,8 @@ fix:
     risk: disruptive
     procedure: form-cluster
   - advice:
-      - text: A cluster needs at least three nodes. Set OTHER_NODES to the addresses of all the other nodes, and review
-          the plan for creating the cluster.
+      - text: A cluster needs at least three nodes. Replace OTHER_NODES with the addresses of all the other nodes, and
+          review the plan for creating the cluster.
         if: not enough
         rcdoctor: fix {addresses:words} {OTHER_NODES:words}
       - text: Only empty nodes can form a cluster. Find the nodes that contain keys, and back up any data that you need

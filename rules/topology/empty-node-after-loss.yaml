@@ -38,8 +38,9 @@ fix:
     risk: disruptive
     procedure: recover-nodes
   - advice:
-      - text: Look for the old nodes.conf and data files, for example on an unmounted volume. If they exist, stop the
-          server, restore the files and start the server again.
+      - text: Look for the old nodes.conf and data files, for example on an unmounted volume. The server gets its
+          identity and its keys back if it starts with them. Keep a copy of these files, because the empty server
+          overwrites them if they reach its directory while it runs.
       - text: If the old data is permanently lost, review the plan for replacing the unreachable node.
         rcdoctor: fix {living} {node} --gone {gone}
       - text: Keep the data directory on persistent storage from now on.

@@ -54,5 +54,7 @@ fix:
       - if: not spreads_forget
         on: observer
         run: CLUSTER MEET {host} {port} {node.bus_port}
-      - text: Scan again after 70 seconds. If some nodes still show the FAIL flag, restart them one at a time. Fail over
-          each master before its restart.
+      - text: Scan again after 70 seconds. If {observer} still shows the FAIL flag, restart it.
+        on: observer
+        server: restart
+        optional: true

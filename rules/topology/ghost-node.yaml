@@ -53,6 +53,6 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Do not remove the old node ID while it owns slots. Set CLUSTER_MEMBER to the address of a node that is
-              still in the cluster, and review the repair plan.
+          - text: Do not remove the old node ID while it owns slots. Replace CLUSTER_MEMBER with the address of a node
+              that is still in the cluster, and review the repair plan.
             rcdoctor: fix {CLUSTER_MEMBER}

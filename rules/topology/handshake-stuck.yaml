@@ -42,8 +42,8 @@ fix:
         on: address.peer
         shell: nc -vz -w 3 {address.host} {address.bus_port}
         read_only: true
-      - text: If the node should not join, stop the node. Also stop any script or controller that keeps sending CLUSTER
-          MEET. The handshake expires after cluster-node-timeout.
+      - text: If the node should not join, find the script or controller that keeps sending CLUSTER MEET, and turn it
+          off. The handshake expires after cluster-node-timeout.
 cases:
   wrong_port:
     title: A cluster handshake uses the wrong bus port

@@ -42,6 +42,8 @@ fix:
       - text: Enable cluster mode in the config file.
         config: cluster-enabled yes
       - text: After the backup, restart the server with that config file, in the directory that contains its nodes.conf.
+        server: restart
+        optional: true
 cases:
   reported:
     basis: observation

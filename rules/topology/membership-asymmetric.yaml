@@ -67,8 +67,12 @@ fix:
     risk: disruptive
     procedure: recover-nodes
   - advice:
-      - text: If you meant to remove the node, stop it. Otherwise, add it again with CLUSTER MEET, and scan again after
-          70 seconds.
+      - text: If you meant to remove the node, stop it, and skip the next step.
+        if: answered
+        on: node
+        server: stop
+        optional: true
+      - text: Otherwise, add the node again, and scan again after 70 seconds.
         if: answered
         on: unaware
         run: CLUSTER MEET {node.host} {node.port} {node.bus_port}

@@ -49,8 +49,8 @@ fix:
   - advice:
       - text: Never promote replicas while these masters may still serve clients on the other side of a network
           partition.
-      - text: If the nodes have new addresses, they cannot find each other. Set NODE_ADDRESSES to the current addresses
-          of all nodes, and review the repair plan.
+      - text: If the nodes have new addresses, they cannot find each other. Replace NODE_ADDRESSES with the current
+          addresses of all nodes, and review the repair plan.
         if: why = new_addresses
         rcdoctor: fix {NODE_ADDRESSES:words}
       - text: Scan the unreachable masters from a host on their network. If they are running, repair the network. The
@@ -69,6 +69,6 @@ cases:
       - advice:
           - text: Check that the masters are running at these addresses and that their cluster bus ports are reachable.
             rcdoctor: scan {nodes:words}
-          - text: If the nodes have new addresses, they cannot find each other. Set NODE_ADDRESSES to the current
+          - text: If the nodes have new addresses, they cannot find each other. Replace NODE_ADDRESSES with the current
               addresses of all nodes, and review the repair plan.
             rcdoctor: fix {NODE_ADDRESSES:words}

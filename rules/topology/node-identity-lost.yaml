@@ -88,8 +88,9 @@ fix:
       - text: Check whether the server belongs to another cluster before you change its files or reset it. Also check
           that the old node is not still running with a wrong cluster-announce-ip.
         if: how = foreign displaced
-      - text: Look for the old nodes.conf and data files, for example on an unmounted volume. If they exist, stop the
-          server, restore the files and start the server again.
+      - text: Look for the old nodes.conf and data files, for example on an unmounted volume. The server gets its
+          identity and its keys back if it starts with them. Keep a copy of these files, because the empty server
+          overwrites them if they reach its directory while it runs.
         if: slot_count
       - text: If the old data is permanently lost, review the recovery plan. Do not run CLUSTER FORGET for the old node
           ID while it owns slots.
@@ -135,8 +136,9 @@ cases:
       - advice:
           - text: If the server now at this address belongs to another cluster, leave the server unchanged and remove
               the address from your clients' configuration.
-          - text: Look for the old nodes.conf and data files, for example on an unmounted volume. If they exist, stop
-              the server, restore the files and start the server again.
+          - text: Look for the old nodes.conf and data files, for example on an unmounted volume. The server gets its
+              identity and its keys back if it starts with them. Keep a copy of these files, because the empty server
+              overwrites them if they reach its directory while it runs.
           - text: Otherwise, review the plan for adding the node again. Do not run CLUSTER FORGET for the old node ID
               while it owns slots.
             rcdoctor: fix {other} {node}
@@ -155,8 +157,9 @@ cases:
       - { source: "the bus", text: "{node}: {old_id} with slots {slots}, then {new_id} without any, frame {frame}" }
     fix:
       - advice:
-          - text: Look for the old nodes.conf and data files, for example on an unmounted volume. If they exist, stop
-              the server, restore the files and start the server again.
+          - text: Look for the old nodes.conf and data files, for example on an unmounted volume. The server gets its
+              identity and its keys back if it starts with them. Keep a copy of these files, because the empty server
+              overwrites them if they reach its directory while it runs.
           - text: >-
               If the files are permanently lost, review the plan for reassigning the slots. Their keys must then come
               from a backup. Do not run CLUSTER FORGET for the old node ID while it owns slots.
@@ -174,8 +177,9 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }, { source: "{source}", text: "{kept}" }]
     fix:
       - advice:
-          - text: Look for the old nodes.conf and data files, for example on an unmounted volume. If they exist, stop
-              the server, restore the files and start the server again.
-          - text: Otherwise, review the plan for adding the node again. Set CLUSTER_MEMBER to the address of a node that
-              is still in the cluster.
+          - text: Look for the old nodes.conf and data files, for example on an unmounted volume. The server gets its
+              identity and its keys back if it starts with them. Keep a copy of these files, because the empty server
+              overwrites them if they reach its directory while it runs.
+          - text: Otherwise, review the plan for adding the node again. Replace CLUSTER_MEMBER with the address of a
+              node that is still in the cluster.
             rcdoctor: fix {CLUSTER_MEMBER} {node}

@@ -72,14 +72,14 @@ fix:
   - advice:
       - text: Back up the damaged file. Do not delete or empty it while the node owns slots.
         shell: cp -pn {file} {file}.damaged
-      - text: Run CLUSTER NODES on another node to see whether the damaged node owns slots. If the damaged node owns
-          none, move its nodes.conf away, start the server and add it as a new replica.
+      - text: Run CLUSTER NODES on another node to see whether the damaged node owns slots. Only a node without slots
+          can start without its nodes.conf, and then join as a new replica.
       - if: node.peer
         on: node.peer
         run: CLUSTER NODES
-      - text: If the node owns slots, stop the server and replace the damaged file with a copy of another node's
-          nodes.conf. In the copy, remove the flag "myself," from the other node's line. Then set the flags of the
-          node that you are repairing to exactly "myself,master". Redis 7.2.11 stays down if "fail" remains there.
+      - text: A node that owns slots loses them unless it starts with a valid file. rcdoctor fix rebuilds the file if it
+          can read the nodes.conf of another node. To do that by hand, only the node's own line may have the flags
+          "myself,master", and that line must not have "fail".
 cases:
   running:
     impact: "The server keeps running with the state in its memory, but cannot start again with this file."

@@ -41,8 +41,9 @@ fix:
   - advice:
       - text: If the nodes have run before, the "myself" line of {real_path} shows which node the file belongs to. Only
           that node may keep the file.
-      - text: Stop the node that does not own the file. In its config file ({origin} or {other_origin}), set dir to a
-          separate directory and use a relative path for cluster-config-file.
+      - text: The other node needs a separate dir and a relative cluster-config-file in its config file ({origin} or
+          {other_origin}). It starts there as a new, empty node, unless its own nodes.conf and data files are in that
+          directory.
 cases:
   volume:
     message: "{node:node} and {other:node} both use {real_path} as their cluster-config-file"
@@ -50,4 +51,5 @@ cases:
       - advice:
           - text: If the nodes have run before, the "myself" line of {real_path} shows which node the file belongs to.
               Only that node may keep the file.
-          - text: Stop the containers, then give each its own volume or mounted directory for {file}.
+          - text: Each container needs its own volume or mounted directory for {file}. A container starts as a new,
+              empty node on a volume without its nodes.conf and data files.

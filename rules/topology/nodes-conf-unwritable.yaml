@@ -8,6 +8,7 @@ subjects: [node]
 sql: |
   SELECT f.node AS node, f.file AS file, e.text AS text, e.file AS log,
     (SELECT p.user FROM host_process AS p WHERE p.node = f.node) AS server_user,
+    f.writable = 0 AND f.state = 'unreadable' AS is_blocked,
     CASE WHEN f.writable = 0 AND f.state = 'unreadable' THEN f.problem
       WHEN f.writable = 0 THEN 'no_permission'
       WHEN d.node IS NOT NULL THEN 'no_space'
@@ -46,15 +47,17 @@ references:
   - "src/cluster.c (clusterSaveConfig)"
 fix:
   - advice:
-      - text: Check the permissions along the path and the free disk space. If something other than a regular file has
-          this name, move it away.
+      - text: Check the permissions along the path and the free disk space.
         shell: ls -ld {node.dir} {file}
         read_only: true
       - shell: df -h {node.dir}
         read_only: true
+      - text: If a directory has the name of the file, rename the directory.
+        if: is_blocked
+        set_aside: "{file}/"
       - text: As root, change the owner of the file and the data directory to the user that runs the server.
         if: [why = no_permission, not in container]
-        shell: chown {server_user} {node.dir} {file}
+        owner: "{server_user} {node.dir} {file}"
       - text: "{node.volume_advice}"
       - text: If the server is still running, make it write the file.
         run: CLUSTER SAVECONFIG

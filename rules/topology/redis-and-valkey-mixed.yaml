@@ -41,8 +41,8 @@ references:
   - "src/cluster_legacy.h"
 fix:
   - advice:
-      - text: Use either Redis or Valkey on all nodes. If the Redis nodes own all slots, stop the Valkey nodes and
-          remove them from the cluster, or vice versa.
+      - text: Use either Redis or Valkey on all nodes. If the nodes of one kind own all slots, the others can leave the
+          cluster, at the cost of their copies of the data.
       - text: >-
           If Redis nodes and Valkey nodes both own slots, copy the keys to a separate cluster with a client and switch
           the applications to that cluster. Replication fails if the RDB formats are incompatible.

@@ -31,5 +31,4 @@ fix:
         on: master
         cli: --cluster add-node {NEW_NODE} {master}
       - text: Spread the slots over all masters, including the empty ones.
-        on: master
-        cli: --cluster rebalance {master} --cluster-use-empty-masters
+        rcdoctor: fix {master} --only topology/empty-master --apply

@@ -31,8 +31,9 @@ references:
   - "https://redis.io/docs/latest/commands/cluster-forget/"
 fix:
   - advice:
-      - text: If the node was added again on purpose, no action is needed. Otherwise, check that the cluster can run
-          without it, then stop it.
-        rcdoctor: ok-to-stop {forgetter} {node} --no-restart-check
+      - text: If the node was added again on purpose, no action is needed. Otherwise, stop it once the cluster can run
+          without it.
+        server: stop
+        optional: true
       - text: Once the node has stopped, review the plan for removing it from the cluster.
         rcdoctor: fix {forgetter} --gone {node}

@@ -6,7 +6,8 @@ package enum ConfigFinder {
     private static let maxEntries = 20_000
     private static let dependencyDirectories: Set = ["node_modules", "vendor", "__pycache__"]
 
-    /// Returns the sorted paths below a directory, without hidden files and dependencies, and whether all were visited.
+    /// Returns the sorted paths below a directory, without hidden files, dependencies and backups, and whether all
+    /// were visited.
     ///
     /// A link to a directory is not followed, since it may form a cycle.
     static func paths(below root: String, maxDepth: Int = .max, in files: FileTree) -> (
@@ -19,7 +20,9 @@ package enum ConfigFinder {
         while count < maxEntries, let (directory, depth) = directories.popFirst() {
             for entry in files.entries(in: directory).prefix(maxEntries - count) {
                 count += 1
-                guard !entry.name.hasPrefix("."), !dependencyDirectories.contains(entry.name) else { continue }
+                guard !entry.name.hasPrefix("."), !dependencyDirectories.contains(entry.name), !isBackup(entry.name) else {
+                    continue
+                }
                 let path = FilePath.absolute(entry.name, in: directory)
                 if !entry.isDirectory {
                     found.append(path)
@@ -29,6 +32,12 @@ package enum ConfigFinder {
             }
         }
         return (found.sorted(), count < maxEntries)
+    }
+
+    /// Whether a repair has saved the file or directory.
+    private static func isBackup(_ name: String) -> Bool {
+        name.hasPrefix("rcdoctor-copy-")
+            || [".before-", ".edited-"].contains(where: name.contains) && name.contains(/-\d{8}T\d{6}Z/)
     }
 
     /// Returns the sorted paths of server config files, excluding included files and Sentinel configs.

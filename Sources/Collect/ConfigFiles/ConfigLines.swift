@@ -274,6 +274,10 @@ package struct ConfigLines: Sendable {
             note((file, problem.line), kind: kind, text: "\(problem.reason)")
         }
         for directive in config.directives {
+            if config.isProse(directive) {
+                note((file, directive.line), kind: "unknown-directive", text: ConfigFile.proseCode)
+                continue
+            }
             follow(
                 Line(file: file, directive: directive, number: directive.line, standIn: standIn),
                 above: above + [real]

@@ -4,8 +4,9 @@ import UserText
 package struct AdviceStep: Sendable, Hashable {
     /// The type of an action; the raw value is its key.
     package enum Kind: String, Sendable, CaseIterable {
-        case run, set, config, server, firewall, cli, rcdoctor, kubectl, shell
+        case run, set, config, server, firewall, cli, rcdoctor, kubectl, shell, owner
         case grepLog = "grep_log"
+        case setAside = "set_aside"
     }
 
     /// The values of the key `server`.
@@ -116,6 +117,8 @@ extension RuleReader {
             context.report("'\(kind.rawValue)' must be one line with matching quotes", at: node)
         } else if kind == .set, step.arguments.count != 2 {
             context.report("'set' takes a setting and one value; quote a value that has spaces", at: node)
+        } else if kind == .owner, step.arguments.count < 2 {
+            context.report("'owner' takes a user and at least one path", at: node)
         }
         return step
     }

@@ -81,10 +81,13 @@ package struct CompletionStep {
                 command: scan(adding: (paths + options).map(ShellWord.quoted))
             )
         case nil:
-            return NextStep(
-                language.localized("Correct or remove \(files), and scan again:"),
-                command: scan(adding: [])
+            guard skipped.allSatisfy({ FileTree().isDirectory($0.path) }) else {
+                return NextStep(language.localized("Correct \(files), or leave it out of the next scan."))
+            }
+            let text = language.localized(
+                "Not all of \(files) was searched. Replace DIRECTORY with the part that has the servers' files:"
             )
+            return NextStep(text, command: "rcdoctor scan DIRECTORY")
         }
     }
 

@@ -46,7 +46,6 @@ extension Report {
     /// The next step if no problem has an automatic repair.
     private func adviceStep(in language: Language) -> NextStep? {
         guard let first = diagnosis.problems.first, !first.isAdvisory else { return nil }
-        let text = language.localized("Follow the advice for the first problem. For background:")
-        return NextStep(text, command: "rcdoctor explain \(first.rule.id)")
+        return NextStep(language.localized("Follow the advice for \(first.rule.id)."))
     }
 }

@@ -18,6 +18,14 @@ struct AdviceTrial: Codable, Sendable {
     private static let maximumRounds = 3
     /// The faults that a password would prevent.
     private static let needNoPassword: Set<String> = ["masterauth-missing-in-file", "open-to-everybody"]
+    /// The faults that no command on a server can remove, although their advice has commands that change something.
+    private static let beyondCommands = [
+        "monitor-attached": "the client reconnects until its process is stopped",
+        "slot-view-disagreement": "a client keeps deleting the slot",
+        "bus-blocked-one-way": droppedByProxy, "bus-blocked-both-ways": droppedByProxy,
+        "peer-link-broken": droppedByProxy,
+    ]
+    private static let droppedByProxy = "a proxy outside the host's firewall drops the packets"
 
     let name: String
     let rule: String
@@ -61,26 +69,37 @@ struct AdviceTrial: Codable, Sendable {
         while isFound(in: scan), pasted.count < Self.maximumRounds {
             let advice = try await PrintedAdvice(for: rule, in: scan, of: scene)
             guard !pasted.contains(advice.commands) else { break }
-            let variables = try await values(of: advice.variables.filter(advice.explains), in: scene.view.lab)
+            let values = try await values(for: advice, in: scene)
             let unexplained = advice.variables.filter { !advice.explains($0) }
             trial.left += unexplained.sorted().map { "the text does not explain \($0)" }
-            let run = try await scene.stage.paste(advice.commands, variables: variables)
-            trial.transcript += advice.commands + [run.text]
-            let hasAllValues = advice.variables.subtracting(unexplained).isSubset(of: variables.keys)
-            if advice.changesSomething, hasAllValues { trial.outcome = .remains }
+            let commands = try await trial.paste(advice.commands(with: values), variables: values, into: scene)
+            let hasChanged = commands.contains(where: PrintedAdvice.isChange)
+            if hasChanged, advice.variables.subtracting(unexplained).isSubset(of: values.keys) {
+                trial.outcome = .remains
+            }
             trial.isRepair = trial.isRepair || advice.isRepair
             pasted.append(advice.commands)
-            scan = try await settledScan(of: scene, after: first, isPatient: advice.changesSomething)
+            scan = try await settledScan(of: scene, after: first, isPatient: hasChanged)
         }
         if trial.outcome == .remains {
             trial.left += complaints(about: scan, after: first) + (trial.isRepair ? scan.negativeAnswers : [])
             if trial.left.isEmpty { trial.outcome = .removed }
         }
+        if trial.outcome == .remains, let reason = Self.beyondCommands[name] {
+            trial.outcome = .needsPerson
+            trial.left = [reason]
+        }
         clients.stop()
+        // A client of the fault may make keys unreadable without losing them.
+        await scene.view.lab.killHelpers()
         if fault.isFoundInFiles, !isFound(in: scan) { try await startServers(of: scene) }
         // Keys that the fault made unreadable must return with its removal.
         let excused = trial.outcome == .removed ? 0 : scene.unreadableBefore
-        trial.keysLost = max(0, scene.witness.unreadable() - excused) + clients.lostWrites()
+        let deadline = ContinuousClock.now + .seconds(20)
+        repeat {
+            try await Task.sleep(for: .milliseconds(500))
+            trial.keysLost = max(0, scene.witness.unreadable() - excused) + clients.lostWrites()
+        } while trial.keysLost > 0 && ContinuousClock.now < deadline
         let logins = clients.lostLogins()
         trial.loginsLost = logins.count
         trial.left += logins
@@ -107,11 +126,28 @@ struct AdviceTrial: Codable, Sendable {
         }
     }
 
-    /// The values that need no knowledge of the application.
-    private func values(of variables: Set<String>, in lab: Lab) async throws -> [String: String] {
-        var values = ["NEW_PASSWORD": LabPassword.usual.reveal()].filter { variables.contains($0.key) }
-        if variables.contains("NEW_NODE") { values["NEW_NODE"] = "\(try await lab.startExtra(lines: []).endpoint)" }
-        return values
+    /// Pastes the commands, and then the command of rcdoctor's next step if that continues them; returns all of them.
+    private mutating func paste(_ commands: [String], variables: [String: String], into scene: BrokenLab) async throws
+        -> [String]
+    {
+        let run = try await scene.stage.paste(commands, variables: variables)
+        transcript += commands + [run.text]
+        guard commands.last?.hasPrefix("rcdoctor") == true, let next = Stage.nextCommand(in: run.output),
+            PrintedAdvice.isChange(next), !commands.contains(next)
+        else { return commands }
+        transcript += [next, try await scene.stage.paste([next], variables: variables).text]
+        return commands + [next]
+    }
+
+    /// The values that the text asks for, and that need no knowledge of the application.
+    private func values(for advice: PrintedAdvice, in scene: BrokenLab) async throws -> [String: String] {
+        var values = ["PASSWORD_FILE": try scene.stage.passwordFile(with: LabPassword.usual)]
+        for name in ["NEW_PASSWORD", "MASTER_PASSWORD"] { values[name] = LabPassword.usual.reveal() }
+        for name in ["MEMORY_LIMIT", "NEW_MAXMEMORY", "NEW_VALUE"] { values[name] = "1gb" }
+        if advice.variables.contains("NEW_NODE") {
+            values["NEW_NODE"] = "\(try await scene.view.lab.startExtra(lines: []).endpoint)"
+        }
+        return values.filter { advice.explains($0.key) }
     }
 
     /// A repair of files ends before the start, which shows whether the servers still have their data.

@@ -50,7 +50,7 @@ struct KeyWitness: Sendable {
     private func send(_ command: String, arguments more: (Int, Int) -> [String]) throws -> [Key: RESPValue] {
         var replies: [Key: RESPValue] = [:]
         for port in lab.livePorts {
-            guard var client = NodeClient.connect(toLabServer: lab.endpoint(port)),
+            guard var client = NodeClient.connect(toLabServer: lab.endpoint(port), isLocked: lab.requiresPassword),
                 let view = try client.send([["CLUSTER", "NODES"]]).first?.string,
                 let own = ClusterNodes.parse(view).myself, own.isMaster, !own.slots.isEmpty
             else { continue }

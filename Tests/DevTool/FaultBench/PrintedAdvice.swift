@@ -31,11 +31,14 @@ struct PrintedAdvice {
 
     func explains(_ variable: String) -> Bool { text.contains(variable) }
 
-    /// False if the commands only help a person to find the cause.
-    var changesSomething: Bool { commands.contains(where: Self.isChange) }
+    /// The commands with a value in place of each bare placeholder.
+    func commands(with values: [String: String]) -> [String] {
+        commands.map { $0.split(separator: " ").map { values[String($0)] ?? String($0) }.joined(separator: " ") }
+    }
 
-    private static func isChange(_ command: String) -> Bool {
-        let tools = /--apply|--cluster (?!check|call)|--fix|sysctl -w|systemctl (?!status)|prlimit .*=/
+    /// False for a command that only helps a person to find the cause.
+    static func isChange(_ command: String) -> Bool {
+        let tools = /--apply|--resume|--cluster (?!check|call)|--fix|sysctl -w|systemctl (?!status)|prlimit .*=/
         let programs = /\b(kill|pkill|mv|cp|rm|chown|chmod|mkdir|iptables -I|nft .insert|(redis|valkey)-server [^|])/
         if command.contains(tools) || command.contains(programs) { return true }
         guard let sent = command.firstMatch(of: /-cli [^|]*? ([A-Z]{3,}\b[^|]*)/) else { return false }

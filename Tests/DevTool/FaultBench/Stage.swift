@@ -148,7 +148,9 @@ struct Stage: Sendable {
     func paste(_ lines: [String], variables: [String: String]) async throws -> ProcessRun {
         let profile = """
             PATH=\(Self.path)
-            rcdoctor() { case " $* " in *" --apply "*) set -- "$@" --yes ;; esac; "$RCDOCTOR" "$@"; }
+            rcdoctor() { case " $* " in *" --apply "* | *" --resume "*) set -- "$@" --yes ;; esac; "$RCDOCTOR" "$@"; }
+            # All hosts of a lab are addresses of this one.
+            ssh() { shift; sh -c "$*"; }
 
             """
         try directory.write(profile, to: ".profile")
@@ -164,8 +166,11 @@ struct Stage: Sendable {
 
     /// The command with which a report for the terminal ends.
     func nextCommand(_ view: View) async throws -> String? {
-        let report = try await doctor(["scan"] + arguments(view)).output
-        return report.firstMatch(of: /Next step:.*\n(?:  \S.*\n)* {4}(rcdoctor .*)/).map { String($0.1) }
+        Self.nextCommand(in: try await doctor(["scan"] + arguments(view)).output)
+    }
+
+    static func nextCommand(in output: String) -> String? {
+        output.matches(of: /Next step:.*\n(?:  \S.*\n)* {4}(rcdoctor .*)/).last.map { String($0.1) }
     }
 
     func scan(_ view: View) async throws -> ScanResult {
@@ -204,9 +209,8 @@ struct Stage: Sendable {
         return try await doctor(["fix"] + targets + argv, password: password, within: .seconds(240))
     }
 
-    /// A file with the lab's other password.
-    func passwordFile() throws -> String {
-        try directory.write(LabPassword.other.reveal() + "\n", to: "other-password")
+    func passwordFile(with password: Secret = LabPassword.other) throws -> String {
+        try directory.write(password.reveal() + "\n", to: "other-password")
         return directory.file("other-password")
     }
 

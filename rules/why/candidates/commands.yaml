@@ -4,7 +4,7 @@ keys-in-several-slots:
   title: A command, transaction or script uses keys in different slots
   confirmed_by: [clients/crossslot-errors, clients/counted-since-start name=CROSSSLOT]
   check:
-    - text: Set KEY_NAME to each key in turn, and compare the slots.
+    - text: Replace KEY_NAME with each key in turn, and compare the slots.
       run: CLUSTER KEYSLOT {KEY_NAME}
   fix:
     - text: Give related keys the same hash tag, as in {{user:7}}:cart and {{user:7}}:name, or send one command for each
@@ -69,8 +69,8 @@ script-not-loaded:
   title: The script or function is not loaded on the node
   confirmed_by: [clients/script-not-loaded, clients/functions-drift, clients/counted-since-start name=NOSCRIPT]
   check:
-    - text: Set SCRIPT_SHA to the script's SHA1 digest, and check whether the node has the script. Each node has its own
-        script cache, which is lost in a restart or failover.
+    - text: Replace SCRIPT_SHA with the script's SHA1 digest, and check whether the node has the script. Each node has
+        its own script cache, which is lost in a restart or failover.
       run: SCRIPT EXISTS {SCRIPT_SHA}
   fix:
     - text: >-
@@ -81,7 +81,7 @@ wrong-type:
   title: The key has a different type than the command expects
   confirmed_by: [clients/counted-since-start name=WRONGTYPE]
   check:
-    - text: Set KEY_NAME to the key, and check its type.
+    - text: Replace KEY_NAME with the key, and check its type.
       run: TYPE {KEY_NAME}
   fix:
     - text: Find out what else uses this key name, and use a separate key prefix for each purpose.
@@ -101,8 +101,8 @@ command-refused:
 group-missing:
   title: The stream or its consumer group does not exist
   check:
-    - text: Set KEY_NAME to the stream, and list its groups. A group is deleted with its stream, so the application
-        should create it at each start with XGROUP CREATE and MKSTREAM.
+    - text: Replace KEY_NAME with the stream, and list its groups. A group is deleted with its stream, so the
+        application should create it at each start with XGROUP CREATE and MKSTREAM.
       run: XINFO GROUPS {KEY_NAME}
 
 events-are-local:

@@ -158,8 +158,8 @@ two-clusters:
     - text: Check that all seeds list the same nodes.
       run: CLUSTER NODES
   remaining_check:
-    - text: Set OTHER_SEED to another seed node of the application, and scan both seeds together. Repeat this for each
-        seed.
+    - text: Replace OTHER_SEED with another seed node of the application, and scan both seeds together. Repeat this for
+        each seed.
       rcdoctor: scan {seed} {OTHER_SEED}
   fix:
     - text: Configure the application with seed nodes from one cluster only.

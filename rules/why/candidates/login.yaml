@@ -6,7 +6,7 @@ wrong-password:
   confirmed_by: [auth/logins-refused why=wrong_password|wrong_login]
   suggested_by: [network/client-route-fails what=wrong_password, clients/counted-since-start name=WRONGPASS]
   check:
-    - text: "Set APP_USER to the application's user name, and try to authenticate with its password. In a URI,
+    - text: "Replace APP_USER with the application's user name, and try to authenticate with its password. In a URI,
         characters such as @, : and # must be percent-encoded."
       cli: --user {APP_USER} --askpass PING
   fix:

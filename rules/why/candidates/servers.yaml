@@ -333,7 +333,7 @@ expired:
   visible: since_start
   suggested_by: [network/clock-skew, clients/counted-since-start name=expired_keys|rdb_last_load_keys_expired]
   check:
-    - text: Set KEY_NAME to an affected key. Check which TTL the application sets, and in which unit.
+    - text: Replace KEY_NAME with an affected key. Check which TTL the application sets, and in which unit.
       run: TTL {KEY_NAME}
 
 keys-elsewhere:

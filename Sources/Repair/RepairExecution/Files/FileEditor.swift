@@ -14,6 +14,11 @@ enum FileEditor {
                 )
             }
             return data
+        case .commentOut(let line):
+            guard let data = commentingOut(line: line, in: old) else {
+                throw JournalError("\(step.file):\(line) is no longer plain text. The file was not changed.")
+            }
+            return data
         case .set(let name, let value):
             return Data(ConfigFile(bytes: old).setting(name, to: value).bytes)
         case .copySecret(let name, let from, let place):
@@ -59,6 +64,17 @@ enum FileEditor {
                 .filter { !["sanitize-payload", "alldbs", "&*"].contains($0) }
             return tokens == ["user", "default", "on", "nopass", "~*", "+@all"] ? Data("# ".utf8) + line : line
         }
+        return Data(lines.joined(separator: [UInt8(ascii: "\n")]))
+    }
+
+    private static func commentingOut(line: Int, in old: Data) -> Data? {
+        var lines = old.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+        guard lines.indices.contains(line - 1) else { return nil }
+        // An interrupted repair may have changed the line already.
+        if lines[line - 1].first == UInt8(ascii: "#") { return old }
+        let file = ConfigFile(bytes: old)
+        guard file.directives.contains(where: { $0.line == line && file.isProse($0) }) else { return nil }
+        lines[line - 1] = Data("# ".utf8) + lines[line - 1]
         return Data(lines.joined(separator: [UInt8(ascii: "\n")]))
     }
 

@@ -4,6 +4,7 @@ import Diagnosis
 import Examination
 import Facts
 import HostAccess
+import Hosts
 import Localization
 import RESP
 import RuleFormat
@@ -16,6 +17,9 @@ struct AdviceGate {
     var gate: Gate
     let facts: AdviceFacts
     private lazy var setCommand = SetCommandAdvice(facts: facts)
+    private lazy var stops = StopAdvice(facts: facts)
+    /// Whether a step of the current advice was commented out as unsafe, so that later changes must not run either.
+    private var followsDanger = false
     private lazy var files = ConfigEdits(facts.examination.store, language: facts.language)
 
     init(_ facts: AdviceFacts, gate: Gate? = nil) {
@@ -29,9 +33,8 @@ struct AdviceGate {
         guard !advice.isEmpty else { return [] }
         // A finding does not block its own remedy.
         gate.state.blockers = facts.examination.diagnosis.blockers.filter { $0.rule.id != finding?.rule.id }
-        let steps = advice.reduce(into: warnings(finding).map { Instruction($0) }) { steps, instruction in
-            steps.append(render(instruction, for: finding, followsDanger: steps.contains { $0.risk == .destructive }))
-        }
+        followsDanger = false
+        let steps = warnings(finding).map { Instruction($0) } + advice.map { render($0, for: finding) }
         guard finding?.rule.isInference == true, steps.contains(where: { $0.risk == .destructive }) else {
             return steps
         }
@@ -41,10 +44,27 @@ struct AdviceGate {
         return steps.filter { $0.risk != .destructive } + [Instruction(omission)]
     }
 
-    private mutating func render(_ instruction: Instruction, for finding: Finding?, followsDanger: Bool) -> Instruction
-    {
+    private mutating func render(_ instruction: Instruction, for finding: Finding?) -> Instruction {
+        if let path = instruction.actions.lazy.compactMap(\.systemPath).first {
+            followsDanger = true
+            return Instruction(
+                facts.language.localized(
+                    """
+                    The server's user must not own \(path), which belongs to the system or to other programs. The \
+                    server needs a directory of its own, which you set in its config file (dir, logfile). It starts \
+                    empty there without its data files, so back up its dataset first.
+                    """
+                )
+            )
+        }
         var instruction = instruction
+        instruction.actions = resolvingHostNames(in: instruction.actions)
         if facts.examination.kind == .files { instruction.actions = instruction.actions.flatMap(\.asSentinelConfig) }
+        instruction.actions.removeAll { action in
+            action.operation == .stop && facts.examination.kind == .live && !action.nodes.isEmpty
+                && action.nodes.allSatisfy { facts.examination.hosts.stoppedServer(named: $0) != nil }
+        }
+        if instruction.actions.contains(where: \.mayAffectOtherPrograms) { instruction.isOptional = true }
         var result = instruction
         let verdicts = verdicts(onSequence: instruction.actions)
         // No backup is saved before a manual command, so even a presumably safe sync counts as a risk.
@@ -71,21 +91,29 @@ struct AdviceGate {
         if let warning = verdicts.compactMap(\.self).flatMap(\.warnings).first, result.risk != .destructive {
             result.notes = [facts.language.localized("Risk: \(warning).")]
         }
+        let stop = instruction.actions.first { $0.stopsServer && !$0.nodes.contains { facts[$0, "service"] != nil } }
+        let stopObjection = result.risk == .destructive ? nil : stop.flatMap { stops.objection(to: $0, for: finding) }
+        if let stopObjection { result.notes = [stopObjection] }
+        followsDanger = followsDanger || result.risk == .destructive || stopObjection != nil
         var renderer = CommandRenderer(facts: facts)
         var refused = RefusedActions(facts: facts)
-        let actions = refused.remove(from: restoringSentinelOptions(instruction.actions, notes: &result.notes))
+        let sequence = restoringSentinelOptions(instruction.actions, notes: &result.notes)
+        let actions = refused.remove(from: sequence)
         if let settings = setCommand.operands(replacing: actions, of: finding) {
             renderer.writeSetCommands(for: settings)
         } else {
             // The command that persists a change may be refused too.
             renderer.write(refused.remove(from: persisting(actions, notes: &result.notes)))
         }
-        let isWithheld =
-            result.risk == .destructive || renderer.isIncomplete || refused.breaksSequence || instruction.isOptional
-        if instruction.isOptional, result.risk != .destructive, !renderer.commands.isEmpty {
+        let isUnsafe = result.risk == .destructive || stopObjection != nil
+        let isWithheld = isUnsafe || renderer.isIncomplete || refused.breaksSequence || instruction.isOptional
+        let changes = renderer.commands.filter { !renderer.checks.contains($0) }
+        if instruction.isOptional, !isUnsafe, !changes.isEmpty {
             result.notes.append(facts.language.localized("Uncomment the command only if this applies to you."))
         }
-        result.commands += renderer.commands.map { isWithheld && !$0.hasPrefix("#") ? "# " + $0 : $0 }
+        result.commands += renderer.commands.map {
+            isWithheld && !$0.hasPrefix("#") && !renderer.checks.contains($0) ? "# " + $0 : $0
+        }
         result.commands += refused.comments
         result.notes = (result.notes + renderer.notes + refused.notes).withoutDuplicates
         result.actions = []
@@ -101,6 +129,16 @@ struct AdviceGate {
             guard action == .promote || action.changedEntries == [.setting("min-replicas-to-write")] else { continue }
             for node in step.nodes { gate.apply(action, on: node) }
         }
+    }
+
+    /// Since 6.2, a Sentinel rejects the host name of a master, and exits if its file has one, unless it may resolve it.
+    private func resolvingHostNames(in actions: [Instruction.Action]) -> [Instruction.Action] {
+        guard let monitor = actions.first(where: { $0.command.starts(with: ["SENTINEL", "MONITOR"]) }),
+            let host = monitor.command.dropFirst(3).first, ShellLine.variables(in: host).isEmpty,
+            !Endpoint(host: host, port: 0).hostIsAddress
+        else { return actions }
+        let command = ["SENTINEL", "CONFIG", "SET", "resolve-hostnames", "yes"]
+        return [Instruction.Action(.run, arguments: command, on: monitor.nodes)] + actions
     }
 
     /// Follows SENTINEL MONITOR with the options that the preceding SENTINEL REMOVE has discarded.
@@ -279,6 +317,8 @@ struct AdviceGate {
             return ["patch", "delete", "rollout"].contains(action.arguments.first)
                 ? running.map(evaluateRestart) : [nil]
         case (.cli, _): return [gate.evaluateClusterTool(Array(action.arguments.dropFirst()))]
+        case (.setAside, _) where action.removesObstacle: return []
+        case (.setAside, _): return named.isEmpty ? [nil] : named.map(gate.evaluateSettingAside)
         case (.shell, _): return [nil]
         default: return []
         }
@@ -376,7 +416,7 @@ extension Instruction.Action {
         case .server: [.status, .log, .previousLog].contains(operation)
         case .shell: isReadOnly
         case .config, .grepLog, .rcdoctor: true
-        case .set, .firewall: false
+        case .set, .firewall, .owner, .setAside: false
         }
     }
 }

@@ -6,6 +6,7 @@ import Foundation
 import HostAccess
 import RuleFormat
 import Rules
+import Samples
 
 /// Selects the steps of advice that apply to a row, and fills in their values.
 struct AdviceResolver {
@@ -33,6 +34,10 @@ struct AdviceResolver {
         if needsCluster && step.kind != .config && !facts.isCluster || step.kind == .kubectl && platform == .docker {
             return false
         }
+        let isRepeatedScan = step.kind == .rcdoctor && step.arguments.first == "scan" && step.arguments.last == "--ssh"
+        if isRepeatedScan, facts.examination.kind == .live, facts.examination.sample.commandLine.hasRemoteShell {
+            return false
+        }
         var environment = (facts.isCluster ? ["cluster"] : []) + (platform.map { ["container", $0.rawValue] } ?? [])
         if facts.examination.kind == .files { environment.append("files") }
         return step.conditions.allSatisfy { condition in
@@ -46,7 +51,7 @@ struct AdviceResolver {
     }
 
     private func opensTemporaryFile(_ step: AdviceStep) -> Bool {
-        guard facts.isOffline || facts.examination.hasTemporaryInputs, step.kind == .shell || step.kind == .rcdoctor
+        guard facts.isOffline || facts.examination.hasTemporaryInputs, [.shell, .rcdoctor, .owner, .setAside].contains(step.kind)
         else { return false }
         let columns = step.arguments.flatMap { (try? Template($0).columns) ?? [] }
         return columns.compactMap(value).contains(where: facts.isTemporary)
@@ -117,7 +122,10 @@ struct AdviceResolver {
         {
             return nil
         }
-        return isNode ? Self.anyNode.text : ShellLine.variable(name.uppercased().replacing(".", with: "_"))
+        if isNode { return Self.anyNode.text }
+        // A login shell has already set names such as USER and PATH.
+        let variable = name.uppercased().replacing(".", with: "_")
+        return ShellLine.variable(variable.contains("_") ? variable : variable + "_VALUE")
     }
 
     /// Replaces the names in a value or a list that are not addresses with `HOST:PORT`.

@@ -10,6 +10,8 @@ import Samples
 /// Writes the actions of one instruction as shell commands for the operator's platform, server and connection.
 struct CommandRenderer {
     private(set) var commands: [String] = []
+    /// The commands that only check whether a server can be stopped, and so are never commented out.
+    private(set) var checks: Set<String> = []
     private(set) var notes: [String] = []
     /// Whether a change has no command on this platform, so that the other commands must not run alone.
     private(set) var isIncomplete = false
@@ -119,10 +121,16 @@ struct CommandRenderer {
             if !commands.contains("# " + value) { commands.append("# " + value) }
             // A Sentinel refuses to start with two monitor lines for one name.
             let replacement = language.localized(
-                "Replace the Sentinel's monitor line with this one, without the leading #."
+                """
+                While the Sentinel is stopped, replace its monitor line with this one, without the leading #. Also \
+                delete its known-replica lines for this master.
+                """
             )
             notes.append(value.hasPrefix("sentinel monitor ") ? replacement : configNote(for: node))
-        case .server: if let operation = action.operation { write(operation, on: node) }
+        case .server:
+            guard let operation = action.operation else { return }
+            if action.stopsServer { writeChecked(operation, on: node) } else { write(operation, on: node) }
+        case .owner, .setAside: writeShell(action.fileCommand, on: node, in: .server)
         case .grepLog: writeLog(of: node, through: ["grep", "-E", "-e", value])
         case .firewall: writeFirewallRule(port: value, on: node)
         case .rcdoctor:
@@ -235,6 +243,21 @@ struct CommandRenderer {
 
     // MARK: - Processes and logs
 
+    /// Stops or restarts a server only after `ok-to-stop` has agreed.
+    private mutating func writeChecked(_ operation: AdviceStep.Operation, on node: NodeName?) {
+        let check = StopAdvice.checks(before: operation, on: node, facts: facts).joined(separator: " && ")
+        let count = commands.count
+        // Without a running server or a unit, nothing shows how the server is stopped.
+        let isKnown = facts.examination.kind == .live || facts[node, "unit"] != nil || facts.anyContainer != nil
+        if isKnown { write(operation, on: node) }
+        if commands.count > count {
+            commands[count] = check + " && " + commands[count]
+        } else if !commands.contains(check) {
+            commands.append(check)
+            if !check.contains("--apply") { checks.insert(check) }
+        }
+    }
+
     private mutating func write(_ operation: AdviceStep.Operation, on node: NodeName?) {
         if let any = facts.anyContainer { return write(operation, in: facts.container(of: node), like: any) }
         let hasUnit = facts[node, "unit"] != nil
@@ -267,17 +290,17 @@ struct CommandRenderer {
         }
         if !hasUnit, let node, facts.isOffline, facts.shellHost(of: node) == nil, !node.isShellVariable {
             // Nothing shows where the server runs, or what starts it.
-            isIncomplete = isIncomplete || operation == .stop
             return
         }
         if !hasUnit {
             notes.append(
-                language.localized(
-                    "The systemd unit of \(node ?? AdviceResolver.anyNode) is not known. Without systemd, use your usual command."
-                )
+                language.localized("The server's systemd unit is not known. Without systemd, use your usual command.")
             )
         }
-        writeOnHost(["systemctl", operation.rawValue, unit(of: node) ?? variable("UNIT_NAME")], of: node)
+        // One variable for several servers of a host would restart a server that has not been checked.
+        let sharesHost = facts.nodes.contains { $0 != node && $0.endpoint?.host == node?.endpoint?.host }
+        let name = node?.endpoint.flatMap { sharesHost ? "UNIT_OF_\($0.port)" : nil } ?? "UNIT_NAME"
+        writeOnHost(["systemctl", operation.rawValue, unit(of: node) ?? variable(name)], of: node)
     }
 
     /// The real unit, or the one of Debian's package if the server has the default port.

@@ -294,7 +294,7 @@ struct EffectPredictor {
         switch edit {
         case .startAsMaster: break
         case .set(let name, _) where SettingPurpose(of: name) == .local: break
-        case .rename, .set, .copySecret, .rebuild: reconnect(node)
+        case .rename, .commentOut, .set, .copySecret, .rebuild: reconnect(node)
         case .startAsReplica(let address):
             effects.disruptsClients = true
             effects.savesReplicaRole = true

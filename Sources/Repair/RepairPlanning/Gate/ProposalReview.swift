@@ -28,7 +28,8 @@ struct ProposalReview {
         var result = proposal
         result.options = []
         var options = proposal.options
-        if let option = option(replacing: proposal.steps, for: finding) {
+        if var option = option(replacing: proposal.steps, for: finding) {
+            option.dependsOnIntent = true
             options.insert(option, at: 0)
             result.steps = []
         }
@@ -52,6 +53,7 @@ struct ProposalReview {
             }
             option.isDefault = index == 0 && (option.value == nil || verdict.relaxations.isEmpty)
             option.isDestructive = verdict.risk == .destructive
+            if finding.rule.fixKind == .choice || !verdict.relaxations.isEmpty { option.dependsOnIntent = true }
             result.options.append(option)
         }
         return result

@@ -18,6 +18,7 @@ package struct StopCheck {
     package private(set) var next: NextStep?
 
     private let state: ServiceState
+    private var hasRefusedLink = false
     private var examination: Examination { state.examination }
     private var language: Language { state.language }
 
@@ -36,31 +37,7 @@ package struct StopCheck {
         saved: [NodeName: Set<SavedPart>] = [:],
         in examination: Examination
     ) throws {
-        self.selection = selection
-        state = try ServiceState(examination)
-        reasons = state.obstacles
-        var hasRefusedLink = false
-        if reasons.isEmpty {
-            for node in selection.nodes where !state.masters.contains(node) { checkData(of: node) }
-            let redundancy = RedundancyCheck(stopping: stoppedNodes, in: state)
-            reasons += redundancy.reasons
-            notes += redundancy.notes
-            checkLeasedMasters()
-            if willRestart {
-                let restart = try RestartCheck(
-                    selection.nodes,
-                    saved: saved,
-                    in: examination,
-                    authentication: state.authentication
-                )
-                reasons += restart.reasons
-                notes += restart.notes
-                hasRefusedLink = restart.hasRefusedLink
-                if restart.hasUnverifiedFile { next = checkWithFiles }
-            }
-            checkNodesConfFiles()
-            checkMasters()
-        }
+        try self.init(selection, willRestart: willRestart, saved: saved, in: ServiceState(examination))
         noteOtherAbsentNodes()
         noteOverriddenFindings()
         notes += examination.leaseNotes(besides: selection.nodes, in: language)
@@ -71,6 +48,48 @@ package struct StopCheck {
         if next == nil, hasRefusedLink {
             let text = language.localized("Repair the credentials, then run ok-to-stop again:")
             next = NextStep(text, command: examination.command(adding: []))
+        }
+    }
+
+    /// Collects the reasons without planning a repair, whose advice may need this check.
+    private init(
+        _ selection: NodeSelection,
+        willRestart: Bool,
+        saved: [NodeName: Set<SavedPart>],
+        in state: ServiceState
+    ) throws {
+        self.selection = selection
+        self.state = state
+        reasons = state.obstacles
+        guard reasons.isEmpty else { return }
+        for node in selection.nodes where !state.masters.contains(node) { checkData(of: node) }
+        let redundancy = RedundancyCheck(stopping: stoppedNodes, in: state)
+        reasons += redundancy.reasons
+        notes += redundancy.notes
+        checkLeasedMasters()
+        if willRestart {
+            let restart = try RestartCheck(
+                selection.nodes,
+                saved: saved,
+                in: examination,
+                authentication: state.authentication
+            )
+            reasons += restart.reasons
+            notes += restart.notes
+            hasRefusedLink = restart.hasRefusedLink
+            if restart.hasUnverifiedFile { next = checkWithFiles }
+        }
+        checkNodesConfFiles()
+        checkMasters()
+    }
+
+    /// Why one node can't be stopped, even after a drain.
+    static func reasonsAfterDrain(of node: NodeName, willRestart: Bool, in state: ServiceState) throws -> [any Refusal] {
+        try StopCheck(NodeSelection(nodes: [node]), willRestart: willRestart, saved: [:], in: state).reasons.filter {
+            switch $0 as? StopObstacle {
+            case .master, .noMajority: false
+            default: true
+            }
         }
     }
 

@@ -101,7 +101,16 @@ struct NextStepChooser {
     /// The repairs of warnings, the advice for past errors, and whatever else a full recovery lacks.
     private var remainingWork: NextStep? {
         if let repair = apply(safePlan) ?? apply(plan.risk == .destructive ? plan : .empty) { return repair }
-        return errors.lazy.compactMap(remedy).first ?? examination.unmetGoal.map { NextStep($0) }
+        return errors.lazy.compactMap(remedy).first ?? fittingRepair ?? examination.unmetGoal.map { NextStep($0) }
+    }
+
+    /// The optional repair of a warning, if it is the only one that fits and gives up nothing.
+    private var fittingRepair: NextStep? {
+        let warnings = examination.diagnosis.problems.filter { $0.severity == .warning }.flatMap(\.findings)
+        let fitting = warnings.filter { finding in
+            choices[finding.id]?.allSatisfy { !$0.dependsOnIntent && $0.arguments.isEmpty } == true
+        }
+        return choice(among: fitting, upTo: .disruptive)
     }
 
     // MARK: - Problems and their causes

@@ -5,6 +5,8 @@ package struct FileStep: Sendable, Hashable, Codable {
     package enum Edit: Sendable, Hashable, Codable {
         /// Renames the directive on this line.
         case rename(line: Int, from: String, to: String)
+        /// Turns a line of prose into a comment.
+        case commentOut(line: Int)
         /// Sets a value.
         case set(name: String, value: String)
         /// A password is copied from another setting, perhaps of another file: `masterauth` from `requirepass`.
@@ -38,7 +40,7 @@ package struct FileStep: Sendable, Hashable, Codable {
     package var source: String? {
         switch edit {
         case .copySecret(_, _, let path), .rebuild(let path, _): path
-        case .rename, .set, .startAsReplica, .startAsMaster: nil
+        case .rename, .commentOut, .set, .startAsReplica, .startAsMaster: nil
         }
     }
 
@@ -46,6 +48,7 @@ package struct FileStep: Sendable, Hashable, Codable {
     package var summary: String {
         switch edit {
         case .rename(let line, let from, let to): "line \(line): change \(from) to \(to)"
+        case .commentOut(let line): "line \(line): comment out"
         case .set(let name, let value): "\(name) \(value)"
         case .copySecret(let name, let from, _): "\(name) <\(from)>"
         case .rebuild(let peer, _): "rebuild from \(peer)"

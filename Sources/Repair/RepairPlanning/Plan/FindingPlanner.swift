@@ -158,7 +158,11 @@ struct FindingPlanner {
         let options = selectableOptions(of: proposal, for: finding)
         guard !options.isEmpty else { return [] }
         let language = finding.rule.language
-        var instructions = [Instruction(language.localized("This repair is optional."))]
+        let lead =
+            finding.severity >= .error
+            ? language.localized("This repair runs only if you select it.")
+            : language.localized("This repair is optional.")
+        var instructions = [Instruction(lead)]
         for option in options {
             let selected = RepairPlan(selection: Selection(rule: finding.rule.id, value: option.value))
             let permission = option.isDestructive ? ["--allow destructive"] : []

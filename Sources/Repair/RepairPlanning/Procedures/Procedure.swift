@@ -104,6 +104,8 @@ struct RepairOption {
     var isDefault = false
     /// Whether the option turns persistence off, and so needs `--allow destructive`.
     var isDestructive = false
+    /// Whether the option may undo a deliberate choice, so that it is never the next step for a warning.
+    var dependsOnIntent = false
 }
 
 /// The procedures by the names that rule files use.

@@ -131,6 +131,19 @@ struct SettingChange {
         return total > 0 && mayRaise && number > total ? .exceedsRAM(node, setting: name, bytes: total) : nil
     }
 
+    /// Whether a higher maxmemory lets the servers of a host together use more than its RAM, so that it limits nothing.
+    func overcommitsHost(in state: ClusterState) -> Bool {
+        let total = figure("total_system_memory")
+        guard setting == .maxmemory, total > 0, let oldNumber, oldNumber > 0, number > oldNumber else { return false }
+        let limits = state.nodes.compactMap { otherNode, other -> Int? in
+            let isNeighbour =
+                otherNode != node && other.info.integer("total_system_memory") == total
+                && state.facts.areOnSameHost(otherNode, node)
+            return isNeighbour ? other.value(of: name).flatMap { Int($0) } : nil
+        }
+        return limits.reduce(number) { $0.plus($1) } > total
+    }
+
     private func policyObstacle(on server: ServerState) -> SettingObstacle? {
         let hasLRM = server.version.map { $0.flavour == .redis && $0.number >= 80_600 } ?? false
         if new.hasSuffix("-lrm"), !hasLRM { return .unsupportedPolicy(node, policy: new) }

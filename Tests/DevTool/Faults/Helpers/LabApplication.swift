@@ -49,9 +49,12 @@ struct LabApplication: Codable, Sendable {
 
 extension NodeClient {
     /// Connects with whichever password of the lab the server accepts; nil if the server does not respond to PING.
-    static func connect(toLabServer server: Endpoint) -> NodeClient? {
+    ///
+    /// - Parameter isLocked: whether to try the password first, so that the server counts no rejected request.
+    static func connect(toLabServer server: Endpoint, isLocked: Bool = false) -> NodeClient? {
         let address = UInt32(bigEndian: inet_addr(server.host))
-        for password in [nil, LabPassword.usual.reveal(), LabPassword.other.reveal()] {
+        let usual = LabPassword.usual.reveal()
+        for password in (isLocked ? [usual, nil] : [nil, usual]) + [LabPassword.other.reveal()] {
             guard var client = try? NodeClient(port: server.port, password: password, address: address) else {
                 return nil
             }

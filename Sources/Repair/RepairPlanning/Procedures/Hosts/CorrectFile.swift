@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Examination
 import Facts
@@ -28,9 +29,11 @@ struct CorrectFile: Procedure {
 
     func edits(_ finding: Finding) -> [FileStep] {
         let row = finding.row
-        guard let line = row["line"]?.integer, let name = row["text"]?.text, let nearest = row["nearest"]?.text else {
-            return []
+        guard let line = row["line"]?.integer, let name = row["text"]?.text else { return [] }
+        if name == ConfigFile.proseCode {
+            return finding.edit(.commentOut(line: Int(line)), title: "turn a line of plain text into a comment")
         }
+        guard let nearest = row["nearest"]?.text else { return [] }
         return finding.edit(
             .rename(line: Int(line), from: name, to: nearest),
             title: "correct a probable typo in the directive"

@@ -17,7 +17,7 @@ struct ClusterLayout {
     init(_ endpoints: [Endpoint], masterCount: Int? = nil) {
         let order = Self.interleaved(endpoints)
         nodes = order
-        let masterCount = masterCount ?? max(min(3, order.count), order.count / 2)
+        let masterCount = masterCount ?? Self.masterCount(for: order)
         let masters = Array(order.prefix(masterCount))
         let share = Double(HashSlot.count) / Double(max(1, masterCount))
         shards = masters.enumerated().map { index, master in
@@ -26,6 +26,15 @@ struct ClusterLayout {
             return Shard(master: master, slots: first...last)
         }
         replicas = Self.assign(Array(order.dropFirst(masterCount)), to: masters)
+    }
+
+    /// Half of the nodes, or fewer if one host would then have half of the masters, whose loss prevents any failover.
+    private static func masterCount(for order: [Endpoint]) -> Int {
+        let least = min(3, order.count)
+        let usual = max(least, order.count / 2)
+        return (least...usual).last { count in
+            Dictionary(grouping: order.prefix(count), by: \.host).values.allSatisfy { $0.count * 2 < count }
+        } ?? usual
     }
 
     /// Orders endpoints round-robin by host, and by port within each host.

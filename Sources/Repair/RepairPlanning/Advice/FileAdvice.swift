@@ -1,0 +1,63 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Localization
+import RuleFormat
+
+/// The checks and the commands of advice that changes a server's files.
+extension Instruction.Action {
+    /// The paths whose owner or name the action changes.
+    var changedPaths: [String] {
+        kind == .owner ? Array(arguments.dropFirst()) : kind == .setAside ? arguments : []
+    }
+
+    /// The first path that the action must never be applied to.
+    var systemPath: String? {
+        let known = changedPaths.filter { ShellLine.variables(in: $0).isEmpty }
+        // A data file can be renamed wherever it is.
+        return kind == .owner ? known.first(where: SystemPath.contains) : nil
+    }
+
+    /// Whether a new owner is only right if the operator knows that no other program uses the paths.
+    var mayAffectOtherPrograms: Bool { kind == .owner && !changedPaths.allSatisfy(Self.isServersOwn) }
+
+    /// Whether the action only renames a directory that has the name of a file, and so holds none of the server's data.
+    var removesObstacle: Bool {
+        kind == .setAside && changedPaths.allSatisfy { $0.hasSuffix(".rdb/") || $0.hasSuffix(".conf/") }
+    }
+
+    var fileCommand: String {
+        let paths = ShellLine.joining(changedPaths)
+        guard kind == .owner else {
+            return changedPaths.map { path in
+                ShellLine.joining(["mv", "-n", path, (path.hasSuffix("/") ? path.dropLast() : path[...]) + ".damaged"])
+            }.joined(separator: " && ")
+        }
+        let depth = mayAffectOtherPrograms ? "" : "-R "
+        return "chown \(depth)\(ShellLine.joining(arguments)) && chmod \(depth)u+rwX \(paths)"
+    }
+
+    private static func isServersOwn(_ path: String) -> Bool {
+        ShellLine.variables(in: path).isEmpty && SystemPath.isNamedAfterServer(path)
+    }
+}
+
+extension Gate {
+    /// Evaluates advice to set a data file aside, after which the server starts without its dataset.
+    ///
+    /// - Returns: nil if the server is not known.
+    func evaluateSettingAside(on node: NodeName) -> Verdict? {
+        guard state.copies.contains(node) else { return nil }
+        var verdict = Verdict()
+        let hasSource = state.copies.shard(of: node).contains { $0.node != node && $0.process?.isMaster == true }
+        if state.copies[node].place == .memory {
+            verdict.markDestructive(because: language.localized("\(node) is running, and may still use the file."))
+        } else if !hasSource {
+            verdict.markDestructive(
+                because: language.localized("\(node) would start empty, and has no running master to sync from.")
+            )
+        }
+        return verdict
+    }
+}

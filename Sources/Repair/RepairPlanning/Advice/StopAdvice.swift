@@ -1,0 +1,66 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Localization
+import Platform
+import RuleFormat
+import Samples
+
+/// Applies the checks of `ok-to-stop` to advice that stops or restarts a server.
+///
+/// The printed command repeats these checks, because the operator runs it later, and usually after other changes.
+struct StopAdvice {
+    /// A rule may have a finding for each of a thousand nodes. For the others, only the printed command checks.
+    private static let maximumChecks = 20
+    private static let wait = ["--wait", "1m"]
+
+    private let facts: AdviceFacts
+    private lazy var state = withWarningOnFailure("a restart in the advice could not be checked") {
+        try ServiceState(facts.examination)
+    }
+    private var checkCount = 0
+
+    init(facts: AdviceFacts) { self.facts = facts }
+
+    /// Why the action must not be pasted as it is; nil if each of its nodes can be stopped, after a drain if needed.
+    mutating func objection(to action: Instruction.Action, for finding: Finding?) -> String? {
+        let language = facts.language
+        let unchecked = language.localized("rcdoctor has not checked that the server can be stopped safely.")
+        guard facts.examination.kind == .live, !action.nodes.isEmpty, checkCount < Self.maximumChecks, let state else {
+            return unchecked
+        }
+        for node in action.nodes {
+            checkCount += 1
+            let reasons = withWarningOnFailure("a restart in the advice could not be checked") {
+                try StopCheck.reasonsAfterDrain(of: node, willRestart: action.operation == .restart, in: state)
+            }
+            guard let reasons else { return unchecked }
+            // A finding does not block its own remedy.
+            let isOwn = { (reason: any Refusal) in finding != nil && reason as? ServiceObstacle == finding?.obstacle }
+            guard let reason = reasons.first(where: { !isOwn($0) }) else { continue }
+            let lead = language.localized("The server can't be stopped safely now.")
+            return language.sentences([lead, reason.text(in: language)])
+        }
+        return nil
+    }
+
+    /// The commands that must succeed before a node is stopped.
+    static func checks(before operation: AdviceStep.Operation, on node: NodeName?, facts: AdviceFacts) -> [String] {
+        let examination = facts.examination
+        let name = ShellWord.quoted((node ?? AdviceResolver.anyNode).text)
+        let hasOneSeed = examination.kind == .live && examination.targets.count <= 1
+        let arguments = (hasOneSeed ? examination.targets.map(ShellWord.quoted) : [name]) + [name]
+        func command(_ subcommand: String, _ options: [String]) -> String {
+            examination.sample.commandLine.command(subcommand, arguments: arguments + options)
+        }
+        let scope = operation == .stop ? ["--no-restart-check"] : []
+        guard examination.kind == .live else { return [command("ok-to-stop", scope)] }
+        let hasSuccessor = facts.role(of: node) == .master && facts.value(.replica, of: node) != nil
+        return (hasSuccessor ? [command("drain", wait + ["--apply"])] : []) + [command("ok-to-stop", wait + scope)]
+    }
+}
+
+extension Instruction.Action {
+    var stopsServer: Bool { operation == .stop || operation == .restart }
+}
