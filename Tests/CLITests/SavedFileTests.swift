@@ -76,6 +76,20 @@ import Testing
         #expect(run.errors.contains(reason), "\(run.text)")
     }
 
+    @Test("fix comments out pasted explanations, and the next scan ignores its backups")
+    func prose() async throws {
+        let directory = try TemporaryDirectory("prose")
+        defer { directory.remove() }
+        let settings = "port 9001\r\nappendonly yes\r\n"
+        try directory.write(settings + "appendonly：保存数据。\r\n\r\nThat is all you need.", to: "node/redis.conf")
+        let fix = try await directory.run(["fix", directory.file("node"), "--no-host", "--apply", "--yes"])
+        let expected = settings + "# appendonly：保存数据。\r\n\r\n# That is all you need."
+        #expect(directory.read("node/redis.conf") == expected, "\(fix.text)")
+        #expect(try FileManager.default.contentsOfDirectory(atPath: directory.file("node")).count > 1)
+        let scan = try await directory.run(["scan", directory.file("node"), "--no-host"])
+        #expect(scan.exit == 0, "\(scan.text)")
+    }
+
     @Test("a compose file is read in each encoding", arguments: ["utf-8", "utf-8-sig", "utf-16", "utf-16-be"])
     func encodings(name: String) async throws {
         let mark = name == "utf-16-be" ? #"\ufeff"# : ""

@@ -96,6 +96,47 @@ extension AdviceGate {
         #expect(advice.text.contains("SENTINEL SET main auth-pass") == requiresPassword)
     }
 
+    @Test("a Sentinel may resolve names before it gets one", arguments: ["main.example", "10.0.0.1"])
+    func sentinelHostName(host: String) throws {
+        let advice = try render("[{ text: t, run: SENTINEL REMOVE main }, { run: SENTINEL MONITOR main \(host) 1 2 }]")
+        #expect(advice[0].commands[0].hasSuffix("resolve-hostnames yes") == (host == "main.example"))
+    }
+
+    @Test(
+        "a system path never gets a new owner, and the steps after that are commented out",
+        arguments: ["/", "/etc", "/var/lib", "/usr/local/bin", "/root", "/home/ann", "/tmp", "/var/lib/redis/..", "data"]
+    )
+    func systemOwner(path: String) throws {
+        let advice = try render("[{ text: t, owner: redis /var/lib/redis \(path) }, { text: u, run: BGSAVE }]")
+        #expect(advice.flatMap(\.commands) == ["# \(client) BGSAVE"])
+        #expect(advice[0].text.contains("must not own \(path),"))
+    }
+
+    @Test(
+        "only a directory that is named after a server gets a new owner at once",
+        arguments: [
+            ("/var/lib/redis", "chown -R redis /var/lib/redis && chmod -R u+rwX /var/lib/redis"),
+            ("/opt/shop", "# chown redis /opt/shop && chmod u+rwX /opt/shop"),
+        ]
+    )
+    func owner(path: String, command: String) throws {
+        #expect(try render("[{ text: t, owner: redis \(path) }]").flatMap(\.commands) == [command])
+    }
+
+    @Test(
+        "a running server keeps its data file, but not a directory in its place",
+        arguments: [("/d/dump.rdb", "# mv -n /d/dump.rdb"), ("/d/dump.rdb/", "mv -n /d/dump.rdb/")]
+    )
+    func setAside(path: String, start: String) throws {
+        #expect(try render("[{ text: t, set_aside: \(path) }]")[0].commands == ["\(start) /d/dump.rdb.damaged"])
+    }
+
+    @Test("a value that no command can hold is not read from a variable of the login shell")
+    func loginVariable() throws {
+        let advice = try render(#"[{ text: t, run: "ACL SETUSER {user} on" }]"#, cells: ["user": .text("app\n")])
+        #expect(advice.text.contains("${USER_VALUE:?}"))
+    }
+
     @Test("SENTINEL REMOVE is run on all Sentinels before any of them monitors the new address")
     func sentinelRemoval() throws {
         let advice = try render(

@@ -19,7 +19,9 @@ sql: |
   )
   SELECT s.node AS node, MIN(s.what) AS what, MAX(s.ms) AS longest_ms,
     IIF(MIN(s.what) LIKE 'eviction%', 'eviction', 'expiry') AS how,
-    MIN(s.age_seconds) AS last_seconds, MIN(s.age_seconds) > 600 AS is_over
+    MIN(s.age_seconds) AS last_seconds, MIN(s.age_seconds) > 600 AS is_over,
+    (SELECT MAX(c.value = 'yes') FROM config AS c WHERE c.node = s.node AND c.origin = 'live'
+      AND c.name = IIF(s.what LIKE 'eviction%', 'lazyfree-lazy-eviction', 'lazyfree-lazy-expire')) AS is_lazy
   FROM spike AS s
   GROUP BY s.node
 message: "{node:node} has stalled while deleting {how}"
@@ -45,14 +47,18 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice:
-      - text: If large keys expire, free them in the background, unless this is already enabled.
-        if: how = expiry
+      - text: If large keys expire, free them in the background. Then reset these latency events, so that the next scan
+          shows whether the stalls continue.
+        if: [how = expiry, not is_lazy]
         set: lazyfree-lazy-expire yes
+      - run: LATENCY RESET expire-cycle expire-del
       - text: If many keys expire together, add random jitter to their TTLs.
         if: how = expiry
-      - text: If large keys are evicted, free them in the background, unless this is already enabled.
-        if: how = eviction
+      - text: If large keys are evicted, free them in the background. Then reset these latency events, so that the next
+          scan shows whether the stalls continue.
+        if: [how = eviction, not is_lazy]
         set: lazyfree-lazy-eviction yes
+      - run: LATENCY RESET eviction-cycle eviction-del
       - text: Find out what fills the memory.
         if: how = eviction
         rcdoctor: why memory {node}

@@ -284,9 +284,9 @@ expire-or-evict-spikes:
     达到 maxmemory 时，淘汰在执行命令的过程中进行，淘汰一个大键会使所有命令停顿。手动查看：LATENCY LATEST（需设置 latency-monitor-threshold），\
     以及 INFO stats 中的 expire_cycle_cpu_milliseconds 和 expired_stale_perc。"
   fix:
-    - 如果过期的是大键，请启用后台释放（如尚未启用）。
+    - 如果有大键过期，请改为在后台释放。然后重置这些延迟事件，以便下次扫描能看出停顿是否仍在发生。
     - 如果大量键同时过期，请给 TTL 加上随机抖动。
-    - 如果被淘汰的是大键，请启用后台释放（如尚未启用）。
+    - 如果有大键被淘汰，请改为在后台释放。然后重置这些延迟事件，以便下次扫描能看出停顿是否仍在发生。
     - 查明是什么占满了内存。
 fd-limit-too-low:
   title: 打开文件数的上限低于客户端可能的需要

@@ -26,7 +26,7 @@ tests:
         - { node: "h:3", path: /c, writable: 0 }
       host_process: [{ node: "h:1", user: redis }]
       stopped_server: [{ node: "h:2", user: valkey }]
-    expect: [{ node: "h:1", user: redis, paths: /var/lib/redis }, { node: "h:2", user: valkey, paths: null }]
+    expect: [{ node: "h:1", user: redis, paths: /var/lib/redis }, { node: "h:2", user: valkey, paths: / }]
   - name: a running and a stopped server
     given:
       disk: [{ node: a, path: /d, writable: 0 }, { node: b, path: /d, writable: 0 }]

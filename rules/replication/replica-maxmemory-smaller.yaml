@@ -48,4 +48,3 @@ fix:
       - text: If the host has enough memory, give the replica the same limit as its master.
         on: replica
         set: maxmemory {master_limit_bytes}
-        optional: true

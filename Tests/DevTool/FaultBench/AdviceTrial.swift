@@ -60,6 +60,7 @@ struct AdviceTrial: Codable, Sendable {
         var trial = self
         let first = try await scene.stage.scan(scene.view)
         guard isFound(in: first) else { return trial }
+        let destroyed = scene.witness.missing()
         let clients = LabClients(scene.view.lab)
         defer { clients.stop() }
         var scan = first
@@ -94,7 +95,7 @@ struct AdviceTrial: Codable, Sendable {
         await scene.view.lab.killHelpers()
         if fault.isFoundInFiles, !isFound(in: scan) { try await startServers(of: scene) }
         // Keys that the fault made unreadable must return with its removal.
-        let excused = trial.outcome == .removed ? 0 : scene.unreadableBefore
+        let excused = trial.outcome == .removed ? destroyed : scene.unreadableBefore
         let deadline = ContinuousClock.now + .seconds(20)
         repeat {
             try await Task.sleep(for: .milliseconds(500))

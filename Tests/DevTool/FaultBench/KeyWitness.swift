@@ -37,6 +37,11 @@ struct KeyWitness: Sendable {
         return total - replies.count { $0.value.string == Self.value(database: $0.key.database, number: $0.key.number) }
     }
 
+    /// The number of keys that the owners of their slots don't have.
+    func missing() -> Int {
+        (try? send("GET", arguments: { _, _ in [] }))?.count { $0.value.string == nil && $0.value.error == nil } ?? 0
+    }
+
     private var total: Int { numbers.count * databases }
 
     private struct Key: Hashable {

@@ -64,9 +64,10 @@ struct AdviceGate {
             action.operation == .stop && facts.examination.kind == .live && !action.nodes.isEmpty
                 && action.nodes.allSatisfy { facts.examination.hosts.stoppedServer(named: $0) != nil }
         }
-        if instruction.actions.contains(where: \.mayAffectOtherPrograms) { instruction.isOptional = true }
         var result = instruction
         let verdicts = verdicts(onSequence: instruction.actions)
+        let removesLimit = verdicts.contains { $0?.relaxations.contains(.removesLimit) == true }
+        if removesLimit || instruction.actions.contains(where: \.mayAffectOtherPrograms) { instruction.isOptional = true }
         // No backup is saved before a manual command, so even a presumably safe sync counts as a risk.
         let dangers = verdicts.compactMap(\.self).filter { $0.mayLoseData || !$0.endangered.isEmpty }
         if followsDanger, !instruction.actions.allSatisfy(\.changesNothing) {
@@ -353,6 +354,7 @@ struct AdviceGate {
     private static let otherCommands: [String: Risk] = [
         "BGSAVE": .safe, "BGREWRITEAOF": .safe, "MEMORY PURGE": .safe, "SCRIPT LOAD": .safe, "ACL LOAD": .disruptive,
         "CLIENT KILL": .disruptive, "CLIENT UNBLOCK": .disruptive, "SCRIPT FLUSH": .disruptive,
+        "LATENCY RESET": .safe,
         // Only SHUTDOWN ABORT; the other forms are actions.
         "SHUTDOWN": .safe,
     ]

@@ -17,6 +17,22 @@ import Testing
         appendonly
         """
 
+    @Test(
+        "a sentence is prose, unless it may be meant to set a directive",
+        arguments: [
+            ("port：服务器监听的端口。", true), ("port: the port that the server uses", true),
+            ("This line enables cluster mode.", true), ("以上是基本配置。", true),
+            ("requirepass：这是我的密码。", false), ("requirepas my very long pass phrase.", false),
+            ("r\u{435}quirepass 这是我的密码。", false), ("port:9002", false), ("port is the number to listen on.", false),
+            ("search.note these are four words.", false), ("future-setting one two three four.", false),
+            ("correct horse battery staple", false),
+        ]
+    )
+    func prose(line: String, isProse: Bool) throws {
+        let file = ConfigFile(text: "port 9001\n\(line)\n")
+        #expect(file.isProse(try #require(file.directives.last)) == isProse)
+    }
+
     @Test func reads() {
         let file = ConfigFile(text: Self.text)
         #expect(file.problems.isEmpty)

@@ -60,6 +60,54 @@ extension RealClusters {
             }
         }
 
+        @Test("an uncommented restart moves the master role away first, and does not run if that is impossible")
+        func restart() async throws {
+            try await TestCluster.withLab { lab in
+                try await lab.inject("dangerous-commands-open")
+                let rule = "auth/dangerous-commands-open"
+                let report = try await lab.scan(from: lab.names) { !$0.findings(of: rule).isEmpty }
+                let finding = try #require(report.findings(of: rule).first)
+                let line = try #require(finding.fix?.adviceSteps.flatMap(\.commands).last)
+                try #require(line.hasPrefix("# rcdoctor drain "), "\(line)")
+                let node = try #require(lab.members.first { finding.nodes.contains($0.name) })
+                // The lab has no systemd.
+                let pasted = """
+                    systemctl() { echo "$1 $2 as $(redis-cli -p \(node.port) ROLE | head -n 1)"; }
+                    UNIT_OF_\(node.port)=unit
+                    \(line.dropFirst(2).replacing("--apply", with: "--apply --yes").replacing("1m", with: "10s"))
+                    """
+                let safe = try await lab.shell(pasted)
+                #expect(safe.output.hasSuffix("restart unit as slave\n"), "\(safe.text)")
+
+                let master = try #require(try lab.shards().first { $0.replicas.contains(node) }).master
+                master.freeze()
+                defer { master.thaw() }
+                let unsafe = try await lab.shell(pasted.replacing(" --wait 10s", with: ""))
+                #expect(unsafe.exit != 0 && !unsafe.output.contains("restart unit"), "\(unsafe.text)")
+            }
+        }
+
+        @Test("the next step makes an idle node the replica of a master that has none")
+        func idleNode() async throws {
+            try await TestCluster.withLab { lab in
+                let shard = try #require(try lab.shards().first)
+                let idle = try #require(shard.replicas.first)
+                let oldID = try lab.id(of: idle)
+                try idle.execute("CLUSTER", "RESET", "HARD")
+                for member in lab.members where member != idle { try member.execute("CLUSTER", "FORGET", oldID) }
+                // A former replica would be recognized by its replication ID.
+                _ = try await idle.restartCleanly()
+                try idle.execute("CLUSTER", "MEET", "127.0.0.1", "\(shard.master.port)")
+                _ = try await lab.scan(from: lab.names) { !$0.findings(of: "topology/empty-master").isEmpty }
+                try await lab.waitUntilSettled()
+                let scan = try await lab.doctor("scan", shard.master.name)
+                let next = try #require(scan.output.split(separator: "\n").last)
+                try #require(next.contains("--only topology/orphaned-master --apply"), "\(scan.text)")
+                let run = try await lab.shell(next + " --yes")
+                #expect(try lab.linkStatus(of: idle) == "up", "\(run.text)")
+            }
+        }
+
         /// Checks that the servers understand the commands; one may be for a node that a person has to start first.
         func followAdvice(in lab: TestCluster) async throws {
             let call = ["scan"] + lab.names + ["--format", "json"]
