@@ -446,7 +446,7 @@ import Testing
             "scan", "-v", try fixture("compose-features"), try fixture("replicas-within-reach"),
         ])
         #expect(!run.output.contains("/[") && !run.output.contains("CONFIG SET m"), "\(run.output)")
-        #expect(run.output.contains("give each its own volume"), "\(run.output)")
+        #expect(run.output.contains("needs its own volume"), "\(run.output)")
         #expect(run.output.contains("  # maxmemory 0\n"), "\(run.output)")
     }
 

@@ -81,12 +81,13 @@ import Testing
         let directory = try TemporaryDirectory("prose")
         defer { directory.remove() }
         let settings = "port 9001\r\nappendonly yes\r\n"
-        try directory.write(settings + "appendonly：保存数据。\r\n\r\nThat is all you need.", to: "node/redis.conf")
-        let fix = try await directory.run(["fix", directory.file("node"), "--no-host", "--apply", "--yes"])
+        try directory.write(settings + "appendonly：保存数据。\r\n\r\nThat is all you need.", to: "redis.conf")
+        let fix = try await directory.run(["fix", directory.path, "--no-host", "--apply", "--yes"])
         let expected = settings + "# appendonly：保存数据。\r\n\r\n# That is all you need."
-        #expect(directory.read("node/redis.conf") == expected, "\(fix.text)")
-        #expect(try FileManager.default.contentsOfDirectory(atPath: directory.file("node")).count > 1)
-        let scan = try await directory.run(["scan", directory.file("node"), "--no-host"])
+        #expect(directory.read("redis.conf") == expected, "\(fix.text)")
+        let names = try FileManager.default.contentsOfDirectory(atPath: directory.path)
+        #expect(names.contains { $0.hasPrefix("redis.conf.before-") })
+        let scan = try await directory.run(["scan", directory.path, "--no-host"])
         #expect(scan.exit == 0, "\(scan.text)")
     }
 

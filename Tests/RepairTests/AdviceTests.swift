@@ -104,7 +104,9 @@ extension AdviceGate {
 
     @Test(
         "a system path never gets a new owner, and the steps after that are commented out",
-        arguments: ["/", "/etc", "/var/lib", "/usr/local/bin", "/root", "/home/ann", "/tmp", "/var/lib/redis/..", "data"]
+        arguments: [
+            "/", "/etc", "/var/lib", "/usr/local/bin", "/root", "/home/ann", "/tmp", "/var/lib/redis/..", "data",
+        ]
     )
     func systemOwner(path: String) throws {
         let advice = try render("[{ text: t, owner: redis /var/lib/redis \(path) }, { text: u, run: BGSAVE }]")

@@ -74,7 +74,10 @@ import Testing
         #expect(layout([nodes]).shards.count == masters)
     }
 
-    @Test("no host gets half of the masters", arguments: [([3, 3, 3], 3), ([3, 3, 2], 3), ([4, 3, 3], 5), ([8, 1, 1], 3)])
+    @Test(
+        "no host gets half of the masters",
+        arguments: [([3, 3, 3], 3), ([3, 3, 2], 3), ([4, 3, 3], 5), ([8, 1, 1], 3)]
+    )
     func majority(nodesByHost: [Int], masters: Int) { #expect(layout(nodesByHost).shards.count == masters) }
 
     @Test("the order in which nodes are named does not matter")

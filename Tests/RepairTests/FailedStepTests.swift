@@ -111,7 +111,7 @@ import Testing
         return rule
     }
 
-    @Test("a failure is remembered for an hour, or until the step succeeds")
+    @Test("a failure is remembered for an hour, or until a restore or the success of the step")
     func journal() async throws {
         let now = try examination()
         let failure = now.failure(of: try promotion(), reason: "NOPERM")
@@ -120,6 +120,11 @@ import Testing
             try journal.record(failure)
             #expect(Journal.failedSteps(in: [journal], for: now) == [failure])
             #expect(Journal.failedSteps(in: [journal], for: now, now: .now + 7200).isEmpty)
+
+            let directory = URL(filePath: journal.path).deletingLastPathComponent()
+            let restore = try Journal(in: directory, targets: [], request: Journal.restoreRequest, tool: "test")
+            #expect(Journal.failedSteps(in: [restore, journal], for: now).isEmpty)
+            #expect(Journal.failedSteps(in: [journal, restore], for: now) == [failure])
 
             var success = journal.entry(.verified)
             success.node = failure.node

@@ -39,9 +39,11 @@ import Testing
 
     @Test("a sentence that stops or restarts a server has that action")
     func stops() throws {
-        let server = #"((the|each|one|all|that) (\w+ )?(server|node|replica|master|Sentinel|container)s?\b(?!')|them\b)"#
+        let server =
+            #"((the|each|one|all|that) (\w+ )?(server|node|replica|master|Sentinel|container)s?\b(?!')|them\b)"#
         try expectAction(for: "(stop|restart|shut down) \(server)(?! from)") { step in
-            step.kind == .server && ["stop", "restart"].contains(step.arguments[0]) || step.arguments.first == "SHUTDOWN"
+            step.kind == .server && ["stop", "restart"].contains(step.arguments[0])
+                || step.arguments.first == "SHUTDOWN"
         }
     }
 

@@ -96,13 +96,10 @@ fix:
         if: why = dbfilename
         config: dbfilename {file_name}
         optional: true
-      - text: Enable the AOF in the config file. Don't enable it at runtime, which overwrites the existing AOF.
+      - text: Enable the AOF in the config file. At its next start, the server loads the AOF instead of its current
+          dataset. Don't enable it at runtime, which overwrites the existing AOF.
         if: why = aof_off
         config: appendonly yes
-      - text: Then restart the server, which discards its current dataset.
-        if: why = relative_dir dbfilename aof_off
-        server: restart
-        optional: true
 cases:
   reported:
     basis: observation

@@ -153,9 +153,10 @@ cases:
           - text: Set SERVER_USER to the user that the server runs as.
             if: [not server_user, not in container]
           - text: As root, recreate the data directory.
+          - if: in container
             shell: mkdir -p {DATA_DIR}
           - if: not in container
-            owner: "{SERVER_USER} {DATA_DIR}"
+            shell: test -e {DATA_DIR} || install -d -o {SERVER_USER} {DATA_DIR}
           - text: Point the server to the new directory, and save the dataset.
             run: CONFIG SET dir {DATA_DIR}
           - run: BGSAVE
@@ -167,15 +168,20 @@ cases:
           - text: Set SERVER_USER to the user that the server runs as.
             if: [not server_user, not in container]
           - text: As root, recreate the data directory.
+          - if: in container
             shell: mkdir -p {DATA_DIR}
+          - if: not in container
+            shell: test -e {DATA_DIR} || install -d -o {SERVER_USER} {DATA_DIR}
           - text: Download the dataset into the recreated directory, because the running server can't save there. Rename
               the downloaded files if the config file specifies other names.
             run: CONFIG SET repl-diskless-sync yes
           - shell: "{node.cli} --rdb {DATA_DIR}/dump.rdb"
+          - if: [not in container]
+            owner: "{SERVER_USER} {DATA_DIR}/dump.rdb"
           - if: in cluster
             shell: "{node.cli} CLUSTER NODES > {DATA_DIR}/nodes.conf"
-          - if: not in container
-            owner: "{SERVER_USER} {DATA_DIR}"
+          - if: [in cluster, not in container]
+            owner: "{SERVER_USER} {DATA_DIR}/nodes.conf"
           - text: The server uses the new directory from its next start, and then has only the writes from before the
               download. It must stop without saving. A server with an AOF loads the download only if it starts with
               appendonly no. Enable the AOF at runtime afterwards.
@@ -188,11 +194,14 @@ cases:
           - text: Set SERVER_USER to the user that the server runs as.
             if: [not server_user, not in container]
           - text: As root, recreate the data directory.
+          - if: in container
             shell: mkdir -p {DATA_DIR}
+          - if: not in container
+            shell: test -e {DATA_DIR} || install -d -o {SERVER_USER} {DATA_DIR}
           - if: in cluster
             shell: "{node.cli} CLUSTER NODES > {DATA_DIR}/nodes.conf"
-          - if: not in container
-            owner: "{SERVER_USER} {DATA_DIR}"
+          - if: [in cluster, not in container]
+            owner: "{SERVER_USER} {DATA_DIR}/nodes.conf"
           - text: Then stop the replica without saving, and start it again. The replica syncs its data from its master.
             run: SHUTDOWN NOSAVE
             optional: true

@@ -178,6 +178,5 @@ cases:
       - { source: "{other_file}", text: "sentinel-pass, or else requirepass, is missing or different" }
     fix:
       - advice:
-          - text: Use the same requirepass in the config files of all Sentinels. It takes effect at their next start,
-              during which the others must still reach the quorum. If the other Sentinels have a sentinel-pass (6.2 and
-              later), set it to that password, SENTINEL_PASSWORD.
+          - text: Use the same requirepass in the config files of all Sentinels. If sentinel-pass is set, that password
+              must be valid on all other Sentinels.

@@ -335,7 +335,8 @@ peer-refused:
     看：另一个 Sentinel 的 SENTINEL SENTINELS NAME 把正在运行的 Sentinel 显示为 s_down。"
   fix:
     - 确认该 Sentinel 通告的地址正确，然后以 root 身份向其他 Sentinel 开放它的端口。
-    - 在所有 Sentinel 的配置文件中使用相同的 requirepass。它在各 Sentinel 下次启动时生效，期间其余 Sentinel 必须仍能达到 quorum。如果其他 Sentinel 设置了 sentinel-pass（6.2 及以上），请把它设为该密码，即 SENTINEL_PASSWORD。
+    - "在所有 Sentinel 的配置文件中使用相同的 requirepass。它在各 Sentinel 下次启动时生效，期间其余 Sentinel 必须仍能达到 quorum。\
+      如果其他 Sentinel 设置了 sentinel-pass（6.2 及以上），请把它设为该密码，即 SENTINEL_PASSWORD。"
     - 为其他 Sentinel 配置一个在所有 Sentinel 上都已启用的用户 SENTINEL_USER 及其密码 SENTINEL_PASSWORD。
   cases:
     predicted:
@@ -366,7 +367,7 @@ peer-refused:
     in_files:
       message: "{node:node} 要求的密码是 Sentinel {other:node} 所没有的"
       fix:
-        - 在所有 Sentinel 的配置文件中使用相同的 requirepass。它在各 Sentinel 下次启动时生效，期间其余 Sentinel 必须仍能达到 quorum。如果其他 Sentinel 设置了 sentinel-pass（6.2 及以上），请把它设为该密码，即 SENTINEL_PASSWORD。
+        - 在所有 Sentinel 的配置文件中使用相同的 requirepass。如果设置了 sentinel-pass，其他 Sentinel 都必须接受该密码。
     timeline:
       title: Sentinel 得不到其他 Sentinel 的应答
       message: Sentinel {node:node} 发现了 Sentinel {peer}，但似乎从未收到它的应答
@@ -517,7 +518,8 @@ sentinel-id-shared:
     Sentinel 把对方当作自己，其他 Sentinel 则以为同一个 Sentinel 在来回移动。手动查看：在每个 Sentinel 上执行 \
     SENTINEL MYID；服务器的 CLIENT LIST 中，每个 Sentinel 有一个名为 sentinel-ID-cmd 的连接。"
   fix:
-    - 这些 Sentinel 中只能有一个保留该 ID。Sentinel 在没有 "sentinel myid" 行的情况下启动时会生成新的 ID，但在运行期间会把该行写回。某个 Sentinel 停止期间，其余 Sentinel 可能达不到 quorum。
+    - "这些 Sentinel 中只能有一个保留该 ID。Sentinel 在没有 \"sentinel myid\" 行的情况下启动时会生成新的 ID，但在运行期间会把该行写回。\
+      某个 Sentinel 停止期间，其余 Sentinel 可能达不到 quorum。"
   cases:
     timeline:
       message: "{sentinels:number} 个同时运行的 Sentinel 在日志中给出相同的 ID，只被算作一个"

@@ -67,15 +67,15 @@ fix:
     risk: disruptive
     procedure: recover-nodes
   - advice:
-      - text: If you meant to remove the node, stop it, and skip the next step.
+      - text: Unless you meant to remove the node, add it again, and scan again after 70 seconds.
+        if: answered
+        on: unaware
+        run: CLUSTER MEET {node.host} {node.port} {node.bus_port}
+      - text: If you meant to remove the node, stop it instead.
         if: answered
         on: node
         server: stop
         optional: true
-      - text: Otherwise, add the node again, and scan again after 70 seconds.
-        if: answered
-        on: unaware
-        run: CLUSTER MEET {node.host} {node.port} {node.bus_port}
       - text: If the node should stay in the cluster, bring it back and scan again. Start a master only if its data
           files are current, because the replicas will copy the master's dataset.
         if: not answered

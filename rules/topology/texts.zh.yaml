@@ -429,8 +429,8 @@ membership-asymmetric:
   fix:
     - 让不认识它的节点与它重新 MEET
     - 用最新的数据启动或替换已下线的节点
-    - 如果你本来就要移除该节点，请停止它，并跳过下一步。
-    - 否则，请重新添加该节点，并在 70 秒后再次扫描。
+    - 除非你本来就要移除该节点，否则请重新添加它，并在 70 秒后再次扫描。
+    - 如果你本来就要移除该节点，请改为停止它。
     - "如果该节点应留在集群中，请恢复它并再次扫描。主节点只有在数据文件是最新的时才可以启动，因为从节点会复制它加载\
       的任何数据。"
     - 如果主节点已永久丢失，请不经选举提升数据最新的从节点，因为已忘记该主节点的节点不会投票。尚未复制的写入会丢失。
@@ -666,7 +666,8 @@ nodes-conf-corrupt:
     - 根据其他节点的文件重建已停止节点的 nodes.conf
     - 备份损坏的文件。节点仍拥有槽时，不要删除或清空该文件。
     - 在另一个节点上运行 CLUSTER NODES，查看受损节点是否拥有槽。只有不拥有槽的节点才能在没有 nodes.conf 的情况下启动，然后作为新的从节点加入。
-    - 拥有槽的节点如果不用有效的文件启动，就会失去这些槽。只要能读取另一个节点的 nodes.conf，rcdoctor fix 就能重建该文件。如果手动重建，只有该节点自己的那一行可以带有 "myself,master" 标志，并且该行不能带有 "fail"。
+    - "拥有槽的节点如果不用有效的文件启动，就会失去这些槽。只要能读取另一个节点的 nodes.conf，rcdoctor fix 就能重建该文件。如果手动重建，\
+      只有该节点自己的那一行可以带有 \"myself,master\" 标志，并且该行不能带有 \"fail\"。"
   cases:
     reported:
       message: "{node:node} 拒绝加载它的 nodes.conf：{text}"
@@ -688,7 +689,8 @@ nodes-conf-shared:
     而这些文件没有锁。"
   fix:
     - 如果这些节点运行过，请查看 {real_path} 中 “myself” 行的节点 ID。只有该节点可以保留此文件。
-    - 另一个节点需要在其配置文件（{origin} 或 {other_origin}）中使用单独的 dir 和相对路径的 cluster-config-file。除非该目录中有它自己的 nodes.conf 和数据文件，否则它会作为新的空节点启动。
+    - "另一个节点需要在其配置文件（{origin} 或 {other_origin}）中使用单独的 dir 和相对路径的 cluster-config-file。\
+      除非该目录中有它自己的 nodes.conf 和数据文件，否则它会作为新的空节点启动。"
   cases:
     volume:
       message: "{node:node} 和 {other:node} 共用一个 nodes.conf：{real_path}"

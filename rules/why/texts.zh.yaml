@@ -213,7 +213,7 @@ candidates/command-renamed:
   title: 该命令被重命名或禁用了
   fix:
     - 在配置文件中查找 rename-command。托管服务会禁用 CONFIG 等命令。
-    - 从配置文件中删除对应的 rename-command 并重启，或在应用中关闭发送该命令的功能。
+    - 从配置文件中删除对应的 rename-command（下次启动时生效），或在应用中关闭发送该命令的功能。
 candidates/server-too-old:
   title: 服务器版本太旧，或缺少相应模块
   fix:

@@ -20,7 +20,8 @@ package enum ConfigFinder {
         while count < maxEntries, let (directory, depth) = directories.popFirst() {
             for entry in files.entries(in: directory).prefix(maxEntries - count) {
                 count += 1
-                guard !entry.name.hasPrefix("."), !dependencyDirectories.contains(entry.name), !isBackup(entry.name) else {
+                guard !entry.name.hasPrefix("."), !dependencyDirectories.contains(entry.name), !isBackup(entry.name)
+                else {
                     continue
                 }
                 let path = FilePath.absolute(entry.name, in: directory)

@@ -22,8 +22,13 @@ extension Report {
     }
 
     /// `recommendedStep` for the end of a report: it repeats no message, and points to no advice that was omitted.
-    func closingStep(after outlines: [ProblemOutline], in language: Language) -> NextStep? {
+    ///
+    /// - Parameter isVerbose: whether the report already has what `-v` adds.
+    func closingStep(after outlines: [ProblemOutline], isVerbose: Bool = false, in language: Language) -> NextStep? {
         guard var step = recommendedStep(in: language) else { return nil }
+        if isVerbose, step.command?.hasSuffix(" -v") == true {
+            return NextStep(language.localized("Some checks could not run. Resolve the causes that are listed above."))
+        }
         guard let first = outlines.first else { return step }
         if first.detail < .essential, step == adviceStep(in: language) {
             return NextStep(language.localized("Add -v to read the notices."))

@@ -75,7 +75,7 @@ import Testing
             "NEW_MAXMEMORY": "SELECT node FROM config", "NEW_MAXCLIENTS": "SELECT node FROM config",
             "HOST": anyNode, "NODE_ADDRESSES": anyNode,
         ]
-        guard let query = queries[name] else { return false }
+        guard let query = queries[name.hasPrefix("UNIT_OF_") ? "UNIT_NAME" : name] else { return false }
         return try store.read { db in
             try (finding.nodes.isEmpty ? [""] : finding.nodes).contains {
                 try Bool.fetchOne(db, sql: "SELECT ?1 IN (\(query))", arguments: [$0]) == false

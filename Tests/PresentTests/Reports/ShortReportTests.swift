@@ -88,7 +88,7 @@ import Testing
     func urgency() throws {
         var warning = rule("a/warning", severity: .warning)
         warning.harm = .later
-        #expect(terminal(try report([warning])).contains("Next step: Follow the advice for the first problem."))
+        #expect(terminal(try report([warning])).contains("Next step: Follow the advice for "))
         let notice = rule("a/notice", severity: .notice)
         #expect(terminal(try report([notice])).hasSuffix("Next step: Add -v to read the notices.\n"))
     }

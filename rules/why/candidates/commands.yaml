@@ -26,8 +26,8 @@ command-renamed:
   check:
     - text: Look for rename-command in the config file. Managed services disable some commands, such as CONFIG.
   fix:
-    - text: Remove the rename-command line for this command from the config file and restart the server, or disable the
-        application feature that sends the command.
+    - text: Remove the rename-command line for this command from the config file, which takes effect at the next start.
+        Alternatively, disable the application feature that sends the command.
 
 server-too-old:
   title: The command requires a newer server version or a module that is not loaded

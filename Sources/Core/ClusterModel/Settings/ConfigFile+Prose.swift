@@ -19,7 +19,9 @@ extension ConfigFile {
         if KnownDirectives.contains(start) { return !directives(named: start).isEmpty }
         let mayBeDirective =
             start.contains { "-_".contains($0) } || line.name.dropFirst(start.count).hasPrefix(".")
-            || [start, line.name].contains { $0.count > Self.shortestSentence && KnownDirectives.nearest(to: $0) != nil }
+            || [start, line.name].contains {
+                $0.count > Self.shortestSentence && KnownDirectives.nearest(to: $0) != nil
+            }
         return !mayBeDirective && words.last?.last.map(Self.sentenceEnds.contains) == true
     }
 }

@@ -233,7 +233,8 @@ package struct TerminalReport {
     }
 
     private var nextStep: String {
-        report.closingStep(after: outlines, in: style.language)?.text(style, labels: report.labels) ?? ""
+        report.closingStep(after: outlines, isVerbose: verbose, in: style.language)?
+            .text(style, labels: report.labels) ?? ""
     }
 
     private var why: String {

@@ -28,6 +28,8 @@ extension Journal {
             guard let entries = try? journal.entries() else { continue }
             let cluster = ClusterIdentity(targets: [], members: entries.first?.members ?? [])
             if cluster.isReplaced(in: examination) { continue }
+            // The missing writes may have been the reason, which no finding shows.
+            if entries.first?.request == restoreRequest { failures.removeAll { $0.cause == nil } }
             for entry in entries {
                 if let failure = entry.failure { failures.insert(failure, at: 0) }
                 if entry.event == .verified { failures.removeAll { $0.node == entry.node && $0.command == entry.run } }

@@ -67,7 +67,9 @@ struct AdviceGate {
         var result = instruction
         let verdicts = verdicts(onSequence: instruction.actions)
         let removesLimit = verdicts.contains { $0?.relaxations.contains(.removesLimit) == true }
-        if removesLimit || instruction.actions.contains(where: \.mayAffectOtherPrograms) { instruction.isOptional = true }
+        if removesLimit || instruction.actions.contains(where: \.mayAffectOtherPrograms) {
+            instruction.isOptional = true
+        }
         // No backup is saved before a manual command, so even a presumably safe sync counts as a risk.
         let dangers = verdicts.compactMap(\.self).filter { $0.mayLoseData || !$0.endangered.isEmpty }
         if followsDanger, !instruction.actions.allSatisfy(\.changesNothing) {
@@ -95,7 +97,9 @@ struct AdviceGate {
         let stop = instruction.actions.first { $0.stopsServer && !$0.nodes.contains { facts[$0, "service"] != nil } }
         let stopObjection = result.risk == .destructive ? nil : stop.flatMap { stops.objection(to: $0, for: finding) }
         if let stopObjection { result.notes = [stopObjection] }
-        followsDanger = followsDanger || result.risk == .destructive || stopObjection != nil
+        // The steps after an optional restart are alternatives to it.
+        let isAlternative = instruction.isOptional && stop?.operation == .restart
+        followsDanger = followsDanger || result.risk == .destructive || stopObjection != nil && !isAlternative
         var renderer = CommandRenderer(facts: facts)
         var refused = RefusedActions(facts: facts)
         let sequence = restoringSentinelOptions(instruction.actions, notes: &result.notes)

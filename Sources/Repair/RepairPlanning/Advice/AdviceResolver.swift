@@ -51,7 +51,8 @@ struct AdviceResolver {
     }
 
     private func opensTemporaryFile(_ step: AdviceStep) -> Bool {
-        guard facts.isOffline || facts.examination.hasTemporaryInputs, [.shell, .rcdoctor, .owner, .setAside].contains(step.kind)
+        guard facts.isOffline || facts.examination.hasTemporaryInputs,
+            [.shell, .rcdoctor, .owner, .setAside].contains(step.kind)
         else { return false }
         let columns = step.arguments.flatMap { (try? Template($0).columns) ?? [] }
         return columns.compactMap(value).contains(where: facts.isTemporary)

@@ -25,7 +25,7 @@ struct CommandRenderer {
 
     init(facts: AdviceFacts) { self.facts = facts }
 
-    /// Consecutive actions on the same nodes are written node by node.
+    /// Consecutive actions on the same nodes are written node by node, and masters are stopped last.
     ///
     /// SENTINEL REMOVE is the exception, because a Sentinel that still monitors the old address would spread it again.
     mutating func write(_ actions: [Instruction.Action]) {
@@ -36,7 +36,9 @@ struct CommandRenderer {
             let batch = (removal.map { onSameNodes[...$0] } ?? onSameNodes).map { withPlaceholders($0) }
             rest = rest.dropFirst(batch.count)
             let isForAll = batch.allSatisfy { $0.serverAction != nil } && isWholeCluster(nodes)
-            let targets: [NodeName?] = nodes.isEmpty || isForAll ? [nodes.first] : nodes
+            let isLast = { [facts] node in batch.contains(where: \.stopsServer) && facts.role(of: node) == .master }
+            let ordered = nodes.filter { !isLast($0) } + nodes.filter(isLast)
+            let targets: [NodeName?] = nodes.isEmpty || isForAll ? [nodes.first] : ordered
             for node in targets {
                 for action in batch { write(action, on: node, isForAll: isForAll) }
                 // A Sentinel needs that time to discover the others again (Sentinel documentation).

@@ -14,13 +14,12 @@ extension Instruction.Action {
 
     /// The first path that the action must never be applied to.
     var systemPath: String? {
-        let known = changedPaths.filter { ShellLine.variables(in: $0).isEmpty }
         // A data file can be renamed wherever it is.
-        return kind == .owner ? known.first(where: SystemPath.contains) : nil
+        kind == .owner ? changedPaths.first { ShellLine.variables(in: $0).isEmpty && SystemPath.contains($0) } : nil
     }
 
     /// Whether a new owner is only right if the operator knows that no other program uses the paths.
-    var mayAffectOtherPrograms: Bool { kind == .owner && !changedPaths.allSatisfy(Self.isServersOwn) }
+    var mayAffectOtherPrograms: Bool { kind == .owner && !changedPaths.allSatisfy(SystemPath.isServersOwn) }
 
     /// Whether the action only renames a directory that has the name of a file, and so holds none of the server's data.
     var removesObstacle: Bool {
@@ -36,10 +35,6 @@ extension Instruction.Action {
         }
         let depth = mayAffectOtherPrograms ? "" : "-R "
         return "chown \(depth)\(ShellLine.joining(arguments)) && chmod \(depth)u+rwX \(paths)"
-    }
-
-    private static func isServersOwn(_ path: String) -> Bool {
-        ShellLine.variables(in: path).isEmpty && SystemPath.isNamedAfterServer(path)
     }
 }
 

@@ -23,7 +23,7 @@ struct StopAdvice {
 
     init(facts: AdviceFacts) { self.facts = facts }
 
-    /// Why the action must not be pasted as it is; nil if each of its nodes can be stopped, after a drain if needed.
+    /// Why the action must not be pasted as it is; nil if each of its nodes can be stopped.
     mutating func objection(to action: Instruction.Action, for finding: Finding?) -> String? {
         let language = facts.language
         let unchecked = language.localized("rcdoctor has not checked that the server can be stopped safely.")
@@ -33,7 +33,7 @@ struct StopAdvice {
         for node in action.nodes {
             checkCount += 1
             let reasons = withWarningOnFailure("a restart in the advice could not be checked") {
-                try StopCheck.reasonsAfterDrain(of: node, willRestart: action.operation == .restart, in: state)
+                try StopCheck.reasons(against: action.operation == .restart ? .restart : .stop, of: node, in: state)
             }
             guard let reasons else { return unchecked }
             // A finding does not block its own remedy.
@@ -56,8 +56,8 @@ struct StopAdvice {
         }
         let scope = operation == .stop ? ["--no-restart-check"] : []
         guard examination.kind == .live else { return [command("ok-to-stop", scope)] }
-        let hasSuccessor = facts.role(of: node) == .master && facts.value(.replica, of: node) != nil
-        return (hasSuccessor ? [command("drain", wait + ["--apply"])] : []) + [command("ok-to-stop", wait + scope)]
+        let drains = operation == .restart && facts.role(of: node) == .master && facts.value(.replica, of: node) != nil
+        return (drains ? [command("drain", wait + ["--apply"])] : []) + [command("ok-to-stop", wait + scope)]
     }
 }
 

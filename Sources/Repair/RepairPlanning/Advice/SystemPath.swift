@@ -14,13 +14,14 @@ enum SystemPath {
         let parts = FilePath.parts(FilePath.normalized(path))
         guard path.hasPrefix("/"), let top = parts.first else { return true }
         if parts.contains(where: { $0.hasPrefix(".") || ["bin", "sbin"].contains($0) }) { return true }
-        if isNamedAfterServer(path) { return false }
+        if isServersOwn(path) { return false }
         let isHome = top == "home" && parts.count == 2
         return systemTrees.contains(top) || isHome || parts.count == 1 && sharedDirectories.contains(top)
     }
 
-    /// Whether the name of the path, or of a directory above it, shows that it was made for a server.
-    static func isNamedAfterServer(_ path: String) -> Bool {
-        ["redis", "valkey", "sentinel"].contains(where: FilePath.normalized(path).lowercased().contains)
+    /// Whether the path is a data file, or its name or that of a directory above it shows that it was made for a server.
+    static func isServersOwn(_ path: String) -> Bool {
+        [".rdb", ".aof", "/nodes.conf"].contains(where: path.hasSuffix)
+            || ["redis", "valkey", "sentinel"].contains(where: FilePath.normalized(path).lowercased().contains)
     }
 }

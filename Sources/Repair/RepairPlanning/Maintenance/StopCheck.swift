@@ -83,11 +83,15 @@ package struct StopCheck {
         checkMasters()
     }
 
-    /// Why one node can't be stopped, even after a drain.
-    static func reasonsAfterDrain(of node: NodeName, willRestart: Bool, in state: ServiceState) throws -> [any Refusal] {
-        try StopCheck(NodeSelection(nodes: [node]), willRestart: willRestart, saved: [:], in: state).reasons.filter {
+    /// Why advice must not stop or restart a node; a restart includes the drain of a master.
+    static func reasons(against operation: AdviceStep.Operation, of node: NodeName, in state: ServiceState) throws
+        -> [any Refusal]
+    {
+        let isRestart = operation == .restart
+        let check = try StopCheck(NodeSelection(nodes: [node]), willRestart: isRestart, saved: [:], in: state)
+        return check.reasons.filter {
             switch $0 as? StopObstacle {
-            case .master, .noMajority: false
+            case .master, .noMajority: !isRestart
             default: true
             }
         }
