@@ -105,7 +105,7 @@ extension AdviceGate {
     @Test(
         "a system path never gets a new owner, and the steps after that are commented out",
         arguments: [
-            "/", "/etc", "/var/lib", "/usr/local/bin", "/root", "/home/ann", "/tmp", "/var/lib/redis/..", "data",
+            "/", "/etc", "/var/lib", "/usr/local/bin", "/root", "/home/redisadmin", "/tmp", "/var/lib/redis/..", "data",
         ]
     )
     func systemOwner(path: String) throws {
@@ -117,7 +117,8 @@ extension AdviceGate {
     @Test(
         "only a directory that is named after a server gets a new owner at once",
         arguments: [
-            ("/var/lib/redis", "chown -R redis /var/lib/redis && chmod -R u+rwX /var/lib/redis"),
+            ("/var/lib/redis", "chown redis /var/lib/redis && chmod u+rwX /var/lib/redis"),
+            ("/opt/redis", "# chown redis /opt/redis && chmod u+rwX /opt/redis"),
             ("/opt/shop", "# chown redis /opt/shop && chmod u+rwX /opt/shop"),
         ]
     )

@@ -59,3 +59,6 @@ fix:
       - text: Start the server.
         if: stopped
         server: start
+      - text: Then save the dataset.
+        if: not stopped
+        run: BGSAVE

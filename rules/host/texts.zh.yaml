@@ -10,6 +10,7 @@ data-folder-unwritable:
     - 用户 {user} 需要对 {path} 有读写权限，或者使用一个专用目录。
     - "{node.volume_advice}"
     - 启动服务器。
+    - 然后保存数据集。
 disk-nearly-full:
   title: 磁盘剩余空间可能不足以进行下一次保存
   message: "{node:node} 在 {path} 上剩余 {free_bytes:bytes}，而内存用量为 {used_bytes:bytes}{used_by}"

@@ -12,6 +12,7 @@ sql: |
     SELECT MIN(p.node) AS node, MAX(p.node) AS last FROM placement AS p
     LEFT JOIN node AS n ON n.node = p.node
     WHERE p.loopback = 0 AND is_unreachable(n.state) IS NOT 1 AND n.state IS NOT 'not_redis'
+      AND NOT is_unix_socket(p.node)
   ),
   -- Without a cluster or Sentinel, no other host needs to connect to a replica.
   local_replica AS (

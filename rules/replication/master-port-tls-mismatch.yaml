@@ -41,11 +41,18 @@ cases:
   standalone:
     fix:
       - advice:
-          - text: Enable tls-replication, so that the replica uses TLS on this port. The replica needs a certificate and
-              a CA for that.
+          - text: Enable tls-replication, so that the replica uses TLS on this port. This fails unless tls-cert-file,
+              tls-key-file and tls-ca-cert-file are set on the replica.
             if: tls = no
             on: replica
             set: tls-replication yes
+          - text: Only if the data and the password may cross the network unencrypted, use the plain port instead.
+            if: tls = no
+            on: replica
+            run: REPLICAOF {host} {right_port}
+            optional: true
+          - on: replica
+            run: CONFIG REWRITE
           - text: Point the replica at port {right_port}. If you use Sentinels, point them at that port too, and set
               their tls-replication to "{tls}".
             if: tls = yes

@@ -694,7 +694,8 @@ master-port-tls-mismatch:
   cases:
     standalone:
       fix:
-        - 启用 tls-replication，使从节点在该端口上使用 TLS。为此，从节点需要证书和 CA。
+        - 启用 tls-replication，使从节点在该端口上使用 TLS。如果从节点没有设置 tls-cert-file、tls-key-file 和 tls-ca-cert-file，此操作会失败。
+        - 仅当数据和密码可以不加密地通过网络传输时，才改用非加密端口。
         - 让从节点连接端口 {right_port}。如有 Sentinel，它们也必须监控该端口，并设置 tls-replication {tls}。
 unrelated-masters:
   title: 同一个工作负载的多个 Pod 是互不相关的主节点

@@ -274,8 +274,9 @@ package struct ConfigLines: Sendable {
             note((file, problem.line), kind: kind, text: "\(problem.reason)")
         }
         for directive in config.directives {
-            if config.isProse(directive) {
-                note((file, directive.line), kind: "unknown-directive", text: ConfigFile.proseCode)
+            if config.isProse(directive) || config.beginsWithWord(directive) {
+                let code = config.isProse(directive) ? ConfigFile.proseCode : "not_shown"
+                note((file, directive.line), kind: "unknown-directive", text: code)
                 continue
             }
             follow(

@@ -1,27 +1,50 @@
 extension ConfigFile {
     /// What the facts have in place of the text of such a line.
     package static let proseCode = "prose"
-    private static let sentenceEnds: Set<Character> = [".", "!", "?", "。", "！", "？"]
     /// The least number of words, or of Chinese characters, in a sentence.
     private static let shortestSentence = 4
 
     /// Whether a line is plainly a sentence, such as an explanation that was pasted with a tutorial's settings.
     ///
-    /// A sentence that begins like a directive counts only if another line sets that directive. Otherwise the line may
-    /// be meant to set it, and the server must not start without that setting.
+    /// A line that may be meant to set a directive never counts, because the server must not start without that setting.
     package func isProse(_ line: ConfigDirective) -> Bool {
-        guard !KnownDirectives.contains(line.name) else { return false }
-        let words = [line.name] + line.arguments
-        let plainWords = words.count { $0.dropLast().allSatisfy(\.isLetter) && $0.first?.isLetter == true }
-        let ideographs = words.joined().unicodeScalars.count(where: \.properties.isIdeographic)
-        guard max(plainWords, ideographs) >= Self.shortestSentence else { return false }
+        guard !KnownDirectives.contains(line.name), line.argumentCount == line.arguments.count else { return false }
+        let text = String(decoding: bytes[line.nameRange], as: UTF8.self) + " " + line.arguments.joined(separator: " ")
+        let words = text.split(separator: " ")
+        let ideographs = text.unicodeScalars.count(where: \.properties.isIdeographic)
+        guard max(words.count, ideographs) >= Self.shortestSentence, [".", "。"].contains(words.last?.last),
+            !text.contains(where: "#=".contains)
+        else { return false }
         let start = String(line.name.prefix { $0.isASCII && ($0.isLetter || $0.isNumber || "-_".contains($0)) })
-        if KnownDirectives.contains(start) { return !directives(named: start).isEmpty }
-        let mayBeDirective =
-            start.contains { "-_".contains($0) } || line.name.dropFirst(start.count).hasPrefix(".")
-            || [start, line.name].contains {
-                $0.count > Self.shortestSentence && KnownDirectives.nearest(to: $0) != nil
-            }
-        return !mayBeDirective && words.last?.last.map(Self.sentenceEnds.contains) == true
+        if KnownDirectives.contains(start) {
+            return !directives(named: start).isEmpty && Self.isExplanation(text.dropFirst(start.count))
+        }
+        let resemblesDirective =
+            start.contains(where: "-_".contains) || line.name.dropFirst(start.count).hasPrefix(".")
+            || start.count > Self.shortestSentence && KnownDirectives.nearest(to: start) != nil
+        return !resemblesDirective && text.first.map(Self.beginsSentence) == true
+    }
+
+    /// Whether the first word of a line is more likely part of a sentence than a misspelt directive: "Use this file".
+    package func beginsWithWord(_ line: ConfigDirective) -> Bool {
+        guard !KnownDirectives.contains(line.name), line.name.allSatisfy({ $0.isASCII && $0.isLetter }),
+            let next = line.arguments.first?.lowercased(), next.allSatisfy(\.isLetter), !["yes", "no"].contains(next)
+        else { return false }
+        let isCapitalized = String(decoding: bytes[line.nameRange], as: UTF8.self).first?.isUppercase == true
+        return isCapitalized || line.arguments.count { $0.allSatisfy(\.isLetter) } >= Self.shortestSentence
+    }
+
+    /// Whether the text after the name of a directive is a colon and then words, rather than a value.
+    private static func isExplanation(_ text: Substring) -> Bool {
+        guard [":", "："].contains(text.first) else { return false }
+        let rest = text.dropFirst().drop(while: \.isWhitespace)
+        let word = rest.prefix { $0.isASCII && $0.isLetter }.lowercased()
+        return word.isEmpty ? rest.first.map(beginsSentence) == true : articles.contains(word)
+    }
+
+    private static let articles: Set = ["a", "an", "the", "this"]
+
+    private static func beginsSentence(_ character: Character) -> Bool {
+        character.isUppercase || character.unicodeScalars.allSatisfy(\.properties.isIdeographic)
     }
 }

@@ -193,6 +193,8 @@ struct CommandRenderer {
             case .tcp(let address) where !options.isEmpty || address.host.contains(":"):
                 ["-h", address.host, "-p", String(address.port)]
             case .tcp(let address): ["-u", "redis://\(address)"]
+            case nil where node.map { facts.running.contains($0) && HostKind($0.text) == .unixSocket } == true:
+                ["-s", node?.text ?? ""]
             case nil:
                 [
                     "-u",

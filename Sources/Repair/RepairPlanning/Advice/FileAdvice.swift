@@ -33,8 +33,8 @@ extension Instruction.Action {
                 ShellLine.joining(["mv", "-n", path, (path.hasSuffix("/") ? path.dropLast() : path[...]) + ".damaged"])
             }.joined(separator: " && ")
         }
-        let depth = mayAffectOtherPrograms ? "" : "-R "
-        return "chown \(depth)\(ShellLine.joining(arguments)) && chmod \(depth)u+rwX \(paths)"
+        // Never recursive, because a directory may also hold the files of other programs.
+        return "chown \(ShellLine.joining(arguments)) && chmod u+rwX \(paths)"
     }
 }
 

@@ -33,14 +33,21 @@ struct StopAdvice {
         for node in action.nodes {
             checkCount += 1
             let reasons = withWarningOnFailure("a restart in the advice could not be checked") {
-                try StopCheck.reasons(against: action.operation == .restart ? .restart : .stop, of: node, in: state)
+                let drains = Self.drains(node, before: action.operation, facts: facts)
+                return try StopCheck.reasons(
+                    of: node,
+                    willRestart: action.operation == .restart,
+                    drains: drains,
+                    in: state
+                )
             }
             guard let reasons else { return unchecked }
             // A finding does not block its own remedy.
             let isOwn = { (reason: any Refusal) in finding != nil && reason as? ServiceObstacle == finding?.obstacle }
             guard let reason = reasons.first(where: { !isOwn($0) }) else { continue }
             let lead = language.localized("The server can't be stopped safely now.")
-            return language.sentences([lead, reason.text(in: language)])
+            let escape = language.localized("To accept that, leave out the check.")
+            return language.sentences([lead, reason.text(in: language), escape])
         }
         return nil
     }
@@ -56,8 +63,14 @@ struct StopAdvice {
         }
         let scope = operation == .stop ? ["--no-restart-check"] : []
         guard examination.kind == .live else { return [command("ok-to-stop", scope)] }
-        let drains = operation == .restart && facts.role(of: node) == .master && facts.value(.replica, of: node) != nil
-        return (drains ? [command("drain", wait + ["--apply"])] : []) + [command("ok-to-stop", wait + scope)]
+        let drain = drains(node, before: operation, facts: facts) ? [command("drain", wait + ["--apply"])] : []
+        return drain + [command("ok-to-stop", wait + scope)]
+    }
+
+    /// Whether a master hands over its role first; only a cluster or Sentinels lead the clients to the new master.
+    private static func drains(_ node: NodeName?, before operation: AdviceStep.Operation?, facts: AdviceFacts) -> Bool {
+        operation == .restart && facts.role(of: node) == .master && facts.value(.replica, of: node) != nil
+            && (facts.isCluster || facts.value(.group, of: node) != nil)
     }
 }
 

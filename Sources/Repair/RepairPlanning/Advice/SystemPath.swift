@@ -14,14 +14,22 @@ enum SystemPath {
         let parts = FilePath.parts(FilePath.normalized(path))
         guard path.hasPrefix("/"), let top = parts.first else { return true }
         if parts.contains(where: { $0.hasPrefix(".") || ["bin", "sbin"].contains($0) }) { return true }
-        if isServersOwn(path) { return false }
-        let isHome = top == "home" && parts.count == 2
-        return systemTrees.contains(top) || isHome || parts.count == 1 && sharedDirectories.contains(top)
+        if top == "home", parts.count == 2 { return true }
+        if isDataFile(path) || isNamedAfterServer(path) { return false }
+        return systemTrees.contains(top) || parts.count == 1 && sharedDirectories.contains(top)
     }
 
-    /// Whether the path is a data file, or its name or that of a directory above it shows that it was made for a server.
+    /// Whether the name of the path shows that it was made for a server's data, and not for its programs.
     static func isServersOwn(_ path: String) -> Bool {
-        [".rdb", ".aof", "/nodes.conf"].contains(where: path.hasSuffix)
-            || ["redis", "valkey", "sentinel"].contains(where: FilePath.normalized(path).lowercased().contains)
+        let isInstallation = ["/opt", "/usr/local", "/root"].contains(FilePath.directory(of: FilePath.normalized(path)))
+        return isDataFile(path) || isNamedAfterServer(path) && !isInstallation
+    }
+
+    private static func isDataFile(_ path: String) -> Bool {
+        [".rdb", ".aof", ".aof.manifest", "/appendonlydir", "/nodes.conf"].contains(where: path.hasSuffix)
+    }
+
+    private static func isNamedAfterServer(_ path: String) -> Bool {
+        ["redis", "valkey", "sentinel"].contains(where: FilePath.normalized(path).lowercased().contains)
     }
 }

@@ -28,8 +28,7 @@ struct ProposalReview {
         var result = proposal
         result.options = []
         var options = proposal.options
-        if var option = option(replacing: proposal.steps, for: finding) {
-            option.dependsOnIntent = true
+        if let option = option(replacing: proposal.steps, for: finding) {
             options.insert(option, at: 0)
             result.steps = []
         }
@@ -53,7 +52,6 @@ struct ProposalReview {
             }
             option.isDefault = index == 0 && (option.value == nil || verdict.relaxations.isEmpty)
             option.isDestructive = verdict.risk == .destructive
-            if finding.rule.fixKind == .choice || !verdict.relaxations.isEmpty { option.dependsOnIntent = true }
             result.options.append(option)
         }
         return result

@@ -12,12 +12,12 @@ import Samples
 
 /// Whether running nodes would start again from their files as intended, and rejoin the other nodes.
 struct RestartCheck {
-    /// The settings that protect data or service, and so must not be reverted by accident.
+    /// The settings that protect data, service or access, and so must not be reverted by accident.
     private static let protectiveSettings: Set = [
         "appendonly", "appendfsync", "save", "dbfilename", "stop-writes-on-bgsave-error", "maxmemory",
         "maxmemory-policy",
         "replica-ignore-maxmemory", "min-replicas-to-write", "min-replicas-max-lag", "replica-priority",
-        "cluster-replica-no-failover",
+        "cluster-replica-no-failover", "protected-mode", "tls-auth-clients",
     ]
 
     private(set) var reasons: [any Refusal] = []
@@ -144,6 +144,8 @@ struct RestartCheck {
             guard Self.protectiveSettings.allSatisfy({ peer.config?[$0]?.text == config[$0]?.text }) else {
                 return false
             }
+            let vault = examination.vault
+            guard vault[peer.name, "requirepass"] == vault[server.name, "requirepass"] else { return false }
             return try !examination.store.read { try RuntimeChanges(of: peer.name, in: $0) }.mayIncludeSettings
         }
     }
@@ -153,7 +155,8 @@ struct RestartCheck {
         // Unlike `files`, this table covers included files.
         let sql = "SELECT name, running, file FROM config_difference WHERE node = ? AND NOT secret ORDER BY name"
         let rows = try examination.store.read { try Row.fetchAll($0, sql: sql, arguments: [node]) }
-            .filter { Self.protectiveSettings.contains($0["name"]) }
+            // bind protects too, but differs between peers.
+            .filter { Self.protectiveSettings.union(["bind"]).contains($0["name"]) }
         let names: [String] = rows.map { $0["name"] }
         guard !names.isEmpty else { return [] }
         let change = RestartChange.protectiveSettings(node, names: names)

@@ -83,15 +83,15 @@ package struct StopCheck {
         checkMasters()
     }
 
-    /// Why advice must not stop or restart a node; a restart includes the drain of a master.
-    static func reasons(against operation: AdviceStep.Operation, of node: NodeName, in state: ServiceState) throws
+    /// Why advice must not stop a node.
+    ///
+    /// - Parameter drains: whether a drain comes first.
+    static func reasons(of node: NodeName, willRestart: Bool, drains: Bool, in state: ServiceState) throws
         -> [any Refusal]
     {
-        let isRestart = operation == .restart
-        let check = try StopCheck(NodeSelection(nodes: [node]), willRestart: isRestart, saved: [:], in: state)
-        return check.reasons.filter {
+        try StopCheck(NodeSelection(nodes: [node]), willRestart: willRestart, saved: [:], in: state).reasons.filter {
             switch $0 as? StopObstacle {
-            case .master, .noMajority: !isRestart
+            case .master, .noMajority: !drains
             default: true
             }
         }

@@ -107,9 +107,7 @@ struct NextStepChooser {
     /// The optional repair of a warning, if it is the only one that fits and gives up nothing.
     private var fittingRepair: NextStep? {
         let warnings = examination.diagnosis.problems.filter { $0.severity == .warning }.flatMap(\.findings)
-        let fitting = warnings.filter { finding in
-            choices[finding.id]?.allSatisfy { !$0.dependsOnIntent && $0.arguments.isEmpty } == true
-        }
+        let fitting = warnings.filter { choices[$0.id]?.allSatisfy(\.fitsClearly) == true }
         return choice(among: fitting, upTo: .disruptive)
     }
 
@@ -443,10 +441,17 @@ extension Examination {
         return step
     }
 
+    /// The masters with slots that have no replica; none if no shard has one, which is intentional.
+    private var mastersLackingReplica: [NodeSample] {
+        let lacking = mastersWithSlots.filter { $0.id.map(liveReplicas(of:))?.isEmpty == true }
+        return lacking.count < mastersWithSlots.count ? lacking : []
+    }
+
     /// Advice for the first unmet condition of a full recovery; nil if all conditions are met.
     ///
-    /// The goal is that all members run and belong to the cluster, all slots are served and closed, and all replicas are
-    /// synced. It is checked without the rules, except that a node with a muted finding is left out.
+    /// The goal is that all members run and belong to the cluster, all slots are served and closed, all replicas are
+    /// synced, and no node is idle while a master lacks a replica. It is checked without the rules, except
+    /// that a node with a muted finding is left out.
     package var unmetGoal: String? {
         let muted = Set(diagnosis.findings.filter(\.isMuted).flatMap(\.nodes))
         func first(of nodes: [NodeSample], where condition: (NodeSample) -> Bool = { _ in true }) -> NodeName? {
@@ -477,6 +482,9 @@ extension Examination {
                 return language.localized("Scan again. If \(node) is still not connected to its master, read its log.")
             }
             return language.localized("\(node) has not synced with its master yet. Wait a few seconds, and scan again.")
+        }
+        if let idle = first(of: idleMasters), let master = first(of: mastersLackingReplica) {
+            return language.localized("\(master) has no replica. Make \(idle), which has no slots, its replica.")
         }
         return first(of: members.isEmpty ? [] : sample.nodes) { $0.isLoneNode }.map {
             language.localized("\($0) is running outside the cluster. Follow the advice above, or stop the node.")

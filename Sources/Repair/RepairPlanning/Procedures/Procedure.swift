@@ -104,8 +104,8 @@ struct RepairOption {
     var isDefault = false
     /// Whether the option turns persistence off, and so needs `--allow destructive`.
     var isDestructive = false
-    /// Whether the option may undo a deliberate choice, so that it is never the next step for a warning.
-    var dependsOnIntent = false
+    /// Whether the option gives up no data, access or pending edit, so that it may be the next step for a warning.
+    var fitsClearly = false
 }
 
 /// The procedures by the names that rule files use.

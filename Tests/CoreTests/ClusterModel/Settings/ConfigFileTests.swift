@@ -20,17 +20,30 @@ import Testing
     @Test(
         "a sentence is prose, unless it may be meant to set a directive",
         arguments: [
-            ("port：服务器监听的端口。", true), ("port: the port that the server uses", true),
+            ("port：服务器监听的端口。", true), ("port: the port that the server uses.", true),
             ("This line enables cluster mode.", true), ("以上是基本配置。", true),
             ("requirepass：这是我的密码。", false), ("requirepas my very long pass phrase.", false),
             ("r\u{435}quirepass 这是我的密码。", false), ("port:9002", false), ("port is the number to listen on.", false),
             ("search.note these are four words.", false), ("future-setting one two three four.", false),
-            ("correct horse battery staple", false),
+            ("password correct horse battery staple.", false), ("port=9002 # the port to listen on.", false),
+            ("port：9002 监听的端口。", false), ("port: default is not what we want.", false),
         ]
     )
     func prose(line: String, isProse: Bool) throws {
         let file = ConfigFile(text: "port 9001\n\(line)\n")
         #expect(file.isProse(try #require(file.directives.last)) == isProse)
+    }
+
+    @Test(
+        "the first word of a sentence is not taken for a misspelt directive",
+        arguments: [
+            ("Same as above", true), ("Includes defaults", true), ("use requirepass to protect the server", true),
+            ("Apendonly yes", false), ("loglevl debug", false), ("usr app on >secret ~* +@all", false),
+        ]
+    )
+    func word(line: String, isWord: Bool) throws {
+        let file = ConfigFile(text: line)
+        #expect(file.beginsWithWord(try #require(file.directives.first)) == isWord)
     }
 
     @Test func reads() {

@@ -103,6 +103,7 @@ extension RealClusters {
                 let scan = try await lab.doctor("scan", shard.master.name)
                 let next = try #require(scan.output.split(separator: "\n").last)
                 try #require(next.contains("--only topology/orphaned-master --apply"), "\(scan.text)")
+                #expect(try await lab.doctor("fix", shard.master.name, "--apply", "--yes").exit == 1)
                 let run = try await lab.shell(next + " --yes")
                 #expect(try lab.linkStatus(of: idle) == "up", "\(run.text)")
             }

@@ -20,10 +20,7 @@ struct AddReplica: Procedure {
             master.nodes?.myself?.isMaster == true
         else { return ProcedureResult() }
         let own = examination.liveReplicas(of: masterID).count
-        let empty = examination.masters.filter {
-            $0.nodes?.myself?.slots.isEmpty == true && $0.nodes?.myself?.openSlots.isEmpty == true
-                && $0.info?.databases.isEmpty == true
-        }
+        let empty = examination.idleMasters
         // In Valkey, the other nodes re-add a replica that was reset, as a master without slots.
         if let former = empty.first(where: { $0.sharesReplicationID(with: master) }) {
             return ProcedureResult(
@@ -42,7 +39,7 @@ struct AddReplica: Procedure {
                 "make \(node.name), which has no slots, a replica of \(master.name)"
             )
             let steps = Replicate(examination).steps(finding, node: node, master: master, why: "which has no replica")
-            return ProcedureResult(options: [RepairOption(title: title, steps: steps)])
+            return ProcedureResult(options: [RepairOption(title: title, steps: steps, fitsClearly: true)])
         }
         let why = "which has fewer replicas than the node's current master"
         return ProcedureResult(steps: Replicate(examination).steps(finding, node: spare, master: master, why: why))
@@ -93,5 +90,15 @@ struct AddReplica: Procedure {
     {
         let ordered = replicas.sorted { $0.name < $1.name }
         return ordered.last { examination.host(of: $0) != examination.host(of: master) } ?? ordered.last
+    }
+}
+
+extension Examination {
+    /// The masters without slots, keys and replicas.
+    var idleMasters: [NodeSample] {
+        masters.filter {
+            $0.nodes?.myself?.slots.isEmpty == true && $0.nodes?.myself?.openSlots.isEmpty == true
+                && $0.info?.databases.isEmpty == true && $0.id.map(liveReplicas(of:))?.isEmpty != false
+        }
     }
 }
