@@ -83,7 +83,8 @@ struct AdviceTrial: Codable, Sendable {
             scan = try await settledScan(of: scene, after: first, isPatient: hasChanged)
         }
         if trial.outcome == .remains {
-            trial.left += complaints(about: scan, after: first) + (trial.isRepair ? scan.negativeAnswers : [])
+            trial.left +=
+                complaints(about: scan, after: first) + (trial.isRepair ? scan.negativeAnswers(after: first) : [])
             if trial.left.isEmpty { trial.outcome = .removed }
         }
         if trial.outcome == .remains, let reason = Self.beyondCommands[name] {
@@ -121,7 +122,7 @@ struct AdviceTrial: Codable, Sendable {
         let deadline = ContinuousClock.now + .seconds(isPatient ? 25 : 0)
         while true {
             let scan = try await scene.stage.scan(scene.view)
-            let isSettled = complaints(about: scan, after: first).isEmpty && scan.negativeAnswers.isEmpty
+            let isSettled = complaints(about: scan, after: first).isEmpty && scan.negativeAnswers(after: first).isEmpty
             if isSettled || ContinuousClock.now >= deadline { return scan }
             try await Task.sleep(for: .seconds(5))
         }

@@ -84,7 +84,8 @@ struct RepairTrial: Codable, Sendable {
         trial.steps = Self.commands(plan.output)
         var isRepairOffered = !trial.steps.isEmpty
         // A plan does not offer the repairs of notices.
-        let found = try await scene.stage.scan(scene.view).findings
+        let first = try await scene.stage.scan(scene.view)
+        let found = first.findings
         var notices = Set(found.filter { $0.severity == "notice" && rules.contains($0.rule) }.map(\.rule)).sorted()
         let watch = Watch(scene.witness, before: scene.unreadableBefore)
         let watching = Task { await watch.run() }
@@ -141,7 +142,8 @@ struct RepairTrial: Codable, Sendable {
         if trial.left.isEmpty, !trial.steps.isEmpty {
             trial.left += Self.errors(in: last.output).map { "the closing scan reports \($0)" }
             trial.left +=
-                scan.findings.filter(\.isSerious).map { "the next scan reports \($0.rule)" } + scan.negativeAnswers
+                scan.findings.filter(\.isSerious).map { "the next scan reports \($0.rule)" }
+                + scan.negativeAnswers(after: first)
         }
         // Two faults may cancel each other out.
         if !isRepairOffered, !trial.left.isEmpty, trial.keysLost == 0 {

@@ -81,9 +81,10 @@ struct ScanResult: Decodable {
         }
     }
 
-    /// The questions of the verdict that are answered with no.
-    var negativeAnswers: [String] {
-        (answers ?? [:]).filter { $1.answer == "no" }.map { "\($0): no, \($1.reason)" }.sorted()
+    /// The answers of the verdict that a repair must not leave: no for clients, and any no that is new.
+    func negativeAnswers(after first: ScanResult) -> [String] {
+        (answers ?? [:]).filter { $1.answer == "no" && ($0 == "clients" || first.answers?[$0]?.answer != "no") }
+            .map { "\($0): no, \($1.reason)" }.sorted()
     }
 
     /// The finding that a report prints above this one, or else the finding itself.

@@ -27,11 +27,16 @@ extension ConfigFile {
 
     /// Whether the first word of a line is more likely part of a sentence than a misspelt directive: "Use this file".
     package func beginsWithWord(_ line: ConfigDirective) -> Bool {
-        guard !KnownDirectives.contains(line.name), line.name.allSatisfy({ $0.isASCII && $0.isLetter }),
-            let next = line.arguments.first?.lowercased(), next.allSatisfy(\.isLetter), !["yes", "no"].contains(next)
-        else { return false }
+        guard !KnownDirectives.contains(line.name), line.name.allSatisfy({ $0.isASCII && $0.isLetter }) else {
+            return false
+        }
+        // `arguments` is empty if the line mentions a password.
+        let words = String(decoding: bytes[line.argumentRange], as: UTF8.self).split(whereSeparator: \.isWhitespace)
+        guard let next = words.first?.lowercased(), next.allSatisfy(\.isLetter), !["yes", "no"].contains(next) else {
+            return false
+        }
         let isCapitalized = String(decoding: bytes[line.nameRange], as: UTF8.self).first?.isUppercase == true
-        return isCapitalized || line.arguments.count { $0.allSatisfy(\.isLetter) } >= Self.shortestSentence
+        return isCapitalized || words.count { $0.allSatisfy(\.isLetter) } >= Self.shortestSentence
     }
 
     /// Whether the text after the name of a directive is a colon and then words, rather than a value.

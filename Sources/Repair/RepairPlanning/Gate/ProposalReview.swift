@@ -34,8 +34,8 @@ struct ProposalReview {
         }
         for (index, var option) in options.enumerated() {
             let verdict = verdictOnIntent(of: option.steps)
-            // Limits are deliberate, so no repair removes one.
-            if verdict.relaxations.contains(.removesLimit) { continue }
+            // Limits are deliberate, so no repair removes one, or raises it until it limits nothing.
+            if !verdict.relaxations.isDisjoint(with: [.removesLimit, .overcommitsMemory]) { continue }
             if finding.rule.isInference, option.steps.contains(where: { gate.evaluate($0).risk == .destructive }) {
                 continue
             }

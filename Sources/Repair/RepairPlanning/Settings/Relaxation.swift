@@ -2,7 +2,7 @@ import ClusterModel
 
 /// A protection that a change gives up; the operator may ask for that, but a repair never assumes it.
 package enum Relaxation: Sendable {
-    case removesLimit, disablesPersistence, grantsAccess
+    case removesLimit, overcommitsMemory, disablesPersistence, grantsAccess
 
     /// What a new value of a setting gives up; nil if the value keeps all protections.
     ///

@@ -95,9 +95,11 @@ extension RealClusters {
                 let oldID = try lab.id(of: idle)
                 try idle.execute("CLUSTER", "RESET", "HARD")
                 for member in lab.members where member != idle { try member.execute("CLUSTER", "FORGET", oldID) }
-                // A former replica would be recognized by its replication ID.
-                _ = try await idle.restartCleanly()
                 try idle.execute("CLUSTER", "MEET", "127.0.0.1", "\(shard.master.port)")
+                try await wait(for: "the node to join") { try lab.view(of: idle).nodes.count == lab.members.count }
+                // Until it restarts, a former replica is recognized by its replication ID.
+                idle.kill()
+                try await lab.runLab("up")
                 _ = try await lab.scan(from: lab.names) { !$0.findings(of: "topology/empty-master").isEmpty }
                 try await lab.waitUntilSettled()
                 let scan = try await lab.doctor("scan", shard.master.name)

@@ -92,8 +92,11 @@ package struct TestServer: Sendable, Hashable {
 
     /// Stops it as a service manager does, and starts it again; false if it exits instead of loading its data.
     package func restartCleanly() async throws -> Bool {
-        signal(SIGTERM)
-        try await wait(for: "\(name) to stop") { processID == nil }
+        // A server refuses to stop while it writes its first AOF.
+        try await wait(for: "\(name) to stop") {
+            signal(SIGTERM)
+            return processID == nil
+        }
         let earlier = output.text
         try await spawn()
         func responds() -> Bool { (try? ask("PING")).map { $0.error?.code != "LOADING" } ?? false }

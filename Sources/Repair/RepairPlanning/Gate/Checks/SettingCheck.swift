@@ -37,7 +37,7 @@ struct SettingCheck: SafetyCheck {
         if let warning = change.warning(in: language) { verdict.warn(warning) }
         if change.overcommitsHost(in: state) {
             verdict.warn(language.localized("the limits of the servers on this host will add up to more than its RAM"))
-            verdict.relaxations.insert(.removesLimit)
+            verdict.relaxations.insert(.overcommitsMemory)
         }
         if let relaxation = change.relaxation {
             verdict.relaxations.insert(relaxation)
