@@ -88,9 +88,11 @@ fix:
         if: [effect = no_start, live_master]
         set_aside: "{aof_path}"
       - rcdoctor: fix {all.seed} --apply
-      - text: If another node has been promoted and has the data, scan that node too. This server can then sync from it,
-          and does not need its AOF.
+      - text: If another node has the data, move the AOF aside, so that this server can sync from that node. Keep the
+          other files in the data directory.
         if: [effect = no_start, not live_master]
+        set_aside: "{aof_path}"
+        optional: true
       - text: Otherwise, check the AOF. In the output, "diff" is the number of bytes that a repair would discard.
           Restore a backup if more than one command would be lost, or if a file is missing.
         if: [effect = no_start, not live_master]

@@ -76,9 +76,11 @@ fix:
         if: [effect = no_start, not live_master]
         shell: "{node.flavour}-check-rdb {path}"
         read_only: true
-      - text: If another node has been promoted and has the data, scan that node too, because this server can sync from
-          it. Otherwise, the server needs a backup. A master that starts empty also empties its replicas.
+      - text: If another node has the data, move the file aside, so that this server can sync from that node. Otherwise,
+          the server needs a backup, because a master that starts empty also empties its replicas.
         if: [effect = no_start, not live_master]
+        set_aside: "{path}"
+        optional: true
 cases:
   reported:
     basis: observation

@@ -97,9 +97,11 @@ struct AdviceGate {
         let stop = instruction.actions.first { $0.stopsServer && !$0.nodes.contains { facts[$0, "service"] != nil } }
         let stopObjection = result.risk == .destructive ? nil : stop.flatMap { stops.objection(to: $0, for: finding) }
         if let stopObjection { result.notes = [stopObjection] }
-        // The steps after an optional restart are alternatives to it.
-        let isAlternative = instruction.isOptional && stop?.operation == .restart
-        followsDanger = followsDanger || result.risk == .destructive || stopObjection != nil && !isAlternative
+        // The steps after an optional restart or renaming are alternatives to it.
+        let isAlternative =
+            instruction.isOptional && instruction.actions.contains { $0.operation == .restart || $0.kind == .setAside }
+        let isUnsafe = result.risk == .destructive || stopObjection != nil
+        if isUnsafe, !isAlternative { followsDanger = true }
         var renderer = CommandRenderer(facts: facts)
         var refused = RefusedActions(facts: facts)
         let actions = refused.remove(from: restoringSentinelOptions(instruction.actions, notes: &result.notes))
@@ -109,7 +111,6 @@ struct AdviceGate {
             // The command that persists a change may be refused too.
             renderer.write(refused.remove(from: persisting(actions, notes: &result.notes)))
         }
-        let isUnsafe = result.risk == .destructive || stopObjection != nil
         let isWithheld = isUnsafe || renderer.isIncomplete || refused.breaksSequence || instruction.isOptional
         let changes = renderer.commands.filter { !renderer.checks.contains($0) }
         if instruction.isOptional, !isUnsafe, !changes.isEmpty {

@@ -1,7 +1,7 @@
 import ClusterModel
 import Derivations
 package import Diagnosis
-package import Examination
+import Examination
 import Facts
 import Hosts
 package import Localization

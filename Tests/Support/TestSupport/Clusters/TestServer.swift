@@ -92,7 +92,7 @@ package struct TestServer: Sendable, Hashable {
 
     /// Stops it as a service manager does, and starts it again; false if it exits instead of loading its data.
     package func restartCleanly() async throws -> Bool {
-        // A server refuses to stop while it writes its first AOF.
+        // A server may refuse to stop, for example while it writes its first AOF.
         try await wait(for: "\(name) to stop") {
             signal(SIGTERM)
             return processID == nil
