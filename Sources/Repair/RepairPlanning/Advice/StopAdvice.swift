@@ -11,7 +11,7 @@ import Samples
 ///
 /// The printed command repeats these checks, because the operator runs it later, and usually after other changes.
 struct StopAdvice {
-    /// A rule may have a finding for each of a thousand nodes. For the others, only the printed command checks.
+    /// A rule may have a finding for each of a thousand nodes; for the others, only the printed command checks.
     private static let maximumChecks = 20
     private static let wait = ["--wait", "1m"]
 
