@@ -7,10 +7,10 @@ tests:
         - { node: c, file: /c, purpose: announced, address: "h:2", source: c }
         - { node: d, file: /d, purpose: announced, address: "h:2", source: d }
       config_file:
-        - { file: /a, cluster_enabled: 0, deployment: one }
-        - { file: /b, cluster_enabled: 0, deployment: one }
-        - { file: /c, cluster_enabled: 1, deployment: one, start_file: /p/east.sh }
-        - { file: /d, cluster_enabled: 1, deployment: two, start_file: /p/west.sh }
+        - { file: /a, node: a, cluster_enabled: 0, deployment: one }
+        - { file: /b, node: b, cluster_enabled: 0, deployment: one }
+        - { file: /c, node: c, cluster_enabled: 1, deployment: one, start_file: /p/east.sh }
+        - { file: /d, node: d, cluster_enabled: 1, deployment: two, start_file: /p/west.sh }
     expect: [{ node: b, other: a }, { node: d, other: c }]
   - name: another project, another script for one file, a Sentinel, a replica, and loopback
     given:
