@@ -62,7 +62,8 @@ import Testing
         let names = arguments.filter { groups.contains($0.section) }.flatMap { $0.names ?? [] }
         let options = Set(names.filter { $0.kind == "long" }.map(\.name))
         let forOneRun = ["pass", "askpass", "clusters", "no-auth-warning", "log-level", "host"]
-        #expect(options.subtracting(forOneRun) == Set(ClusterKey.all.map(\.name)))
+        let withoutEffect = ["tls-ciphersuites"]
+        #expect(options.subtracting(forOneRun + withoutEffect) == Set(ClusterKey.all.map(\.name)))
     }
 
     @Test("a printed command has the name, and only the options that were added to it")

@@ -66,7 +66,10 @@ package enum Program {
     private static func expandingShortcuts(in arguments: [String]) -> [String] {
         var arguments = arguments
         // `-h HOST` names a host, as in redis-cli; a trailing `-h` asks for help.
-        if arguments.last == "-h", arguments.first != "---completion" { arguments[arguments.count - 1] = "--help" }
+        let isPassword = ["-a", "--pass"].contains(arguments.dropLast().last)
+        if arguments.last == "-h", !isPassword, arguments.first != "---completion" {
+            arguments[arguments.count - 1] = "--help"
+        }
         // A raw reply such as "-ERR unknown command" is a text, not an option.
         if arguments.count > 1, arguments[0] == "why", arguments[1].wholeMatch(of: /(?s)-[^\s-]{2,}\s.*/) != nil {
             arguments[1] = " " + arguments[1]

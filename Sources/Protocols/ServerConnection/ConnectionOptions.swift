@@ -3,7 +3,7 @@ package import RESP
 
 /// How to connect, the same for all nodes of a scan.
 package struct ConnectionOptions: Sendable {
-    /// Which addresses of a host name may be used (`-4`, `-6`).
+    /// Which addresses of a host name are preferred (`-4`, `-6`).
     package enum AddressFamily: Hashable, Sendable {
         case any, ipv4, ipv6
     }

@@ -26,10 +26,6 @@ struct Dialer {
             return bootstrap.connect(unixDomainSocketPath: path)
         case .tcp(let endpoint):
             if let literal = IPLiteral.address(endpoint.host, port: endpoint.port) {
-                guard family.allows(literal) else {
-                    let kind = ConnectionError.Kind.unresolvable(host: endpoint.host)
-                    return loop.makeFailedFuture(ConnectionError(kind, address: address))
-                }
                 return bootstrap.connect(to: literal)
             }
             let resolver = SystemResolver(loop: loop, family: family)
@@ -40,15 +36,6 @@ struct Dialer {
                 guard hasTime, isLookupPending.value else { throw $0 }
                 throw ConnectionError(.lookupTimedOut(host: endpoint.host), address: address)
             }
-        }
-    }
-}
-
-extension ConnectionOptions.AddressFamily {
-    func allows(_ address: SocketAddress) -> Bool {
-        switch (self, address) {
-        case (.ipv4, .v6), (.ipv6, .v4): false
-        default: true
         }
     }
 }

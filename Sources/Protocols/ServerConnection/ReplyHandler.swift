@@ -17,7 +17,8 @@ final class ReplyHandler: ChannelInboundHandler {
     }
 
     private let address: ServerAddress
-    private let awaitsHandshake: Bool
+    private let tls: TLSContext?
+    private var awaitsHandshake: Bool { tls != nil }
     private let created = NIODeadline.now()
     private var queue: ReplyQueue
     private var waiting: [PendingBatch] = []
@@ -28,9 +29,9 @@ final class ReplyHandler: ChannelInboundHandler {
     /// Time to connect to this address, excluding name resolution and TLS.
     private(set) var connectMilliseconds = 0.0
 
-    init(address: ServerAddress, limits: RESPLimits, awaitsHandshake: Bool) {
+    init(address: ServerAddress, limits: RESPLimits, tls: TLSContext?) {
         self.address = address
-        self.awaitsHandshake = awaitsHandshake
+        self.tls = tls
         queue = ReplyQueue(limits: limits)
     }
 
@@ -175,7 +176,8 @@ final class ReplyHandler: ChannelInboundHandler {
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
         let handler = try? context.pipeline.syncOperations.handler(type: NIOSSLClientHandler.self)
-        let kind = ConnectionError.Kind(error, host: address.host, certificate: handler?.peerCertificate)
+        let checkedName = tls?.checkedName(for: address.host)
+        let kind = ConnectionError.Kind(error, host: checkedName, certificate: handler?.peerCertificate)
         if kind == .closedByPeer || kind == endOfStreamKind {
             failSoon(endOfStreamKind, on: context)
         } else {

@@ -91,7 +91,7 @@ extension ServerConnection {
                 try channel.pipeline.syncOperations.addHandler(tls.makeHandler(host: address.host))
             }
             try channel.pipeline.syncOperations.addHandler(
-                ReplyHandler(address: address, limits: options.limits, awaitsHandshake: options.tls != nil)
+                ReplyHandler(address: address, limits: options.limits, tls: options.tls)
             )
         }
     }

@@ -1,10 +1,10 @@
-import Glibc
+import Foundation
 import NIOCore
 import NIOPosix
 
-/// The system's own name resolution on a thread of its own, for one address family or both.
+/// The system's own name resolution on a thread of its own.
 ///
-/// One lookup covers both: a name in /etc/hosts with an address of one family is not looked for in the DNS for the
+/// One lookup covers both families: a name in /etc/hosts with an address of one family is not looked for in the DNS for the
 /// other.
 struct SystemResolver: Resolver, Sendable {
     let loop: any EventLoop
@@ -19,15 +19,7 @@ struct SystemResolver: Resolver, Sendable {
 
     /// Starts the single lookup, which also provides the result of `initiateAAAAQuery`.
     func initiateAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> {
-        let wanted =
-            switch family {
-            case .ipv4: AF_INET
-            case .ipv6: AF_INET6
-            case .any: AF_UNSPEC
-            }
-        let found = NIOThreadPool.singleton.runIfActive(eventLoop: loop) {
-            Self.lookUp(host, port: port, family: wanted)
-        }
+        let found = Self.lookUp(host, port: port, on: loop).map(family.preferred)
         found.map { $0.filter { $0.protocol == .inet6 } }.cascade(to: ipv6Addresses)
         return found.map { $0.filter { $0.protocol == .inet } }
     }
@@ -42,10 +34,18 @@ struct SystemResolver: Resolver, Sendable {
     /// Nothing to do: `getaddrinfo` can't be interrupted, and its late reply is ignored.
     func cancelQueries() {}
 
+    /// A lookup that hangs blocks its thread, so in a pool of threads it would delay the lookups of other names.
+    fileprivate static func lookUp(_ host: String, port: Int, on loop: any EventLoop)
+        -> EventLoopFuture<[SocketAddress]>
+    {
+        let promise = loop.makePromise(of: [SocketAddress].self)
+        Thread.detachNewThread { promise.succeed(addresses(of: host, port: port)) }
+        return promise.futureResult
+    }
+
     /// All addresses of the host in the resolver's order; empty if the lookup fails.
-    fileprivate static func lookUp(_ host: String, port: Int, family: CInt) -> [SocketAddress] {
+    private static func addresses(of host: String, port: Int) -> [SocketAddress] {
         var hints = addrinfo()
-        hints.ai_family = family
         hints.ai_socktype = CInt(SOCK_STREAM.rawValue)
         var list: UnsafeMutablePointer<addrinfo>?
         guard getaddrinfo(host, String(port), &hints, &list) == 0 else { return [] }
@@ -70,13 +70,20 @@ struct SystemResolver: Resolver, Sendable {
     }
 }
 
+extension ConnectionOptions.AddressFamily {
+    /// The addresses of this family; all of them if there is none, as in redis-cli.
+    fileprivate func preferred(among addresses: [SocketAddress]) -> [SocketAddress] {
+        guard self != .any else { return addresses }
+        let matching = addresses.filter { $0.protocol == (self == .ipv6 ? .inet6 : .inet) }
+        return matching.isEmpty ? addresses : matching
+    }
+}
+
 /// Name resolution without a connection.
 package enum HostAddresses {
     /// The IP addresses of a host, as text; empty if the lookup fails.
     package static func lookUp(_ host: String) async -> Set<String> {
-        let addresses = try? await NIOThreadPool.singleton.runIfActive {
-            SystemResolver.lookUp(host, port: 0, family: AF_UNSPEC)
-        }
+        let addresses = try? await SystemResolver.lookUp(host, port: 0, on: EventLoops.shared.next()).get()
         return Set(addresses?.compactMap(\.ipAddress) ?? [])
     }
 }

@@ -39,6 +39,8 @@ struct ClusterKey {
             value("cert", \.connection.cert, kind: .path),
             value("key", \.connection.key, kind: .path),
             flag("insecure", \.connection.insecure),
+            flag("no-verify-hostname", \.connection.noVerifyHostname),
+            value("tls-ciphers", \.connection.tlsCiphers),
             flag("ipv4", \.connection.ipv4),
             flag("ipv6", \.connection.ipv6),
             value("timeout", \.connection.timeout),

@@ -56,7 +56,7 @@ struct ClusterOptions: Sendable {
     init(defaultFor flags: some ClusterFlags) throws {
         let lab = try? Lab.open(.standard())
         let running = lab?.endpoints.first { lab?.process($0.port) != nil }
-        let endpoint = running ?? Endpoint(host: "127.0.0.1", port: Target.defaultPort)
+        let endpoint = running ?? Target.defaultServer
         Output.progress("scanning \(endpoint)\(running == nil ? "" : ", the practice lab")")
         try self.init([endpoint.description], flags: flags)
     }

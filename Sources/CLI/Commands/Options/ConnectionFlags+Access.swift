@@ -15,7 +15,8 @@ extension ConnectionFlags {
         if let socket { return Routes.socket(URL(fileURLWithPath: socket).standardizedFileURL.path) }
         let named = try uri.map { try ServerURI($0).endpoint }
         guard host != nil || port != nil else { return named }
-        return Endpoint(host: host ?? named?.host ?? "127.0.0.1", port: port ?? named?.port ?? Target.defaultPort)
+        let other = named ?? Target.defaultServer
+        return Endpoint(host: host ?? other.host, port: port ?? other.port)
     }
 
     var hasTypedPassword: Bool { askpass || password != nil }
@@ -45,7 +46,7 @@ extension ConnectionFlags {
         let login = parsed?.credentials(fallbackPassword: kept) ?? (user: nil, password: kept)
         if password != nil || login.password != kept { warnAboutVisiblePassword() }
         var access = ClusterAccess(
-            username: user ?? login.user,
+            username: user ?? login.user ?? environment["VALKEYCLI_USER"].flatMap { $0.isEmpty ? nil : $0 },
             password: given ?? login.password,
             options: options,
             timeout: .milliseconds(Int((requestedTimeout ?? 3) * 1000))
@@ -99,6 +100,7 @@ extension ConnectionFlags {
             arguments.options =
                 ["--tls"] + files.flatMap { option($0, value: $1.map { URL(fileURLWithPath: $0).path }) }
             arguments.options += option("--sni", value: sni) + (insecure ? ["--insecure"] : [])
+            arguments.options += option("--tls-ciphers", value: tlsCiphers)
         }
         arguments.options += option("--user", value: access.username)
         if access.password != nil, isPasswordKept {
@@ -111,6 +113,8 @@ extension ConnectionFlags {
             map.flatMap { option("--map", value: $0) }
             + nodePasswordsByFile.flatMap { option("--node-password", value: $0) }
         arguments.ownOptions += replicationPassword.flatMap { option("--replication-password", value: $0) }
+        // Before 8.12, redis-cli has no such option, and checks no names.
+        if noVerifyHostname { arguments.ownOptions.append("--no-verify-hostname") }
         arguments.routes = access.routes
         return arguments
     }
@@ -140,16 +144,23 @@ extension ConnectionFlags {
     }
 
     private func tlsContext() throws -> TLSContext {
-        let options = TLSOptions(
+        var options = TLSOptions(
             authorityFile: cacert,
             authorityDirectory: cacertdir,
             certificateFile: cert,
             keyFile: key,
             serverName: sni,
-            skipsVerification: insecure
+            skipsVerification: insecure,
+            hostCheck: noVerifyHostname ? .never : .automatic
         )
-        do throws(TLSError) {
-            return try TLSContext(options)
+        options.ciphers = tlsCiphers
+        do {
+            do {
+                return try TLSContext(options)
+            } catch .encryptedKey(let path) {
+                options.keyPassphrase = PasswordPrompt.passphrase(ofKey: path)
+                return try TLSContext(options)
+            }
         } catch {
             throw CommandError(.unreadableInput, "cannot set up TLS (\(error))")
         }

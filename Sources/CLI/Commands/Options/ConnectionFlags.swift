@@ -19,6 +19,7 @@ struct ConnectionFlags: ParsableArguments {
 
     @Option(
         name: [.customShort("a"), .customLong("pass")],
+        parsing: .unconditional,
         help: ArgumentHelp("Password; prefer REDISCLI_AUTH.", valueName: "password")
     )
     var password: String?
@@ -96,14 +97,24 @@ struct ConnectionFlags: ParsableArguments {
     @Flag(help: "Do not verify the server's certificate.")
     var insecure = false
 
-    /// Accepted because redis-cli users type it by habit; all nodes are found anyway.
-    @Flag(name: .customShort("c"), help: .hidden)
-    var clusterMode = false
+    @Flag(help: "Verify the server's certificate, but not its names.")
+    var noVerifyHostname = false
 
-    @Flag(name: [.customShort("4"), .long], help: "IPv4 only.")
+    @Option(help: ArgumentHelp("Ciphers for TLS 1.2, separated by colons.", valueName: "names"))
+    var tlsCiphers: String?
+
+    /// Accepted for the command lines of redis-cli. BoringSSL always offers the three usual suites of TLS 1.3.
+    @Option(help: .hidden)
+    var tlsCiphersuites: String?
+
+    /// Accepted because redis-cli users type them by habit: all nodes are found anyway, and no RESP version is needed.
+    @Flag(name: [.customShort("c"), .customShort("2"), .customShort("3")], help: .hidden)
+    var habitualFlags = false
+
+    @Flag(name: [.customShort("4"), .long], help: "Prefer the IPv4 addresses of a host name.")
     var ipv4 = false
 
-    @Flag(name: [.customShort("6"), .long], help: "IPv6 only.")
+    @Flag(name: [.customShort("6"), .long], help: "Prefer the IPv6 addresses of a host name.")
     var ipv6 = false
 
     @Flag(help: "Do not warn about a password on the command line.")
@@ -111,6 +122,10 @@ struct ConnectionFlags: ParsableArguments {
 
     @Option(help: ArgumentHelp("Timeout for each node. Default: 3s.", valueName: "duration"))
     var timeout: TimeSpan?
+
+    /// The timeout of redis-cli, for which 0 is the default.
+    @Option(name: .customShort("t"), help: .hidden)
+    var timeoutSeconds: Double?
 
     @Option(help: ArgumentHelp("Maximum number of concurrent connections. Default: 64.", valueName: "number"))
     var parallel: Int?
@@ -126,10 +141,11 @@ struct ConnectionFlags: ParsableArguments {
 
     /// The seconds of `--timeout`, for which the tests can set a default in a debug build.
     var requestedTimeout: Double? {
+        let seconds = timeoutSeconds.flatMap { $0 == 0 ? nil : min(max($0, 0.1), 3600) } ?? timeout?.seconds
         #if DEBUG
-            timeout?.seconds ?? Environment.variables["RCDOCTOR_TEST_TIMEOUT"].flatMap { UInt8($0) }.map { Double($0) }
+            return seconds ?? Environment.variables["RCDOCTOR_TEST_TIMEOUT"].flatMap { UInt8($0) }.map { Double($0) }
         #else
-            timeout?.seconds
+            return seconds
         #endif
     }
 
@@ -140,6 +156,7 @@ struct ConnectionFlags: ParsableArguments {
         if let timeout, !(0.1...3600).contains(timeout.seconds) {
             throw ValidationError("--timeout \(timeout.defaultValueDescription): expected a duration from 100ms to 1h")
         }
+        guard timeoutSeconds.map({ $0 >= 0 }) ?? true else { throw ValidationError("-t: expected a number of seconds") }
         guard !(ipv4 && ipv6) else { throw ValidationError("-4 and -6 can't be combined") }
         guard port.map({ (1...65535).contains($0) }) ?? true else {
             throw ValidationError("-p \(port ?? 0): expected a port from 1 to 65535")

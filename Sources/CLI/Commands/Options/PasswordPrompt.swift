@@ -1,5 +1,6 @@
 import ClusterModel
 import Foundation
+import Synchronization
 
 /// Asks for a password without showing it.
 enum PasswordPrompt {
@@ -8,5 +9,15 @@ enum PasswordPrompt {
             throw CommandError(.usage, "--askpass needs a terminal. Set REDISCLI_AUTH instead.")
         }
         return Secret(String(cString: typed))
+    }
+
+    /// By the path of the key; a watch loads its keys again, and must not stop at a prompt.
+    private static let passphrases = Mutex<[String: Secret]>([:])
+
+    static func passphrase(ofKey path: String) -> Secret? {
+        passphrases.withLock { known in
+            known[path] = known[path] ?? getpass("Pass phrase of \(path): ").map { Secret(String(cString: $0)) }
+            return known[path]
+        }
     }
 }

@@ -1,10 +1,17 @@
 import ClusterModel
 import Foundation
 import Localization
+import Platform
 
 /// A server argument: `localhost`, `db1:7000`, `db1:7000-7005`, `:7000`, `[::1]`, a URI, or the path of a socket.
 struct Target {
     static let defaultPort = 6379
+    /// The server if none is named, which valkey-cli takes from the environment.
+    static var defaultServer: Endpoint {
+        let variables = Environment.variables.filter { !$0.value.isEmpty }
+        let port = variables["VALKEYCLI_PORT"].flatMap { UInt16($0) }.map(Int.init)
+        return Endpoint(host: variables["VALKEYCLI_HOST"] ?? "127.0.0.1", port: port ?? defaultPort)
+    }
     /// A longer range of ports is a port scan, not a cluster.
     private static let maxPorts = 1000
 

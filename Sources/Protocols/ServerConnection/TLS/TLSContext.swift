@@ -1,6 +1,7 @@
 package import ClusterModel
 import Glibc
 import NIOSSL
+import Platform
 
 /// Certificates and a private key in PEM that are held in memory, not in files.
 package struct TLSCredentials: Sendable {
@@ -33,12 +34,16 @@ package struct TLSContext: Sendable {
     /// - Parameter defaults: used where `options` names no file.
     package init(_ options: TLSOptions, defaults: TLSCredentials = TLSCredentials()) throws(TLSError) {
         var configuration = TLSConfiguration.makeClientConfiguration()
+        configuration.allowAllAlgorithms()
+        if let ciphers = options.ciphers { try configuration.limitCiphers(to: ciphers) }
         do {
             try defaults.apply(to: &configuration)
         } catch {
             throw .other("a certificate or key is not in PEM format")
         }
-        let checksHost = options.checksHost(hasPrivateAuthority: options.hasCustomCA || defaults.authority != nil)
+        let hasPrivateAuthority = options.hasCustomCA || defaults.authority != nil
+        if !hasPrivateAuthority { configuration.additionalTrustRoots = Self.authoritiesInEnvironment }
+        let checksHost = options.checksHost(hasPrivateAuthority: hasPrivateAuthority)
         configuration.certificateVerification =
             options.skipsVerification ? .none : checksHost ? .fullVerification : .noHostnameVerification
         if let path = options.authorityFile {
@@ -64,8 +69,7 @@ package struct TLSContext: Sendable {
             configuration.certificateChain = chain.map { .certificate($0) }
         }
         if let path = options.keyFile {
-            let key = try Self.load("--key", path: path) { try NIOSSLPrivateKey(file: path, format: .pem) }
-            configuration.privateKey = .privateKey(key)
+            configuration.privateKey = .privateKey(try Self.key(at: path, passphrase: options.keyPassphrase))
         }
         self.options = options
         do {
@@ -84,8 +88,40 @@ package struct TLSContext: Sendable {
     /// The handler for one connection to a host; nil for the host means a Unix socket.
     func makeHandler(host: String?) throws -> NIOSSLClientHandler {
         // An IP address must not be sent as a server name; the certificate is then checked against the peer's address.
-        let name = options.serverName ?? host.flatMap { IPLiteral.isAddress($0) ? nil : $0 }
+        let name = checkedName(for: host).flatMap { IPLiteral.isAddress($0) ? nil : $0 }
         return try NIOSSLClientHandler(context: context, serverHostname: name)
+    }
+
+    /// The name that the certificate of a host must have, if names are checked.
+    func checkedName(for host: String?) -> String? {
+        options.serverName.flatMap { IPLiteral.isAddress($0) ? nil : $0 } ?? host
+    }
+
+    /// The CAs that OpenSSL's variables name; like OpenSSL, this ignores what it can't read.
+    ///
+    /// They are often a bundle of public CAs, so host names are still checked.
+    private static var authoritiesInEnvironment: [NIOSSLAdditionalTrustRoots] {
+        let variables = Environment.variables
+        let certificates = variables["SSL_CERT_FILE"].flatMap { try? NIOSSLCertificate.fromPEMFile($0) } ?? []
+        let directories = (variables["SSL_CERT_DIR"] ?? "").split(separator: ":").map(String.init)
+        return [.certificates(certificates)] + directories.filter(FileTree().isDirectory).map { .file($0) }
+    }
+
+    private static func key(at path: String, passphrase: Secret?) throws(TLSError) -> NIOSSLPrivateKey {
+        do {
+            return try NIOSSLPrivateKey(file: path, format: .pem) { setPassphrase in
+                guard let passphrase else { throw TLSError.encryptedKey(path: path) }
+                setPassphrase(Array(passphrase.reveal().utf8))
+            }
+        } catch {
+            let isEncrypted = FileTree().text(path)?.contains("ENCRYPTED") == true
+            if isEncrypted, passphrase == nil { throw .encryptedKey(path: path) }
+            let why =
+                isEncrypted
+                ? "the pass phrase is wrong"
+                : "the file is missing, unreadable, not in PEM format, or \(TLSError.unsupportedKeys)"
+            throw .unusableFile(option: "--key", path: path, why: why)
+        }
     }
 
     private static func load<Loaded>(

@@ -22,6 +22,8 @@ extension TLSError {
             self = .noCommonVersion
         } else if let alert = Self.certificateAlerts.first(where: says) {
             self = .clientCertificateRefused(alert.lowercased().replacing("_", with: " "))
+        } else if says("ALERT_HANDSHAKE_FAILURE") || says("HANDSHAKE_FAILURE_ON_CLIENT_HELLO") {
+            self = .noCommonAlgorithm
         } else if says("EOF during handshake") || says("eofDuringHandshake") {
             self = .closedDuringHandshake
         } else {

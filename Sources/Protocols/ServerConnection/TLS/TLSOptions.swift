@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// The TLS options of redis-cli; paths are of PEM files.
 package struct TLSOptions: Hashable, Sendable {
     /// When the certificate must match the target host.
@@ -24,6 +26,10 @@ package struct TLSOptions: Hashable, Sendable {
     /// `--insecure`: accepts any certificate.
     package var skipsVerification: Bool
     package var hostCheck: HostCheck
+    /// The pass phrase of an encrypted `keyFile`.
+    package var keyPassphrase: Secret?
+    /// `--tls-ciphers`, as redis-cli names it.
+    package var ciphers: String?
 
     package init(
         authorityFile: String? = nil,
