@@ -23,3 +23,11 @@ tests:
         - { node: "b:6379", pod: b, namespace: n, container: c, restarts: 0, state: waiting }
       node: [{ node: "b:6379", state: answered }]
     expect: []
+  - name: pods that are being deleted
+    given:
+      pod:
+        - { node: "h:1", pod: a-0, state: running, waiting: Terminating }
+        - { node: "h:2", pod: a-1, state: running, waiting: Terminating }
+        - { node: "h:3", pod: a-2, state: running }
+      node: [{ node: "h:2", state: answered }, { node: "h:3", state: answered }]
+    expect: [{ pod: a-0, case: deleted }, { pod: a-1 }]

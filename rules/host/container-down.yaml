@@ -7,13 +7,13 @@ subjects: [node]
 sql: |
   SELECT p.node AS node, p.pod AS pod, p.state AS state, p.waiting AS waiting, p.detail AS detail,
     p.restarts AS restarts, p.exit_code AS exit_code, p.age_seconds AS age_seconds,
-    CASE WHEN p.state = 'paused' THEN 'paused'
+    CASE WHEN p.state = 'paused' THEN 'paused' WHEN p.waiting = 'Terminating' THEN 'deleted'
       WHEN p.waiting <> 'CrashLoopBackOff' AND p.detail IS NOT NULL THEN 'not_started'
       WHEN p.exit_code IS NULL THEN 'starting' WHEN p.state = 'waiting' THEN 'keeps_ending' END AS "case"
   FROM pod AS p
   -- The container's state may be out of date. If the server responded, its container is running.
   LEFT JOIN node AS n ON n.node = p.node AND n.state = 'answered'
-  WHERE p.state <> 'running' AND n.node IS NULL
+  WHERE (p.state <> 'running' OR p.waiting = 'Terminating') AND n.node IS NULL
 message: The container "{pod}" exited with code {exit_code}
 impact: "The server and its dataset are unavailable to clients."
 explain: |
@@ -38,6 +38,30 @@ fix:
       - text: Start the container.
         server: start
 cases:
+  deleted:
+    title: A server's pod is being deleted
+    message: The pod "{pod}" is being deleted, and its server does not respond
+    fix:
+      - advice:
+          - text: Wait for the pod that replaces "{pod}". A pod that stays Terminating is probably on a lost host. Force
+              its deletion only if that host is certainly off, because otherwise two servers may use one volume.
+  being_deleted:
+    title: A server's pod is being deleted
+    severity: warning
+    basis: observation
+    blocks: [promotion]
+    breaks: []
+    explains: []
+    sql: |
+      SELECT p.node AS node, p.pod AS pod FROM pod AS p
+      JOIN node AS n ON n.node = p.node AND n.state = 'answered'
+      WHERE p.waiting = 'Terminating'
+    message: The pod "{pod}" is being deleted, but its server still runs
+    impact: "The server is about to stop, so it is no candidate for a failover."
+    evidence: [{ source: "status of {pod}", text: Terminating }]
+    fix:
+      - advice:
+          - text: Wait for the pod that replaces "{pod}", and scan again.
   keeps_ending:
     title: A server's container exits after every start
     message: The container "{pod}" exits repeatedly ({restarts:plural(restart)}, last exit code {exit_code})

@@ -480,6 +480,17 @@ container-down:
     - 查看容器最后的输出。
     - 启动容器。
   cases:
+    deleted:
+      title: 服务器的 Pod 正在被删除
+      message: "Pod {pod} 正在被删除，其中的服务器没有应答"
+      fix:
+        - 等待替代 {pod} 的 Pod。一直处于 Terminating 的 Pod 可能位于已丢失的主机上。只有确定该主机已关机时才可强制删除，否则两个服务器可能会使用同一个卷。
+    being_deleted:
+      title: 服务器的 Pod 正在被删除
+      message: "Pod {pod} 正在被删除，但其中的服务器仍在运行"
+      impact: 该服务器即将停止，因此不能作为故障转移的候选。
+      fix:
+        - 等待替代 {pod} 的 Pod，然后重新扫描。
     keeps_ending:
       title: 服务器的容器每次启动后都会退出
       message: "{pod} 不断退出：已重启 {restarts:number} 次，最后的退出码是 {exit_code}"

@@ -23,6 +23,9 @@ package actor ShellSession {
     private var lastOutputTime: ContinuousClock.Instant
     private var errorOutput: [UInt8] = []
     private var failure: ShellError?
+    private var errorLines: [Substring] {
+        String(decoding: errorOutput, as: UTF8.self).split(whereSeparator: \.isNewline)
+    }
 
     private init(_ command: [String], within limit: Duration, silence: Duration, clock: any MonotonicClock) {
         self.command = command
@@ -47,7 +50,8 @@ package actor ShellSession {
         clock: any MonotonicClock = ContinuousClock(),
         body: (ShellSession) async throws(Failure) -> Result
     ) async throws(Failure) -> Result {
-        let session = ShellSession(command, within: limit, silence: silence, clock: clock)
+        let make = { ShellSession(command, within: limit, silence: silence, clock: clock) }
+        let session = command.first == "ssh" ? await connected(make, clock: clock) : make()
         do {
             let result = try await body(session)
             await session.close()
@@ -58,11 +62,30 @@ package actor ShellSession {
         }
     }
 
+    /// A session whose handshake has ended. Nothing has run in one that the server has dropped, so it can be replaced.
+    private static func connected(_ make: () -> ShellSession, clock: any MonotonicClock) async -> ShellSession {
+        var attempt = 1
+        while true {
+            await SSHHandshakes.shared.begin()
+            let session = make()
+            // The next request throws the same error.
+            let hasFailed = (try? await session.ask([])) == nil
+            let errorLines = await session.errorLines
+            let wasDropped = hasFailed && SSHHandshakes.wasDropped(errorLines: errorLines)
+            await SSHHandshakes.shared.end(wasDropped: wasDropped)
+            guard wasDropped, attempt < SSHHandshakes.maxAttempts, await clock.wait(for: .milliseconds(100) * attempt)
+            else { return session }
+            await session.close()
+            attempt += 1
+        }
+    }
+
     /// Runs calls and returns their replies in order, even if the task is cancelled.
     ///
     /// - Parameter functions: additional shell function definitions.
     /// - Throws: if the transport tool can't be started, exits early, times out, or prints more than 64 MiB.
     package func ask(_ calls: [any ShellCall], functions: String = "") async throws(ShellError) -> [ShellReply] {
+        if let failure { throw failure }
         var script = functions + calls.map(\.line).joined()
         replies = []
         expectedReplies = calls.count
@@ -112,8 +135,7 @@ package actor ShellSession {
     /// Prefers the transport tool's error output to our own message.
     private func fail(because reason: String) {
         guard failure == nil else { return }
-        let lines = String(decoding: errorOutput, as: UTF8.self).split(whereSeparator: \.isNewline)
-        failure = ShellError(lines.last.map { String($0.prefix(400)) } ?? reason)
+        failure = ShellError(errorLines.last.map { String($0.prefix(400)) } ?? reason)
         timer?.cancel()
     }
 

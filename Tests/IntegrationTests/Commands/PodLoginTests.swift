@@ -34,6 +34,19 @@ import Testing
         }
     }
 
+    @Test("a list of events that never ends is skipped")
+    func slowEvents() async throws {
+        try await TestServer.with { server in
+            let kubectl = try KubectlStandIn(in: server.directory)
+            try kubectl.list([("store", "login", [server.port])])
+            try server.execute("ACL", "SETUSER", "default", ">" + Self.password)
+            try server.directory.write("", to: "pods/slow-events")
+            let report = try await kubectl.scan(password: Self.password)
+            #expect(report.cluster.reachable == 1)
+            #expect(report.notes.contains { $0.contains("skipped the events") }, "\(report.notes)")
+        }
+    }
+
     @Test("a Secret that only an init container mounts is named, or used; a client pod is left out")
     func aclFile() async throws {
         try await TestServer.with { server in

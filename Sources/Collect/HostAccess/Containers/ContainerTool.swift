@@ -23,15 +23,18 @@ package struct ContainerError: Error, CustomStringConvertible, Sendable {
 
 /// Calls of kubectl and docker.
 enum ContainerTool {
+    private static let timeout: Duration = .seconds(30)
+
     /// Throws only if the tool can't be started.
-    static func run(_ command: [String], joinsErrors: Bool = false) async throws(ContainerError)
+    static func run(_ command: [String], joinsErrors: Bool = false, timeout: Duration = timeout)
+        async throws(ContainerError)
         -> ExternalProgram.Result
     {
         do {
             return try await ExternalProgram(
                 command,
                 output: joinsErrors ? .combined : .separate,
-                timeout: .seconds(30)
+                timeout: timeout
             ).run()
         } catch {
             throw ContainerError("\(command[0]) can't be started (\(error)). Install it, or add its directory to PATH.")
@@ -39,15 +42,19 @@ enum ContainerTool {
     }
 
     /// The output of a call that succeeds.
-    static func output(of command: [String]) async throws(ContainerError) -> [UInt8] {
-        let result = try await run(command)
-        guard result.status == 0 else { throw error(command[0], result: result) }
+    static func output(of command: [String], timeout: Duration = timeout) async throws(ContainerError) -> [UInt8] {
+        let result = try await run(command, timeout: timeout)
+        guard result.status == 0 else { throw error(command[0], result: result, timeout: timeout) }
         return result.output
     }
 
-    static func error(_ executable: String, result: ExternalProgram.Result) -> ContainerError {
+    static func error(_ executable: String, result: ExternalProgram.Result, timeout: Duration = timeout)
+        -> ContainerError
+    {
         guard result.status != nil else {
-            return ContainerError("\(executable) did not respond within 30 s. Check its context and your network.")
+            return ContainerError(
+                "\(executable) did not respond within \(timeout.components.seconds) s. Check its context and your network."
+            )
         }
         return ContainerError(failureMessage(of: executable, errors: result.errors))
     }

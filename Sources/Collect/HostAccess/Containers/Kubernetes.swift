@@ -9,9 +9,12 @@ struct Kubernetes: Sendable {
     let selector: String?
 
     /// Only pods are required: kubectl lists the kinds that the user may see, and reports errors for the others.
-    private static let kinds = "pods,services,statefulsets,deployments,persistentvolumeclaims,events"
+    private static let kinds = "pods,services,statefulsets,deployments,persistentvolumeclaims"
+    /// A busy namespace has so many events that listing them can take minutes.
+    private static let eventTimeout: Duration = .seconds(5)
 
     func list() async throws(ContainerError) -> ContainerList {
+        async let eventList = events()
         let result = try await ContainerTool.run(tool + ["get", Self.kinds, "-o", "json"])
         let objects =
             result.output.isEmpty
@@ -21,7 +24,8 @@ struct Kubernetes: Sendable {
             guard let line = errors.first else { throw ContainerTool.error("kubectl", result: result) }
             throw ContainerError(ContainerTool.failureMessage(of: "kubectl", errors: String(line)))
         }
-        var list = ContainerList(containers: containers(in: objects))
+        let (events, eventGap) = await eventList
+        var list = ContainerList(containers: containers(in: objects + events))
         if errors.isEmpty || objects.contains(where: { $0.kind == "Service" }) {
             list.services = Self.services(in: objects)
         }
@@ -34,12 +38,24 @@ struct Kubernetes: Sendable {
             ? errors.map { ContainerTool.failureMessage(of: "kubectl", errors: String($0)) }
             : denied.isEmpty
                 ? [] : ["skipped resources that your Kubernetes user may not list: \(denied.joined(separator: ", "))."]
+        list.gaps += [eventGap].compactMap(\.self)
         if let selector {
             let names = try await ContainerTool.output(of: tool + ["get", "pods", "-l", selector, "-o", "name"])
             let lines = String(decoding: names, as: UTF8.self).split(whereSeparator: \.isNewline)
             list.selected = Set(lines.map { String($0.trimmingPrefix("pod/")) })
         }
         return list
+    }
+
+    /// The events of pods, or why they are missing.
+    private func events() async -> (objects: [KubernetesObject], gap: String?) {
+        let command = tool + ["get", "events", "--field-selector", "involvedObject.kind=Pod", "-o", "json"]
+        do throws(ContainerError) {
+            let output = try await ContainerTool.output(of: command, timeout: Self.eventTimeout)
+            return (try ContainerTool.decode(KubernetesObject.List.self, bytes: output, from: "kubectl").items, nil)
+        } catch {
+            return ([], "skipped the events of the pods: \(error)")
+        }
     }
 
     private static func services(in objects: [KubernetesObject]) -> [KubernetesService] {
@@ -99,6 +115,12 @@ struct Kubernetes: Sendable {
                 container.names = [hostname] + names + names.map { "\($0).\(container.namespace)" }
                 Self.addWorkload(of: pod, kinds: kinds, to: &container)
                 Self.addStatus(pod.status, to: &container)
+                if pod.metadata.deletionTimestamp != nil {
+                    // The status of a pod on a lost host stays as it was.
+                    container.waitingReason = "Terminating"
+                    container.waitingDetail = "the pod is being deleted"
+                    container.isReady = false
+                }
                 container.instance = "\(pod.metadata.uid ?? "") \(container.restarts)"
                 Self.addEvents(events[pod.metadata.uid ?? "none"] ?? [], to: &container)
                 return container
@@ -212,7 +234,8 @@ struct Kubernetes: Sendable {
             let ordinals = claims.compactMap { claim in
                 claim.metadata.name.ranges(of: "-\(name)-").last.flatMap { Int(claim.metadata.name[$0.upperBound...]) }
             }
-            workload.spareClaims = Set(ordinals.filter { $0 >= wanted }).count
+            let first = object?.spec?.ordinals?.start ?? 0
+            workload.spareClaims = Set(ordinals.filter { $0 < first || $0 >= first.plus(wanted) }).count
         }
         container.workload = workload
     }

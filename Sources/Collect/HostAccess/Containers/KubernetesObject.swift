@@ -8,7 +8,7 @@ struct KubernetesObject: Decodable {
 
     struct Metadata: Decodable {
         let name: String
-        let namespace, uid: String?
+        let namespace, uid, deletionTimestamp: String?
         let labels, annotations: [String: String]?
         let ownerReferences: [Reference]?
     }
@@ -18,10 +18,13 @@ struct KubernetesObject: Decodable {
     }
 
     struct Spec: Decodable {
+        struct Ordinals: Decodable { let start: Int? }
+
         let nodeName, hostname, subdomain, clusterIP: String?
         let containers, initContainers: [Container]?
         let volumes: [Volume]?
         let replicas: Int?
+        let ordinals: Ordinals?
         let hostNetwork, publishNotReadyAddresses: Bool?
         let clusterIPs, externalIPs: [String]?
         let ports: [ServicePort]?
