@@ -42,6 +42,28 @@ private struct MCPSession {
 }
 
 @Suite(.scheduled) struct MCPProtocolTests {
+    @Test("only the revision with batches accepts them", arguments: ["2025-03-26", "2025-06-18"])
+    func batches(revision: String) async throws {
+        let directory = try TemporaryDirectory("mcp")
+        defer { directory.remove() }
+        let batch = [
+            MCPSession.request(2, method: "tools/call", parameters: #""name":"facts""#),
+            #"{"jsonrpc":"2.0","method":"notifications/initialized"}"#, MCPSession.request(3, method: "ping"),
+        ]
+        let start = MCPSession.request(1, method: "initialize", parameters: #""protocolVersion":"\#(revision)""#)
+        let session = try await MCPSession(
+            ["127.0.0.1:1"],
+            [start, "[\(batch.joined(separator: ","))]"],
+            in: directory
+        )
+        let last = try JSON(parsing: Data(try #require(session.run.output.split(separator: "\n").last).utf8))
+        if revision == "2025-03-26" {
+            #expect(last.array?.compactMap { $0["result"] == nil ? nil : $0["id"]?.number }.sorted() == [2, 3])
+        } else {
+            #expect(session.code(nil) == -32600)
+        }
+    }
+
     @Test("both revisions are served, and a bad request gets its error and ends nothing")
     func revisions() async throws {
         let directory = try TemporaryDirectory("mcp")

@@ -22,9 +22,13 @@ struct ServingFlags: ParsableArguments {
     var tokenFile: String?
 
     @Option(
-        help: ArgumentHelp("Send alerts to this Alertmanager, for example http://127.0.0.1:9093.", valueName: "url")
+        parsing: .singleValue,
+        help: ArgumentHelp(
+            "Send alerts to this Alertmanager, for example http://127.0.0.1:9093. Repeatable.",
+            valueName: "url"
+        )
     )
-    var alertmanager: String?
+    var alertmanager: [String] = []
 
     @Option(
         help: ArgumentHelp(

@@ -106,7 +106,7 @@ struct WatchCommand: AsyncParsableCommand, ClusterFlags {
         let hook = serving.onChange.map { ChangeHook($0, reportFailure: Self.printWarning) }
         let jobs = try clusters.enumerated().map { index, cluster in
             let plan = try plan(cluster, book: book, symptoms: symptoms, style: style, histories: histories)
-            let alerts = try serving.alertmanager.map {
+            let alerts = try serving.alertmanager.withoutDuplicates.map {
                 try Alertmanager($0, cluster: cluster.name, reportFailure: Self.printWarning)
             }
             // Spread the clusters evenly over the scan interval.
@@ -129,7 +129,7 @@ struct WatchCommand: AsyncParsableCommand, ClusterFlags {
     private struct Job {
         let name: String
         let plan: Watch.Plan
-        let alerts: Alertmanager?
+        let alerts: [Alertmanager]
         let delay: Duration
 
         func run(_ screen: WatchScreen, site: WatchSite?, hook: ChangeHook?) async {
@@ -143,7 +143,7 @@ struct WatchCommand: AsyncParsableCommand, ClusterFlags {
                     screen.show(events, of: name)
                     screen.showStatus(after: round, of: name)
                     site?.consume(round, of: name, history: watch.history)
-                    if let alerts { Task { await alerts.consume(round) } }
+                    for receiver in alerts { Task { await receiver.consume(round) } }
                     if let hook, !events.isEmpty { hooks.addTask { await hook.consume(events) } }
                     pause = round.pause
                 }

@@ -9,7 +9,8 @@ package enum SARIFReport {
         try JSONText.pretty(document(report))
     }
 
-    private static func document(_ report: Report) -> JSONValue {
+    private static func document(_ report: Report) throws -> JSONValue {
+        let locations = try SARIFLocation(report.facts)
         let fired = report.diagnosis.outcomes.filter { !$0.rows.isEmpty }.map(\.rule)
         let places = Dictionary(fired.enumerated().map { ($1.id, $0) }) { first, _ in first }
         let driver: JSONValue = [
@@ -25,7 +26,9 @@ package enum SARIFReport {
         let run: JSONValue = [
             "tool": ["driver": driver],
             "invocations": .array([invocation]),
-            "results": .array(report.diagnosis.findings.map { result($0, place: places[$0.rule.id] ?? 0) }),
+            "results": .array(
+                report.diagnosis.findings.map { result($0, place: places[$0.rule.id] ?? 0, locations: locations) }
+            ),
             "columnKind": "utf16CodeUnits",
         ]
         return [
@@ -49,13 +52,13 @@ package enum SARIFReport {
         ]
     }
 
-    private static func result(_ finding: Finding, place: Int) -> JSONValue {
+    private static func result(_ finding: Finding, place: Int, locations: SARIFLocation) -> JSONValue {
         var result: [String: JSONValue] = [
             "ruleId": .string(finding.rule.id),
             "ruleIndex": .integer(place),
             "level": .string(level(finding.severity)),
             "message": ["text": .string(TerminalText.clean("\(finding.message). Impact: \(finding.impact)"))],
-            "locations": .array(SARIFLocation.all(finding)),
+            "locations": .array(locations.all(finding)),
             "partialFingerprints": ["rcdoctor/v1": .string(finding.id)],
             "properties": [
                 "severity": .string(finding.severity.rawValue),

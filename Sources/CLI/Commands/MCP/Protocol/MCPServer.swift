@@ -14,7 +14,11 @@ package final class MCPServer: Sendable {
         /// Calls that were neither answered nor cancelled, by request ID.
         var calls: [JSONValue: Task<Void, Never>] = [:]
         var last: Task<Void, Never>?
+        var acceptsBatches = false
     }
+
+    /// Where the responses to one line go.
+    private typealias Responder = @Sendable (JSONValue) -> Void
 
     private struct RequestError: Error {
         let code: Int
@@ -23,7 +27,8 @@ package final class MCPServer: Sendable {
     }
 
     private static let currentRevision = "2026-07-28"
-    /// Newest first; they don't differ in anything that is used here.
+    private static let revisionWithBatches = "2025-03-26"
+    /// Newest first.
     private static let earlierRevisions = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05"]
     private static let prefix = "io.modelcontextprotocol/"
     /// The maximum length of a request in bytes.
@@ -53,7 +58,7 @@ package final class MCPServer: Sendable {
                 continuation.resume()
             }
         }
-        for call in state.withLock(\.calls).values { await call.value }
+        await state.withLock(\.last)?.value
     }
 
     private func readRequests() {
@@ -77,18 +82,36 @@ package final class MCPServer: Sendable {
     private func consume(_ line: Data) {
         guard line.contains(where: { $0 > UInt8(ascii: " ") }) else { return }
         guard line.count <= Self.maxLine, let message = try? JSONDecoder().decode(JSONValue.self, from: line) else {
-            return refuse(
-                .null,
-                refusal: RequestError(code: -32700, message: "Send one JSON message per line, of at most 4 MB.")
-            )
+            let error = RequestError(code: -32700, message: "Send one JSON message per line, of at most 4 MB.")
+            return send(Self.response(to: .null, error: error))
         }
+        if case .array(let batch) = message, !batch.isEmpty, state.withLock(\.acceptsBatches) {
+            consume(batch: batch)
+        } else {
+            consume(message, respond: send)
+        }
+    }
+
+    /// Sends all responses as one array, after the last tool has run.
+    private func consume(batch: [JSONValue]) {
+        final class Responses: Sendable { let all = Mutex<[JSONValue]>([]) }
+        let responses = Responses()
+        for message in batch { consume(message) { response in responses.all.withLock { $0.append(response) } } }
+        state.withLock { state in
+            state.last = Task { [earlier = state.last] in
+                await earlier?.value
+                let all = responses.all.withLock(\.self)
+                if !all.isEmpty { self.send(.array(all)) }
+            }
+        }
+    }
+
+    private func consume(_ message: JSONValue, respond: @escaping Responder) {
         guard let method = message["method"]?.string else {
             // Ignore responses: this server sends no requests.
             if message["result"] != nil || message["error"] != nil { return }
-            return refuse(
-                message["id"] ?? .null,
-                refusal: RequestError(code: -32600, message: "This is not a JSON-RPC request.")
-            )
+            let error = RequestError(code: -32600, message: "This is not a JSON-RPC request.")
+            return respond(Self.response(to: message["id"] ?? .null, error: error))
         }
         let parameters = message["params"] ?? [:]
         guard let id = message["id"] else {
@@ -97,22 +120,26 @@ package final class MCPServer: Sendable {
             return
         }
         do {
-            try serve(method, parameters: parameters, id: id)
+            try serve(method, parameters: parameters, id: id) { respond(["jsonrpc": "2.0", "id": id, "result": $0]) }
         } catch {
-            refuse(id, refusal: error)
+            respond(Self.response(to: id, error: error))
         }
     }
 
-    private func serve(_ method: String, parameters: JSONValue, id: JSONValue) throws(RequestError) {
+    private func serve(_ method: String, parameters: JSONValue, id: JSONValue, succeed: @escaping Responder)
+        throws(RequestError)
+    {
         let offer: [String: JSONValue] = ["capabilities": ["tools": [:]], "instructions": .string(instructions)]
         if method == "initialize" {
             let version =
                 Self.earlierRevisions.first { $0 == parameters["protocolVersion"]?.string } ?? Self.earlierRevisions[0]
-            state.withLock { $0.isInitialized = true }
-            let result = offer.merging(["protocolVersion": .string(version), "serverInfo": info]) { $1 }
-            return send(["id": id, "result": .object(result)])
+            state.withLock {
+                $0.isInitialized = true
+                $0.acceptsBatches = version == Self.revisionWithBatches
+            }
+            return succeed(.object(offer.merging(["protocolVersion": .string(version), "serverInfo": info]) { $1 }))
         }
-        if method == "ping" { return send(["id": id, "result": [:]]) }
+        if method == "ping" { return succeed([:]) }
         let common = try commonMembers(for: parameters["_meta"])
         // The results are constant while the server runs, but private because they name its targets.
         let cache: [String: JSONValue] = common.isEmpty ? [:] : ["ttlMs": 60_000, "cacheScope": "private"]
@@ -122,10 +149,10 @@ package final class MCPServer: Sendable {
             result.merge(offer) { $1 }
             result["supportedVersions"] = .strings([Self.currentRevision])
         case "tools/list": result["tools"] = .array(tools.map(\.description))
-        case "tools/call": return try call(parameters, id: id, common: common)
+        case "tools/call": return try call(parameters, id: id, common: common, succeed: succeed)
         default: throw RequestError(code: -32601, message: "There is no such method; this server has only tools.")
         }
-        send(["id": id, "result": .object(result)])
+        succeed(.object(result))
     }
 
     /// The members that the request's protocol revision requires in a result; throws for an unknown revision.
@@ -150,7 +177,9 @@ package final class MCPServer: Sendable {
         return ["resultType": "complete", "_meta": [Self.prefix + "serverInfo": info]]
     }
 
-    private func call(_ parameters: JSONValue, id: JSONValue, common: [String: JSONValue]) throws(RequestError) {
+    private func call(_ parameters: JSONValue, id: JSONValue, common: [String: JSONValue], succeed: @escaping Responder)
+        throws(RequestError)
+    {
         guard let tool = tools.first(where: { $0.name == parameters["name"]?.string }) else {
             let names = tools.map(\.name).joined(separator: ", ")
             throw RequestError(code: -32602, message: "There is no such tool. Expected one of \(names).")
@@ -169,22 +198,20 @@ package final class MCPServer: Sendable {
                 var result = common
                 result["content"] = .array([["type": "text", "text": .string(text)]])
                 result["isError"] = .bool(isError)
-                self.send(["id": id, "result": .object(result)])
+                succeed(.object(result))
             }
             state.calls[id] = state.last
         }
     }
 
-    private func refuse(_ id: JSONValue, refusal: RequestError) {
-        var error: [String: JSONValue] = ["code": .integer(refusal.code), "message": .string(refusal.message)]
-        error["data"] = refusal.data
-        send(["id": id, "error": .object(error)])
+    private static func response(to id: JSONValue, error: RequestError) -> JSONValue {
+        var members: [String: JSONValue] = ["code": .integer(error.code), "message": .string(error.message)]
+        members["data"] = error.data
+        return ["jsonrpc": "2.0", "id": id, "error": .object(members)]
     }
 
-    private func send(_ members: [String: JSONValue]) {
-        let line = withWarningOnFailure("a reply can't be written as JSON") {
-            try JSONText.line(members.merging(["jsonrpc": "2.0"]) { $1 })
-        }
+    private func send(_ message: JSONValue) {
+        let line = withWarningOnFailure("a reply can't be written as JSON") { try JSONText.line(message) }
         guard let line else { return }
         // Two threads answer, and their lines must not mix.
         state.withLock { _ in write(line) }
