@@ -40,6 +40,7 @@ import Testing
     /// The passwords of the fixtures; the second is the first in Base64.
     private static let passwords = [
         "fixture-secret", "Zml4dHVyZS1zZWNyZXQ=", "example-Qm7vT2xk9Lw4", "example-secret", "tulip-41", "fern-17",
+        "example-only-",
     ].map { Data($0.utf8) }
 
     private static let cases: [Case] = [
@@ -346,6 +347,34 @@ import Testing
         Case(name: "roles-set-by-another-service", servers: 2, skipped: []),
         Case(name: "unit-runs-an-unchanged-copy", servers: 1, skipped: []),
         Case(name: "units-in-node-folders", servers: 3, skipped: []),
+        Case(name: "compose-env-syntax", servers: 10, skipped: []),
+        Case(name: "compose-command-splitting", servers: 4, skipped: []),
+        Case(name: "compose-override-names", servers: 2, skipped: [], hasPassword: true),
+        Case(name: "compose-file-variable", servers: 1, skipped: []),
+        Case(name: "application-image-named-after-redis", servers: 1, skipped: [], hasPassword: true),
+        Case(name: "template-beside-its-rendered-files", servers: 3, skipped: [], hasPassword: true),
+        Case(name: "spare-sentinel-file-beside-mounted-ones", servers: 5, skipped: [], hasPassword: true),
+        Case(
+            name: "more-replicas-required-than-exist",
+            servers: 3,
+            skipped: ["compose.yaml"],
+            hasPassword: true,
+            texts: ["will reject all writes"]
+        ),
+        Case(
+            name: "wrapper-with-guard-then-exec",
+            servers: 0,
+            skipped: ["cluster.yaml"],
+            errors: ["config/refused-by-server"],
+            texts: ["apendonly"]
+        ),
+        Case(
+            name: "sentinels-started-from-home-folder",
+            servers: 0,
+            skipped: ["first.conf", "second.conf", "start.sh"],
+            errors: ["config/refused-by-server"],
+            texts: [#"a typo for "down-after-milliseconds""#]
+        ),
         Case(name: "warning-and-a-skipped-template", servers: 1, skipped: ["other.conf.j2"]),
     ]
 

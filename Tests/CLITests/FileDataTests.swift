@@ -117,7 +117,7 @@ import Testing
             let run = try await cluster.doctor("scan", cluster.path, "--format", "json", "--save", snapshot)
             let report = try ScanReport(run)
             let finding = try #require(report.findings(of: "config/bad-acl-file").first)
-            #expect(finding.message.contains("Line 2 of") && finding.message.contains("users.acl is invalid"))
+            #expect(finding.message.contains("Line 2 of") && finding.message.contains("users.acl may be invalid"))
             let bytes = try #require(FileManager.default.contents(atPath: snapshot))
             #expect(!run.text.contains("S3cret") && bytes.range(of: Data("S3cret".utf8)) == nil)
         }

@@ -129,6 +129,27 @@ import Testing
         #expect(try await scan(manifest + Self.info).findings(of: "replication/unrelated-masters").count == count)
     }
 
+    @Test("replicas share an address only if that address is not masked")
+    func sharedAddress() async throws {
+        let text = try ProjectDirectory.text("fixtures/pastes/info-two-replicas-at-one-address.txt")
+        #expect(try await scan(text).findings.map(\.rule) == ["sentinel/replica-address-wrong"])
+        #expect(try await scan(text.replacing("10.74.0.9", with: "10.74.x.x")).findings.isEmpty)
+    }
+
+    @Test("a log shows that the data directory is the root directory, in the plain format and in JSON")
+    func rootDirectory() async throws {
+        let plain = try ProjectDirectory.text("fixtures/pastes/log-save-denied-in-root-directory.txt")
+        let json = plain.replacing(/(\d+):(\w) (.{24}) (.) (.*)/) { line in
+            let role = line.2 == "C" ? "RDB/AOF" : "primary"
+            let level = line.4 == "#" ? "warning" : "notice"
+            return
+                #"{"pid":\#(line.1),"role":"\#(role)","timestamp":"\#(line.3)","level":"\#(level)","message":"\#(line.5)"}"#
+        }
+        for text in [plain, json, json.replacing("{", with: "cache-1  | {")] {
+            #expect(try await scan(text).findings.first?.message.contains("its data directory is /.") == true)
+        }
+    }
+
     @Test("masters are unrelated only within one set of pods")
     func independentMasters() async throws {
         let text = try ProjectDirectory.text("fixtures/pastes/info-every-pod-its-own-master.txt")

@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// A start script is read exactly, or its servers are listed as not examined and cause no finding.
+/// A start script is read exactly, or its servers are listed as not examined, and only their files' lines are checked.
 @Suite struct StartScriptTests {
     /// Each script starts a server with a/node.conf on port 7001.
     private static let exactScripts = [
@@ -59,8 +59,12 @@ import Testing
         #expect(reason.contains("depends on \(cause)"))
         #expect(reason.hasSuffix("(up.sh:2)"))
         #expect(scan.servers == [])
-        #expect(scan.report.findings.map(\.message) == [])
-        #expect(scan.report.verdict == "incomplete")
+        // The invalid line counts only where the server certainly reads it.
+        let readsFile = ["a condition", "a function", "a loop"].contains(cause)
+        let rules = Set(scan.report.findings.map(\.rule))
+        if readsFile { #expect(rules == ["config/refused-by-server"]) }
+        if cause == "a config file" { #expect(scan.report.verdict == "incomplete") }
+        #expect(rules.isSubset(of: ["config/refused-by-server"]))
     }
 
     @Test("a config file that has all settings of its server is examined without the script")

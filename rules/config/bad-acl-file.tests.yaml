@@ -53,3 +53,20 @@ tests:
         - { node: "a:1", flavour: redis, version_num: 70299 }
         - { node: "b:1", flavour: valkey, version_num: 90199 }
     expect: [{ file: /a }]
+  - name: without a version, a comment is only suspicious, and a role is valid
+    given:
+      config_problem:
+        - { node: "a:1", file: /a, line: 1, kind: acl-comment, text: x }
+        - { node: "b:1", file: /b, line: 1, kind: acl-role, text: x }
+    expect: [{ file: /a, case: unknown_version }]
+  - name: roles need Valkey 9.2
+    given:
+      config_problem:
+        - { node: "a:1", file: /a, line: 1, kind: acl-role, text: x }
+        - { node: "b:1", file: /b, line: 1, kind: acl-role, text: x }
+        - { node: "c:1", file: /c, line: 1, kind: acl-role, text: x }
+      config_file:
+        - { node: "a:1", flavour: redis, version_num: 81099 }
+        - { node: "b:1", flavour: valkey, version_num: 90199 }
+        - { node: "c:1", flavour: valkey, version_num: 90299 }
+    expect: [{ file: /a }, { file: /b }]

@@ -17,7 +17,9 @@ sql: |
       ) AS logged
     FROM config_problem AS p
   )
-  SELECT p.node AS node, p.file AS file, p.line AS line, p.text AS text
+  SELECT p.node AS node, p.file AS file, MIN(p.line) AS line, p.text AS text,
+    -- Some versions accept comments or duplicate users, so without a version the line is only suspicious.
+    IIF(p.kind = 'bad-acl-line' OR p.logged OR EXISTS (SELECT 1 FROM server), NULL, 'unknown_version') AS "case"
   FROM problem AS p
   WHERE p.kind = 'bad-acl-line'
     OR p.kind = 'duplicate-acl-user' AND p.node NOT IN (SELECT s.node FROM server AS s WHERE s.version_num < 70000)
@@ -28,7 +30,10 @@ sql: |
       p.logged OR EXISTS (SELECT 1 FROM server AS s WHERE s.flavour = 'redis' OR s.version_num < 90100)
         AND p.node NOT IN (SELECT s.node FROM server AS s WHERE s.version_num >= 90100)
     )
-  GROUP BY p.file, p.line
+    OR p.kind = 'acl-role' AND (
+      p.logged OR p.node IN (SELECT s.node FROM server AS s WHERE s.flavour = 'redis' OR s.version_num < 90200)
+    )
+  GROUP BY p.file, "case"
 message: "Line {line} of {file} is invalid: {text}"
 impact: "The server will not start with this file, and ACL LOAD rejects the entire file."
 explain: |
@@ -42,10 +47,16 @@ explains: [auth/acl-users-drift]
 evidence: [{ source: "{file}:{line}", text: "{text}" }]
 falsepositives:
   - "The line has a database rule, and only Valkey 9.1 or later reads the file."
-  - "The version is unknown, and the server accepts comments (Redis 8.8) or duplicate users (Redis 6.2)."
 references: ["valkey-io/valkey#3915", "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice:
       - text: Correct line {line} of {file} before the server next starts.
         shell: sed -n {line}p {file}
         read_only: true
+cases:
+  unknown_version:
+    title: An ACL file has a line that most server versions reject
+    severity: warning
+    key: [node, file, line]
+    message: "Line {line} of {file} may be invalid: {text}"
+    impact: "The version of the server is unknown. If the server rejects the line, it will not start."

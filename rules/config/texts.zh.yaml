@@ -7,6 +7,11 @@ bad-acl-file:
     引用该行的内容，因为其中可能有密码。"
   fix:
     - 在服务器下次启动之前，更正 {file} 的第 {line} 行。
+  cases:
+    unknown_version:
+      title: aclfile 中有大多数服务器版本不接受的行
+      message: "{file}:{line} 可能无效：{text}"
+      impact: 服务器的版本未知。如果服务器拒绝这一行，它就无法启动。
 bus-port-collision:
   title: 集群总线端口已被占用或不可用
   message: "{file} 的总线端口 {bus_port} 是 {other_file} 的{use}端口"
@@ -168,6 +173,21 @@ port-used-twice:
       impact: 后启动的容器会失败，节点比计划少。
       fix:
         - 在 {place} 处修改 {service} 的{kind} {claimed}。如果服务器宣告了这个值，也要一并修改。
+possible-typo:
+  title: 配置文件或 ACL 文件中有一行可能会被服务器拒绝
+  message: "{file}:{line} 可能无效：{fault}"
+  impact: 如果服务器拒绝这一行，它就无法启动。它的版本未知，或者比这个 rcdoctor 更新。
+  words:
+    fault:
+      named: "指令 {text} 未知，可能应为 {nearest}"
+      unnamed: 这一行不是以已知的指令开头（它可能含有密码，因此不引用）
+      value: "{text}"
+  explain: "新版本会增加指令、取值和 ACL 规则。因此，只有在已知读取该文件的服务器会拒绝某一行时，rcdoctor 才把不认识的\
+    行报告为错误。版本来自运行中的服务器、镜像的标签或 --server。版本未知时，说明文字和明显的拼写错误仍然是错误。手动\
+    查看：在空目录中、用另一个端口，以该文件的副本启动同一版本的服务器。"
+  fix:
+    - 改正指令的名称
+    - 对照所用服务器版本的文档，检查 {file} 的第 {line} 行。
 refused-by-server:
   title: 配置文件中有一行会使服务器无法启动
   message: "{file}:{line}：{text}"
@@ -185,8 +205,8 @@ refused-by-server:
       nearest: "，可能应为 {nearest}"
   explain: "服务器逐行读取配置文件，遇到第一行不能接受的内容就退出：不认识的指令，类型不对或超出范围的值，不认识的单\
     位，没有闭合的引号，不存在的 include 文件。读完之后，如果有互相矛盾的行（集群模式下的 replicaof），或者缺少目录或文\
-    件，它也会退出。已在运行的节点不受影响，错误要到下次重启才会暴露。已知的是 Redis 3.0 到 8.2 和 Valkey 7.2 到 9.1 的\
-    指令，以及 Redis 6.2 到 8.2 或 Valkey 8.1 到 9.1 接受的值。新的服务器接受旧的写法（slave-priority），反过来则不行。\
+    件，它也会退出。已在运行的节点不受影响，错误要到下次重启才会暴露。已知的是 Redis 3.0 到 8.10 和 Valkey 7.2 到 9.2 的\
+    指令，以及 Redis 6.2 到 8.10 或 Valkey 8.1 到 9.2 接受的值。新的服务器接受旧的写法（slave-priority），反过来则不行。\
     与已知名称都不相近的名称可能来自更新的服务器，不会报告，模块的指令也一样。只有当名称几乎不可能是误写成单独一行的密\
     码时，才会显示它。"
   fix:

@@ -130,3 +130,9 @@ tests:
         - { node: a, name: stop-writes-on-bgsave-error, value: "yes", origin: live }
         - { node: b, name: stop-writes-on-bgsave-error, value: "yes", origin: live }
     expect: [{ node: a, effect: exits }, { node: b, effect: memory_only }]
+  - name: the log shows that the data directory is the root directory
+    given:
+      reported_fault:
+        - { node: "h:1", kind: save-failed, text: "Failed opening x.rdb (in server root dir /) for saving" }
+        - { node: "h:2", kind: save-failed, text: "Failed opening x.rdb (in server root dir /data) for saving" }
+    expect: [{ case: in_root, node: "h:1" }, { case: reported, node: "h:2" }]

@@ -234,7 +234,8 @@ cases:
     severity: critical
     basis: observation
     sql: |
-      SELECT r.node AS node, r.source AS source, r.text AS text
+      SELECT r.node AS node, r.source AS source, r.text AS text,
+        IIF(r.text LIKE '%(in server root dir /) %', 'in_root', NULL) AS "case"
       FROM reported_fault AS r WHERE r.kind IN ('save-failed', 'fork-failed')
     message: "{node:node} can't save. The error is \"{text}\""
     impact: "By default, the node refuses writes with MISCONF until a save succeeds. Replicas can't complete a full
@@ -251,3 +252,16 @@ cases:
             where: host
           - text: Then save the dataset. A successful save clears the error.
             run: BGSAVE
+  in_root:
+    severity: critical
+    symptom: false
+    message: "{node:node} can't save, because its data directory is /. The error is \"{text}\""
+    impact: "By default, the node refuses writes with MISCONF until a save succeeds. Replicas can't complete a full
+      sync."
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix:
+      - advice:
+          - text: Don't restart the server yet, because its newest data may be only in memory, and never give / to the
+              server's user. Scan the running server for the steps that keep its data.
+            rcdoctor: scan {all.seed}
+          - text: Set dir in the config file to a directory of its own that the server's user can write to.

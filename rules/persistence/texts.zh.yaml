@@ -370,6 +370,12 @@ rdb-save-failing:
         - 不要重启服务器，因为它的最新数据可能只在内存中。如果错误是 "Permission denied"，服务器需要一个其用户可写的专用数据目录。绝不能让该用户成为 / 等系统目录的属主。
         - 如果错误是“Cannot allocate memory”或信号 9，请增加内存，并以 root 身份启用内存过量分配（overcommit）。
         - 然后保存数据集。保存成功后错误即会消除。
+    in_root:
+      message: "{node:node} 无法保存，因为它的数据目录是 /：{text}"
+      impact: 默认情况下，保存成功之前它拒绝写入（MISCONF），从节点也无法全量同步。
+      fix:
+        - 先不要重启服务器，因为它的最新数据可能只在内存中；绝不能让服务器的用户成为 / 的属主。扫描运行中的服务器，以获得保留数据的步骤。
+        - 在配置文件中把 dir 设为服务器的用户可写的专用目录。
 save-hangs:
   title: 后台保存一直没有结束
   message: "{node:node} 的{work}已进行 {seconds:duration}，对 {bytes:bytes} 来说太久了：它的子进程卡住了或极慢"

@@ -55,8 +55,9 @@ words:
     next_sync: the next full sync will fail
 explain: |
   A full sync transfers an RDB file, which has a format version: 8 with Redis 4.0, 9 with 5 and 6, 10 with 7.0, 11 with
-  7.2 and Valkey up to 8, 12 with 7.4 to 8.4, 13 with 8.6, 14 with 8.8, 80 with Valkey 9. A server reads older formats,
-  but not newer ones: "Can't handle RDB format version". Valkey cannot read versions 12 to 79. Valkey 9.1 writes version
+  7.2 and Valkey up to 8, 12 with 7.4 to 8.4, 13 with 8.6, 14 with 8.8, 15 with 8.10, 17 with 8.12, 80 with Valkey 9.0
+  and 81 with 9.2. A server reads older formats, but not newer ones:
+  "Can't handle RDB format version". Valkey cannot read versions 12 to 79. Valkey 9.1 writes version
   11 for older replicas, as long as no hash field has a TTL. A working link does not prove compatibility, because no
   full sync is needed after a failover. A replica also skips commands with an unknown name or option, and still advances
   its offset. During an upgrade, the problem results from upgrading the masters first, or from a failover to an upgraded

@@ -88,3 +88,16 @@ tests:
         - { node: "g:1", replica: "nat:2", host: nat, port: 2, state: online }
         - { node: "g:1", replica: "nat:2", host: nat, port: 2, state: online }
     expect: [{ case: shared, master: "h:1", count: 2 }]
+  - name: pasted INFO lists two replicas under one address
+    given:
+      node: [{ node: "m:1", origin: pasted }, { node: "live:1", origin: observed }, { node: "other:1", origin: pasted }]
+      attached_replica:
+        - { node: "m:1", host: 10.0.0.9, port: 6379, state: online }
+        - { node: "m:1", host: 10.0.0.9, port: 6379, state: online }
+        - { node: "live:1", host: 10.0.0.8, port: 6379, state: online }
+        - { node: "live:1", host: 10.0.0.8, port: 6379, state: online }
+        - { node: "other:1", host: 10.0.0.7, port: 6379, state: online }
+        - { node: "other:1", host: 10.0.0.7, port: 6379, state: online, lag_seconds: 20 }
+        - { node: "other:1", host: 10.0.x.x, port: 6379, state: online }
+        - { node: "other:1", host: 10.0.x.x, port: 6379, state: online }
+    expect: [{ master: "m:1", address: "10.0.0.9:6379" }]

@@ -98,6 +98,34 @@ cases:
             set: replica-announce-ip {REPLICA_HOST}
           - on: REAL_ADDRESS
             set: replica-announce-port {REPLICA_PORT}
+  shared_in_text:
+    title: Several replicas have the same address
+    severity: warning
+    basis: observation
+    breaks: []
+    optional: [sentinel_master]
+    sql: |
+      SELECT a.node AS master, a.host || ':' || a.port AS address, COUNT(*) AS count
+      FROM attached_replica AS a
+      -- Pasted text does not show whether Sentinels monitor the master.
+      JOIN node AS n ON n.node = a.node AND n.origin = 'pasted' AND n.cluster_enabled IS NOT 1
+      WHERE a.state = 'online' AND COALESCE(a.lag_seconds, 0) <= 3 AND a.port <> 0
+        AND a.node NOT IN (SELECT m.master FROM sentinel_master AS m)
+        -- The author of the text may have replaced different addresses with the same mask, such as 10.0.x.x.
+        AND NOT is_host_name(a.host)
+      GROUP BY a.node, a.host, a.port
+      HAVING COUNT(*) > 1
+    message: "{master:node} lists {count} replicas under the same address, {address}"
+    impact: "If Sentinels monitor this master, they see only one of these replicas, and can't promote the others."
+    evidence: [{ source: "{master:node} INFO replication", text: "{count} lines with {address}" }]
+    fix:
+      - advice:
+          - text: If you use Sentinel, give each replica (REAL_ADDRESS) an address of its own that the Sentinels can
+              reach (REPLICA_HOST and REPLICA_PORT).
+            on: REAL_ADDRESS
+            set: replica-announce-ip {REPLICA_HOST}
+          - on: REAL_ADDRESS
+            set: replica-announce-port {REPLICA_PORT}
   in_files:
     basis: observation
     subjects: { address: node, replica: node, master: shard }

@@ -468,6 +468,12 @@ replica-address-wrong:
         - 列出各从节点从哪些主机发起连接。
         - "让每个从节点（REAL_ADDRESS）通告一个 Sentinel 能够访问的独立地址（REPLICA_HOST 和 REPLICA_PORT）。修改会\
           在从节点重新连接时生效。"
+    shared_in_text:
+      title: 多个从节点的地址相同
+      message: "{master:node} 把 {count} 个从节点列在同一个地址 {address} 下"
+      impact: 如果有 Sentinel 监控这个主节点，它们只能看到其中一个从节点，无法提升其他从节点。
+      fix:
+        - 如果使用 Sentinel，请让每个从节点（REAL_ADDRESS）通告一个 Sentinel 能够访问的独立地址（REPLICA_HOST 和 REPLICA_PORT）。
 scripts-failing:
   title: Sentinel 的脚本执行失败，正在重试
   message: "{node:node} 执行脚本失败：{queued:number} 次调用在等待重试"

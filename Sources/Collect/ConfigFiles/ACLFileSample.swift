@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import Nodes
 import Platform
+import UserText
 
 /// A node's users as defined in its aclfile, or in `user` lines of its config file.
 struct ACLFileSample: Sendable {
@@ -10,35 +11,49 @@ struct ACLFileSample: Sendable {
     private var users: [ACLFile.User] = []
     /// Whether the author of pasted text has hidden a password.
     private var hasMasks = false
-    private(set) var problem: ConfigProblemFact?
+    private(set) var problems: [ConfigProblemFact] = []
     private(set) var failure: FileError?
 
-    init(node: NodeName, file: String, files: FileTree, hasMasks: Bool = false) {
+    init(node: NodeName, file: String, files: FileTree, reader: ConfigReader, hasMasks: Bool = false) {
         self.hasMasks = hasMasks
         self.node = node
         self.file = file
         do throws(FileError) {
-            let text = String(decoding: try files.read(file), as: UTF8.self)
-            let content = ACLFile(text)
+            let bytes = try files.read(file)
+            let content = ACLFile(String(savedText: bytes) ?? "")
             users = content.users
-            func note(_ line: Int, kind: String, text: String) -> ConfigProblemFact {
-                ConfigProblemFact(node: node, origin: file, file: file, line: line, kind: kind, text: text)
-            }
-            if let line = content.badLine {
-                problem = note(line, kind: "bad-acl-line", text: "the line is not of the form 'user NAME RULES'")
-            } else if let (line, what) = content.badRule {
-                problem = note(line, kind: "bad-acl-line", text: "the user definition has \(what)")
-            } else if let line = content.duplicateLine {
-                problem = note(line, kind: "duplicate-acl-user", text: "the line defines a user a second time")
-            } else if let line = content.commentLine {
-                problem = note(line, kind: "acl-comment", text: "comments require Redis 8.8 or later")
-            } else if let line = content.databaseLine {
-                let text = "database rules (alldbs, resetdbs or db=) require Valkey 9.1 or later"
-                problem = note(line, kind: "young-acl-rule", text: text)
-            }
+            let found = encodingProblems(in: bytes) + problems(in: content, reader: reader)
+            problems = found.compactMap { $0.fact(of: node, origin: file, reader: reader) }
         } catch {
             failure = error
         }
+    }
+
+    private func encodingProblems(in bytes: [UInt8]) -> [ConfigProblem] {
+        let hasMark = bytes.starts(with: "\u{FEFF}".utf8)
+        guard hasMark || !bytes.utf16ByteOrderMark.isEmpty else { return [] }
+        let text = hasMark ? "the file begins with a byte order mark. Save it without one" : ConfigLines.utf16Refusal
+        return [ConfigProblem(file: file, line: 1, kind: "bad-acl-line", text: text)]
+    }
+
+    private func problems(in content: ACLFile, reader: ConfigReader) -> [ConfigProblem] {
+        func problem(_ line: Int?, _ kind: String, _ text: String, flaw: LineFlaw = .invalid) -> [ConfigProblem] {
+            line.map { [ConfigProblem(file: file, line: $0, kind: kind, text: text, flaw: flaw)] } ?? []
+        }
+        var found: [ConfigProblem] = []
+        if let (line, flaw) = content.badLine {
+            found += problem(line, "bad-acl-line", "the line is not of the form 'user NAME RULES'", flaw: flaw)
+        }
+        if let (line, mistake) = content.badRule {
+            found += problem(line, "bad-acl-line", "the user definition has \(mistake.text)", flaw: mistake.flaw)
+        }
+        found += problem(content.duplicateLine, "duplicate-acl-user", "the line defines a user a second time")
+        // Some known releases accept the rest, so a rule compares the versions.
+        guard !reader.isNewer else { return found }
+        let databaseText = "database rules (alldbs, resetdbs or db=) require Valkey 9.1 or later"
+        return found + problem(content.commentLine, "acl-comment", "comments require Redis 8.8 or later")
+            + problem(content.databaseLine, "young-acl-rule", databaseText)
+            + problem(content.roleLine, "acl-role", "roles require Valkey 9.2 or later")
     }
 
     /// The `user` lines of a config file.

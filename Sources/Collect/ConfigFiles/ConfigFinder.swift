@@ -59,6 +59,7 @@ package enum ConfigFinder {
             let isMaster = FilePath.name(of: config.file).contains(#/^(redis.|valkey.)?(master|primary)\.conf$/#)
             let isNode =
                 hasStandardName(config) || isMaster && config.lines.lines.count > config.lines.problems.count
+                || config.lines.problems.contains { $0.text == ConfigLines.utf16Refusal }
                 || config.lines.lines.contains { names.contains($0.directive.name) }
             let isIncluded = included.contains(config.files.identity(config.file))
             return isNode && !(isIncluded && configs.contains { isPart(config, of: $0) })

@@ -1,6 +1,7 @@
 import ClusterModel
 import Facts
 package import Platform
+import UserText
 
 /// The directives of a config file and of all files that it includes, in the order in which a server reads them.
 package struct ConfigLines: Sendable {
@@ -13,6 +14,8 @@ package struct ConfigLines: Sendable {
         let name: String
         /// See `ConfigDirective.shownValue`, which validates the value on each call.
         let shownValue: String?
+        /// Whether rcdoctor has derived the line from what it knows about an image.
+        fileprivate(set) var isAssumed = false
         /// What the directive contains in place of unknown text.
         private let standIn: StandIn
 
@@ -43,15 +46,8 @@ package struct ConfigLines: Sendable {
         case anyValue
     }
 
-    /// Something that a server would reject, or that could not be read; never holds a value.
-    struct Problem: Sendable {
-        let file: String
-        let line: Int
-        let kind: String
-        let text: String
-        var nearest: String?
-        var assumption: Assumption?
-    }
+    static let utf16Refusal =
+        "the file is in UTF-16, which servers can't read. Save it as UTF-8 without a byte order mark"
 
     /// A server has no such bound and crashes on a cycle; real files include one or two levels.
     private static let maxIncludeDepth = 8
@@ -62,7 +58,7 @@ package struct ConfigLines: Sendable {
     private(set) var lines: [Line] = []
     /// The last line of each directive, by its canonical name.
     private(set) var effectiveLines: [String: Line] = [:]
-    private(set) var problems: [Problem] = []
+    private(set) var problems: [ConfigProblem] = []
     /// Real paths of the included files.
     private(set) var included: Set<String> = []
     /// The first error that left the directives incomplete.
@@ -114,6 +110,7 @@ package struct ConfigLines: Sendable {
             unexpandedVariables = container.variables
         }
         read(start.defaults, above: [])
+        for index in lines.indices { lines[index].isAssumed = true }
         if let path = start.config { read(path, from: nil, above: []) } else { isReadable = true }
         read(start.options, above: [])
     }
@@ -137,12 +134,11 @@ package struct ConfigLines: Sendable {
             if text != line.text, !above.isEmpty { notePlaceholder(in: line) }
             let standIn = StandIn(for: [text])
             let config = ConfigFile(text: standIn.encode(text))
-            if !config.problems.isEmpty, text.isKnown {
-                note((line.place.file, line.place.line), kind: "unbalanced-quotes", text: "unbalanced quotes")
-            }
+            for problem in config.problems where text.isKnown { note(problem, at: (line.place.file, line.place.line)) }
             for directive in config.directives {
                 follow(
                     Line(file: line.place.file, directive: directive, number: line.place.line, standIn: standIn),
+                    of: config,
                     above: above
                 )
             }
@@ -211,11 +207,14 @@ package struct ConfigLines: Sendable {
         return Placeholder.maskPositions(in: tokens).isEmpty ? text : Self.withoutPlaceholders(text)
     }
 
-    private mutating func follow(_ line: Line, above: [String]) {
+    private mutating func follow(_ line: Line, of config: ConfigFile, above: [String]) {
         let directive = line.directive
         let name = line.name
         if !line.isNameKnown {
             isPartial = true
+        } else if config.isProse(directive) || config.beginsWithWord(directive) {
+            let code = config.isProse(directive) ? ConfigFile.proseCode : "not_shown"
+            note((line.file, line.number), kind: "unknown-directive", text: code)
         } else if line.text?.isKnown == false {
             unresolvedSettings.insert(name)
             lines.removeAll { $0.name == name }
@@ -249,15 +248,14 @@ package struct ConfigLines: Sendable {
             omission = Omission(.changedFile, at: place)
             return
         }
-        if let source = deployed?.lines(path) {
+        if let source = deployed?.lines(path, keepsByteOrderMark: true) {
             if includer == nil { isReadable = true }
             modificationTime = [modificationTime, files.modificationTime(of: file)].compactMap { $0 }.max()
             return read(source, above: above + [real])
         }
-        let config: ConfigFile
-        let standIn: StandIn
+        let bytes: [UInt8]
         do throws(FileError) {
-            (config, standIn) = parse(try files.read(file))
+            bytes = try files.read(file)
         } catch {
             if error.mayExistElsewhere, includer != nil {
                 isPartial = true
@@ -269,18 +267,28 @@ package struct ConfigLines: Sendable {
         }
         if includer == nil { isReadable = true }
         modificationTime = [modificationTime, files.modificationTime(of: file)].compactMap { $0 }.max()
-        for problem in config.problems {
-            let kind = problem.reason == .notUTF8 ? "not-utf8" : "unbalanced-quotes"
-            note((file, problem.line), kind: kind, text: "\(problem.reason)")
+        guard bytes.utf16ByteOrderMark.isEmpty else {
+            isPartial = true
+            return note((file, 1), kind: "bad-value", text: Self.utf16Refusal)
         }
-        for directive in config.directives {
-            if config.isProse(directive) || config.beginsWithWord(directive) {
-                let code = config.isProse(directive) ? ConfigFile.proseCode : "not_shown"
-                note((file, directive.line), kind: "unknown-directive", text: code)
-                continue
+        let (config, standIn) = parse(bytes)
+        if !bytes.contains(UInt8(ascii: "\n")), bytes.dropLast().contains(UInt8(ascii: "\r")) {
+            isPartial = true
+            let text = "the lines end with CR alone, so a server reads the file as one line. Save it with LF"
+            // If that line is a comment, the server starts without any of the settings.
+            if config.directives.isEmpty {
+                gap = InputGap(text, remedy: nil)
+            } else {
+                note((file, 1), kind: "bad-value", text: text)
             }
+            return
+        }
+        if bytes.isEmpty, includer == nil, deployed == nil { gap = InputGap("the file is empty", remedy: nil) }
+        for problem in config.problems { note(problem, at: (file, problem.line)) }
+        for directive in config.directives {
             follow(
                 Line(file: file, directive: directive, number: directive.line, standIn: standIn),
+                of: config,
                 above: above + [real]
             )
         }
@@ -289,18 +297,20 @@ package struct ConfigLines: Sendable {
     private mutating func consume(_ line: Line) {
         let directive = line.directive
         let at = (line.file, line.number)
-        // A module adds its own directives, module.name.
         guard !KnownDirectives.contains(directive.name), !directive.name.contains(".") else {
             lines.append(line)
             effectiveLines[line.name] = line
             if let refusal = Self.refusal(of: directive), !line.hasUnknownSecret {
-                note(at, kind: "bad-value", text: refusal)
+                note(at, kind: "bad-value", text: refusal, flaw: SettingTable.flaw(of: directive))
             }
             return
         }
         let unknown = UnknownDirective(directive)
-        let kind = unknown.mayBeNewer ? "unlisted-directive" : "unknown-directive"
-        note(at, kind: kind, text: unknown.text, nearest: unknown.nearest)
+        if unknown.isPlausible {
+            note(at, kind: "unlisted-directive", text: unknown.text)
+        } else {
+            note(at, kind: "unknown-directive", text: unknown.text, nearest: unknown.nearest, flaw: unknown.flaw)
+        }
     }
 
     /// Relative paths resolve from the working directory: the last `dir` so far, or else the start directory.
@@ -330,9 +340,27 @@ package struct ConfigLines: Sendable {
         return FileTree.isPattern(path) ? files.paths(matching: path) : [path]
     }
 
-    private mutating func note(_ at: (file: String, line: Int), kind: String, text: String, nearest: String? = nil) {
+    private mutating func note(_ problem: ParseProblem, at: (file: String, line: Int)) {
+        let kind = problem.reason == .notUTF8 ? "not-utf8" : "unbalanced-quotes"
+        note(
+            at,
+            kind: kind,
+            text: "\(problem.reason)",
+            flaw: problem.reason == .joinedQuotes ? .joinedQuotes : .invalid
+        )
+    }
+
+    private mutating func note(
+        _ at: (file: String, line: Int),
+        kind: String,
+        text: String,
+        nearest: String? = nil,
+        flaw: LineFlaw = .invalid
+    ) {
         if kind.hasPrefix("include-"), failure == nil { failure = FileError("\(at.file):\(at.line): \(text)") }
         guard problems.count < 200 else { return }
-        problems.append(Problem(file: at.file, line: at.line, kind: kind, text: text, nearest: nearest))
+        problems.append(
+            ConfigProblem(file: at.file, line: at.line, kind: kind, text: text, nearest: nearest, flaw: flaw)
+        )
     }
 }

@@ -53,7 +53,9 @@ extension ConfigSample {
     }
 
     /// Whether something that could not be read may make the server a replica, or give it replicas.
-    var hasUnknownRole: Bool { !isComplete || hasUnexaminedPeers || lines.unresolvedSettings.contains("replicaof") }
+    var hasUnknownRole: Bool {
+        !isComplete || hasUnexaminedDataServers || lines.unresolvedSettings.contains("replicaof")
+    }
 
     func path(of directive: String) -> String? { text(directive).map { FilePath.absolute($0, in: dataDirectory) } }
 
@@ -91,7 +93,7 @@ extension ConfigSample {
         let address = Endpoint(host: linkedService?.rendered ?? address.host, port: address.port)
         let others = servers.filter { !$0.isSentinel && $0.file != file }
         // The name of a container with a single server identifies that server, even if the port is wrong.
-        if !hasUnexaminedPeers, let named = others.filter({ addresses($0, by: address) }).only {
+        if !hasUnexaminedDataServers, let named = others.filter({ addresses($0, by: address) }).only {
             return (named, isDeploymentAssumed)
         }
         let listening = others.filter { $0.listens(on: address.port) }
@@ -106,7 +108,7 @@ extension ConfigSample {
             let pod = matching.first { $0.container != nil && $0.master == nil }
             return (matching.only ?? pod).map { ($0, isDeploymentAssumed) }
         }
-        guard !hasUnexaminedPeers else { return nil }
+        guard !hasUnexaminedDataServers else { return nil }
         let possible = others.filter { other in
             guard other.master == nil, other.clusterEnabled == false else { return false }
             // A master with a network address may also listen on loopback, but may be on another host.
@@ -126,9 +128,9 @@ extension ConfigSample {
     }
 
     /// Arguments that refer to a variable that the pod does not define; the text is its name.
-    var variableProblems: [ConfigLines.Problem] {
+    var variableProblems: [ConfigProblem] {
         (container?.undefinedVariables ?? [:]).sorted { $0.key < $1.key }.map { name, place in
-            ConfigLines.Problem(file: place.file, line: place.line, kind: "undefined-variable", text: name)
+            ConfigProblem(file: place.file, line: place.line, kind: "undefined-variable", text: name)
         }
     }
 
@@ -334,7 +336,7 @@ extension ConfigSample {
         }
         let hasPeerElsewhere = servers.contains { $0.clusterEnabled == true && $0.hasOwnLoopback && $0.host != host }
         if HostKind(address) != .network, hasOwnLoopback, hasPeerElsewhere { return "loopback" }
-        if HostKind(address) != .network, hasUnexaminedPeers { return nil }
+        if HostKind(address) != .network, hasUnexaminedDataServers { return nil }
         let inside = servers.flatMap { [$0.host] + ($0.container?.aliases.map(\.rendered) ?? []) }
         let short = String(address.prefix { $0 != "." })
         return inside.contains(address) || inside.contains(short) || address.hasPrefix("172.") ? "inside" : "outside"

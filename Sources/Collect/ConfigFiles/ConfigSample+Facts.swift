@@ -71,22 +71,26 @@ extension ConfigSample {
         let problems = lines.problems + StartObstacles(self).problems + (sentinel?.problems ?? []) + variableProblems
         // A copy or a repository lacks empty directories and installed files, and does not show the working directory.
         let assumedKinds = deployment != nil && !files.isLocalHost ? ["missing-path", "unreadable"] : []
-        return problems.filter { !reportedElsewhere.contains("\($0.file):\($0.line)") }.map {
-            ConfigProblemFact(
-                node: node,
-                origin: file,
-                file: $0.file,
-                line: $0.line,
-                kind: $0.kind,
-                text: $0.text,
-                nearest: $0.nearest,
-                assumption: (assumedKinds.contains($0.kind) ? .paths : $0.assumption)?.rawValue
-            )
+        return problems.filter { !reportedElsewhere.contains("\($0.file):\($0.line)") }.compactMap { problem in
+            var problem = problem
+            if assumedKinds.contains(problem.kind) { problem.assumption = .paths }
+            return problem.fact(of: node, origin: file, reader: reader)
+        }
+    }
+
+    /// The problems that don't depend on how the server is started, each named after its file.
+    func lineProblemFacts(onlyTypos: Bool) -> [ConfigProblemFact] {
+        var incomplete = self
+        incomplete.lines.isPartial = true
+        let problems = (lines.problems + (incomplete.sentinel?.problems ?? [])).filter(\.concernsOnlyItsLine)
+        return problems.filter { !onlyTypos || $0.nearest != nil && $0.flaw == .likelyMistake }.compactMap {
+            $0.fact(of: NodeName($0.file), origin: $0.file, reader: reader)
         }
     }
 
     var recentDirectives: [RecentDirectiveFact] {
-        lines.lines.compactMap { line in
+        guard !reader.isNewer else { return [] }
+        return lines.lines.filter { !$0.isAssumed }.compactMap { line in
             DirectiveAge.of(line.directive.name).map { age in
                 RecentDirectiveFact(
                     node: node,

@@ -20,11 +20,13 @@ package struct ConfigSample: Sendable {
     var joinsLayout = false
     /// Whether the server was moved to a neighboring deployment because its master seems to be there.
     var isDeploymentAssumed = false
-    /// Whether its group may have servers that are not examined, so that no server can be called missing.
-    var hasUnexaminedPeers = false
+    /// The kinds of servers in its group that may not be examined, so that no server of that kind can be called missing.
+    var unexaminedPeers: Set<PeerKind> = []
     /// A suffix, from 2, that distinguishes servers with the same address in different deployments.
     var duplicateNumber: Int?
     var release: ServerRelease?
+    /// The version of the running server that was started with the file.
+    package var runningVersion: ServerVersion?
     /// Whether the file is known to come from another host.
     var isForeign = false
     /// The nodes.conf beside the config file, in a copy that lacks the directory that `dir` names.
@@ -77,6 +79,11 @@ package struct ConfigSample: Sendable {
 
     /// Whether a nodes.conf is all that is known of the node.
     var isOnlyNodesConf: Bool { start?.place.file == nodesFile }
+
+    var hasUnexaminedPeers: Bool { !unexaminedPeers.isEmpty }
+    var hasUnexaminedDataServers: Bool { unexaminedPeers.contains(.dataServer) }
+
+    var reader: ConfigReader { runningVersion.map(ConfigReader.init) ?? release?.reader ?? .unknown }
 
     package var isReadable: Bool { lines.isReadable }
     var isComplete: Bool { lines.failure == nil && !lines.isPartial }

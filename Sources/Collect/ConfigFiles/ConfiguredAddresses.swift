@@ -68,7 +68,7 @@ package struct ConfiguredAddresses {
     private func mayLeadToServer(_ address: Endpoint) -> Bool {
         // On a host, another script may start the master.
         let servers = (config.hasOwnNetwork ? deployment : allServers).filter { !$0.isSentinel }
-        if config.hasUnexaminedPeers || servers.contains(where: { $0.port == nil }) { return true }
+        if config.hasUnexaminedDataServers || servers.contains(where: { $0.port == nil }) { return true }
         if config.hasOwnNetwork {
             guard let names = config.container?.declaredNames, !names.contains(PartialText(address.host)) else {
                 return true

@@ -11,6 +11,8 @@ package struct DataFileSample: Sendable {
     private static let maxFullReadBytes = 1 << 30
     /// How much of a dump is read to find an end marker that is not at the end of the file, bytes.
     private static let endMarkerSearchBytes = 1 << 20
+    /// More than the first block of a compressed dump.
+    private static let compressedHeadBytes = 512 << 10
     private static let maxTemporary = 20
     private static let maxOthers = 5
     /// Backups are often restored without being unpacked.
@@ -45,7 +47,7 @@ package struct DataFileSample: Sendable {
         node = NodeName(file)
         self.files = files
         if isAOF { addCommands(file, kind: "aof", isLast: true) } else { addRDB(file, kind: "rdb") }
-        guard !isAOF, let fileBytes = facts[0].bytes, fileBytes <= Self.maxFullReadBytes else { return }
+        guard !isAOF, !isNewer, let fileBytes = facts[0].bytes, fileBytes <= Self.maxFullReadBytes else { return }
         if facts[0].state == "ok", let damage = DumpCollector.damage(of: file) {
             facts[0].state = "corrupt"
             facts[0].problem = damage
@@ -57,6 +59,9 @@ package struct DataFileSample: Sendable {
             }
         }
     }
+
+    /// Whether a file has an RDB version that rcdoctor can't check.
+    var isNewer: Bool { facts.contains { $0.rdbVersion.map(RDBHeader.isNewer) == true } }
 
     /// Matches the temp files that a child process writes, and leaves behind if killed.
     private static func isTemporary(_ name: String) -> Bool {
@@ -93,7 +98,8 @@ package struct DataFileSample: Sendable {
     private mutating func addRDB(_ path: String, kind: String) {
         var fact = fact(kind, path: path)
         if let (head, tail) = inspect(&fact, head: RDBHeader.length, tail: 64) {
-            if let header = RDBHeader(head) {
+            let isCompressed = head.starts(with: RDBHeader.compressionEnvelope.magic)
+            if let header = isCompressed ? compressedHeader(of: path) : RDBHeader(head) {
                 fact.rdbVersion = header.version
                 fact.serverVersion = header.serverVersion
                 fact.createdSeconds = header.created.map(files.clock.age)
@@ -101,11 +107,17 @@ package struct DataFileSample: Sendable {
                 fact.offset = header.position?.offset
                 fact.hasKeys = !header.isEmpty
                 fact.keys = header.keys
-                if header.version >= 5, !RDBHeader.isComplete(end: tail), !hasTrailingBytes(path, size: fact.bytes ?? 0)
+                if header.isNewer {
+                    fact.problem = "RDB version \(header.version) is newer than this rcdoctor"
+                } else if header.version >= 5, !isCompressed, !RDBHeader.isComplete(end: tail),
+                    !hasTrailingBytes(path, size: fact.bytes ?? 0)
                 {
                     fact.state = "corrupt"
                     fact.problem = "the file is truncated (no RDB end marker)"
                 }
+            } else if isCompressed {
+                fact.state = "unreadable"
+                fact.problem = "the file is truncated, or its compression is newer than this rcdoctor"
             } else {
                 fact.state = "corrupt"
                 fact.problem =
@@ -114,6 +126,12 @@ package struct DataFileSample: Sendable {
             }
         }
         facts.append(fact)
+    }
+
+    private func compressedHeader(of path: String) -> RDBHeader? {
+        guard let start = try? files.read(path, part: .start(Self.compressedHeadBytes)) else { return nil }
+        let frame = Array(start.dropFirst(RDBHeader.compressionEnvelope.length))
+        return Archive.decompress(frame, upTo: RDBHeader.length).flatMap { RDBHeader($0) }
     }
 
     /// Whether bytes such as block padding follow a complete RDB file; servers stop reading at the checksum.
@@ -201,7 +219,7 @@ package struct DataFileSample: Sendable {
             } else if header == nil, let end = head.firstIndex(of: 0x0A), end > 0, head[end - 1] != 0x0D {
                 fact.state = "corrupt"
                 fact.problem = "its line endings were converted from CRLF to LF"
-            } else {
+            } else if header?.isNewer != true {
                 evaluate(
                     tail,
                     isComplete: header == nil && tail.count == fact.bytes,

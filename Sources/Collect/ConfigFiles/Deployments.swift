@@ -51,9 +51,13 @@ struct Deployments {
         servers += survey.servers
         loose.aclFiles += survey.loose.aclFiles
         loose.dataFiles += survey.loose.dataFiles
+        loose.lineProblems += survey.loose.lineProblems
         loose.collections = loose.aclFiles.map(\.collection) + loose.dataFiles.map(\.collection)
         loose.collections += loose.aclFiles.map { file in
             CollectionFact(node: file.node, collector: .configFile, failure: file.failure)
+        }
+        loose.collections += loose.lineProblems.map(\.node).withoutDuplicates.map {
+            CollectionFact(node: $0, collector: .configFile, failure: nil)
         }
     }
 

@@ -40,18 +40,18 @@ package struct DumpCollector {
     static func damage(of path: String) -> String? {
         let file = DumpFile(path) { _, _ in }
         guard file.descriptor >= 0 else { return nil }
-        var isNewer = false
+        var header: RDBHeader?
         do throws(RDBError) {
             var reader = try RDBReader(source: file.read)
-            isNewer = reader.header.isNewer
+            header = reader.header
             while try reader.next() != nil {}
             return nil
         } catch {
-            guard file.failure == 0, !Task.isCancelled else { return nil }
+            guard file.failure == 0, !Task.isCancelled, header.map(error.mayBeValid) != true else { return nil }
             return switch error.reason {
             case .checksum: "its checksum is wrong"
             case .truncated: "the file is truncated in the middle of a key"
-            case .malformed where !isNewer, .unknownType where !isNewer: "the file is malformed at byte \(error.offset)"
+            case .malformed, .unknownType: "the file is malformed at byte \(error.offset)"
             default: nil
             }
         }
@@ -131,9 +131,8 @@ package struct DumpCollector {
             notes.append(.stopped(reason: String(cString: strerror(file.failure))))
         } catch {
             guard error.reason != .notRDB else { throw ReadError(description: Self.notRDB(path, head: file.head)) }
-            let newer = header.flatMap { $0.isNewer ? $0.version : nil }
-            let isDamage = [.truncated, .checksum].contains(error.reason)
-            notes.append(newer.flatMap { isDamage ? nil : .newerFormat(version: $0, error) } ?? .damaged(error))
+            let newer = header.flatMap { error.mayBeValid(in: $0) ? $0.version : nil }
+            notes.append(newer.map { .newerFormat(version: $0, error) } ?? .damaged(error))
         }
         report.sources[index].server = header?.serverVersion?.capitalized
         report.sources[index].written = header?.created
@@ -154,53 +153,13 @@ package struct DumpCollector {
         if let wrapper = DataFileSample.wrappers.first(where: { head.starts(with: $0.magic) }) {
             return "\(path) is in \(wrapper.name) format. Unpack it, or pipe it into: rcdoctor keys -"
         }
+        if head.starts(with: RDBHeader.compressionEnvelope.magic) {
+            return "\(path) is truncated, or its compression is newer than this rcdoctor"
+        }
         if head.first == UInt8(ascii: "*") || head.starts(with: "#TS:".utf8) {
             return "\(path) is an AOF of commands, which only a server can replay. Start a server with a "
                 + "copy of the file, and use that server as the target."
         }
         return "\(path) is not an RDB file: it does not begin with REDIS or VALKEY and a version"
-    }
-}
-
-/// An open file or pipe that ends early when the task is cancelled.
-final class DumpFile {
-    let descriptor: Int32
-    /// The errno of a failed call, else 0.
-    private(set) var failure: Int32 = 0
-    /// Its first bytes.
-    private(set) var head: [UInt8] = []
-    private let progress: (Int, Int) -> Void
-    private var size = 0
-    private var offset = 0
-
-    init(_ path: String, progress: @escaping (Int, Int) -> Void) {
-        self.progress = progress
-        descriptor = path == "-" ? dup(STDIN_FILENO) : open(path, O_RDONLY | O_CLOEXEC)
-        var status = stat()
-        if descriptor < 0 {
-            failure = errno
-        } else if fstat(descriptor, &status) == 0 {
-            size = Int(status.st_size)
-        }
-    }
-
-    deinit { if descriptor >= 0 { close(descriptor) } }
-
-    func read(into buffer: UnsafeMutableRawBufferPointer) -> Int {
-        while !Task.isCancelled {
-            var wait = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
-            guard poll(&wait, 1, 200) > 0 else { continue }
-            let count = Glibc.read(descriptor, buffer.baseAddress, buffer.count)
-            if count < 0, errno == EINTR || errno == EAGAIN { continue }
-            guard count >= 0 else {
-                failure = errno
-                break
-            }
-            if offset == 0 { head = Array(buffer.prefix(min(count, 16))) }
-            offset += count
-            progress(offset, size)
-            return count
-        }
-        return 0
     }
 }

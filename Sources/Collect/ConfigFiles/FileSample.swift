@@ -8,6 +8,8 @@ package struct FileSample: Sendable {
     package var nodesConfs: [NodesConfSample] = []
     package var logs: [LogSample] = []
     var aclFiles: [ACLFileSample] = []
+    /// The invalid lines of config files whose servers are not examined.
+    var lineProblems: [ConfigProblemFact] = []
     package var dataFiles: [DataFileSample] = []
     package var runsFrom: [RunsFromFact] = []
     var startupPaths: [StartupPathFact] = []
@@ -26,6 +28,7 @@ package struct FileSample: Sendable {
         nodesConfs += other.nodesConfs
         logs += other.logs
         aclFiles += other.aclFiles
+        lineProblems += other.lineProblems
         dataFiles += other.dataFiles
         runsFrom += other.runsFrom
         startupPaths += other.startupPaths
@@ -45,7 +48,7 @@ package struct FileSample: Sendable {
     ) throws {
         try writer.add(configs.map(\.fact))
         try writer.add(configs.flatMap(\.portFacts))
-        try writer.add(configs.flatMap(\.problemFacts) + aclFiles.compactMap(\.problem))
+        try writer.add(configs.flatMap(\.problemFacts) + aclFiles.flatMap(\.problems) + lineProblems)
         try writer.add(configs.flatMap(\.configFacts))
         try writer.add(configs.flatMap(\.recentDirectives))
         for config in configs { try writer.add(config.secretFacts(&numbers)) }
@@ -92,7 +95,7 @@ extension FileSample {
         }
         if let name = config.text("aclfile") {
             let path = FilePath.absolute(name, in: config.dataDirectory)
-            aclFiles = [ACLFileSample(node: config.node, file: path, files: config.files)]
+            aclFiles = [ACLFileSample(node: config.node, file: path, files: config.files, reader: config.reader)]
                 .filter { $0.failure?.mayExistElsewhere != true }
         } else if config.last("user") != nil {
             aclFiles = [ACLFileSample(config)]

@@ -43,6 +43,26 @@ struct Layout {
         }
     }
 
+    /// The config files in a project of containers that no container is started with.
+    ///
+    /// A file counts as a server all the same if it has saved state, or belongs to a group in a directory of its own.
+    static func leftovers(among configs: [ConfigSample], beside started: [ConfigSample]) -> Set<String> {
+        let containers = started.filter { $0.container?.isDescribed == true }
+        let projects = Set(containers.compactMap { $0.start?.place.file }.map(FilePath.directory))
+        let usedDirectories = projects.union(containers.compactMap(\.ownFile).map(FilePath.directory))
+        let groups = Dictionary(grouping: configs, by: \.deployment).values.filter { group in
+            let isBesideUsedFiles = group.allSatisfy { config in
+                usedDirectories.contains { FilePath.isWithin($0, of: config.directory) }
+            }
+            return (group.count == 1 || isBesideUsedFiles)
+                && group.allSatisfy { config in
+                    config.start == nil && !config.files.isFile(config.nodesPath)
+                        && projects.contains { FilePath.isWithin(config.file, of: $0) }
+                }
+        }
+        return Set(groups.joined().map(\.file))
+    }
+
     /// Makes each set of connected servers a deployment; the largest one gets the given name.
     static func deployments(of configs: [ConfigSample], named name: String) -> [[ConfigSample]] {
         let sets = ConnectedServers.sets(in: configs).sorted { $0.count > $1.count }

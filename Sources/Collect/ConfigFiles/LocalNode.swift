@@ -62,7 +62,7 @@ package struct LocalNode: Sendable {
         if sample.nodes != nil, let nodesConf = nodesConf(config, lines: lines) { files.nodesConfs = [nodesConf] }
         files.logs = [log(config)].compactMap { $0 }
         if let path = path(sample.isSentinel ? config?.text("aclfile") : setting("aclfile")) {
-            files.aclFiles = [ACLFileSample(node: name, file: path, files: tree)]
+            files.aclFiles = [ACLFileSample(node: name, file: path, files: tree, reader: ConfigReader(version))]
         } else if let config, config.last("user") != nil {
             files.aclFiles = [ACLFileSample(config)]
         }

@@ -106,7 +106,7 @@ struct OfflineSentinels {
         // The directory of a single host has only one of the servers.
         return (servers.count > 1 || servers.allSatisfy { $0.hasOwnNetwork && $0.matches(name: watch.address.host) })
             && names.isSuperset(of: group.masters.values + [watch.master])
-            && !servers.contains(where: \.hasUnknownRole) && !watch.sentinel.hasUnexaminedPeers
+            && !servers.contains(where: \.hasUnknownRole) && !watch.sentinel.hasUnexaminedDataServers
             && watch.monitor.knownReplicas.count <= replicas(of: watch).count
     }
 }

@@ -2,6 +2,7 @@ import ClusterModel
 package import Facts
 import Glibc
 import Nodes
+import UserText
 
 /// The `sentinel` lines of a config file, validated as a Sentinel would.
 ///
@@ -41,7 +42,7 @@ struct SentinelFile: Sendable {
         "myid": (1...1, false, 0), "announce-ip": (1...1, false, 0), "announce-port": (1...1, false, 0),
         "deny-scripts-reconfig": (1...1, false, 0), "sentinel-user": (1...1, false, 60_200),
         "sentinel-pass": (1...1, false, 60_200), "resolve-hostnames": (1...1, false, 60_200),
-        "announce-hostnames": (1...1, false, 60_200),
+        "announce-hostnames": (1...1, false, 60_200), "tls-verify-hostnames": (1...1, false, 81_200),
     ]
 
     private static let defaultTimeouts = ["down-after-milliseconds": 30_000, "failover-timeout": 180_000]
@@ -50,7 +51,7 @@ struct SentinelFile: Sendable {
         "Sentinel 6.2 and later accepts a host name only with 'sentinel resolve-hostnames yes'"
 
     private(set) var monitors: [Monitor] = []
-    private(set) var problems: [ConfigLines.Problem] = []
+    private(set) var problems: [ConfigProblem] = []
     /// The values of the options that belong to no master; one of them is a password.
     private(set) var settings: [String: PartialText] = [:]
     /// Whether every line could be read, so that an absent option is known to be unset.
@@ -77,7 +78,14 @@ struct SentinelFile: Sendable {
                 let text = consume(option: name, arguments: arguments, line: line),
                 problems.count < 200
             else { continue }
-            var problem = ConfigLines.Problem(file: line.file, line: line.number, kind: "bad-value", text: text)
+            var problem = ConfigProblem(file: line.file, line: line.number, kind: "bad-value", text: text)
+            if Self.options[name] == nil {
+                problem.nearest = nearMiss(of: name, among: Self.options.keys)
+                // A line without values may be a password.
+                problem.flaw = problem.nearest != nil || arguments.count == 1 ? .likelyMistake : .unlisted
+            } else if text != Self.hostNameRefusal {
+                problem.flaw = .likelyMistake
+            }
             if text == Self.hostNameRefusal, config.isVersion(atLeast: 60_200) == nil {
                 problem.assumption = .recentVersion
             }
@@ -106,11 +114,14 @@ struct SentinelFile: Sendable {
 
     /// Returns why a Sentinel refuses the line.
     private mutating func consume(option name: String, arguments: [PartialText], line: ConfigLines.Line) -> String? {
-        guard let option = Self.options[name] else { return "unknown Sentinel option" }
+        guard let option = Self.options[name] else {
+            let hint = nearMiss(of: name, among: Self.options.keys).map { ", probably a typo for \"\($0)\"" }
+            return "unknown Sentinel option" + (hint ?? "")
+        }
         if let release,
             release.version.number < option.since || name.hasPrefix("primary-") && release.version.flavour == .redis
         {
-            return "\(release) does not support sentinel \(name)"
+            return line.isAssumed ? nil : "\(release) does not support sentinel \(name)"
         }
         guard option.count.contains(line.directive.argumentCount - 1) else {
             guard arguments.allSatisfy(\.isKnown) else { return nil }
@@ -196,7 +207,7 @@ extension SentinelMonitorFact {
         Dictionary(grouping: configs) { $0.deployment ?? "" }.sorted { $0.key < $1.key }.flatMap { deployment, group in
             let watches = group.flatMap { config in (config.sentinel?.monitors ?? []).map { (config, $0) } }
             let unread = group.filter { !$0.isComplete && $0.sentinel?.monitors.isEmpty == true }
-            let areAllExamined = !group.contains(where: \.hasUnexaminedPeers)
+            let areAllExamined = !group.contains { $0.unexaminedPeers.contains(.sentinel) }
             let unnamed = unread.compactMap { config -> SentinelMonitorFact? in
                 guard areAllExamined else { return nil }
                 guard let container = config.container, container.isDescribed, !container.isScalable else { return nil }
@@ -236,7 +247,7 @@ extension SentinelMonitorFact {
                         sentinels: max(sentinels, monitor.peers.count + 1),
                         allKnown: (sentinels > 1 || isSingle) && master?.container?.isDescribed == true
                             && config.container != nil && areAllExamined,
-                        looksAtItself: isLoopback && areAllExamined && master == nil
+                        looksAtItself: isLoopback && !config.hasUnexaminedDataServers && master == nil
                             && config.container?.isDescribed == true
                             && !group.contains { $0.host == config.host && !$0.isSentinel && $0.port == nil },
                         fileMountedAlone: config.isFileMountedAlone,

@@ -7,7 +7,7 @@ import ServerConnection
 /// `scripts/compare-server-starts` compares these checks with real servers.
 struct StartObstacles {
     private let config: ConfigSample
-    private(set) var problems: [ConfigLines.Problem] = []
+    private(set) var problems: [ConfigProblem] = []
 
     init(_ config: ConfigSample) {
         self.config = config
@@ -59,7 +59,7 @@ struct StartObstacles {
         // More words than arguments: a password with spaces.
         for (line, arguments) in secretLines("user") where arguments.count == line.directive.argumentCount {
             if let mistake = ACLSyntax.firstError(in: "user " + arguments.joined(separator: " ")) {
-                note(line, text: "the user definition has \(mistake)", kind: "bad-value")
+                note(line, text: "the user definition has \(mistake.text)", kind: "bad-value", flaw: mistake.flaw)
             } else if !names.insert(arguments[0]).inserted {
                 note(line, text: "the user is already defined on an earlier line, which is an error in 7.0 and later")
             }
@@ -76,7 +76,8 @@ struct StartObstacles {
             if exists[names[0]] == false {
                 note(line, text: "rename-command refers to a command that an earlier line has already renamed")
             } else if !isCommand(names[0]) {
-                note(line, text: "rename-command refers to an unknown command", kind: "bad-value")
+                let flaw = LineFlaw(of: names[0], among: ServerCommand.all.map(\.name))
+                note(line, text: "rename-command refers to an unknown command", kind: "bad-value", flaw: flaw)
             } else if names.count > 2, names.last == "" {
                 note(line, text: "rename-command can't rename a subcommand", kind: "bad-value")
             } else if names.count == 2, names[1] != names[0], isCommand(names[1]) {
@@ -255,7 +256,7 @@ struct StartObstacles {
 
     private mutating func note(_ start: ServerStart, text: String) {
         problems.append(
-            ConfigLines.Problem(file: start.place.file, line: start.place.line, kind: "conflict", text: text)
+            ConfigProblem(file: start.place.file, line: start.place.line, kind: "conflict", text: text)
         )
     }
 
@@ -264,8 +265,13 @@ struct StartObstacles {
         if let line = config.last(directive) { note(line, text: text, kind: kind) }
     }
 
-    private mutating func note(_ line: ConfigLines.Line, text: String, kind: String = "conflict") {
+    private mutating func note(
+        _ line: ConfigLines.Line,
+        text: String,
+        kind: String = "conflict",
+        flaw: LineFlaw = .invalid
+    ) {
         guard problems.count < 200 else { return }
-        problems.append(ConfigLines.Problem(file: line.file, line: line.number, kind: kind, text: text))
+        problems.append(ConfigProblem(file: line.file, line: line.number, kind: kind, text: text, flaw: flaw))
     }
 }

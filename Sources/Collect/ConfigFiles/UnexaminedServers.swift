@@ -2,6 +2,11 @@ import ClusterModel
 import Facts
 import Platform
 
+/// What a server is to the other servers of its group.
+enum PeerKind: CaseIterable {
+    case dataServer, sentinel
+}
+
 /// The servers whose start could not be read exactly, and what therefore remains unknown about the other files.
 struct UnexaminedServers {
     var starts: [ServerStart] = []
@@ -24,10 +29,19 @@ struct UnexaminedServers {
         return "not examined: the start of \(subject) depends on \(cause.rawValue) (\(places.joined(separator: ", ")))"
     }
 
-    /// Whether one of the servers may be a master, replica, Sentinel or cluster peer of an examined server.
-    func mayIncludePeer(of server: ConfigSample) -> Bool {
+    /// The kinds of peers that an examined server may have among these servers.
+    func possiblePeers(of server: ConfigSample) -> Set<PeerKind> {
         // On a host, the servers of one group often have separate scripts.
-        starts.contains { !server.hasOwnNetwork || $0.deployment == server.start?.deployment }
+        let related = starts.filter { !server.hasOwnNetwork || $0.deployment == server.start?.deployment }
+        return Set(
+            related.flatMap { start -> [PeerKind] in
+                if start.isSentinel { return [.sentinel] }
+                // An unknown argument may be `--sentinel`.
+                let hasKnownArguments =
+                    start.isComplete && start.config?.isKnown != false && start.omission?.cause != .value
+                return hasKnownArguments ? [.dataServer] : PeerKind.allCases
+            }
+        )
     }
 
     /// The paths of the files that can't be judged alone, because the servers may use them with other settings.

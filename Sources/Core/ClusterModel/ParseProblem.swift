@@ -36,6 +36,8 @@ package struct ParseProblem: Sendable, Hashable {
         case tooManyEntries(Int)
         /// A line of a config file whose quotes don't match; the server refuses to start with it.
         case unbalancedQuotes
+        /// A line of a config file with text after a closing quote.
+        case joinedQuotes
         /// A line of a config file that is not UTF-8; its value is shown with replacement characters.
         case notUTF8
     }
@@ -64,6 +66,7 @@ extension ParseProblem.Reason: CustomStringConvertible {
         case .noColon(let text): "'\(text)' is not in the form field:value"
         case .tooManyEntries(let count): "more than \(count) lines; the rest were ignored"
         case .unbalancedQuotes: "unbalanced quotes; the server would not start with this line"
+        case .joinedQuotes: "unbalanced quotes; only Valkey 9.0 and later accept text right after a closing quote"
         case .notUTF8: "the line is not valid UTF-8"
         }
     }

@@ -11,6 +11,11 @@ package func didYouMean(_ word: String, among known: some Sequence<String>, limi
         .word
 }
 
+/// Returns the known word that is only a slip of the fingers away: one edit for a short word, and otherwise two.
+package func nearMiss(of word: String, among known: some Sequence<String>) -> String? {
+    didYouMean(word, among: known, limit: word.utf8.count < 6 ? 1 : 2)
+}
+
 /// The number of letters to add, drop, change or swap with their neighbour to turn one word into the other.
 private func editDistance(_ left: [Unicode.Scalar], _ right: [Unicode.Scalar]) -> Int {
     var beforeLast: [Int] = []

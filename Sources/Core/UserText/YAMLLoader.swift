@@ -25,6 +25,14 @@ package struct YAMLLoader: ~Copyable {
 
     /// The documents of a file.
     package static func documents(_ text: String) throws(YAMLError) -> [YAMLNode] {
+        do {
+            return try parse(text)
+        } catch {
+            throw error.namingInvisibleCause(in: text)
+        }
+    }
+
+    private static func parse(_ text: String) throws(YAMLError) -> [YAMLNode] {
         try Array(text.utf8 + [0]).withUnsafeBufferPointer { bytes throws(YAMLError) in
             var loader = YAMLLoader()
             yaml_parser_set_input_string(loader.parser, bytes.baseAddress, bytes.count - 1)
@@ -147,12 +155,26 @@ package struct YAMLLoader: ~Copyable {
 
 /// Why a file is not valid YAML; the description never quotes the file, which may hold passwords.
 package struct YAMLError: Error, CustomStringConvertible {
-    package let problem: String
+    package private(set) var problem: String
     package let line: Int
     package let column: Int
     package let duplicateKey: String?
 
     package var description: String { "not valid YAML at line \(line): \(problem)" }
+
+    /// libyaml calls these mistakes "a character that cannot start any token", or notices them only in the next line.
+    fileprivate func namingInvisibleCause(in text: String) -> YAMLError {
+        let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).prefix(line).suffix(2)
+        var error = self
+        if lines.last?.prefix(while: \.isWhitespace).contains("\t") == true {
+            error.problem = "the line is indented with a tab, but YAML requires spaces"
+        } else if lines.last?.hasPrefix("```") == true {
+            error.problem = "the line is a Markdown code fence"
+        } else if lines.contains(where: { $0.contains("\u{A0}") }) {
+            error.problem += " (this line or the one before it has a non-breaking space)"
+        }
+        return error
+    }
 
     fileprivate init(_ problem: String, at node: YAMLNode, duplicateKey: String? = nil) {
         (self.problem, line, column, self.duplicateKey) = (problem, node.line, node.column, duplicateKey)

@@ -142,6 +142,7 @@ struct AnswerText {
         case .differentUser: language.localized("check the rules of the ACL user \"\(value)\" on \(node)")
         case .credentialsUnknown: language.localized("the passwords that \(node) would use are unknown")
         case .connectionUntested: language.localized("new connections from \(node) were not tested")
+        case .newerFormat: language.localized("the RDB version of \(node) may be newer than this rcdoctor")
         }
     }
 

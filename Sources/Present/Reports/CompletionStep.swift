@@ -63,6 +63,12 @@ package struct CompletionStep {
                 "Render \(files), and scan the generated files. Replace DIRECTORY with their location:"
             )
             return NextStep(text, command: "rcdoctor scan DIRECTORY")
+        case .newerRelease:
+            return NextStep(
+                language.localized(
+                    "Check \(files) with a later rcdoctor, or with redis-check-rdb of the server that wrote it."
+                )
+            )
         case .wholeFile:
             let text = language.localized(
                 "For a complete result, scan the whole config files. Replace DIRECTORY with their location:"

@@ -27,7 +27,9 @@ struct InputList {
     func entries(namesAll: Bool = false) -> [(title: String, text: String)] {
         // Unused files matter to the reader only if they may explain why no server was found.
         let listsUnused = namesAll || !inputs.contains { Self.serverKinds.contains($0.kind) }
-        let unused = listsUnused ? reasons(namesAll: namesAll) { isUnused($0) ? $0.detail : nil } : []
+        let unused = reasons(namesAll: namesAll) {
+            isUnused($0) && (listsUnused || $0.kind == "unstarted") ? $0.detail : nil
+        }
         let skipped = reasons(namesAll: namesAll) {
             ["unknown", InputFact.textKind].contains($0.kind) ? $0.detail ?? "" : $0.skipped
         }
@@ -39,7 +41,7 @@ struct InputList {
 
     /// Whether the result is complete without the file, although the file mentions a server.
     private func isUnused(_ input: InputFact) -> Bool {
-        input.kind == "other" || input.kind == "spare" && input.skipped == nil
+        ["other", "unstarted"].contains(input.kind) || input.kind == "spare" && input.skipped == nil
     }
 
     /// `nodes.txt: pasted text (CLUSTER NODES of 10.0.0.1:7000)`, or `6 config files` for many.

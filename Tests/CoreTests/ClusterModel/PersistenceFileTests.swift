@@ -78,7 +78,7 @@ import Testing
         #expect(file.users[1].rules.passwordSet == file.users[2].rules.passwordSet)
         #expect(file.users[1].rules.passwordSet != nil && !"\(file)".contains("pw1"))
         let faulty = ACLFile("# a comment\nuser a on\nuser a off\nport 7001\n")
-        #expect([faulty.commentLine, faulty.duplicateLine, faulty.badLine] == [1, 3, 4])
+        #expect([faulty.commentLine, faulty.duplicateLine, faulty.badLine?.line] == [1, 3, 4])
     }
 
     @Test("every user of every version is read", arguments: Samples.versions(with: "acl-list.txt"))

@@ -16,13 +16,13 @@ package struct ComposeFile {
 
     /// Nil for another kind of document.
     ///
-    /// - Parameter override: the document of the override file next to it.
-    package init?(_ document: YAMLValue, override: YAMLValue?, project: Project) {
+    /// - Parameter overrides: the documents of the files that Compose merges into this one.
+    package init?(_ document: YAMLValue, overrides: [YAMLValue], project: Project) {
         guard document["kind"] == nil, !Self.services(of: document).isEmpty else { return nil }
         file = document.place.file
         self.project = project
-        self.document = override.map { document.overridden(by: $0) } ?? document
-        variables = Variables(project.lines(directory + "/.env") ?? [])
+        self.document = overrides.reduce(document) { $0.overridden(by: $1) }
+        variables = project.composeVariables(in: directory)
         variables.values["PWD"] = SourceText(known: directory, at: document.place)
     }
 
@@ -117,11 +117,7 @@ package struct ComposeFile {
         container.entrypoint = service["entrypoint"].map(Self.arguments)
         container.command = service["command"].map(Self.arguments)
         container.directory = service["working_dir"]?.partialText
-        for entry in service["env_file"].map({ $0.partialText == nil ? $0.items : [$0] }) ?? [] {
-            let lines = path(entry["path"] ?? entry)?.known.flatMap(project.lines)
-            container.variables.add(lines.map { Variables($0) } ?? Variables(isOpen: true))
-        }
-        container.variables.add(assigned(service["environment"]))
+        container.variables = environment(of: service)
         container.variables.values["HOSTNAME"] = service["hostname"]?.source
         if let size = (service["deploy"]?["resources"]?["limits"]?["memory"] ?? service["mem_limit"])?.source {
             container.limitMemory(to: size)
@@ -129,6 +125,23 @@ package struct ComposeFile {
         connect(&container, service: service)
         mount(&container, service: service)
         return container
+    }
+
+    private func environment(of service: YAMLValue) -> Variables {
+        let own = assigned(service["environment"])
+        var outer = own
+        outer.add(variables)
+        var result = Variables()
+        for entry in service["env_file"]?.asList ?? [] {
+            let file = path(entry["path"] ?? entry)?.known
+            let isRaw = entry["format"]?.text == "raw"
+            let found = file.flatMap { project.variables(in: $0, isRaw: isRaw, outer: outer, earlier: result) }
+            // A file that can't be read may replace any earlier value.
+            if found == nil { result.values = result.values.mapValues { SourceText(.unknown, at: $0.place) } }
+            result.add(found ?? Variables(isOpen: true))
+        }
+        result.add(own)
+        return result
     }
 
     private func connect(_ container: inout Container, service: YAMLValue) {
@@ -244,6 +257,6 @@ package struct ComposeFile {
     }
 
     private static func arguments(_ value: YAMLValue) -> [SourceText] {
-        value.source.map(\.words) ?? value.items.compactMap(\.source)
+        value.source.map(\.composeWords) ?? value.items.compactMap(\.source)
     }
 }

@@ -74,10 +74,14 @@ package struct DeployedFiles: FileSource {
     package func onDisk(_ path: String) -> String? { onDisk(PartialText(path))?.rendered }
 
     /// Returns a file's lines; nil if it is missing, outside the examined files, binary or too large.
-    package func lines(_ path: PartialText) -> [SourceText]? {
+    ///
+    /// - Parameter keepsByteOrderMark: true for a server's own file, since a server does not skip the mark.
+    package func lines(_ path: PartialText, keepsByteOrderMark: Bool = false) -> [SourceText]? {
         if let lines = written[location(path)] { return lines }
         guard let real = onDisk(path)?.known, let text = disk.smallText(real) else { return nil }
-        return SourceText.lines(PartialText(text), from: SourcePlace(file: real, line: 1))
+        let mark = Array("\u{FEFF}".utf8)
+        let hasMark = keepsByteOrderMark && (try? disk.read(real, part: .start(mark.count))) == mark
+        return SourceText.lines(PartialText(hasMark ? "\u{FEFF}" + text : text), from: SourcePlace(file: real, line: 1))
     }
 
     package func lines(_ path: String) -> [SourceText]? { lines(PartialText(path)) }
@@ -154,11 +158,32 @@ extension FileTree {
         return bytes.prefix(1024).contains(0) ? nil : text
     }
 
-    /// A compose file or manifest, which its tools also accept in UTF-16; nil if it is unreadable or too large.
-    func yamlText(_ path: String) -> String? {
+    /// Why ``smallText(_:limit:)`` fails for a file; nil if it doesn't.
+    func reasonForNoLines(_ path: String) -> String? {
+        guard smallText(path) == nil else { return nil }
+        do throws(FileError) {
+            let isUTF16 = try !read(path, part: .start(2)).utf16ByteOrderMark.isEmpty
+            return isUTF16 ? "the file is in UTF-16. Save it as UTF-8" : "the file is binary, or larger than 512 kB"
+        } catch {
+            return error.description
+        }
+    }
+
+    /// A text in any encoding that `String(savedText:)` reads, as the tools for compose files and manifests do.
+    func savedText(_ path: String) throws(FileError) -> String {
         let limit = FileKind.maxYAMLBytes
-        guard let bytes = try? read(path, part: .start(limit + 1)), bytes.count <= limit else { return nil }
-        return String(savedText: bytes)
+        let bytes = try read(path, part: .start(limit + 1))
+        guard bytes.count <= limit else { throw FileError("the file is larger than \(limit >> 20) MB") }
+        guard let text = String(savedText: bytes) else { throw FileError("the text is not valid UTF-16") }
+        return text
+    }
+
+    /// The start of a file as text, to recognize the file whatever its encoding; nil if it can't be read.
+    func startOfText(_ path: String, limit: Int) -> String? {
+        (try? read(path, part: .start(limit))).map { bytes in
+            // The limit may divide a character of UTF-16. Without their zeros, the ASCII characters are still text.
+            String(savedText: bytes) ?? String(decoding: bytes.dropFirst(2).filter { $0 != 0 }, as: UTF8.self)
+        }
     }
 }
 

@@ -65,7 +65,7 @@ struct DockerCommand {
         if let size = values("-m", "--memory").last { container.limitMemory(to: size) }
         for file in values("--env-file") {
             let lines = reader.files.lines(reader.scope.path(file.text))
-            container.variables.add(lines.map { Variables($0) } ?? Variables(isOpen: true))
+            container.variables.add(lines.map { EnvironmentFile.rawVariables(in: $0) } ?? Variables(isOpen: true))
         }
         for entry in values("-e", "--env") {
             let (name, value) = entry.text.halves(at: "=") ?? (entry.text, .unknown)

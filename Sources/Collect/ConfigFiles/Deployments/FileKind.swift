@@ -1,6 +1,7 @@
 import ClusterModel
 import Keyspace
 package import Platform
+import UserText
 
 /// The type of a file, detected by content or, if that is ambiguous, by name.
 package enum FileKind {
@@ -37,12 +38,14 @@ package enum FileKind {
         // A damaged file with one of these names must not be missed.
         let isUsual = isNamed || ["redis.conf", "valkey.conf", "kvrocks.conf"].contains(name)
         let head = (try? disk.read(path, part: .start(4096))) ?? []
-        let start = String(decoding: head, as: UTF8.self)
+        let start = String(savedText: head) ?? disk.startOfText(path, limit: head.count) ?? ""
         let lines = start.split(maxSplits: 10, whereSeparator: \.isNewline).map { String($0).trimmed }
         let first = lines.first { !$0.isEmpty && !$0.hasPrefix("#") } ?? ""
         if name.hasSuffix(".aof") || first.hasPrefix("*") && lines.dropFirst().first?.hasPrefix("$") == true {
             self = .aof
-        } else if name.hasSuffix(".rdb") || RDBHeader(head) != nil {
+        } else if name.hasSuffix(".rdb") || RDBHeader(head) != nil
+            || head.starts(with: RDBHeader.compressionEnvelope.magic + [1])
+        {
             self = .rdb
         } else if first.split(separator: " ").first.flatMap({ NodeID(String($0)) }) != nil, start.contains(":"),
             isNamed || name.hasSuffix(".conf")
@@ -57,9 +60,13 @@ package enum FileKind {
             self = .script
         } else if name.hasSuffix(".yml") || name.hasSuffix(".yaml") {
             self = .yaml
+        } else if first.hasPrefix("{"), isNamed || name.hasSuffix(".json"),
+            let text = disk.startOfText(path, limit: Self.maxYAMLBytes), Self.isDeployment(json: text)
+        {
+            self = .yaml
         } else if name.hasSuffix(".service") {
             self = .unit
-        } else if let text = disk.smallText(path, limit: Self.maxYAMLBytes),
+        } else if !start.utf8.prefix(1024).contains(0), let text = try? disk.savedText(path),
             let kind = Self.kind(of: text, name: name, isNamed: isNamed)
         {
             self = kind
@@ -74,6 +81,14 @@ package enum FileKind {
         }
     }
 
+    /// Whether a text is a manifest or a compose file in JSON, which is also YAML.
+    static func isDeployment(json text: String) -> Bool {
+        guard text.first(where: { !$0.isWhitespace }) == "{" else { return false }
+        return [["\"apiVersion\"", "\"kind\"", "\"metadata\""], ["\"services\"", "\"image\""]].contains {
+            $0.allSatisfy(text.mentions)
+        }
+    }
+
     private static func kind(of text: String, name: String, isNamed: Bool) -> FileKind? {
         let hasConfigName = isNamed || name.hasSuffix(".conf") || name.hasSuffix(".cnf")
         let isTypical = typicalDirectives.contains { text.hasPrefix($0) || text.mentions("\n" + $0) }
@@ -83,10 +98,12 @@ package enum FileKind {
         let sample = Array(lines.prefix(400))
         let names = sample.map { $0.prefix { !$0.isWhitespace }.lowercased() }
         if isNamed {
-            if names.contains(where: { ["services:", "apiversion:", "\"apiversion\":"].contains($0) }) { return .yaml }
+            if names.contains(where: { ["services:", "apiversion:"].contains($0) }) { return .yaml }
             if names.contains("[service]") { return .unit }
         }
-        if !names.isEmpty, names.allSatisfy({ $0 == "user" }), isNamed || name.hasSuffix(".acl") { return .acl }
+        if !names.isEmpty, names.allSatisfy(["user", "role"].contains), isNamed || name.hasSuffix(".acl") {
+            return .acl
+        }
         // Source code may assign a variable that is named like a directive.
         let known = zip(names, sample).filter { hasConfigName || !$1.contains(" = ") }.map(\.0).filter(
             KnownDirectives.contains

@@ -48,9 +48,13 @@ package struct Manifests {
             let name = workload["metadata"]?["name"]?.text ?? "pod"
             guard let template = kind == "Pod" ? workload : workload["spec"]?["template"] else { return [] }
             let count = workload["spec"]?["replicas"]?.text.flatMap { Int($0) } ?? 1
+            let firstOrdinal = workload["spec"]?["ordinals"]?["start"]?.text.flatMap { Int32($0) } ?? 0
             var starts: [ServerStart] = []
             for index in 0..<max(0, min(count, Self.maxReplicas)) where index == 0 || !starts.isEmpty {
-                var pod = Container(name: kind == "Pod" ? name : "\(name)-\(index)", at: workload.place)
+                var pod = Container(
+                    name: kind == "Pod" ? name : "\(name)-\(Int(firstOrdinal) + index)",
+                    at: workload.place
+                )
                 pod.workload = name
                 pod.isPod = true
                 // Only these kinds have predictable pod names.

@@ -16,6 +16,8 @@ package final class Project {
     package private(set) var gaps: [String: InputGap] = [:]
     /// Files that scripts of the directory copy, edit or generate.
     package var generated: [PartialText: [SourceText]] = [:]
+    /// Whether a script transforms any file, so that the files that it reads may be templates.
+    var transformsFiles = false
     /// Scripts that start no server, but write a config file whose content is unknown.
     package private(set) var generators: Set<String> = []
     private var images: [PartialText: Dockerfile.Reference] = [:]
@@ -69,7 +71,12 @@ package final class Project {
     /// Returns the YAML documents of a file, cached; empty if the file is unreadable or invalid.
     package func documents(_ path: String) -> [YAMLValue] {
         if let known = parsed[path] { return known }
-        guard files.onDisk(path) != nil, let text = files.disk.yamlText(path) else {
+        guard files.onDisk(path) != nil, files.disk.isFile(path) else { return [] }
+        let text: String
+        do {
+            text = try files.disk.savedText(path)
+        } catch {
+            record(InputGap(error.description, remedy: nil), in: path)
             return []
         }
         do {
@@ -81,6 +88,37 @@ package final class Project {
         return parsed[path] ?? []
     }
 
+    /// The variables in the `.env` of a directory; if that file can't be read, any variable may be set.
+    func composeVariables(in directory: String, reportsErrors: Bool = true) -> Variables {
+        let path = directory + "/.env"
+        guard files.onDisk(path) != nil, files.disk.isFile(path) else { return Variables() }
+        let found = reportsErrors ? variables(in: path) : lines(path).flatMap { EnvironmentFile.variables(in: $0) }
+        return found ?? Variables(isOpen: true)
+    }
+
+    /// The variables in an environment file of Compose; nil if it is missing, and with a gap if it can't be read.
+    func variables(
+        in path: String,
+        isRaw: Bool = false,
+        outer: Variables = Variables(),
+        earlier: Variables = Variables()
+    )
+        -> Variables?
+    {
+        guard files.onDisk(path) != nil, files.disk.isFile(path) else { return nil }
+        let found = lines(path).flatMap { lines in
+            isRaw
+                ? EnvironmentFile.rawVariables(in: lines, outer: outer)
+                : EnvironmentFile.variables(in: lines, outer: outer, earlier: earlier)
+        }
+        if found == nil {
+            let reason = files.disk.reasonForNoLines(path) ?? "Compose rejects an invalid name or an unclosed quote"
+            record(InputGap(reason, remedy: nil), in: path)
+            note(read: PartialText(path))
+        }
+        return found
+    }
+
     /// The servers that a container starts.
     package func starts(in container: Container, written: [PartialText: [SourceText]] = [:]) -> [ServerStart] {
         let reader = readCommand(of: container, written: written)
@@ -88,7 +126,9 @@ package final class Project {
         let family = container.image.family
         var starts = reader.starts
         if starts.isEmpty, container.namesServer, family != .other, !container.runsClient, !container.looksLikeClient {
-            starts = [ServerStart(unknownAt: container.place, files: reader.files)]
+            let words = (container.entrypoint ?? []) + (container.command ?? [])
+            let command = words.map(\.text.rendered).joined(separator: " ")
+            starts = [ServerStart(unknownAt: container.place, files: reader.files, command: command)]
         }
         if starts.isEmpty, let gap = Self.gap(in: container, missingScript: reader.missingScript) {
             record(gap, in: container.place.file)
@@ -117,7 +157,7 @@ package final class Project {
     /// Why a container without a recognized start command may start a server all the same.
     private static func gap(in container: Container, missingScript: String?) -> InputGap? {
         let family = container.image.family
-        guard family != .other, !container.looksLikeClient else { return nil }
+        guard family != .other, !container.looksLikeClient, !container.isNamedLikeApplication else { return nil }
         if family == .custom, container.entrypoint == nil, !container.runsClient {
             return InputGap("\(container.workload): the startup command of its image is unknown", remedy: .scanRunning)
         }
@@ -191,27 +231,11 @@ package final class Project {
 
     /// The server of a systemd service.
     package func starts(unit: String) -> [ServerStart] {
-        var settings: [String: SourceText] = [:]
-        var variables = Variables(isOpen: true)
-        var last: String?
-        for line in lines(unit) ?? [] {
-            if let name = last, let text = settings[name]?.text, text.hasSuffix("\\") {
-                settings[name]?.text = "\(text.map { String($0.dropLast()) }) \(line.text)"
-            } else if let (name, value) = line.text.known?.halves(at: "=") {
-                let setting = SourceText(known: value.trimmed, at: line.place)
-                last = name.trimmed
-                settings[name.trimmed] = setting
-                if last == "Environment" { variables.add(Variables(setting.words)) }
-            }
-        }
-        guard var command = settings["ExecStart"] else { return [] }
-        let withoutPrefixes = String(command.text.rendered.drop { "-+!@:".contains($0) })
-        // %i is the name of the unit's instance.
-        command.text = variables.substituting(in: withoutPrefixes)
-            .split { $0.split(separator: "%i", omittingEmptySubsequences: false) }.joined(separator: .unknown)
-        let directory = settings["WorkingDirectory"]?.text ?? "/"
-        var reader = ScriptReader(self, files: files, directory: directory, variables: variables)
-        reader.execute(command.words)
+        let dropIns = files.disk.paths(matching: unit + ".d/*.conf")
+        for path in dropIns { note(read: PartialText(path)) }
+        let service = SystemdService(([unit] + dropIns).map { lines($0) ?? [] })
+        var reader = ScriptReader(self, files: files, directory: service.directory, variables: service.variables)
+        reader.execute(service.commandLine)
         return reader.starts
     }
 }

@@ -24,8 +24,44 @@ package struct SourceText: Sendable, Hashable {
 
     package init(known text: String, at place: SourcePlace) { self.init(PartialText(text), at: place) }
 
-    /// Splits a command line at blanks and removes quotes, as Compose and systemd do; nothing is expanded.
+    /// Splits a command line at blanks and removes quotes, as in a Dockerfile; nothing is expanded.
     var words: [SourceText] { text.split(using: Self.words).map { SourceText($0, at: place) } }
+
+    /// Splits the `command` of a service, which Compose ends at the first shell operator outside of quotes.
+    ///
+    /// Source: go-shellwords. It joins the words between backquotes or parentheses, so those become unknown.
+    var composeWords: [SourceText] {
+        var hasSubstitution = false
+        let command = text.map { line in
+            let end = Self.firstUnquoted(of: ";&|<>`(", in: line) ?? line.endIndex
+            var start = line[..<end]
+            hasSubstitution = line[end...].first.map("`(".contains) ?? false
+            let lastWord = start.reversed().prefix { !$0.isWhitespace }
+            // The number of `2>` is not an argument.
+            let isDescriptor = line[end...].first == ">" && lastWord.last?.isNumber == true
+            if isDescriptor || hasSubstitution { start.removeLast(lastWord.count) }
+            return String(start)
+        }
+        let words = SourceText(command, at: place).words
+        // The rest may be any number of arguments.
+        return hasSubstitution ? words + [SourceText(.unknown, at: place), SourceText(.unknown, at: place)] : words
+    }
+
+    private static func firstUnquoted(of symbols: String, in line: String) -> String.Index? {
+        var openQuote: Character?
+        var rest = line[...]
+        while let character = rest.first {
+            if openQuote == nil, symbols.contains(character) { return rest.startIndex }
+            rest.removeFirst()
+            switch character {
+            case openQuote: openQuote = nil
+            case "\"" where openQuote == nil, "'" where openQuote == nil: openQuote = character
+            case "\\" where openQuote != "'": _ = rest.popFirst()
+            default: break
+            }
+        }
+        return nil
+    }
 
     private static func words(in line: String) -> [String] {
         var words: [String] = []

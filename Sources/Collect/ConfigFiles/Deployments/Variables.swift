@@ -13,32 +13,6 @@ package struct Variables: Sendable {
     }
 }
 
-// MARK: - Environment files
-
-extension Variables {
-    private static let maxLines = 2000
-
-    /// Reads `NAME=value` lines, as in `.env`; a value may refer to earlier ones.
-    init(_ lines: [SourceText]) {
-        for line in lines.prefix(Self.maxLines) {
-            guard let text = line.text.known else { continue }
-            let assignment = String(text.trimmed.trimmingPrefix("export "))
-            guard !assignment.hasPrefix("#"), let (name, written) = assignment.halves(at: "=") else { continue }
-            values[name.trimmed] = SourceText(value(writtenAs: written.trimmed), at: line.place)
-        }
-    }
-
-    /// Removes the quotes or a comment, and substitutes variables outside of single quotes.
-    private func value(writtenAs text: String) -> PartialText {
-        if let quote = text.first, quote == "\"" || quote == "'" {
-            let quoted = String(text.dropFirst().prefix { $0 != quote })
-            return quote == "'" ? PartialText(quoted) : substituting(in: quoted)
-        }
-        guard let comment = text.firstRange(of: " #") else { return substituting(in: text) }
-        return substituting(in: String(text[..<comment.lowerBound]).trimmed)
-    }
-}
-
 // MARK: - Substitution
 
 extension Variables {
@@ -104,6 +78,8 @@ extension Variables {
             modifier.removeFirst()
             if value == "" { valueIfSet = nil }
         }
+        // Something outside may set the variable.
+        if value == nil, isOpen { return .unknown }
         let sign = modifier.first
         let operand = substituting(in: String(modifier.dropFirst()), depth: depth + 1)
         switch sign {

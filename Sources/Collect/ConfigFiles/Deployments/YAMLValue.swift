@@ -33,6 +33,9 @@ package struct YAMLValue: Sendable {
     var source: SourceText? { partialText.map { SourceText($0, at: place) } }
     var items: [YAMLValue] { if case .list(let items) = content { items } else { [] } }
 
+    /// The items of a value that may also be written as a single text.
+    var asList: [YAMLValue] { partialText == nil ? items : [self] }
+
     /// In the order of their keys.
     var entries: [(key: String, value: YAMLValue)] {
         if case .map(let map) = content { map.sorted { $0.key < $1.key } } else { [] }
@@ -50,18 +53,32 @@ package struct YAMLValue: Sendable {
     }
 
     /// Merges as Compose does: mappings by key, lists by appending, while a command replaces the one before it.
+    ///
+    /// Source: `override/merge.go` of compose-go 2.18.
     func overridden(by other: YAMLValue, key: String = "") -> YAMLValue {
         guard !other.replaces, !["command", "entrypoint"].contains(key) else { return other }
         var result = other
-        switch (content, other.content) {
+        switch (longForm(of: key), other.longForm(of: key)) {
+        case (_, .null): return self
         case (.map(var own), .map(let new)):
             for (key, value) in new { own[key] = own[key]?.overridden(by: value, key: key) ?? value }
             result.content = .map(own)
         case (.list(let own), .list(let new)): result.content = .list(own + new)
-        case (.list, .map), (.map, .list): result.content = .list(assignments + other.assignments)
         default: break
         }
         return result
+    }
+
+    /// The content in the one form into which Compose converts the alternative forms of an option.
+    private func longForm(of key: String) -> Content {
+        switch (key, content) {
+        case ("environment", .map), ("args", .map): .list(assignments)
+        case ("env_file", .text): .list([self])
+        case ("build", .text): .map(["context": self])
+        case ("networks", .list(let names)):
+            .map(Dictionary(names.map { ($0.text ?? "", YAMLValue(.null, at: $0.place)) }) { first, _ in first })
+        default: content
+        }
     }
 
     /// `NAME=value` texts, from a list of such or from a mapping.

@@ -1,3 +1,5 @@
+import ClusterModel
+import Keyspace
 import Platform
 import UserText
 
@@ -19,6 +21,7 @@ enum InputFormat: Equatable {
         ([0x4D, 0x3C, 0xB2, 0xA1], .capture),
         ([0xA1, 0xB2, 0x3C, 0x4D], .capture), ([0x34, 0xCD, 0xB2, 0xA1], .capture),
         (Array("REDIS00".utf8), .serverFile("dump.rdb")), (Array("VALKEY0".utf8), .serverFile("dump.rdb")),
+        (RDBHeader.compressionEnvelope.magic + [1], .serverFile("dump.rdb")),
         (Array("*2\r\n$6\r\nSELECT".utf8), .serverFile("appendonly.aof")),
         (Array("*2\n$6\nSELECT".utf8), .serverFile("appendonly.aof")),
         (Array("#TS:".utf8), .serverFile("appendonly.aof")),
@@ -31,9 +34,11 @@ enum InputFormat: Equatable {
             self = .archive
         } else {
             let text = String(savedText: head) ?? ""
-            // Text has no NUL, except at the start of a log that was truncated while the server had it open. The
-            // messages in a server's binary must not pass for its log.
-            let isText = !text.utf8.drop { $0 == 0 }.prefix(4096).contains(0)
+            // Text has no NUL, except for a log after a crash or a truncation. The messages in a server's binary must
+            // not pass for its log.
+            let start = text.utf8.drop { $0 == 0 }.prefix(4096)
+            let isText =
+                !start.contains(0) || LogLine(String(decoding: start.prefix { $0 != 0x0A }, as: UTF8.self)) != nil
             self = isText ? PastedFile.conventionalName(of: text).map { .serverFile($0) } ?? .text : .binary
         }
     }

@@ -23,6 +23,7 @@ package struct PastedFile: Sendable {
         func has(_ start: String) -> Bool { lines.contains { $0.hasPrefix(start) } }
         guard !has("```"), !has("~~~") else { return nil }
         if has("apiVersion:"), has("kind:") { return "manifest.yaml" }
+        if FileKind.isDeployment(json: text) { return "manifest.yaml" }
         if has("services:") { return "compose.yaml" }
         if has("[Service]") { return "redis.service" }
         if has("FROM "), has("CMD ") || has("ENTRYPOINT ") || has("COPY ") { return "Dockerfile" }
@@ -36,7 +37,7 @@ package struct PastedFile: Sendable {
         {
             return "nodes.conf"
         }
-        if most({ $0 == "user" }) { return "users.acl" }
+        if most(["user", "role"].contains), has("user ") || !has("role ") { return "users.acl" }
         if most({ $0 == "file" }) { return "appendonly.aof.manifest" }
         guard most({ $0 == "sentinel" || KnownDirectives.contains($0) }) else { return nil }
         return tokens.contains { $0[0].lowercased() == "sentinel" } ? "sentinel.conf" : "redis.conf"

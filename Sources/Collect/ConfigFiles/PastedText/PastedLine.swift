@@ -73,17 +73,13 @@ struct PastedLine {
 
     /// The texts in a line of Docker's `json-file` driver, of journalctl, of Ansible, an operator or a log collector.
     ///
-    /// A line of Valkey's `log-format json` becomes the same in logfmt.
+    /// Nil for any other line, and for Valkey's `log-format json`, which is an ordinary `LogLine`.
     static func jsonTexts(in line: Substring) -> [String]? {
         guard line.utf8.drop(while: { $0 == 0x20 }).first == UInt8(ascii: "{"), line.utf8.count < maxBytes,
+            LogLine(String(line.drop { $0 == " " })) == nil,
             let fields = try? JSONSerialization.jsonObject(with: Data(line.utf8)) as? [String: Any]
         else { return nil }
         let texts = fields.compactMapValues { $0 as? String }
-        if let pid = fields["pid"] as? Int, let role = texts["role"], let time = texts["timestamp"],
-            let level = texts["level"], let message = texts["message"]
-        {
-            return ["pid=\(pid) role=\(role) timestamp=\"\(time)\" level=\(level) message=\"\(message)\""]
-        }
         let message = ["log", "message", "MESSAGE", "msg", "textPayload"].lazy.compactMap { texts[$0] }.first
         let outputs = texts.filter {
             ["stdout", "stderr", "output", "out", "error", "err"].contains($0.key.lowercased())

@@ -99,10 +99,10 @@ package struct PastedLog: Sendable {
         return nil
     }
 
-    /// A line in logfmt, or a message that has no prefix: the server wrote none, or somebody removed it.
+    /// A line in logfmt or JSON, or a message that has no prefix: the server wrote none, or somebody removed it.
     private static func bare(_ line: PastedLine) -> String? {
         var tokens = line.tokens[...]
-        if let start = tokens.firstIndex(where: { $0.hasPrefix("pid=") }) {
+        if let start = tokens.firstIndex(where: { $0.hasPrefix("pid=") || $0.hasPrefix(#"{"pid":"#) }) {
             let text = tokens[start...].joined(separator: " ")
             if LogLine(text) != nil { return text }
         }

@@ -38,9 +38,9 @@ struct FileGroup {
 }
 
 extension FileTree {
-    /// Whether a text file contains the name of a server or of Sentinel.
+    /// Whether a text file contains the name of a server or of Sentinel; true if the file can't be read.
     func mentionsServer(in path: String) -> Bool {
-        guard let text = yamlText(path) else { return false }
+        guard let text = startOfText(path, limit: FileKind.maxYAMLBytes) else { return true }
         return ["redis", "valkey", "Redis", "REDIS", "sentinel"].contains(where: text.mentions)
     }
 }

@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import Keyspace
 import Platform
 
 /// Finds the servers that one group of files describes, and gives each relevant file a row in the inventory.
@@ -22,6 +23,8 @@ struct FileSurvey {
     private let project: Project
     /// The servers that have a start command.
     private var started: StartedServers
+    /// The config files that are left to scripts.
+    private var scriptConfigs: [String] = []
 
     private var disk: FileTree { loader.disk }
     private var allServers: [ConfigSample] { earlierServers + servers }
@@ -40,8 +43,9 @@ struct FileSurvey {
         var finder = StartFinder(files: files, project: project, inventory: inventory)
         let starts = finder.findStarts()
         addStartedServers(starts)
-        listTemplatesAndNotes()
         addServersWithoutStartCommand()
+        listTemplatesAndNotes()
+        checkLinesOfSkippedFiles()
         addLooseFiles()
         markUnexaminedPeers()
         listGenerators()
@@ -79,6 +83,7 @@ struct FileSurvey {
         // The row is replaced later if an examined server reads the file.
         for path in files[.config] where used.contains(path) && !inventory.contains(path) {
             inventory.skip(path, kind: .config, reason: "a script may change or use the file", remedy: .scanRunning)
+            scriptConfigs.append(path)
         }
     }
 
@@ -126,8 +131,24 @@ struct FileSurvey {
             root: files.root,
             areNamed: areNamed
         )
-        servers += layout.servers
+        let leftovers = areNamed ? [] : Layout.leftovers(among: layout.servers, beside: startedServers)
+        servers += layout.servers.filter { !leftovers.contains($0.file) }
+        for path in leftovers {
+            inventory.note(path, kind: .unstarted, detail: "no container is started with this file")
+        }
         for spare in layout.spares { listSpare(spare, beside: layout.servers + startedServers) }
+    }
+
+    /// A line that is invalid in itself remains so, whatever else the start of its server depends on.
+    private mutating func checkLinesOfSkippedFiles() {
+        let examined = Set(allServers.flatMap(\.sources))
+        // A script may replace any value in a file that it reads, but does not correct the name of a setting.
+        let ofScripts = scriptConfigs.map(sample).flatMap { $0.lineProblemFacts(onlyTypos: project.transformsFiles) }
+        let ofStarts = started.unexaminedConfigs.flatMap { $0.lineProblemFacts(onlyTypos: false) }
+        var seen: Set<SourcePlace> = []
+        loose.lineProblems = (ofStarts + ofScripts).filter {
+            !examined.contains($0.file) && seen.insert(SourcePlace(file: $0.file, line: $0.line)).inserted
+        }
     }
 
     private mutating func markUnexaminedPeers() {
@@ -135,7 +156,8 @@ struct FileSurvey {
             // The part of a start file that was not understood may start further servers.
             var startFileHasGap = false
             if let start = server.start { startFileHasGap = project.gaps[start.place.file] != nil }
-            servers[index].hasUnexaminedPeers = startFileHasGap || started.unexamined.mayIncludePeer(of: server)
+            servers[index].unexaminedPeers =
+                startFileHasGap ? Set(PeerKind.allCases) : started.unexamined.possiblePeers(of: server)
         }
     }
 
@@ -167,10 +189,22 @@ struct FileSurvey {
         servers += Layout.deployments(of: nodes, named: "nodes.conf").joined()
         loose.aclFiles = loosePaths(.acl).map { path in
             let hasMasks = loader.pasted[path]?.hasMasks ?? false
-            return ACLFileSample(node: NodeName(path), file: path, files: disk, hasMasks: hasMasks)
+            let reader = loader.release?.reader ?? .unknown
+            return ACLFileSample(node: NodeName(path), file: path, files: disk, reader: reader, hasMasks: hasMasks)
         }
         loose.dataFiles = loosePaths(.rdb).map { DataFileSample(file: $0, isAOF: false, files: disk) }
         loose.dataFiles += loosePaths(.aof).map { DataFileSample(file: $0, isAOF: true, files: disk) }
+        for file in loose.dataFiles.flatMap(\.facts) { listIfUnchecked(file) }
+    }
+
+    private func listIfUnchecked(_ file: DataFileFact) {
+        let kind = inventory.kind(of: file.path) ?? .rdb
+        if let version = file.rdbVersion, RDBHeader.isNewer(version) {
+            let reason = "RDB version \(version) is newer than this rcdoctor, which can't check the file"
+            inventory.skip(file.path, kind: kind, reason: reason, remedy: .newerRelease)
+        } else if file.state == "unreadable", let reason = file.problem {
+            inventory.skip(file.path, kind: kind, reason: reason, remedy: nil)
+        }
     }
 
     /// The identities of the files and directories that a server's settings name.
@@ -189,7 +223,13 @@ struct FileSurvey {
 
     private func listTemplatesAndNotes() {
         for path in files[.template] {
-            inventory.skip(path, kind: .template, reason: "a template for a config file", remedy: .render)
+            let template = ConfigTemplate(project.lines(path) ?? [])
+            if let rendered = servers.first(where: template.isRendered) {
+                let name = FilePath.name(of: rendered.ownFile ?? rendered.file)
+                inventory.note(path, kind: .spare, detail: "the template of \(name), which is examined")
+            } else {
+                inventory.skip(path, kind: .template, reason: "a template for a config file", remedy: .render)
+            }
         }
         for path in files[.notes] {
             inventory.skip(path, kind: .unknown, reason: "settings mixed with other text", remedy: .nameConfig)
@@ -235,7 +275,7 @@ struct FileSurvey {
                 inventory.note(gap, in: path)
             } else if unexaminedStartFiles.contains(path), let kind = inventory.kind(of: path) {
                 inventory.skip(path, kind: kind, reason: gap.reason, remedy: gap.remedy)
-            } else if files.areNamed || disk.mentionsServer(in: path) || gap.remedy != nil {
+            } else if files.areNamed || disk.mentionsServer(in: path) || gap.remedy != nil || project.isUsed(path) {
                 // Any other file is listed only if it may matter to the user.
                 inventory.skip(path, kind: .unknown, reason: gap.reason, remedy: gap.remedy)
             }

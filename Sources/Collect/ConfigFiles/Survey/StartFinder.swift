@@ -18,6 +18,7 @@ struct StartFinder {
     private let project: Project
     private let inventory: InputInventory
     private var composeFiles: [(path: String, containers: [Container])] = []
+    private let composeFileSet: ComposeFileSet
     private var manifests: Manifests
     /// The manifests that have a ConfigMap with a config file.
     private var configMapFiles: Set<String> = []
@@ -28,11 +29,15 @@ struct StartFinder {
         self.files = files
         self.project = project
         self.inventory = inventory
+        composeFileSet = ComposeFileSet(files[.yaml], project: project)
         manifests = Manifests(project)
     }
 
     /// Returns all starts, and lists the files that have any.
     mutating func findStarts() -> [ServerStart] {
+        for path in files[.script] + files[.unit] + files[.dockerfile] {
+            if let reason = disk.reasonForNoLines(path) { project.record(InputGap(reason, remedy: nil), in: path) }
+        }
         // Scripts come first, as they may build the images and write the files that the others use.
         let scripts = files[.script].filter(disk.mentionsServer).map { path in
             Launcher(path: path, kind: .script, starts: project.starts(script: path))
@@ -66,18 +71,30 @@ struct StartFinder {
     /// Adds the documents of a file to `composeFiles` or `manifests`; a Helm template is only listed.
     private mutating func readYAML(_ path: String) {
         let mayBeRelevant = disk.mentionsServer(in: path) || FilePath.name(of: path).contains("compose")
-        guard mayBeRelevant, let text = disk.yamlText(path) else { return }
+        guard mayBeRelevant else { return }
+        guard let text = try? disk.savedText(path) else {
+            // This records the reason.
+            _ = project.documents(path)
+            return
+        }
+        if composeFileSet.ignored.contains(path) {
+            inventory.note(path, kind: .spare, detail: "Compose does not read this override file")
+        }
         if Self.isHelmTemplate(text) {
             let reason = "render the template first: helm template … | rcdoctor scan -"
             if text.mentions("containers:") { inventory.skip(path, kind: .template, reason: reason, remedy: .render) }
             return
         }
-        guard Self.deploymentWords.contains(where: text.mentions), !overridesAnotherFile(path) else { return }
+        let mayDescribeServers =
+            Self.deploymentWords.contains(where: text.mentions) || composeFileSet.overrides[path] != nil
+        guard mayDescribeServers, !composeFileSet.isOverride(path) else { return }
         for document in project.documents(path) {
             let isComposeFile = addComposeFile(document, at: path)
             if isComposeFile { continue }
             manifests.add(document)
-            if text.mentions("kind: ConfigMap"), text.mentions(".conf: ") { configMapFiles.insert(path) }
+            let objects = [document] + (document["items"]?.items ?? [])
+            let keys = objects.filter { $0["kind"]?.text == "ConfigMap" }.flatMap { $0["data"]?.entries ?? [] }
+            if keys.contains(where: { $0.key.hasSuffix(".conf") }) { configMapFiles.insert(path) }
         }
     }
 
@@ -88,19 +105,20 @@ struct StartFinder {
         return !isRendered && !isComposeFile
     }
 
-    /// An override file is read together with the compose file that it changes.
-    private func overridesAnotherFile(_ path: String) -> Bool {
-        path.contains(".override.") && files[.yaml].contains(path.replacing(".override.", with: "."))
-    }
-
-    /// Adds a compose file, merged with its override file; returns false for another kind of document.
+    /// Adds a compose file, merged with its override files; returns false for another kind of document.
     private mutating func addComposeFile(_ document: YAMLValue, at path: String) -> Bool {
-        let overridePath = path.replacing(".yml", with: ".override.yml").replacing(".yaml", with: ".override.yaml")
-        let override = overridePath == path ? nil : project.documents(overridePath).first
-        guard let compose = ComposeFile(document, override: override, project: project) else { return false }
+        let overridePaths = composeFileSet.overrides[path] ?? []
+        let overrides = overridePaths.compactMap { project.documents($0).first }
+        guard let compose = ComposeFile(document, overrides: overrides, project: project) else { return false }
+        // An override file that can't be read may change any setting.
+        guard overridePaths.allSatisfy({ project.gaps[$0] == nil }) else {
+            for override in overridePaths { project.note(read: PartialText(override)) }
+            inventory.skip(path, kind: .compose, reason: "its override file can't be read", remedy: nil)
+            return true
+        }
         composeFiles.append((path, compose.containers))
-        if override != nil {
-            inventory.note(overridePath, kind: .compose, detail: "overrides \(FilePath.name(of: path))")
+        for override in overridePaths {
+            inventory.note(override, kind: .compose, detail: "overrides \(FilePath.name(of: path))")
         }
         return true
     }

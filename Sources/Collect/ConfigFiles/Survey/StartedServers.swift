@@ -5,6 +5,8 @@ import Platform
 struct StartedServers {
     private(set) var examined: [ConfigSample] = []
     private(set) var unexamined = UnexaminedServers()
+    /// The config files that unexamined servers read unchanged, without the servers' arguments.
+    private(set) var unexaminedConfigs: [ConfigSample] = []
     /// The paths of the examined config files.
     private let configs: [String]
     private let project: Project
@@ -25,7 +27,15 @@ struct StartedServers {
             start.omission = server.lines.omission
             if start.omission == nil { examined.append(server) }
         }
-        if start.omission != nil { unexamined.starts.append(start) }
+        guard start.omission != nil else { return }
+        unexamined.starts.append(start)
+        guard let path = start.config, path.isKnown, start.files.change(of: path) == nil, start.files.exists(path)
+        else { return }
+        start.options = []
+        start.defaults = []
+        var config = ConfigSample(start)
+        config.release = start.container?.image.executable ?? release
+        unexaminedConfigs.append(config)
     }
 
     /// Reads the settings of a server; a missing config file is replaced by a similar one, or recorded as a gap.

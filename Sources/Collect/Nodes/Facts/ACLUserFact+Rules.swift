@@ -13,6 +13,8 @@ extension ACLUserFact {
         ruleOrdinals: inout SecretOrdinals
     ) {
         let dependsOnDefaultChannels = rules.keepsDefaultChannels && !rules.allowsSentinelChannel
+        /// A role may grant what the user's own rules don't.
+        func ifKnown(_ isAllowed: Bool) -> Bool? { isAllowed || rules.roles.isEmpty ? isAllowed : nil }
         self.init(
             node: node,
             origin: origin,
@@ -25,11 +27,11 @@ extension ACLUserFact {
             keys: rules.keys.joined(separator: " "),
             channels: rules.channels.joined(separator: " "),
             databases: rules.databaseRule,
-            selectors: rules.selectors.count,
+            selectors: rules.selectors.count + rules.roles.count,
             rulesNo: ruleOrdinals.ordinal(of: rules.canonicalForm) ?? 0,
-            canReplicate: rules.canReplicate,
-            hearsSentinels: dependsOnDefaultChannels ? nil : rules.allowsSentinelChannel,
-            dangerous: rules.allowsDangerous
+            canReplicate: ifKnown(rules.canReplicate),
+            hearsSentinels: dependsOnDefaultChannels ? nil : ifKnown(rules.allowsSentinelChannel),
+            dangerous: ifKnown(rules.allowsDangerous)
         )
     }
 }

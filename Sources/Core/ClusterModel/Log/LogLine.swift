@@ -1,7 +1,9 @@
+import Foundation
+
 /// One line of a server's log.
 ///
-/// `pid:role time level message` (`serverLogRaw` in `server.c`), or logfmt (Valkey 8.1 on). Lines of a start banner, of
-/// a crash report, or written by libraries have no such prefix.
+/// `pid:role time level message` (`serverLogRaw` in `server.c`), logfmt (Valkey 8.1 on) or JSON. Lines of a start
+/// banner, of a crash report, or written by libraries have no such prefix.
 package struct LogLine: Sendable, Hashable {
     /// The process that wrote a line.
     package enum Writer: Sendable, Hashable {
@@ -22,7 +24,7 @@ package struct LogLine: Sendable, Hashable {
         case plain
         /// Redis 3.0 to 4.0.
         case plainWithoutYear = "plain-without-year"
-        case logfmt
+        case logfmt, json
         /// The timestamp is a single token: ISO 8601 or milliseconds.
         case iso
     }
@@ -44,6 +46,8 @@ package struct LogLine: Sendable, Hashable {
     init?(_ line: RawBytes) {
         if line.first == UInt8(ascii: "p") {
             self.init(logfmt: line)
+        } else if line.starts(with: #"{"pid":"#.utf8) {
+            self.init(json: line)
         } else {
             self.init(plain: line)
         }
@@ -117,6 +121,24 @@ package struct LogLine: Sendable, Hashable {
         self.message = message.text
     }
 
+    private struct JSONFields: Decodable {
+        let pid: Int
+        let role, timestamp, level, message: String
+    }
+
+    private init?(json line: RawBytes) {
+        guard let fields = try? JSONDecoder().decode(JSONFields.self, from: Data(line)),
+            let writer = Writer(word: fields.role), let level = Level(word: fields.level),
+            let time = Array(fields.timestamp.utf8).withUnsafeBufferPointer({ LogTime($0[...]) })
+        else { return nil }
+        processID = fields.pid
+        self.writer = writer
+        self.level = level
+        self.time = time
+        format = .json
+        message = fields.message
+    }
+
     private static func popField(_ rest: inout RawBytes) -> RawBytes? {
         guard let (word, tail) = rest.cut(atFirst: UInt8(ascii: " ")), !word.isEmpty else { return nil }
         rest = tail
@@ -135,7 +157,7 @@ extension LogLine.Writer {
         }
     }
 
-    /// Parses the name that logfmt uses.
+    /// Parses the name that logfmt and JSON use.
     fileprivate init?(word: String) {
         if let role = Role(reported: word) {
             self = .server(role)

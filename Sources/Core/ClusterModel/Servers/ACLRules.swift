@@ -11,6 +11,8 @@ package struct ACLRules: Sendable, Hashable {
     package private(set) var keys: [String] = []
     package private(set) var channels: [String] = []
     package private(set) var selectors: [String] = []
+    /// The roles that grant further permissions (Valkey 9.2).
+    package private(set) var roles: Set<String> = []
     /// The databases that the user may select (Valkey 9.1); nil for all of them.
     package private(set) var databases: Set<Int>?
     /// Whether no `resetchannels` removes the channels that `acl-pubsub-default` grants to a new user.
@@ -62,6 +64,7 @@ package struct ACLRules: Sendable, Hashable {
             user, isOn ? "on" : "off", nopass ? "nopass" : "", hashText,
             comparableCommands.joined(separator: " "), keys.sorted().joined(separator: " "),
             channels.sorted().joined(separator: " "), selectors.joined(separator: " "), databaseRule ?? "",
+            roles.sorted().joined(separator: ","),
         ]
         return Secret(parts.joined(separator: "\n"))
     }
@@ -102,6 +105,9 @@ package struct ACLRules: Sendable, Hashable {
             channels = []
             keepsDefaultChannels = false
         case "clearselectors": selectors = []
+        case "resetroles": roles = []
+        case let rule where rule.hasPrefix("role="):
+            roles = Set(word.dropFirst(5).split(separator: ",").map(String.init))
         case "alldbs": databases = nil
         case "resetdbs": databases = []
         case let rule where rule.hasPrefix("db="):

@@ -4,12 +4,18 @@ import UserText
 ///
 /// Source: `ACLSetUser` in `acl.c`.
 package struct ACLSyntax {
+    package struct Mistake: Sendable {
+        /// Described but not quoted, because the rule may be a mistyped password.
+        package let text: String
+        package var flaw = LineFlaw.likelyMistake
+    }
+
     private var hasAllKeys = false
     private var hasAllChannels = false
     private var isInSelector = false
 
-    /// What is wrong with `user NAME RULE…`, described but not quoted: it may be a mistyped password.
-    package static func firstError(in line: String) -> String? {
+    /// What is wrong with `user NAME RULE…` or `role NAME RULE…`.
+    package static func firstError(in line: String) -> Mistake? {
         var user = ACLSyntax()
         var selector: ACLSyntax?
         for var word in line.split(whereSeparator: \.isWhitespace).dropFirst(2) {
@@ -19,10 +25,13 @@ package struct ACLSyntax {
             }
             let closes = selector != nil && word.hasSuffix(")")
             if closes { word.removeLast() }
-            if let mistake = selector == nil ? user.consume(word) : selector?.consume(word) { return mistake }
+            if let text = selector == nil ? user.consume(word) : selector?.consume(word) {
+                // The rules that recent releases have added have the form `name=value`.
+                return Mistake(text: text, flaw: word.starts(with: /[a-z-]+=/) ? .unlisted : .likelyMistake)
+            }
             if closes { selector = nil }
         }
-        return selector == nil ? nil : "a selector whose parenthesis is not closed"
+        return selector == nil ? nil : Mistake(text: "a selector whose parenthesis is not closed")
     }
 
     /// Whether a server accepts a command or database rule, such as `+hexpire` or `db=1`; true if that is unknown.
@@ -37,6 +46,10 @@ package struct ACLSyntax {
         ["alldbs", "resetdbs"].contains(word.lowercased()) || word.lowercased().hasPrefix("db=")
     }
 
+    static func isAboutRoles(_ word: Substring) -> Bool {
+        word.lowercased() == "resetroles" || word.lowercased().hasPrefix("role=")
+    }
+
     private mutating func consume(_ rule: Substring) -> String? {
         let word = rule.lowercased()
         switch word {
@@ -48,7 +61,7 @@ package struct ACLSyntax {
             hasAllKeys = false
             hasAllChannels = false
         case "", "allcommands", "nocommands": break
-        default: return Self.isAboutDatabases(rule) ? nil : firstError(in: rule)
+        default: return Self.isAboutDatabases(rule) || Self.isAboutRoles(rule) ? nil : firstError(in: rule)
         }
         return nil
     }

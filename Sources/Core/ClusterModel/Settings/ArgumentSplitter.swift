@@ -1,11 +1,14 @@
 /// Splits a line into arguments as the server does when it reads `redis.conf`, an aclfile or an inline command.
 ///
-/// Source: `sdssplitargs` in `sds.c`. Both kinds of quotes may begin in the middle of an argument, but must end it.
+/// Source: `sdssplitargs` in `sds.c`. Both kinds of quotes may begin in the middle of an argument. They must end it,
+/// except in Valkey 9.0 and later.
 package struct ArgumentSplitter {
     struct Argument: Equatable {
         var value: [UInt8] = []
         /// Its position in the line, quotes included.
         var range: Range<Int>
+        /// Whether text follows a closing quote.
+        var isJoined = false
     }
 
     private let line: [UInt8]
@@ -42,6 +45,10 @@ package struct ArgumentSplitter {
             switch line[position] {
             case UInt8(ascii: "\""), UInt8(ascii: "'"):
                 guard readQuoted(line[position], into: &argument.value) else { return nil }
+                if position < line.count, !Self.isBlank(line[position]) {
+                    argument.isJoined = true
+                    continue
+                }
                 argument.range = argument.range.lowerBound..<position
                 return argument
             // A vertical tab or form feed separates arguments but does not end one, as in sds.c.
@@ -57,14 +64,14 @@ package struct ArgumentSplitter {
         return argument
     }
 
-    /// Reads from the opening quote through the closing one, which only a blank or the end may follow.
+    /// Reads from the opening quote through the closing one; false if there is none.
     private mutating func readQuoted(_ quote: UInt8, into value: inout [UInt8]) -> Bool {
         position += 1
         while position < line.count {
             let byte = line[position]
             if byte == quote {
                 position += 1
-                return position == line.count || Self.isBlank(line[position])
+                return true
             } else if byte == UInt8(ascii: "\\"), let (unescaped, length) = escape(in: quote) {
                 value.append(unescaped)
                 position += length

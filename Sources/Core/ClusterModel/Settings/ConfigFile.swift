@@ -49,6 +49,7 @@ package struct ConfigFile: Sendable, Hashable {
             problems.note(number, reason: .unbalancedQuotes)
             return
         }
+        if tokens.contains(where: \.isJoined) { problems.note(number, reason: .joinedQuotes) }
         let texts = tokens.map { text(of: $0, number: number) }
         guard let nameWord = tokens.first, let lastWord = tokens.last, let name = texts.first?.lowercased() else {
             return

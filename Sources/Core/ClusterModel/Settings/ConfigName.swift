@@ -30,7 +30,7 @@ package enum ConfigName {
 
     private static let secrets: Set<String> = [
         "masterauth", "requirepass", "tls-key-file-pass", "tls-client-key-file-pass", "user", "rename-command",
-        "auth-pass", "sentinel-pass", "sentinel",
+        "auth-pass", "sentinel-pass", "sentinel", "tls-alt-key-file-pass", "role",
     ]
 
     // A fast path: nearly all names are canonical, and this makes parsing CONFIG GET * several times faster.

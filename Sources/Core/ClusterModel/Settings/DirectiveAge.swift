@@ -1,7 +1,8 @@
 /// The version that introduced a directive, for those that came after Redis 3.0.
 ///
-/// From `CONFIG GET *` of Redis 3.0 to 8.8 and Valkey 7.2 to 9.1, December 2026. Directives that older servers accept but
-/// do not list are left out. To add a new directive, add it here.
+/// From `CONFIG GET *` of Redis 3.0 to 8.8 and Valkey 7.2 to 9.1, and from `config.c` of the releases up to Redis 8.12.2
+/// and Valkey 9.2.2. Directives that older servers accept but do not list are left out. A directive that was backported
+/// has the oldest such release. To add a new directive, add it here.
 package enum DirectiveAge {
     /// Returns the first version of each flavour to support a directive (70000 for 7.0).
     ///
@@ -112,14 +113,15 @@ package enum DirectiveAge {
             max-new-tls-connections-per-cycle server-cpulist
             """
         ),
-        (80_000, nil, "cluster-compatibility-sample-ratio replica-full-sync-buffer-limit"),
-        (80_200, 80_000, "cluster-slot-stats-enabled"),
-        (80_200, nil, "vset-force-single-threaded-execution"),
-        // Listed by 8.6 and not by 8.2. Redis 8.4 was not run, and is assumed to support them.
+        (80_000, nil, "cluster-compatibility-sample-ratio repl-rdb-channel replica-full-sync-buffer-limit"),
+        (80_200, 80_000, "cluster-slot-stats-enabled prefetch-batch-max-size"),
+        (80_200, nil, "lazyexpire-nested-arbitrary-keys vset-force-single-threaded-execution"),
+        (80_210, nil, "cluster-bus-port-protected-mode"),
         (
             80_400, nil,
             """
             aof-load-corrupt-tail-max-size cluster-slot-migration-handoff-max-lag-bytes
+            cluster-slot-migration-max-archived-tasks cluster-slot-migration-sync-buffer-drain-timeout
             cluster-slot-migration-write-pause-timeout key-memory-histograms lookahead stream-idmp-duration
             stream-idmp-maxsize
             """
@@ -133,8 +135,8 @@ package enum DirectiveAge {
             nil, 80_000,
             """
             availability-zone cluster-announce-client-ipv4 cluster-announce-client-ipv6 cluster-blacklist-ttl
-            dual-channel-replication-enabled events-per-io-thread extended-redis-compatibility prefetch-batch-max-size
-            primaryauth primaryuser unixsocketgroup
+            dual-channel-replication-enabled events-per-io-thread extended-redis-compatibility primaryauth
+            primaryuser unixsocketgroup
             """
         ),
         (
@@ -153,9 +155,39 @@ package enum DirectiveAge {
             cluster-slot-migration-log-max-len mptcp repl-mptcp slot-migration-max-failover-repl-bytes
             """
         ),
-        (nil, 90_100, "cluster-config-save-behavior hash-seed tls-auto-reload-interval"),
-        // From the release notes.
-        (81_000, nil, "cluster-bus-port-protected-mode"),
-        (nil, 90_200, "forkless-infrastructure-enabled"),
+        (
+            nil, 90_000,
+            "min-io-threads-avoid-copy-reply min-string-size-avoid-copy-reply min-string-size-avoid-copy-reply-threaded"
+        ),
+        (
+            nil, 90_100,
+            """
+            cluster-config-save-behavior cluster-message-gossip-perc hash-seed io-threads-always-active
+            tls-auto-reload-interval
+            """
+        ),
+        (
+            81_000, nil,
+            """
+            backup-sealed-ttl backupdirname hash-max-template-entries hash-min-template-entries
+            hash-rdb-load-max-template-entries hash-rdb-load-min-template-entries
+            hash-rdb-load-template-disassembly-threshold preload-file repl-compression-max-latency tls-expected-peer-name
+            """
+        ),
+        (81_000, 90_200, "repl-compression"),
+        (
+            81_200, nil,
+            "bitmap-default-roaring config-rewrite-source-aware io-threads-client-types off-cpu-tracking stream-stats"
+        ),
+        (81_200, 90_202, "tls-groups"),
+        (
+            nil, 90_200,
+            """
+            cluster-replica-priority forkless-infrastructure-enabled forkless-policy hotkeys-sampling-percentage
+            hotkeys-top-k hotkeys-window-seconds maxclients-reserved maxmemory-scripts
+            priority-preemptive-poll-interval-us priority-subnets repl-throttling-enabled role tls-alt-cert-file
+            tls-alt-key-file tls-alt-key-file-pass
+            """
+        ),
     ]
 }

@@ -1,11 +1,16 @@
 import UserText
 
-/// The directives that any server from Redis 3.0 to 8.8 or Valkey 7.2 to 9.1 takes in its config file; December 2026.
+/// The directives that any server from Redis 3.0 to 8.12 or Valkey 7.2 to 9.2 takes in its config file.
 ///
 /// From `CONFIG GET *` of these versions, file-only directives (`include`, `loadmodule`, `rename-command`, …), and what
 /// newer versions are known to have added. A newer server may know more.
 package enum KnownDirectives {
     package static func contains(_ name: String) -> Bool { names.contains(ConfigName.canonical(name)) }
+
+    /// Whether a module may define the directive: as MODULE.NAME, or with the prefix of a module that Redis 8 ships.
+    package static func mayBelongToModule(_ name: String) -> Bool {
+        name.contains(".") || ["search-", "ts-", "bf-", "cf-", "json-"].contains(where: name.hasPrefix)
+    }
 
     /// The closest known directive, if one is close enough to be what was meant.
     package static func nearest(to name: String) -> String? {
@@ -38,5 +43,6 @@ package enum KnownDirectives {
         stop-writes-on-bgsave-error syslog-enabled syslog-facility syslog-ident tcp-backlog tcp-keepalive timeout
         tls-allowlisted unixsocket unixsocketperm use-exit-on-panic vm-enabled vm-max-memory vm-max-threads
         vm-page-size vm-pages vm-swap-file watchdog-period zset-max-ziplist-entries zset-max-ziplist-value
+        client-default-resp lua-enable-insecure-api req-res-logfile
         """
 }

@@ -3,8 +3,8 @@
 extension SettingTable {
     /// A setting, the kind of its value, and its range or its words: what at least one of these servers takes.
     ///
-    /// Redis 6.2.6, Redis 6.2.14, Redis 7.0.15, Redis 7.2.11, Redis 8.2.3, Redis 8.6.2, Redis 8.8.0, Valkey 8.1.8,
-    /// Valkey 9.1.0, Valkey 9.1.2; 2026-12.
+    /// Redis 6.2.6, Redis 6.2.14, Redis 7.0.15, Redis 7.2.11, Redis 8.2.3, Redis 8.6.2, Redis 8.8.0, Redis 8.10.5,
+    /// Valkey 8.1.8, Valkey 9.1.0, Valkey 9.1.2, Valkey 9.2.2; 2027-01.
     static let values = """
         acl-pubsub-default choice allchannels resetchannels
         aclfile text
@@ -38,6 +38,8 @@ extension SettingTable {
         auto-aof-rewrite-min-size bytes
         auto-aof-rewrite-percentage number 0 2147483647
         availability-zone text
+        backup-sealed-ttl number 0 9223372036854775807
+        backupdirname file-name
         bgsave-cpulist text
         bgsave_cpulist text
         bind-source-addr text
@@ -57,6 +59,7 @@ extension SettingTable {
         cluster-announce-port number 0 65535
         cluster-announce-tls-port number 0 65535
         cluster-blacklist-ttl number
+        cluster-bus-port-protected-mode yes-no
         cluster-compatibility-sample-ratio number 0 100
         cluster-config-file text
         cluster-config-save-behavior choice sync best-effort
@@ -68,10 +71,11 @@ extension SettingTable {
         cluster-node-timeout number 0 9223372036854775807
         cluster-port number 0 65535
         cluster-preferred-endpoint-type choice ip hostname unknown-endpoint
-        cluster-replica-no-failover yes-no
+        cluster-replica-no-failover choice yes no if-empty
+        cluster-replica-priority number 0 2147483647
         cluster-replica-validity-factor number 0 2147483647
         cluster-require-full-coverage yes-no
-        cluster-slave-no-failover yes-no
+        cluster-slave-no-failover choice yes no if-empty
         cluster-slave-validity-factor number 0 2147483647
         cluster-slot-migration-handoff-max-lag-bytes bytes
         cluster-slot-migration-log-max-len number 0 9223372036854775807
@@ -80,8 +84,8 @@ extension SettingTable {
         commandlog-execution-slower-than number -1 9223372036854775807
         commandlog-large-reply-max-len number 0 9223372036854775807
         commandlog-large-request-max-len number 0 9223372036854775807
-        commandlog-reply-larger-than number -1 9223372036854775807
-        commandlog-request-larger-than number -1 9223372036854775807
+        commandlog-reply-larger-than text
+        commandlog-request-larger-than text
         commandlog-slow-execution-max-len number 0 9223372036854775807
         crash-log-enabled yes-no
         crash-memcheck-enabled yes-no
@@ -94,14 +98,24 @@ extension SettingTable {
         enable-module-command choice no yes local
         enable-protected-configs choice no yes local
         extended-redis-compatibility yes-no
+        forkless-infrastructure-enabled yes-no
+        forkless-policy choice require-fork prefer-forkless
         gopher-enabled yes-no
         hash-max-listpack-entries number
         hash-max-listpack-value bytes
+        hash-max-template-entries number 0 9223372036854775807
         hash-max-ziplist-entries number
         hash-max-ziplist-value bytes
+        hash-min-template-entries number 0 9223372036854775807
+        hash-rdb-load-max-template-entries number 0 9223372036854775807
+        hash-rdb-load-min-template-entries number 0 9223372036854775807
+        hash-rdb-load-template-disassembly-threshold number 0 9223372036854775807
         hash-seed text
         hide-user-data-from-log yes-no
         hll-sparse-max-bytes bytes
+        hotkeys-sampling-percentage number 1 100
+        hotkeys-top-k number 0 1000
+        hotkeys-window-seconds number 1 300
         hz number 0 2147483647
         ignore-warnings text
         import-mode yes-no
@@ -134,24 +148,27 @@ extension SettingTable {
         max-new-connections-per-cycle number 1 1000
         max-new-tls-connections-per-cycle number 1 1000
         maxclients number 1 4294967295
+        maxclients-reserved number 0 4294967295
         maxmemory bytes
         maxmemory-clients bytes-or-percent
         maxmemory-eviction-tenacity number 0 100
         maxmemory-policy choice volatile-lru volatile-lfu volatile-random volatile-ttl allkeys-lru allkeys-lfu allkeys-random noeviction volatile-lrm allkeys-lrm
         maxmemory-samples number 1 2147483647
+        maxmemory-scripts bytes-or-percent
         min-replicas-max-lag number 0 2147483647
         min-replicas-to-write number 0 2147483647
         min-slaves-max-lag number 0 2147483647
         min-slaves-to-write number 0 2147483647
         mptcp yes-no
         no-appendfsync-on-rewrite yes-no
-        notify-keyspace-events letters Ag$lshzxeKEtmdnocaSTIV
+        notify-keyspace-events letters Ag$lshzxeKEtmdnocaSTIVp
         oom-score-adj choice no yes relative absolute
         pidfile text
         port number 0 65535
         prefetch-batch-max-size number 0 128
         primaryauth text
         primaryuser text
+        priority-preemptive-poll-interval-us number 0 2147483647
         proc-title-template text
         propagation-error-behavior choice ignore panic panic-on-replicas
         protected-mode yes-no
@@ -161,12 +178,13 @@ extension SettingTable {
         rdb-save-incremental-fsync yes-no
         rdb-version-check choice strict relaxed
         rdbchecksum yes-no
-        rdbcompression yes-no
+        rdbcompression choice yes no lzf lz4 zstd
         rdma-completion-vector number -1 1024
         rdma-port number 0 65535
         rdma-rx-size number 65536 16777216
         repl-backlog-size bytes 1
         repl-backlog-ttl number 0 9223372036854775807
+        repl-compression text
         repl-disable-tcp-nodelay yes-no
         repl-diskless-load choice disabled on-empty-db swapdb flush-before-load flushdb
         repl-diskless-sync yes-no
@@ -175,6 +193,7 @@ extension SettingTable {
         repl-mptcp yes-no
         repl-ping-replica-period number 1 2147483647
         repl-ping-slave-period number 1 2147483647
+        repl-throttling-enabled yes-no
         repl-timeout number 1 2147483647
         replica-announce-ip text
         replica-announce-port number 0 65535
@@ -222,6 +241,9 @@ extension SettingTable {
         tcp-backlog number 0 2147483647
         tcp-keepalive number 0 2147483647
         timeout number 0 2147483647
+        tls-alt-cert-file text
+        tls-alt-key-file text
+        tls-alt-key-file-pass text
         tls-auth-clients choice no yes optional
         tls-auth-clients-user choice CN URI off
         tls-auto-reload-interval number 0 2147483647
@@ -235,6 +257,8 @@ extension SettingTable {
         tls-client-key-file-pass text
         tls-cluster yes-no
         tls-dh-params-file text
+        tls-expected-peer-name text
+        tls-groups text
         tls-key-file text
         tls-key-file-pass text
         tls-port number 0 65535

@@ -14,6 +14,31 @@ package enum SettingTable {
         return isValid ? nil : kind.description
     }
 
+    /// The flaw of a directive that has an ``expectation(of:)``.
+    package static func flaw(of directive: ConfigDirective) -> LineFlaw {
+        guard let kind = kinds[directive.name], let word = directive.values.first(where: { !kind.accepts($0) }),
+            word.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "-") })
+        else { return .likelyMistake }
+        switch kind {
+        case .letters where word.count { !kind.accepts(String($0)) } == 1: return .unlisted
+        case .yesNo where directive.argumentCount == 1:
+            return flaw(ofChoice: word, among: ["yes", "no"]) == .unlisted ? .notYesOrNo : .likelyMistake
+        case .choice(let choices) where directive.argumentCount == 1: return flaw(ofChoice: word, among: choices)
+        case .flags(let choices): return flaw(ofChoice: word, among: choices)
+        default: return .likelyMistake
+        }
+    }
+
+    private static func flaw(ofChoice word: String, among choices: [String]) -> LineFlaw {
+        let word = word.lowercased()
+        let otherSwitches = [
+            "true", "false", "on", "off", "1", "0", "y", "n", "enable", "enabled", "disable", "disabled",
+        ]
+        let isSwitch = choices.contains("yes") && otherSwitches.contains(word)
+        let isPartOfChoice = choices.contains { $0.lowercased().contains(word) }
+        return isSwitch || isPartOfChoice ? .likelyMistake : LineFlaw(of: word, among: choices.map { $0.lowercased() })
+    }
+
     private enum Kind: CustomStringConvertible {
         case text
         case fileName

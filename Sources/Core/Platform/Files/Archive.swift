@@ -40,6 +40,17 @@ package final class Archive {
         }
     }
 
+    /// The first bytes of compressed data, of which `head` is the start; nil if it can't be decompressed.
+    package static func decompress(_ head: [UInt8], upTo count: Int) -> [UInt8]? {
+        head.withUnsafeBytes { bytes in
+            let archive = Archive()
+            guard archive_read_open_memory(archive.handle, bytes.baseAddress, bytes.count) == ARCHIVE_OK,
+                (try? archive.advance()) != nil
+            else { return nil }
+            return try? archive.read(upTo: count)
+        }
+    }
+
     /// Opens a file at its first entry.
     package convenience init(path: String) throws(UnreadableInputError) {
         self.init()
@@ -49,7 +60,15 @@ package final class Archive {
         try advance()
     }
 
+    /// Opens the rest of a file or pipe, which must stay open.
+    package convenience init(descriptor: Int32) throws(UnreadableInputError) {
+        self.init()
+        guard archive_read_open_fd(handle, descriptor, 64 << 10) == ARCHIVE_OK else { throw failure }
+        try advance()
+    }
+
     private init() {
+        archive_read_support_filter_lz4(handle)
         archive_read_support_filter_gzip(handle)
         archive_read_support_filter_bzip2(handle)
         archive_read_support_filter_xz(handle)

@@ -94,6 +94,11 @@ extension Outlook {
         } else if answer.result == .unknown {
             concerns.append(Concern(gap: .credentialsUnknown, node: origin.name, peer: target.name))
         }
+        if link.purpose == .replication, let writer = target.version, !writer.isDevelopment,
+            let reader = origin.version, !reader.isDevelopment, reader.reads(dataOf: writer) == nil
+        {
+            concerns.append(Concern(gap: .newerFormat, node: target.name, peer: origin.name))
+        }
         guard link.purpose == .replication, let (detail, setting) = syncObstacle(from: origin, to: target) else {
             return concerns
         }

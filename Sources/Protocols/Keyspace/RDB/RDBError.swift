@@ -19,4 +19,10 @@ package struct RDBError: Error, Hashable, Sendable {
     package let reason: Reason
     /// Where it was noticed, in bytes from the start of the file.
     package let offset: Int
+
+    /// Whether the file may be valid, and only has something that rcdoctor can't read.
+    package func mayBeValid(in header: RDBHeader) -> Bool {
+        // During a sync without a fork, Valkey 9.2 puts commands between the keys.
+        header.isNewer || header.version == 81 && reason == .unknownType(242)
+    }
 }

@@ -16,6 +16,11 @@ package struct RDBHeader: Sendable, Hashable {
     /// The number of bytes to read; enough for every header that a server writes.
     package static let length = 4096
 
+    /// Precedes the LZ4 or Zstandard frame of a file that Valkey 9.2 has compressed as a whole.
+    ///
+    /// Source: `compression_stream.h`.
+    package static let compressionEnvelope = (magic: Array("VCS".utf8), length: 7)
+
     /// Reads the first bytes of a file; nil if it is not an RDB.
     package init?(_ bytes: [UInt8]) {
         var input = RDBInput(bufferSize: 64, source: RDBReader.source(bytes))
@@ -60,7 +65,9 @@ package struct RDBHeader: Sendable, Hashable {
     package var isValkeyFormat: Bool { version >= 80 }
 
     /// Whether it is newer than all versions that ``RDBReader`` was written for.
-    package var isNewer: Bool { version > (isValkeyFormat ? 80 : 14) }
+    package var isNewer: Bool { Self.isNewer(version) }
+
+    package static func isNewer(_ version: Int) -> Bool { version > (version >= 80 ? 81 : 15) }
 
     /// Whether it is the beginning of an AOF, so that later writes are elsewhere.
     package var isAOFBase: Bool { fields["aof-base"] == "1" || fields["aof-preamble"] == "1" }

@@ -1,13 +1,13 @@
 import ClusterModel
 
-/// Reads the keys of an RDB file one by one, in constant memory: versions 6 to 14, and Valkey's 80.
+/// Reads the keys of an RDB file one by one, in constant memory: versions 6 to 15, and Valkey's 80 and 81.
 ///
 /// Values are measured and skipped, not decoded. So damage inside a value shows only in the checksum.
 ///
 ///     var reader = try RDBReader(source: RDBReader.source(bytes))
 ///     while let record = try reader.next() { … reader.name … }
 ///
-/// Source: `rdbLoadRioWithLoadingCtx` in `rdb.c`, and files written by Redis 6.2 to 8.8 and Valkey 9.1.
+/// Source: `rdbLoadRioWithLoadingCtx` in `rdb.c`, and files written by Redis 6.2 to 8.10 and Valkey 9.1 and 9.2.
 package struct RDBReader: ~Copyable {
     /// Fills the start of a buffer with the next bytes and returns how many; 0 at the end.
     package typealias Source = (UnsafeMutableRawBufferPointer) -> Int
@@ -19,8 +19,11 @@ package struct RDBReader: ~Copyable {
     package private(set) var name: [UInt8] = []
     /// The RDB type of the key that `next` returned last, and the offsets of its value in the file.
     package private(set) var value: (type: UInt8, range: Range<Int>) = (0, 0..<0)
-    /// Whether `next` collects `libraries`, whose memory is not limited.
-    package var keepsLibraries = false
+    /// Whether the values will be restored with RESTORE.
+    ///
+    /// `next` then collects `libraries`, whose memory is not limited, and fails at a hash template, because the values
+    /// that refer to a template lack their field names.
+    package var isForRestore = false
     /// The code of the function libraries that were read so far.
     package private(set) var libraries: [[UInt8]] = []
     /// Whether the file has a checksum and it matched; valid after the last key.
@@ -72,6 +75,7 @@ package struct RDBReader: ~Copyable {
         while true {
             let code = try input.byte()
             switch code {
+            case 242 where values.hasTemplates && !isForRestore: try values.readTemplate(from: &input)
             case 0..<243:
                 try readKey(ofType: code, record: &record)
                 return record
@@ -86,7 +90,7 @@ package struct RDBReader: ~Copyable {
                     _ = try RDBValueReader.skipModuleData(&input)
                 }
             case 244: try input.skipNumbers(3)  // A slot and its sizes.
-            case 245 where keepsLibraries:
+            case 245 where isForRestore:
                 var library: [UInt8] = []
                 try input.read(try input.stringForm(), into: &library)
                 libraries.append(library)

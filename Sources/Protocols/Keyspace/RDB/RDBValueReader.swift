@@ -1,17 +1,36 @@
+import ClusterModel
+
 /// Measures one value of an RDB file: its type, its elements, and the memory that it would take.
 ///
 /// Source: `rdbLoadObject` in `rdb.c`; the numbers are those of `RDB_TYPE_…` in `rdb.h`.
 struct RDBValueReader {
     private let model: MemoryModel
     private let isValkeyFormat: Bool
+    private let version: Int
     private var blob = BlobReader()
+    /// The number of fields of each hash template, by its ID.
+    private var templates: [UInt64: Int] = [:]
 
     init(_ header: RDBHeader) {
         model = MemoryModel(header)
         isValkeyFormat = header.isValkeyFormat
+        version = header.version
     }
 
-    func knows(_ code: UInt8) -> Bool { code != 8 && code <= (isValkeyFormat ? 22 : 28) }
+    /// Whether hashes may share their field names (Redis 8.10).
+    var hasTemplates: Bool { !isValkeyFormat && version >= 15 }
+
+    func knows(_ code: UInt8) -> Bool {
+        if isValkeyFormat { return code != 8 && code <= (version > 80 ? 23 : 22) }
+        return code != 8 && code <= 28 || !templates.isEmpty && [30, 32].contains(code)
+    }
+
+    mutating func readTemplate(from input: inout RDBInput) throws(RDBError) {
+        let id = try input.number()
+        let count = try input.count()
+        for _ in 0..<count { try input.skipString() }
+        templates[id] = count
+    }
 
     mutating func read(
         _ code: UInt8,
@@ -79,6 +98,9 @@ struct RDBValueReader {
         case 21:
             record.type = .stream
             size = try stream(&input, version: 3)
+        case 23 where isValkeyFormat:
+            record.type = .other("pathhash")
+            size = try pathHash(&input)
         case 23, 25:
             // The earliest expiration time, then fields, values and their TTLs.
             if code == 25 { try input.skip(8) }
@@ -90,6 +112,14 @@ struct RDBValueReader {
         case 27:
             record.type = .stream
             size = try stream(&input, version: 5)
+        case 30:
+            // The ID of the template precedes the values.
+            record.type = .hash
+            let packed = try packed(.listpack, input: &input)
+            size = (packed.bytes, packed.elements.map { max(0, $0 - 1) })
+        case 32:
+            record.type = .hash
+            size = try templateHash(&input)
         default:
             record.type = .array
             size = try array(&input)
@@ -178,6 +208,25 @@ struct RDBValueReader {
             let value = try input.skipString()
             if code != 4, isValkeyFormat { expires = try input.int64() != -1 }
             bytes += model.hashField(field, value: value, expires: expires)
+        }
+        return (bytes, count)
+    }
+
+    private func templateHash(_ input: inout RDBInput) throws(RDBError) -> Size {
+        guard let count = templates[try input.number()] else { throw input.error(.malformed) }
+        var bytes = model.blob(count.times(8))
+        for _ in 0..<count { bytes += model.blob(try input.skipString()) }
+        return (bytes, count)
+    }
+
+    /// Each path has a hash, which is estimated as a listpack.
+    private func pathHash(_ input: inout RDBInput) throws(RDBError) -> Size {
+        let count = try input.count()
+        var bytes = 0
+        for _ in 0..<count {
+            var length = try input.skipString()
+            for _ in 0..<(try input.count()) { length += try input.skipString() + input.skipString() }
+            bytes += model.linkedListElement(length)
         }
         return (bytes, count)
     }

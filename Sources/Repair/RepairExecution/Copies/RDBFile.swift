@@ -45,7 +45,7 @@ struct RDBFile {
         let stream = try FileHandle(forReadingFrom: URL(fileURLWithPath: path))
         let values = try FileHandle(forReadingFrom: URL(fileURLWithPath: path))
         var reader = try RDBReader { read(stream.fileDescriptor, $0.baseAddress, $0.count) }
-        reader.keepsLibraries = true
+        reader.isForRestore = true
         while let record = try reader.next() {
             try Task.checkCancellation()
             try values.seek(toOffset: UInt64(reader.value.range.lowerBound))

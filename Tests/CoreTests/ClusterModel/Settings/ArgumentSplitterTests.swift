@@ -18,9 +18,16 @@ import Testing
         #expect(found?.map { String(decoding: $0.value, as: UTF8.self) } == expected)
     }
 
-    @Test(arguments: [#"a "b"#, "a 'b", #""a"b"#, "'a'b", #"a "b\"#, #"a "b\""#])
+    @Test(arguments: [#"a "b"#, "a 'b", #"a "b\"#, #"a "b\""#])
     func refuses(line: String) {
         #expect(ArgumentSplitter.split(line.utf8) == nil)
+    }
+
+    @Test("text after a closing quote is marked, because only some servers accept it", arguments: [#""a"b"#, "'a'b"])
+    func joins(line: String) throws {
+        let found = try #require(ArgumentSplitter.split(line.utf8))
+        #expect(found.map(\.value) == [Array("ab".utf8)])
+        #expect(found.map(\.isJoined) == [true])
     }
 
     @Test("what is quoted is read back", arguments: 0..<200 as Range<UInt64>)

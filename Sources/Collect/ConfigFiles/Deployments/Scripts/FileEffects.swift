@@ -18,6 +18,7 @@ struct FileEffects {
         let place = tool.executable.place
         let operands = tool.arguments.filter { !$0.hasPrefix("-") && !$0.isEmpty }
         let paths = operands.map(scope.path)
+        if !tool.isHarmless, !["cp", "mv"].contains(tool.name) { project.transformsFiles = true }
         switch tool.name.known {
         case "cp", "mv":
             guard let target = operands.last else { return }

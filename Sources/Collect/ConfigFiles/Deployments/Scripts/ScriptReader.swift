@@ -66,7 +66,7 @@ struct ScriptReader {
         guard project.spend(bytes / 10) else { return [] }
         if let statements = ScriptParser.statements(in: lines) { return statements }
         for line in lines where Self.servers.contains(where: line.text.mentions) && project.spend(Self.stepsPerStart) {
-            starts.append(ServerStart(unknownAt: line.place, files: files))
+            starts.append(ServerStart(unknownAt: line.place, files: files, command: line.text.rendered))
         }
         return []
     }
@@ -243,7 +243,9 @@ struct ScriptReader {
         let name = executable.text.fileName.rendered.replacing(".exe", with: "")
         let arguments = Array(commandLine.dropFirst())
         if Self.servers.contains(name) {
-            guard var start = ServerStart(commandLine, directory: scope.directory, files: files) else { return }
+            let release = container?.image.executable
+            guard var start = ServerStart(commandLine, directory: scope.directory, files: files, release: release)
+            else { return }
             if start.config != nil { start.config = scope.path(arguments[0].text) }
             record([start], by: commandLine)
         } else if ["docker", "podman"].contains(name), let started = DockerCommand(arguments).starts(in: self) {
@@ -294,7 +296,8 @@ struct ScriptReader {
             guard project.spend(10) else { return }
             let tool = ToolCommand(executable: executable, arguments: commandLine.dropFirst().map(\.text))
             if tool.mayStartServer(source: source, disk: files.disk), project.spend(Self.stepsPerStart) {
-                starts.append(ServerStart(unknownAt: executable.place, files: files))
+                let command = ([source] + commandLine.map(\.text.rendered)).joined(separator: " ")
+                starts.append(ServerStart(unknownAt: executable.place, files: files, command: command))
             }
             if tool.reconfiguresServer {
                 for index in starts.indices { starts[index].isComplete = false }
@@ -321,7 +324,7 @@ struct ScriptReader {
         let named = arguments.drop { $0.text != "-c" }.dropFirst().prefix(1).map { scope.path($0.text) }
         let copied = files.layers.map(\.target).filter { $0.hasPrefix("/etc/supervisor") }
         let paths = Set(named + copied + ["/etc/supervisor/supervisord.conf"]).sorted { $0.rendered < $1.rendered }
-        return paths.compactMap(files.lines).joined().compactMap { line in
+        return paths.compactMap { files.lines($0) }.joined().compactMap { line in
             guard let (key, value) = line.text.halves(at: "="), key.known?.trimmed == "command" else { return nil }
             // Other keys set the directory, the variables and the number of processes.
             return .uncertain(parse([SourceText(value, at: line.place)]), cause: .otherCommand)

@@ -37,6 +37,8 @@ package struct NodeFact: Fact {
     /// Version as a sortable number: 7.0.15 is 70015.
     package var versionNumber: Int?
     /// Version of the RDB files that it writes, which is the newest that it reads.
+    ///
+    /// For a release that is newer than this rcdoctor, the real version may be higher.
     package var rdbVersion: Int?
     /// 1 if the server runs in cluster mode.
     package var clusterEnabled: Bool?

@@ -3,7 +3,7 @@ package struct InputFact: Fact {
     /// Path as shown to the user.
     package var path: PathText
     /// snapshot, capture, archive, rdb, aof, config, sentinel_config, nodes_conf, acl, log, paste, compose, manifest,
-    /// script, unit, template, spare, text (lines of pasted text that were not read), other (a file that mentions a
+    /// script, unit, template, spare, unstarted (a config file that no container uses), text (lines of pasted text that were not read), other (a file that mentions a
     /// server but is not needed) or unknown.
     package var kind: PublicText
     /// A summary of its contents, or why it was not recognized.
@@ -11,7 +11,7 @@ package struct InputFact: Fact {
     /// Why the file, or settings that it refers to, could not be examined; equal to detail if the entire file was
     /// skipped.
     package var skipped: MessageText?
-    /// What would supply the skipped part: name_file, name_config, whole_file, render, add_file or scan_running.
+    /// What would supply the skipped part: newer_release, name_file, name_config, whole_file, render, add_file or scan_running.
     package var remedy: InputRemedy?
 }
 

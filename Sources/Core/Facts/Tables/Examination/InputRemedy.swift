@@ -1,5 +1,7 @@
 /// What the user can do so that a skipped input is examined; the simplest remedy comes first.
 package enum InputRemedy: String, Sendable, CaseIterable, FactConvertible {
+    /// Use a later rcdoctor, or the tools of the server that wrote the file.
+    case newerRelease = "newer_release"
     /// Name the file as a further target.
     case nameFile = "name_file"
     /// Name the file with `--conf`.

@@ -16,7 +16,7 @@ package struct ServerLogFact: Fact {
     package var lines: Int?
     /// Lines in no known format.
     package var unparsed: Int?
-    /// plain, plain-without-year, logfmt or iso.
+    /// plain, plain-without-year, logfmt, json or iso.
     package var format: PublicText?
     /// Why it could not be read.
     package var problem: MessageText?

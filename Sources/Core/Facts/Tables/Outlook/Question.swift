@@ -58,4 +58,5 @@ package enum OutlookGap: String, Sendable, CaseIterable, FactConvertible {
     case differentUser = "different_user"
     case credentialsUnknown = "credentials_unknown"
     case connectionUntested = "connection_untested"
+    case newerFormat = "newer_format"
 }

@@ -32,7 +32,7 @@ package struct ACLUserFact: Fact {
     package var channels: PatternText?
     /// Its database rule, such as db=0,2 (Valkey 9.1+); NULL if all databases are allowed.
     package var databases: PublicText?
-    /// Number of additional selectors (7.0+).
+    /// Number of additional selectors (7.0+) and roles (Valkey 9.2+).
     package var selectors: Int?
     /// Number that identifies its full rule set within this run, passwords included: equal numbers are equal users.
     package var rulesNo: Int
