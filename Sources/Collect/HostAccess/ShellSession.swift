@@ -62,7 +62,9 @@ package actor ShellSession {
         }
     }
 
-    /// A session whose handshake has ended. Nothing has run in one that the server has dropped, so it can be replaced.
+    /// A session whose handshake has ended.
+    ///
+    /// Nothing has run in one that the server has dropped, so it can be replaced.
     private static func connected(_ make: () -> ShellSession, clock: any MonotonicClock) async -> ShellSession {
         var attempt = 1
         while true {

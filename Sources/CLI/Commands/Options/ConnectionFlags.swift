@@ -103,7 +103,7 @@ struct ConnectionFlags: ParsableArguments {
     @Option(help: ArgumentHelp("Ciphers for TLS 1.2, separated by colons.", valueName: "names"))
     var tlsCiphers: String?
 
-    /// Accepted for the command lines of redis-cli. BoringSSL always offers the three usual suites of TLS 1.3.
+    /// Accepted for the command lines of redis-cli; BoringSSL always offers the three usual suites of TLS 1.3.
     @Option(help: .hidden)
     var tlsCiphersuites: String?
 

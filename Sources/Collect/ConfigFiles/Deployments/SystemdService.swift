@@ -76,13 +76,15 @@ struct SystemdService {
         return settings
     }
 
-    /// `%%` is a percent sign. The other specifiers, such as `%i` for the instance, are known only on the host.
+    /// `%%` is a percent sign; the other specifiers, such as `%i` for the instance, are known only on the host.
     private static func withoutSpecifiers(_ text: String) -> PartialText {
         let standIn = StandIn(for: [PartialText(text), .unknown])
         return standIn.decode(text.replacing(/%([%a-zA-Z])/) { $0.1 == "%" ? "%" : standIn.encode(.unknown) })
     }
 
-    /// Splits at blanks outside of quotes. Escapes also apply in single quotes; a numeric one leaves a word unknown.
+    /// Splits at blanks outside of quotes.
+    ///
+    /// Escapes also apply in single quotes; a numeric one leaves a word unknown.
     private static func words(_ text: PartialText) -> [PartialText] {
         let standIn = StandIn(for: [text, .unknown])
         var words: [String] = []

@@ -55,7 +55,7 @@ package struct ACLFile: Sendable {
         }
     }
 
-    /// A new kind of line would have a keyword and a name. A line that has rules in their place lacks the word `user`.
+    /// A new kind of line would have a keyword and a name; one with rules in their place lacks the word `user`.
     private static func flaw(ofLine words: [Substring]) -> LineFlaw {
         guard words.count > 2, words[0].wholeMatch(of: /[a-z-]+/) != nil else { return .invalid }
         let lacksKeyword = ACLSyntax.firstError(in: "user name " + words[1]) == nil

@@ -14,8 +14,8 @@ package struct ConfigProblemFact: Fact {
     package var line: Int
     /// unknown-directive, unlisted-directive (a newer server may know it), bad-value, unbalanced-quotes, not-utf8,
     /// unreadable, include-cycle, include-depth, conflict (lines exclude each other), missing-path, undefined-variable,
-    /// unexpanded-variable, bad-acl-line, duplicate-acl-user, acl-comment, young-acl-rule or acl-role. If the server is
-    /// not known to reject the line: doubtful-directive or doubtful-value.
+    /// unexpanded-variable, bad-acl-line, duplicate-acl-user, acl-comment, young-acl-rule or acl-role; if the server is
+    /// not known to reject the line, doubtful-directive or doubtful-value.
     package var kind: PublicText
     /// The offending text, as far as it can be shown: never a value.
     package var text: MessageText
