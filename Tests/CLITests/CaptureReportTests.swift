@@ -29,6 +29,19 @@ import Testing
         #expect(output.contains("redis-cli --tls -h 10.81.0.11 -p 6380 SLOWLOG GET 10"), "\(output)")
     }
 
+    @Test("a node that keeps sending bus messages is not down, although the port that it announces refuses connections")
+    func wrongBusPort() async throws {
+        let output = try await report("../networks/new-node-announces-wrong-bus-port").output
+        #expect(output.contains("traffic/bus-port-refused"), "\(output)")
+        #expect(!output.contains("server down"), "\(output)")
+    }
+
+    @Test("requests alone are decoded if the server's port is higher than the client's")
+    func highServerPort() async throws {
+        let output = try await report("../networks/requests-only-to-a-high-port").output
+        #expect(output.contains("130 commands"), "\(output)")
+    }
+
     @Test("ASK shows a migration, and a failover is not one", arguments: [("ask-stuck", true), ("failover", false)])
     func migration(_ capture: String, isListed: Bool) async throws {
         #expect(try await report(capture, options: ["-v"]).output.contains("slot migration  ") == isListed)

@@ -248,11 +248,13 @@ struct TrafficEngine: ~Copyable {
         records.clients.addFacts(to: &summary, origin: origin)
         let members = clusterMembers(in: summary)
         records.flows.addFacts(to: &summary, origin: origin, members: members)
-        summary.outages = records.outages.facts(origin, until: quality.lastTime, members: members)
+        var outages = records.outages
+        outages.noteBusMessages(records.bus.messagesByMember, members: members)
+        summary.outages = outages.facts(origin, until: quality.lastTime, members: members)
         summary.resyncs = records.replication.resyncs.map(\.fact)
 
         var otherEvents = records.replication.events(origin)
-        otherEvents += records.outages.events(origin, members: members)
+        otherEvents += outages.events(origin, members: members)
         otherEvents += records.clients.sentinels.events(origin)
         records.bus.addFacts(to: &summary, origin: origin, with: otherEvents)
 

@@ -68,6 +68,14 @@ import Testing
         #expect(summary.errors.map(\.code) == ["OOM"] && summary.errors.first?.count == 3)
     }
 
+    @Test("replies alone are decoded if the server's port is higher than the client's")
+    func repliesFromHighPort() throws {
+        var capture = CaptureBuilder()
+        var script = TCPScript(clientPort: 36442, serverPort: 56379)
+        for _ in 0..<3 { script.reply(in: &capture, text: "-LOADING Redis is loading the dataset in memory\r\n") }
+        #expect(try Reading.summary(capture.pcap()).errors.map(\.code) == ["LOADING"])
+    }
+
     @Test("an outage begins when the connections break off and ends with the next that is accepted")
     func outage() throws {
         var records = OutageRecords()

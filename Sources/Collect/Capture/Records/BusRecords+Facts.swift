@@ -86,6 +86,13 @@ extension BusRecords {
         return members
     }
 
+    /// The messages of each member, by its client address.
+    var messagesByMember: [String: Occurrences] {
+        Dictionary(nodes.values.filter { $0.port != 0 }.map { (address(of: $0), $0.seen) }) {
+            $0.lastTime > $1.lastTime ? $0 : $1
+        }
+    }
+
     /// A member's address, self-reported or from gossip; otherwise its ID prefix.
     private func name(_ id: NodeID) -> String {
         guard let node = nodes[id], node.port != 0 else { return gossipedAddresses[id] ?? id.short }

@@ -26,6 +26,7 @@ struct OutageRecords {
         var connections = 0
         var requests = 0
         let first: Moment
+        var lastRefusal: UInt64 = 0
         /// Some connections were refused while others worked, which points to a firewall.
         var isPartial = false
     }
@@ -64,6 +65,7 @@ struct OutageRecords {
         var port = ports[server] ?? Port()
         if let number = port.outage, outages[number].ended == 0 {
             outages[number].attempts += 1
+            outages[number].lastRefusal = max(time, outages[number].lastRefusal)
             return
         }
         let wasUp = port.hangUps > 0 && port.lastServerClose >= port.accepted
@@ -101,6 +103,18 @@ struct OutageRecords {
         for number in outages.indices where outages[number].server == server {
             let refusal = outages[number].first.time
             if start < refusal, end > refusal + Self.burstWindow { outages[number].isPartial = true }
+        }
+    }
+
+    /// Marks the outages of a node as partial if it dropped no connection, and sent bus messages while it refused others.
+    ///
+    /// Its peers then connect to a wrong port, or through a firewall.
+    mutating func noteBusMessages(_ sent: [String: Occurrences], members: [String: String]) {
+        for (number, outage) in outages.enumerated() where !outage.wasUp && outage.ended == 0 {
+            guard let messages = sent[members[outage.server.text] ?? outage.server.text] else { continue }
+            let overlaps =
+                messages.firstTime < outage.lastRefusal && messages.lastTime > outage.began + Self.burstWindow
+            if overlaps { outages[number].isPartial = true }
         }
     }
 

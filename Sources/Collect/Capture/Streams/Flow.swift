@@ -110,6 +110,9 @@ struct Flow {
 
     func hasHigherPort(_ direction: Int) -> Bool { address(direction).port > address(direction ^ 1).port }
 
+    /// Whether both ports are in Linux's range for clients, so that either end may be the server.
+    var hasAmbiguousPorts: Bool { min(address(0).port, address(1).port) >= 32768 }
+
     mutating func setSender(_ direction: Int, to sender: Sender) {
         if direction == 0 { senders.0 = sender } else { senders.1 = sender }
     }

@@ -191,7 +191,7 @@ struct ProtocolDetector {
 
     /// Whether the data comes from a server: replies in a one-sided capture, or messages to a subscriber.
     private func isFromServer(_ data: UnsafeRawPointer, count: Int) -> Bool {
-        let hasClientPort = flow.pointee.hasHigherPort(direction)
+        let hasClientPort = flow.pointee.hasHigherPort(direction) && !flow.pointee.hasAmbiguousPorts
         guard !hasClientPort, StreamStart.isReply(data, count: count) else { return false }
         let isOneSided = !flow.directions[oppositeDirection].isSeen
         if isOneSided, data.byte(count - 1) == RESPMarker.lineFeed { return true }

@@ -28,15 +28,20 @@ struct RoleDetector {
         }
     }
 
-    /// Decides for a connection that ends without a reply: the sender of the requests is a client if its port is higher.
+    /// Decides for a connection that ends without a reply: only the ports can show a client.
     func assumeClientByPort(_ records: inout TrafficRecords) {
         guard flow.pointee.kind == .unknown, let direction = flow.pointee.requestDirection else { return }
-        guard flow.pointee.hasHigherPort(direction) else { return }
+        guard portsSuggestClient(direction) else { return }
         // If the server was captured but sent no data, the requests are unanswered. Recording that requires sync.
         let isServerSilent = flow.isTwoSided && flow.directions[direction ^ 1].bytes == 0
         if isServerSilent { flow.pointee.client.markInSync() }
         let end = flow.momentOfLastFrame(at: flow.pointee.lastTime, direction: direction)
         assumeClient(direction, unreadBytes: 0, at: end, records: &records)
+    }
+
+    /// If only one direction was captured and the ports say nothing, commands more often come from a client than a master.
+    private func portsSuggestClient(_ direction: Int) -> Bool {
+        flow.pointee.hasHigherPort(direction) || flow.pointee.hasAmbiguousPorts && !flow.isTwoSided
     }
 
     /// Buffers requests; if there are too many, the ports decide whether they are a client's.
@@ -57,7 +62,7 @@ struct RoleDetector {
                 reader: &records.clients.reader
             )
             flow.pointee.client.requests.buffer(text: text, count: length, at: moment)
-        } else if flow.pointee.hasHigherPort(direction) {
+        } else if portsSuggestClient(direction) {
             assumeClient(direction, unreadBytes: count, at: moment, records: &records)
             flow.receive(direction, bytes: bytes, count: count, at: moment, into: &records)
         } else {
