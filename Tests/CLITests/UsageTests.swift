@@ -22,6 +22,7 @@ import Testing
         (["scan", "127.0.0.1:1", "-4", "-6"], "can't be combined"),
         (["scan", "127.0.0.1:1", "--report", "pdf=x"], "--report expects FORMAT=FILE"),
         (["scan", "127.0.0.1:1", "--node-password", "x"], "--node-password expects"),
+        (["scan", "-aZq9secret", "-p", "1"], "put a space between -a and its value"),
         (["scan", "127.0.0.1:1", "--map", "10.0.0.1:7001=host"], "expected HOST=HOST"),
         (["scan", "127.0.0.1:1", "--parallel", "0"], "from 1 to 10000"),
         (["scan", "127.0.0.1:1", "--anonymize"], "--save FILE.rcd"),

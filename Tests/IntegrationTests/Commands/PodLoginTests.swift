@@ -41,9 +41,9 @@ import Testing
             try kubectl.list([("store", "login", [server.port])])
             try server.execute("ACL", "SETUSER", "default", ">" + Self.password)
             try server.directory.write("", to: "pods/slow-events")
-            let report = try await kubectl.scan(password: Self.password)
-            #expect(report.cluster.reachable == 1)
-            #expect(report.notes.contains { $0.contains("skipped the events") }, "\(report.notes)")
+            let run = try await kubectl.doctor(["scan", "--format", "json"], password: Self.password)
+            #expect(try ScanReport(run).cluster.reachable == 1)
+            #expect(run.errors.contains("skipped the events"), "\(run.text)")
         }
     }
 

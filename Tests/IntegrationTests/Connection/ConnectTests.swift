@@ -62,8 +62,10 @@ import Testing
             let connection = try await connect(byName, family: .ipv4)
             #expect(connection.address == .tcp(byName))
             await connection.close()
-            let error = try await connectionError { _ = try await connect(node.endpoint, family: .ipv6) }
-            #expect(error.kind == .unresolvable(host: "127.0.0.1"))
+            // The family is only a preference.
+            let other = try await connect(node.endpoint, family: .ipv6)
+            #expect(other.address == .tcp(node.endpoint))
+            await other.close()
         }
     }
 

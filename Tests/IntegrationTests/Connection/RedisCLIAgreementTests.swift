@@ -103,14 +103,21 @@ import Testing
     @Test("CAs in the environment, ciphers, an encrypted key, and names")
     func tlsOptions() async throws {
         let settings = ["hz 137", "tls-protocols TLSv1.2"]
-        try await TestServer.withTLS(authenticatesClients: true, settings: settings) { endpoint, files in
+        try await TestServer.withTLS(hosts: "DNS:localhost", authenticatesClients: true, settings: settings) {
+            endpoint,
+            files in
             let directory = files.directory
-            let base = ["-p", "\(endpoint.port)", "--tls", "--cert", files.certificate]
+            let base = ["-h", "localhost", "-p", "\(endpoint.port)", "--tls", "--cert", files.certificate]
             let untrusting = base + ["--key", files.key]
             let trusting = untrusting + ["--cacert", files.authority]
             try await expectBoth(connect: false, untrusting, in: directory)
             for variable in [["SSL_CERT_FILE": files.authority], ["SSL_CERT_DIR": files.authorityDirectory]] {
                 try await expectBoth(connect: true, untrusting, environment: variable, in: directory)
+            }
+            let empty = directory.file("empty")
+            try FileManager.default.createDirectory(atPath: empty, withIntermediateDirectories: false)
+            for authorities in [files.authorityDirectory, empty] {
+                try await expectBoth(connect: true, trusting + ["--cacertdir", authorities], in: directory)
             }
             let ciphers = [
                 "ECDHE-ECDSA-AES256-GCM-SHA384": true, "HIGH:!aNULL:@SECLEVEL=1": true,

@@ -34,9 +34,21 @@ enum Suggestion {
         // Try the subcommand alone first: building the whole tree is slow, and only error messages need it.
         let meant = RCDoctor.configuration.subcommands.first { $0.configuration.commandName == arguments.first }
         if let meant, let command = try? meant.parseAsRoot(Array(arguments.dropFirst())) { return command }
+        try checkJoinedSecrets(in: arguments)
         // Command names may also follow `help`.
         try check(arguments.first == "help" ? Array(arguments.dropFirst()) : arguments)
         return try RCDoctor.parseAsRoot(arguments)
+    }
+
+    /// Throws for `-aPASSWORD` and `-uURI`, which the parser's own message would repeat.
+    private static func checkJoinedSecrets(in arguments: [String]) throws {
+        for (previous, word) in zip([""] + arguments, arguments) where !["-a", "--pass"].contains(previous) {
+            guard word.count > 2, let option = ["-a", "-u"].first(where: word.hasPrefix) else { continue }
+            throw CommandError(
+                .usage,
+                "put a space between \(option) and its value. Long options begin with two dashes."
+            )
+        }
     }
 
     /// Walks the command tree along the arguments, and throws at an unknown subcommand.

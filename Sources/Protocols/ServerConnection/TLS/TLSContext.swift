@@ -42,7 +42,7 @@ package struct TLSContext: Sendable {
             throw .other("a certificate or key is not in PEM format")
         }
         let hasPrivateAuthority = options.hasCustomCA || defaults.authority != nil
-        if !hasPrivateAuthority { configuration.additionalTrustRoots = Self.authoritiesInEnvironment }
+        if !hasPrivateAuthority { configuration.additionalTrustRoots = [.certificates(Self.authoritiesInEnvironment)] }
         let checksHost = options.checksHost(hasPrivateAuthority: hasPrivateAuthority)
         configuration.certificateVerification =
             options.skipsVerification ? .none : checksHost ? .fullVerification : .noHostnameVerification
@@ -58,11 +58,14 @@ package struct TLSContext: Sendable {
             configuration.trustRoots = .certificates(authorities)
         }
         if let path = options.authorityDirectory {
-            if options.authorityFile == nil {
-                configuration.trustRoots = .file(path)
-            } else {
-                configuration.additionalTrustRoots = [.file(path)]
+            guard FileTree().isDirectory(path) else {
+                throw .unusableFile(option: "--cacertdir", path: path, why: "there is no such directory")
             }
+            // Only the main trust roots can be a directory.
+            if case .certificates(let fromFile) = configuration.trustRoots, options.authorityFile != nil {
+                configuration.additionalTrustRoots = [.certificates(fromFile)]
+            }
+            configuration.trustRoots = .file(path)
         }
         if let path = options.certificateFile {
             let chain = try Self.load("--cert", path: path) { try NIOSSLCertificate.fromPEMFile(path) }
@@ -75,10 +78,9 @@ package struct TLSContext: Sendable {
         do {
             context = try NIOSSLContext(configuration: configuration)
         } catch {
-            let path = options.keyFile ?? options.authorityDirectory ?? options.authorityFile ?? ""
-            let option = options.keyFile != nil ? "--key" : "--cacertdir"
+            guard let path = options.keyFile else { throw .other("\(error)") }
             throw .unusableFile(
-                option: option,
+                option: "--key",
                 path: path,
                 why: "the key does not match the certificate or can't be read"
             )
@@ -100,11 +102,16 @@ package struct TLSContext: Sendable {
     /// The CAs that OpenSSL's variables name; like OpenSSL, this ignores what it can't read.
     ///
     /// They are often a bundle of public CAs, so host names are still checked.
-    private static var authoritiesInEnvironment: [NIOSSLAdditionalTrustRoots] {
+    private static var authoritiesInEnvironment: [NIOSSLCertificate] {
         let variables = Environment.variables
-        let certificates = variables["SSL_CERT_FILE"].flatMap { try? NIOSSLCertificate.fromPEMFile($0) } ?? []
-        let directories = (variables["SSL_CERT_DIR"] ?? "").split(separator: ":").map(String.init)
-        return [.certificates(certificates)] + directories.filter(FileTree().isDirectory).map { .file($0) }
+        // OpenSSL finds the certificates of a directory by the hash of their subject.
+        let hashed = (variables["SSL_CERT_DIR"] ?? "").split(separator: ":").flatMap { directory in
+            FileTree().names(in: String(directory)).filter { fnmatch("????????.[0-9]", $0, 0) == 0 }.map {
+                "\(directory)/\($0)"
+            }
+        }
+        let files = [variables["SSL_CERT_FILE"]].compactMap(\.self) + hashed
+        return files.flatMap { (try? NIOSSLCertificate.fromPEMFile($0)) ?? [] }
     }
 
     private static func key(at path: String, passphrase: Secret?) throws(TLSError) -> NIOSSLPrivateKey {
