@@ -107,7 +107,11 @@ package struct LocalNode: Sendable {
     package func config(_ path: String) -> ConfigSample { ConfigSample(path, files: tree) }
 
     package func isSame(_ path: String, as config: ConfigSample) -> Bool {
-        tree.identity(path) == config.files.identity(config.start?.config?.rendered ?? config.file)
+        let identity = config.files.identity(config.start?.config?.rendered ?? config.file)
+        if tree.identity(path) == identity { return true }
+        // A server with its own mounts, as under systemd's PrivateTmp, still sees most files of the host.
+        guard host.identity(path) == identity, let status = try? tree.status(path) else { return false }
+        return (try? host.status(path)) == status
     }
 
     /// What `logfile` names, else the file into which its standard output goes; a Sentinel reports no settings.

@@ -99,6 +99,22 @@ extension RealClusters {
             }
         }
 
+        @Test("a named file is matched to a server that has other mounts than rcdoctor", .requires(.root))
+        func otherMounts() async throws {
+            try await TestCluster.with(settings: ["maxmemory 512mb"], examinesHost: true) { cluster in
+                let node = cluster.members[0]
+                try node.execute("CONFIG", "SET", "maxmemory", "100mb")
+                let scan = [try BuiltBinary.path(), "scan", node.name, cluster.directory.path, "--format", "json"]
+                let run = try await ProcessRun.start(
+                    "unshare",
+                    arguments: ["--mount"] + scan,
+                    environment: cluster.directory.environment
+                ).end()
+                let messages = try ScanReport(run).findings(of: "config/running-differs-from-file").map(\.message)
+                #expect(messages.map { $0.hasSuffix("in 1 setting: maxmemory") } == [true], "\(run.text)")
+            }
+        }
+
         @Test("a node that is not there is refused, whatever directory is named beside it")
         func refused() async throws {
             try await FileClusterDirectory.with { cluster in
