@@ -27,6 +27,27 @@ import Testing
         }
     }
 
+    @Test("the objects of an array, and those of a list from the API server, are read")
+    func lists() async throws {
+        let item = Self.pod.replacing(#""apiVersion": "v1", "kind": "Pod", "#, with: "")
+        for text in ["[\(Self.pod)]", #"{"apiVersion": "v1", "kind": "PodList", "items": [\#(item)]}"#] {
+            #expect(try await ["pods.json": Data(text.utf8)].scan().serious == [Self.rule], "\(text)")
+        }
+    }
+
+    @Test("compose files that were not merged are named")
+    func unmerged() async throws {
+        let base = "services:\n  a: {image: 'redis:7.2'}\n"
+        let production = Data("services:\n  a: {command: [--hz, many]}\n".utf8)
+        let overridden = try await ["compose.yaml": Data(base.utf8), "compose.prod.yaml": production].scan()
+        #expect(overridden.inputs?.filter { $0.kind == "unstarted" }.count == 1, "\(overridden.overview)")
+        for included in [".hidden/more.yaml", "missing.yaml"] {
+            let including = Data("include: [\(included)]\n\(base)".utf8)
+            let report = try await ["compose.yaml": including, ".hidden/more.yaml": Data(base.utf8)].scan()
+            #expect(report.inputs?.contains { $0.skipped?.contains("includes") == true } == true, "\(included)")
+        }
+    }
+
     @Test("a server's own file is judged as the server reads it, also in a container", arguments: [false, true])
     func ownFiles(isMounted: Bool) async throws {
         let config = "port 7000\nappendonly yes\n"

@@ -60,7 +60,7 @@ package enum FileKind {
             self = .script
         } else if name.hasSuffix(".yml") || name.hasSuffix(".yaml") {
             self = .yaml
-        } else if first.hasPrefix("{"), isNamed || name.hasSuffix(".json"),
+        } else if first.hasPrefix("{") || first.hasPrefix("["), isNamed || name.hasSuffix(".json"),
             let text = disk.startOfText(path, limit: Self.maxYAMLBytes), Self.isDeployment(json: text)
         {
             self = .yaml
@@ -83,7 +83,7 @@ package enum FileKind {
 
     /// Whether a text is a manifest or a compose file in JSON, which is also YAML.
     static func isDeployment(json text: String) -> Bool {
-        guard text.first(where: { !$0.isWhitespace }) == "{" else { return false }
+        guard text.prefixMatch(of: /\s*(\[\s*)?\{/) != nil else { return false }
         return [["\"apiVersion\"", "\"kind\"", "\"metadata\""], ["\"services\"", "\"image\""]].contains {
             $0.allSatisfy(text.mentions)
         }

@@ -15,13 +15,21 @@ package struct Manifests {
 
     package init(_ project: Project) { self.project = project }
 
-    /// Adds a Kubernetes object, the items of a `List`, or the ConfigMaps that a kustomization generates.
-    package mutating func add(_ document: YAMLValue) {
-        if document["kind"]?.text?.hasSuffix("List") == true {
-            objects += document["items"]?.items ?? []
-        } else if document["kind"] != nil {
-            objects.append(document)
+    /// The object that a document is, or the objects of a `List` or an array.
+    static func objects(in document: YAMLValue) -> [YAMLValue] {
+        guard let kind = document["kind"] else { return document.items.filter { $0["apiVersion"] != nil } }
+        guard let name = kind.text, name.hasSuffix("List") else { return [document] }
+        // The API server omits the kind of the items, as in a `PodList`.
+        let itemKind = YAMLValue(.text(PartialText(String(name.dropLast("List".count)))), at: kind.place)
+        return (document["items"]?.items ?? []).map { item in
+            guard case .map(let fields) = item.content, item["kind"] == nil else { return item }
+            return YAMLValue(.map(fields.merging(["kind": itemKind]) { $1 }), at: item.place)
         }
+    }
+
+    /// Adds the objects of a document, or the ConfigMaps that a kustomization generates.
+    package mutating func add(_ document: YAMLValue) {
+        objects += Self.objects(in: document)
         // For a kustomization, only ConfigMaps generated from files are supported.
         for generator in document["configMapGenerator"]?.items ?? [] {
             var data: [String: YAMLValue] = [:]

@@ -305,7 +305,12 @@ struct FileSurvey {
         let readByServers = Set(allServers.flatMap(\.sources))
         for path in files.paths where !inventory.contains(path) {
             if project.isUsed(path) || readByServers.contains(path) { continue }
-            inventory.note(path, kind: .unknown, detail: "starts no Redis or Valkey server")
+            let isEmpty = (try? disk.status(path))?.size == 0
+            inventory.note(
+                path,
+                kind: .unknown,
+                detail: isEmpty ? "the file is empty" : "starts no Redis or Valkey server"
+            )
         }
     }
 }

@@ -47,6 +47,8 @@ struct StartFinder {
         }
         for path in files[.yaml] { readYAML(path) }
         var launchers = composeLaunchers()
+        UnmergedComposeFiles(files: files, project: project, inventory: inventory)
+            .list(except: composeFileSet, servers: launchers.flatMap(\.starts))
         launchers += manifestLaunchers()
         launchers += dockerfileLaunchers()
         // A script that another file runs is covered by that file.
@@ -92,7 +94,7 @@ struct StartFinder {
             let isComposeFile = addComposeFile(document, at: path)
             if isComposeFile { continue }
             manifests.add(document)
-            let objects = [document] + (document["items"]?.items ?? [])
+            let objects = Manifests.objects(in: document)
             let keys = objects.filter { $0["kind"]?.text == "ConfigMap" }.flatMap { $0["data"]?.entries ?? [] }
             if keys.contains(where: { $0.key.hasSuffix(".conf") }) { configMapFiles.insert(path) }
         }
