@@ -347,7 +347,8 @@ import Testing
         Case(name: "roles-set-by-another-service", servers: 2, skipped: []),
         Case(name: "unit-runs-an-unchanged-copy", servers: 1, skipped: []),
         Case(name: "units-in-node-folders", servers: 3, skipped: []),
-        Case(name: "compose-env-syntax", servers: 10, skipped: []),
+        // Single quotes keep a `${…}`, which then looks like a placeholder in the setting.
+        Case(name: "compose-env-syntax", servers: 10, skipped: ["compose.yaml"]),
         Case(name: "compose-command-splitting", servers: 4, skipped: []),
         Case(name: "compose-override-names", servers: 2, skipped: [], hasPassword: true),
         Case(name: "compose-file-variable", servers: 1, skipped: []),

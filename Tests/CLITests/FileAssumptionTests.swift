@@ -18,6 +18,9 @@ import Testing
         return Dictionary(grouping: serious, by: \.rule).mapValues(\.count)
     }
 
+    /// To show what Compose merges, one file of each corrects a real error in another.
+    private static let correctedByOverrides = ["compose-env-syntax", "compose-file-variable", "compose-override-names"]
+
     @Test(
         "unrelated files and missing files cause no new error",
         arguments: Sweep.of(try ProjectFiles.fixtureNames(), sample: ["unit"])
@@ -38,7 +41,7 @@ import Testing
                 variants.append(("with \(added.map(\.0))", original.merging(added) { own, _ in own }))
             }
         }
-        for path in original.keys where original.count > 1 {
+        for path in original.keys where original.count > 1 && !Self.correctedByOverrides.contains(name) {
             variants.append(("without \(path)", original.filter { $0.key != path }))
         }
         let before = try await errors(in: original)
