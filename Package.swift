@@ -36,7 +36,7 @@ let package = Package(
         module("Sources/Core/UserText", imports: "CYAML"),
         module("Sources/Core/ClusterModel", imports: "CCrypto UserText", isParser: true),
         module("Sources/Core/Platform", imports: "CArchive CMalloc ClusterModel Subprocess SystemPackage UserText"),
-        module("Sources/Core/Localization", plugin: "EmbedFiles"),
+        module("Sources/Core/Localization", imports: "UserText", plugin: "EmbedFiles"),
         module("Sources/Core/Facts", imports: "ClusterModel GRDB GRDBSQLite", plugin: "GenerateFacts"),
 
         module("Sources/Protocols/RESP", isParser: true),
@@ -111,6 +111,7 @@ let package = Package(
             "Sources/Present/Reports",
             imports: """
                 ClusterModel Derivations Diagnosis Facts GRDB Keyspace Localization Platform RuleFormat Rules Samples
+                UserText
                 """,
             plugin: "EmbedFiles"
         ),
@@ -119,7 +120,7 @@ let package = Package(
             "Sources/Present/Watch",
             imports: """
                 Capture ClusterModel Derivations Diagnosis Examination Facts GRDB History Localization NIOCore NIOHTTP1
-                NIOPosix NIOSSL Nodes Platform Reports RuleFormat Rules Samples ServerConnection
+                NIOPosix NIOSSL Nodes Platform Reports RuleFormat Rules Samples ServerConnection UserText
                 """,
             plugin: "EmbedFiles"
         ),

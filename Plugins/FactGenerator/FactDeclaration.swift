@@ -87,11 +87,11 @@ struct FactDeclaration {
                 renamings = []
                 open = nil
             } else if open != nil, !text.isEmpty,
-                !["static let filledBy:", "static let index ="].contains(where: text.hasPrefix)
+                !["static let filledBy:", "static let indexes ="].contains(where: text.hasPrefix)
             {
                 throw ParseError(
                     line: index + 1,
-                    text: "expected a column, 'filledBy', 'index', 'tableName' or 'columnNames'"
+                    text: "expected a column, 'filledBy', 'indexes', 'tableName' or 'columnNames'"
                 )
             }
         }
@@ -153,7 +153,7 @@ struct FactDeclaration {
                 \(table.literal),
                 meaning: \(meaning.literal),
                 filledBy: filledBy,
-                index: index,
+                indexes: indexes,
                 columns: [
                     \(columns.map(\.description).joined(separator: ",\n            "))
                 ]

@@ -191,22 +191,23 @@ cases:
             WHERE w.client = f.client_host AND w.node = f.server AND w.outcome = 'wrong_password'
           )
       ),
+      naming_user AS (SELECT h.node, h.client FROM traffic_pattern AS h WHERE h.access_pattern = 'names_user'),
+      -- NOT IN would compare a pair of columns with every row.
       logged_in AS MATERIALIZED (
-        SELECT DISTINCT f.client_host AS client, f.server AS node FROM flow AS f
+        SELECT DISTINCT f.client_host || ' ' || f.server AS link FROM flow AS f
         WHERE f.kind = 'resp' AND f.sent_password = 1 AND f.replies > f.errors
       )
       SELECT l.client AS client, l.node AS node, l.count AS connections, CAST(l.seconds AS INTEGER) AS seconds,
         l.first_frame AS first_frame, l.first_at AS first_at, l.stream AS stream,
         CASE WHEN l.node IN (SELECT b.node FROM bus_node AS b) AND l.client IN (SELECT a.client FROM accepted AS a)
           THEN 'accepted_elsewhere'
-          WHEN (
-            SELECT MIN(h.client <> l.client) FROM traffic_pattern AS h WHERE h.access_pattern = 'names_user'
-              AND h.node = l.node
-          ) THEN 'no_user_name' ELSE 'none' END AS difference, l.last_frame AS last_frame, l.is_over AS is_over
+          WHEN l.node IN (SELECT u.node FROM naming_user AS u)
+            AND l.node || ' ' || l.client NOT IN (SELECT u.node || ' ' || u.client FROM naming_user AS u)
+          THEN 'no_user_name' ELSE 'none' END AS difference, l.last_frame AS last_frame, l.is_over AS is_over
       FROM traffic_login AS l
       WHERE l.is_replica = 0 AND l.outcome = 'wrong_password'
         -- One or two wrong passwords may be typos, or may come from rcdoctor's own test of a replica's password.
-        AND (l.count >= 3 OR (l.client, l.node) NOT IN (SELECT i.client, i.node FROM logged_in AS i)
+        AND (l.count >= 3 OR l.client || ' ' || l.node NOT IN (SELECT i.link FROM logged_in AS i)
           AND l.node NOT IN (SELECT r.node FROM traffic_login AS r WHERE r.is_replica = 1 AND r.outcome = l.outcome))
     message: >-
       {node:node} rejected a wrong password or user name from {client} ({connections:plural(connection)}, first in

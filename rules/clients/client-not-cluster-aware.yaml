@@ -71,17 +71,17 @@ cases:
         IIF((julianday(MAX(r.last_at)) - julianday(MIN(r.first_at))) * 86400 < 2, 'warning', NULL) AS severity
       FROM redirect AS r
       WHERE r.kind = 'moved'
-        AND NOT EXISTS (SELECT 1 FROM traffic_peer AS p WHERE p.client = r.client AND p.map_reads > 0)
-        -- Skip clients whose traffic was captured incompletely, because the missing packets may contain a request for
-        -- the slot map.
-        AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = r.client AND (f.holes > 0 OR f.one_sided = 1))
       GROUP BY r.client
-      HAVING SUM(r.count) >= :minimum
+      HAVING (SUM(r.count) >= :minimum
         -- A client without cluster support may give up after its first MOVED error.
         -- Report such a client too, if it sent only one request and then disconnected.
         OR 1 = (SELECT SUM(c.calls) FROM traffic_command AS c WHERE c.client = r.client
             AND c.command NOT IN ('AUTH', 'HELLO', 'PING', 'QUIT', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS'))
-          AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = r.client AND f.closed_by IS NULL)
+          AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = r.client AND f.closed_by IS NULL))
+        AND NOT EXISTS (SELECT 1 FROM traffic_peer AS p WHERE p.client = r.client AND p.map_reads > 0)
+        -- Skip clients whose traffic was captured incompletely, because the missing packets may contain a request for
+        -- the slot map.
+        AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = r.client AND (f.holes > 0 OR f.one_sided = 1))
     message: "Client {client} received MOVED {count:plural(time)}, but did not request the slot map in the captured
       traffic"
     evidence:

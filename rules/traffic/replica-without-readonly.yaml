@@ -8,6 +8,8 @@ sql: |
   FROM redirect AS r
   JOIN bus_node AS b ON b.node = r.node AND b.role = 'replica'
   WHERE r.kind = 'moved'
+  GROUP BY r.client, r.node
+  HAVING (MAX(r.count) >= 2 OR SUM(r.count) >= 20)
     AND NOT EXISTS (
       SELECT 1 FROM traffic_command AS c WHERE c.client = r.client AND c.node = r.node AND c.command = 'READONLY'
         -- READONLY applies to a single connection, so a correct client sends it at least once per connection.
@@ -18,8 +20,6 @@ sql: |
       SELECT 1 FROM flow AS f
       WHERE f.client_host = r.client AND f.server = r.node AND (f.handshake <> 'answered' OR f.holes > 0)
     )
-  GROUP BY r.client, r.node
-  HAVING (MAX(r.count) >= 2 OR SUM(r.count) >= 20)
     -- A client that writes to a replica has mistaken it for a master. Sending READONLY would not fix that client.
     AND NOT EXISTS (SELECT 1 FROM traffic_command AS w WHERE w.client = r.client AND w.node = r.node AND w.writes = 1)
 message: "{client} reads from replica {node:node} without sending READONLY ({count:plural(MOVED redirect)})"

@@ -14,7 +14,7 @@ struct FailedTargets {
     var error: CommandError {
         let message = Self.reasons(nodes)
         if InterruptHandler.wasInterrupted {
-            return CommandError(.interrupted, localized: "interrupted before any node was examined. \(message)")
+            return CommandError(.interrupted, localized: "interrupted before any node was examined. \(lines: message)")
         }
         if hasNode(in: .wrongPassword) { return CommandError(.authentication, message + Self.newLine + passwordHint) }
         if hasNode(in: .noPassword) { return missingPasswordError }
@@ -23,7 +23,7 @@ struct FailedTargets {
                 .authentication,
                 localized:
                     """
-                    the ACL user lacks permissions: \(message)\n          Grant them on each node \
+                    the ACL user lacks permissions: \(lines: message)\n          Grant them on each node \
                     (replace NAME with the user): \(PermissionsAdvice.line(version: nil))
                     """
             )

@@ -4,6 +4,7 @@ import Localization
 import Platform
 import RepairExecution
 import RuleLoading
+import UserText
 
 /// The entry point: parses a command line, runs the command, and maps errors to an exit status.
 package enum Program {
@@ -47,7 +48,7 @@ package enum Program {
     /// - Returns: the exit status.
     private static func run(_ arguments: [String]) async -> Int32 {
         var status = ExitStatus.success.rawValue
-        let warnings = Warnings { Output.error("rcdoctor: \($0)") }
+        let warnings = Warnings { Output.error("rcdoctor: \($0.printable)") }
         do {
             try await Language.$current.withValue(Language(arguments: arguments)) {
                 try await Warnings.$current.withValue(warnings) {
@@ -85,7 +86,7 @@ package enum Program {
         if let (path, type) = HelpPage.requestedCommand(in: arguments) {
             return Output.result(try HelpPage(path, type: type).text)
         }
-        if let script = Completions.script(arguments) { return Output.result(script) }
+        if let script = Completions.script(arguments) { return Output.result(Data(script.utf8)) }
         // Most commands need the rules, and decoding them takes about as long as parsing the arguments.
         if arguments.first != "status" { Task.detached { _ = StockRules.all } }
         var command = try parse(arguments)
@@ -112,7 +113,7 @@ package enum Program {
             if code.isSuccess { Output.result(message + "\n") } else { Output.error(message) }
             return code.rawValue
         }
-        Output.error("rcdoctor: \(error)")
+        Output.error("rcdoctor: \(SystemReason.describing(error))")
         return status(for: error).rawValue
     }
 

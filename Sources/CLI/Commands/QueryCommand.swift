@@ -48,18 +48,21 @@ struct QueryCommand: ResultCommand {
         let scan = try operands.count == 2 ? SavedScan.find(operands[0], clusters: clusters) : lastScan(for: sql)
         let store = try store(in: scan.file)
         Output.error("querying the scan of \(scan.summary)")
-        let result: QueryResult
+        var writer: QueryWriter =
+            switch output.format {
+            case .terminal: QueryWriter(.table)
+            case .json: QueryWriter(.json(started: scan.title.started, targets: scan.title.targets))
+            case .csv: QueryWriter(.csv)
+            }
         do {
-            let (columns, rows) = try RuleEngine(store: store).query(sql)
-            result = QueryResult(columns: columns, rows: rows)
+            try store.query(sql) { rows, columns in
+                Output.result(Data(try writer.text(of: rows, columns: columns).utf8))
+                return !Output.hasLostResult
+            }
         } catch {
             throw CommandError(.usage, "the query failed: \(Self.describe(error, in: sql))")
         }
-        switch output.format {
-        case .terminal: Output.result(result.table)
-        case .json: Output.result(try JSONReport.data(result.json(of: scan.title)))
-        case .csv: Output.result(result.csv)
-        }
+        Output.result(writer.end)
     }
 
     private func store(in file: URL) throws -> FactStore {

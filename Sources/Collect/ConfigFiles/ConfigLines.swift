@@ -58,6 +58,8 @@ package struct ConfigLines: Sendable {
     private(set) var lines: [Line] = []
     /// The last line of each directive, by its canonical name.
     private(set) var effectiveLines: [String: Line] = [:]
+    /// The effective `bind`, parsed once, because every comparison of two servers needs it.
+    private(set) var bind = BoundAddresses([])
     private(set) var problems: [ConfigProblem] = []
     /// Real paths of the included files.
     private(set) var included: Set<String> = []
@@ -126,7 +128,7 @@ package struct ConfigLines: Sendable {
 
     /// Lines that a script or a manifest provides, with values that may be unknown.
     private mutating func read(_ source: [SourceText], above: [String]) {
-        for line in source.prefix(20_000) {
+        for line in source {
             guard let first = line.text.rendered.utf8.first(where: { $0 > 0x20 }), first != UInt8(ascii: "#") else {
                 continue
             }
@@ -219,6 +221,7 @@ package struct ConfigLines: Sendable {
             unresolvedSettings.insert(name)
             lines.removeAll { $0.name == name }
             effectiveLines[name] = nil
+            if name == "bind" { bind = BoundAddresses([]) }
             if !Self.independent.contains(where: name.hasPrefix) { isPartial = true }
         } else if name == "include", directive.argumentCount == 1 {
             for path in directive.arguments.flatMap({ paths($0) }) {
@@ -300,6 +303,7 @@ package struct ConfigLines: Sendable {
         guard !KnownDirectives.contains(directive.name), !directive.name.contains(".") else {
             lines.append(line)
             effectiveLines[line.name] = line
+            if line.name == "bind" { bind = BoundAddresses(directive.values) }
             if let refusal = Self.refusal(of: directive), !line.hasUnknownSecret {
                 note(at, kind: "bad-value", text: refusal, flaw: SettingTable.flaw(of: directive))
             }

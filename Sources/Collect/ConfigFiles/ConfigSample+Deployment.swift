@@ -88,17 +88,18 @@ extension ConfigSample {
     /// Returns the server that this one reaches at an address; nil if none matches, or more than one.
     ///
     /// `isAssumed` is set for a master whose port matches and whose files do not give that address.
-    func server(at address: Endpoint, among servers: [ConfigSample]) -> (config: ConfigSample, isAssumed: Bool)? {
+    func server(at address: Endpoint, in directory: ServerDirectory) -> (config: ConfigSample, isAssumed: Bool)? {
         let linkedService = container?.links[PartialText(address.host)]
         let address = Endpoint(host: linkedService?.rendered ?? address.host, port: address.port)
-        let others = servers.filter { !$0.isSentinel && $0.file != file }
+        // A pod is reached as pod.service.namespace, a Service as service.namespace.
+        let names = [address.host, address.hostIsAddress ? "" : String(address.host.prefix { $0 != "." })]
+        let localNames = address.isOnlyLocal ? [host, "127.0.0.1"] : []
+        let others = directory.servers(named: names + localNames).filter { $0.file != file }
         // The name of a container with a single server identifies that server, even if the port is wrong.
         if !hasUnexaminedDataServers, let named = others.filter({ addresses($0, by: address) }).only {
             return (named, isDeploymentAssumed)
         }
         let listening = others.filter { $0.listens(on: address.port) }
-        // A pod is reached as pod.service.namespace, a Service as service.namespace.
-        let names = [address.host, address.hostIsAddress ? "" : String(address.host.prefix { $0 != "." })]
         let matching = listening.filter { other in
             guard address.isOnlyLocal else { return names.contains(where: other.matches) }
             return other.host == host || !hasOwnNetwork && other.host == "127.0.0.1"
@@ -109,8 +110,8 @@ extension ConfigSample {
             return (matching.only ?? pod).map { ($0, isDeploymentAssumed) }
         }
         guard !hasUnexaminedDataServers else { return nil }
-        let possible = others.filter { other in
-            guard other.master == nil, other.clusterEnabled == false else { return false }
+        let possible = directory.masters(possiblyAt: address).lazy.filter { other in
+            guard other.file != file else { return false }
             // A master with a network address may also listen on loopback, but may be on another host.
             if other.boundHost != nil {
                 return boundHost == nil && !other.hasOwnNetwork && address.isOnlyLocal && other.listens(at: address)
@@ -118,12 +119,14 @@ extension ConfigSample {
             guard other.hasOwnNetwork else { return other.port == address.port }
             return other.container?.ports.contains { $0.outside == address.port && $0.inside == other.port } == true
         }
-        return possible.only.map { ($0, isDeploymentAssumed || !(address.isOnlyLocal && $0.hasOwnNetwork)) }
+        return Array(possible.prefix(2)).only.map {
+            ($0, isDeploymentAssumed || !(address.isOnlyLocal && $0.hasOwnNetwork))
+        }
     }
 
     /// The name of the server that this one reaches at an address, or else the address.
-    func name(ofServerAt address: Endpoint, among servers: [ConfigSample]) -> NodeName {
-        let name = server(at: address, among: servers)?.config.node
+    func name(ofServerAt address: Endpoint, in directory: ServerDirectory) -> NodeName {
+        let name = server(at: address, in: directory)?.config.node
         return NodeName(name?.endpoint ?? externalAddress(address))
     }
 
@@ -197,9 +200,9 @@ extension ConfigSample {
     }
 
     /// Where the port of this Sentinel is published, if it gives clients an address of the containers' network.
-    func publication(ofSentinelFor master: ConfigSample, at host: String) -> String? {
+    func publication(of sentinel: SentinelFile, for master: ConfigSample, at host: String) -> String? {
         guard isComplete, hasOwnNetwork, master.hasOwnNetwork, master.matches(name: host),
-            sentinel?.settings["announce-hostnames"]?.rendered.lowercased() != "yes"
+            sentinel.settings["announce-hostnames"]?.rendered.lowercased() != "yes"
         else { return nil }
         return container?.ports.first { $0.inside == port }?.place.description
     }

@@ -8,7 +8,6 @@ extension ConfigSample {
         "etc", "sys", "proc", "dev", "run", "tmp", "bin", "share", "log", "logs", "conf", "config", "configs", "cert",
         "certs", "tls", "ssl", "secret", "secrets", "backup", "backups", "script", "scripts", "modules", "host",
     ]
-    private static let maxFilesPerMount = 50
 
     /// The path of a persistent volume that the server does not use, if its data is not on a persistent volume.
     var unusedVolume: String? {
@@ -44,7 +43,7 @@ extension ConfigSample {
             guard let target = mount.target.known else { return nil }
             if isUnreadConfig(target, by: [self]) { return target }
             guard start.config == nil else { return nil }
-            return start.files.entries(in: target).prefix(Self.maxFilesPerMount)
+            return start.files.entries(in: target).lazy
                 .map { FilePath.absolute($0.name, in: target) }.first { isUnreadConfig($0, by: servers) }
         }.first
     }

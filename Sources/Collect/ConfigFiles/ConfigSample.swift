@@ -170,12 +170,11 @@ package struct ConfigSample: Sendable {
     /// The announced address may have been copied, so it is the last resort.
     var host: String {
         if let container, !container.usesHostNetwork { return container.sharesNetworkOf ?? container.name }
-        let ipv4Loopback = boundAddresses.first { HostKind($0) == .loopback && AddressRange($0) != nil }
-        return boundHost ?? assignedHost ?? text("cluster-announce-ip") ?? ipv4Loopback ?? "127.0.0.1"
+        return boundHost ?? assignedHost ?? text("cluster-announce-ip") ?? lines.bind.ipv4Loopback ?? "127.0.0.1"
     }
 
     /// The bind address that identifies its host.
-    var boundHost: String? { boundAddresses.first { HostKind($0) == .network } }
+    var boundHost: String? { lines.bind.network }
 
     /// Whether `bind` names some of these addresses, and besides them only loopback addresses.
     package func isBoundOnly(to hosts: Set<String>) -> Bool {
@@ -184,7 +183,7 @@ package struct ConfigSample: Sendable {
     }
 
     /// Whether the server is reachable only from its own host.
-    package var isOnlyLocal: Bool { bind.isOnlyLoopback }
+    package var isOnlyLocal: Bool { lines.bind.setting.isOnlyLoopback }
 
     /// A TLS file that is in use, if it is on this host: private keys are never fetched from another.
     func tlsFile(_ directive: String) -> [UInt8]? {
@@ -202,9 +201,7 @@ package struct ConfigSample: Sendable {
         return isBound && listens(on: address.port)
     }
 
-    var boundAddresses: [String] { bind.addresses }
-
-    private var bind: BindSetting { BindSetting(last("bind")?.directive.values ?? []) }
+    var boundAddresses: [String] { lines.bind.setting.addresses }
 
     /// Falls back to the file path if no port is set.
     package var node: NodeName { runningNode ?? describedNode }

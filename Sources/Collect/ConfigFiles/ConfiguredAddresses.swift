@@ -5,6 +5,7 @@ package import Facts
 package struct ConfiguredAddresses {
     private let config: ConfigSample
     private let deployment: [ConfigSample]
+    private let directory: ServerDirectory
     /// The servers of all deployments.
     private let allServers: [ConfigSample]
 
@@ -13,8 +14,14 @@ package struct ConfiguredAddresses {
     ///   - servers: the servers of all deployments.
     package static func facts(of configs: [ConfigSample], among servers: [ConfigSample]) -> [ConfiguredAddressFact] {
         let deployments = Dictionary(grouping: servers, by: \.deployment)
+        let directories = deployments.mapValues(ServerDirectory.init)
         return configs.flatMap { config in
-            let addresses = Self(config: config, deployment: deployments[config.deployment] ?? [], allServers: servers)
+            let addresses = Self(
+                config: config,
+                deployment: deployments[config.deployment] ?? [],
+                directory: directories[config.deployment] ?? ServerDirectory([]),
+                allServers: servers
+            )
             return addresses.masters + addresses.announcements + addresses.publications
         }
     }
@@ -40,23 +47,21 @@ package struct ConfiguredAddresses {
             config.sentinel?.monitors.map { ($0.address, $0.place) } ?? [(config.master, config.place("replicaof"))]
         return lines.compactMap { address, place in
             guard let address else { return nil }
-            let match = config.server(at: address, among: deployment)
+            let match = config.server(at: address, in: directory)
             let isDangling =
                 match.map { $0.isAssumed && isUnassignedContainerAddress(address) } ?? !mayLeadToServer(address)
             let meant = isDangling ? likelyMaster(at: address) : nil
             var fact = fact(config.isSentinel ? .monitor : .replicaof, address: address, at: place, meant: meant?.text)
-            fact.isDangling = isDangling && !definedMasters.isEmpty
+            fact.isDangling = isDangling && !directory.masters.isEmpty
             fact.server = match?.config.node
             return fact
         }
     }
 
-    /// Empty if the master runs elsewhere.
-    private var definedMasters: [ConfigSample] { deployment.filter { $0.clusterEnabled == false && $0.master == nil } }
-
     /// Nil if several masters fit equally well.
     private func likelyMaster(at address: Endpoint) -> NodeName? {
-        (definedMasters.filter { $0.port == address.port }.only ?? definedMasters.only)?.node
+        let onSamePort = directory.masters.lazy.filter { $0.port == address.port }.prefix(2)
+        return (Array(onSamePort).only ?? directory.masters.only)?.node
     }
 
     /// Docker gives containers addresses from 172.17.0.0/16 upward, in start order; the first one is the host's.

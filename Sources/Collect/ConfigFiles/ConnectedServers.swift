@@ -43,28 +43,35 @@ enum ConnectedServers {
 
     /// Returns the sets of connected servers, in the order of their first members.
     static func sets(in configs: [ConfigSample]) -> [[ConfigSample]] {
-        var sets: [Set<Link>] = []
-        for config in configs { sets.join(statedLinks(of: config, among: configs)) }
+        var sets = DisjointSets<Link>()
+        let directory = ServerDirectory(configs)
+        let clusterNodes = Dictionary(grouping: configs.filter { $0.clusterEnabled == true }, by: \.node)
+            .mapValues { $0.map(\.file) }
+        for config in configs { sets.join(statedLinks(of: config, in: directory, clusterNodes: clusterNodes)) }
         // A nodes.conf without a config file is not a copy of anything.
         let copies = Dictionary(grouping: configs.filter { !$0.isOnlyNodesConf }, by: Template.init)
-        for template in copies.keys {
-            let similar = copies.filter { template.isNearCopy(of: $0.key) }.values.joined()
-            sets.join(similar.map { .file($0.file) })
+            .mapValues { $0.map { Link.file($0.file) } }
+        for (template, files) in copies {
+            sets.join(files + copies.compactMap { template.isNearCopy(of: $0.key) ? $0.value.first : nil })
         }
-        return configs.grouped { config in sets.firstIndex { $0.contains(.file(config.file)) } }
+        return configs.grouped { sets.set(containing: .file($0.file)) }
     }
 
-    private static func statedLinks(of config: ConfigSample, among configs: [ConfigSample]) -> [Link] {
+    /// - Parameter clusterNodes: the config files of the servers in cluster mode, by address.
+    private static func statedLinks(
+        of config: ConfigSample,
+        in directory: ServerDirectory,
+        clusterNodes: [NodeName: [String]]
+    ) -> [Link] {
         var links = [Link.file(config.file)]
         for address in config.masterAddresses {
-            let master = config.server(at: address, among: configs)?.config
+            let master = config.server(at: address, in: directory)?.config
             links.append(master.map { .file($0.file) } ?? .address(NodeName(address)))
         }
         links += (config.sentinel?.monitors ?? []).map { .masterName($0.name.rendered) }
         guard let view = NodesConfSample(config) else { return links }
         links += view.members.map { .nodeID($0.id) }
         // A member that has lost its nodes.conf is known only by its address.
-        let peers = Set(view.otherMembers.map(NodeName.init))
-        return links + configs.filter { $0.clusterEnabled == true && peers.contains($0.node) }.map { .file($0.file) }
+        return links + view.otherMembers.flatMap { clusterNodes[NodeName($0)] ?? [] }.map(Link.file)
     }
 }

@@ -122,7 +122,7 @@ package struct DumpCollector {
         do throws(RDBError) {
             var reader = try RDBReader(source: file.read)
             header = reader.header
-            try reader.read(into: &tally, source: index, expired: &expired)
+            try addKeys(of: &reader, source: index, expired: &expired)
             if !reader.isVerified { notes.append(.noChecksum) }
             if let offset = reader.offsetOfRest() { notes.append(.moreFollows(offset: offset)) }
         } catch  where Task.isCancelled {
@@ -146,6 +146,21 @@ package struct DumpCollector {
             if let other = histories[id] { notes.append(.sameData(as: other)) } else { histories[id] = path }
         }
         report.notes += notes.map { (path, $0) }
+    }
+
+    /// Reads the file on this thread, while two others count its keys.
+    private mutating func addKeys(of reader: inout RDBReader, source: Int, expired: inout Int) throws(RDBError) {
+        let written = reader.header.created.map { $0.times(1000) }
+        let patterns = SerialWorker<KeyPatterns, KeyList>(tally.patterns) { $0.add($1) }
+        let totals = SerialWorker<KeyTally, KeyList>(tally) { $0.addWithoutPatterns($1, source: source, at: written) }
+        defer {
+            tally = totals.finish()
+            tally.patterns = patterns.finish()
+        }
+        try reader.readKeys(expired: &expired) { keys in
+            patterns.add(keys)
+            totals.add(keys)
+        }
     }
 
     private static func notRDB(_ path: String, head: [UInt8]) -> String {

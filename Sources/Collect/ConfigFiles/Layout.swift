@@ -264,10 +264,11 @@ struct Layout {
         }
         let paths = [sentinel, other].map { FilePath.parts($0.start?.place.file ?? $0.file) }
         let commonDepth = zip(paths[0], paths[1]).prefix { $0 == $1 }.count
+        lazy var directory = ServerDirectory(others)
         return paths.allSatisfy { $0.count - commonDepth <= 3 } && sentinel.container?.isPod == other.container?.isPod
             && Set(sentinels.map(\.node)).isDisjoint(with: others.map(\.node))
             && !others.contains(where: \.isSentinel)
-            && sentinel.masterAddresses.contains { sentinel.server(at: $0, among: others) != nil }
+            && sentinel.masterAddresses.contains { sentinel.server(at: $0, in: directory) != nil }
     }
 
     /// Returns the config that shares the longest path suffix with `path`; nil for no match or a tie.

@@ -41,10 +41,12 @@ package struct OfflineCluster {
 
     /// Models every server that has an address; the largest group of the main deployment comes first.
     package static func all(in files: FileSample) -> [OfflineCluster] {
-        ServerGroup.all(files.configs).map { OfflineCluster($0, files: files) }
+        let users = Dictionary(files.aclFiles.map { ($0.node, $0.rules) }) { first, _ in first }
+        let aofBytes = Dictionary(files.dataFiles.map { ($0.node, $0.aofBytes) }) { first, _ in first }
+        return ServerGroup.all(files.configs).map { OfflineCluster($0, users: users, aofBytes: aofBytes) }
     }
 
-    private init(_ group: ServerGroup, files: FileSample) {
+    private init(_ group: ServerGroup, users: [NodeName: [ACLRules]], aofBytes: [NodeName: Int]) {
         let isCluster = group.members.contains { $0.clusterEnabled == true }
         let servers = group.members.filter { !$0.isSentinel }.compactMap { config -> Server? in
             let name = config.node
@@ -52,8 +54,8 @@ package struct OfflineCluster {
             return Server(
                 config: config,
                 endpoint: endpoint,
-                users: config.usersAtStartup(defined: files.aclFiles.first { $0.node == name }?.rules ?? []),
-                aofBytes: files.dataFiles.first { $0.node == name }?.aofBytes ?? 0,
+                users: config.usersAtStartup(defined: users[name] ?? []),
+                aofBytes: aofBytes[name] ?? 0,
                 view: isCluster ? Self.view(config) : []
             )
         }
@@ -81,16 +83,14 @@ package struct OfflineCluster {
     /// Ignores the views of nodes from another cluster; a node whose address this cluster lists has the wrong
     /// nodes.conf, so its view is kept.
     private static func related(_ servers: [Server]) -> [Server] {
-        var groups: [Set<NodeID>] = []
-        for server in servers where server.own != nil { groups.join(server.view.map(\.id)) }
-        guard groups.count > 1 else { return servers }
-        func isIn(_ group: Set<NodeID>, server: Server) -> Bool { server.own.map { group.contains($0.id) } ?? false }
-        let sizes = groups.map { group in servers.count { isIn(group, server: $0) } }
-        guard let most = sizes.max(), let place = sizes.firstIndex(of: most) else { return servers }
-        let main = groups[place]
-        let advertised = Set(servers.filter { isIn(main, server: $0) }.flatMap(\.view).compactMap(\.endpoint))
+        var clusters = DisjointSets<NodeID>()
+        for server in servers where server.own != nil { clusters.join(server.view.map(\.id)) }
+        func cluster(of server: Server) -> Int? { server.own.flatMap { clusters.set(containing: $0.id) } }
+        let groups = servers.filter { $0.own != nil }.grouped(by: cluster)
+        guard groups.count > 1, let main = groups.max(by: { $0.count < $1.count }) else { return servers }
+        let advertised = Set(main.flatMap(\.view).compactMap(\.endpoint))
         return servers.map { server in
-            guard !isIn(main, server: server) else { return server }
+            guard cluster(of: server) != cluster(of: main[0]) else { return server }
             var server = server
             guard advertised.contains(server.endpoint) else {
                 server.view = []
@@ -126,9 +126,9 @@ extension OfflineCluster {
         let shards = Dictionary(grouping: nodes) {
             $0.nodes?.myself?.masterID?.text ?? $0.id?.text ?? master(of: $0).text
         }
+        let serversByName = Dictionary(grouping: servers, by: \.name)
         for shard in shards.values {
-            let names = Set(shard.map(\.name))
-            let group = servers.filter { names.contains($0.name) }
+            let group = shard.flatMap { serversByName[$0.name] ?? [] }
             for replica in group {
                 for master in group where master.name != replica.name {
                     if let failure = Self.obstacle(replica, master: master) {

@@ -17,20 +17,25 @@ struct OfflineSentinels {
 
     private let group: ServerGroup
     private let watches: [Watch]
+    private let watchesByName: [PartialText: [Watch]]
+    private let replicas: [NodeName?: [ConfigSample]]
+    /// The data servers of the deployment, if the role and the master of each one are known.
+    private let knownServers: (all: [ConfigSample], names: Set<NodeName>)?
 
     init(of group: ServerGroup) {
         self.group = group
         let configured = group.members.flatMap { sentinel in
             (sentinel.sentinel?.monitors ?? []).compactMap { monitor -> Watch? in
                 guard monitor.name.isKnown, let address = monitor.address else { return nil }
-                let master = sentinel.name(ofServerAt: address, among: group.deployment)
+                let master = sentinel.name(ofServerAt: address, in: group.directory)
                 return Watch(sentinel: sentinel, monitor: monitor, address: address, master: master)
             }
         }
         // A Sentinel that has missed a failover adopts the master with the highest config epoch.
+        let configuredByName = Dictionary(grouping: configured, by: \.monitor.name)
         watches = configured.map { watch in
-            let newer = configured.filter {
-                $0.monitor.name == watch.monitor.name && $0.monitor.configEpoch > watch.monitor.configEpoch
+            let newer = configuredByName[watch.monitor.name, default: []].filter {
+                $0.monitor.configEpoch > watch.monitor.configEpoch
             }
             guard let newest = newer.max(by: { $0.monitor.configEpoch < $1.monitor.configEpoch }) else { return watch }
             var watch = watch
@@ -38,6 +43,12 @@ struct OfflineSentinels {
             watch.master = newest.master
             return watch
         }
+        watchesByName = Dictionary(grouping: watches, by: \.monitor.name)
+        replicas = Dictionary(grouping: group.members) { group.masters[$0.node] }
+        let servers = watches.isEmpty ? [] : group.deployment.filter { !$0.isSentinel }
+        let names = Set(servers.map(\.node))
+        let areKnown = names.isSuperset(of: group.masters.values) && !servers.contains(where: \.hasUnknownRole)
+        knownServers = areKnown ? (servers, names) : nil
     }
 
     var nodes: [NodeSample] {
@@ -87,26 +98,21 @@ struct OfflineSentinels {
         return entry
     }
 
-    private func replicas(of watch: Watch) -> [ConfigSample] {
-        group.members.filter { group.masters[$0.node] == watch.master }
-    }
+    private func replicas(of watch: Watch) -> [ConfigSample] { replicas[watch.master] ?? [] }
 
     /// Sentinels find each other through hello messages, which carry the master's name and reach all its replicas.
     private func peers(of watch: Watch) -> [ConfigSample] {
-        watches.filter {
-            $0.sentinel.file != watch.sentinel.file && $0.monitor.name == watch.monitor.name
-                && group.root(of: $0.master) == group.root(of: watch.master)
+        watchesByName[watch.monitor.name, default: []].filter {
+            $0.sentinel.file != watch.sentinel.file && group.root(of: $0.master) == group.root(of: watch.master)
         }.map(\.sentinel)
     }
 
     /// Whether the files appear to describe every replica of the monitored master.
     private func hasAllReplicas(of watch: Watch) -> Bool {
-        let servers = group.deployment.filter { !$0.isSentinel }
-        let names = Set(servers.map(\.node))
+        guard let (servers, names) = knownServers else { return false }
         // The directory of a single host has only one of the servers.
         return (servers.count > 1 || servers.allSatisfy { $0.hasOwnNetwork && $0.matches(name: watch.address.host) })
-            && names.isSuperset(of: group.masters.values + [watch.master])
-            && !servers.contains(where: \.hasUnknownRole) && !watch.sentinel.hasUnexaminedDataServers
+            && names.contains(watch.master) && !watch.sentinel.hasUnexaminedDataServers
             && watch.monitor.knownReplicas.count <= replicas(of: watch).count
     }
 }

@@ -1,5 +1,5 @@
 import ClusterModel
-package import Facts
+import Facts
 import Glibc
 import Nodes
 import UserText
@@ -57,12 +57,14 @@ struct SentinelFile: Sendable {
     /// Whether every line could be read, so that an absent option is known to be unset.
     private let isComplete: Bool
     private let release: ServerRelease?
+    /// The position of the first monitor of each name.
+    private var monitorIndexes: [PartialText: Int] = [:]
     private var acceptsHostnames = false
     private var replicas: Set<[PartialText]> = []
 
     init(_ config: ConfigSample) {
         release = config.release
-        let lines = config.lines.lines.filter { $0.directive.name == "sentinel" }.prefix(5000).map { line in
+        let lines = config.lines.lines.filter { $0.directive.name == "sentinel" }.map { line in
             let text = line.secret ?? ""
             return (line: line, arguments: text.split { $0.split(separator: " ", omittingEmptySubsequences: false) })
         }
@@ -138,8 +140,8 @@ struct SentinelFile: Sendable {
             return isSwitch && !["yes", "no"].contains(value.lowercased())
                 ? "sentinel \(name) takes yes or no" : nil
         }
-        guard let index = monitors.firstIndex(where: { $0.name == arguments[1] }) else {
-            let isProved = isComplete && arguments[1].isKnown && monitors.allSatisfy(\.name.isKnown) && problems.isEmpty
+        guard let index = monitorIndexes[arguments[1]] else {
+            let isProved = problems.isEmpty && isComplete && arguments[1].isKnown && monitors.allSatisfy(\.name.isKnown)
             return isProved ? "sentinel \(name) refers to a master that has no sentinel monitor line before it" : nil
         }
         var address: Endpoint? {
@@ -170,7 +172,7 @@ struct SentinelFile: Sendable {
     }
 
     private mutating func monitor(_ arguments: [PartialText], line: ConfigLines.Line) -> String? {
-        if arguments[1].isKnown, monitors.contains(where: { $0.name == arguments[1] }) {
+        if arguments[1].isKnown, monitorIndexes[arguments[1]] != nil {
             return "an earlier line monitors a master of the same name"
         }
         let port = arguments[3].known.map(Self.number)
@@ -178,6 +180,7 @@ struct SentinelFile: Sendable {
         let place = "\(line.file):\(line.number)"
         var monitor = Monitor(name: arguments[1], host: arguments[2], port: port, quorum: quorum, place: place)
         if isComplete { monitor.timeouts = Self.defaultTimeouts }
+        if monitorIndexes[monitor.name] == nil { monitorIndexes[monitor.name] = monitors.count }
         monitors.append(monitor)
         if let quorum, quorum < 1 { return "the quorum of sentinel monitor must be 1 or more" }
         if !(0...65535).contains(port ?? 0) { return "the port of sentinel monitor must not exceed 65535" }
@@ -196,76 +199,8 @@ struct SentinelFile: Sendable {
 
     /// As `atoi` reads it: `5s` is 5.
     private static func number(_ word: String) -> Int {
+        if word.utf8.count < 18, let plain = Int(word) { return plain }
         let digits = word.trimmingPrefix("+").prefix(18).enumerated().prefix { $1.isNumber || $0 == 0 && $1 == "-" }
         return Int(String(digits.map(\.element))) ?? 0
-    }
-}
-
-extension SentinelMonitorFact {
-    /// What the Sentinels among these servers would monitor.
-    package static func all(_ configs: [ConfigSample]) -> [SentinelMonitorFact] {
-        Dictionary(grouping: configs) { $0.deployment ?? "" }.sorted { $0.key < $1.key }.flatMap { deployment, group in
-            let watches = group.flatMap { config in (config.sentinel?.monitors ?? []).map { (config, $0) } }
-            let unread = group.filter { !$0.isComplete && $0.sentinel?.monitors.isEmpty == true }
-            let areAllExamined = !group.contains { $0.unexaminedPeers.contains(.sentinel) }
-            let unnamed = unread.compactMap { config -> SentinelMonitorFact? in
-                guard areAllExamined else { return nil }
-                guard let container = config.container, container.isDescribed, !container.isScalable else { return nil }
-                return SentinelMonitorFact(
-                    node: NodeName(container.name),
-                    deployment: deployment,
-                    name: StatedFault.unnamedMaster,
-                    master: StatedFault.unnamedMaster,
-                    source: container.place.description,
-                    sentinels: group.count(where: \.isSentinel),
-                    allKnown: false,
-                    looksAtItself: false
-                )
-            }
-            return unnamed
-                + watches.compactMap { config, monitor -> SentinelMonitorFact? in
-                    guard let name = monitor.name.known else { return nil }
-                    let master = monitor.address.flatMap { config.server(at: $0, among: group)?.config }
-                    let sentinels = watches.count { $1.name.known == name || !$1.name.isKnown } + unread.count
-                    let settings = config.sentinel?.settings ?? [:]
-                    let announced = config.announced
-                    let isLoopback = monitor.address?.isOnlyLocal == true && config.hasOwnNetwork
-                    // A single Sentinel service may be scaled on the command line, unless the quorum is 1. If the
-                    // master is external, the same file may be deployed on several hosts.
-                    let isSingle =
-                        monitor.quorum == 1
-                        || config.container?.isScalable == false
-                            && master?.matches(name: String(monitor.host.rendered.prefix { $0 != "." })) == true
-                    return SentinelMonitorFact(
-                        node: config.node,
-                        deployment: deployment,
-                        name: name,
-                        master: master?.node.text ?? monitor.address?.description ?? name,
-                        source: monitor.place,
-                        // The quorum can be compared only with a complete count of the Sentinels.
-                        quorum: areAllExamined ? monitor.quorum : nil,
-                        sentinels: max(sentinels, monitor.peers.count + 1),
-                        allKnown: (sentinels > 1 || isSingle) && master?.container?.isDescribed == true
-                            && config.container != nil && areAllExamined,
-                        looksAtItself: isLoopback && !config.hasUnexaminedDataServers && master == nil
-                            && config.container?.isDescribed == true
-                            && !group.contains { $0.host == config.host && !$0.isSentinel && $0.port == nil },
-                        fileMountedAlone: config.isFileMountedAlone,
-                        publishedAt: master.flatMap {
-                            config.publication(ofSentinelFor: $0, at: monitor.host.rendered)
-                        },
-                        obstacle: monitor.address.flatMap { address in
-                            master.flatMap {
-                                (config.networkObstacle(to: $0, at: address) ?? config.tlsObstacle(to: $0))?.why
-                            }
-                        },
-                        address: announced?.description,
-                        isAddressClosed: announced.map { config.isUnreachable(at: $0, among: group) },
-                        myID: settings["myid"]?.known.flatMap { NodeID($0) }?.text,
-                        admitsAll: config.remoteAccess.map { $0 == .open },
-                        realPath: config.rewrittenFile
-                    )
-                }
-        }
     }
 }

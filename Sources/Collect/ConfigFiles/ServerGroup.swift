@@ -8,6 +8,7 @@ struct ServerGroup {
     let members: [ConfigSample]
     /// All servers of the deployment, including the members.
     let deployment: [ConfigSample]
+    let directory: ServerDirectory
     /// The master of each replica in the deployment, outside a cluster.
     let masters: [NodeName: NodeName]
 
@@ -24,9 +25,10 @@ struct ServerGroup {
         var masters: [NodeName: NodeName] = [:]
         // A replica whose master is not known may replicate from any of the servers.
         let hasUnknownMaster = servers.contains { $0.lines.unresolvedSettings.contains("replicaof") }
-        var sets: [Set<Link>] = []
+        var sets = DisjointSets<Link>()
+        let directory = ServerDirectory(deployment)
         for server in servers where server.clusterEnabled != true {
-            let targets = server.masterAddresses.map { server.name(ofServerAt: $0, among: deployment) }
+            let targets = server.masterAddresses.map { server.name(ofServerAt: $0, in: directory) }
             if !server.isSentinel { masters[server.node] = targets.first }
             var links = ([server.node] + targets).map(Link.node)
             links += (server.sentinel?.monitors ?? []).map { .masterName($0.name.rendered) }
@@ -34,12 +36,9 @@ struct ServerGroup {
             if hasUnknownMaster { links.append(.unknownMaster) }
             sets.join(links)
         }
-        let groups = servers.grouped { server -> Int? in
-            let link = Link.node(server.node)
-            return server.clusterEnabled == true ? nil : sets.firstIndex { $0.contains(link) }
-        }
+        let groups = servers.grouped { $0.clusterEnabled == true ? nil : sets.set(containing: .node($0.node)) }
         return groups.sorted { $0.count > $1.count }.map {
-            ServerGroup(members: $0, deployment: deployment, masters: masters)
+            ServerGroup(members: $0, deployment: deployment, directory: directory, masters: masters)
         }
     }
 

@@ -7,19 +7,20 @@ package import Facts
 package struct ServerRelations {
     package private(set) var facts: [ServerRelationFact] = []
     /// Each cluster as a set of config files, and of the node IDs, addresses and launch files that connect them.
-    private var clusters: [Set<String>] = []
+    private var clusters = DisjointSets<String>()
 
     package init(of servers: [ConfigSample]) {
         let servers = servers.filter(\.isReadable)
         let byAddress = Dictionary(grouping: servers, by: \.node)
+        let directory = ServerDirectory(servers)
         for server in servers {
             addLaunch(of: server)
             // Of two files for one address, either may be unused.
-            if byAddress[server.node]?.count == 1 { addMasters(of: server, among: servers) }
+            if byAddress[server.node]?.count == 1 { addMasters(of: server, in: directory) }
         }
         let hosts = addNodesConfs(of: servers, byAddress: byAddress)
-        for cluster in clusters {
-            let files = servers.map(\.file).filter(cluster.contains)
+        let connected = servers.map(\.file).filter { clusters.set(containing: $0) != nil }
+        for files in connected.grouped(by: clusters.set(containing:)) {
             add(.sameCluster, of: files)
             for (host, neighbors) in Dictionary(grouping: files, by: { hosts[$0] }) where host != nil {
                 add(.sameHost, of: neighbors)
@@ -37,10 +38,10 @@ package struct ServerRelations {
         if server.clusterEnabled == true { clusters.join([server.file, start.place.file]) }
     }
 
-    private mutating func addMasters(of server: ConfigSample, among servers: [ConfigSample]) {
+    private mutating func addMasters(of server: ConfigSample, in directory: ServerDirectory) {
         for address in server.masterAddresses {
             if !address.isOnlyLocal { clusters.join([server.file, address.description]) }
-            guard let (master, isAssumed) = server.server(at: address, among: servers) else { continue }
+            guard let (master, isAssumed) = server.server(at: address, in: directory) else { continue }
             guard !isAssumed else {
                 add(.address, of: [master.file], source: address.description)
                 continue
@@ -83,10 +84,4 @@ package struct ServerRelations {
 extension Array {
     /// The element of an array that has exactly one.
     var only: Element? { count == 1 ? first : nil }
-
-    /// Merges the members, and all sets that contain any of them, into one set at the end.
-    mutating func join<Member>(_ members: [Member]) where Element == Set<Member> {
-        let joined = filter { !$0.isDisjoint(with: members) }.reduce(Set(members)) { $0.union($1) }
-        self = filter { $0.isDisjoint(with: members) } + [joined]
-    }
 }

@@ -11,7 +11,7 @@ extension ShellCall {
     ///
     /// Every word is quoted: it may come from a node or a file.
     var line: String {
-        "ask " + argv.map { "'" + $0.replacing("'", with: "'\\''") + "'" }.joined(separator: " ") + "\n"
+        "ask " + argv.map(ShellWord.literal).joined(separator: " ") + "\n"
     }
 }
 
@@ -61,12 +61,12 @@ package struct ShellQuery: ShellCall, Hashable {
     ///
     /// - Parameter mark: the delimiter after each reply; it must be unpredictable, so that no output can forge it.
     static func script(mark: String) -> String {
-        "REPLY_MARK=\(ShellWord.quoted(mark))\n" + definitions + "ask :\n"
+        "REPLY_MARK=\(ShellWord.literal(mark))\n" + definitions + "ask :\n"
     }
 
     private static let definitions = """
-        KERNEL_PATTERN=\(ShellWord.quoted(KernelMessages.pattern))
-        TRY_PORTS_SCRIPT=\(ShellWord.quoted(ShellScript.withoutComments(EmbeddedFiles.try_ports_sh)))
+        KERNEL_PATTERN=\(ShellWord.literal(KernelMessages.pattern))
+        TRY_PORTS_SCRIPT=\(ShellWord.literal(ShellScript.withoutComments(EmbeddedFiles.try_ports_sh)))
         \(ShellScript.withoutComments(EmbeddedFiles.queries_sh))
         """
 }

@@ -4,9 +4,6 @@ import ServerConnection
 
 /// Queries a Sentinel after authentication: what it monitors, and how it sees each server.
 struct SentinelCollector {
-    /// Some installations monitor hundreds of masters with the same Sentinels.
-    private static let maxMasters = 200
-
     func run(_ sample: inout NodeSample, over connection: ServerConnection, until deadline: ContinuousClock.Instant)
         async
     {
@@ -15,7 +12,7 @@ struct SentinelCollector {
         let first = await ask([RESPCommand("SENTINEL", "MASTERS"), RESPCommand("SENTINEL", "MYID")])
         view.id = first.count > 1 ? first[1].string : nil
         view.refusal = first.first?.error?.description
-        let masters = Self.lines(first.first).prefix(Self.maxMasters)
+        let masters = Self.lines(first.first)
         let queries = masters.flatMap { master in
             ["SLAVES", "SENTINELS", "CKQUORUM"].map {
                 RESPCommand("SENTINEL", .text($0), .text(master.text("name") ?? ""))

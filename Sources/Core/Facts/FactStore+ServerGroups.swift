@@ -22,39 +22,61 @@ extension FactStore {
         return try read { try Int.fetchAll($0, sql: sql) }
     }
 
-    /// Returns a copy of the collected facts without those about the nodes of other groups.
-    package func extract(serverGroup group: Int) throws -> FactStore {
-        let part = try FactStore()
-        try read { source in
-            let empty = try FactCatalogue.emptyTables(in: source)
-            try part.database.write { target in
-                let copier = TableCopier(source: source, target: target)
-                for table in FactCatalogue.collected where !empty.contains(table.name) {
-                    try copier.copy(table, where: Self.condition(on: table, group: group))
-                }
+    /// Calls `body` for each group, with one store that is filled anew with the collected facts that are not about the
+    /// nodes of other groups; then adds the facts that `body` has derived, leaving one of each set of identical rows.
+    package func forEachServerGroup(_ groups: [Int], in part: FactStore, body: () throws -> Void) throws {
+        let tables = try read { db in
+            let empty = try FactCatalogue.emptyTables(in: db)
+            return try FactCatalogue.collected.filter { !empty.contains($0.name) }.map {
+                ($0, try Self.rowIDs(of: $0, in: db))
             }
         }
-        return part
+        for group in groups {
+            try read { source in
+                try part.database.write { target in
+                    try Self.clear(target)
+                    let copier = TableCopier(source: source, target: target)
+                    for (table, rowIDs) in tables {
+                        try copier.copy(table, rowIDs: (rowIDs[group, default: []] + rowIDs[nil, default: []]).sorted())
+                    }
+                }
+            }
+            try body()
+            try addDerivedFacts(of: part)
+        }
+        try database.write { db in
+            for table in FactCatalogue.derived {
+                let kept = "SELECT min(rowid) FROM \(table.name) GROUP BY \(table.columnList)"
+                try db.execute(sql: "DELETE FROM \(table.name) WHERE rowid NOT IN (\(kept))")
+            }
+        }
     }
 
-    /// Adds the derived facts of a part, leaving one of each set of identical rows.
-    package func addDerivedFacts(of part: FactStore) throws {
+    private func addDerivedFacts(of part: FactStore) throws {
         try part.read { source in
             let empty = try FactCatalogue.emptyTables(in: source)
             try database.write { target in
                 for table in FactCatalogue.derived where !empty.contains(table.name) {
-                    try TableCopier(source: source, target: target).copy(table)
-                    let columns = table.columns.map(\.name).joined(separator: ", ")
-                    let kept = "SELECT min(rowid) FROM \(table.name) GROUP BY \(columns)"
-                    try target.execute(sql: "DELETE FROM \(table.name) WHERE rowid NOT IN (\(kept))")
+                    try TableCopier(source: source, target: target).copy(table, rowIDs: nil)
                 }
             }
         }
     }
 
-    private static func condition(on table: FactTable, group: Int) -> String {
-        if groupedTables.contains(table.name) { return "server_group = \(group)" }
-        guard let owner = ["observer", "node"].first(where: table.columns.map(\.name).contains) else { return "1" }
-        return "(\(owner) IN (SELECT node FROM node WHERE server_group <> \(group))) IS NOT 1"
+    /// The rows of a table by their group; those under nil belong to all groups.
+    private static func rowIDs(of table: FactTable, in db: Database) throws -> [Int?: [Int64]] {
+        let owner = ["observer", "node"].first(where: table.columns.map(\.name).contains)
+        let sql =
+            if groupedTables.contains(table.name) {
+                "SELECT rowid, server_group FROM \(table.name) WHERE server_group IS NOT NULL"
+            } else if let owner {
+                "SELECT DISTINCT t.rowid, n.server_group FROM \(table.name) AS t LEFT JOIN node AS n ON n.node = t.\(owner)"
+            } else {
+                "SELECT rowid, NULL FROM \(table.name)"
+            }
+        var rowIDs: [Int?: [Int64]] = [:]
+        let rows = try Row.fetchCursor(db, sql: sql)
+        while let row = try rows.next() { rowIDs[row[1], default: []].append(row[0]) }
+        return rowIDs
     }
 }

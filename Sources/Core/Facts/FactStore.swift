@@ -104,13 +104,15 @@ package struct FactStore: Sendable {
     /// - Returns: whether the store is empty now.
     package mutating func clearIfUnshared() throws -> Bool {
         guard isKnownUniquelyReferenced(&database) else { return false }
-        try database.write { db in
-            let emptyTables = try FactCatalogue.emptyTables(in: db)
-            for table in FactCatalogue.tables where !emptyTables.contains(table.name) {
-                try RawStatement("DELETE FROM \(table.name)", database: db).run()
-            }
-        }
+        try database.write(Self.clear)
         return true
+    }
+
+    static func clear(_ db: Database) throws {
+        let emptyTables = try FactCatalogue.emptyTables(in: db)
+        for table in FactCatalogue.tables where !emptyTables.contains(table.name) {
+            try RawStatement("DELETE FROM \(table.name)", database: db).run()
+        }
     }
 }
 
@@ -190,7 +192,7 @@ extension FactStore {
         let sql = """
             SELECT * FROM fix_step
             WHERE typeof(finding) = 'text' AND typeof(risk) = 'text' AND typeof(available) = 'integer'
-            ORDER BY finding, step LIMIT 100000
+            ORDER BY finding, step LIMIT \(TableCopier.rowLimit)
             """
         return try SnapshotFile(file).read { db in
             guard try SnapshotFile.tables(db).contains("fix_step") else { return [] }

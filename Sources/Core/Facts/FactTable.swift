@@ -14,8 +14,8 @@ extension Fact {
 
     /// At least one of these collectors must have succeeded somewhere for an empty table to mean anything.
     static var filledBy: [CollectorName] { [] }
-    /// Columns to index, for tables too large to scan on each lookup.
-    static var index: [String] { [] }
+    /// The columns of each index, for a table that may be large and that subqueries search once for each row.
+    static var indexes: [[String]] { [] }
 }
 
 /// User data: key and client names, left out of the store unless the operator asks for it.
@@ -28,14 +28,14 @@ package struct FactTable: Sendable {
     package let name: String
     package let meaning: String
     package let filledBy: [CollectorName]
-    let index: [String]
+    let indexes: [[String]]
     package let columns: [FactColumn]
 
-    init(_ name: String, meaning: String, filledBy: [CollectorName], index: [String] = [], columns: [FactColumn]) {
+    init(_ name: String, meaning: String, filledBy: [CollectorName], indexes: [[String]] = [], columns: [FactColumn]) {
         self.name = name
         self.meaning = meaning
         self.filledBy = filledBy
-        self.index = index
+        self.indexes = indexes
         self.columns = columns
     }
 
@@ -48,9 +48,12 @@ package struct FactTable: Sendable {
     package var createStatement: String {
         let list = columns.map { "\($0.name) \($0.type.rawValue)" }.joined(separator: ", ")
         let table = "CREATE TABLE \(name) (\(list)) STRICT"
-        if index.isEmpty { return table }
-        return table + "; CREATE INDEX \(name)_by_\(index[0]) ON \(name) (\(index.joined(separator: ", ")))"
+        return indexes.reduce(table) { statements, index in
+            statements + "; CREATE INDEX \(name)_by_\(index[0]) ON \(name) (\(index.joined(separator: ", ")))"
+        }
     }
+
+    var columnList: String { columns.map(\.name).joined(separator: ", ") }
 
     package var insertStatement: String { insertStatement(rows: 1) }
 

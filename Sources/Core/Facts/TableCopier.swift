@@ -3,17 +3,16 @@ import GRDB
 /// Copies tables into a store, from another store or from an untrusted snapshot.
 struct TableCopier {
     /// Row limit per table: far more than any real cluster needs, yet small enough to fit in memory.
-    private static let rowLimit = 5_000_000
+    static let rowLimit = 5_000_000
 
     let source: Database
     let target: Database
 
     /// Copies the columns of a table that both databases have.
     ///
-    /// - Parameter condition: an SQL expression that selects the rows; by default, all of them.
     /// - Throws: ``SnapshotError`` if the row limit is exceeded or a required value is missing; otherwise
     ///   `DatabaseError`.
-    func copy(_ table: FactTable, where condition: String = "1") throws {
+    func copy(_ table: FactTable) throws {
         let sourceColumns = Set(try source.columns(in: table.name).map(\.name))
         let columns = table.columns.map(\.name).filter(sourceColumns.contains)
         guard !columns.isEmpty else { return }
@@ -27,7 +26,7 @@ struct TableCopier {
             "INSERT INTO \(table.name) (\(names)) VALUES (\(parameters))",
             database: target
         )
-        let rows = try RawStatement("SELECT \(names) FROM \(table.name) WHERE \(condition)", database: source)
+        let rows = try RawStatement("SELECT \(names) FROM \(table.name)", database: source)
         var count = 0
         while try rows.step() {
             count += 1
@@ -41,6 +40,24 @@ struct TableCopier {
             }
             insertion.bind(rowOf: rows)
             try insertion.run()
+        }
+    }
+
+    /// Copies rows between two stores, which have the same schema.
+    ///
+    /// - Parameter rowIDs: nil for all rows.
+    func copy(_ table: FactTable, rowIDs: [Int64]?) throws {
+        guard rowIDs?.isEmpty != true else { return }
+        let insertion = try RawStatement(table.insertStatement, database: target)
+        let rows = try RawStatement("SELECT * FROM \(table.name) WHERE rowid BETWEEN ? AND ?", database: source)
+        for range in rowIDs?.map({ $0...$0 }) ?? [.min ... .max] {
+            defer { rows.reset() }
+            rows.bind(.integer(range.lowerBound), to: 1)
+            rows.bind(.integer(range.upperBound), to: 2)
+            while try rows.step() {
+                insertion.bind(rowOf: rows)
+                try insertion.run()
+            }
         }
     }
 

@@ -1,3 +1,5 @@
+import UserText
+
 /// An English text with values in it, written as a string literal.
 ///
 /// The text without the values is the key of its translation in `zh.strings`: `"\(some) of \(all, "node") answered"`
@@ -16,8 +18,11 @@ package struct Message: ExpressibleByStringInterpolation, StringInterpolationPro
         english += text
     }
 
-    package mutating func appendInterpolation(_ value: some Any) {
-        let text = "\(value)"
+    /// A value stays within its line, whatever it contains.
+    package mutating func appendInterpolation(_ value: some Any) { appendInterpolation(lines: "\(value)".printable) }
+
+    /// A text that rcdoctor has composed, and that may have several lines.
+    package mutating func appendInterpolation(lines text: String) {
         values.append(text)
         key += "{\(values.count)}"
         english += text

@@ -26,7 +26,7 @@ package final class Warnings: Sendable {
     /// Reports what a failure means for the user, and its cause; nothing if the task was cancelled.
     package static func report(_ consequence: String, error: any Error) {
         guard !Task.isCancelled else { return }
-        report("\(consequence): \(error is CocoaError ? SystemReason.of(error) : "\(error)")")
+        report("\(consequence): \(SystemReason.describing(error))")
     }
 }
 

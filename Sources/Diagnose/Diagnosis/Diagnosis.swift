@@ -2,6 +2,7 @@ import ClusterModel
 package import Facts
 package import RuleFormat
 package import Rules
+import UserText
 
 /// The result of an examination: findings with their causes, the verdict, and what could not be evaluated.
 package struct Diagnosis: Sendable {
@@ -126,7 +127,7 @@ package struct Diagnosis: Sendable {
         let addressed = findings.flatMap(\.nodes).map(\.text).filter {
             $0.contains(":") && !$0.hasPrefix(labels[$0] + ":")
         }
-        notes = try mutes + store.names(of: Set(addressed))
+        notes = try (mutes + store.names(of: Set(addressed))).map(\.printable)
         leftOut = try store.leftOut()
         let hasGaps = collection.contains { [.denied, .unreachable, .timedOut].contains($0.status) }
         let broken = outcomes.contains { if case .broken = $0.status { true } else { false } }

@@ -3,6 +3,7 @@ package import Facts
 import Localization
 package import RuleFormat
 package import Rules
+import UserText
 
 /// One thing that is wrong, on one subject, with its evidence.
 package struct Finding: Sendable {
@@ -150,8 +151,8 @@ package struct Evidence: Sendable, Hashable {
     package let text: String
 
     package init(source: String, text: String) {
-        self.source = source
-        self.text = text
+        self.source = source.printable
+        self.text = text.printable
     }
 }
 

@@ -1,5 +1,6 @@
 package import ClusterModel
 package import RuleFormat
+import UserText
 
 /// A step of advice for one finding, together with the steps that continue it.
 package struct Instruction: Sendable, Hashable, Codable {
@@ -49,6 +50,6 @@ package struct Instruction: Sendable, Hashable, Codable {
 extension [Instruction] {
     /// The steps as lines of text, with commands indented by two spaces.
     package var text: String {
-        flatMap { [$0.text] + $0.notes + $0.commands.map { "  " + $0 } }.joined(separator: "\n")
+        flatMap { [$0.text] + $0.notes + $0.commands.map { "  " + $0.printable } }.joined(separator: "\n")
     }
 }

@@ -15,15 +15,18 @@ struct GroupedEvaluation {
     /// Fills the derived tables of the store, and returns one outcome for each rule.
     func evaluate(_ rules: [Rule]) throws -> [RuleOutcome] {
         let nodeRules = rules.compactMap { rule in rule.keepingQueries { !Self.isAboutFiles($0) } }
-        let nodeOutcomes = try groups.flatMap { group in
-            let part = try store.extract(serverGroup: group)
+        // One store serves all groups, so that each query is prepared only once.
+        let part = try FactStore()
+        let prepared = try PreparedQueries(part)
+        var aboutNodes: [String: [RuleOutcome.Status]] = [:]
+        try store.forEachServerGroup(groups, in: part) {
             try Derivations.run(on: part)
-            try store.addDerivedFacts(of: part)
-            return try RuleEngine(store: part).evaluate(nodeRules)
+            for outcome in try RuleEngine(store: part).evaluate(nodeRules, reusing: prepared) {
+                aboutNodes[outcome.rule.id, default: []].append(outcome.status)
+            }
         }
         let fileRules = rules.compactMap { $0.keepingQueries(where: Self.isAboutFiles) }
         let aboutFiles = Dictionary(grouping: try RuleEngine(store: store).evaluate(fileRules), by: \.rule.id)
-        let aboutNodes = Dictionary(grouping: nodeOutcomes, by: \.rule.id)
         return rules.map { rule in
             let status = Self.status(of: rule, inGroups: aboutNodes[rule.id] ?? [], inFiles: aboutFiles[rule.id] ?? [])
             return RuleOutcome(rule: rule, status: status)
@@ -36,27 +39,28 @@ struct GroupedEvaluation {
         return !needsNodes && sources.contains { !$0.contains(where: CollectorName.live.contains) }
     }
 
-    private static func status(of rule: Rule, inGroups: [RuleOutcome], inFiles: [RuleOutcome]) -> RuleOutcome.Status {
-        for case .broken(let reason) in (inGroups + inFiles).map(\.status) { return .broken(reason) }
+    private static func status(of rule: Rule, inGroups: [RuleOutcome.Status], inFiles: [RuleOutcome])
+        -> RuleOutcome.Status
+    {
+        for case .broken(let reason) in inGroups + inFiles.map(\.status) { return .broken(reason) }
         let rows = rows(of: rule, inGroups: inGroups) + inFiles.flatMap(\.rows)
         guard rows.isEmpty else { return .fired(rows) }
         // A rule about clusters has passed even if it does not apply to a standalone server beside them.
-        let hasPassed = inGroups.contains { if case .clean = $0.status { true } else { false } }
-        return ((hasPassed ? [] : inGroups) + inFiles).first?.status ?? .clean
+        let hasPassed = inGroups.contains { if case .clean = $0 { true } else { false } }
+        return (hasPassed ? nil : inGroups.first) ?? inFiles.first?.status ?? .clean
     }
 
     /// Keeps the findings of different groups apart even if their keys are equal, as with the name `mymaster`.
-    private static func rows(of rule: Rule, inGroups outcomes: [RuleOutcome]) -> [ResultRow] {
+    private static func rows(of rule: Rule, inGroups statuses: [RuleOutcome.Status]) -> [ResultRow] {
         var rows: [ResultRow] = []
-        for (index, outcome) in outcomes.enumerated() {
-            let earlier = Dictionary(grouping: rows) { Fingerprint.of(rule, row: $0) }
-            for row in outcome.rows {
-                guard let alike = earlier[Fingerprint.of(rule, row: row)] else {
-                    rows.append(row)
-                    continue
-                }
-                if !alike.contains(row) { rows.append(Fingerprint.distinguishing(row, byGroup: index + 1)) }
+        var earlier: [String: Set<ResultRow>] = [:]
+        for case (let index, .fired(let found)) in statuses.enumerated() {
+            let new = found.compactMap { row -> ResultRow? in
+                guard let alike = earlier[Fingerprint.of(rule, row: row)] else { return row }
+                return alike.contains(row) ? nil : Fingerprint.distinguishing(row, byGroup: index + 1)
             }
+            for row in new { earlier[Fingerprint.of(rule, row: row), default: []].insert(row) }
+            rows += new
         }
         return rows
     }

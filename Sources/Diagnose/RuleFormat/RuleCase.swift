@@ -1,3 +1,5 @@
+import UserText
+
 /// A variant of a rule that overrides some of its properties; nil properties are inherited from the rule.
 ///
 /// A row selects it by the column `case`. With a query of its own it finds the same fault in other facts, such as those
@@ -65,7 +67,7 @@ extension RuleScalar {
         case .null: "null"
         case .integer(let number): "\(number)"
         case .real(let number): "\(number)"
-        case .text(let text): "'\(text.replacing("'", with: "''"))'"
+        case .text(let text): "'\(text.escaping { $0 == "'" ? "''" : nil })'"
         }
     }
 }

@@ -1,6 +1,7 @@
 package import ClusterModel
 package import Facts
 import GRDB
+import UserText
 
 /// How nodes are shown to people: by their pod or container if they have one, otherwise by their address.
 ///
@@ -43,7 +44,7 @@ package struct NodeLabels: Sendable {
     package var isEmpty: Bool { labels.isEmpty }
 
     /// The label of a node, or the address itself if it has none.
-    package subscript(node: String) -> String { labels[node] ?? node }
+    package subscript(node: String) -> String { (labels[node] ?? node).printable }
 
     package subscript(nodes: [String]) -> [String] { nodes.map { self[$0] } }
 

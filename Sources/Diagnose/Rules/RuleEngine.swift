@@ -72,22 +72,6 @@ package struct RuleEngine: Sendable {
         (InfoView.tables + [
             MemberFact.table, ShardFact.table, PlacementFact.table, CommandStatFact.table, ReplicaLinkFact.table,
         ]).map(\.name)
-
-    /// Runs a user's read-only query; returns its columns even if there are no rows.
-    package func query(_ sql: String) throws -> (columns: [String], rows: [ResultRow]) {
-        // Unlike `store.read`, this refuses writes.
-        try store.database.read { db in
-            let statement = try db.makeStatement(sql: sql)
-            let columns = statement.columnNames
-            let rows = try Row.fetchAll(statement).map { row in
-                ResultRow(
-                    columns: columns,
-                    values: row.databaseValues.map { FactValue.fromDatabaseValue($0) ?? .null } as [FactValue]
-                )
-            }
-            return (columns, rows)
-        }
-    }
 }
 
 extension EvaluationScope {

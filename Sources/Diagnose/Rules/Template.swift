@@ -1,5 +1,6 @@
 import Facts
 package import Localization
+import UserText
 
 /// Text with placeholders: `{column}`, `{column:formatter}`, and in commands `{secret:column.name}`.
 ///
@@ -79,18 +80,18 @@ package struct Template: Sendable, Hashable {
     /// Columns that must be in the result of the rule's query.
     package var columns: [String] { placeholders.map(\.column) }
 
-    /// The text for one row; a secret shows as `<name>`.
+    /// The argument of a command for one row, with its values unchanged; a secret shows as `<name>`.
+    package func argument(for row: ResultRow) -> String { texts(for: row).joined() }
+
+    /// The text for one row, in which no value can begin a line; a secret shows as `<name>`.
     ///
-    /// - Parameter labels: for prose only; a command or a quotation needs the addresses.
+    /// - Parameter labels: for prose only; a quotation needs the addresses.
     package func filled(with row: ResultRow, in language: Language = .english, labels: NodeLabels = NodeLabels())
         -> String
     {
-        var texts = parts.map { part in
-            switch part {
-            case .literal(let text): text
-            case .column(let name, let formatter): formatter.format(row[name] ?? .null, in: language, labels: labels)
-            case .secret(_, let name): "<\(name)>"
-            }
+        var texts = texts(for: row, in: language, labels: labels)
+        for index in parts.indices {
+            if case .column = parts[index] { texts[index] = texts[index].printable }
         }
         for index in parts.indices.dropLast() {
             guard case .column(let name, let formatter) = parts[index], case .literal = parts[index + 1],
@@ -100,6 +101,18 @@ package struct Template: Sendable, Hashable {
             (texts[index], texts[index + 1]) = agreed
         }
         return texts.joined()
+    }
+
+    private func texts(for row: ResultRow, in language: Language = .english, labels: NodeLabels = NodeLabels())
+        -> [String]
+    {
+        parts.map { part in
+            switch part {
+            case .literal(let text): text
+            case .column(let name, let formatter): formatter.format(row[name] ?? .null, in: language, labels: labels)
+            case .secret(_, let name): "<\(name)>"
+            }
+        }
     }
 
     /// The text for one row as the source of a quotation, in which only `{column:address}` keeps its address.

@@ -50,6 +50,8 @@ package struct Event: Sendable, Codable, Hashable {
     package var more: Int?
     /// True if the text may name keys and clients.
     package var includesUserData: Bool?
+    /// True for a further change of a flapping value; the history keeps only the latest one, and nobody is notified.
+    package var isRepetition: Bool?
     /// Set for the kinds `outage` and `restored`.
     package var outage: Outage?
 

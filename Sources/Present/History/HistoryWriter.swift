@@ -50,9 +50,26 @@ struct HistoryWriter {
     }
 
     private func write(_ event: Event) throws {
+        if event.isRepetition == true { try deletePreviousRepetition(of: event) }
         try db.execute(
             sql: "INSERT INTO event (time, json) VALUES (?, ?)",
             arguments: [event.time.milliseconds, try Self.json(event)]
+        )
+    }
+
+    /// Deletes the last event about the same value, if that was a repetition too.
+    private func deletePreviousRepetition(of event: Event) throws {
+        try db.execute(
+            sql: """
+                DELETE FROM event WHERE json ->> 'isRepetition' AND number = (
+                    SELECT max(number) FROM event
+                    WHERE time > :since AND json_valid(json) AND json ->> 'subject' IS :subject
+                        AND json ->> 'name' IS :name AND json -> 'nodes' = json(:nodes))
+                """,
+            arguments: [
+                "since": event.time.milliseconds - Milliseconds.hour, "subject": event.subject, "name": event.name,
+                "nodes": try Self.json(event.nodes),
+            ]
         )
     }
 

@@ -1,3 +1,5 @@
+import UserText
+
 /// Tables as comma-separated values (RFC 4180).
 enum CSV {
     /// One line for each row, sanitized for terminals and spreadsheets.
@@ -7,7 +9,7 @@ enum CSV {
 
     /// A spreadsheet would run a text that begins with `= + - @` as a formula, so it gets an apostrophe.
     private static func cell(_ text: String) -> String {
-        var text = TerminalText.clean(text)
+        var text = text.printableLines
         let isNegativeNumber = text.hasPrefix("-") && Double(text)?.isFinite == true
         if let first = text.unicodeScalars.first(where: { $0 != " " }), "=+-@".unicodeScalars.contains(first),
             !isNegativeNumber
@@ -15,6 +17,6 @@ enum CSV {
             text = "'" + text
         }
         guard text.unicodeScalars.contains(where: ",;\"\n".unicodeScalars.contains) else { return text }
-        return "\"" + text.unicodeScalars.map { $0 == "\"" ? "\"\"" : String($0) }.joined() + "\""
+        return "\"" + text.escaping { $0 == "\"" ? "\"\"" : nil } + "\""
     }
 }

@@ -4,6 +4,7 @@ import Foundation
 import Localization
 package import Rules
 package import Samples
+import UserText
 
 /// The settings of running servers, with the nodes that have each value.
 package struct SettingComparison {
@@ -62,7 +63,7 @@ package struct SettingComparison {
         for (name, groups) in settings {
             let values = Self.shownValues(of: groups, style: style)
             let column = (values.map(TextWidth.of).filter { $0 <= Self.maxValueWidth }.max() ?? 2) + 3
-            text += style.bold(TerminalText.clean(name)) + "\n"
+            text += style.bold(name.printable) + "\n"
             for (index, value) in values.enumerated() {
                 let nodes = description(ofGroup: index, in: groups, style: style)
                 let fits = TextWidth.of(value) < column
@@ -94,7 +95,7 @@ package struct SettingComparison {
             guard let value = group.value else { return style.localized("(no such setting)") }
             if value.isEmpty { return "\"\"" }
             guard secrets.count > 1, let index = secrets.firstIndex(of: value) else {
-                return TerminalText.clean(value.description)
+                return value.description.printable
             }
             return "<secret \(index + 1)>"
         }

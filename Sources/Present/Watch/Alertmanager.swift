@@ -2,6 +2,7 @@ import Foundation
 import History
 import Reports
 import RuleFormat
+import UserText
 
 /// Sends firing and resolved alerts to an Alertmanager (API v2); routing, grouping and silences are its job.
 ///
@@ -112,7 +113,7 @@ package actor Alertmanager {
     }
 
     private static func bounded(_ text: String) -> String {
-        let text = TerminalText.clean(text)
+        let text = text.printableLines
         return text.count > 1000 ? "\(text.prefix(1000))…" : text
     }
 }

@@ -8,7 +8,7 @@ import Rules
 
 /// What changed between two scans, as an operator would describe it: a failover is one event, not five facts.
 struct ClusterChanges {
-    /// A change that occurs this often within the window is counted instead of reported until it stops.
+    /// A change that occurs this often within the window is flapping, and only the history gets its further values.
     private static let maxCount = 3
     private static let window: TimeInterval = 600
 
@@ -40,7 +40,7 @@ struct ClusterChanges {
             event.after = change.after
             events.append(event)
         }
-        return events.compactMap { damped($0, at: time) }
+        return events.map { markingFlapping($0, at: time) }
     }
 
     /// Whether a member's name is an address; a member without an address is named by its ID, as in `node 2d5cf187`.
@@ -120,7 +120,7 @@ struct ClusterChanges {
         }
     }
 
-    private mutating func damped(_ event: Event, at time: Date) -> Event? {
+    private mutating func markingFlapping(_ event: Event, at time: Date) -> Event {
         // A reshard changes the slots in every round, but only a return to an earlier assignment is flapping.
         let name = event.subject == Difference.Change.Kind.slots.rawValue ? event.after : event.name
         let key = ([event.subject ?? "", name ?? ""] + event.nodes).joined(separator: " ")
@@ -128,10 +128,10 @@ struct ClusterChanges {
         times[key] = recent
         if times.count > 1000 { times = times.filter { time.timeIntervalSince($0.value.last ?? time) < Self.window } }
         guard recent.count >= Self.maxCount else { return event }
-        guard recent.count == Self.maxCount else { return nil }
         var event = event
         event.kind = .flapping
         event.count = recent.count
+        if recent.count > Self.maxCount { event.isRepetition = true }
         return event
     }
 }

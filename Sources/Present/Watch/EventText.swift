@@ -3,6 +3,7 @@ package import History
 import Localization
 package import Reports
 import Rules
+import UserText
 
 extension Event {
     /// The events to show: findings of one rule are one problem, as in reports, and only three identical changes are
@@ -81,7 +82,7 @@ extension Event {
     package func line(_ style: TerminalStyle, cluster: String? = nil) -> String {
         let time = Self.timeOfDay(self.time)
         let label = label(style.language)
-        let text = [cluster, rule, sentence(style.language)].compactMap { $0 }.joined(separator: "  ")
+        let text = [cluster, rule, sentence(style.language)].compactMap { $0 }.joined(separator: "  ").printable
         let entry = TerminalText.entry(label, text: text, indent: time.count + 2, column: 12, width: style.width)
         let painted =
             switch kind {

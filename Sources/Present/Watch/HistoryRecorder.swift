@@ -93,7 +93,7 @@ struct HistoryRecorder {
             changedEpisodes = []
             return nil
         }
-        unwrittenEvents = (unwrittenEvents + round.events).suffix(Self.maxUnwrittenEvents)
+        unwrittenEvents = (unwrittenEvents + round.events + round.repetitions).suffix(Self.maxUnwrittenEvents)
         guard let history else { return nil }
 
         var entry = History.Entry(round.time, watchingSince: watchingSince)

@@ -11,6 +11,7 @@ import Reports
 import RuleFormat
 import Rules
 import Samples
+import UserText
 
 /// The measurement of `why` on one node, with the causes that it confirms.
 struct NodeMeasurement: Sendable {
@@ -73,7 +74,7 @@ struct NodeMeasurement: Sendable {
             var event = Event(
                 time,
                 kind: .measured,
-                text: TerminalText.clean(String(summary.prefix(Self.maxCharacters)))
+                text: String(summary.prefix(Self.maxCharacters)).printable
             )
             event.nodes = [node.name.text]
             event.pod = examination.diagnosis.labels.pod(of: node.name.text)

@@ -12,6 +12,8 @@ extension Watch {
         /// The complete report; nil if nothing could be examined.
         package let report: Report?
         package var events: [Event] = []
+        /// Further changes of flapping values, which only the history gets.
+        var repetitions: [Event] = []
         /// Problems that are open, consequences left out.
         package var open: [Episode] = []
         /// Problems that were resolved.

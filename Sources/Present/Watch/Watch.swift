@@ -20,6 +20,7 @@ package struct Watch {
         var examination: Examination?
         var report: Report?
         var events: [Event] = []
+        var repetitions: [Event] = []
         var metrics: [NodeMetrics] = []
         var notes: [String] = []
     }
@@ -288,7 +289,9 @@ package struct Watch {
             // The packet capture must include the ports of newly discovered nodes.
             plan.packets?.addPorts(Set(sample.nodes.flatMap(\.allPorts)))
         }
-        outcome.events = trackProblems(in: report, of: examination, at: time) + changeEvents
+        outcome.events =
+            trackProblems(in: report, of: examination, at: time) + changeEvents.filter { $0.isRepetition != true }
+        outcome.repetitions = changeEvents.filter { $0.isRepetition == true }
         outcome.metrics = try metricsReader.read(examination)
         outcome.report = report
     }
@@ -338,6 +341,7 @@ package struct Watch {
             time: time,
             report: outcome.report,
             events: events + loadUpdate.events,
+            repetitions: outcome.repetitions,
             metrics: outcome.metrics,
             measurements: load.measurements,
             notes: outcome.notes + loadUpdate.notes

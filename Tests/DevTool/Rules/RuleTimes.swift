@@ -1,4 +1,5 @@
 import ArgumentParser
+import Derivations
 import Facts
 import Foundation
 import RuleFormat
@@ -19,7 +20,10 @@ struct RuleTimes: ParsableCommand {
         for word in clusters {
             let (store, making) = Self.measure {
                 Result {
-                    try Int(word).map(GeneratedStore.make(nodes:)) ?? FactStore(snapshot: URL(fileURLWithPath: word))
+                    if let count = Int(word) { return try GeneratedStore.make(nodes: count) }
+                    let store = try FactStore(snapshot: URL(fileURLWithPath: word))
+                    try Derivations.run(on: store)
+                    return store
                 }
             }
             print("\(word) (facts read or generated in \(Self.milliseconds(making)))")
@@ -29,14 +33,15 @@ struct RuleTimes: ParsableCommand {
 
     private static func time(_ rules: [Rule], on store: FactStore) throws {
         let connection = try RuleConnection(store)
+        let queries = rules.flatMap(\.queries)
         let (prepared, preparing) = measure {
-            Result { try rules.map { try connection.prepare($0.statement, isChecked: true) } }
+            Result { try queries.map { try connection.prepare($0.statement, isChecked: true) } }
         }
         print("  prepare: \(milliseconds(preparing))")
         var slowest: [(String, Duration, Int)] = []
-        for (rule, statement) in zip(rules, try prepared.get()) {
+        for (rule, statement) in zip(queries, try prepared.get()) {
             let (rows, running) = measure { (try? statement.rows(rule.parameters))?.count ?? -1 }
-            slowest.append((rule.id, running, rows))
+            slowest.append((rule.id + (rule.queryName.map { ", case \($0)" } ?? ""), running, rows))
         }
         let total = slowest.map(\.1).reduce(.zero, +)
         print("  run:     \(milliseconds(total))")

@@ -9,6 +9,7 @@ import RepairPlanning
 import Reports
 import RuleFormat
 import RuleLoading
+import UserText
 
 /// `fix` for config files of stopped nodes: plan, edits with backups, and a rescan.
 struct FileFixRun {
@@ -55,9 +56,8 @@ struct FileFixRun {
         let saved = language.localized("backup")
         try RepairSession.mappingErrors {
             try FileRepair(journal: journal).run(edits) { number, step, backup in
-                Output.result(
-                    TerminalText.clean("  \(number)  \(step.file)   \(step.summary)\n       \(saved) \(backup)\n")
-                )
+                Output.line("  \(number)  \(step.file)   \(step.summary)".printable)
+                Output.line("       \(saved) \(backup.printable)")
             }
         }
         _ = consume lock
@@ -106,9 +106,7 @@ struct FileFixRun {
             if step.rule != rule { text += "\n  \(step.rule)\n" }
             rule = step.rule
             let number = "\(index + 1)"
-            text += TerminalText.clean(
-                "    \(number)\(String(repeating: " ", count: max(1, 6 - number.count)))\(step.summary)\n"
-            )
+            text += "    \(number)\(String(repeating: " ", count: max(1, 6 - number.count)))\(step.summary.printable)\n"
             // The edit itself overwrites nothing; the next start may.
             let warning =
                 planned.risk == .destructive
@@ -121,7 +119,7 @@ struct FileFixRun {
                 )
             }
             for (label, detail) in lines + (warning.map { [(language.localized("data"), $0)] } ?? []) {
-                text += TerminalText.entry(label, text: detail, indent: 10, column: 6, width: style.width)
+                text += TerminalText.entry(label, text: detail.printable, indent: 10, column: 6, width: style.width)
             }
         }
         guard !plan.steps.isEmpty else { return text }

@@ -69,7 +69,7 @@ struct FinalReport {
             let reason = examination.diagnosis.labels.applied(to: unmetGoal.description)
             throw CommandError(
                 .fixFailed,
-                localized: "the change is incomplete. \(reason) To finish it, run the command again."
+                localized: "the change is incomplete. \(lines: reason) To finish it, run the command again."
             )
         }
         let saving = savingStep(in: examination)

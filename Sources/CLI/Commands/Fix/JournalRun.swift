@@ -5,6 +5,7 @@ import Localization
 import Nodes
 import RepairExecution
 import RepairPlanning
+import UserText
 
 /// `--resume` and `--undo`: plans the request of a journal, or its inverse, from a new scan.
 struct JournalRun {
@@ -120,7 +121,9 @@ struct JournalRun {
         Output.result(language.localized("Undoing the steps recorded in \(journal.path), in reverse order.\n\n"))
         if !run.confirmation.assumesYes {
             for (_, restore) in files.restores {
-                Output.result("  \(restore.file)   \(language.localized("from\(hint: "source")")) \(restore.backup)\n")
+                Output.line(
+                    "  \(restore.file)   \(language.localized("from\(hint: "source")")) \(restore.backup)".printable
+                )
             }
         }
         let count = language.localized("\(files.restores.count, "file")")
@@ -128,7 +131,7 @@ struct JournalRun {
         Output.ignoreBrokenPipe()
         let complete = try files.run { restore, problem in
             let mark = problem == nil ? language.localized("done") : language.localized("failed")
-            Output.result("  \(mark)  \(restore.file)\(problem.map { "   " + $0.description } ?? "")\n")
+            Output.line("  \(mark)  \(restore.file)\(problem.map { "   " + $0.description } ?? "")".printable)
         }
         if !complete { throw ExitCode(ExitStatus.fixFailed.rawValue) }
     }

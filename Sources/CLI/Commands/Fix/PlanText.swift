@@ -7,6 +7,7 @@ import Reports
 import RuleFormat
 import Rules
 import Samples
+import UserText
 
 /// Formats a repair plan for the terminal: each step's command, node, reason, risk and undo.
 struct PlanText {
@@ -198,8 +199,10 @@ struct PlanText {
         let command = isMerged ? "CLUSTER MEET HOST PORT" : StepText.command(step, labels: labels)
         let pad = String(repeating: " ", count: max(1, 6 - numbers.count))
         let head = "    \(numbers)\(pad)\(command)   \(risk(step.risk))\n"
-        return TerminalText.clean(head)
-            + lines.map { TerminalText.entry($0.label, text: $0.text, indent: 10, column: 6, width: style.width) }
+        return head
+            + lines.map {
+                TerminalText.entry($0.label, text: $0.text.printable, indent: 10, column: 6, width: style.width)
+            }
             .joined()
     }
 

@@ -36,7 +36,7 @@ struct RepairSession {
             .fixFailed,
             localized:
                 """
-                the servers have changed since the plan was shown. \(change.text(in: .current)) Run the command \
+                the servers have changed since the plan was shown. \(lines: change.text(in: .current)) Run the command \
                 again. Nothing was changed.
                 """
         )
@@ -81,7 +81,7 @@ struct RepairSession {
     static func refusal(_ error: any Error) -> CommandError { refusal(because: "\(error)") }
 
     static func refusal(because reason: String) -> CommandError {
-        CommandError(.fixFailed, localized: "\(reason) Nothing was changed.")
+        CommandError(.fixFailed, localized: "\(lines: reason) Nothing was changed.")
     }
 
     /// Runs `work`, and rethrows any error with the exit status of a failed repair.

@@ -183,16 +183,14 @@ struct RestoreRun {
             (["  rcdoctor fix"] + examination.arguments(of: "fix") + ["--restore", ShellWord.quoted(path)] + options)
             .joined(separator: " ")
         Output.result(
-            TerminalText.clean(
-                language.localized(
-                    """
-                    Skipped \(tally.different, "key") whose current value differs from the backup. To restore under a \
-                    prefix:\n
-                    """
-                ) + "\(command) --prefix \(unusedPrefix)\n"
-                    + language.localized("To back up and then overwrite the current values:\n")
-                    + "\(command) --replace --allow destructive\n"
-            )
+            language.localized(
+                """
+                Skipped \(tally.different, "key") whose current value differs from the backup. To restore under a \
+                prefix:\n
+                """
+            ) + "\(command) --prefix \(unusedPrefix)\n"
+                + language.localized("To back up and then overwrite the current values:\n")
+                + "\(command) --replace --allow destructive\n"
         )
     }
 }

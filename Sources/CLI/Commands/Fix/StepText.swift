@@ -6,6 +6,7 @@ import RepairExecution
 import RepairPlanning
 import Reports
 import Rules
+import UserText
 
 /// Formats repair steps and their progress for the terminal.
 enum StepText {
@@ -20,18 +21,17 @@ enum StepText {
     static func shortened(_ arguments: [CommandWord]) -> String {
         guard arguments.count > 12 else {
             return arguments.map { $0.shown.count > 60 ? SlotSet(text: $0.shown)?.shortened ?? $0.shown : $0.shown }
-                .joined(
-                    separator: " "
-                )
+                .joined(separator: " ").printable
         }
-        return Array(arguments.prefix(6)).shown + " … (\(language.localized("\(arguments.count - 2, "argument")")))"
+        return Array(arguments.prefix(6)).shown.printable
+            + " … (\(language.localized("\(arguments.count - 2, "argument")")))"
     }
 
     /// The command that undoes the steps, which includes the journal's path, or else only that path.
     ///
     /// - Parameter undo: nil if the steps can't be undone.
     static func journal(_ path: String, undo: String?) -> String {
-        guard let undo else { return "\n  \(language.localized("journal"))    \(path)\n\n" }
+        guard let undo else { return "\n  \(language.localized("journal"))    \(path.printable)\n\n" }
         return "\n  \(language.localized("undo"))       \(undo)\n\n"
     }
 
@@ -61,47 +61,37 @@ enum StepText {
         switch event {
         case .done(let number, let step, let elapsed, let checks):
             var text = head(number, mark: unicode ? "✓" : "ok", step: step)
-            guard isVerbose else { return TerminalText.clean(text + "\n") }
+            guard isVerbose else { return text + "\n" }
             text += "   \(Int(elapsed.milliseconds)) ms\n"
             for check in checks.prefix(1) { text += detail(labels.applied(to: "\(check)")) }
-            return TerminalText.clean(text)
+            return text
         case .dropped(let number, let step):
-            return TerminalText.clean(
-                head(number, mark: "- ", step: step) + "   \(language.localized("no longer needed"))\n"
-            )
+            return head(number, mark: "- ", step: step) + "   \(language.localized("no longer needed"))\n"
         case .replanned(let number, let step):
-            return TerminalText.clean(
-                head(number, mark: "- ", step: step) + "   "
-                    + language.localized("skipped: the plan has changed\n")
-            )
+            return head(number, mark: "- ", step: step) + "   "
+                + language.localized("skipped: the plan has changed\n")
         case .notSaved(let number, let step):
-            return TerminalText.clean(
-                head(number, mark: "- ", step: step) + "   " + language.localized("skipped: not saved\n")
-            )
+            return head(number, mark: "- ", step: step) + "   " + language.localized("skipped: not saved\n")
         case .saved(let number, let copy):
             let size =
                 (copy.keys.map { language.localized("\($0, "key")") + ", " } ?? "")
                 + Rules.Formatter.bytes(Int64(copy.bytes))
             let command = restoreCommand(for: copy, target: target)
-            return TerminalText.clean(
-                "  \(number - earlierSteps)     \(labels[copy.node])   "
-                    + language.localized("backup saved (\(size))") + "\n       "
-                    + language.localized("to restore the keys:") + "\n         \(command)\n"
-            )
+            return "  \(number - earlierSteps)     \(labels[copy.node])   "
+                + language.localized("backup saved (\(size))") + "\n       "
+                + language.localized("to restore the keys:") + "\n         \(command)\n"
         case .progress(let number, let step, let message):
-            return TerminalText.clean("  \(number - earlierSteps)     \(labels[step.node])   \(message)\n")
+            return "  \(number - earlierSteps)     \(labels[step.node])   \(message)\n"
         case .needsOption: return ""
         case .linkPending(let replica):
             let text = language.localized(
                 "\(labels[replica]) has not synced yet. Don't fail over to it until INFO shows master_link_status:up."
             )
-            return TerminalText.clean(detail(text))
+            return detail(text)
         case .failed(let number, let step, let reason, let wasRun):
             let state = wasRun ? language.localized("check failed") : language.localized("not done")
-            return TerminalText.clean(
-                head(number, mark: unicode ? "✗" : "x", step: step) + "   \(state)\n"
-                    + detail(labels.applied(toError: reason.description))
-            )
+            return head(number, mark: unicode ? "✗" : "x", step: step) + "   \(state)\n"
+                + detail(labels.applied(toError: reason.description))
         }
     }
 

@@ -169,7 +169,8 @@ struct MCPTools: Sendable {
             do {
                 let statement = try RuleConnection(examination.store, maxText: 20_000).prepare(sql)
                 let rows = try statement.rows(budget: budget)
-                let table = QueryResult(columns: statement.columns, rows: Array(rows.prefix(Self.maxRows))).table
+                var writer = QueryWriter(.table)
+                let table = try writer.text(of: Array(rows.prefix(Self.maxRows)), columns: statement.columns)
                 let more =
                     rows.count > Self.maxRows ? "[Truncated: only the first \(Self.maxRows) rows are shown.]\n" : ""
                 return "From the scan of \(examination.started):\n" + table + more

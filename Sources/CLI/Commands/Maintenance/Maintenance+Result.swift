@@ -36,9 +36,7 @@ extension Maintenance {
             )
         case .release(let selection):
             guard selection.nodes.contains(where: examination.leasedNodes.contains) else {
-                return TerminalText.clean(
-                    style.localized("There is no lease on \(style.language.names(selection.names)).\n")
-                )
+                return style.localized("There is no lease on \(style.language.names(selection.names)).\n")
             }
             return isDryRun ? style.localized("To end the lease, add --apply.\n") : ""
         case .undo(let request): return request.result(in: examination, style: style)
@@ -60,7 +58,7 @@ extension Maintenance {
                 hasChanged
                     ? style.localized("\($0) is now a master.\n") : style.localized("\($0) is already a master.\n")
             }
-            return TerminalText.clean(lines.joined())
+            return lines.joined()
         }
         guard let selection = drainedNodes else { return placement(in: examination, style: style) }
         let line = examination.sample.commandLine
@@ -72,9 +70,7 @@ extension Maintenance {
                 arguments: (target + selection.names).map(ShellWord.quoted) + line.scopeOptions
             )
         )
-        return TerminalText.clean(
-            style.localized("The drain of \(style.language.names(selection.names)) is complete.\n")
-        )
+        return style.localized("The drain of \(style.language.names(selection.names)) is complete.\n")
             + next.text(style, labels: examination.diagnosis.labels)
     }
 

@@ -7,6 +7,7 @@ import Foundation
 import Hosts
 import Localization
 import Nodes
+import UserText
 
 /// What is examined on this host.
 struct LocalFlags: ParsableArguments {
@@ -124,7 +125,8 @@ extension SourceFlags {
     private static func reasons(_ inputs: Inputs) -> [String] {
         inputs.unknown.map { input in
             let reason = input.detail ?? ""
-            return (reason.contains(input.path) ? "" : "\(input.path): ") + reason + (reason.hasSuffix(".") ? "" : ".")
+            let name = reason.contains(input.path) ? "" : "\(input.path): "
+            return (name + reason).printable + (reason.hasSuffix(".") ? "" : ".")
         }
     }
 

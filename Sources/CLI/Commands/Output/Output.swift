@@ -1,6 +1,7 @@
 import Foundation
 import Reports
 import Synchronization
+import UserText
 
 /// Results go to standard output; progress, prompts and warnings to standard error.
 enum Output {
@@ -28,10 +29,19 @@ enum Output {
         signal(SIGPIPE, SIG_IGN)
     }
 
-    static func result(_ text: String) { result(Data(text.utf8)) }
+    /// Prints text for people; whatever a caller has missed, no control character reaches their terminal.
+    static func result(_ text: String) { result(Data(TerminalText.guarded(text).utf8)) }
+
+    /// Prints to the result of the current task, from any thread.
+    static var resultPrinter: @Sendable (Data) -> Void {
+        { [streams, buffer] data in
+            Self.$streams.withValue(streams) { Self.$buffer.withValue(buffer) { result(data) } }
+        }
+    }
 
     static func line(_ text: String) { result(text + "\n") }
 
+    /// Prints a format that has its own escapes.
     static func result(_ data: Data) {
         if let buffer { return buffer.data.withLock { $0 += data } }
         guard !hasLostResult else { return }
@@ -74,7 +84,7 @@ enum Output {
     /// Prints a line to standard error without control characters, since it may quote servers and files.
     static func error(_ line: String) {
         footer([])
-        let text = TerminalText.clean(line)
+        let text = line.printableLines
         // Wrap only on a terminal, so that logs can be searched with grep.
         guard isatty(streams.errors) == 1, text.hasPrefix("rcdoctor: ") else {
             _ = write(Data((text + "\n").utf8), to: streams.errors)
@@ -96,7 +106,7 @@ enum Output {
 
     /// Overwrites the progress line on standard error; wrapping is off meanwhile, so a long one is cut.
     static func progressLine(_ text: String) {
-        _ = write(Data("\r\u{1B}[K\u{1B}[?7l\(TerminalText.clean(text))\u{1B}[?7h".utf8), to: streams.errors)
+        _ = write(Data("\r\u{1B}[K\u{1B}[?7l\(text.printable)\u{1B}[?7h".utf8), to: streams.errors)
     }
 
     /// Replaces the sanitized lines that a terminal shows below the output; they must fit its height.

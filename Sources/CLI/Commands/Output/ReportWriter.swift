@@ -97,8 +97,9 @@ struct ReportWriter {
         case .sarif: try SARIFReport.data(report)
         case .junit: Data(JUnitReport(report).text.utf8)
         case .prometheus: Data(PrometheusReport(report).text.utf8)
-        case .terminal where flags.brief: Data(BriefReport(report, style: style).text.utf8)
-        case .terminal: Data(TerminalReport(report, style: style, verbose: flags.verbose).text.utf8)
+        case .terminal where flags.brief: Data(TerminalText.guarded(BriefReport(report, style: style).text).utf8)
+        case .terminal:
+            Data(TerminalText.guarded(TerminalReport(report, style: style, verbose: flags.verbose).text).utf8)
         }
     }
 }

@@ -32,7 +32,7 @@ struct SnapshotWriter {
                     try SafeFile.write(Data(contentsOf: file, options: .mappedIfSafe), to: save, mode: 0o600)
                 }
             } catch {
-                throw CommandError(.internalError, "cannot write \(save): \(error)")
+                throw CommandError(.internalError, "cannot write \(save): \(SystemReason.describing(error))")
             }
         }
         // A snapshot is not a new scan.

@@ -3,6 +3,7 @@ import Capture
 import Examination
 import Facts
 import Localization
+import Platform
 import RuleLoading
 
 struct PcapCommand: ReportCommand {
@@ -135,8 +136,12 @@ struct PcapCommand: ReportCommand {
     private func listRequests() async throws {
         let selection = requestFlags.selection(in: window, includesKeys: includeUserData)
         let (traffic, counts) = try await CaptureTask.run(showsProgress: false) { progress in
-            var lines = RequestLines(format: flags.format == .terminal ? .table : .json, showsKeys: selection.showsKeys)
-            let listing = RequestListing(selection) { requests in Output.result(lines.lines(for: requests)) }
+            let lines = RequestLines(format: flags.format == .terminal ? .table : .json, showsKeys: selection.showsKeys)
+            let printer = SerialWorker<RequestLines, [ListedRequest]>(lines) { [print = Output.resultPrinter] in
+                print($0.lines(for: $1))
+            }
+            defer { printer.finish() }
+            let listing = RequestListing(selection, output: printer.add)
             // Reading stops when the output is closed, as by `head`.
             let traffic = try readTraffic(into: listing) { position in progress(position) && !Output.hasLostResult }
             return (traffic, listing.counts)

@@ -204,10 +204,12 @@ struct RequestLines {
         while rest >= 10 { (rest, digitCount) = (rest / 10, digitCount + 1) }
         let minPadding = format == .table && padding == UInt8(ascii: " ") ? 1 : 0
         bytes += repeatElement(padding, count: max(digitCount + minPadding, width))
-        rest = number.magnitude
-        for index in bytes.indices.suffix(digitCount).reversed() {
-            bytes[index] = UInt8(ascii: "0") + UInt8(rest % 10)
-            rest /= 10
+        bytes.withUnsafeMutableBufferPointer { [digitCount] bytes in
+            var rest = number.magnitude
+            for place in 1...digitCount {
+                bytes[bytes.count &- place] = UInt8(ascii: "0") &+ UInt8(truncatingIfNeeded: rest % 10)
+                rest /= 10
+            }
         }
     }
 

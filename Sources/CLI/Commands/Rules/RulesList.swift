@@ -2,6 +2,7 @@ import ArgumentParser
 import Reports
 import RuleFormat
 import RuleLoading
+import UserText
 
 struct RulesList: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -28,7 +29,7 @@ struct RulesList: ParsableCommand {
         for rule in rules {
             let id = rule.id + String(repeating: " ", count: width - rule.id.count)
             let severity = rule.severity.rawValue + String(repeating: " ", count: 8 - rule.severity.rawValue.count)
-            Output.result(TerminalText.clean("\(id)  \(severity)  \(rule.title)") + "\n")
+            Output.result("\(id)  \(severity)  \(rule.title)".printable + "\n")
         }
     }
 }

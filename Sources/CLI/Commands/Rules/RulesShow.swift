@@ -25,7 +25,7 @@ struct RulesShow: ParsableCommand {
 
     func run() throws {
         let queries = try RuleBook(flags).rule(id).queries
-        Output.result(TerminalText.clean(try queries.map(text).joined(separator: "\n")))
+        Output.result(try queries.map(text).joined(separator: "\n"))
     }
 
     private func text(of rule: Rule) throws -> String {

@@ -5,6 +5,7 @@ import RepairPlanning
 import Reports
 import RuleFormat
 import Rules
+import UserText
 
 /// What an upgrade breaks, how to roll back, and the order of restarts, for a person at a terminal.
 struct UpgradeReport {
@@ -64,7 +65,7 @@ struct UpgradeReport {
     private var rollbackEntry: String {
         if plan.rollback == .sameOrder, plan.from.allSatisfy({ plan.target.version < $0 }) { return "" }
         // Never wrapped, so that it can be copied.
-        let command = plan.rollbackCommand.map { "              \(TerminalText.clean($0))\n" } ?? ""
+        let command = plan.rollbackCommand.map { "              \($0.printable)\n" } ?? ""
         return entry(style.localized("rollback"), text: rollback) + command
     }
 
@@ -137,11 +138,11 @@ struct UpgradeReport {
 
     private func section(_ number: Int, title: String, instructions: [UpgradeInstruction]) -> String {
         let padding = String(repeating: " ", count: max(1, 4 - String(number).count))
-        var text = "  \(number)\(padding)\(style.bold(TerminalText.clean(title)))\n"
+        var text = "  \(number)\(padding)\(style.bold(title.printable))\n"
         for instruction in instructions {
             if let sentence = instruction.text { text += line(sentence, indent: 6) }
             // Never wrapped, so that they can be copied.
-            for command in instruction.commands { text += "        \(TerminalText.clean(command))\n" }
+            for command in instruction.commands { text += "        \(command.printable)\n" }
         }
         return text
     }

@@ -4,6 +4,7 @@ import History
 import Localization
 import Platform
 import Reports
+import UserText
 import Watch
 
 /// What a watch shows: a line for each event, and on a terminal the node table and a status line.
@@ -62,7 +63,7 @@ struct WatchScreen {
             round.report?.counts(style) ?? "",
         ]
         let line = parts.filter { !$0.isEmpty }.joined(separator: "   ")
-        Output.footer(table + [TerminalText.clean(line)])
+        Output.footer(table + [line.printable])
     }
 
     /// The beginning of the node table; a third of the window is left to the events.

@@ -291,10 +291,8 @@ extension ClientRecords {
         var list: [TrafficSlotFact] = []
         for index in 0..<conversations.nodes.count {
             let node = conversations.nodes[index].pointee
-            guard let counts = node.slots else { continue }
             let name = node.key.text
-            for slot in 0..<HashSlot.count where counts[slot].reads > 0 || counts[slot].writes > 0 {
-                let load = counts[slot]
+            for (slot, load) in node.loads {
                 list.append(
                     TrafficSlotFact(
                         node: name,

@@ -44,7 +44,10 @@ struct ClientRecords: ~Copyable {
     }
 
     /// Whether a limit was reached, so that some numbers are too small.
-    var isIncomplete: Bool { conversations.isIncomplete || errors.isIncomplete || authentication.isIncomplete }
+    var isIncomplete: Bool {
+        conversations.isIncomplete || errors.isIncomplete || authentication.isIncomplete || statistics.isFull
+            || slotMaps.isFull || replicas.isFull || sentinels.isFull || actions.isFull
+    }
 
     /// Whether the conversation consists of rcdoctor's own connections.
     func isOwn(_ conversation: Int32) -> Bool { conversations[conversation].pointee.isOwn }

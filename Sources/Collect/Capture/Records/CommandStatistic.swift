@@ -113,6 +113,8 @@ struct StatisticTable: ~Copyable {
     private(set) var count = 0
     private var histograms = 0
 
+    var isFull: Bool { count >= Self.limit }
+
     init() {
         index = .allocate(capacity: capacity)
         index.initialize(repeating: -1, count: capacity)

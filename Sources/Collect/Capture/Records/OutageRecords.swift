@@ -38,6 +38,8 @@ struct OutageRecords {
     private var ports: [NodeKey: Port] = [:]
     private var outages: [Outage] = []
 
+    var isFull: Bool { max(ports.count, outages.count) >= Self.limit }
+
     /// The server ended a connection.
     mutating func noteServerClose(_ server: NodeKey, at time: UInt64, requests: Int) {
         guard ports.count < Self.limit || ports[server] != nil else { return }

@@ -72,7 +72,9 @@ struct QualityCounters {
     func fact(_ records: borrowing TrafficRecords, files: [CaptureFile], isComplete: Bool) -> CaptureQualityFact {
         let totals = records.flows.totals
         let leftOut = records.flows.leftOut + records.bus.leftOut + records.replication.leftOut
-        let isFull = records.flows.isIncomplete || records.clients.isIncomplete || records.bus.isIncomplete
+        let isFull =
+            records.flows.isIncomplete || records.clients.isIncomplete || records.bus.isIncomplete
+            || records.outages.isFull || records.timing.isFull
         return CaptureQualityFact(
             frames: frames,
             bytes: bytes,

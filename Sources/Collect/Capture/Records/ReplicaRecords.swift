@@ -15,6 +15,8 @@ struct ReplicaRecords {
 
     private var reports: [NodeKey: Report] = [:]
 
+    var isFull: Bool { reports.count >= Self.limit }
+
     mutating func note(_ info: UnsafeRawBufferPointer, from node: NodeKey, at moment: Moment) {
         func value(of field: String) -> String? {
             guard let name = info.firstRange(of: "\n\(field):".utf8) else { return nil }

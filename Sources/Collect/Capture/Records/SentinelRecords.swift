@@ -33,6 +33,8 @@ struct SentinelRecords {
     /// How often Sentinels asked each other whether this master is down, and for their votes.
     private var queries: [String: (down: Int, votes: Int)] = [:]
 
+    var isFull: Bool { max(announcements.count, queries.count) >= Self.limit }
+
     /// `SENTINEL IS-MASTER-DOWN-BY-ADDR ip port epoch runid`: with a run ID it asks for a vote.
     mutating func noteQuery(_ host: String, port: Int, isVote: Bool) {
         let master = Endpoint(host: host, port: port).description

@@ -26,6 +26,8 @@ struct SlotMapRecords {
     /// The last map that was parsed: most are the same.
     private var last: (bytes: [UInt8], targets: Set<Target>, covered: Int)?
 
+    var isFull: Bool { targets.count >= Self.limit }
+
     /// Records a reply to CLUSTER SLOTS or CLUSTER SHARDS.
     mutating func note(_ reply: UnsafeRawBufferPointer, conversation: Int32, at moment: Moment) {
         if last?.bytes.elementsEqual(reply) != true { parse(reply) }

@@ -64,6 +64,8 @@ struct TimingRecords: ~Copyable {
     private var serverNumbers: [NodeKey: Server] = [:]
     private var stalls: [StallKey: Stall] = [:]
 
+    var isFull: Bool { servers.count >= Self.serverLimit }
+
     /// Nil if there are too many servers.
     mutating func server(at address: NodeKey) -> Server? {
         if let number = serverNumbers[address] { return number }

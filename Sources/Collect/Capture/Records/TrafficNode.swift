@@ -12,28 +12,54 @@ struct TrafficNode {
         var tagged: UInt32 = 0
     }
 
+    private static let blockSize = 128
+    private static let blockCount = HashSlot.count / blockSize
+
     let key: NodeKey
-    /// One element for each slot; nil until there is a request with a key.
-    private(set) var slots: UnsafeMutablePointer<SlotLoad>?
+    /// The slots in blocks, each allocated with its first request: a server of a large cluster has few slots.
+    private let blocks: UnsafeMutablePointer<UnsafeMutablePointer<SlotLoad>?>
 
-    init(key: NodeKey) { self.key = key }
+    init(key: NodeKey) {
+        self.key = key
+        blocks = .allocate(capacity: Self.blockCount)
+        blocks.initialize(repeating: nil, count: Self.blockCount)
+    }
 
-    @inline(__always)
-    mutating func count(_ slot: UInt16, write: Bool, isTagged: Bool) {
-        if slots == nil { makeSlots() }
-        guard let slots else { return }
-        if write { slots[Int(slot)].writes &+= 1 } else { slots[Int(slot)].reads &+= 1 }
-        if isTagged { slots[Int(slot)].tagged &+= 1 }
+    /// The slots that have requests, in ascending order.
+    var loads: [(slot: Int, load: SlotLoad)] {
+        (0..<Self.blockCount).flatMap { number -> [(slot: Int, load: SlotLoad)] in
+            guard let block = blocks[number] else { return [] }
+            return (0..<Self.blockSize).filter { block[$0].reads > 0 || block[$0].writes > 0 }
+                .map { (number * Self.blockSize + $0, block[$0]) }
+        }
     }
 
     @inline(__always)
-    func count(bytes: Int, in slot: UInt16) { slots?[Int(slot)].bytes &+= bytes }
+    func count(_ slot: UInt16, write: Bool, isTagged: Bool) {
+        let load = load(of: slot)
+        if write { load.pointee.writes &+= 1 } else { load.pointee.reads &+= 1 }
+        if isTagged { load.pointee.tagged &+= 1 }
+    }
 
-    func free() { slots?.deallocate() }
+    @inline(__always)
+    func count(bytes: Int, in slot: UInt16) { load(of: slot).pointee.bytes &+= bytes }
 
-    private mutating func makeSlots() {
-        let memory = UnsafeMutablePointer<SlotLoad>.allocate(capacity: HashSlot.count)
-        memory.initialize(repeating: SlotLoad(), count: HashSlot.count)
-        slots = memory
+    func free() {
+        for number in 0..<Self.blockCount { blocks[number]?.deallocate() }
+        blocks.deallocate()
+    }
+
+    @inline(__always)
+    private func load(of slot: UInt16) -> UnsafeMutablePointer<SlotLoad> {
+        let (number, index) = Int(slot).quotientAndRemainder(dividingBy: Self.blockSize)
+        return (blocks[number] ?? makeBlock(number)) + index
+    }
+
+    @inline(never)
+    private func makeBlock(_ number: Int) -> UnsafeMutablePointer<SlotLoad> {
+        let block = UnsafeMutablePointer<SlotLoad>.allocate(capacity: Self.blockSize)
+        block.initialize(repeating: SlotLoad(), count: Self.blockSize)
+        blocks[number] = block
+        return block
     }
 }

@@ -123,6 +123,7 @@ package final class RequestListing {
         guard !batch.isEmpty else { return }
         counts.listed += batch.count
         output(batch)
-        batch.removeAll(keepingCapacity: true)
+        batch = []
+        batch.reserveCapacity(Self.batchSize)
     }
 }

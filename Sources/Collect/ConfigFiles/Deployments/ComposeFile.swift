@@ -33,15 +33,15 @@ package struct ComposeFile {
             .filter { $0.value["script"] == nil && FilePath.name(of: document.place.file).contains("compose") }
     }
 
-    /// One container for each replica of each service, up to 500 services and 50 replicas each.
+    /// One container for each replica of each service.
     package var containers: [Container] {
-        let services = Self.services(of: document).prefix(500)
+        let services = Self.services(of: document)
         // A service that shares the address of another one may be a proxy for it.
         let sharesAddresses = services.contains { $0.value["network_mode"]?.text?.contains(":") == true }
         let all = services.flatMap { name, written -> [Container] in
             let service = extended(written, in: document).mapTexts { variables.substituting(in: $0) }
             let count = (service["deploy"]?["replicas"] ?? service["scale"])?.text.flatMap { Int($0) } ?? 1
-            return (0..<max(0, min(count, 50))).map { index in
+            return (0..<max(0, count)).prefix { project.admitsReplica($0, of: name, in: file) }.map { index in
                 var container = container(
                     count == 1 ? name : "\(name)-\(index + 1)",
                     service: service,
@@ -67,6 +67,8 @@ package struct ComposeFile {
             grouping: all.flatMap { one in one.reservations.map { ($0, one.name) } },
             by: \.0.value
         )
+        let names = Set(owners.keys)
+        let sharedNetworks = Set(all.compactMap(\.sharesNetworkOf))
         return all.map { container in
             var container = container
             container.conflict =
@@ -77,9 +79,8 @@ package struct ComposeFile {
             if sharesAddresses || container.aliases.contains(where: { owners[$0]?.count != 1 }) {
                 container.networks = nil
             }
-            container.declaredNames?.formUnion(owners.keys)
-            let names = container.aliases.map(\.rendered)
-            container.hasSidecar = all.contains { $0.sharesNetworkOf.map(names.contains) == true }
+            container.declaredNames = container.declaredNames.map(names.union)
+            container.hasSidecar = container.aliases.contains { sharedNetworks.contains($0.rendered) }
             return container
         }
     }

@@ -11,7 +11,7 @@ package enum FileKind {
     /// A file that mentions a server binary, in a format that is not interpreted, such as a Makefile.
     case otherLauncher
 
-    package static let maxYAMLBytes = 4 << 20
+    package static let maxYAMLBytes = FileTree.maxFileBytes
     private static let templateEndings = [".j2", ".jinja", ".tmpl", ".tpl", ".erb", ".template", ".in"]
     private static let otherLauncherEndings = [
         "makefile", "procfile", "vagrantfile", "justfile", ".bat", ".cmd", ".ps1", ".tf", ".nomad", ".ini", ".conf",

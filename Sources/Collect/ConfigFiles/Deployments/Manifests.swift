@@ -3,13 +3,13 @@ import Platform
 
 /// The pods that Kubernetes manifests describe, with their ConfigMaps, Secrets and Services.
 package struct Manifests {
-    private static let workloads: Set = [
+    private static let workloadKinds: Set = [
         "StatefulSet", "Deployment", "DaemonSet", "ReplicaSet", "ReplicationController", "Pod",
     ]
-    private static let maxReplicas = 100
 
     private let project: Project
-    private(set) var objects: [YAMLValue] = []
+    private var workloads: [YAMLValue] = []
+    private var index = ManifestIndex()
     /// The files that supplied a ConfigMap or Secret to a pod.
     package private(set) var used: Set<String> = []
 
@@ -29,7 +29,13 @@ package struct Manifests {
 
     /// Adds the objects of a document, or the ConfigMaps that a kustomization generates.
     package mutating func add(_ document: YAMLValue) {
-        objects += Self.objects(in: document)
+        for object in Self.objects(in: document) {
+            if Self.workloadKinds.contains(object["kind"]?.text ?? "") {
+                workloads.append(object)
+            } else {
+                index.add(object)
+            }
+        }
         // For a kustomization, only ConfigMaps generated from files are supported.
         for generator in document["configMapGenerator"]?.items ?? [] {
             var data: [String: YAMLValue] = [:]
@@ -44,21 +50,25 @@ package struct Manifests {
             let place = generator.place
             let kind = YAMLValue(.text("ConfigMap"), at: place)
             let fields = ["kind": kind, "metadata": generator, "data": YAMLValue(.map(data), at: place)]
-            objects.append(YAMLValue(.map(fields), at: place))
+            index.add(YAMLValue(.map(fields), at: place))
         }
     }
 
     /// The servers of each workload.
     package mutating func starts() -> [[ServerStart]] {
         let project = project
-        return objects.filter { Self.workloads.contains($0["kind"]?.text ?? "") }.map { workload in
+        return workloads.map { workload in
             let kind = workload["kind"]?.text
             let name = workload["metadata"]?["name"]?.text ?? "pod"
             guard let template = kind == "Pod" ? workload : workload["spec"]?["template"] else { return [] }
             let count = workload["spec"]?["replicas"]?.text.flatMap { Int($0) } ?? 1
             let firstOrdinal = workload["spec"]?["ordinals"]?["start"]?.text.flatMap { Int32($0) } ?? 0
             var starts: [ServerStart] = []
-            for index in 0..<max(0, min(count, Self.maxReplicas)) where index == 0 || !starts.isEmpty {
+            for index in 0..<max(0, count) {
+                // The further pods of an application are of no interest.
+                if index > 0, starts.isEmpty || !project.admitsReplica(index, of: name, in: workload.place.file) {
+                    break
+                }
                 var pod = Container(
                     name: kind == "Pod" ? name : "\(name)-\(Int(firstOrdinal) + index)",
                     at: workload.place
@@ -110,17 +120,9 @@ package struct Manifests {
     }
 
     private mutating func addServices(to pod: inout Container, labels: YAMLValue?, ports: [YAMLValue]) {
-        let services = objects.filter { $0["kind"]?.text == "Service" }
-        let names = services.flatMap { [$0["metadata"]?["name"], $0["spec"]?["clusterIP"]] }.compactMap {
-            $0?.partialText
-        }
-        if !names.isEmpty, pod.arePortsKnown { pod.declaredNames = Set(names) }
-        for service in services {
-            let selector = service["spec"]?["selector"]?.entries ?? []
-            let selects = selector.allSatisfy { key, value in
-                value.text == (key == "statefulset.kubernetes.io/pod-name" ? pod.name : labels?[key]?.text)
-            }
-            guard !selector.isEmpty, selects, let name = service["metadata"]?["name"]?.text else { continue }
+        if !index.serviceAddresses.isEmpty, pod.arePortsKnown { pod.declaredNames = index.serviceAddresses }
+        for service in index.services(selecting: pod.name, labels: labels) {
+            guard let name = service["metadata"]?["name"]?.text else { continue }
             pod.aliases.append(PartialText(name))
             guard ["NodePort", "LoadBalancer"].contains(service["spec"]?["type"]?.text ?? "") else { continue }
             for port in service["spec"]?["ports"]?.items ?? [] {
@@ -156,12 +158,13 @@ package struct Manifests {
 
     /// The entries of a ConfigMap or Secret; of several with one name, the one nearest to the file that refers to it.
     private mutating func data(_ kind: String, name: YAMLValue?) -> [String: SourceText]? {
-        guard let name, project.spend(1 + objects.count / 20) else { return nil }
+        guard let name else { return nil }
+        let found = name.text.map { index.objects(ofKind: kind, named: $0) } ?? []
+        guard project.spend(1 + found.count) else { return nil }
         let home = FilePath.parts(name.place.file)
         func nearness(_ object: YAMLValue) -> Int {
             zip(home, FilePath.parts(object.place.file)).prefix { $0 == $1 }.count
         }
-        let found = objects.filter { $0["kind"]?.text == kind && $0["metadata"]?["name"]?.text == name.text }
         guard let object = found.max(by: { nearness($0) < nearness($1) }) else { return nil }
         used.insert(object.place.file)
         var data: [String: SourceText] = [:]

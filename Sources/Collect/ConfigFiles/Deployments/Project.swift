@@ -7,6 +7,9 @@ import UserText
 ///
 /// The files can refer to each other, so a step budget keeps any input from stalling the scan.
 package final class Project {
+    /// The largest cluster that the Redis documentation recommends.
+    private static let maxReplicas = 1000
+
     package let files: DeployedFiles
     /// Files that another one uses: entrypoints, Dockerfiles, the sources of generated config files.
     ///
@@ -36,6 +39,14 @@ package final class Project {
         guard steps <= 0 else { return starts }
         record(InputGap("too many steps to analyze", remedy: .scanRunning), in: file)
         return []
+    }
+
+    /// Whether a replica is within the limit; otherwise the file gets a gap.
+    func admitsReplica(_ index: Int, of workload: String, in file: String) -> Bool {
+        guard index >= Self.maxReplicas else { return true }
+        let reason = "only the first \(Self.maxReplicas) replicas of \(workload) are examined"
+        record(InputGap(reason, remedy: .scanRunning), in: file)
+        return false
     }
 
     /// False once the budget is used up.

@@ -1,5 +1,6 @@
 import ClusterModel
 import Platform
+import UserText
 
 /// A server invocation: its config file, arguments, file system and container.
 package struct ServerStart: Sendable {
@@ -97,7 +98,7 @@ package struct ServerStart: Sendable {
     /// Quotes an argument for a config line if it is empty or contains whitespace, quotes or backslashes.
     package static func quoted(_ word: String) -> String {
         guard word.isEmpty || word.contains(where: { $0.isWhitespace || "\"'\\".contains($0) }) else { return word }
-        return "\"" + word.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"") + "\""
+        return "\"" + word.escaping { $0 == "\\" || $0 == "\"" ? "\\\($0)" : nil } + "\""
     }
 }
 

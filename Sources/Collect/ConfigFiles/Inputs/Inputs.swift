@@ -31,7 +31,7 @@ package struct Inputs: Sendable {
     private static let maxTextBytes = 4 << 20
     /// A pipe that never ends is read up to here.
     private static let maxStreamBytes = 4 << 30
-    private static let maxLooseFiles = 200
+    private static let maxLooseFiles = 2000
 
     /// - Parameters:
     ///   - targets: paths, or `-` for standard input.
@@ -106,7 +106,7 @@ package struct Inputs: Sendable {
                 !skipped.contains(where: path.hasSuffix)
                     && !FilePath.name(of: path).lowercased().hasPrefix("readme")
             }
-            if found.count > Self.maxLooseFiles, !hasServers {
+            if found.count > Self.maxLooseFiles {
                 refuse(
                     copies[directory] ?? directory,
                     reason: "only the first \(Self.maxLooseFiles) of its files were searched for logs and replies"
@@ -182,12 +182,19 @@ package struct Inputs: Sendable {
         case .serverFile(let usual): addFile(try file(usual), name: name, isCopy: path == nil || depth > 0)
         case .archive: try addArchive(try file("archive"), name: name, inMemory: path == nil, depth: depth)
         case .text, .binary:
-            let text = format == .text ? try Self.tail(handle, head: head, isFile: path != nil) : ""
+            let (text, isCut) = format == .text ? try Self.tail(handle, head: head, isFile: path != nil) : ("", false)
             let paste = Paste(text)
             if isNamed, paste.isEmpty, !text.contains("```"), let path {
                 return addFile(path, name: name, isCopy: false)
             }
             if try add(paste, name: name) {
+                if isCut {
+                    let reason =
+                        "only the last \(Self.maxTextBytes >> 20) MB were read; split the text to scan the rest"
+                    facts.append(
+                        InputFact(path: name + " (start)", kind: InputFact.textKind, detail: reason, skipped: reason)
+                    )
+                }
                 if paste.isEmpty, paste.files.allSatisfy(\.isExcerpt),
                     paste.skipped.description(for: .errorMessage) != nil
                 {
@@ -270,7 +277,7 @@ package struct Inputs: Sendable {
     }
 
     /// Reads the last `maxTextBytes` of a text, given the head that was already read.
-    private static func tail(_ handle: FileHandle, head: [UInt8], isFile: Bool) throws -> String {
+    private static func tail(_ handle: FileHandle, head: [UInt8], isFile: Bool) throws -> (text: String, isCut: Bool) {
         var bytes = head
         var total = head.count
         if isFile {
@@ -296,7 +303,7 @@ package struct Inputs: Sendable {
             throw UnreadableInputError("the text is not valid UTF-16. Save it as UTF-8")
         }
         // Drop the partial first line.
-        return isCut ? String(Substring(text.utf8.drop { $0 != 0x0A })) : text
+        return (isCut ? String(Substring(text.utf8.drop { $0 != 0x0A })) : text, isCut)
     }
 
     private mutating func directory(inMemory: Bool) throws -> ScratchDirectory {

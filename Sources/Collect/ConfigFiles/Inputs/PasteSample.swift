@@ -20,7 +20,6 @@ struct PasteSample: Sendable {
 
     /// A view that is this much older than another shows an earlier state, in milliseconds.
     private static let maxViewAge: Int64 = 60_000
-    private static let maxServers = 300
 
     /// - Parameters:
     ///   - pastes: each with the name of its input.
@@ -101,7 +100,7 @@ struct PasteSample: Sendable {
                 ?? guess.flatMap { servers[$0].mayContinue(with: new) ? $0 : nil }
             if let last {
                 servers[last].merge(new)
-            } else if servers.count < Self.maxServers {
+            } else {
                 last = servers.count
                 servers.append(new)
             }

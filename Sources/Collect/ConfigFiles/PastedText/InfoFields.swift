@@ -58,15 +58,27 @@ struct InfoFields {
         let name = String(word[..<colon])
         let value = word[colon...].dropFirst()
         guard !value.isEmpty || name == "config_file", !value.hasEllipsis,
-            name.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "_-|.".contains($0)) })
+            name.utf8.allSatisfy(isNameByte)
         else { return nil }
-        let mayBeSecret = ["pass", "secret", "token", "_auth", "_url", "_uri", "pwd"].contains(where: name.contains)
+        let mayBeSecret = ["pass", "secret", "token", "_auth", "_url", "_uri", "pwd"].contains(where: name.mentions)
         guard !mayBeSecret || value.isNumber && name.hasPrefix("acl_") || value.contains("=") && name.contains("stat_")
         else { return nil }
         let title =
-            lists.first { name.hasPrefix($0.0) && name.dropFirst($0.0.count).isNumber && value.contains("=") }?.1
-            ?? sections.first { $0.starts.contains(where: name.hasPrefix) }?.title
-        return title.map { InfoText.Entry(section: $0, field: name, value: String(value.prefix(1000))) }
+            lists.first {
+                name.utf8.starts(with: $0.0.utf8) && name.dropFirst($0.0.count).isNumber && value.contains("=")
+            }?.1
+            ?? sections.first { $0.starts.contains { name.utf8.starts(with: $0.utf8) } }?.title
+        return title.map {
+            InfoText.Entry(
+                section: $0,
+                field: name,
+                value: String(value.utf8.count > 1000 ? value.prefix(1000) : value)
+            )
+        }
+    }
+
+    private static func isNameByte(_ byte: UInt8) -> Bool {
+        byte.isDigit || (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | 0x20) || "_-|.".utf8.contains(byte)
     }
 
     /// Whether the field was already seen or is the first of INFO, which means that a new reply has begun.

@@ -267,7 +267,7 @@ package struct Paste: Sendable {
         if !nodes.isEmpty || !info.entries.isEmpty || !list.isEmpty { endReply() }
         isAnswered = true
         if let known = logIndex(for: label) { return logs[known].add(lines) }
-        guard logs.count < Self.maxCount else { return }
+        guard logs.count < Self.maxCount else { return skipExcess() }
         var speaker = prompt?.command.isEmpty == true ? prompt?.speaker ?? Speaker() : Speaker()
         speaker.label = label ?? speaker.label
         if let label { labelledLogs[label] = logs.count } else { currentLog = logs.count }
@@ -301,7 +301,11 @@ package struct Paste: Sendable {
 
     private mutating func add(_ command: String, content: PastedReply.Content) {
         isAnswered = true
-        guard replies.count < Self.maxCount else { return }
+        guard replies.count < Self.maxCount else { return skipExcess() }
         replies.append(PastedReply(speaker: speaker, content: content, command: command))
+    }
+
+    private mutating func skipExcess() {
+        skipped.add(lineNumber...lineNumber, after: 0, reason: .tooManyReplies)
     }
 }

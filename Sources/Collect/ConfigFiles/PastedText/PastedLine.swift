@@ -25,8 +25,8 @@ struct PastedLine {
         if line.utf8.contains(where: { $0 > 0x7F || "&\\<`".utf8.contains($0) }) {
             for (old, new) in Self.replacements where line.contains(old) { line = line.replacing(old, with: new) }
         }
-        if line.contains("<mailto:") { line = line.replacing(/<mailto:[^|> ]{1,99}\|([^> ]{1,99})>/) { $0.1 } }
-        if line.contains("**"), !line.contains("***") { line = line.replacing("**", with: "") }
+        if line.mentions("<mailto:") { line = line.replacing(/<mailto:[^|> ]{1,99}\|([^> ]{1,99})>/) { $0.1 } }
+        if line.mentions("**"), !line.mentions("***") { line = line.replacing("**", with: "") }
         var rest = line.utf8.split { $0 <= 0x20 }.map(Substring.init)[...]
         while dropPrefix(&rest) {}
         tokens = Array(rest)

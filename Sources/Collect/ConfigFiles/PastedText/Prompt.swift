@@ -47,7 +47,9 @@ struct Prompt {
     init?(_ line: PastedLine, after previous: Prompt?) {
         // The prompt of bash in a container whose user has no passwd entry is `I have no name!@POD:/$`.
         let start = line.text.hasPrefix("I have no name!@") ? 3 : 0
-        let tokens = line.tokens.dropFirst(start).prefix(40).map { $0.filter { !"\"'".contains($0) } }
+        let tokens = line.tokens.dropFirst(start).prefix(40).map { token in
+            token.utf8.contains(where: "\"'".utf8.contains) ? token.filter { !"\"'".contains($0) } : String(token)
+        }
         guard let first = tokens.first else { return nil }
         if let end = first.firstIndex(of: ">"), let address = Self.address(first[..<end]) {
             (speaker.host, speaker.port) = address

@@ -5,6 +5,7 @@ package struct SkippedLines: Sendable {
         case prose = "not recognized as command output, log lines or configuration"
         case unknownOutput = "output in a format that rcdoctor does not read"
         case errorMessage = "an error message; to find its cause, pass it to rcdoctor why"
+        case tooManyReplies = "too many replies or logs in one text; scan them separately"
         case tooManyFiles = "too many files in one text; scan them separately"
     }
 

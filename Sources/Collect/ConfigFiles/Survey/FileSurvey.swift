@@ -5,7 +5,6 @@ import Platform
 
 /// Finds the servers that one group of files describes, and gives each relevant file a row in the inventory.
 struct FileSurvey {
-    private static let maxLooseFilesPerKind = 1000
     /// The files that a server reads or writes besides its config file.
     private static let serverFileKinds: [FileKind: InputInventory.Kind] = [
         .nodesConf: .nodesConf, .acl: .acl, .rdb: .rdb, .aof: .aof, .log: .log,
@@ -169,7 +168,7 @@ struct FileSurvey {
         let examinesLooseFiles = files.areNamed || !hasServers
         let owned = Set(allServers.flatMap(ownedFiles))
         func loosePaths(_ kind: FileKind) -> [String] {
-            files[kind].prefix(Self.maxLooseFilesPerKind).filter { path in
+            files[kind].filter { path in
                 let isOwned =
                     owned.contains(disk.identity(path)) || owned.contains(disk.identity(FilePath.directory(of: path)))
                 return !isOwned

@@ -30,7 +30,7 @@ struct DetailReader {
             }
         case .tlsInfo: details.tlsInfo = InfoText(reply.string ?? "").entries
         case .commandStats: details.commandStats = InfoText(reply.string ?? "", sharing: lines).entries
-        case .aclList: details.users = items(reply).compactMap(\.string).compactMap { ACLRules($0) }
+        case .aclList: details.users = (reply.array ?? []).compactMap(\.string).compactMap { ACLRules($0) }
         case .peerCredentials:
             guard let user = reply["sentinel-user"]?.string, let password = reply["sentinel-pass"]?.string else {
                 break
@@ -74,7 +74,7 @@ struct DetailReader {
         }
     }
 
-    /// No real server lists more; anything beyond this is ignored.
+    /// Only the number of users has no bound; the other lists are short, or requested with a smaller count.
     private static let maxCount = 10_000
 
     private func items(_ reply: RESPValue) -> ArraySlice<RESPValue> { (reply.array ?? []).prefix(Self.maxCount) }
@@ -203,7 +203,7 @@ struct DetailReader {
             reason: reason,
             context: reply["context"]?.string,
             // For keys and channels the object is their name.
-            object: reason == "command" || includesUserData ? object?.lowercased() : nil,
+            object: reason == "command" ? object?.lowercased() : includesUserData ? object : nil,
             user: reply["username"]?.string,
             clientHost: client?.endpoint?.host,
             count: reply["count"]?.integer.map { Int($0) },

@@ -65,7 +65,9 @@ package enum SafeFile {
         let exists = fstatat(location.directory.fileDescriptor, location.name, &old, AT_SYMLINK_NOFOLLOW) == 0
         if exists, old.st_mode & S_IFMT != S_IFREG {
             let descriptor = try location.open(flags: O_WRONLY | O_APPEND, mode: 0)
-            try FileHandle(fileDescriptor: descriptor, closeOnDealloc: true).write(contentsOf: data)
+            try withSystemReason {
+                try FileHandle(fileDescriptor: descriptor, closeOnDealloc: true).write(contentsOf: data)
+            }
         } else if exists, mode == nil, old.st_uid == geteuid() {
             try location.replace(with: data, mode: 0o600, like: old)
         } else {
@@ -147,8 +149,10 @@ package enum SafeFile {
                 }
                 try check(fchmod(descriptor, original.st_mode & 0o777))
             }
-            try file.write(contentsOf: data)
-            if isDurable { try file.synchronize() }
+            try withSystemReason {
+                try file.write(contentsOf: data)
+                if isDurable { try file.synchronize() }
+            }
             try check(renameat(directory.fileDescriptor, temporary.name, directory.fileDescriptor, name))
             if isDurable { syncDirectory() }
         }

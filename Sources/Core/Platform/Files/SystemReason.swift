@@ -1,6 +1,15 @@
 import Foundation
 import SystemPackage
 
+/// Runs a file operation of Foundation, and replaces its error with one whose description is the system's reason.
+package func withSystemReason<Value>(_ operation: () throws -> Value) throws(FileError) -> Value {
+    do {
+        return try operation()
+    } catch {
+        throw FileError(SystemReason.of(error))
+    }
+}
+
 /// The system's error message for a failed file operation.
 package enum SystemReason {
     /// The `strerror` text for the errno behind an error, which is more informative than Foundation's message.
@@ -14,6 +23,15 @@ package enum SystemReason {
             cause = next
         }
         return (error as? CocoaError).flatMap { numbers[$0.code] }.map(message) ?? error.localizedDescription
+    }
+
+    /// The description of any error, in which one of Foundation becomes a short reason instead of a dump.
+    package static func describing(_ error: any Error) -> String {
+        switch error {
+        case is CocoaError, is POSIXError: of(error)
+        case is DecodingError: "the data is damaged, or has an unknown format"
+        default: "\(error)"
+        }
     }
 
     private static func message(for number: Int32) -> String { Errno(rawValue: number).description }

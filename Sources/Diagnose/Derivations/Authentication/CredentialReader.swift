@@ -69,27 +69,27 @@ struct CredentialReader {
                 'acl-pubsub-default', 'dual-channel-replication-enabled', 'tls-replication', 'tls-auth-clients',
                 'tls-auth-clients-user', 'tls-cert-file', 'tls-client-cert-file')
             """
-        for row in try db.rows(values) { self[row].values[row["name"]] = row.text("value") }
+        for row in try db.rows(values) { change(row) { $0.values[row["name"]] = row.text("value") } }
         for row in try db.rows("SELECT * FROM secret WHERE name IN ('requirepass', 'masterauth')") {
-            self[row].passwords[row["name"]] = PasswordValue(isSet: row["is_set"], number: row["value_no"])
+            change(row) { $0.passwords[row["name"]] = PasswordValue(isSet: row["is_set"], number: row["value_no"]) }
         }
-        for row in try db.rows("SELECT * FROM acl_user") { self[row].users.append(row) }
+        for row in try db.rows("SELECT * FROM acl_user") { change(row) { $0.users.append(row) } }
         for row in try db.rows("SELECT * FROM acl_password") {
             let password = PasswordValue(isSet: true, number: row["value_no"])
-            self[row].userPasswords[row["user"], default: []].insert(password)
+            change(row) { $0.userPasswords[row["user"], default: []].insert(password) }
         }
         for row in try db.rows("SELECT * FROM sentinel_credential") {
-            self[row].sentinelCredentials[row.text("name")] = SentCredentials(
+            let sent = SentCredentials(
                 user: SentCredentials.User(row.text("user")),
                 password: PasswordValue(isSet: row["is_set"], number: row["value_no"])
             )
+            change(row) { $0.sentinelCredentials[row.text("name")] = sent }
         }
     }
 
-    /// The settings of a row's node and origin.
-    private subscript(row: Row) -> Settings {
-        get { settings[row["node"]]?[row.text("origin") ?? Self.live] ?? Settings() }
-        set { settings[row["node"], default: [:]][row.text("origin") ?? Self.live] = newValue }
+    /// Changes the settings of a row's node and origin in place; a copy would grow with the number of users.
+    private mutating func change(_ row: Row, body: (inout Settings) -> Void) {
+        body(&settings[row["node"], default: [:]][row.text("origin") ?? Self.live, default: Settings()])
     }
 
     // MARK: - Running nodes

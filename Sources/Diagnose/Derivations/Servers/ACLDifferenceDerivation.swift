@@ -74,9 +74,11 @@ package enum ACLDifferenceDerivation: Derivation {
             )
         }
         let names = Set(rows.map { $0["user"] as String }).sorted()
+        let liveByName = Dictionary(grouping: live) { $0["user"] as String }
+        let writtenByName = Dictionary(grouping: written) { $0["user"] as String }
         return names.flatMap { name -> [ACLDifferenceFact] in
-            let running = live.first { $0["user"] == name }
-            let text = written.first { $0["user"] == name }
+            let running = liveByName[name]?.first
+            let text = writtenByName[name]?.first
             guard let text else {
                 // The default user is always there, and a file need not name it.
                 return name == "default" ? [] : [fact(name, aspect: "only-running", line: nil, running: nil, text: nil)]

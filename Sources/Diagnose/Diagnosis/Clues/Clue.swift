@@ -1,5 +1,6 @@
 package import ClusterModel
 package import Localization
+import UserText
 
 /// A fact that may explain a symptom, and that no rule has interpreted.
 package struct Clue: Sendable, Hashable {
@@ -32,7 +33,7 @@ package struct Clue: Sendable, Hashable {
     package init(_ kind: Kind, text: String, nodes: [NodeName] = [], secondsAgo: Int? = nil) {
         self.kind = kind
         self.nodes = nodes
-        self.text = text
+        self.text = text.printable
         self.secondsAgo = secondsAgo
     }
 

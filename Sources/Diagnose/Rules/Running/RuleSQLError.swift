@@ -22,10 +22,10 @@ package struct RuleBudget: Sendable, Hashable {
     /// For built-in rules, whose cost was measured.
     package static let stock = RuleBudget(
         seconds: 10,
-        rows: 10_000,
+        rows: 100_000,
         textBytes: 64_000_000,
         memory: 512 << 20,
-        truncatesRows: true
+        truncatesRows: false
     )
     /// For an operator's custom rules.
     package static let user = RuleBudget(

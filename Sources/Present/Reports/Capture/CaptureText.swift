@@ -1,5 +1,6 @@
 import Foundation
 import Localization
+import UserText
 
 /// The capture's part of the terminal report: its quality, and the profile of its traffic.
 struct CaptureText {
@@ -34,7 +35,7 @@ struct CaptureText {
     }
 
     private func line(_ label: String, text: String) -> String {
-        TerminalText.entry(label, text: text, indent: 2, column: 11, width: style.width)
+        TerminalText.entry(label, text: text.printable, indent: 2, column: 11, width: style.width)
     }
 
     /// The size and quality of the capture.
@@ -142,7 +143,7 @@ struct CaptureText {
 
     private func text(_ table: CaptureTable) -> String {
         let columns = table.columns.enumerated().map { index, column in
-            let cells = [column.title] + table.rows.map { TerminalText.clean($0[index]) }
+            let cells = [column.title] + table.rows.map { $0[index].printable }
             return TextTable.padded(cells, alignsRight: column.isNumeric)
         }
         let lines = (0...table.rows.count).map { row in

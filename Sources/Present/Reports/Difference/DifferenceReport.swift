@@ -4,6 +4,7 @@ package import Facts
 import Localization
 import RuleFormat
 package import Rules
+import UserText
 
 /// The diff of two snapshots for the terminal.
 package struct DifferenceReport {
@@ -19,9 +20,7 @@ package struct DifferenceReport {
 
     /// Which scans are compared.
     package func heading(before: SnapshotMetadata, after: SnapshotMetadata) -> String {
-        TerminalText.clean(
-            style.localized("Comparing  \(before.summary)\n     with  \(after.summary)\n\n")
-        )
+        style.localized("Comparing  \(before.summary)\n     with  \(after.summary)\n\n").printableLines
     }
 
     package var text: String {

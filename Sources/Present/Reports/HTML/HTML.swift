@@ -1,20 +1,7 @@
 /// Escapes server text for HTML, so that it is never treated as markup.
 enum HTML {
     /// Escapes text for element content and double-quoted attributes, and makes control characters visible.
-    static func text(_ text: String) -> String {
-        var result = ""
-        for scalar in TerminalText.clean(text).unicodeScalars {
-            switch scalar {
-            case "&": result += "&amp;"
-            case "<": result += "&lt;"
-            case ">": result += "&gt;"
-            case "\"": result += "&quot;"
-            case "'": result += "&#39;"
-            default: result.unicodeScalars.append(scalar)
-            }
-        }
-        return result
-    }
+    static func text(_ text: String) -> String { XML.text(text) }
 
     /// A bidi-isolated name, truncated to fit the page; the tooltip has the full name.
     static func name(_ name: String, limit: Int = 80) -> String {

@@ -1,22 +1,23 @@
-/// Escapes text for XML 1.0.
+import UserText
+
+/// Escapes text for XML 1.0, and for HTML.
 enum XML {
     static func text(_ text: String) -> String {
-        var result = ""
-        for scalar in TerminalText.clean(text).unicodeScalars {
+        text.printableLines.escaping { scalar in
             switch scalar {
-            case "&": result += "&amp;"
-            case "<": result += "&lt;"
-            case ">": result += "&gt;"
-            case "\"": result += "&quot;"
+            case "&": "&amp;"
+            case "<": "&lt;"
+            case ">": "&gt;"
+            case "\"": "&quot;"
+            case "'": "&#39;"
             // Allowed nowhere in XML 1.0 (production Char), not even as a reference.
-            case "\u{FFFE}", "\u{FFFF}": result += "?"
-            default: result.unicodeScalars.append(scalar)
+            case "\u{FFFE}", "\u{FFFF}": "?"
+            default: nil
             }
         }
-        return result
     }
 
     static func attribute(_ name: String, value: String) -> String {
-        "\(name)=\"\(text(value).replacing("\n", with: "&#10;"))\""
+        "\(name)=\"\(text(value).escaping { $0 == "\n" ? "&#10;" : nil })\""
     }
 }

@@ -1,3 +1,5 @@
+import UserText
+
 /// Lays out the paragraphs and tables of `rcdoctor keys` for the terminal.
 struct KeyLayout {
     private static let barWidth = 12
@@ -13,26 +15,26 @@ struct KeyLayout {
 
     /// A sentence and a command, which is never wrapped, so that it can be copied.
     func suggestion(_ text: String, command: String) -> [String] {
-        wrapped(text) + ["    " + TerminalText.clean(command)]
+        wrapped(text) + ["    " + command.printable]
     }
 
-    func wrapped(_ text: String) -> [String] { TextWrap.lines(TerminalText.clean(text), width: style.width) }
+    func wrapped(_ text: String) -> [String] { TextWrap.lines(text.printable, width: style.width) }
 
     func item(_ text: String) -> [String] {
-        TextWrap.lines(TerminalText.clean(text), width: style.width - 4).enumerated().map {
+        TextWrap.lines(text.printable, width: style.width - 4).enumerated().map {
             ($0.offset == 0 ? "  - " : "    ") + $0.element
         }
     }
 
     func lines(_ table: KeyTable) -> [String] {
-        let cells = [table.columns] + table.rows.map { $0.cells.map(TerminalText.clean) }
+        let cells = [table.columns] + table.rows.map { $0.cells.map(\.printable) }
         let widths = table.columns.indices.map { column in cells.map { TextWidth.of($0[column]) }.max() ?? 0 }
         let hasBars = style.width >= 72 && table.rows.contains { $0.share != nil }
         func line(_ cells: [String], share: Double?, label: String) -> [String] {
             var start = zip(cells, widths).map { String(repeating: " ", count: 2 + $1 - TextWidth.of($0)) + $0 }
                 .joined()
             if hasBars { start += "  " + bar(share ?? 0) }
-            var label = TerminalText.clean(label)
+            var label = label.printable
             if label.count > Self.longestLabel { label = label.prefix(Self.longestLabel) + style.ellipsis }
             // A name is never broken, so that it can be copied.
             guard TextWidth.of(start) + 2 + TextWidth.of(label) > style.width else { return [start + "  " + label] }

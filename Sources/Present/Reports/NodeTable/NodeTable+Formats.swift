@@ -4,6 +4,7 @@ package import Localization
 import RuleFormat
 import Rules
 import Samples
+import UserText
 
 // MARK: - Terminal
 
@@ -12,7 +13,7 @@ extension NodeTable {
     package func statusText(style: TerminalStyle, scanCommand: String) -> String {
         let advice = style.localized("No rules were evaluated. To look for problems:")
         return TerminalText.folded(summary(style: style), indent: 2, width: style.width) + "\n"
-            + lines(style: style).joined(separator: "\n") + "\n\n\(advice)\n  \(TerminalText.clean(scanCommand))\n"
+            + lines(style: style).joined(separator: "\n") + "\n\n\(advice)\n  \(scanCommand.printable)\n"
     }
 
     private func summary(style: TerminalStyle) -> String {
@@ -23,7 +24,7 @@ extension NodeTable {
                 style.language.servers(masters: counts.masters, replicas: counts.replicas, sentinels: counts.sentinels)
             )
         }
-        let problems = problems(in: style.language).map { style.painted("!" + TerminalText.clean($0), as: .error) }
+        let problems = problems(in: style.language).map { style.painted("!" + $0.printable, as: .error) }
         parts += problems.isEmpty && slotCounts != nil ? [style.localized("all slots assigned")] : problems
         if case let count = impact.shards.count(where: \.lacksFailover), count > 0 {
             parts.append(style.localized("\(count, "master") without failover"))
@@ -56,7 +57,7 @@ extension NodeTable {
                 let indent = String(repeating: "  ", count: column == .node ? min(row.entry.depth, 4) : 0)
                 let text = row.cells[column]?.text ?? ""
                 let shown = text.count > 100 ? text.prefix(100) + style.ellipsis : text
-                return indent + TerminalText.clean(String(shown.prefix { $0 != "\n" }))
+                return indent + String(shown.prefix { $0 != "\n" }).printable
             }
             let title = cells.title(of: column).uppercased()
             return (name: column, texts: TextTable.padded([title] + texts, alignsRight: column.isNumeric))

@@ -1,3 +1,5 @@
+import UserText
+
 /// Metrics in the Prometheus text format, which requires all samples of a metric to be grouped together.
 package struct MetricPage: Sendable {
     package typealias Label = (String, String)
@@ -47,13 +49,6 @@ package struct MetricPage: Sendable {
     }
 
     private static func escaped(_ value: String) -> String {
-        let isPlain = value.utf8.allSatisfy {
-            $0 >= 0x20 && $0 < 0x7F && $0 != UInt8(ascii: "\\") && $0 != UInt8(ascii: "\"")
-        }
-        if isPlain { return value }
-        return TerminalText.clean(value).replacing("\\", with: "\\\\").replacing("\"", with: "\\\"").replacing(
-            "\n",
-            with: "\\n"
-        )
+        value.printable.escaping { $0 == "\\" || $0 == "\"" ? "\\\($0)" : nil }
     }
 }

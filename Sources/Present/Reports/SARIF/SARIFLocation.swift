@@ -4,6 +4,7 @@ import Facts
 import Foundation
 import GRDB
 import Rules
+import UserText
 
 /// Where a finding is: lines of config files as physical locations, nodes as logical ones.
 struct SARIFLocation {
@@ -25,7 +26,7 @@ struct SARIFLocation {
 
     func all(_ finding: Finding) -> [JSONValue] {
         let nodes = finding.nodes.map { node -> JSONValue in
-            let name = TerminalText.clean(node.text)
+            let name = node.text.printable
             return ["name": .string(name), "fullyQualifiedName": .string("redis://\(name)"), "kind": "resource"]
         }
         var location: [String: JSONValue] = [:]

@@ -2,6 +2,7 @@ import Diagnosis
 package import Foundation
 import RuleFormat
 import Rules
+import UserText
 
 /// The report as SARIF 2.1.0 (OASIS), for code scanning: config files get line regions, nodes are logical locations.
 package enum SARIFReport {
@@ -57,7 +58,7 @@ package enum SARIFReport {
             "ruleId": .string(finding.rule.id),
             "ruleIndex": .integer(place),
             "level": .string(level(finding.severity)),
-            "message": ["text": .string(TerminalText.clean("\(finding.message). Impact: \(finding.impact)"))],
+            "message": ["text": .string("\(finding.message). Impact: \(finding.impact)".printable)],
             "locations": .array(locations.all(finding)),
             "partialFingerprints": ["rcdoctor/v1": .string(finding.id)],
             "properties": [
@@ -69,7 +70,7 @@ package enum SARIFReport {
         if !related.isEmpty { result["relatedLocations"] = .array(related) }
         if let reason = finding.muteReason {
             result["suppressions"] = .array([
-                ["kind": "external", "justification": .string(TerminalText.clean(reason))]
+                ["kind": "external", "justification": .string(reason.printable)]
             ])
         }
         return .object(result)
@@ -88,7 +89,7 @@ package enum SARIFReport {
     private static func notification(_ level: String, rule: Rule, reason: String) -> JSONValue {
         [
             "level": .string(level),
-            "message": ["text": .string(TerminalText.clean("\(rule.id) was not evaluated: \(reason)"))],
+            "message": ["text": .string("\(rule.id) was not evaluated: \(reason)".printable)],
         ]
     }
 

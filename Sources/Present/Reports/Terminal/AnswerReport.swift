@@ -4,6 +4,7 @@ import Facts
 import Localization
 import RuleFormat
 import Rules
+import UserText
 
 /// The answer of `why` at a terminal: the confirmed or possible causes, then the verdict and the next step.
 ///
@@ -124,7 +125,7 @@ package struct AnswerReport {
         confirmedCauses.map { cause, problems in
             let label = style.localized("CONFIRMED")
             let column = TextWidth.of(label) + 1
-            let title = TerminalText.wrapped(TerminalText.clean(cause.title), width: style.width - column).map(
+            let title = TerminalText.wrapped(cause.title.printableLines, width: style.width - column).map(
                 style.bold
             )
             .joined(separator: "\n" + String(repeating: " ", count: column))
@@ -154,7 +155,7 @@ package struct AnswerReport {
     private var measurement: String {
         let showsLoad = verbose || answer.complaint.symptom.measures == .load && !isMeasured
         let lines = answer.load.prefix(verbose ? .max : showsLoad ? 3 : 0).map { node in
-            entry(TerminalText.clean(labels[node.node]), [node.text(in: style.language, maxParts: verbose ? .max : 4)])
+            entry(labels[node.node], [node.text(in: style.language, maxParts: verbose ? .max : 4)])
         }
         let quoted = possibleCauses.compactMap(\.evidence.first?.text)
         let observations = answer.observations.filter {
@@ -258,7 +259,7 @@ package struct AnswerReport {
             return "\n" + TerminalText.paragraph(message, indent: 2, width: style.width)
                 + "    rcdoctor why \"MESSAGE\" HOST:PORT\n"
         }
-        let lines = verdict.map { TerminalText.wrapped(TerminalText.clean($0), width: style.width) } ?? []
+        let lines = verdict.map { TerminalText.wrapped($0.printableLines, width: style.width) } ?? []
         let related = answer.causes(.confirmed).flatMap(problems).flatMap(\.findings)
         let canRepair = related.contains { report.fixes[$0.id]?.available == true }
         return (lines.isEmpty ? "" : "\n") + lines.map { style.bold($0) + "\n" }.joined()

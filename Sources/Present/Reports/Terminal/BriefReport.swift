@@ -1,6 +1,7 @@
 import Diagnosis
 import Localization
 import RuleFormat
+import UserText
 
 /// A compact, unwrapped report for grep and status bars: the counts, one line per root cause, and the verdict.
 package struct BriefReport {
@@ -37,10 +38,10 @@ package struct BriefReport {
 
     private func lines(_ problem: Problem) -> String {
         problem.findings.enumerated().map { index, finding in
-            let message = TerminalText.shortened(TerminalText.clean(finding.message.replacing("\n", with: " ")))
+            let message = TerminalText.shortened(finding.message.printable)
             let consequences = problem.consequences.count
             let tail = index == 0 && consequences > 0 ? "   (\(style.language.consequences(consequences)))" : ""
-            return "\(style.label(finding.severity)) \(TerminalText.clean(finding.rule.id))  \(message)\(tail)\n"
+            return "\(style.label(finding.severity)) \(finding.rule.id.printable)  \(message)\(tail)\n"
         }.joined()
     }
 }

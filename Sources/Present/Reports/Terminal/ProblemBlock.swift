@@ -2,6 +2,7 @@ package import Diagnosis
 import Localization
 import RuleFormat
 import Samples
+import UserText
 
 /// Formats one problem for a terminal: its findings and evidence, impact, remedy and consequences.
 package struct ProblemBlock {
@@ -50,7 +51,7 @@ package struct ProblemBlock {
     /// The first of the endings that fits on the rest of the line.
     private func firstFitting(_ endings: [String], after start: String) -> String? {
         let room = style.width - TextWidth.withoutColours(start)
-        return endings.map(TerminalText.clean).first { TextWidth.of($0) <= room && !$0.contains("\n") }
+        return endings.map(\.printable).first { TextWidth.of($0) <= room }
     }
 
     private func evidence(_ lines: [Evidence]) -> String {
@@ -58,7 +59,7 @@ package struct ProblemBlock {
         let width = lines.map { TextWidth.of($0.source) }.filter { $0 <= limit }.max() ?? 0
         let longestWord = { (text: String) in text.split(separator: " ").map { TextWidth.of($0) }.max() ?? 0 }
         return lines.map { proof in
-            let source = TerminalText.clean(proof.source)
+            let source = proof.source.printable
             // What does not fit its column gets a line of its own.
             if TextWidth.of(source) > width || longestWord(proof.text) > style.width - width - 6 {
                 return line(source, indent: 4) + line(proof.text, indent: 6)
@@ -95,7 +96,7 @@ package struct ProblemBlock {
         let label = style.localized("consequence")
         return consequences.enumerated().map { index, consequence in
             let isLast = index == consequences.count - 1
-            let name = "\(style.label(consequence.severity)) \(TerminalText.clean(consequence.rule))"
+            let name = "\(style.label(consequence.severity)) \(consequence.rule.printable)"
             let start = "  \(isLast ? style.corner : style.branch) \(name)   \(label)"
             let endings = consequence.messages.isEmpty ? consequence.extents.map { style.localized(" (\($0))") } : []
             let details = consequence.messages + [consequence.witness].compactMap(\.self)
@@ -108,7 +109,7 @@ package struct ProblemBlock {
         let start =
             trunk
             ? "  " + style.trunk + String(repeating: " ", count: indent - 3) : String(repeating: " ", count: indent)
-        return TerminalText.wrapped(TerminalText.clean(text), width: style.width - indent)
+        return TerminalText.wrapped(text.printable, width: style.width - indent)
             .map { start + $0 + "\n" }.joined()
     }
 
@@ -119,14 +120,14 @@ package struct ProblemBlock {
 
 extension Problem {
     fileprivate func title(_ style: TerminalStyle) -> String {
-        "\(style.label(severity)) \(style.bold(TerminalText.clean(rule.id)))"
+        "\(style.label(severity)) \(style.bold(rule.id.printable))"
     }
 }
 
 extension Finding {
     /// The severity, the rule and the message, without evidence or advice.
     package func summary(_ style: TerminalStyle) -> String {
-        "\(style.label(severity)) \(style.bold(TerminalText.clean(rule.id)))\n"
+        "\(style.label(severity)) \(style.bold(rule.id.printable))\n"
             + TerminalText.paragraph(message, indent: 2, width: style.width)
     }
 }

@@ -3,6 +3,7 @@ import Facts
 import GRDB
 import Localization
 import Rules
+import UserText
 
 /// What the logs of all nodes show of the last few hours, in order.
 ///
@@ -59,7 +60,7 @@ struct RecentLogEvents {
             + events.map { event in
                 let others = event.others > 0 ? style.language.andMoreLikeIt(event.others) : ""
                 let text = "\(labels[event.node])  \(event.text)\(event.countSuffix)\(others)"
-                return TerminalText.entry(event.time, text: text, indent: 4, column: 10, width: style.width)
+                return TerminalText.entry(event.time, text: text.printable, indent: 4, column: 10, width: style.width)
             }.joined()
     }
 }

@@ -3,6 +3,7 @@ import Foundation
 import Localization
 package import RuleFormat
 import Rules
+import UserText
 
 /// A rule explained to a reader, offline.
 package struct RuleText {
@@ -28,8 +29,8 @@ package struct RuleText {
     }
 
     package var text: String {
-        var text = "\(style.label(rule.severity)) \(style.bold(TerminalText.clean(rule.id)))\n"
-        text += "\(TerminalText.clean(style.language.addingFullStop(to: rule.title)))\n\n"
+        var text = "\(style.label(rule.severity)) \(style.bold(rule.id.printableLines))\n"
+        text += "\(style.language.addingFullStop(to: rule.title).printableLines)\n\n"
         text += paragraph(rule.explain)
         text += finding
         let repairs = (example?.rule ?? rule).fixes.compactMap(describe)
@@ -69,7 +70,7 @@ package struct RuleText {
         }
         let proof = example.evidence.map { "    \($0.source)  \($0.text)\n" }.joined()
         return "\n\(style.bold(style.localized("Example")))\n" + entry("", example.message)
-            + TerminalText.clean(proof)
+            + proof.printableLines
             + entry(style.localized("impact"), example.impact)
     }
 
@@ -100,11 +101,11 @@ package struct RuleText {
     }
 
     private func paragraph(_ text: String) -> String {
-        TerminalText.wrapped(TerminalText.clean(text.split(separator: "\n").joined(separator: " ")), width: style.width)
+        TerminalText.wrapped((text.split(separator: "\n").joined(separator: " ")).printableLines, width: style.width)
             .joined(separator: "\n") + "\n"
     }
 
     private func indented(_ text: String) -> String {
-        TerminalText.clean(text).split(separator: "\n").map { "  \($0)\n" }.joined()
+        text.printableLines.split(separator: "\n").map { "  \($0)\n" }.joined()
     }
 }

@@ -4,6 +4,7 @@ import Localization
 import Platform
 import RuleFormat
 import Rules
+import UserText
 
 /// The top of the terminal report: what was examined, and the state of the cluster.
 package struct TerminalHead {
@@ -28,7 +29,7 @@ package struct TerminalHead {
     /// A sentence is wrapped only if it is wider than the terminal, so that scripts can search for it.
     var headline: String {
         var lines: [String] = []
-        for sentence in report.headlineSentences(style.language).map(TerminalText.clean) {
+        for sentence in report.headlineSentences(style.language).map(\.printable) {
             let joined = style.language.sentences(lines.suffix(1) + [sentence])
             let continuesLine = TextWidth.of(joined) <= style.width
             if continuesLine { lines = lines.dropLast() }
@@ -53,7 +54,7 @@ package struct TerminalHead {
 
     /// What was examined, and how many nodes responded.
     var subject: String {
-        TerminalText.clean([targets, scanTime, completeness].compactMap(\.self).joined(separator: "   "))
+        ([targets, scanTime, completeness].compactMap(\.self).joined(separator: "   ")).printable
     }
 
     /// When a saved scan was made; nil for a new scan.
@@ -93,14 +94,14 @@ package struct TerminalHead {
     private var inputs: String {
         let lines = InputList(report, language: style.language).entries(namesAll: verbose)
         let column = (lines.map { TextWidth.of($0.title) }.max() ?? 0) + 2
-        return lines.map { TerminalText.entry($0, text: $1, indent: 2, column: column, width: style.width) }
+        return lines.map { TerminalText.entry($0, text: $1.printable, indent: 2, column: column, width: style.width) }
             .joined()
     }
 
     private var cluster: ClusterSummary { report.diagnosis.cluster }
 
     private func line(_ parts: [String]) -> String {
-        style.bold("rcdoctor") + " " + TerminalText.clean(parts.joined(separator: "   "))
+        style.bold("rcdoctor") + " " + parts.joined(separator: "   ").printable
     }
 
     private var targets: String {

@@ -6,6 +6,7 @@ import Platform
 import RuleFormat
 package import Rules
 import Samples
+import UserText
 
 /// The report for a terminal: the root causes with their consequences, then the verdict and the next step.
 package struct TerminalReport {
@@ -144,7 +145,7 @@ package struct TerminalReport {
         let left = items.count - shown.count
         if left > 0, let last = shown.indices.last { shown[last] += style.language.andMoreLikeIt(left) }
         return shown.map {
-            TerminalText.entry(title, text: $0, indent: 2, column: 14, width: style.width)
+            TerminalText.entry(title, text: $0.printable, indent: 2, column: 14, width: style.width)
         }.joined()
     }
 
@@ -185,7 +186,7 @@ package struct TerminalReport {
     private func paragraph(_ text: String) -> String { TerminalText.paragraph(text, indent: 2, width: style.width) }
 
     private func entry(_ label: String, text: String) -> String {
-        TerminalText.entry(label, text: text, indent: 2, column: 15, width: style.width)
+        TerminalText.entry(label, text: text.printable, indent: 2, column: 15, width: style.width)
     }
 
     /// Host rules with partial coverage, if more hosts could be examined.
@@ -216,7 +217,7 @@ package struct TerminalReport {
     }
 
     private var missing: String {
-        let commands = report.diagnosis.missingOutputs.map { "    \(TerminalText.clean($0))\n" }
+        let commands = report.diagnosis.missingOutputs.map { "    \($0.printable)\n" }
         return commands.isEmpty
             ? "" : "\n  \(InputList(report, language: style.language).missingTitle)\n" + commands.joined()
     }
@@ -229,7 +230,7 @@ package struct TerminalReport {
     }
 
     private var saved: String {
-        report.snapshot.map { "  \(style.localized("saved")) \(TerminalText.clean($0))\n" } ?? ""
+        report.snapshot.map { "  \(style.localized("saved")) \($0.printable)\n" } ?? ""
     }
 
     private var nextStep: String {
@@ -241,7 +242,7 @@ package struct TerminalReport {
         guard report.mentionsWhy else { return "" }
         let message = style.localized("If the application still fails:")
         let command = report.connection.command("why", arguments: ["\"MESSAGE\""] + report.connection.targetPlaceholder)
-        return "  \(message) \(TerminalText.clean(command))\n"
+        return "  \(message) \(command.printable)\n"
     }
 
     /// A note on the user data that was not stored.
@@ -259,6 +260,6 @@ extension NextStep {
     package func text(_ style: TerminalStyle, labels: NodeLabels) -> String {
         let lead = style.localized("Next step: ")
         let paragraph = TerminalText.paragraph(lead + labels.applied(to: text), indent: 2, width: style.width)
-        return "\n" + paragraph.dropFirst(2) + (command.map { "    \(TerminalText.clean($0))\n" } ?? "")
+        return "\n" + paragraph.dropFirst(2) + (command.map { "    \($0.printable)\n" } ?? "")
     }
 }

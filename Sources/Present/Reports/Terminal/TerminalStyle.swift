@@ -67,6 +67,9 @@ package struct TerminalStyle: Sendable {
         }
     }
 
+    /// All codes that `paint` is given, and the one that ends a colour.
+    static let codes = ["0", "1", "2", "32"] + Severity.allCases.map(code)
+
     var branch: String { unicode ? "├" : "|" }
     var corner: String { unicode ? "└" : "`" }
     var trunk: String { unicode ? "│" : "|" }

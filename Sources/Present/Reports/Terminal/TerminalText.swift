@@ -1,25 +1,15 @@
+import UserText
+
 /// Sanitizes and wraps server text for a terminal.
 package enum TerminalText {
-    /// Escapes control and format characters except newline, so that a server can't manipulate the terminal.
-    package static func clean(_ text: String) -> String {
-        guard text.unicodeScalars.contains(where: isUnsafe) else { return text }
-        var result = ""
-        for scalar in text.unicodeScalars {
-            if isUnsafe(scalar) {
-                result += "\\u{\(String(scalar.value, radix: 16))}"
-            } else {
-                result.unicodeScalars.append(scalar)
-            }
-        }
-        return result
-    }
-
-    static func isUnsafe(_ scalar: Unicode.Scalar) -> Bool {
-        switch scalar.properties.generalCategory {
-        // Bidirectional overrides are format characters too, and reverse the reading order.
-        case .control, .format, .surrogate, .lineSeparator, .paragraphSeparator: scalar != "\n"
-        default: false
-        }
+    /// The text for standard output, in which only line breaks and the colours of `TerminalStyle` remain unescaped.
+    package static func guarded(_ text: String) -> String {
+        guard text.utf8.contains(0x1B) else { return text.printableLines }
+        let parts = text.unicodeScalars.split(separator: "\u{1B}", omittingEmptySubsequences: false).map(String.init)
+        return parts.enumerated().map { index, part in
+            let isColour = TerminalStyle.codes.contains { part.utf8.starts(with: "[\($0)m".utf8) }
+            return (index == 0 ? "" : isColour ? "\u{1B}" : "\u{1B}".printable) + part.printableLines
+        }.joined()
     }
 
     /// Breaks at spaces so that no line is wider than `width`; a word that is wider stands alone, and a command is never
@@ -74,7 +64,7 @@ package enum TerminalText {
     /// Sanitizes, wraps and indents text; each line ends with a newline.
     package static func paragraph(_ text: String, indent: Int, width: Int) -> String {
         let start = String(repeating: " ", count: indent)
-        return wrapped(clean(text), width: width - indent).map { start + $0 + "\n" }.joined()
+        return wrapped(text.printableLines, width: width - indent).map { start + $0 + "\n" }.joined()
     }
 
     /// Formats a label followed by text that wraps in its own column.
@@ -84,7 +74,7 @@ package enum TerminalText {
         let start = String(repeating: " ", count: indent)
         let pad = String(repeating: " ", count: max(1, column - TextWidth.of(label)))
         let rest = String(repeating: " ", count: indent + TextWidth.of(label) + pad.count)
-        let lines = wrapped(clean(text), width: max(20, width - rest.count))
+        let lines = wrapped(text.printableLines, width: max(20, width - rest.count))
         return lines.enumerated().map { $0.offset == 0 ? start + label + pad + $0.element : rest + $0.element }
             .joined(separator: "\n") + "\n"
     }

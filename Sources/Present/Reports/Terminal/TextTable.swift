@@ -1,3 +1,5 @@
+import UserText
+
 /// Aligns text in columns that are two spaces apart.
 package enum TextTable {
     /// One line for each row, sanitized and aligned to the left; columns without any text are omitted.
@@ -5,7 +7,7 @@ package enum TextTable {
         let columnCount = rows.map(\.count).max() ?? 0
         var columns: [[String]] = []
         for column in 0..<columnCount {
-            let cells = padded(rows.map { row in row.indices.contains(column) ? TerminalText.clean(row[column]) : "" })
+            let cells = padded(rows.map { row in row.indices.contains(column) ? row[column].printable : "" })
             if cells.first != "" { columns.append(cells) }
         }
         return rows.indices.map { row in line(columns.map { $0[row] }) }

@@ -5,6 +5,7 @@ import Foundation
 import Localization
 import Platform
 import Rules
+import UserText
 
 /// What -v adds after the problems: log events, why rules were not evaluated, and which nodes were slow.
 struct VerboseDetails {
@@ -54,6 +55,6 @@ struct VerboseDetails {
     }
 
     private func entry(_ label: String, text: String) -> String {
-        TerminalText.entry(label, text: text, indent: 2, column: 15, width: style.width)
+        TerminalText.entry(label, text: text.printable, indent: 2, column: 15, width: style.width)
     }
 }

@@ -6,7 +6,6 @@ import RuleFormat
 /// The Prometheus metrics of the watched clusters.
 struct WatchMetrics {
     private static let maxClusterNameLength = 256
-    private static let maxNodes = 1000
 
     private var page = MetricPage(common: [])
 
@@ -21,7 +20,7 @@ struct WatchMetrics {
             if let report = cluster.renderedReport, !cluster.round.isBlind {
                 page.add(contentsOf: report.metrics(labels: page.common))
             }
-            addNodes(cluster.round.metrics.prefix(Self.maxNodes))
+            addNodes(cluster.round.metrics[...])
         }
     }
 

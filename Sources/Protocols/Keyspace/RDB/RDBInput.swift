@@ -83,6 +83,12 @@ struct RDBInput: ~Copyable {
 
     /// Reads `count` bytes; the array grows only as they arrive, so a corrupt count can't force a large allocation.
     mutating func read(_ count: Int, into bytes: inout [UInt8]) throws(RDBError) {
+        guard count > end &- position else {
+            let whole = UnsafeRawBufferPointer(rebasing: buffer[position..<position &+ count])
+            bytes.replaceSubrange(0..<bytes.count, with: whole.assumingMemoryBound(to: UInt8.self))
+            position &+= count
+            return
+        }
         bytes.removeAll(keepingCapacity: true)
         while bytes.count < count {
             if position == end { try fill(1) }

@@ -53,17 +53,22 @@ package struct RDBReader: ~Copyable {
         }
     }
 
-    /// Adds all remaining keys to a tally; keys read before an error stay in it.
+    /// Passes on all remaining keys in batches, also those before an error.
     ///
     /// - Parameter expired: counts the keys that had expired when the file was written; they are left out.
-    package mutating func read(into tally: inout KeyTally, source: Int, expired: inout Int) throws(RDBError) {
+    package mutating func readKeys(expired: inout Int, receive: (KeyList) -> Void) throws(RDBError) {
         let written = header.created.map { $0.times(1000) }
+        var keys = KeyList()
+        defer { receive(keys) }
         while let record = try next() {
             if let written, let expiry = record.expiry, expiry < written {
                 expired += 1
-            } else {
-                name.withUnsafeBytes { tally.add($0, record: record, source: source, at: written) }
+                continue
             }
+            name.withUnsafeBytes { keys.append($0, record: record) }
+            guard keys.isFull else { continue }
+            receive(keys)
+            keys = KeyList()
         }
     }
 

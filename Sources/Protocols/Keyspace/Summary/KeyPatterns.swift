@@ -18,6 +18,8 @@ package struct KeyPatterns: Sendable {
         Self.addRoot(to: &tree)
     }
 
+    package mutating func add(_ keys: KeyList) { keys.forEach { add($0, totals: KeyTotals($1)) } }
+
     package mutating func add(_ name: UnsafeRawBufferPointer, totals: KeyTotals) {
         if tree.isFull { makeRoom() }
         var node = 0

@@ -16,7 +16,8 @@ package struct KeyTally: Sendable {
     private var run = (database: 0, totals: KeyTotals())
     private var tags = HeaviestGroups(by: .bytes)
     private var minutes = HeaviestGroups(by: .keys)
-    private var patterns = KeyPatterns()
+    /// Counting these takes as long as all the rest, so the reader of a file gives them a thread of their own.
+    package var patterns = KeyPatterns()
     private var largest: TopKeys
     private var longest: TopKeys
     private var hottest: TopKeys
@@ -42,6 +43,22 @@ package struct KeyTally: Sendable {
         at time: Int?,
         weight: Int = 1
     ) {
+        patterns.add(name, totals: KeyTotals(record, weight: weight))
+        addWithoutPattern(name, record: record, source: source, at: time, weight: weight)
+    }
+
+    /// Adds keys to everything but `patterns`.
+    package mutating func addWithoutPatterns(_ keys: KeyList, source: Int, at time: Int?) {
+        keys.forEach { addWithoutPattern($0, record: $1, source: source, at: time, weight: 1) }
+    }
+
+    private mutating func addWithoutPattern(
+        _ name: UnsafeRawBufferPointer,
+        record: KeyRecord,
+        source: Int,
+        at time: Int?,
+        weight: Int
+    ) {
         let totals = KeyTotals(record, weight: weight)
         let place = name.baseAddress.map { HashSlot.slotWithTagFlag(of: $0, count: name.count) } ?? 0
         let slot = place & 0x3FFF
@@ -61,7 +78,6 @@ package struct KeyTally: Sendable {
             run = (record.database, KeyTotals())
         }
         run.totals += totals
-        patterns.add(name, totals: totals)
         if place != slot {
             let tag = name.drop { $0 != UInt8(ascii: "{") }.dropFirst().prefix { $0 != UInt8(ascii: "}") }
             tags.add(slot, text: UnsafeRawBufferPointer(rebasing: tag.prefix(Self.maxTag)), totals: totals)

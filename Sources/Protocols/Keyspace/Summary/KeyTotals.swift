@@ -29,6 +29,7 @@ package struct KeyTotals: Hashable, Sendable {
         }
     }
 
+    @inline(__always)
     package static func += (totals: inout KeyTotals, other: KeyTotals) {
         totals.keys = sum(totals.keys, other.keys)
         totals.bytes = sum(totals.bytes, other.bytes)

@@ -42,8 +42,8 @@ struct RDBFile {
     ///
     /// - Throws: `RDBError`, and what `receive` throws.
     func readKeys(_ receive: (BackupFile.Key) throws -> Void) throws -> [[UInt8]] {
-        let stream = try FileHandle(forReadingFrom: URL(fileURLWithPath: path))
-        let values = try FileHandle(forReadingFrom: URL(fileURLWithPath: path))
+        let stream = try withSystemReason { try FileHandle(forReadingFrom: URL(fileURLWithPath: path)) }
+        let values = try withSystemReason { try FileHandle(forReadingFrom: URL(fileURLWithPath: path)) }
         var reader = try RDBReader { read(stream.fileDescriptor, $0.baseAddress, $0.count) }
         reader.isForRestore = true
         while let record = try reader.next() {

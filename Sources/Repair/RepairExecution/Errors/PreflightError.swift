@@ -54,7 +54,7 @@ extension PreflightError: CustomStringConvertible {
                 "the keys have moved to other masters. Run the command again. Nothing was changed."
             )
         case .refusedChange(let error):
-            return language.localized("\(error) Nothing was changed.")
+            return language.localized("\(lines: "\(error)") Nothing was changed.")
         }
     }
 }

@@ -48,6 +48,8 @@ actor RepairConnections {
     let access: ClusterAccess
     /// Nodes by name, with the address at which they were reached.
     let endpoints: [NodeName: Endpoint]
+    /// The cluster nodes that have responded to the scan.
+    let namesByID: [NodeID: NodeName]
     /// Nodes whose files and processes are on this host.
     let nodesOnThisHost: Set<NodeName>
     /// The versions of the nodes that have responded to the scan.
@@ -77,6 +79,7 @@ actor RepairConnections {
         nodesOnThisHost = examination.hosts.localNodes
         let nodes = examination.sample.nodes
         func numbers(_ setting: String) -> [Int] { nodes.compactMap { $0.config?[setting]?.text.flatMap { Int($0) } } }
+        namesByID = Dictionary(nodes.compactMap { node in node.id.map { ($0, node.name) } }) { first, _ in first }
         versions = nodes.reduce(into: [:]) { $0[$1.name] = $1.info.flatMap(ServerVersion.init(info:)) }
         nodeTimeout = .milliseconds(numbers("cluster-node-timeout").min() ?? 15_000)
         manualFailoverTimeout = .milliseconds(numbers("cluster-manual-failover-timeout").max() ?? 5_000)

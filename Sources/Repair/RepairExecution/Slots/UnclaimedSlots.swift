@@ -55,19 +55,16 @@ struct UnclaimedSlots {
         }
         let deadline = connections.clock.now + Self.timeout
         while connections.clock.now < deadline {
-            for (name, view) in senders { await ping(from: name, view: view) }
+            // Where MEET is refused, the next ping does the same.
+            for (name, view) in senders {
+                guard let peer = view[move.target.id] else { continue }
+                await GossipPrompt(connections: connections).sendPacket(from: name, to: peer)
+            }
             await connections.clock.waitUninterruptibly(for: .milliseconds(120))
             if try await connections.view(of: target)[move.source.id]?.slots.contains(slot) == true { return }
         }
         let restore = RESPCommand("CLUSTER", arguments: ["SETSLOT", number, "NODE", .text(move.source.id.text)])
         _ = try await connections.send(restore, to: target)
         throw .migration(.noBusMessages(source: source, target: target))
-    }
-
-    /// MEET makes a node send a packet within 100 ms; where it is refused, the next ping does the same.
-    private func ping(from node: NodeName, view: ClusterNodes) async {
-        guard let known = view[move.target.id], let bus = known.busPort else { return }
-        let arguments: [RESPCommand.Argument] = ["MEET", .text(known.host), .number(known.port), .number(bus)]
-        _ = try? await connections.send(RESPCommand("CLUSTER", arguments: arguments), to: node)
     }
 }

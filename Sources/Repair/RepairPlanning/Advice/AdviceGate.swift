@@ -20,6 +20,8 @@ struct AdviceGate {
     private lazy var stops = StopAdvice(facts: facts)
     /// Whether a step of the current advice was commented out as unsafe, so that later changes must not run either.
     private var followsDanger = false
+    /// The blockers of the advice of each rule; thousands of findings come from a few rules.
+    private var blockersByRule: [String?: [Finding]] = [:]
     private lazy var files = ConfigEdits(facts.examination.store, language: facts.language)
 
     init(_ facts: AdviceFacts, gate: Gate? = nil) {
@@ -32,7 +34,9 @@ struct AdviceGate {
     mutating func render(_ advice: [Instruction], for finding: Finding?) -> [Instruction] {
         guard !advice.isEmpty else { return [] }
         // A finding does not block its own remedy.
-        gate.state.blockers = facts.examination.diagnosis.blockers.filter { $0.rule.id != finding?.rule.id }
+        let rule = finding?.rule.id
+        gate.state.blockers = blockersByRule[rule] ?? facts.examination.diagnosis.blockers.filter { $0.rule.id != rule }
+        blockersByRule[rule] = gate.state.blockers
         followsDanger = false
         let steps = warnings(finding).map { Instruction($0) } + advice.map { render($0, for: finding) }
         guard finding?.rule.isInference == true, steps.contains(where: { $0.risk == .destructive }) else {
@@ -199,7 +203,8 @@ struct AdviceGate {
         return files.objection(
             to: rewrite,
             on: node,
-            permitting: files.rewrite(by: rewrite, on: node, changing: entries)
+            permitting: files.rewrite(by: rewrite, on: node, changing: entries),
+            maxEdits: UnloadedEdits.maxListed + 1
         ).map { .pendingEdits($0) }
     }
 

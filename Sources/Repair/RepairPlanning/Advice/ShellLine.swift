@@ -1,4 +1,5 @@
 import ClusterModel
+import UserText
 
 /// Quotes the arguments of advice, except for the variables that the operator sets.
 enum ShellLine {
@@ -9,21 +10,21 @@ enum ShellLine {
         argument.contains("$") ? argument.matches(of: /\$\{([A-Z][A-Z0-9_]*):\?\}/).map { String($0.1) } : []
     }
 
-    /// Whether a value from a server may be part of a command: it must not end a comment, or pose as a variable.
-    static func accepts(_ value: String) -> Bool { !value.contains(where: \.isNewline) && variables(in: value).isEmpty }
+    /// Whether a value from a server may be part of a command: it must not end a comment, hide, or pose as a variable.
+    static func accepts(_ value: String) -> Bool {
+        !value.unicodeScalars.contains(where: \.isUnprintable) && variables(in: value).isEmpty
+    }
 
     static func joining(_ arguments: [String]) -> String { arguments.map(quoted).joined(separator: " ") }
 
     /// Uses double quotes where the shell must expand a variable, and where single quotes would have to be nested.
     private static func quoted(_ argument: String) -> String {
         let variables = variables(in: argument).map(variable)
-        guard !variables.isEmpty || argument.contains("'") else { return ShellWord.quoted(argument) }
-        var text = ""
-        for character in argument.unicodeScalars {
+        let hasQuote = argument.utf8.contains(UInt8(ascii: "'"))
+        guard !variables.isEmpty || hasQuote && accepts(argument) else { return ShellWord.quoted(argument) }
+        var text = argument.escaping { scalar in
             // An interactive shell expands "!" within double quotes, and would keep a backslash before it.
-            text +=
-                character == "!"
-                ? #""'!'""# : (#"\$`""#.unicodeScalars.contains(character) ? "\\" : "") + String(character)
+            scalar == "!" ? #""'!'""# : #"\$`""#.unicodeScalars.contains(scalar) ? "\\\(scalar)" : nil
         }
         for variable in variables {
             // If the argument is a command line, the second shell must not expand the value again.

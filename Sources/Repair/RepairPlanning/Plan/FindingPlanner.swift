@@ -23,6 +23,7 @@ struct FindingPlanner {
     private var stepsByStage: [RepairStage: [RepairStep]] = [:]
     /// The commands of each choice that has been offered, because findings of several rules may lead to the same one.
     private var offeredChoices: Set<[[CommandWord]]> = []
+    private var givenAdvice: [String: Set<[Instruction]>] = [:]
 
     /// - Parameter leftToRecovery: the IDs of the findings that get no advice from their rule, because that advice does
     ///   not consider the other members, and may contradict the recovery.
@@ -67,17 +68,25 @@ struct FindingPlanner {
         let hasChosenSteps = chosen != nil && !steps.isEmpty
         if !hasChosenSteps {
             let isNewOffer = offeredChoices.insert(proposal.commandsOfOptions).inserted
-            if isNewOffer { plan.advise(finding, steps: offer(of: proposal, for: finding), isChoice: isChoice) }
+            if isNewOffer { advise(finding, steps: offer(of: proposal, for: finding), isChoice: isChoice) }
         }
         // A procedure's advice is specific to this cluster, so it always applies.
         for instruction in proposal.advice.map({ Instruction($0) }) + proposal.instructions {
-            plan.advise(finding, steps: [instruction], isChoice: isChoice)
+            advise(finding, steps: [instruction], isChoice: isChoice)
         }
         // Consequences disappear with their cause, so only root causes get the advice of their rule.
         guard isRootCause, steps.isEmpty else { return }
         if replacesRuleAdvice(proposal) || leftToRecovery.contains(finding.id) { return }
         let advice = ruleAdvice(for: finding, besides: proposal.options)
-        plan.advise(finding, steps: advice, isChoice: isChoice)
+        advise(finding, steps: advice, isChoice: isChoice)
+    }
+
+    /// Adds advice, unless another finding of the rule has the same advice.
+    private mutating func advise(_ finding: Finding, steps: [Instruction], isChoice: Bool) {
+        guard !steps.isEmpty, givenAdvice[finding.rule.id, default: []].insert(steps).inserted else { return }
+        var advice = RepairPlan.Advice(rule: finding.rule.id, finding: finding.id, steps: steps)
+        if isChoice { advice.isChoice = true }
+        plan.advice.append(advice)
     }
 
     // MARK: - Proposals

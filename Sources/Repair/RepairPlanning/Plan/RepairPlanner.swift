@@ -186,13 +186,10 @@ extension RepairPlan {
     mutating func advise(_ finding: Finding, message: String) { advise(finding, steps: [Instruction(message)]) }
 
     /// Adds advice for a finding, unless another finding of its rule has the same advice.
-    mutating func advise(_ finding: Finding, steps: [Instruction], isChoice: Bool = false) {
-        guard !steps.isEmpty else { return }
+    mutating func advise(_ finding: Finding, steps: [Instruction]) {
         let isRepeated = advice.contains { $0.rule == finding.rule.id && $0.steps == steps }
-        guard !isRepeated else { return }
-        var new = Advice(rule: finding.rule.id, finding: finding.id, steps: steps)
-        if isChoice { new.isChoice = true }
-        advice.append(new)
+        guard !steps.isEmpty, !isRepeated else { return }
+        advice.append(Advice(rule: finding.rule.id, finding: finding.id, steps: steps))
     }
 }
 

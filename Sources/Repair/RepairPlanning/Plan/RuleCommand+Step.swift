@@ -47,6 +47,6 @@ extension Finding {
         {
             return .secret(node: node, name: name, shown: name)
         }
-        return .text(template.filled(with: row))
+        return .text(template.argument(for: row))
     }
 }

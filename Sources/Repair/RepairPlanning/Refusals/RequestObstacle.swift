@@ -21,7 +21,7 @@ enum RequestObstacle: Refusal {
             language.localized(
                 """
                 The plan ends before \(action.argv.shown) on \(node), because that step is unsafe. \
-                \(reason.text(in: language)) Once that is resolved, run rcdoctor upgrade again.
+                \(lines: reason.text(in: language)) Once that is resolved, run rcdoctor upgrade again.
                 """
             )
         case .unreadFile:

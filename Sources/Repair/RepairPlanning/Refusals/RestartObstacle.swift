@@ -1,6 +1,7 @@
 import ClusterModel
 import Diagnosis
 import Localization
+import UserText
 
 /// Why a node would not come back from a restart as it runs now.
 enum RestartObstacle: Refusal {
@@ -31,7 +32,7 @@ enum RestartObstacle: Refusal {
             let advice = language.localized(
                 "If the running values are correct, set them in \(language.names(files)) manually:"
             )
-            let lines = values.map { "\n  \($0.name) \($0.value.isEmpty ? "\"\"" : $0.value)" }
+            let lines = values.map { "\n  \($0.name) \($0.value.isEmpty ? "\"\"" : $0.value.printable)" }
             return language.sentences([change.text(in: language), advice]) + lines.joined()
         case .needsManualUsers(let change):
             let advice = language.localized(

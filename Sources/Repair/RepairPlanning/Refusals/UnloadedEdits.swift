@@ -3,6 +3,9 @@ package import Localization
 
 /// The edits of a file that CONFIG REWRITE or ACL SAVE would erase.
 package struct UnloadedEdits: Refusal, Equatable {
+    /// Each finding repeats the list, which would otherwise grow with the square of the number of users.
+    static let maxListed = 20
+
     let node: NodeName
     let path: String
     let edits: [ConfigEdits.Difference]
@@ -26,10 +29,11 @@ package struct UnloadedEdits: Refusal, Equatable {
 extension [ConfigEdits.Difference] {
     /// The entries with their line numbers.
     func list(in language: Language) -> String {
-        map { edit in
+        let listed = prefix(UnloadedEdits.maxListed).map { edit in
             edit.line.map { language.localized("\(edit.entry) (line \($0))") }
                 ?? language.localized("\(edit.entry) (not in the file)")
         }.joined(separator: ", ")
+        return count > UnloadedEdits.maxListed ? language.localized("\(listed) and further entries") : listed
     }
 }
 

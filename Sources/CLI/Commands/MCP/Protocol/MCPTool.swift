@@ -1,4 +1,5 @@
 package import Reports
+import UserText
 
 /// A read-only function that an assistant may call, which answers with text.
 package struct MCPTool: Sendable {
@@ -74,7 +75,7 @@ package struct MCPTool: Sendable {
             try check(arguments)
             return (shortened(try await run(arguments)), false)
         } catch {
-            return (shortened(TerminalText.clean("\(error)")), true)
+            return (shortened("\(error)".printableLines), true)
         }
     }
 

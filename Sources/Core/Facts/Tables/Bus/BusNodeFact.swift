@@ -3,6 +3,7 @@ package import ClusterModel
 /// A cluster member, as described by its latest bus messages.
 package struct BusNodeFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
+    static let indexes = [["node"]]
     static let columnNames: ColumnNames = [
         \.isClusterDown: "cluster_down",
         \.sendsExtensions: "extensions",

@@ -3,6 +3,7 @@ package import ClusterModel
 /// Each master as each Sentinel sees it.
 package struct SentinelMasterFact: Fact {
     static let filledBy: [CollectorName] = [.sentinel]
+    static let indexes = [["node", "name"], ["master"], ["name"]]
     static let columnNames: ColumnNames = [
         \.downAfterMilliseconds: "down_after_ms",
         \.failoverTimeoutMilliseconds: "failover_timeout_ms",

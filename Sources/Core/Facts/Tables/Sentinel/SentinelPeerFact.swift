@@ -3,6 +3,7 @@ package import ClusterModel
 /// Each other Sentinel as a Sentinel sees it.
 package struct SentinelPeerFact: Fact {
     static let filledBy: [CollectorName] = [.sentinel]
+    static let indexes = [["node", "name"]]
     static let columnNames: ColumnNames = [\.helloAgeMilliseconds: "hello_age_ms"]
 
     /// Address of the Sentinel.

@@ -3,6 +3,7 @@ package import ClusterModel
 /// Each replica as each Sentinel sees it.
 package struct SentinelReplicaFact: Fact {
     static let filledBy: [CollectorName] = [.sentinel]
+    static let indexes = [["node", "name"]]
     static let columnNames: ColumnNames = [
         \.linkDownMilliseconds: "link_down_ms",
         \.replyAgeMilliseconds: "reply_age_ms",

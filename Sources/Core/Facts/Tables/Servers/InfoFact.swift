@@ -3,7 +3,7 @@ package import ClusterModel
 /// INFO of each node, field by field, as the server wrote it.
 package struct InfoFact: Fact {
     static let filledBy: [CollectorName] = [.info]
-    static let index = ["field", "node"]
+    static let indexes = [["field", "node"]]
 
     /// Address of the node.
     package var node: NodeName

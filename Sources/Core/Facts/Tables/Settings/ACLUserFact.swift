@@ -5,6 +5,7 @@ package import ClusterModel
 /// Passwords and their hashes are not here.
 package struct ACLUserFact: Fact {
     static let filledBy: [CollectorName] = [.aclUsers, .aclFile, .configFile]
+    static let indexes = [["node", "user"]]
 
     /// Address of the node.
     package var node: NodeName

@@ -5,7 +5,7 @@ package import ClusterModel
 /// Passwords are not here: see secret.
 package struct ConfigFact: Fact {
     static let filledBy: [CollectorName] = [.config, .configFile]
-    static let index = ["name", "node"]
+    static let indexes = [["name", "node"]]
 
     /// Address of the node.
     package var node: NodeName

@@ -1,6 +1,7 @@
 /// A TCP connection: client, bus, replication, TLS, or opened but never used.
 package struct FlowFact: Fact {
     static let filledBy: [CollectorName] = [.capture]
+    static let indexes = [["client_host", "server"], ["server"]]
     static let columnNames: ColumnNames = [
         \.protocolVersion: "protocol",
         \.handshakeMilliseconds: "handshake_ms",

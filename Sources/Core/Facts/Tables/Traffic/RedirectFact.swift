@@ -1,6 +1,7 @@
 /// A redirection: the node does not serve this slot, or not any more.
 package struct RedirectFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
+    static let indexes = [["client", "node"]]
 
     /// Host of the client.
     package var client: AddressText

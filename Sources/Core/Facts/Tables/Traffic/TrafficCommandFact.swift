@@ -1,6 +1,7 @@
 /// Usage and latency of a command, per client host and node.
 package struct TrafficCommandFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
+    static let indexes = [["client", "node"], ["node"]]
     static let columnNames: ColumnNames = [
         \.isDangerous: "dangerous",
         \.meanMicroseconds: "mean_us",

@@ -3,6 +3,7 @@
 /// MOVED and ASK are in redirect.
 package struct TrafficErrorFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
+    static let indexes = [["client", "node"]]
     static let columnNames: ColumnNames = [\.isOptional: "optional"]
 
     /// Host of the client.

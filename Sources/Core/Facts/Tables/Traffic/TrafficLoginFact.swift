@@ -1,6 +1,7 @@
 /// Connections that were denied access, at least at first.
 package struct TrafficLoginFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
+    static let indexes = [["client", "node"]]
 
     /// Host that connected.
     package var client: AddressText

@@ -1,6 +1,7 @@
 /// A client's usage pattern, detected from the order and timing of its requests.
 package struct TrafficPatternFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
+    static let indexes = [["node"]]
 
     /// Host of the client.
     package var client: AddressText

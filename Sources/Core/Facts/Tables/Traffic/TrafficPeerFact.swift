@@ -1,6 +1,7 @@
 /// Totals per client host and node.
 package struct TrafficPeerFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
+    static let indexes = [["client"]]
 
     /// Host of the client.
     package var client: AddressText

@@ -35,6 +35,10 @@ package struct ConfigEdits: Sendable {
     /// The files that are no newer than their servers, within the resolution of one second.
     private var asOldAsServer: Set<File> = []
     private var differences: [File: [Difference]] = [:]
+    private var differingEntries: [File: Set<ConfigEntry>] = [:]
+    /// The entries that only the running server has.
+    private var missingSettings: [File: [ConfigEntry]] = [:]
+    private var missingUsers: [File: [ConfigEntry]] = [:]
     private var protections: [File: [Protection]] = [:]
     private var language: Language
 
@@ -71,8 +75,13 @@ package struct ConfigEdits: Sendable {
             let difference = Difference(entry: ConfigEntry(row["entry"]), path: row["file"], line: row["line"])
             let config = File(node: row["node"], action: .rewriteConfig)
             let file = difference.entry.isUser ? userFiles[config.node] ?? config : config
-            if differences[file]?.contains(where: { $0.entry == difference.entry }) == true { continue }
+            guard differingEntries[file, default: []].insert(difference.entry).inserted else { continue }
             differences[file, default: []].append(difference)
+            if difference.line == nil, difference.entry.isUser {
+                missingUsers[file, default: []].append(difference.entry)
+            } else if difference.line == nil {
+                missingSettings[file, default: []].append(difference.entry)
+            }
             if case .user(_, aspect: nil) = difference.entry, difference.line == nil {
                 let protection = Protection(entry: difference.entry, written: nil, relaxation: .grantsAccess)
                 protections[file, default: []].append(protection)
@@ -110,7 +119,7 @@ package struct ConfigEdits: Sendable {
 
     /// The entries in which the file differs from the running server.
     package func differingEntries(of node: NodeName, for action: Action) -> Set<ConfigEntry> {
-        Set(differences[File(node: node, action: action), default: []].map(\.entry))
+        differingEntries[File(node: node, action: action), default: []]
     }
 
     /// Whether a server has enabled its AOF at runtime and not completed it, so that CONFIG REWRITE must wait.
@@ -125,9 +134,9 @@ package struct ConfigEdits: Sendable {
 
     /// Permits the action to change `entries`, and to add the entries that the file lacks now.
     func rewrite(by action: Action, on node: NodeName, changing entries: [ConfigEntry]) -> FileRewrite {
-        var missing = differences[File(node: node, action: action), default: []].filter { $0.line == nil }.map(\.entry)
+        let file = File(node: node, action: action)
         // A user that the file lacks may have been revoked, so it is not saved along with another change.
-        if !entries.isEmpty { missing.removeAll(where: \.isUser) }
+        let missing = missingSettings[file, default: []] + (entries.isEmpty ? missingUsers[file, default: []] : [])
         let defaultUser = missing.contains(.setting("requirepass")) ? Action.defaultUserEntries : []
         return FileRewrite(
             changes: Set(entries + defaultUser).sorted(),
@@ -138,12 +147,18 @@ package struct ConfigEdits: Sendable {
     }
 
     /// Why the action must not run; nil if it changes only what `rewrite` permits.
-    package func objection(to action: Action, on node: NodeName, permitting rewrite: FileRewrite) -> UnloadedEdits? {
+    ///
+    /// - Parameter maxEdits: how many of the endangered edits the caller needs.
+    package func objection(to action: Action, on node: NodeName, permitting rewrite: FileRewrite, maxEdits: Int = .max)
+        -> UnloadedEdits?
+    {
         // Two scans can judge a file differently if it was written just before the server's start.
         if rewrite.wasUnedited == true, asOldAsServer.contains(File(node: node, action: action)) { return nil }
-        let edits = possibleEdits(of: node, for: action).filter {
-            !rewrite.changes.contains($0.entry) && !($0.line == nil && rewrite.adds.contains($0.entry))
+        let (changes, adds) = (Set(rewrite.changes), Set(rewrite.adds))
+        let endangered = possibleEdits(of: node, for: action).lazy.filter {
+            !changes.contains($0.entry) && !($0.line == nil && adds.contains($0.entry))
         }
+        let edits = Array(endangered.prefix(maxEdits))
         guard let path = edits.first?.path else { return nil }
         let lines = Set(rewrite.changes.map(\.line)).filter { action == .rewriteConfig || $0.isUser }
         return UnloadedEdits(node: node, path: path, edits: edits, unsaved: lines.sorted())
