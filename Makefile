@@ -57,10 +57,11 @@ golden: build-tests ## update fixtures/golden and fixtures/cases; then read git 
 format: ## format the code
 	swift format --in-place --parallel --recursive $(SWIFT_PATHS)
 
-lint: ## check the format, the links and the shell scripts
+lint: ## check the format, the links and the scripts
 	.ci/install
 	.ci/texts
 	find Sources -name '*.sh' -exec shellcheck --norc scripts/test-installation {} +
+	flake8 --isolated --max-line-length 120 Benchmarks/growth/run Benchmarks/growth/*.py
 	swift format lint --strict --parallel --recursive $(SWIFT_PATHS)
 
 clean: ## remove build products
@@ -172,7 +173,8 @@ try-deb: dist ## the package on a bare Debian 12 and Ubuntu 24.04; needs root
 
 ## Speed
 
-bench: ## benchmark a release build against redis-cli, tcpdump and tshark
+bench: ## benchmark a release build against redis-cli, tcpdump and tshark, and on growing input
+	Benchmarks/growth/run
 	Benchmarks/scan-nodes
 	Benchmarks/read-capture
 	Benchmarks/move-slots

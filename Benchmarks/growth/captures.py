@@ -88,3 +88,28 @@ def capture_refused_logins(bench: Bench, count: int) -> list[str]:
 def capture_refused_connections(bench: Bench, count: int) -> list[str]:
     refusal = [(0, SYN, b""), (1, RST | ACK, b"")]
     return capture(bench, ((address(number % 7, 2), address(number // 5), refusal) for number in range(5 * count)))
+
+
+ERRORS = ["MOVED 7 10.0.0.2:6379", "ASK 7 10.0.0.2:6379", "NOAUTH Authentication required.", "NOSCRIPT No script",
+          "CROSSSLOT Keys in request don't hash to the same slot", "TRYAGAIN Multiple keys request", "MISCONF Errors",
+          "NOPERM this user has no permissions to run the 'get' command", "ERR unknown command 'x'", "BUSY Busy",
+          "WRONGTYPE Operation against a key", "ERR max number of clients reached", "MASTERDOWN Link is down"]
+COMMANDS = [["GET", "a"], ["SET", "a", "1"], ["KEYS", "*"], ["FLUSHALL"], ["CLUSTER", "SLOTS"], ["PUBLISH", "a", "1"],
+            ["CONFIG", "SET", "save", ""], ["EVALSHA", "a", "0"], ["READONLY"], ["PING"], ["BLPOP", "a", "1"]]
+
+
+def troubled(bench: Bench) -> list[Segment]:
+    """A connection with a few commands, of which half fail; it may lack its start or its end, or be reset."""
+    replies = [f"-{bench.random.choice(ERRORS)}\r\n", "+OK\r\n"]
+    segments = exchanges((bench.random.choice(COMMANDS), bench.random.choice(replies)) for _ in range(3))
+    return bench.random.choice([segments, segments[3:], segments[:-3], segments[:-3] + [(1, RST | ACK, b"")]])
+
+
+@case(1000)
+def capture_trouble_of_one_client(bench: Bench, count: int) -> list[str]:
+    return capture(bench, (("10.2.0.1", address(number % 3), troubled(bench)) for number in range(count)))
+
+
+@case(300)
+def capture_trouble_of_many_clients(bench: Bench, count: int) -> list[str]:
+    return capture(bench, ((address(number // 3, 2), address(number % 3), troubled(bench)) for number in range(count)))

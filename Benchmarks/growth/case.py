@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import random
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
+from random import Random
 
 from servers import Server
 
@@ -17,7 +17,7 @@ class Bench:
     """The empty directory, the random numbers and the servers of one size of one case."""
 
     folder: Path
-    random: random.Random
+    random: Random
     server_program: str
     servers: list[Server] = field(default_factory=list)
     # Arguments of rcdoctor that run first, and are not timed.

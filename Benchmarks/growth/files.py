@@ -39,6 +39,14 @@ def configs_of_replicas(bench: Bench, count: int) -> list[str]:
 
 
 @case(30)
+def configs_of_pairs(bench: Bench, count: int) -> list[str]:
+    for number in range(count // 2):
+        bench.write(f"conf/replica-{number}/redis.conf",
+                    config(bench, count + number, f"replicaof {address(number)} 6379", "masterauth wrong"))
+    return write_configs(bench, count // 2)
+
+
+@case(30)
 def configs_fix(bench: Bench, count: int) -> list[str]:
     return ["fix", *write_configs(bench, count, "maxmemroy 1gb")[1:]]
 
