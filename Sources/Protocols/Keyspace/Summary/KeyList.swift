@@ -5,27 +5,30 @@ package struct KeyList: Sendable {
     private static let nameCapacity = 128 << 10
 
     private var names: [UInt8] = []
-    private var keys: [(nameEnd: Int, record: KeyRecord)] = []
+    private var nameEnds: [Int] = []
+    private(set) var records: [KeyRecord] = []
 
     package init() {
         names.reserveCapacity(Self.nameCapacity / 2)
-        keys.reserveCapacity(Self.capacity)
+        nameEnds.reserveCapacity(Self.capacity)
+        records.reserveCapacity(Self.capacity)
     }
 
-    var isFull: Bool { keys.count >= Self.capacity || names.count >= Self.nameCapacity }
+    var isFull: Bool { records.count >= Self.capacity || names.count >= Self.nameCapacity }
 
     mutating func append(_ name: UnsafeRawBufferPointer, record: KeyRecord) {
         names.append(contentsOf: name.assumingMemoryBound(to: UInt8.self))
-        keys.append((names.count, record))
+        nameEnds.append(names.count)
+        records.append(record)
     }
 
+    /// Calls `body` with each name and its position in `records`.
     @inline(__always)
-    func forEach(_ body: (UnsafeRawBufferPointer, borrowing KeyRecord) -> Void) {
+    func forEachName(_ body: (UnsafeRawBufferPointer, Int) -> Void) {
         names.withUnsafeBytes { names in
             var start = 0
-            for index in keys.indices {
-                let end = keys[index].nameEnd
-                body(UnsafeRawBufferPointer(rebasing: names[start..<end]), keys[index].record)
+            for (index, end) in nameEnds.enumerated() {
+                body(UnsafeRawBufferPointer(rebasing: names[start..<end]), index)
                 start = end
             }
         }

@@ -18,7 +18,7 @@ package struct KeyPatterns: Sendable {
         Self.addRoot(to: &tree)
     }
 
-    package mutating func add(_ keys: KeyList) { keys.forEach { add($0, totals: KeyTotals($1)) } }
+    package mutating func add(_ keys: KeyList) { keys.forEachName { add($0, totals: KeyTotals(keys.records[$1])) } }
 
     package mutating func add(_ name: UnsafeRawBufferPointer, totals: KeyTotals) {
         if tree.isFull { makeRoom() }

@@ -43,30 +43,42 @@ package struct KeyTally: Sendable {
         at time: Int?,
         weight: Int = 1
     ) {
-        patterns.add(name, totals: KeyTotals(record, weight: weight))
-        addWithoutPattern(name, record: record, source: source, at: time, weight: weight)
+        let totals = KeyTotals(record, weight: weight)
+        patterns.add(name, totals: totals)
+        bySlot[addToGroups(name, record: record, totals: totals, source: source, at: time)] += totals
     }
 
     /// Adds keys to everything but `patterns`.
     package mutating func addWithoutPatterns(_ keys: KeyList, source: Int, at time: Int?) {
-        keys.forEach { addWithoutPattern($0, record: $1, source: source, at: time, weight: 1) }
+        var slots = [Int](repeating: 0, count: keys.records.count)
+        keys.forEachName { name, index in
+            slots[index] = addToGroups(
+                name,
+                record: keys.records[index],
+                totals: KeyTotals(keys.records[index]),
+                source: source,
+                at: time
+            )
+        }
+        // The totals of the slots don't fit the processor's cache; in a loop of their own, the misses overlap.
+        for index in slots.indices { bySlot[slots[index]] += KeyTotals(keys.records[index]) }
     }
 
-    private mutating func addWithoutPattern(
+    /// Adds a key to everything but `patterns` and `bySlot`, and returns its slot.
+    @inline(__always)
+    private mutating func addToGroups(
         _ name: UnsafeRawBufferPointer,
         record: KeyRecord,
+        totals: KeyTotals,
         source: Int,
-        at time: Int?,
-        weight: Int
-    ) {
-        let totals = KeyTotals(record, weight: weight)
+        at time: Int?
+    ) -> Int {
         let place = name.baseAddress.map { HashSlot.slotWithTagFlag(of: $0, count: name.count) } ?? 0
         let slot = place & 0x3FFF
         let noText = UnsafeRawBufferPointer(start: nil, count: 0)
         measured += 1
         while bySource.count <= source { bySource.append(KeyTotals()) }
         bySource[source] += totals
-        bySlot[slot] += totals
         if let index = record.type.index {
             byType[index] += totals
         } else {
@@ -87,12 +99,13 @@ package struct KeyTally: Sendable {
         let elements = record.elements ?? 0
         let frequency = record.frequency ?? 0
         guard record.bytes > largest.threshold || elements > longest.threshold || frequency > hottest.threshold else {
-            return
+            return slot
         }
         let key = KeySummary.Key(name, record: record, source: source, at: time)
         largest.add(key, score: record.bytes)
         longest.add(key, score: elements)
         hottest.add(key, score: frequency)
+        return slot
     }
 
     /// The prefixes that take the most memory so far, and the bytes of all keys so far.

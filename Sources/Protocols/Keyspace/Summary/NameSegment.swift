@@ -39,20 +39,26 @@ struct NameSegment: Sendable {
         var end = start
         var first = Int.max
         var last = -1
-        var lowest = UInt8.max
-        // Without branches on digits, which are unpredictable in an ID.
-        for byte in UnsafeRawBufferPointer(rebasing: name[start...]) {
-            if Self.isSeparator(byte) { break }
-            let mask = (Int(byte &- 0x30) &- 10) &>> 63
-            first = min(first, (end | ~mask) & Int.max)
-            last = max(last, end | ~mask)
-            lowest = min(lowest, byte)
-            end &+= 1
+        var hasControlByte = false
+        // Eight bytes at a time, and without branches on digits, which are unpredictable in an ID.
+        while end < name.count {
+            let word = ByteWord(name, from: end)
+            let separators = word.equal(to: ":") | word.equal(to: "/") | word.equal(to: "|") | word.equal(to: "#")
+            let length = min(separators.trailingZeroBitCount / 8, name.count &- end)
+            let inSegment = ByteWord.first(length)
+            let digits = word.below(0x3A) & ~word.below(0x30) & inSegment
+            if digits != 0 {
+                first = min(first, end &+ digits.trailingZeroBitCount / 8)
+                last = end &+ 7 &- digits.leadingZeroBitCount / 8
+            }
+            if word.below(0x20) & inSegment != 0 { hasControlByte = true }
+            end &+= length
+            if length < 8 { break }
         }
         let next = min(end &+ 1, name.count)
         var id = start..<start
         if last >= 0 { id = Self.id(in: name, segment: start..<end, digits: first..<last &+ 1) }
-        if lowest < 0x20 || end &- start &- id.count > Self.maxWord { id = start..<end }
+        if hasControlByte || end &- start &- id.count > Self.maxWord { id = start..<end }
         set(name, range: start..<next, replacing: id)
         return next
     }
