@@ -70,7 +70,7 @@ import Testing
             (["compose.yaml": compose, ".env": try Self.utf16("HZ=20\n")], "UTF-16"),
             (["compose.yaml": compose, ".env": Data("HZ=\"20\n".utf8)], "unclosed quote"),
             (["compose.yaml": compose, "compose.override.yml": Data("services:\n\ta: {}\n".utf8)], "with a tab"),
-            (["pod.yaml": Data((Self.pod + String(repeating: " ", count: 5 << 20)).utf8)], "larger than 4 MB"),
+            (["pod.yaml": Data((Self.pod + String(repeating: " ", count: 17 << 20)).utf8)], "larger than 16 MB"),
             (["start.sh": try Self.utf16("#!/bin/sh\nredis-server --port 7001\n")], "UTF-16"),
             (["7001/redis.conf": Data()], "is empty"),
         ]

@@ -38,24 +38,33 @@ sql: |
     LEFT JOIN acl_user AS u ON u.node = a.node AND u.user = w.user AND u.origin = 'live'
   ),
   counted AS (
-    SELECT h.*, COUNT(*) AS nodes, MIN(h.node) AS example,
-      -- If two nodes have the same definition of a user, assume that the user should exist on all nodes.
-      ROW_NUMBER() OVER (PARTITION BY h.family, h.user
-        ORDER BY h.rules_no <> 0 AND COUNT(*) > 1 DESC, COUNT(*) DESC, h.rules_no DESC) AS place
-    FROM held AS h GROUP BY h.family, h.user, h.rules_no
+    SELECT h.*, COUNT(*) OVER (PARTITION BY h.family, h.user, h.rules_no) AS alike FROM held AS h
+  ),
+  compared AS (
+    SELECT h.*, FIRST_VALUE(h.alike) OVER w AS nodes, FIRST_VALUE(h.node) OVER w AS example,
+      FIRST_VALUE(h.rules_no) OVER w AS usual_rules_no, FIRST_VALUE(h.passwords) OVER w AS usual_passwords,
+      h.password_no <> FIRST_VALUE(h.password_no) OVER w AS other_password,
+      h.permissions = FIRST_VALUE(h.permissions) OVER w AS same_permissions,
+      h.access IS FIRST_VALUE(h.access) OVER w AS same_access,
+      -- Redis 6 lists the same command rules in another notation than later versions.
+      h.is_recent <> FIRST_VALUE(h.is_recent) OVER w AND h.identity = FIRST_VALUE(h.identity) OVER w AS other_notation
+    FROM counted AS h
+    -- If two nodes have the same definition of a user, assume that the user should exist on all nodes.
+    WINDOW w AS (
+      PARTITION BY h.family, h.user ORDER BY h.rules_no <> 0 AND h.alike > 1 DESC, h.alike DESC, h.rules_no DESC, h.node
+    )
   ),
   differing AS (
-    SELECT h.node AS node, h.user AS user, c.nodes AS nodes, c.example AS example, h.passwords > c.passwords AS more,
-      h.passwords = c.passwords AND h.password_no <> c.password_no AS other_password, h.redirects AS redirects,
-      CASE WHEN h.rules_no = 0 THEN 'missing' WHEN c.rules_no = 0 THEN 'extra'
+    SELECT h.node AS node, h.user AS user, h.nodes AS nodes, h.example AS example, h.redirects AS redirects,
+      h.passwords > h.usual_passwords AS more, h.passwords = h.usual_passwords AND h.other_password AS other_password,
+      CASE WHEN h.rules_no = 0 THEN 'missing' WHEN h.usual_rules_no = 0 THEN 'extra'
         -- A user with an extra password on some nodes is probably in the middle of a password rotation.
-        WHEN h.permissions = c.permissions AND h.passwords * c.passwords > 0 AND h.passwords <> c.passwords
+        WHEN h.same_permissions AND h.passwords * h.usual_passwords > 0 AND h.passwords <> h.usual_passwords
         THEN 'rotating' ELSE 'different' END AS how
-    FROM held AS h JOIN counted AS c ON c.family = h.family AND c.user = h.user AND c.place = 1
-    -- Skip the default user if the password is the only difference, because the password rules report that case.
-    WHERE h.rules_no <> c.rules_no AND NOT (h.user = 'default' AND IFNULL(h.passwords, 0) < 2 AND h.access IS c.access)
-      -- Redis 6 lists the same command rules in another notation than later versions.
-      AND (h.is_recent <> c.is_recent AND h.identity = c.identity) IS NOT 1
+    FROM compared AS h
+    WHERE h.rules_no <> h.usual_rules_no AND h.other_notation IS NOT 1
+      -- Skip the default user if the password is the only difference, because the password rules report that case.
+      AND NOT (h.user = 'default' AND IFNULL(h.passwords, 0) < 2 AND h.same_access)
   )
   SELECT d.node AS node, d.user AS user, d.nodes AS nodes, d.example AS example, d.how AS how,
     IIF(d.how <> 'rotating' AND d.redirects

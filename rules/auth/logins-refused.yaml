@@ -208,7 +208,8 @@ cases:
       WHERE l.is_replica = 0 AND l.outcome = 'wrong_password'
         -- One or two wrong passwords may be typos, or may come from rcdoctor's own test of a replica's password.
         AND (l.count >= 3 OR l.client || ' ' || l.node NOT IN (SELECT i.link FROM logged_in AS i)
-          AND l.node NOT IN (SELECT r.node FROM traffic_login AS r WHERE r.is_replica = 1 AND r.outcome = l.outcome))
+          AND l.node NOT IN (
+            SELECT r.node FROM traffic_login AS r WHERE r.is_replica = 1 AND r.outcome = 'wrong_password'))
     message: >-
       {node:node} rejected a wrong password or user name from {client} ({connections:plural(connection)}, first in
       frame {first_frame}){difference}

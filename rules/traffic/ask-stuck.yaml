@@ -10,8 +10,8 @@ sql: |
     CAST(MAX(r.seconds) AS INTEGER) AS seconds, MIN(r.first_frame) AS first_frame
   FROM redirect AS r
   WHERE r.kind = 'ask' AND r.slot IS NOT NULL
-    AND NOT EXISTS (SELECT 1 FROM traffic_command AS c WHERE c.node = r.target AND c.command = 'RESTORE-ASKING')
-    AND NOT EXISTS (SELECT 1 FROM traffic_command AS c WHERE c.node = r.node AND c.command = 'MIGRATE')
+    AND r.target NOT IN (SELECT c.node FROM traffic_command AS c WHERE c.command = 'RESTORE-ASKING')
+    AND r.node NOT IN (SELECT c.node FROM traffic_command AS c WHERE c.command = 'MIGRATE')
   GROUP BY r.node, r.slot, r.target
   HAVING MAX(r.seconds) >= :seconds
     -- In a short capture, a migration counts as stuck if the ASK redirects last for two thirds of the capture.

@@ -88,7 +88,7 @@ package enum Program {
         }
         if let script = Completions.script(arguments) { return Output.result(Data(script.utf8)) }
         // Most commands need the rules, and decoding them takes about as long as parsing the arguments.
-        if arguments.first != "status" { Task.detached { _ = StockRules.all } }
+        if !["status", "keys"].contains(arguments.first) { Task.detached { _ = StockRules.all } }
         var command = try parse(arguments)
         if var writer = command as? any ResultCommand, let file = writer.outputFile {
             guard (command as? any SourceFlags)?.privacy.anonymize != true else {

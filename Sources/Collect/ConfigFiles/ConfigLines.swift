@@ -52,6 +52,7 @@ package struct ConfigLines: Sendable {
     /// A server has no such bound and crashes on a cycle; real files include one or two levels.
     private static let maxIncludeDepth = 8
     private static let maxFiles = 200
+    private static let maxProblems = 200
     /// How far above its config file a server may have been started.
     private static let maxLevelsUp = 3
 
@@ -362,7 +363,10 @@ package struct ConfigLines: Sendable {
         flaw: LineFlaw = .invalid
     ) {
         if kind.hasPrefix("include-"), failure == nil { failure = FileError("\(at.file):\(at.line): \(text)") }
-        guard problems.count < 200 else { return }
+        guard problems.count < Self.maxProblems else {
+            gap = InputGap("only its first \(Self.maxProblems) invalid lines are listed", remedy: nil)
+            return
+        }
         problems.append(
             ConfigProblem(file: at.file, line: at.line, kind: kind, text: text, nearest: nearest, flaw: flaw)
         )

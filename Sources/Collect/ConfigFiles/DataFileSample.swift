@@ -7,8 +7,6 @@ import Platform
 package struct DataFileSample: Sendable {
     /// Far longer than most commands; a file that ends in a longer one is not checked.
     private static let tail = 256 << 10
-    /// The largest dump that is read in full, in bytes; only the head and tail of a larger one are checked.
-    private static let maxFullReadBytes = 1 << 30
     /// How much of a dump is read to find an end marker that is not at the end of the file, bytes.
     private static let endMarkerSearchBytes = 1 << 20
     /// More than the first block of a compressed dump.
@@ -47,7 +45,7 @@ package struct DataFileSample: Sendable {
         node = NodeName(file)
         self.files = files
         if isAOF { addCommands(file, kind: "aof", isLast: true) } else { addRDB(file, kind: "rdb") }
-        guard !isAOF, !isNewer, let fileBytes = facts[0].bytes, fileBytes <= Self.maxFullReadBytes else { return }
+        guard !isAOF, !isNewer, facts[0].bytes != nil else { return }
         if facts[0].state == "ok", let damage = DumpCollector.damage(of: file) {
             facts[0].state = "corrupt"
             facts[0].problem = damage

@@ -12,7 +12,8 @@ struct DisjointSets<Member: Hashable> {
     mutating func join(_ members: [Member]) {
         var joined: Int?
         for member in members {
-            let own = root(of: number(of: member))
+            let number = number(of: member)
+            let own = root(of: number)
             let other = joined ?? own
             let (larger, smaller) = sizes[other] >= sizes[own] ? (other, own) : (own, other)
             if larger != smaller {

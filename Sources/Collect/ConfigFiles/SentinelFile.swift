@@ -77,8 +77,7 @@ struct SentinelFile: Sendable {
         for (line, arguments) in lines.filter({ isMonitor($0.arguments) }) + lines.filter({ !isMonitor($0.arguments) })
         {
             guard line.directive.argumentCount > 0, let name = arguments[0].known?.lowercased(),
-                let text = consume(option: name, arguments: arguments, line: line),
-                problems.count < 200
+                let text = consume(option: name, arguments: arguments, line: line)
             else { continue }
             var problem = ConfigProblem(file: line.file, line: line.number, kind: "bad-value", text: text)
             if Self.options[name] == nil {

@@ -271,7 +271,6 @@ struct StartObstacles {
         kind: String = "conflict",
         flaw: LineFlaw = .invalid
     ) {
-        guard problems.count < 200 else { return }
         problems.append(ConfigProblem(file: line.file, line: line.number, kind: kind, text: text, flaw: flaw))
     }
 }

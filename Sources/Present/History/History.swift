@@ -104,7 +104,7 @@ package struct History: Sendable {
     // MARK: - Reading
 
     /// Events in a time range, oldest first; limited to the newest `maxCount`.
-    package func events(_ range: Range<Date> = .distantPast..<(.distantFuture), maxCount: Int = 100_000) throws
+    package func events(_ range: Range<Date> = .distantPast..<(.distantFuture), maxCount: Int = .max) throws
         -> [Event]
     {
         let newestFirst: [Event] = try fetchJSON(

@@ -3,6 +3,7 @@ import Diagnosis
 import Examination
 import Facts
 import Foundation
+import GRDB
 import RuleFormat
 import RuleLoading
 import Rules
@@ -130,11 +131,7 @@ import Testing
         let second = try await examined(cluster, in: directory)
         let after = try await examiner.anonymize(second, with: before.pseudonyms)
         func names(_ store: FactStore) throws -> Set<String> {
-            Set(
-                try RuleEngine(store: store).query("SELECT node || ' ' || id FROM node").rows.map {
-                    $0.values[0].description
-                }
-            )
+            try store.read { try String.fetchSet($0, sql: "SELECT node || ' ' || id FROM node") }
         }
         let (earlier, later) = (try names(before.examination.store), try names(after.examination.store))
         #expect(earlier.count == 6 && later.count == 7 && earlier.isSubset(of: later))

@@ -145,11 +145,12 @@ import Testing
         #expect(outcomes[2].rows.count == 1)
     }
 
-    @Test("a rule with too many rows is truncated")
+    @Test("a rule with too many rows is broken, so that the scan is incomplete")
     func flood() throws {
         let sql = "SELECT a.node AS node, b.node AS other FROM node AS a, node AS b"
         let store = try FactStore()
-        try store.add((1...110).map { NodeFact.sample("h:\($0)") })
-        #expect(try RuleEngine(store: store).evaluate([SampleRule.rule("a/b", sql: sql)])[0].rows.count == 10_000)
+        try store.add((1...320).map { NodeFact.sample("h:\($0)") })
+        let outcome = try RuleEngine(store: store).evaluate([SampleRule.rule("a/b", sql: sql)])[0]
+        #expect("\(outcome.status)".contains("more than 100000 rows"))
     }
 }

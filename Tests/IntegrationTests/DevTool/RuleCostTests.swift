@@ -28,11 +28,11 @@ import Testing
     @Test("the generated cluster has the rows of a big one, in all big tables", arguments: [6, 50])
     func generated(nodes: Int) throws {
         let store = try GeneratedStore.make(nodes: nodes)
-        let counts = try RuleEngine(store: store).query(
+        let counts = try RuleConnection(store).prepare(
             "SELECT (SELECT count(*) FROM node) AS n, (SELECT count(*) FROM info) / (SELECT count(*) FROM node) AS i, "
                 + "(SELECT count(*) FROM config) / (SELECT count(*) FROM node) AS c, (SELECT count(DISTINCT node) FROM member) "
                 + "AS m, (SELECT sum(slot_count) FROM shard) AS s"
-        ).rows[0].values
+        ).rows()[0].values
         #expect(
             counts[0] == .integer(Int64(nodes)) && counts[3] == .integer(Int64(nodes)) && counts[4] == .integer(16384)
         )

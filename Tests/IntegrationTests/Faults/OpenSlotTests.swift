@@ -67,6 +67,38 @@ extension RealClusters {
             }
         }
 
+        @Test("a migration is not stalled while a script moves its keys; once idle, it needs no second scan")
+        func idleMigration() async throws {
+            try await TestCluster.with(nodes: 3) { cluster in
+                let rule = "slots/slot-migration-interrupted"
+                let (source, target) = (cluster.members[0], cluster.members[1])
+                let keys = (0..<2000).map { "{\(TestCluster.key(inSlot: slot))}\($0)" }
+                try source.askAll(keys.map { ["SET", $0, "1"] })
+                try target.execute("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", try cluster.id(of: source))
+                try source.execute("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", try cluster.id(of: target))
+                // Like a shell script, this connects anew for each key, and pauses in between.
+                let script = Task {
+                    for key in keys {
+                        _ = try source.ask("MIGRATE", "127.0.0.1", "\(target.port)", key, "0", "5000")
+                        try await Task.sleep(for: .milliseconds(300))
+                    }
+                }
+                try await wait(for: "the first key") { try target.ask("DBSIZE").integer != 0 }
+                let during = try await cluster.scan()
+                script.cancel()
+                #expect(during.report.findings(of: rule).isEmpty)
+
+                try await wait(for: "the connection of MIGRATE to be idle") {
+                    let clients = ClientLine.parse(try target.ask("CLIENT", "LIST").string ?? "")
+                    return clients.allSatisfy { $0["cmd"] != "restore-asking" || Int($0["idle"] ?? "") ?? 0 >= 3 }
+                }
+                let after = try await cluster.doctor("scan", cluster.names[0])
+                #expect(after.output.contains(rule))
+                let sql = "SELECT count(*) AS windows FROM rate WHERE window_ms > 1500"
+                #expect(try await cluster.doctor("query", sql).output == "windows\n0\n")
+            }
+        }
+
         private func expectFoundAndClosed(on node: TestServer, in cluster: TestCluster, exit: Int) async throws {
             let rule = "slots/slot-half-open"
             let scan = try await cluster.scan()

@@ -32,6 +32,9 @@ extension RealClusters {
                 let fix = try await cluster.apply()
                 #expect(fix.exit == 0 && fix.output.contains("this master, which holds their keys"), "\(fix.text)")
                 let id = try cluster.id(of: masters[1])
+                #expect(
+                    try cluster.members.allSatisfy { try cluster.view(of: $0).nodes.count == cluster.members.count }
+                )
                 for member in cluster.members {
                     let owner = try cluster.view(of: member).nodes.first { $0.slots.contains(border) }
                     #expect(owner?.id.text == id, "in the view of \(member.name)")

@@ -5,6 +5,7 @@ import FoundationXML
 import SampleCluster
 import TestSupport
 import Testing
+import UserText
 
 @testable import Reports
 
@@ -28,7 +29,7 @@ import Testing
     }
 
     private func expectHarmless(_ text: String, as format: Format) throws {
-        let raw = text.unicodeScalars.filter { $0 != "\n" && TerminalText.isUnsafe($0) }
+        let raw = text.unicodeScalars.filter { $0 != "\n" && $0.isUnprintable }
         #expect(raw.isEmpty, "\(format): \(raw.map { String($0.value, radix: 16) })")
         #expect(
             !text.contains("<script>alert") || [.terminal, .brief, .json, .jsonl, .sarif, .prometheus].contains(format)

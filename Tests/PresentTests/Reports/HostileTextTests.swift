@@ -4,6 +4,7 @@ import Reports
 import RuleFormat
 import SampleCluster
 import Testing
+import UserText
 
 @Suite struct HostileTextTests {
     /// Control sequences that clear the screen, ring the bell, reverse or hide text, and move the cursor.
@@ -20,9 +21,16 @@ import Testing
 
     @Test("control characters are shown, not sent")
     func clean() {
-        let clean = TerminalText.clean("a\(Self.hostile)b")
-        #expect(clean == #"a\u{1b}[2J\u{7}\u{202e}\u{2066}\u{200b}\u{9b}31m\u{d}\u{8}\u{2028}b"#)
-        #expect(TerminalText.clean("größer 中文") == "größer 中文")
+        let clean = "a\(Self.hostile)\nb".printable
+        #expect(clean == #"a\u{1b}[2J\u{7}\u{202e}\u{2066}\u{200b}\u{9b}31m\u{d}\u{8}\u{2028}\nb"#)
+        #expect("größer 中文".printable == "größer 中文")
+    }
+
+    @Test("standard output keeps line breaks and rcdoctor's own colours, and no other control sequence")
+    func guarded() {
+        let painted = TerminalStyle(color: true, unicode: true, width: 80).label(.critical) + "\n"
+        #expect(TerminalText.guarded(painted) == painted)
+        #expect(TerminalText.guarded("\u{1B}[35m\u{1B}\u{301}\r") == #"\u{1b}[35m\u{1b}"# + "\u{301}" + #"\u{d}"#)
     }
 
     @Test("nothing that a server reports reaches the terminal raw", arguments: [false, true])

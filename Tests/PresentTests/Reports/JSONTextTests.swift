@@ -9,6 +9,7 @@ import Testing
         let document: JSONValue = [
             "texts": .strings(["", "a/b", "\"\\", "\n\u{1B}", "节点"]),
             "numbers": .array(numbers.map(JSONValue.number)),
+            "long": .array((0..<401).map { ["number": .integer($0), "list": .strings(["a"])] }),
             "empty": ["array": .array([]), "object": .object([:])],
             "order": ["a10": 1, "a2": true, "B": .null, "a_b": false, "aB": .integer(-1)],
         ]

@@ -39,6 +39,23 @@ struct HistoryTests {
         }
     }
 
+    @Test("of the further changes of a flapping setting, only the last one is kept")
+    func repetitions() throws {
+        try with { directory in
+            let history = try directory.open(["a"])
+            let changes = [("hz", "1", false), ("hz", "2", true), ("save", "3", true), ("hz", "4", true)]
+            for (index, (name, value, isRepetition)) in changes.enumerated() {
+                var event = Event(now + Double(index), kind: .flapping, text: value)
+                (event.subject, event.name, event.nodes) = ("setting", name, ["/run/a.sock"])
+                event.isRepetition = isRepetition
+                var moment = moment(event.time)
+                moment.events = [event]
+                try history.record(moment)
+            }
+            #expect(try history.events().map(\.text) == ["1", "3", "4"])
+        }
+    }
+
     @Test("metrics and counters keep the pod that had the address at their time")
     func pods() throws {
         try with { directory in

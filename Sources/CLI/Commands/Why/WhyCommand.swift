@@ -78,6 +78,9 @@ struct WhyCommand: ReportCommand, SourceFlags {
             let input = text == "-" ? FileHandle.standardInput : try FileHandle(forReadingFrom: URL(filePath: text))
             var data = Data()
             while let more = try input.read(upToCount: Self.maxBytes), !more.isEmpty {
+                if data.count + more.count > Self.maxBytes {
+                    Warnings.report("only the last \(Self.maxBytes >> 20) MB of the message are read")
+                }
                 data = Data((data + more).suffix(Self.maxBytes))
             }
             return String(decoding: data, as: UTF8.self)

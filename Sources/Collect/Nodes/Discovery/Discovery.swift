@@ -235,8 +235,8 @@ extension Discovery {
         // A master that came back with a new ID has no address in any view, but its replicas still connect to it.
         if let master = node.masterWithoutAddress { peers.append(master) }
         var addresses: [Endpoint] = []
-        for peer in peers where asked.count < maxCount {
-            if asked.insert(peer).inserted { addresses.append(peer) }
+        for peer in peers where asked.insert(peer).inserted {
+            if asked.count <= maxCount { addresses.append(peer) } else { skippedCount += 1 }
         }
         return addresses
     }
@@ -416,8 +416,9 @@ extension Discovery {
     private func firstSample() -> LiveSample {
         let doubtfulSuccessors = hasMoreLoneNodesThanLostMembers ? presumedSuccessors : []
         let excluded = doubtfulSuccessors.union(obsoleteSeeds)
+        let suspected = Set(found.samples.compactMap(\.suspectedMaster))
         let members = found.samples.filter { node in
-            !excluded.contains(node.endpoint) && !isStranger(node) && !isAbandonedAddress(node)
+            !excluded.contains(node.endpoint) && !isStranger(node, among: suspected) && !isAbandonedAddress(node)
         }
         let nodes = members.sorted { $0.endpoint < $1.endpoint }.map(checkingClusterMode)
         var nodesByID: [NodeID: NodeSample] = [:]
@@ -444,9 +445,10 @@ extension Discovery {
     /// Whether no server responds at an address, and only an attacker may have named it.
     ///
     /// Such an address is not a node, so no report or repair leads the operator there.
-    private func isStranger(_ sample: NodeSample) -> Bool {
+    private func isStranger(_ sample: NodeSample, among suspected: Set<Endpoint>) -> Bool {
         let hasReplied = sample.state == .answered || sample.state.isErrorReply
         if sample.isSeed || hasReplied { return false }
+        guard suspected.contains(sample.endpoint) else { return false }
         let referrers = found.samples.filter { node in node.neighbours.contains(sample.endpoint) }
         return !referrers.isEmpty && referrers.allSatisfy { node in node.suspectedMaster == sample.endpoint }
     }

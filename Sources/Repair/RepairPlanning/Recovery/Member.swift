@@ -26,22 +26,23 @@ struct Member: Equatable {
     }
 
     static func all(in examination: Examination) -> [Member] {
-
         let facts = examination.absentMembers
         let nodes = examination.sample.nodes
         let silent = Set(nodes.filter { $0.connectMilliseconds == nil && $0.id == nil && $0.state != .tls }.map(\.name))
-        func signOfLife(heardBy node: NodeSample?, isAbsent: Bool) -> SignOfLife? {
+        func signOfLife(heardBy peer: NodeName?, isAbsent: Bool) -> SignOfLife? {
             guard isAbsent else {
                 return .responds
             }
-            return node.map { .inContact(peer: $0.name) }
+            return peer.map { .inContact(peer: $0) }
         }
         let formed = examination.clusterMembers
         guard !formed.isEmpty else {
+            let peers = examination.peersByHeardAddress()
+            let reasons = Dictionary(facts.map { ($0.node, $0.reason) }) { first, _ in first }
             return nodes.map { node in
-                let absence = facts.first { $0.node == node.name }?.reason
+                let absence = reasons[node.name]
                 let sign = signOfLife(
-                    heardBy: examination.peer(hearing: node),
+                    heardBy: peers[node.endpoint],
                     isAbsent: absence != nil || silent.contains(node.name)
                 )
                 return Member(address: node.name, absence: absence, signOfLife: sign)
@@ -67,7 +68,7 @@ struct Member: Equatable {
                 line: line,
                 address: address,
                 absence: absence,
-                signOfLife: signOfLife(heardBy: peer, isAbsent: isAbsent),
+                signOfLife: signOfLife(heardBy: peer?.name, isAbsent: isAbsent),
                 slots: line.isMyself ? line.slots : line.slots.subtracting(claimed)
             )
         }
@@ -76,32 +77,34 @@ struct Member: Equatable {
 }
 
 extension Examination {
-    /// A node that has recently heard from a server or Sentinel outside a cluster.
-    func peer(hearing node: NodeSample) -> NodeSample? {
+    /// For each server or Sentinel outside a cluster that a node has recently heard from, the first such node.
+    func peersByHeardAddress() -> [Endpoint: NodeName] {
         let hasSentinels = sample.nodes.contains(where: \.isSentinel)
-        return sample.nodes.first { $0.hears(node.endpoint, underSentinel: hasSentinels) }
+        let pairs = sample.nodes.flatMap { node in
+            node.recentlyHeard(underSentinel: hasSentinels).map { ($0.advertised(by: node.endpoint), node.name) }
+        }
+        return Dictionary(pairs) { first, _ in first }
     }
 }
 
 extension NodeSample {
-    /// Whether this node has recently heard from a server outside of a cluster.
+    /// The servers outside of a cluster that this node has recently heard from.
     ///
     /// The link status is not enough: a link to a dead host stays up for a minute.
-    fileprivate func hears(_ other: Endpoint, underSentinel: Bool) -> Bool {
-        func isOther(_ address: Endpoint?) -> Bool { address?.advertised(by: endpoint) == other }
+    fileprivate func recentlyHeard(underSentinel: Bool) -> [Endpoint] {
         if let sentinel {
-            return sentinel.masters.flatMap { [$0.line] + $0.replicas + $0.sentinels }.contains {
+            let instances = sentinel.masters.flatMap { [$0.line] + $0.replicas + $0.sentinels }
+            return instances.compactMap { instance in
                 // A Sentinel pings every second.
-                isOther($0.endpoint) && !$0.hasFlag("s_down") && !$0.hasFlag("disconnected")
-                    && ($0.integer("last-ok-ping-reply") ?? 0) < 5000
+                let silentMilliseconds = instance.integer("last-ok-ping-reply") ?? 0
+                let isDown = instance.hasFlag("s_down") || instance.hasFlag("disconnected")
+                return !isDown && silentMilliseconds < 5000 ? instance.endpoint : nil
             }
         }
-        guard let link = info.flatMap({ ReplicationInfo($0) }) else { return false }
+        guard let link = info.flatMap({ ReplicationInfo($0) }) else { return [] }
         // A replica acknowledges every second.
-        return isOther(masterAddress) && link.hearsMaster(underSentinel: underSentinel)
-            || link.replicas.contains {
-                let lagSeconds = $0.lag ?? 0
-                return isOther(Endpoint(host: $0.ip, port: $0.port)) && lagSeconds < 5
-            }
+        let replicas = link.replicas.filter { $0.lag ?? 0 < 5 }.map { Endpoint(host: $0.ip, port: $0.port) }
+        guard let masterAddress, link.hearsMaster(underSentinel: underSentinel) else { return replicas }
+        return [masterAddress] + replicas
     }
 }

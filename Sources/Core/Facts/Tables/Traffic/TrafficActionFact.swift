@@ -1,6 +1,7 @@
 /// An administrative command sent to a server: roles, settings, members, slots, users, pause, shutdown.
 package struct TrafficActionFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
+    static let indexes = [["client", "node"]]
     static let columnNames: ColumnNames = [\.isSentinel: "by_sentinel"]
 
     /// Host that it came from.

@@ -21,22 +21,24 @@ struct UnqueriedMembers: Sendable {
     init(_ examination: Examination) {
         guard examination.kind == .live, examination.isOutsideCluster else { return }
         copies = examination.copies
-        let excluded = examination.absentMembers.filter { $0.reason == .neverReached }.map(\.node)
-        nodes = examination.sample.nodes.filter { Self.mayBeRunningUnseen($0, in: examination) }.map(\.name).filter {
-            !excluded.contains($0) && examination.lost?.contains($0) != true
+        let excluded = Set(examination.absentMembers.filter { $0.reason == .neverReached }.map(\.node))
+        let peers = examination.peersByHeardAddress()
+        let unseen = examination.sample.nodes.filter {
+            Self.mayBeRunningUnseen($0, isHeard: peers[$0.endpoint] != nil, in: examination)
         }
+        nodes = unseen.map(\.name).filter { !excluded.contains($0) && examination.lost?.contains($0) != true }
         // A Sentinel that has responded lists its peers.
         guard !examination.sample.nodes.contains(where: \.isSentinel) else { return }
         let guessed = examination.sample.guessedServers.filter { $0.sought == .sentinel }.map(\.address.host)
         for server in examination.servers { sentinelHosts[server.name] = server.hostsOfActiveSentinels.union(guessed) }
     }
 
-    private static func mayBeRunningUnseen(_ node: NodeSample, in examination: Examination) -> Bool {
+    private static func mayBeRunningUnseen(_ node: NodeSample, isHeard: Bool, in examination: Examination) -> Bool {
         if examination.hosts.stoppedServer(named: node.name) != nil { return false }
         return switch node.state {
         case .answered: node.sentinel?.isComplete == false
         // A firewall or a bind address makes a running server refuse connections, too.
-        case .refused: examination.peer(hearing: node) != nil
+        case .refused: isHeard
         case .notRedis, .unsupported: false
         default: true
         }
