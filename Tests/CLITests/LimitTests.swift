@@ -30,8 +30,12 @@ import Testing
 
     @Test("a file with too many invalid lines, and a text that is too long, are reported as cut")
     func cutInput() async throws {
-        let typos = ProjectFiles(texts: ["redis.conf": Self.validConfig + String(repeating: "hz often\n", count: 201)])
-        #expect(try await typos.scan().inputs?.compactMap(\.skipped) == ["only its first 200 invalid lines are listed"])
+        for invalid in ["hz often\n", "timeout \"x\n"] {
+            let files = ProjectFiles(texts: ["redis.conf": Self.validConfig + String(repeating: invalid, count: 201)])
+            #expect(
+                try await files.scan().inputs?.compactMap(\.skipped) == ["only its first 200 invalid lines are listed"]
+            )
+        }
 
         let line = "9:M 01 May 2026 10:00:00.000 * " + String(repeating: "x", count: 120) + "\n"
         try await ProjectFiles(texts: ["a.log": String(repeating: line, count: 30_000)]).withDirectory { directory in
@@ -42,6 +46,18 @@ import Testing
                 ),
                 "\(run.text)"
             )
+        }
+    }
+
+    @Test("a directory that can't be opened makes the scan incomplete")
+    func undecodableDirectory() async throws {
+        try await ProjectFiles(texts: ["redis.conf": Self.validConfig]).withDirectory { directory in
+            let path = directory.file("project/caf").utf8.map(CChar.init(bitPattern:)) + [CChar(bitPattern: 0xE9), 0]
+            try #require(mkdir(path, 0o700) == 0)
+            defer { rmdir(path) }
+            let run = try await directory.jsonScan([directory.file("project")])
+            #expect(run.exit == 2)
+            #expect(run.output.contains("the name is not valid UTF-8"))
         }
     }
 
@@ -60,6 +76,10 @@ import Testing
             let huge = try await directory.run(["query", "SELECT hex(zeroblob(100000000))", "--format", format])
             #expect(huge.output.isEmpty)
             #expect(huge.errors.contains("a value is larger than 16 MB"))
+
+            let late = "SELECT x'4142' AS b UNION ALL SELECT zeroblob(100000000)"
+            let partial = try await directory.run(["query", late, "--format", format])
+            #expect(partial.output.contains("X'4142'") && partial.exit == 64, "\(partial.text)")
         }
     }
 

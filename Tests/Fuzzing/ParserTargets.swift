@@ -23,7 +23,7 @@ enum ParserTargets {
 
     static func nodesConf(_ bytes: [UInt8]) {
         let file = NodesConf.parse(String(decoding: bytes, as: UTF8.self))
-        precondition(file.problems.count <= 101)
+        precondition(file.problems.count <= 1001)
         precondition((file.currentEpoch ?? 0) >= 0 && (file.lastVoteEpoch ?? 0) >= 0)
     }
 

@@ -4,35 +4,49 @@ package import Platform
 /// Finds the config files of nodes below a directory.
 package enum ConfigFinder {
     private static let maxEntries = 20_000
-    private static let dependencyDirectories: Set = ["node_modules", "vendor", "__pycache__"]
+    private static let ignoredDirectories: Set = ["node_modules", "vendor", "__pycache__", "lost+found"]
 
-    /// Returns the sorted paths below a directory, without hidden files, dependencies and backups, and whether all
-    /// were visited.
+    /// What a search of a directory tree has found.
+    struct Listing {
+        var paths: [String] = []
+        /// The directories that could not be opened, and the files whose names can't be represented.
+        var unreadable: [(path: String, error: FileError)] = []
+        /// False if the tree has too many entries.
+        var isComplete = true
+    }
+
+    /// Returns the sorted paths below a directory, without hidden files, dependencies and backups.
     ///
     /// A link to a directory is not followed, since it may form a cycle.
-    static func paths(below root: String, maxDepth: Int = .max, in files: FileTree) -> (
-        paths: [String], isComplete: Bool
-    ) {
-        var found: [String] = []
+    static func paths(below root: String, maxDepth: Int = .max, in files: FileTree) -> Listing {
+        var found = Listing()
         var directories = [(path: root, depth: 0)][...]
         var count = 0
         // Breadth first, so that a large tree of sources does not hide the nodes next to it.
         while count < maxEntries, let (directory, depth) = directories.popFirst() {
-            for entry in files.entries(in: directory).prefix(maxEntries - count) {
+            let entries = files.entries(in: directory)
+            if entries.isEmpty, !files.isRemote, let error = files.failure(toOpen: directory) {
+                found.unreadable.append((directory, error))
+            }
+            for entry in entries.prefix(maxEntries - count) {
                 count += 1
-                guard !entry.name.hasPrefix("."), !dependencyDirectories.contains(entry.name), !isBackup(entry.name)
+                guard !entry.name.hasPrefix("."), !ignoredDirectories.contains(entry.name), !isBackup(entry.name)
                 else {
                     continue
                 }
                 let path = FilePath.absolute(entry.name, in: directory)
-                if !entry.isDirectory {
-                    found.append(path)
+                if FileError.isUndecodable(entry.name), let error = files.failure(toOpen: path) {
+                    found.unreadable.append((path, error))
+                } else if !entry.isDirectory {
+                    found.paths.append(path)
                 } else if depth < maxDepth {
                     directories.append((path, depth + 1))
                 }
             }
         }
-        return (found.sorted(), count < maxEntries)
+        found.paths.sort()
+        found.isComplete = count < maxEntries
+        return found
     }
 
     /// Whether a repair has saved the file or directory.

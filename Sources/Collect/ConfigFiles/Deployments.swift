@@ -32,13 +32,20 @@ struct Deployments {
 
     private mutating func survey(directory: String) {
         let disk = loader.disk
-        let (found, isComplete) = ConfigFinder.paths(below: directory, in: disk)
-        let paths = found.filter { path in
+        let found = ConfigFinder.paths(below: directory, in: disk)
+        let paths = found.paths.filter { path in
             // A config file is kept even if it can't be opened, so that the failure is reported.
             path.hasSuffix(".conf") ? !disk.isDirectory(path) : disk.isFile(path)
         }
+        let earlierCount = servers.count
         survey(paths, root: directory, areNamed: false)
-        if !isComplete {
+        // A deployment names the files that it uses, and the volumes next to it often belong to other users.
+        if !servers.dropFirst(earlierCount).contains(where: { $0.start != nil }) {
+            for (path, error) in found.unreadable {
+                inventory.skip(path, kind: .unknown, reason: error.description, remedy: nil)
+            }
+        }
+        if !found.isComplete {
             let reason = "too many files to search; scan a subdirectory"
             inventory.skip(directory, kind: .unknown, reason: reason, remedy: nil)
         }

@@ -107,7 +107,7 @@ package struct DumpCollector {
     }
 
     private static func unreadable(_ path: String, number: Int32) -> ReadError {
-        ReadError(description: "cannot read \(path): \(String(cString: strerror(number)))")
+        ReadError(description: FileError.system(path, code: number).description)
     }
 
     private mutating func read(_ target: String) throws(ReadError) {

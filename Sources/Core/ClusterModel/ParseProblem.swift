@@ -73,8 +73,8 @@ extension ParseProblem.Reason: CustomStringConvertible {
 }
 
 extension [ParseProblem] {
-    /// Records a problem, up to 100 per text, so that hostile input cannot exhaust memory.
+    /// Records a problem, up to 1,000 per text, so that hostile input cannot exhaust memory.
     mutating func note(_ line: Int, reason: ParseProblem.Reason) {
-        if count < 100 { append(ParseProblem(line: line, reason: reason)) }
+        if count < 1000 { append(ParseProblem(line: line, reason: reason)) }
     }
 }

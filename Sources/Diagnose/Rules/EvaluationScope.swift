@@ -33,13 +33,15 @@ struct EvaluationScope {
         topologies = modes.isEmpty ? Set(Topology.allCases) : Set(modes.map { $0 == 0 ? .replication : .cluster })
         var failureReasons: [CollectorName: String] = [:]
         var unused: Set<CollectorName> = []
+        var skipReasons: [CollectorName: String] = [:]
         let sql = """
-            SELECT collector, min(coalesce(detail, status)), sum(status <> 'not_asked') FROM collection
+            SELECT collector, min(coalesce(detail, status)), sum(status <> 'not_asked'), min(detail) FROM collection
             GROUP BY collector HAVING sum(status = 'ok') = 0
             """
         for row in try Row.fetchAll(db, sql: sql) {
             guard let name = (row[0] as String?).flatMap(CollectorName.init(rawValue:)) else { continue }
             if row[2] == 0 { unused.insert(name) } else { failureReasons[name] = row[1] as String? }
+            skipReasons[name] = row[3] as String?
         }
         // If no node responded, none was queried: node facts are unknown, not clean.
         if let connectFailure = failureReasons[.connect] {
@@ -55,7 +57,7 @@ struct EvaluationScope {
                 + CollectorName.traffic
             unused.formUnion(optional.filter { !recorded.contains($0.rawValue) })
         }
-        let coverage = CollectorCoverage(failureReasons: failureReasons, unused: unused)
+        let coverage = CollectorCoverage(failureReasons: failureReasons, unused: unused, skipReasons: skipReasons)
         let hasCluster = topologies.contains(.cluster)
         let hasSentinels = recorded.isEmpty || recorded.contains(CollectorName.sentinel.rawValue)
         var inapplicable: [String: String] = [:]
@@ -157,12 +159,16 @@ private struct CollectorCoverage {
     let failureReasons: [CollectorName: String]
     /// Collectors that did not run for this kind of input.
     let unused: Set<CollectorName>
+    /// Why a collector did not run, if that depends on the node, such as its number of clients.
+    let skipReasons: [CollectorName: String]
 
     /// Why a table filled by these collectors is empty; nil if one of them could have filled it, or if it needs none.
     func reasonForMissingRows(from fillers: [CollectorName]) -> String? {
         guard !fillers.isEmpty, fillers.allSatisfy(couldNotFill) else { return nil }
         let tried = fillers.filter { !unused.contains($0) }
-        guard !tried.isEmpty else { return Self.requirement(for: fillers) }
+        guard !tried.isEmpty else {
+            return fillers.compactMap { skipReasons[$0] }.first ?? Self.requirement(for: fillers)
+        }
         if tried.allSatisfy(CollectorName.traffic.contains) {
             return tried.compactMap { failureReasons[$0] }.first ?? "the capture does not contain the required traffic"
         }

@@ -1,6 +1,7 @@
 import Diagnosis
 import Facts
 import Localization
+import UserText
 
 /// Describes each input and its detected kind for human-readable reports.
 struct InputList {
@@ -72,7 +73,7 @@ struct InputList {
         }.sorted()
     }
 
-    private func path(of input: InputFact) -> String { String(input.path.trimmingPrefix(directory)) }
+    private func path(of input: InputFact) -> String { String(input.path.trimmingPrefix(directory)).printable }
 
     private func name(of kind: String) -> String {
         switch kind {

@@ -10,7 +10,7 @@ import Testing
             for text in try Self.mutations(of: "\(version)/\(file)", count: 150) {
                 let view = ClusterNodes.parse(text)
                 let conf = NodesConf.parse(text)
-                #expect(view.problems.count <= 100 && conf.problems.count <= 100)
+                #expect(view.problems.count <= 1000 && conf.problems.count <= 1000)
                 #expect(conf.nodes.count <= view.nodes.count + 1)
                 for node in view.nodes {
                     #expect((0...65535).contains(node.port) && node.pingSent >= 0 && node.configEpoch >= 0)

@@ -45,7 +45,7 @@ package final class Project {
     func admitsReplica(_ index: Int, of workload: String, in file: String) -> Bool {
         guard index >= Self.maxReplicas else { return true }
         let reason = "only the first \(Self.maxReplicas) replicas of \(workload) are examined"
-        record(InputGap(reason, remedy: .scanRunning), in: file)
+        record(InputGap(reason, remedy: nil), in: file)
         return false
     }
 

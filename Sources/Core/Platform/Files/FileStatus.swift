@@ -1,4 +1,5 @@
 import Glibc
+import UserText
 
 /// The type, permissions, owner, size and modification time of a file, as in stat(2).
 package struct FileStatus: Sendable, Equatable {
@@ -78,8 +79,14 @@ package struct FileError: Error, CustomStringConvertible {
 
     package init(_ description: String) { self.description = description }
 
-    static func system(_ path: String, code: Int32) -> FileError {
-        var failure = FileError("cannot read \(path): \(String(cString: strerror(code)))")
+    /// Whether bytes of a name were replaced as it was decoded, so that it no longer names the file.
+    package static func isUndecodable(_ name: String) -> Bool { name.unicodeScalars.contains("\u{FFFD}") }
+
+    package static func system(_ path: String, code: Int32) -> FileError {
+        guard code != ENOENT || !isUndecodable(path) else {
+            return FileError("cannot read \(path.printable): the name is not valid UTF-8")
+        }
+        var failure = FileError("cannot read \(path.printable): \(String(cString: strerror(code)))")
         failure.isDenied = code == EACCES || code == EPERM
         failure.isMissing = code == ENOENT
         return failure

@@ -74,6 +74,16 @@ package struct FileTree: Sendable {
     /// The entries of a directory without `.` and `..`, in no particular order; empty if it can't be read.
     package func entries(in directory: String) -> [FileEntry] { source.entries(in: root + directory) }
 
+    /// Why a file or a directory can't be opened; nil if it can.
+    package func failure(toOpen path: String) -> FileError? {
+        do {
+            _ = try read(path, part: .start(1))
+            return nil
+        } catch {
+            return error.isDenied || !isDirectory(path) ? error : nil
+        }
+    }
+
     package func names(in directory: String) -> [String] { entries(in: directory).map(\.name) }
 
     /// Paths that match a pattern, in order; `*`, `?` and `[…]` stand for parts of one name.

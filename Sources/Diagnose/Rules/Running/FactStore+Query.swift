@@ -1,4 +1,5 @@
 package import Facts
+import Foundation
 import GRDB
 import GRDBSQLite
 
@@ -18,17 +19,31 @@ extension FactStore {
         // Unlike `read`, this refuses writes.
         try database.read { db in
             try Self.withLimits(on: db) {
-                let statement = try db.makeStatement(sql: sql)
+                let statements = try db.allStatements(sql: sql)
+                guard let statement = try statements.next(), try statements.next() == nil else {
+                    throw RuleSQLError(message: "it must be exactly one statement")
+                }
                 let columns = statement.columnNames
                 let cursor = try Row.fetchCursor(statement)
                 var batch: [ResultRow] = []
                 var (count, bytes) = (0, 0)
-                while let row = try cursor.next() {
+                func nextRow() throws -> Row? {
+                    do {
+                        return try cursor.next()
+                    } catch {
+                        if !batch.isEmpty { _ = try receive(batch, columns) }
+                        throw error
+                    }
+                }
+                while let row = try nextRow() {
                     count += 1
                     guard count <= Self.maxQueryRows else {
+                        _ = try receive(batch, columns)
                         throw RuleSQLError(message: "it returns more than \(Self.maxQueryRows) rows. Add LIMIT.")
                     }
-                    let values: [FactValue] = row.databaseValues.map { FactValue.fromDatabaseValue($0) ?? .null }
+                    let values: [FactValue] = row.databaseValues.map {
+                        FactValue.fromDatabaseValue($0) ?? Self.literal(ofBlob: $0)
+                    }
                     batch.append(ResultRow(columns: columns, values: values))
                     bytes = values.reduce(bytes) { $0 + ($1.text?.utf8.count ?? 0) }
                     guard batch.count == Self.batchSize || bytes > Self.maxCellBytes else { continue }
@@ -38,6 +53,11 @@ extension FactStore {
                 _ = try receive(batch, columns)
             }
         }
+    }
+
+    /// No fact is a BLOB, but an expression can be.
+    private static func literal(ofBlob value: DatabaseValue) -> FactValue {
+        .text("X'" + (Data.fromDatabaseValue(value) ?? Data()).map { String(format: "%02X", $0) }.joined() + "'")
     }
 
     private static func withLimits(on db: Database, run: () throws -> Void) throws {

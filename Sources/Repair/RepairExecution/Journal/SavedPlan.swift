@@ -29,8 +29,13 @@ package struct SavedPlan: Codable, Sendable {
 
     /// - Throws: `JournalError` if the file can't be read, is not a plan, or has another schema version.
     package init(path: String) throws {
-        guard let data = FileManager.default.contents(atPath: path) else {
-            throw JournalError("cannot read the plan \(path). Specify a file written by --plan-out.")
+        let data: Data
+        do {
+            data = try Data(contentsOf: URL(filePath: path))
+        } catch {
+            throw JournalError(
+                "cannot read the plan \(path): \(SystemReason.of(error)). Specify a file written by --plan-out."
+            )
         }
         do {
             self = try Self.format.decode(SavedPlan.self, from: data, in: path)

@@ -39,6 +39,6 @@ import Testing
         #expect(info["field"]?.utf8.count == 1 << 20 && info["\u{0}"] == "\u{0}" && info["role"] == "master")
         #expect(info.problems.map(\.line) == [1, 4, 5])
         #expect(info.problems.allSatisfy { $0.description.utf8.count < 100 })
-        #expect(InfoText(String(repeating: "no colon\n", count: 10_000)).problems.count == 100)
+        #expect(InfoText(String(repeating: "no colon\n", count: 10_000)).problems.count == 1000)
     }
 }
