@@ -63,7 +63,8 @@ cases:
       JOIN (SELECT SUM(reads + writes) AS total FROM traffic_slot) AS t
       LEFT JOIN (SELECT DISTINCT e.node AS node FROM traffic_error AS e WHERE e.code = 'OOM') AS filled
         ON filled.node = s.node
-      WHERE t.total >= :requests OR filled.node IS NOT NULL
+      WHERE (t.total >= :requests OR filled.node IS NOT NULL)
+        AND s.slot IN (SELECT g.slot FROM traffic_slot AS g WHERE g.tagged > 0)
       GROUP BY s.slot
       -- Different hash tags rarely map to the same slot.
       -- If 90% of a slot's requests use a hash tag, they probably all use the same tag.

@@ -2,7 +2,23 @@
 package enum KeyType: Hashable, Sendable, CustomStringConvertible {
     case string, list, set, zset, hash, stream, array
     /// The type of a module, such as `ReJSON-RL`, or one that is newer than rcdoctor.
-    case other(String)
+    case other(Name)
+
+    /// The first 16 bytes of a type's name; a module's has nine.
+    ///
+    /// They are stored inline, so that a million records can be copied without reference counting.
+    package struct Name: Hashable, Sendable, CustomStringConvertible, ExpressibleByStringLiteral {
+        private var head: UInt64 = 0
+        private var tail: UInt64 = 0
+
+        init(_ text: String) {
+            withUnsafeMutableBytes(of: &self) { $0.copyBytes(from: text.utf8.prefix($0.count)) }
+        }
+
+        package init(stringLiteral text: String) { self.init(text) }
+
+        package var description: String { withUnsafeBytes(of: self) { KeyName($0.prefix { $0 != 0 }).description } }
+    }
 
     /// The types whose elements can be counted.
     package static let collections: [KeyType] = [.list, .set, .zset, .hash, .stream, .array]
@@ -18,7 +34,7 @@ package enum KeyType: Hashable, Sendable, CustomStringConvertible {
             case "zset": .zset
             case "stream": .stream
             case "array": .array
-            default: .other(KeyName(Array(name.utf8.prefix(24))).description)
+            default: .other(Name(name))
             }
     }
 
@@ -32,7 +48,7 @@ package enum KeyType: Hashable, Sendable, CustomStringConvertible {
         case .hash: "hash"
         case .stream: "stream"
         case .array: "array"
-        case .other(let name): name
+        case .other(let name): name.description
         }
     }
 

@@ -85,7 +85,12 @@ struct RDBInput: ~Copyable {
     mutating func read(_ count: Int, into bytes: inout [UInt8]) throws(RDBError) {
         guard count > end &- position else {
             let whole = UnsafeRawBufferPointer(rebasing: buffer[position..<position &+ count])
-            bytes.replaceSubrange(0..<bytes.count, with: whole.assumingMemoryBound(to: UInt8.self))
+            // Most names are as long as the one before.
+            if bytes.count == count {
+                bytes.withUnsafeMutableBytes { $0.copyMemory(from: whole) }
+            } else {
+                bytes.replaceSubrange(0..<bytes.count, with: whole.assumingMemoryBound(to: UInt8.self))
+            }
             position &+= count
             return
         }

@@ -60,7 +60,7 @@ struct RDBValueReader {
         case 6, 7:
             let name = Self.moduleName(try input.number())
             guard code == 7 else { throw input.error(.opaqueModule(name)) }
-            record.type = .other(name)
+            record.type = .other(KeyType.Name(name))
             size = (try Self.skipModuleData(&input), nil)
         case 9:
             record.type = .hash
